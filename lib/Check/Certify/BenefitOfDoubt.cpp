@@ -12,7 +12,7 @@ namespace {
 
 struct DoubtfulAtoms {
   using Op = TemporalFormula::Op;
-  /// A formula that takes each doubt to be in its favor, and one that takes each to be against it.
+  /// Two rewritings of a formula: `best` resolves each unknown atom in the formula's favor, and `worst` against it.
   struct Readings {
     TemporalFormulaRef best, worst;
   };

@@ -14,7 +14,8 @@ namespace tenon {
 
 namespace {
 
-/// A set is given with the level at which it begins, counted from the root.
+/// Checks a set of states against the commands. Functions that take a set also take the level at which it begins,
+/// counted from the root.
 class CommandCertifier {
 public:
   CommandCertifier(const CommandSystem &system, const StateDiagram &diagram, bool isDeadlock, const Budget &budget)
@@ -27,7 +28,7 @@ private:
   using Set = SimpleMdd::Set;
   static constexpr Set None = SimpleMdd::None;
   enum Kind : uint32_t { Having = SimpleMdd::FirstFreeKind, Assigned, Stuck };
-  /// A set, split by the value of a term.
+  /// A set, partitioned by the value of a term.
   using Cases = std::map<Rational, Set>;
 
   struct Write {
@@ -56,13 +57,13 @@ private:
   SimpleMdd sets;
   uint32_t depth, nesting = 0;
   std::vector<uint32_t> levelOf;
-  std::vector<std::vector<Rule>> rulesFrom; ///< Those whose first level it is.
+  std::vector<std::vector<Rule>> rulesFrom; ///< The rules by the first level that they read or write.
   std::map<std::pair<Term, Set>, Cases> known;
 };
 
 } // namespace
 
-/// Returns None if the diagram is not one of this system.
+/// Converts the diagram to a set. Returns None if it does not match the system's cells.
 SimpleMdd::Set CommandCertifier::read() {
   levelOf.assign(system.cells.size(), depth);
   std::vector<Set> below{SimpleMdd::Leaf};
@@ -81,13 +82,13 @@ SimpleMdd::Set CommandCertifier::read() {
   return depth != levelOf.size() || is_contained(levelOf, depth) ? None : below.front();
 }
 
-/// Puts the writes into an order in which few cells are read after their own write.
+/// Adds the rule of a command, with its writes ordered so that few cells are read after they have been written.
 void CommandCertifier::addRule(const Command &command) {
   uint32_t first = depth - 1;
   for (uint32_t cell : variablesOf(command.guard))
     first = std::min(first, levelOf[cell]);
   std::vector<Write> open;
-  DenseMap<uint32_t, unsigned> readers; // Among the open writes of other cells.
+  DenseMap<uint32_t, unsigned> readers; // How many remaining writes of other cells read each cell.
   for (auto [cell, value] : command.writes) {
     open.push_back({cell, value});
     first = std::min(first, levelOf[cell]);
@@ -107,7 +108,8 @@ void CommandCertifier::addRule(const Command &command) {
   }
 }
 
-/// The states of the set in which the cell has the value, or all of its states after the cell has been set to it.
+/// With `Having`, returns the states of the set in which the cell has the value. With `Assigned`, returns all its
+/// states with the cell set to the value.
 SimpleMdd::Set CommandCertifier::atCell(Kind kind, uint32_t cell, uint32_t value, uint32_t level, Set set) {
   return sets.once({kind, cell, value, set}, [&] {
     if (level != levelOf[cell])
@@ -167,8 +169,8 @@ SimpleMdd::Set CommandCertifier::where(Term condition, uint32_t level, Set set) 
   return holds == cases.end() ? None : holds->second;
 }
 
-/// A cell is written at once if no later write reads it, and else after those. The latter takes an image for each
-/// combination of values.
+/// Returns the image of a set under simultaneous writes. A cell is written at once if no later write reads it, and
+/// otherwise after those writes, which takes one image for each combination of values.
 SimpleMdd::Set CommandCertifier::image(ArrayRef<Write> writes, uint32_t level, Set set) {
   if (writes.empty() || set == None)
     return set;

@@ -28,11 +28,11 @@ private:
   using Tuple = std::vector<StateId>;
   using Labels = llvm::ArrayRef<LabelId>;
 
-  /// A label with all who have it, or the silent steps of one component.
+  /// A label with all components that have it, or the silent steps of one component.
   struct Rule {
     LabelId label;
     bool isLow;
-    /// For each level, the positions in its values that take part, with their actions.
+    /// For each level, the participating components: their positions in the level's tuples, with their actions.
     std::map<uint32_t, std::vector<std::pair<uint32_t, Action>>> holders = {};
     bool endsAbove(uint32_t level) const { return level > holders.rbegin()->first; }
   };
@@ -60,14 +60,14 @@ private:
   const StateDiagram &diagram;
   SimpleMdd sets;
   uint32_t depth, queries = 0;
-  bool seesError = false;                            ///< ERROR counts as a state, which no set of ours has.
+  bool seesError = false; ///< True if ERROR counts as a successor. The given set never contains it.
   std::vector<std::pair<uint32_t, uint32_t>> places; ///< The level of each component, and its position there.
   std::vector<std::vector<Tuple>> tuples;
   std::vector<std::map<Tuple, uint32_t>> values;
   std::vector<Rule> rules;
-  std::vector<std::vector<uint32_t>> rulesFrom; ///< Those whose first level it is.
+  std::vector<std::vector<uint32_t>> rulesFrom; ///< The rules by the first level that takes part in them.
   llvm::DenseMap<std::tuple<uint32_t, uint32_t, uint32_t>, Successors> known;
-  Set all = None, quiet = None; ///< The given states, and those of them in which low rules may fire.
+  Set all = None, quiet = None; ///< The given states, and those of them in which rules of low priority may fire.
 };
 
 } // namespace
@@ -76,7 +76,7 @@ private:
 // Reading
 //===----------------------------------------------------------------------===//
 
-/// Returns false if the diagram is not one of this network.
+/// Converts the diagram to the set `all`. Returns false if it does not match the network.
 bool DiagramCertifier::read() {
   places.assign(network.components.size(), {depth, 0});
   tuples.resize(depth);
@@ -176,7 +176,7 @@ DiagramCertifier::Successors DiagramCertifier::successors(uint32_t rule, uint32_
   return entry->second;
 }
 
-/// The states that the rule leads to from the set.
+/// Returns the image of the set under a rule.
 SimpleMdd::Set DiagramCertifier::after(uint32_t rule, uint32_t level, Set set) {
   if (set == None || rules[rule].endsAbove(level))
     return set;
@@ -189,7 +189,7 @@ SimpleMdd::Set DiagramCertifier::after(uint32_t rule, uint32_t level, Set set) {
   });
 }
 
-/// The states of `within` from which the rule leads into the set.
+/// Returns the states of `within` from which the rule leads into the set.
 SimpleMdd::Set DiagramCertifier::before(uint32_t rule, uint32_t level, Set set, Set within) {
   if (set == None || within == None || rules[rule].endsAbove(level))
     return sets.intersect(set, within);
@@ -203,7 +203,7 @@ SimpleMdd::Set DiagramCertifier::before(uint32_t rule, uint32_t level, Set set, 
   });
 }
 
-/// The states of the set in which somebody refuses the rule.
+/// Returns the states of the set in which some component blocks the rule.
 SimpleMdd::Set DiagramCertifier::blocked(uint32_t rule, uint32_t level, Set set) {
   if (set == None || rules[rule].endsAbove(level))
     return None;
@@ -214,7 +214,7 @@ SimpleMdd::Set DiagramCertifier::blocked(uint32_t rule, uint32_t level, Set set)
   });
 }
 
-/// The states of the set in which all these rules are refused.
+/// Returns the states of the set in which all selected rules are blocked.
 SimpleMdd::Set DiagramCertifier::stuck(Set set, llvm::function_ref<bool(const Rule &)> isMeant) {
   uint32_t query = ++queries;
   auto visit = [&](auto &self, uint32_t level, Set node) -> Set {
@@ -229,7 +229,8 @@ SimpleMdd::Set DiagramCertifier::stuck(Set set, llvm::function_ref<bool(const Ru
   return visit(visit, 0, set);
 }
 
-/// Adds one image under each rule in turn. Low rules fire from `calm`, and backward the others fire from `within`.
+/// Extends the set by one image under each rule in turn. Rules of low priority fire only from `calm`. In a backward
+/// sweep, the other rules fire only from `within`.
 SimpleMdd::Set DiagramCertifier::sweep(Kind direction, uint32_t level, Set set, Set within, Set calm) {
   if (level == depth)
     return set;
@@ -260,7 +261,7 @@ SimpleMdd::Set DiagramCertifier::closure(Kind direction, Set set, Set within) {
 
 bool DiagramCertifier::mayRest(Set dead) {
   RestRule rest = network.restRule();
-  // Whether in each state one of the components has one of the standings that are given with it.
+  // Whether in each dead state, one of the listed components has one of the standings listed with it (RestRule).
   auto isCovered = [&](llvm::ArrayRef<std::pair<uint32_t, unsigned>> cover) {
     uint32_t query = ++queries;
     auto uncovered = [&](auto &self, uint32_t level, Set node) -> Set {
@@ -297,7 +298,7 @@ bool DiagramCertifier::isInvariant(llvm::ArrayRef<ReplayOutcome> faults) {
                                                        mayRest(stuck(all, [](const Rule &) { return true; })));
 }
 
-/// The states of the set that have a step with one of the labels.
+/// Returns the states of the set that have a step with one of the labels.
 SimpleMdd::Set DiagramCertifier::enabling(Set set, Labels labels) {
   llvm::DenseSet<LabelId> wanted(labels.begin(), labels.end());
   wanted.erase(LabelTable::Tau);
@@ -312,8 +313,8 @@ SimpleMdd::Set DiagramCertifier::enabling(Set set, Labels labels) {
   return found;
 }
 
-/// Whether all terminal sets meet the requirement, in a set that no step leaves and that may be known to be one of
-/// them.
+/// Whether all terminal sets within `closed`, which no step leaves, meet the requirement. `isTerminal` says that
+/// `closed` is itself one terminal set.
 bool DiagramCertifier::isMet(const ProgressRequirement &requirement, Set closed, bool isTerminal) {
   auto avoiding = [&](Set set, Set targets) {
     return isTerminal ? (targets == None ? set : None) : sets.subtract(set, closure(Backward, targets, set));

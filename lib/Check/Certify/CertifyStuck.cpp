@@ -10,21 +10,23 @@ namespace tenon {
 
 namespace {
 
-/// The steps that a thread may count on, among the configurations that can follow the first.
+/// The steps that can unblock a thread, among the configurations reachable from the first. Crashes and spurious wakeups
+/// do not count.
 class WaysOut {
 public:
   WaysOut(ConfigurationGraph &graph, size_t count, const ThreadRoles &threads);
 
-  /// The configurations from which a thread gets on within the bound.
+  /// Returns the configurations from which a thread can make progress within the bound.
   std::vector<bool> freeing(uint32_t thread) const { return reachableNodes(previous, getsOn[thread]); }
-  /// Adds those from which it does so beyond the bound, if `state` is one. A doubt counts for that if `isLenient`. The
-  /// result is false if the budget ends.
+  /// If the thread can make progress beyond the bound from `state`, marks all configurations that reach `state` in
+  /// `isFree`. An undecided case counts as progress if `isLenient`. Returns false if the budget ends.
   bool addBeyondBound(uint32_t thread, uint32_t state, bool isLenient, std::vector<bool> &isFree,
                       const Budget &budget) const;
-  /// The configuration with a cut step that the search has asked about, if the first one lies in a terminal set.
+  /// Returns the configuration at the bound from which the search has looked beyond it: the least one reachable from
+  /// the first configuration.
   std::optional<uint32_t> askedAbout() const;
 
-  std::vector<uint32_t> atBound; ///< These configurations have a step that is cut.
+  std::vector<uint32_t> atBound; ///< The configurations with a step that the bound cuts off.
 
 private:
   ConfigurationGraph &graph;

@@ -16,12 +16,12 @@ public:
   std::optional<bool> allSatisfy();
 
 private:
-  /// A node of `anything` with values of the subformulas. Atom 0 stands before the first step of a violating run.
+  /// A node of `anything` with truth values for the subformulas. Atom 0 comes before the first step of a violating run.
   struct Atom {
     uint32_t node;
     FlatFormula::Values values;
-    Rows next = {}; ///< By letter.
-    /// By state: Unseen, Finished, or the size that `open` had once the pair was put there.
+    Rows next = {}; ///< The successor atoms for each letter.
+    /// The mark of each state with this atom: Unseen, Finished, or its 1-based position on the stack `open`.
     std::vector<uint32_t> marks = {};
   };
   struct Pair {
@@ -44,10 +44,10 @@ private:
   unsigned threadCount;
   llvm::BitVector strong;
   std::map<LabelId, size_t> letters{{LabelTable::Tau, 0}};
-  std::vector<size_t> letterOf;          ///< By action.
-  std::vector<ThreadRoles::Role> roleOf; ///< By action.
+  std::vector<size_t> letterOf; ///< The letter of each action.
+  std::vector<ThreadRoles::Role> roleOf; ///< The role of each action.
   std::vector<Atom> atoms;
-  Rows atomsAt; ///< By node.
+  Rows atomsAt; ///< The atoms of each node.
   uint64_t markCount = 0;
 };
 
@@ -74,7 +74,7 @@ FairRuns::FairRuns(const Network &network, const ThreadRoles &threads, const Fla
     }
 }
 
-/// Makes the tables of an atom when it is first reached. It is false if there is no room.
+/// Builds the tables of an atom when it is first reached. Returns false if memory is short.
 bool FairRuns::prepare(uint32_t number) {
   constexpr uint64_t MaxMarks = uint64_t(1) << 28;
   Atom &atom = atoms[number];
@@ -92,7 +92,7 @@ bool FairRuns::prepare(uint32_t number) {
   return true;
 }
 
-/// A run that ends goes on silently.
+/// Visits the successors of a pair. A state without transitions gets a silent self-loop.
 void FairRuns::forEachStep(Pair from, llvm::function_ref<void(const ThreadRoles::Role &, Pair)> visit) const {
   const Rows &next = atoms[from.atom].next;
   for (const Transition &t : lts.successors(from.state))
@@ -103,8 +103,8 @@ void FairRuns::forEachStep(Pair from, llvm::function_ref<void(const ThreadRoles:
       visit({}, {from.state, atom});
 }
 
-/// Whether a run can stay in a component so that every until arrives, and no thread waits for ever. Each step from a
-/// member leads to a member or to a finished pair.
+/// Whether a run can stay in an SCC so that every until is fulfilled, and no thread waits forever. Each step from a
+/// member must lead to a member or to a finished pair.
 bool FairRuns::hasFairRun(llvm::ArrayRef<Pair> component) {
   if (component.front().atom == 0 || !letsUntilsArrive(component))
     return false;
@@ -137,7 +137,8 @@ bool FairRuns::letsUntilsArrive(llvm::ArrayRef<Pair> component) const {
   return true;
 }
 
-/// The same for any set of pairs. A run that never moves a strong thread ends up where that is unable to move.
+/// Like hasFairRun(), but for any set of pairs and with strong fairness. A run that never moves a strongly fair thread
+/// must end up in states where that thread is disabled.
 bool FairRuns::hasStronglyFairRun(llvm::ArrayRef<Pair> pairs) {
   std::map<std::pair<StateId, uint32_t>, uint32_t> numbers;
   for (Pair pair : pairs)
@@ -152,7 +153,7 @@ bool FairRuns::hasStronglyFairRun(llvm::ArrayRef<Pair> pairs) {
   Rows next(pairs.size());
   forEachInnerStep([&](uint32_t from, const ThreadRoles::Role &, uint32_t to) { next[from].push_back(to); });
   std::vector<uint32_t> component = strongComponents(next);
-  std::map<uint32_t, llvm::BitVector> moves; // It has the components with a cycle.
+  std::map<uint32_t, llvm::BitVector> moves; // The threads that move in each SCC with a cycle.
   forEachInnerStep([&](uint32_t from, const ThreadRoles::Role &role, uint32_t to) {
     if (component[from] == component[to])
       moves[component[from]] |= role.moves;

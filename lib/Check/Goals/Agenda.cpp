@@ -11,7 +11,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Answers later questions. It is replaced when a turn was too short, because it may remember that as a limit.
+/// The checker for later questions. It is replaced after a turn that was too short, since it may have cached the end of
+/// that turn as a limit.
 struct Agenda::Guest {
   explicit Guest(Checker &host) : lowering(host.lowering.sibling(budget)), checker(lowering, host.options) {
     constexpr double SpareMemory = 0.5;
@@ -57,7 +58,8 @@ std::vector<Answer> Agenda::answer(const Entry &entry, Checker &checker) const {
 }
 
 std::vector<Answer> Agenda::answerAll() {
-  // Only a person waits for answers. The controllers that a guest builds would be missing from the report.
+  // Later questions get turns only if a user waits for the answers. They get none in a model with controllers, because
+  // those that a guest builds would be missing from the report.
   std::optional<Budget::Interludes> interludes;
   if (host.options.review && host.lowering.theModel().specs.empty() && !host.options.engines->isOnCluster)
     interludes.emplace(host.lowering.theBudget(), [this](Work work) { interlude(work); });
@@ -117,7 +119,7 @@ void Agenda::interlude(Work work) {
   notifyOfDelay();
 }
 
-/// The first of those whose next turn is the shortest.
+/// Returns the first unanswered later question among those whose next turn is the shortest, or null.
 Agenda::Entry *Agenda::nextGuest() {
   Entry *best = nullptr;
   for (Entry &entry : drop_begin(entries, present + 1))
@@ -126,7 +128,8 @@ Agenda::Entry *Agenda::nextGuest() {
   return best;
 }
 
-/// An invariant that fails only by ERROR is left to the safety of the default checks.
+/// Whether an answer is a violation of its own goal. An invariant that fails only by a run to ERROR does not count,
+/// since the default safety check reports that.
 static bool showsOwnFault(const Answer &answer) {
   return answer.verdict == Verdict::Violated &&
          (answer.kind != CheckKind::Invariant || (answer.counterexample && answer.counterexample->condition));
@@ -142,7 +145,7 @@ void Agenda::giveTurn(Entry &entry, Work allowance) {
   guest->spent = 0;
   guest->allowance = allowance;
 
-  // The host may wait in one of its helper threads, whose stack is small.
+  // The host may be paused in a helper thread with a small stack, so run the guest on a large one.
   std::vector<Answer> answers;
   auto ask = [&] { answers = answer(entry, guest->checker); };
   if (!threadWithLargeStack(ask))
@@ -159,7 +162,7 @@ void Agenda::giveTurn(Entry &entry, Work allowance) {
   diagnostics.takeSince(mark);
   guest.reset();
   entry.turn = limit == Budget::Limit::States ? Growth * allowance : NoTurn;
-  // Only the run or the review was cut short.
+  // The verdict is known, and only building the run or the review was cut short. Repeat without a work limit.
   if (isDecided)
     giveTurn(entry, NoTurn);
 }
@@ -175,7 +178,8 @@ void Agenda::keep(Entry &entry, std::vector<Answer> answers) {
   hasNewAnswers = true;
 }
 
-/// The listener has heard the parts that were answered before, and these take the place of the present answers.
+/// Stores the answers to the current question. Parts that a guest has already answered replace their counterparts in
+/// `answers`, and are not sent to the listener again.
 void Agenda::keepWithParts(std::vector<Answer> answers) {
   std::vector<Answer> unheard;
   ArrayRef<Entry> parts = ArrayRef(entries).drop_front(present + 1).take_while(std::mem_fn(&Entry::isPart));

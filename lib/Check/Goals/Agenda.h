@@ -63,7 +63,9 @@ private:
   Checker::Listener listener;
   std::vector<Entry> entries;
   llvm::StringMap<std::vector<size_t>> bySystem;
+  /// The index of the current question in `entries`.
   size_t present = 0;
+  /// The later questions that the current search answers too.
   std::vector<const Question *> watched;
   std::unique_ptr<Guest> guest;
   Work hostWork = 0, guestWork = 0;

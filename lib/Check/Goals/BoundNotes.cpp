@@ -8,12 +8,12 @@ using namespace llvm;
 namespace tenon {
 
 namespace {
-/// By system, the verdict on "the bound leaves no step out".
+/// Caches for each system the verdict on the claim that its bound cuts off no step.
 struct BoundVerdicts : StringMap<Verdict> {};
 } // namespace
 
-/// Only the searches of single states meet the bound on their way. For the other methods, a search finds that out,
-/// which nearly always ends after a few states.
+/// Returns Holds if the system's bound never cuts off a step. Only explicit-state searches learn that as a side effect.
+/// The other methods need this extra search, which nearly always ends after a few states.
 static Verdict isNeverMet(const SystemModel &system, Work spent, Lowering &lowering, const CheckOptions &options) {
   Verdict &known = lowering.memo<BoundVerdicts>().try_emplace(system.name, Verdict::Unknown).first->second;
   if (known != Verdict::Unknown)
@@ -30,8 +30,8 @@ static Verdict isNeverMet(const SystemModel &system, Work spent, Lowering &lower
                      .verdict();
 }
 
-/// The system whose steps must all have been seen for this verdict. A comparison fails for lack of a step of the side
-/// that has to follow.
+/// Returns the system whose steps must all have been seen for this verdict, or null. For a violated comparison, that is
+/// the side that lacks a matching step.
 static const SystemModel *searchedWhole(const Answer &result, const Question &question, const Model &model) {
   if (result.vacuous || result.verdict == Verdict::Unknown)
     return nullptr;
@@ -48,7 +48,7 @@ void Checker::noteBound(const Question &question) {
     const SystemModel *system = searchedWhole(result, question, lowering.theModel());
     if (!system || !system->hasBound())
       continue;
-    // These searches leave out the steps that fail, among which is one that would pass both a range and the bound.
+    // These searches omit failing steps, and so would miss a step that exceeds both a range and the bound.
     if ((result.kind == CheckKind::Reachability || result.kind == CheckKind::Race) && result.meetsBound == false)
       result.meetsBound.reset();
     Verdict isIdle = !result.meetsBound || system->name != question.system

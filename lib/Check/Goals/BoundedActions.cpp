@@ -22,7 +22,7 @@ static std::optional<Lts> exploreAlone(const Program &program, Lowering &lowerin
   return expectedToStdOptional(lowerToLts(program, lowering.theModel().labels, limits));
 }
 
-/// Returns the labels on cycles, or nothing if the LTS can end up among states that are neither idle nor END.
+/// Returns the labels on cycles, or nullopt if a terminal SCC has a state that is neither idle nor END.
 static std::optional<DenseSet<LabelId>> recurringUntilIdle(const Lts &lts) {
   Components cycles = findComponents(lts.stateCount(), [&](uint32_t state, size_t i) -> std::optional<uint32_t> {
     ArrayRef<Transition> steps = lts.successors(state);
@@ -60,10 +60,11 @@ static DenseSet<LabelId> boundedActionsOf(const ComponentModel &component, Lower
   if (!recurring)
     return {};
   DenseSet<LabelId> done = transitionLabelsOf(*lts, /*isProperty=*/false), bounded;
-  for (DenseSet<LabelId> *labels : {&done, &*recurring}) // An action in a step with shared variables has become a call.
+  // Add the plain labels, since an action in a step with shared variables has been lowered to a call.
+  for (DenseSet<LabelId> *labels : {&done, &*recurring})
     for (LabelId label : DenseSet<LabelId>(*labels))
       labels->insert(lowering.theModel().labels->plain(label));
-  // In a component that stays active, an action that never happens is more likely a fault than a bound of zero.
+  // If some action of the component recurs, one that never happens is probably a bug, so it does not count as bounded.
   bool staysActive = any_of(component.alphabet, [&](LabelId label) { return recurring->contains(label); });
   for (LabelId label : component.alphabet)
     if (!recurring->contains(label) && (done.contains(label) || !staysActive))

@@ -12,7 +12,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// In a game END and idle states are deadlocks like any other.
+/// Removes the END and idle marks from an LTS, since a game treats such states as ordinary deadlocks.
 static LtsRef withoutRest(const LtsRef &lts) {
   if (!lts->end() && !lts->hasIdle())
     return lts;
@@ -21,8 +21,9 @@ static LtsRef withoutRest(const LtsRef &lts) {
   return std::make_shared<const Lts>(builder.build(lts->name()));
 }
 
-/// The controller with a move to ERROR wherever it refuses what it may not. Where it waits for nothing but
-/// disturbances, it may refuse nothing. Where it does nothing, it offers `rest`, if the alphabet has that.
+/// Returns the controller with a transition to ERROR for each action that it blocks but must allow. In a state that
+/// waits only for disturbances, it must allow every action. A state without transitions gets a self-loop on `rest`, if
+/// the alphabet has that label.
 static LtsRef answerableController(const Lts &controller, const ControlProblem &problem, const Alphabet &alphabet,
                                    LabelId rest) {
   const Alphabet &own = controller.alphabet();
@@ -33,7 +34,7 @@ static LtsRef answerableController(const Lts &controller, const ControlProblem &
   for (Action action = 1; action <= own.size(); ++action)
     images[action] = *alphabet.find(own.label(action));
   std::optional<Action> resting = alphabet.find(rest);
-  // Silent steps are something to wait for, and the controller does not show them.
+  // If the plant has silent steps, the controller may be waiting for one, although its transitions do not show them.
   bool hasTau = any_of(problem.plant.components, [](const Component &c) { return c.lts->hasTau(); });
   std::vector<size_t> rowStart{0};
   std::vector<Transition> transitions;
@@ -55,7 +56,7 @@ static LtsRef answerableController(const Lts &controller, const ControlProblem &
                                                           std::move(transitions), std::nullopt, LtsBuilder::Keep::All));
 }
 
-/// A process that allows `rest` only right after one of the marked actions, of which it is one.
+/// Returns a process that allows `rest` only directly after a marked action. `marked` includes `rest` itself.
 static LtsRef restWhenMarked(const Alphabet &alphabet, ArrayRef<LabelId> marked, LabelId rest) {
   LtsBuilder builder(alphabet.table());
   builder.reserveStates(2);
@@ -65,8 +66,8 @@ static LtsRef restWhenMarked(const Alphabet &alphabet, ArrayRef<LabelId> marked,
   return std::make_shared<const Lts>(builder.build("marked"));
 }
 
-/// Whether a cycle of a loop without ERROR, whose last components are the fluents, avoids a goal that it owes. Nullopt
-/// if the budget ends.
+/// Whether the closed loop of plant and controller has a cycle that misses a required goal. The loop must be free of
+/// ERROR, and its last components must be the fluents. Returns nullopt if the budget ends.
 static std::optional<bool> hasLosingCycle(const Network &loop, const ControlProblem &problem, const Budget &budget) {
   LazyProduct product(loop, budget);
   std::vector<std::vector<Transition>> rows(1);
@@ -100,8 +101,8 @@ static std::optional<bool> hasLosingCycle(const Network &loop, const ControlProb
          any_of(problem.liveness, [&](const StateCondition &goal) { return canAvoid(where(goal), assumed); });
 }
 
-/// The same for a loop without the fluents, by the search for formulas. The automaton of a formula is exponential in
-/// its fluents and conditions, so that only serves for few, and for small games.
+/// Whether a run of the closed loop, given without the fluents, violates the goal. Uses the LTL search only for a small
+/// game with few fluents and conditions, since the automaton is exponential in those. Otherwise uses hasLosingCycle().
 static std::optional<bool> missesGoal(Network loop, const ControlTask &task, unsigned jobs, const Budget &budget) {
   constexpr size_t MaxFormulaParts = 12, MaxFormulaStates = 200'000;
   const ControlProblem &problem = task.problem;
@@ -133,7 +134,7 @@ std::string flawOfController(const ControlTask &task, const Lts &controller, uns
   loop.components.resize(loop.components.size() - problem.fluents.size());
   for (Component &component : loop.components)
     component.lts = withoutRest(component.lts);
-  // A run that may end goes on with an action that no model can name.
+  // Extend each run that may end with an action that no model can name.
   LabelId rest = loop.table->intern("<rest>");
   ProgressRequirement marked{false, {}, task.spec.marking.labels};
   if (problem.mayEndMarked) {
@@ -144,11 +145,11 @@ std::string flawOfController(const ControlTask &task, const Lts &controller, uns
   loop.components.push_back(
       {controller.name(), answerableController(controller, problem, Alphabet(loop.table, labels), rest)});
 
-  // The solver has been through these states one by one, so the direct search fits as well.
+  // The game solver has enumerated these states, so the direct search can handle them too.
 
   auto unfinished = [&](Budget::Limit limit) { return limit == Budget::Limit::None ? "" : budget.describe(limit); };
   if (problem.marking) {
-    // A deadlock is a terminal set too.
+    // The progress search also finds deadlocks, since they are terminal sets.
     ProgressSearch search = searchProgress(loop, marked, budget, {.jobs = jobs});
     return search.reachesError    ? Unsafe
            : !search.sets.empty() ? "the plant can lose its way to the marked states"

@@ -41,7 +41,7 @@ static void reportNothingToCheck(DiagnosticEngine &diagnostics) {
 
 namespace {
 
-/// This is collectUses() for process bodies: `PP;R` runs a composite.
+/// Adds the names of the definitions that a process body calls in sequence, such as the composite `PP` in `PP;R`.
 void collectCalls(const BodyModel *body, StringSet<> &used) {
   if (!body)
     return;
@@ -84,11 +84,11 @@ std::vector<std::optional<DefinitionRef>> Checker::targets() const {
   for (const CompositeModel &composite : model.composites) {
     StringSet<> own;
     collectUses(*composite.body, own);
-    own.erase(composite.name.text); // A recursive composite does not make itself a part.
+    own.erase(composite.name.text); // A composite that uses only itself is still a target.
     for (const auto &name : own)
       used.insert(name.getKey());
   }
-  // A controller has a verdict of its own, and a game or a goal is not meant to be free of ERROR.
+  // Skip controllers, which have their own verdict, and games and safety goals, which need not be free of ERROR.
   for (const CompositeModel &composite : model.composites)
     if (composite.control != ControlKind::None && any_of(model.composites, std::mem_fn(&CompositeModel::hasVerdict)))
       used.insert(composite.name.text);
@@ -101,13 +101,13 @@ std::vector<std::optional<DefinitionRef>> Checker::targets() const {
   for (const DefinitionRef &definition : model.definitions)
     if (definition.kind == DefinitionKind::Composite && !used.contains(model.definitionName(definition)))
       chosen.emplace_back(definition);
-  if (chosen.empty() && model.specs.empty()) // Processes run all the composites in sequence.
+  if (chosen.empty() && model.specs.empty()) // Every composite is called by some process, so check DEFAULT.
     return {std::nullopt};
   return chosen;
 }
 
-/// Lowers the parts of the system that the first goal will need anyway, and returns where their components are
-/// declared. There are none after an error, so that those of all components are found.
+/// Lowers the components of the first goal's system, which will be needed anyway, and returns the positions of their
+/// declarations. Returns an empty set after an error, so that the caller reports the errors of all components.
 static DenseSet<const char *> componentsOfFirstGoal(Lowering &lowering) {
   const Model &model = lowering.theModel();
   const SystemModel *system = model.goals.empty() ? nullptr : model.findSystem(systemOf(model.goals.front()));
@@ -118,7 +118,8 @@ static DenseSet<const char *> componentsOfFirstGoal(Lowering &lowering) {
   return places;
 }
 
-/// So that errors in definitions that no target needs are found too. LTSA and MTSA compile only what the target needs.
+/// Lowers all definitions, to find errors even in those that no target needs. Returns false after an error. Does
+/// nothing for LTSA and MTSA models, since those tools compile only what the target needs.
 bool Checker::compileEverything() {
   Activity activity("translating", &lowering.theDiagnostics().sourceManager());
   if (compiles || lowering.language().ltsa || !lowering.theModel().specs.empty())
@@ -128,8 +129,9 @@ bool Checker::compileEverything() {
   StringSet<> used;
   for (const CompositeModel &composite : model.composites)
     collectUses(*composite.body, used);
-  // The outermost composites come first, because they spare us those that are nested in them. One with an error spares
-  // us nothing, and taking every level of a nest apart needs cubic time, so only a few are searched for more errors.
+  // Lower the outermost composites first, since that covers the ones nested in them. After an error it does not, and
+  // lowering every level of nesting takes cubic time. So only a few nested composites are then searched for more
+  // errors.
   int retries = 20;
   for (bool isUsed : {false, true})
     for (const DefinitionRef &definition : model.definitions)
@@ -148,7 +150,7 @@ bool Checker::compileEverything() {
 Lowered<Network> Checker::networkOf(std::optional<DefinitionRef> definition) {
   if (!definition)
     return lowering.defaultNetwork();
-  // LTSA looks at the components of a property that is itself the target, and finds nothing.
+  // If the target is itself a property, LTSA checks only its components, and so ignores the modifier.
   if (definition->kind == DefinitionKind::Composite && !lowering.language().ltsa &&
       lowering.theModel().composites[definition->index].modifiers.property) {
     LoweredLts whole = lowering.lts(*definition);
@@ -159,13 +161,13 @@ Lowered<Network> Checker::networkOf(std::optional<DefinitionRef> definition) {
   return lowering.network(*definition);
 }
 
-/// The property runs beside the system and first in order, so that a violation is its own where several fail at once.
-/// Those of its labels that the system hides, or does not have, never occur.
+/// Returns the network with the question's property added as the first component, so that the property is blamed if
+/// several components fail at once. Labels of the property that the system hides or lacks never occur.
 Lowered<Network> Checker::watchedNetwork(const Question &question, std::optional<DefinitionRef> definition) {
   Lowered<Network> network = networkOf(definition);
   if (!network || question.property.empty())
     return network;
-  // A step to ERROR keeps those of lower priority from happening, so it is taken out only of the product.
+  // A step to ERROR preempts steps of lower priority, so compose the network before blockFailures() removes such steps.
   if (network->priority && isTarget(question.property) &&
       any_of(network->components, [](const Component &c) { return c.lts->hasError(); })) {
     Expected<Lts> whole = compose(*network, lowering.theBudget(), nullptr, options.jobs);
@@ -175,7 +177,8 @@ Lowered<Network> Checker::watchedNetwork(const Question &question, std::optional
   }
   DefinitionRef property = *lowering.theModel().findDefinition(question.property);
   LoweredLts monitor = lowering.property(property, *network);
-  // A deterministic property blocks nothing and does nothing by itself. Any other could change what priority allows.
+  // A deterministic property neither blocks nor moves by itself. Any other could change what priority allows, so the
+  // system is composed first.
   if (monitor && network->priority && !monitor->isDeterministic()) {
     LoweredLts whole = lowering.lts(*definition);
     monitor = whole ? lowering.property(property, network.emplace(networkOfOne(whole))) : whole;
@@ -212,7 +215,7 @@ std::string Checker::limitReason(const Task &task, const Finding &finding) const
   if (finding.limit == Budget::Limit::Cancelled || finding.engine != question.method.engine ||
       options.engines->isOnCluster)
     return reason;
-  // The method of a goal overrides the option.
+  // A goal's `using` overrides --method, so the advice must name the right one.
   bool isNamedByGoal = question.goal && question.method.isBinding;
   return reason +
          (isNamedByGoal ? ", the goal may need less without `using`" : optionAdvice(", --method=auto may need less"));
@@ -222,7 +225,7 @@ void Checker::credit(Answer &result, const Finding &finding) const {
   result.answeredBy = finding.engine;
   bool readsNetworks = finding.engine && finding.engine->input == Engine::Input::Network;
   result.networkEngine = readsNetworks ? finding.engine->name.str() : "";
-  // The engines that read only programs are one method together, which has a name only if it was asked for.
+  // The engines that read only programs count as one method, which is named only if the user asked for it.
   if (finding.engine && finding.engine->input != Engine::Input::Programs)
     result.method = options.engines->labelOf(*finding.engine);
   append_range(result.notes, finding.notes);
@@ -267,7 +270,7 @@ void Checker::certifyInSource(Answer &result, const Question &question) const {
   case CheckKind::Ltl:
   case CheckKind::Stuck:
   case CheckKind::Repair:
-    return; // These have been to the source already.
+    return; // These kinds were checked against the source when they were decided.
   default:
     result.isAfterTranslation = model.hasData(question.system) || model.hasData(question.property);
   }
@@ -296,7 +299,7 @@ Answer Checker::safetyResult(const Task &task, const Finding &whole, bool isDead
       result.reason = limitReason(task, finding);
     } else {
       result.verdict = Verdict::Holds;
-      // Where nothing can fail, a search ends at the first deadlock.
+      // If no component has ERROR, the search ends at the first deadlock, so its counts belong to the deadlock check.
       result.hasCountsOfOtherGoal =
           search->deadlock && none_of(network.components, [](const Component &c) { return c.lts->hasError(); });
       result.components = finding.components;
@@ -329,7 +332,7 @@ Answer Checker::safetyResult(const Task &task, const Finding &whole, bool isDead
   return result;
 }
 
-/// What no goal of the source asks is about the definition of its system.
+/// Returns the location of a goal. A question without a goal in the source gets that of its system's definition.
 static SourcePlace placeOfGoal(SMRange goal, StringRef system, Lowering &lowering) {
   SourcePlace place{goal};
   for (const ast::Definition *definition : lowering.theModel().source.definitions)
@@ -497,7 +500,7 @@ std::vector<Answer> Checker::answerAllParts(const Question &question, std::optio
           all.emplace_back(std::move(result)).isDefaultProperty = true;
     return all;
   }
-  // `check S expect violated;` wants any one of its parts to fail, so the first answers for all.
+  // `check S expect violated;` is met if any of its parts is violated, so the goal's first part answers all of them.
   for (const Goal *part : lowering.theModel().goalsAbout(question.system)) {
     if (part->range.Start != question.goal->range.Start || question.goal->kind != Goal::Kind::ErrorFree ||
         !isAsked(*part, lowering))
@@ -518,7 +521,7 @@ std::vector<Answer> Checker::answer(const Question &question, std::optional<Defi
     return {};
   if (refuseMisspeltMessages(question, lowering))
     return {};
-  // The warnings come first, because the slip that they name may be why the search uses up the budget.
+  // Warn before the search, because the mistake that a warning names may be why the search exhausts the budget.
   if (options.review && question.isAboutClosedSystem())
     review->warnAbout(question.system);
   watch = {};
@@ -567,16 +570,17 @@ CheckKind Checker::kindOf(const Question &question) const {
                                                                                           : CheckKind::Progress;
 }
 
-/// Why a system cannot be a side of a comparison. That is about transition systems, which have no acceptance.
+/// Returns why a system cannot be a side of a comparison, or an empty string. Comparisons work on transition systems,
+/// so they ignore acceptance.
 static std::string whyNotCompared(const SystemModel &side, Lowering &lowering) {
   constexpr FeatureSet Compared = FeaturesOfParts | FeatureSet{Feature::Initially, Feature::Bound, Feature::Acceptance};
   std::string why = whyDeclined(featuresOf(side), Compared);
-  if (why.empty()) // Those beside it could change what it sees.
+  if (why.empty()) // Other components could change what this side observes.
     why = whyPeeksOutside(side, lowering.theModel());
   return why.empty() ? whyUnbounded(side, lowering) : why;
 }
 
-/// The name of the only method for a kind of goal. It is empty if several engines can answer that kind.
+/// Returns the name of the only method for a kind of goal, or an empty string if several engines can answer it.
 static StringRef ownMethodOf(CheckKind kind) {
   if (kind == CheckKind::Refinement || kind == CheckKind::Simulation)
     return DirectMethod;
@@ -619,7 +623,7 @@ void Checker::dispatch(const Question &question, std::optional<DefinitionRef> de
   if (kind == CheckKind::Refinement)
     return checkRefines(question);
   if (kind == CheckKind::Simulation) {
-    // Silent steps, and actions that the system does not have, are not its concern, as in `refines`.
+    // As in `refines`, ignore silent steps and the actions outside the alphabet of the simulating system.
     if (std::optional<Answer> result = checkSimulation({lowering, question.property}, {lowering, question.system},
                                                        {/*weak=*/true, /*ignoreForeign=*/true}, options.certify)) {
       result->property = question.property;
@@ -637,7 +641,7 @@ void Checker::dispatch(const Question &question, std::optional<DefinitionRef> de
   checkLivenessGoal(question, definition);
 }
 
-/// Shows the reviewer a safety formula that was decided without a search of its system.
+/// Passes to the reviewer a safety formula that was decided without a search of its system.
 static void reviewUnsearched(Answer &result, const Question &asked, Reviewer &review, Lowering &lowering) {
   Lowered<Network> network = lowering.networkNamed(asked.system);
   if (!network)
@@ -667,7 +671,7 @@ void Checker::checkFromSource(const Question &question, std::optional<Definition
     lowering.theDiagnostics().error(question.range(), toString(finding.takeError()));
     return;
   }
-  // No method of this kind takes all the goals that `check S;` stands for.
+  // A part of `check S;` falls back to `auto`, because no engine that reads the source handles all of its parts.
   if (!finding && question.method.isBinding && !(question.goal && question.goal->isPart))
     return addUnknown(question, kind, "", engine->refusal(finding.takeError()));
   if (!finding)
@@ -717,7 +721,8 @@ void Checker::fallBack(Question question, std::optional<DefinitionRef> definitio
     results.front().notes.push_back(std::move(why));
 }
 
-/// Sets Task::followsFrom for the plain question about ERROR or a property. The many checks within a repair go without.
+/// Sets Task::followsFrom if the task asks about ERROR or a property of the unmodified system. Skips unreviewed checks,
+/// such as the many within a repair.
 static void noteAsWritten(Task &task, const CheckOptions &options) {
   const Question &question = *task.question;
   bool isPlain = !question.aim || question.aim == Goal::Kind::ErrorFree || question.aim == Goal::Kind::Satisfies;
@@ -740,7 +745,8 @@ void Checker::checkSafetyGoal(const Question &question, std::optional<Definition
     network = isDeadlock ? networkOf(definition) : watchedNetwork(question, definition);
   if (!network && !programs) {
     const LoweringFailure &failure = programs.failure().isLimit() ? programs.failure() : network.failure();
-    // A goal is written once, and must still be answered when its components have grown.
+    // Fall back, so that a goal that names its method is still answered when its components have grown too large for
+    // it.
     if (question.goal && question.method.isBinding && failure.hasTooManyStates())
       return fallBack(question, definition, question.method.engine->refusal(createStringError(failure.reason)));
     return addLimit(question, failure);
@@ -772,7 +778,7 @@ void Checker::checkDefaults(const Question &question, std::optional<DefinitionRe
         definition->kind == DefinitionKind::Composite ? model.composites[definition->index].name.range : SMRange();
     lowering.theDiagnostics().error(where, "'" + question.system + "' is composed of nothing");
   };
-  // DEFAULT leaves out the components of the library that nobody calls, and there may be no others.
+  // DEFAULT omits the library components that nobody calls, so it may be empty.
   if (const SystemModel *system = definition ? nullptr : model.findSystem(question.system);
       system && system->leaves.empty())
     return reportEmpty();
@@ -800,7 +806,7 @@ void Checker::checkDefaults(const Question &question, std::optional<DefinitionRe
       result.reason = "the search ended at the first finding, as LTSA's does";
     }
     add(question, std::move(result));
-    finding.notes.clear(); // They are the search's, which both share.
+    finding.notes.clear(); // Both results come from one search, so show its notes only once.
   }
   results.back().seconds = 0;
   if (model.hasData(question.system))

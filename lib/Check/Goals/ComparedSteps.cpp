@@ -19,10 +19,10 @@ namespace tenon {
 namespace {
 struct NamesOfSide : ValueNames {
   const ChannelNames *channels;
-  SetVector<LabelId> actions = {}; ///< The labels that have no arguments or message behind them.
+  SetVector<LabelId> actions = {}; ///< The labels that are not followed by arguments or a message.
 
   bool has(LabelId label) const { return signatures.contains(label) || actions.contains(label); }
-  /// Whether the label names a message of this side that fails before it has its values, as `c.undefined` does.
+  /// Whether the label names a message of this side that fails before its values are computed, such as `c.undefined`.
   bool isFailure(LabelId label) const {
     std::optional<ChannelNames::Suffix> suffix = channels->suffixOf(label);
     return suffix && suffix->isFailure();
@@ -43,7 +43,8 @@ static bool isVisible(LabelId rule, const ProgramSystem &programs) {
   return rule != LabelTable::Tau && programs.visible(rule) != LabelTable::Tau;
 }
 
-/// The actions that a system does without arguments. A partner that only joins a step with arguments does not count.
+/// Returns the actions that a system does without arguments. A component that only synchronizes with another's step
+/// with arguments does not count.
 static DenseSet<LabelId> bareActionsOf(const ProgramSystem &programs) {
   DenseMap<LabelId, const Program *> ownerOfRule;
   for (const Program &program : programs.components)
@@ -88,8 +89,8 @@ static bool isWholeNumber(DataType type) {
   return type.is(DataType::Kind::Int) || type.is(DataType::Kind::Range) || type.is(DataType::Kind::Bits);
 }
 
-/// Whether equal labels mean equal values, and a specification on the right takes each label of the left for a value.
-/// Neither is so for a real number, whose point looks like that between two values.
+/// Whether equal labels mean equal values, and a specification on the right recognizes each label of the left as a
+/// value. Neither holds for reals, since a decimal point looks like the dot between two values.
 static bool areSpelledAlike(DataType left, DataType right, ComparisonKind kind) {
   if (left.isEnum() && right.isEnum())
     return kind != ComparisonKind::Specification ||
@@ -98,7 +99,7 @@ static bool areSpelledAlike(DataType left, DataType right, ComparisonKind kind) 
          (left == right && none_of(left.scalars(), [](DataType type) { return type.is(DataType::Kind::Real); }));
 }
 
-/// The first name for which a signature of the left side and one of the right fail the test.
+/// Returns the first name that has a signature on the left and one on the right that fail `areAlike`.
 static std::optional<LabelId>
 findNameSpelledUnlike(const ValueNames &left, const ValueNames &right,
                       function_ref<bool(const LabelSignature &, const LabelSignature &)> areAlike) {
@@ -109,8 +110,8 @@ findNameSpelledUnlike(const ValueNames &left, const ValueNames &right,
   return std::nullopt;
 }
 
-/// The label of a set, for example, has a flag for each value of its own type. So beside another type, not even a
-/// difference between two labels means anything.
+/// Whether two signatures have the same container types. The label of a set, for example, has one flag for each value
+/// of its element type. So if the types differ, even a difference between two labels proves nothing.
 static bool haveSameContainers(const LabelSignature &one, const LabelSignature &other) {
   auto areSame = [](DataType a, DataType b) { return a == b || !(hasOtherSpelling(a) || hasOtherSpelling(b)); };
   return (none_of(one, hasOtherSpelling) && none_of(other, hasOtherSpelling)) ||
@@ -128,7 +129,7 @@ static bool isTruthValue(const PathPart &part) {
   return part.text() == "true" || part.text() == "false";
 }
 
-/// Whether the parts behind a name are one value of a signature.
+/// Whether the label parts after a name spell exactly one value of the signature.
 static bool spellValue(LabelPath parts, const LabelSignature &signature) {
   return std::ranges::equal(parts, scalarsIn(signature), [](const PathPart &part, DataType type) {
     return type.isEnum()                 ? type.find(part.text()).has_value()
@@ -137,7 +138,8 @@ static bool spellValue(LabelPath parts, const LabelSignature &signature) {
   });
 }
 
-/// Whether the parts behind a name may be meant as values. A word may be where the signature has an enumeration.
+/// Whether the label parts after a name look like values. A word counts only where the signature has an enumeration,
+/// and must be a member of it unless `takesAnyWord`.
 static bool resembleValues(LabelPath parts, const LabelSignature &signature, bool takesAnyWord) {
   std::vector<DataType> scalars = scalarsIn(signature);
   for (auto [i, part] : enumerate(parts))
@@ -147,8 +149,8 @@ static bool resembleValues(LabelPath parts, const LabelSignature &signature, boo
   return true;
 }
 
-/// Looks for a label that only one side has, and that resembles a value of a name of the other side without being one.
-/// A label that has values behind it in turn is never one.
+/// Describes a label that only `side` has, and that resembles a value of one of the other side's names without being
+/// one. A label that is itself followed by values is never such a value. Returns an empty string if there is none.
 static std::string whyLabelIsNoValue(const NamesOfSide &side, const NamesOfSide &other, const LabelTable &labels) {
   for (LabelId label : side.all()) {
     bool isPlain = !side.signatures.contains(label);
@@ -181,7 +183,8 @@ static std::string whyValuesMayBeMissed(const NamesOfSide &left, const NamesOfSi
 // The steps whose labels change
 //===----------------------------------------------------------------------===//
 
-/// The names of steps behind which a side has values. Its other labels that begin with such a name go to `unrelated`.
+/// Returns the names that are followed by values on this side. Adds its other labels that begin with a step's name to
+/// `unrelated`.
 static DenseSet<LabelId> namesWithValues(const NamesOfSide &side, const NamesOfSide &other, const LabelTable &labels,
                                          DenseSet<LabelId> &unrelated) {
   DenseSet<LabelId> names;

@@ -15,7 +15,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Gives the local processes that the parts of the plant are in, as in `LEVEL_3`; none unless all have names.
+/// Returns a function that maps a state of the plant to the names of its components' local processes, such as
+/// `LEVEL_3`. That function returns nothing unless all of them have names.
 static auto localsOfPlant(const Network &plant, Lowering &lowering) {
   constexpr StateId MaxNamedStates = 10'000;
   std::vector<std::vector<std::string>> names;
@@ -67,7 +68,8 @@ static void reportController(const ControlTask &task, Lowering &lowering, uint64
 
 namespace {
 
-/// Unfolds the beginning of a play. A position that is met again is shown once, under a number.
+/// Unfolds the beginning of a play into a tree. A position that is reached repeatedly is shown once, and then referred
+/// to by a number.
 class PlayUnfolder {
 public:
   PlayUnfolder(const CounterStrategy &play, const ControlProblem &problem)
@@ -154,7 +156,7 @@ static Answer openControlQuestion(const CompositeModel &composite) {
   return result;
 }
 
-/// Why a solution is no answer; empty if it is certified.
+/// Certifies a solution. Returns why it cannot be trusted, or an empty string if it is certified.
 static std::string doubtAbout(const ControlTask &task, unsigned jobs, const Budget &budget) {
   const Synthesis &solution = *task.solution;
   if (solution.controller) {

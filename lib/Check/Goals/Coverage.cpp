@@ -43,7 +43,7 @@ public:
 private:
   void listDefinitions(const SystemModel &system);
   void skip(StringRef definition);
-  /// Returns why it has not seen all states, or nothing if it has or need not.
+  /// Returns why the search is incomplete. Empty if it has seen all states, or if no gaps remain.
   std::string search(const SystemModel &system, const Network *prioritized);
   void note(const reference::Step &step);
   std::vector<Coverage::Gap> gaps() const;
@@ -67,7 +67,8 @@ std::optional<SystemModel> sourceLeavesOf(StringRef name, Lowering &lowering) {
              : flattenToProcesses(name, model, lowering.theEvaluator());
 }
 
-/// The processes in a definition may run in ways that the search does not see.
+/// Excludes a definition and the processes in it from the report, because they may run in ways that the search does not
+/// see.
 void CoverageSearch::skip(StringRef definition) {
   if (!skipped.insert(definition).second || !model.findComposite(definition))
     return;
@@ -170,7 +171,8 @@ std::vector<Coverage::Gap> CoverageSearch::gaps() const {
 }
 
 Coverage CoverageSearch::finish() {
-  // A process that another one runs in sequence is a part of that one's states, which do not tell where it is written.
+  // Skip each process that another one runs in sequence. Its states are merged into the caller's, and have no source
+  // positions.
   for (size_t before = SIZE_MAX; std::exchange(before, skipped.size()) != skipped.size();)
     for (const ast::Definition *definition : model.source.definitions) {
       const auto *process = dyn_cast<ast::ProcessDefinition>(definition);

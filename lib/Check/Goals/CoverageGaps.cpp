@@ -98,7 +98,7 @@ std::vector<Coverage::Gap> gapsOf(const ast::Definition &definition, const RunPl
   GapFinder finder(definition.name.name, places);
   ArrayRef<ast::LocalProcess> locals;
   if (const auto *component = dyn_cast<ast::ComponentDefinition>(&definition)) {
-    // The declarations of an automaton are no steps.
+    // In a component that is written as an automaton, declarations are not steps, so they cannot be gaps.
     for (const ast::Statement *item : component->items)
       if (component->locals.empty() || !isa<ast::DeclareStatement>(item))
         finder.visit(item);

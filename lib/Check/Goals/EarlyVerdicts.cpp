@@ -11,7 +11,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// A repair replays every step of the counterexample.
+/// Returns how much of a run to store. A repair needs the whole counterexample, since it replays every step.
 Run::Detail Checker::detailFor(const Question &question) const {
   return question.aim == Goal::Kind::Repair ? Run::Detail::Whole : detail;
 }
@@ -29,7 +29,8 @@ void Checker::announceViolation(const Question &question, CheckKind kind, String
   onViolation(known);
 }
 
-/// Whether a run to ERROR violates an invariant too. That is so only if a goal asks for just this invariant.
+/// Whether a run to ERROR also counts as a violation of the invariant. True only if a goal asks for just this
+/// invariant.
 static bool countsErrorAgainstInvariant(const Question &question) {
   return question.goal && question.goal->kind == Goal::Kind::Satisfies && !question.leavesErrorToSafety();
 }
@@ -48,7 +49,7 @@ void Checker::announceFault(const Question &question, bool isDeadlock) const {
 void Checker::setViolationCallback(Task &task) const {
   if (!onViolation || task.question->aim == Goal::Kind::Repair)
     return;
-  // Engines pass copies of the task on, with abstractions and products of the programs.
+  // Engines pass on copies of the task with abstractions or products of the programs. Ignore violations of those.
   task.onViolation = [this, &question = *task.question, programs = task.programs,
                       isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock](const ProgramSystem &violated) {
     if (&violated != programs)

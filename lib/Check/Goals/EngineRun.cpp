@@ -51,7 +51,8 @@ bool EngineRun::spend(Work work, bool canWait) {
   return spent <= allowance && !isDismissed;
 }
 
-/// A worker would wait for ever for a lock that another thread holds while the process is copied.
+/// Forks a worker once all other engines are paused. Otherwise the child could wait forever for a lock that another
+/// thread held during the fork.
 std::unique_ptr<Worker> EngineRun::startWorker(function_ref<std::string()> work) {
   std::unique_lock lock(venue.mutex);
   --venue.working;
@@ -84,14 +85,14 @@ void EngineRun::run(bool canWait) {
         [&](const ErrorInfoBase &error) { hindrance = error.message(); });
   });
   if (result) {
-    result->notes.clear(); // They tell of a technique that the user has not asked about.
+    result->notes.clear(); // The notes describe a technique that the user has not asked about.
     result->network = network;
     result->programs = programs;
   }
   lock.lock();
   --venue.working;
   seconds += sinceResumed.seconds();
-  // What it has found only after its share was used up does not count yet.
+  // A result that was found after the allowance was used up does not count yet.
   state = spent > allowance ? State::Waiting : State::Ended;
   if (hasEnded()) {
     finding = std::move(result);

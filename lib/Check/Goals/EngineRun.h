@@ -61,7 +61,7 @@ private:
   bool spend(Work work, bool canWait);
   std::unique_ptr<Worker> startWorker(llvm::function_ref<std::string()> work);
 
-  Budget outer; ///< Cancelled at the end, which also stops a solver that does not call spend().
+  Budget outer; ///< The parent of the engine's budget. Cancelling it also stops a solver that does not call spend().
   Stopwatch sinceResumed;
   double memoryShare;
   TurnSync &venue;

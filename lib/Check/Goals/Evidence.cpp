@@ -6,7 +6,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Moves what all evidence has into an answer.
+/// Moves the members that all kinds of evidence share into a new answer.
 static Answer takeClaim(Claim &claim, StringRef system, StringRef property) {
   Answer answer;
   answer.system = system;

@@ -64,7 +64,8 @@ bool FormulaExplorer::allowsPasses() {
   return *ignoresOthers;
 }
 
-/// A formula that notices other steps may find a prefix bad only because the part lacks the steps that could follow.
+/// Whether a partial graph has a violation. Returns false for a formula that depends on steps that it does not name,
+/// since a prefix may then look bad only because the part lacks its continuations.
 bool FormulaExplorer::hasViolation(const LiveSystem &part) {
   if (!allowsPasses())
     return false;
@@ -81,14 +82,16 @@ bool FormulaExplorer::hasViolation(const LiveSystem &part) {
 Lowered<LiveSystem> FormulaExplorer::growingGraph() {
   auto isViolated = [this](const LiveSystem &part) { return hasViolation(part); };
   return graphFor(question, view, lowering, options, isViolated, [&](const LiveSystem &reduced) {
-    // With the graph, a formula without conditions may get an `X` for the initial choice, which the passes keep.
+    // Omit the graph if there are no conditions. It could add an `X` for the initial choice, a step that the reductions
+    // keep anyway.
     FormulaOverValues known(formula, reduced.network, view.conditions.empty() ? nullptr : reduced.graph.get(),
                             lowering);
     return dependsOnOtherSteps({known.model, *known.formula}, reduced.network, budget) == false;
   });
 }
 
-/// Without a violation, the part has only the zero vector. Its alphabet still tells which actions the system has.
+/// Searches for a violation on the fly, and returns the part of the graph that contains it. Without a violation, the
+/// part is a single placeholder state, but its alphabet still lists the system's actions.
 Lowered<LiveSystem> FormulaExplorer::searchOnTheFly(const TemporalFormula &asked, RunSearch &search) {
   GraphOptions own = view;
   if (allowsPasses())
@@ -107,7 +110,8 @@ Lowered<LiveSystem> FormulaExplorer::searchOnTheFly(const TemporalFormula &asked
   return graphWithView(question, own, lowering);
 }
 
-/// The review needs the graph if the formula names an action that the system lacks, or if no run counts.
+/// Whether the formula may hold vacuously, because it names an action that the system lacks or the system has no
+/// infinite run. The review then needs the whole graph.
 bool FormulaExplorer::mayBeVacuous(const LiveSystem &part) {
   Alphabet occurring = part.network.visibleAlphabet();
   if (any_of(lowering.channelsOf(question.system).expandChannels(view.labels, occurring),
@@ -123,7 +127,7 @@ bool FormulaExplorer::mayBeVacuous(const LiveSystem &part) {
 }
 
 Lowered<LiveSystem> FormulaExplorer::run() {
-  // So many states cost about as much as the passes.
+  // Building this many states costs about as much as running the reduction passes.
   constexpr uint64_t FewStates = uint64_t(1) << 11;
   const SystemModel &system = *lowering.theModel().findSystem(question.system);
   bool needsGraph = system.hasBound() || view.crashesAreSpurious || any_of(system.leaves, [](const SystemLeaf &leaf) {
@@ -139,7 +143,7 @@ Lowered<LiveSystem> FormulaExplorer::run() {
   if (!part)
     return part;
   if (search.isFound) {
-    // The whole graph has shorter runs, and lets a diagnosis follow them.
+    // Prefer the whole graph if it is small. It has shorter counterexamples, and a diagnosis can follow them in it.
     Lowered<LiveSystem> whole = wholeGraph(opening);
     part->searched = search.statistics;
     return whole ? whole : part;

@@ -14,7 +14,8 @@ FormulaJudge::FormulaJudge(const FormulaOverSteps &over, LivenessSteps &steps, b
   addUntils(negation, seen);
 }
 
-/// Each condition has labels of its own, so it is tracked as it is.
+/// Maps the values of the conditions to the tableau's tracked bits. Each condition has its own labels, and so its own
+/// bit, without negation.
 BitVector FormulaJudge::trackedConditions(const BitVector &conditions) const {
   BitVector tracked(alphabet.trackedCount());
   for (size_t i = 0; i < over.conditions.size(); ++i)
@@ -35,7 +36,8 @@ std::optional<RunAutomaton::StepKind> FormulaJudge::kindOf(Action action) {
   if (isWeak) {
     ThreadRoles::Role role = steps.roleOf(named);
     kind.served = dutiesOf(role.moves);
-    // An eager step hides who else is due. It leaves all duties open but its own, also those that turn up later.
+    // An eager step hides which other threads are enabled. So it leaves the duties of all other threads pending, even
+    // of those that appear later.
     kind.due = named.isEager ? ~dutiesOfUntils : dutiesOf(role.due);
   }
   return hasTooManyDuties() ? std::nullopt : std::optional(kind);
@@ -57,7 +59,7 @@ std::optional<std::vector<RunAutomaton::Move>> FormulaJudge::movesOf(uint32_t fr
   return moves;
 }
 
-/// Gives the highest duties to the untils of a formula.
+/// Assigns a duty bit to each until subformula, from the highest bit down.
 void FormulaJudge::addUntils(LtlId formula, DenseSet<LtlId> &seen) {
   if (pool[formula].isSafety || !seen.insert(formula).second)
     return;

@@ -10,9 +10,9 @@
 
 namespace tenon {
 
-/// Accepts the runs that violate a formula, and with `isWeak` only the weakly fair ones. Each thread and each until
-/// subformula needs one acceptance condition, and the judge gives up if there are more than 64. The arguments must
-/// outlive it.
+/// An automaton that accepts the runs that violate a formula, and with `isWeak` only the weakly fair ones. Each thread
+/// and each until subformula needs one acceptance condition (a *duty*), and the judge gives up if there are more than
+/// 64. The arguments must outlive it.
 class FormulaJudge final : public RunAutomaton {
 public:
   FormulaJudge(const FormulaOverSteps &over, LivenessSteps &steps, bool isWeak, const Budget &budget);

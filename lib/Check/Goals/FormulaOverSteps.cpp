@@ -91,7 +91,8 @@ bool ignoresOtherSteps(const Model &model, const TemporalFormula &formula, const
   glance.inherit(budget);
   glance.limitWork(Schedule().breakEvenWork);
   return all_of(conjunctsOf(formula), [&](const TemporalFormula &conjunct) {
-    // A formula with conditions begins in the initial state, so other steps only repeat what it has just seen.
+    // A formula with conditions first observes the initial state, so unnamed steps only stutter. That cannot matter
+    // without actions or `X`.
     size_t conditions = FormulaOverSteps(model, conjunct).conditions.size();
     if (conditions != 0 && !speaksOfSteps(&conjunct))
       return true;

@@ -17,7 +17,7 @@ public:
 
   /// Returns the abstract label of a step, or tau if the formula does not name the step.
   LabelId labelOf(SeenStep step) const;
-  /// Whether it is a safety formula, whichever steps occur.
+  /// Whether the formula is a safety formula, whichever steps occur.
   bool isSafety() const;
 
   Model model{std::make_shared<LabelTable>()};

@@ -13,7 +13,7 @@ namespace tenon {
 
 namespace {
 
-/// Visits the pairs of a state of a network and the values of the fluents, in portions.
+/// An incremental search of the reachable pairs of a network state and a valuation of the fluents.
 class ValuationSearch {
 public:
   ValuationSearch(const Network &network, const StepAlphabet &steps, const Budget &budget)
@@ -23,7 +23,7 @@ public:
     reach(0, numberOf(steps.initialValues()));
   }
 
-  /// Goes on for about so much work. The result is null unless all pairs have been visited.
+  /// Continues for about this much work. Returns the valuations once all pairs have been visited, and otherwise null.
   std::unique_ptr<FluentValuations> advance(Work work);
 
 private:
@@ -40,7 +40,7 @@ private:
 
   const StepAlphabet &steps;
   LazyProduct product;
-  std::vector<Letter> letters; ///< By action.
+  std::vector<Letter> letters; ///< The letter of each action of the product.
   std::vector<BitVector> valuations;
   DenseMap<BitVector, uint32_t> numbers;
   DenseSet<std::pair<StateId, uint32_t>> seen;
@@ -77,7 +77,8 @@ static std::vector<LabelId> labelsOfLetters(const StepAlphabet &steps) {
   return labels;
 }
 
-/// A network with too many states may be small once all that the formula does not name is hidden.
+/// Returns the valuations that a projection of the network reaches, or null. A large network may become small once the
+/// actions that the formula does not name are hidden.
 static std::unique_ptr<FluentValuations> valuationsOfProjection(const Network &network, const StepAlphabet &steps,
                                                                 Work work, const Budget &budget) {
   if (network.priority || network.observer || network.components.size() < 2)
@@ -91,7 +92,8 @@ static std::unique_ptr<FluentValuations> valuationsOfProjection(const Network &n
   return ValuationSearch(projection.network, steps, budget).advance(work);
 }
 
-/// Calls `translate`. If the combinations are found meanwhile, it ends that call and makes another.
+/// Calls `translate` while searching for the reachable valuations. If the search ends first, aborts that call and makes
+/// another, which can use them.
 void FormulaTranslator::race(function_ref<void(const Budget &)> translate) {
   StepAlphabet steps(model, formula, &occurring);
   if (!possible && steps.trackedCount() > 1 && !network.components.empty()) {
@@ -135,12 +137,13 @@ std::optional<BuchiAutomaton> FormulaTranslator::forChoice(std::optional<BuchiAu
   return bad && !bad->isEmpty() && choice == Choice::Fair ? limitDeterministic(*bad, budget) : std::move(bad);
 }
 
-/// It accepts what strays, because an empty automaton would claim that the formula holds in any system.
+/// The automaton accepts runs with unreachable valuations, because an empty automaton would mean that the formula holds
+/// in every system.
 std::optional<BuchiAutomaton> FormulaTranslator::violations(Choice choice) {
   return forChoice(automaton(/*negate=*/true, /*acceptsStrays=*/true), choice);
 }
 
-/// The same observer over a larger alphabet.
+/// Extends an observer to a larger alphabet. It treats each new action like a silent step.
 static Lts observerOver(const Alphabet &alphabet, const Lts &observer) {
   LtsBuilder builder(alphabet);
   builder.reserveStates(observer.stateCount());
@@ -158,7 +161,7 @@ std::optional<FormulaTranslator::Reducible> FormulaTranslator::reducibleViolatio
   std::optional<BuchiAutomaton> good = automaton(/*negate=*/false, /*acceptsStrays=*/false);
   if (!bad || !good)
     return std::nullopt;
-  // The two say nothing about a run that strays, so a reduction must keep every step that changes a fluent.
+  // Both automata ignore runs with unreachable valuations, so a reduction must keep every step that changes a fluent.
   if (possible)
     bad->lts =
         observerOver(Alphabet(model.labels, labelsOfLetters(StepAlphabet(model, formula, &occurring))), bad->lts);

@@ -16,7 +16,8 @@ static bool needsAllStates(const Task &task) {
          (task.question->aim == Goal::Kind::Reaches) == (task.question->expectation == Expectation::Violated);
 }
 
-/// Two searches with the same text store the same states. A property can add its own, or keep more variables.
+/// Returns a key for the state space of a task: two searches with equal keys store the same states. The property can
+/// add states of its own, or keep more variables live.
 static std::string statesSearchedBy(const Task &task, bool withProperty) {
   const Question &question = *task.question;
   if (!task.programs)
@@ -29,7 +30,8 @@ static std::string statesSearchedBy(const Task &task, bool withProperty) {
   return locations == 1 ? text : text + question.property + "\n" + std::to_string(locations);
 }
 
-/// tenon::decide(), but a violation that an engine has told of stays one if the budget ends before its run is built.
+/// Calls tenon::decide(). If an engine has announced a violation and the budget ends before its run is built, the
+/// verdict stays Violated.
 static Finding decideKeepingViolation(Task task, const EngineTable &engines, const Budget &budget,
                                       const Engine *method) {
   std::atomic<bool> isViolated = false;
@@ -44,7 +46,7 @@ static Finding decideKeepingViolation(Task task, const EngineTable &engines, con
   auto *evidence = std::get_if<ProgramEvidence>(&finding.found);
   if (!isViolated || !evidence || evidence->verdict != Verdict::Unknown)
     return finding;
-  // A turn or a short look that has ended is repeated with more work.
+  // Stay undecided if only a turn or a short preliminary search has ended, since those are repeated with more work.
   Budget::Limit limit = budget.exceeded();
   if (limit == Budget::Limit::States || (limit == Budget::Limit::None && task.maxStates != 0))
     return finding;

@@ -6,7 +6,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// ERROR violates every safety property.
+/// Whether a goal asks for safety. Such a goal also checks for ERROR, which violates every safety property.
 static bool asksForSafety(Goal::Kind kind, StringRef property, const Model &model) {
   const AssertionModel *formula = model.findAssertion(property);
   if (kind != Goal::Kind::Satisfies && kind != Goal::Kind::Repair)
@@ -26,7 +26,7 @@ bool impliesErrorCheck(const Question &question, Lowering &lowering) {
       diagnostics.allows(Warning::UncheckedError, {}))
     return false;
   return none_of(goals, [&](const Goal *goal) {
-    // A goal that is not going to be answered counts only if it accepts ERROR. That is one way to violate `refines`.
+    // A goal that will not be answered counts only if it expects a violation that ERROR can cause, as in `refines`.
     bool isToFail = goal->expectation == Goal::Expectation::Violated;
     return ((question.goal || isToFail) && asksForSafety(goal->kind, goal->property.text, model)) ||
            (isToFail && goal->kind == Goal::Kind::Refines) ||

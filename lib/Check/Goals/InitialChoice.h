@@ -1,8 +1,8 @@
 //===- InitialChoice.h - Formulas and the choice of initial values --------===//
 //
 // A transition system has one initial state, so it needs a silent step to choose the values of variables without an
-// initializer. That is no step of the system. A graph has it once, before all others. A formula with conditions sees
-// the initial state there, and any other formula has to skip it.
+// initializer. That step does not exist in the source. A state graph takes it once, before all other steps. A formula
+// with conditions observes the initial state at that step, and any other formula has to skip it.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,7 +13,7 @@
 
 namespace tenon {
 
-/// Whether some component of the network begins with such a step, and the formula may notice it.
+/// Whether some component begins with a step that chooses initial values, and that step may affect the formula.
 bool noticesInitialChoice(const TemporalFormula &formula, const Network &network, const Lowering &lowering);
 
 /// Returns `X formula`, which skips the initial choice.

@@ -13,7 +13,7 @@ namespace tenon {
 
 namespace {
 
-/// The limits of a check, for one turn.
+/// A budget for one turn: the outer limits, plus a limit on work.
 struct ShortBudget : Budget {
   ShortBudget(const Budget &outer, Work work) {
     inherit(outer);
@@ -24,7 +24,7 @@ struct ShortBudget : Budget {
 
 } // namespace
 
-/// A violation that the search of states finds from a sample of the initial ones.
+/// Runs the explicit-state search from a sample of the initial states, and returns the violation if it finds one.
 static std::optional<Finding> violationFromSample(Task task, const EngineTable &engines, const Budget &budget,
                                                   Work turn) {
   constexpr Work PartOfSampling = 4, WorkOfSample = 10 * WorkPerMillisecond;

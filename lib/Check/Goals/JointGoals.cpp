@@ -19,16 +19,16 @@ using namespace llvm;
 
 namespace tenon {
 
-/// What long searches have found out about one system. A small one is searched for each goal, which then has its own
-/// counts and its own invariant.
+/// Caches what long searches have proved about one system. A small system is instead searched again for each goal, so
+/// that each goal has its own counts and invariant.
 struct Checker::SystemProofs {
-  /// They are of no use to a question for other engines.
+  /// The engines and the method that found these proofs. A question with other ones discards the cache.
   std::shared_ptr<const EngineTable> engines;
   const Engine *method = nullptr;
   std::optional<Finding> noError = {}, noDeadlock = {};
   StringMap<Finding> properties{};
-  StringSet<> violated{};  ///< These properties would end a search for the others.
-  bool hasGivenUp = false; ///< Each goal has to be searched by itself.
+  StringSet<> violated{}; ///< The properties known to be violated. They would end a joint search early.
+  bool hasGivenUp = false; ///< True if a joint search has failed, so that each goal is searched by itself.
 
   void keep(Finding finding, bool isDeadlock, ArrayRef<const Question *> watching) {
     const auto *evidence = std::get_if<ProgramEvidence>(&finding.found);
@@ -48,8 +48,8 @@ struct Checker::SystemProofs {
 
 struct Checker::LaterGoals {
   std::vector<const Question *> questions;
-  std::vector<Monitor> monitors; ///< One for each of those.
-  bool hasDeadlock = false;      ///< Some other goal asks about deadlock.
+  std::vector<Monitor> monitors; ///< The monitor of each of the `questions`.
+  bool hasDeadlock = false; ///< True if a later goal asks about deadlock.
 };
 
 static bool addsStates(const Monitor &monitor) {
@@ -131,7 +131,8 @@ Finding Checker::decidePrograms(Task task, ProgramSystem &programs, std::optiona
 Finding Checker::decideJointly(const Task &task, StringRef variant) {
   const Question &question = *task.question;
   const ProgramSystem &system = *task.programs;
-  // A certificate is about one goal, and a goal that names its method gets the answer of that.
+  // Do not share the search if a certificate is wanted, if the goal names its method, or if the monitor restricts the
+  // system.
   if (task.certify || question.method.isBinding || (system.monitor && !onlyWatches(*system.monitor, system)))
     return decide(task);
 
@@ -160,27 +161,27 @@ Finding Checker::decideJointly(const Task &task, StringRef variant) {
 std::optional<Finding> Checker::decideWithLaterGoals(const Task &task, SystemProofs &proofs) {
   constexpr uint64_t FewStates = 20'000;
   const Engine *named = task.question->method.engine, *search = options.engines->searchOfPrograms();
-  // Threads mostly keep an `int` within small bounds, so their states are searched one by one all the same.
+  // Threads usually keep an `int` within small bounds, so the explicit-state search handles them despite its objection.
   bool hasFewNumbers = hasThreads(*task.programs) && FiniteStates::canEnumerate(*task.programs);
   if (task.question->expectation == Expectation::Violated || proofs.violated.contains(task.question->property) ||
       !search || !(search->objection(task).empty() || hasFewNumbers) ||
       (named && named != &options.engines->direct() && named->input != Engine::Input::Programs))
     return std::nullopt;
 
-  // Each goal of a small system comes here, so it must not lower the monitors of all later ones. Without a bound, each
-  // search tells of deadlocks anyway.
+  // Look for only one later monitor, since every goal of a small system gets here and must not lower them all. A later
+  // deadlock goal matters only with a bound, because otherwise every search detects deadlocks anyway.
   if (LaterGoals first = laterGoals(task, proofs, 1);
       first.monitors.empty() && !(first.hasDeadlock && task.programs->bound))
     return std::nullopt;
 
   Task glance = task;
-  // A longer look would run the passes, which the joint search has to repeat.
+  // Keep this first search short. A longer one would run the reduction passes, which the joint search has to repeat.
   glance.maxStates =
       std::min({FewStates, statesBeforeReduction(*task.programs), task.maxStates ? task.maxStates : UINT64_MAX});
   Finding first = decide(glance);
   if (first.verdict() != Verdict::Unknown)
     return first;
-  // The engines for unbounded data name no limit when they have had their states.
+  // The engines for unbounded data report Limit::None when they stop at Task::maxStates.
   if (first.limit != Budget::Limit::States && first.limit != Budget::Limit::None)
     return std::nullopt;
 
@@ -190,7 +191,8 @@ std::optional<Finding> Checker::decideWithLaterGoals(const Task &task, SystemPro
   return finding;
 }
 
-/// The monitors that may be to blame for a violation of their product. There is none if the system itself has failed.
+/// Returns the indices of the monitors that may have caused a violation of their product. Empty if the system itself
+/// has failed.
 static SmallVector<size_t, 2> suspectsOf(const Finding &finding, ArrayRef<Monitor> monitors) {
   const std::optional<Run> &run = std::get<ProgramEvidence>(finding.found).counterexample;
   if (monitors.empty() || !run || run->trace.empty())
@@ -226,7 +228,8 @@ std::optional<Finding> Checker::searchWith(const Task &task, LaterGoals &later, 
   agenda->setWatched(later.questions);
   Finding finding = decide(joint);
 
-  // The other engines get the network of the present goal, and look for a deadlock without the monitors.
+  // Another engine has answered only the current goal: it got that goal's network, or looked for deadlock without the
+  // monitors.
   if (finding.network || (finding.programs && aim.wantDeadlock))
     return finding;
 
@@ -245,7 +248,8 @@ std::optional<Finding> Checker::searchWith(const Task &task, LaterGoals &later, 
   }
 
   bool hasForeignStates = any_of(later.monitors, addsStates);
-  // The search for one goal may fit into the memory if the other monitors have multiplied the states.
+  // Give up if the memory ran out, unless the later monitors have multiplied the states. Then a search for one goal may
+  // still fit.
   if (finding.statesInMemory != 0 && !hasForeignStates && finding.verdict() == Verdict::Unknown) {
     proofs.hasGivenUp = true;
     return finding;

@@ -35,8 +35,8 @@ Answer Checker::programResult(const Task &task, const Finding &finding, std::opt
   const SystemModel &data = *lowering.theModel().findSystem(question.system);
   bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
   uint64_t few = options.engines->schedule().openingStates;
-  // The runs of the direct method are made of labels also where only the whole system is small. But the verdict must
-  // not wait for a part that has a label for each value of a container.
+  // The direct method shows labels even if only the whole system is small, and its components are not. The work is
+  // limited, since a component may have a label for each value of a container.
   constexpr Work MostWorkOfParts = 200 * WorkPerMillisecond;
   auto isSmall = [&] {
     if (hasLongLists(task.programs->variables) && staysWhole(data.name, lowering, few))

@@ -63,7 +63,7 @@ namespace {
 /// A breadth-first search of the pairs of a state of the guide and one of the network.
 class GuidedSearch {
 public:
-  /// Sets the row of a state, with the actions of the alphabet. It is false if it cannot.
+  /// Fills in the transitions of a state, with the actions of the alphabet. Returns false on failure.
   using Expander = function_ref<bool(StateId, std::vector<Transition> &)>;
 
   GuidedSearch(const Alphabet &alphabet, Expander expander, const Lts &leader, const Budget &budget)
@@ -89,7 +89,7 @@ public:
 private:
   static constexpr Work WorkOfStep = 50;
 
-  /// The network is never in ERROR here, so no pair is a reserved key of the set.
+  /// Adds a pair to the worklist, unless the network is in ERROR. So no pair equals a reserved key of the set.
   void visit(StateId lead, StateId state) {
     meter.count(WorkOfStep);
     if (state != ErrorState)
@@ -113,7 +113,8 @@ private:
     return true;
   }
 
-  /// Silent steps go on after an ERROR of the guide, because they may lead to one that matches it.
+  /// Visits the successors of a pair. The network's silent steps continue after an ERROR of the guide, because they may
+  /// lead to a matching ERROR.
   void follow(StateId lead, StateId state) {
     const std::vector<Transition> &row = rows[state];
     auto take = [&](Action action, StateId nextLead) {
@@ -134,7 +135,7 @@ private:
   Expander rowOf;
   LtsBuilder part;
   WorkMeter meter;
-  /// What each action of the guide is in the part, or else tau.
+  /// Maps each action of the guide to the part's action with the same label, or to tau if there is none.
   std::vector<Action> sharedActions;
   DenseMap<StateId, std::vector<Transition>> rows;
   SetVector<std::pair<StateId, StateId>> pairs;
@@ -158,7 +159,7 @@ std::optional<Lts> partReachedBy(const Network &network, const Lts &guide, const
   return GuidedSearch(alphabet, expand, guide, budget).run(network.name);
 }
 
-/// partReachedBy() on the steps of programs. There is no result if a step has too many values.
+/// Like partReachedBy(), but uses the steps of programs. Returns nullopt if a step has too many values.
 static std::optional<Lts> partOfPrograms(const ComparedSystem &side, const Alphabet &alphabet, const Lts &guide) {
   std::unique_ptr<StateSpace> space = spaceOf(side.name, side.lowering, {});
   if (!space)
@@ -176,7 +177,7 @@ std::optional<Lts> specificationReachedBy(const ComparedSystem &specification, c
                                           const ChannelNames &channels, uint64_t few) {
   Lowering &lowering = specification.lowering;
   std::optional<Alphabet> watched = watchedLabels(specification.name, system.alphabet(), lowering);
-  // A label that stands for all values of a channel is replaced by these only in the whole specification.
+  // Give up if a label stands for all values of a channel, since only the composed specification expands such labels.
   if (!watched || channels.expandChannels(watched->labels(), system.alphabet()) != watched->labels())
     return std::nullopt;
   if (const SystemModel *data = lowering.theModel().findSystem(specification.name);
@@ -205,7 +206,7 @@ LoweredLts behaviorOfSide(const ComparedSystem &side) {
 }
 
 std::optional<ComparisonResult> differenceOnDemand(const ComparedSystem &left, const ComparedSystem &right) {
-  // Equivalent systems have to be composed after all, so the search for a difference stays short.
+  // Keep the search for a difference short, since equivalent systems have to be composed anyway.
   const Schedule schedule;
   bool isLeftLarge = isLargeSide(left, schedule.openingStates);
   if (isLeftLarge == isLargeSide(right, schedule.openingStates))

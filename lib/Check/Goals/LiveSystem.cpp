@@ -87,7 +87,7 @@ bool asksForReduction(const Question &question) {
 }
 
 const Engine *methodFor(const LiveSystem &system, const Question &question, const EngineTable &engines) {
-  // A graph has one component, so the reductions have nothing to add.
+  // A graph is a network with one component, which the reducing engines cannot improve on.
   return system.graph && (!question.method.engine || asksForReduction(question)) ? &engines.direct()
                                                                                  : question.method.engine;
 }
@@ -97,13 +97,13 @@ bool usesComponentLts(const Question &question, Lowering &lowering, const CheckO
   const SystemModel *data = lowering.theModel().findSystem(question.system);
   const Engine *named = question.method.engine;
   bool isDirect = named == &options.engines->direct();
-  if (data && data->hasBound()) // Only a graph has the steps that the bound leaves out.
+  if (data && data->hasBound()) // Only a state graph records the steps that the bound cuts off.
     return false;
   if (!data || (named && !isDirect && !asksForReduction(question)))
     return true;
   if (!isDirect && staysWhole(question.system, lowering, options.engines->schedule().openingStates))
     return false;
-  // It takes a second to find out that the parts are too large, so a small whole comes first.
+  // Finding out that the components are too large takes about a second, so first try whether the whole graph is small.
   constexpr uint64_t Few = uint64_t(1) << 14;
   uint64_t most = TransitionsOfState * options.engines->schedule().openingStates;
   return lowering.hasSmallParts(*data, std::min(Few, most)) ||

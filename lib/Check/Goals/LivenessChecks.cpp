@@ -35,7 +35,7 @@ namespace tenon {
 static constexpr const char *ReachesError =
     "no violation was found, but the system can reach ERROR; `check errorfree` shows how";
 
-/// The network whose steps are looked at: LTSA does not hide what the target itself hides.
+/// Returns the system as liveness checks observe it. LTSA ignores the target's outermost hiding, so its mode does too.
 static LiveSystem watched(LiveSystem system, const LanguageOptions &language) {
   if (language.ltsa)
     system.network.hiding.reset();
@@ -43,7 +43,7 @@ static LiveSystem watched(LiveSystem system, const LanguageOptions &language) {
 }
 
 namespace {
-/// Goals that follow each other are often about one system, so the texts of its actions are kept.
+/// Caches the texts of the last list of labels, since consecutive goals are often about the same system.
 class LastTexts {
 public:
   const std::vector<std::string> &textsOf(const LabelTable &table, const std::vector<LabelId> &labels) {
@@ -62,12 +62,12 @@ private:
 // Progress
 //===----------------------------------------------------------------------===//
 
-/// A terminal set without actions violates every other test.
+/// Whether a requirement holds in a terminal set without actions.
 static bool holdsInDeadlock(const ProgressRequirement &requirement) {
   return requirement.conditional || (requirement.every && requirement.labels.empty());
 }
 
-/// A deadlock is a terminal set without actions.
+/// Turns a deadlock into a violation of all progress requirements, since it is a terminal set without actions.
 static ProgressSearch violatedBy(const SafetySearch &faults, size_t requirementCount) {
   ProgressSearch search;
   search.statistics = faults.statistics;
@@ -78,8 +78,8 @@ static ProgressSearch violatedBy(const SafetySearch &faults, size_t requirementC
   return search;
 }
 
-/// Nobody expects every operation to be called with all arguments, or every message of a protocol to be sent. Nor can
-/// bounded actions recur, but they are no excuse for a deadlock.
+/// Returns the actions that the default progress test requires to recur. In a protocol, messages and calls are exempt,
+/// since nobody expects all their values to occur. Bounded actions are exempt too, unless there is a deadlock.
 static std::vector<LabelId> recurringByDefault(StringRef name, const Alphabet &occurring, bool hasDeadlock,
                                                Lowering &lowering) {
   std::vector<LabelId> labels = occurring.labels();
@@ -92,12 +92,12 @@ static std::vector<LabelId> recurringByDefault(StringRef name, const Alphabet &o
       for (LabelId channel : component.channels)
         for (LabelId label : lowering.channelsOf(name).expandChannels(system->visible(channel), occurring))
           exempt.insert(label);
-  // To give a step a name asks nothing of it.
+  // Exempt the named steps, since naming a step does not require it to recur.
   for (const SystemLeaf &leaf : data.leaves)
     for (const ChannelModel &step : leaf.component ? ArrayRef(leaf.component->steps) : ArrayRef<ChannelModel>())
       for (LabelId label : labelsInSystem(step.label, leaf, *lowering.theModel().labels))
         exempt.insert(label);
-  // A buffer offers `c.clear`, which is no action of the system unless somebody asks for it.
+  // Exempt the actions that are offered but never requested, such as a buffer's `c.clear`.
   DenseSet<LabelId> offered, asked;
   for (const Participant &who : participantsOf(name, lowering))
     for (const Participant::Part &part : who.parts)
@@ -117,7 +117,7 @@ static std::vector<ProgressRequirement> requirementsOf(ArrayRef<const ProgressTe
   return requirements;
 }
 
-/// A method that is named for a search which only the direct one has gets a note.
+/// Adds a note if the user named a method other than the direct one, which alone implements this search.
 static void noteDirectSearch(Finding &finding, const Engine *method, const EngineTable &engines) {
   if (method && method != &engines.direct())
     finding.notes.push_back(method->refusal(createStringError("it does not know of bounds and spurious wakeups")));
@@ -176,7 +176,8 @@ void Checker::checkProgress(const Question &question, const LiveSystem &whole, A
     method = nullptr;
   if (isExplored && !hasDeadlock)
     method = direct;
-  // The default test alone is no reason to explore a product that was left alone so far.
+  // Limit the default test if the safety search did not explore the whole product, since nobody has asked for that
+  // test.
   constexpr uint64_t PatientStates = uint64_t(1) << 20;
   task.maxStates = tests.empty() && !isExplored ? PatientStates : 0;
   Finding finding =
@@ -192,11 +193,12 @@ void Checker::checkProgress(const Question &question, const LiveSystem &whole, A
   std::vector<LabelId> named;
   for (const ProgressRequirement &requirement : requirements)
     append_range(named, concat<const LabelId>(requirement.condition, requirement.labels));
-  // The instances of an indexed test share their place.
+  // The labels in the condition of each test, by source position, so that the instances of an indexed test share an
+  // entry.
   DenseMap<const char *, std::vector<LabelId>> conditions;
   for (auto [test, requirement] : zip(tests, requirements))
     append_range(conditions[test->range.Start.getPointer()], requirement.condition);
-  // An indexed goal that is expected to fail fails if one of its instances does.
+  // If an indexed goal is expected to fail and some instance does, report only the violated instances.
   bool anyViolated = any_of(search.violations, [](const auto &violations) { return violations.count != 0; });
   bool onlyViolated = question.expectation == Expectation::Violated && anyViolated;
   for (size_t i = 0; i < requirements.size(); ++i) {
@@ -259,7 +261,8 @@ Answer Checker::progressResult(const LiveSystem &system, const ProgressRequireme
   }
   result.verdict = Verdict::Violated;
   auto &sets = result.evidence.emplace<TerminalSets>();
-  // The terminal sets of a reduced graph are parts of the real ones, so neither their number nor their sizes are known.
+  // The terminal sets of a reduced graph are subsets of the real ones, so neither their number nor their sizes are
+  // known.
   sets.count = system.isReduced() || system.isPart() ? 1 : violations.count;
   const Network &network = system.network;
   auto shared = std::make_shared<const Network>(network);
@@ -284,7 +287,7 @@ Answer Checker::progressResult(const LiveSystem &system, const ProgressRequireme
 // Temporal formulas
 //===----------------------------------------------------------------------===//
 
-/// Returns whether a certificate has an obstacle, which the answer then names.
+/// If an obstacle has prevented the certificate, adds a note on it to the answer and returns true.
 static bool notesObstacle(Answer &result, const FormulaCertificate &certificate) {
   if (!certificate.obstacle.empty())
     result.notes.push_back("not certified: " + certificate.obstacle.str());
@@ -298,7 +301,7 @@ void Checker::explain(Answer &result, const LiveSystem &system, const FormulaQue
     if (auto found = certificateOfViolation(system.network, question, run, lowering.theBudget());
         !notesObstacle(result, found))
       setCertified(result, found.result);
-  // The second pass through the cycle: from then on, fluents repeat.
+  // Unroll the cycle twice and describe the second iteration, from which on the values of fluents repeat.
   std::vector<LabelId> labels;
   for (const Step &step : concat<const Step>(run.prefix.steps, run.cycle, run.cycle))
     labels.push_back(step.label);
@@ -321,7 +324,7 @@ void Checker::explain(Answer &result, const LiveSystem &system, const FormulaQue
   system.tidy(counterexample);
 }
 
-/// The conditions of the fluents of a formula, or nothing if the system lacks a variable that they name.
+/// Returns the conditions of a formula's fluents, or nullopt if the system lacks a variable that they name.
 static std::optional<std::vector<ir::ExprRef>> conditionsOf(const TemporalFormula &formula, StringRef system,
                                                             const Model &model, DiagnosticEngine &diagnostics) {
   std::vector<ir::ExprRef> conditions;
@@ -340,13 +343,15 @@ static std::optional<std::vector<ir::ExprRef>> conditionsOf(const TemporalFormul
   return conditions;
 }
 
-/// A graph that is to be certified is reduced only if the whole is too large.
+/// Whether the graph is too large for the reference interpreter. When certifying, only a graph that is too large is
+/// reduced.
 static bool isBeyondInterpreter(const LiveSystem &system) {
   return system.isReduced() ||
          (system.graph && system.network.components.front().lts->stateCount() > MaxCertifiedConfigurations);
 }
 
-/// Fair choice would make an adversary help. Returns whether that has been reported.
+/// Reports an error and returns true if the system has an `unfair` statement, which fair choice would force to run.
+/// Remarks on `weak` and `strong`, which fair choice ignores.
 static bool refusesUnfair(const Question &question, StringRef property, Lowering &lowering) {
   const SystemModel *data = lowering.theModel().findSystem(question.system);
   for (const SystemLeaf &leaf : data ? ArrayRef(data->leaves) : ArrayRef<SystemLeaf>())
@@ -368,7 +373,7 @@ static bool refusesUnfair(const Question &question, StringRef property, Lowering
   return false;
 }
 
-/// Only a graph tells which steps are cut by a bound, and which are spurious wakeups.
+/// Whether fair choice needs a state graph. Only a graph marks spurious wakeups and the steps that a bound cuts off.
 static bool needsGraphForFairChoice(const Question &question, const Lowering &lowering) {
   const SystemModel *data = lowering.theModel().findSystem(question.system);
   return data && (data->hasBound() || any_of(data->leaves, [](const SystemLeaf &leaf) {
@@ -376,7 +381,7 @@ static bool needsGraphForFairChoice(const Question &question, const Lowering &lo
                   }));
 }
 
-/// The network of the parts where that can answer the question, and otherwise the graph.
+/// Returns the network of the components if that can answer the question, and otherwise the state graph.
 static Lowered<LiveSystem> systemForFormula(const Question &asked, const TemporalFormula &formula,
                                             const std::vector<ir::ExprRef> &conditions,
                                             function_ref<Lowered<Network>()> parts, Lowering &lowering,
@@ -390,7 +395,8 @@ static Lowered<LiveSystem> systemForFormula(const Question &asked, const Tempora
   Lowered<Network> network = parts();
   if (!network)
     return network.failure();
-  // Each part chooses its initial values at any time between the steps of the others, where no formula can skip that.
+  // In a network, each component chooses its initial values at any time between other steps, so a formula cannot skip
+  // that choice.
   if (hasData && noticesInitialChoice(formula, *network, lowering))
     return graphForFormula(asked, formula, conditions, lowering, options);
   LiveSystem live = watched(LiveSystem(std::move(*network)), lowering.language());
@@ -399,7 +405,7 @@ static Lowered<LiveSystem> systemForFormula(const Question &asked, const Tempora
   return live;
 }
 
-/// Gives a formula for which isInvariantFormula() holds to the engines for safety, which need no graph.
+/// Decides a formula for which isInvariantFormula() holds with the safety engines, which need no graph.
 static Lowered<Answer> decideAsInvariant(const Question &asked, const AssertionModel &assertion, Lowering &lowering,
                                          function_ref<Answer(const ProgramSystem &)> decideSafety) {
   const SystemModel &data = *lowering.theModel().findSystem(asked.system);
@@ -415,7 +421,7 @@ static Lowered<Answer> decideAsInvariant(const Question &asked, const AssertionM
     return answer;
   };
   Answer result = ask(Monitor::Role::Invariant);
-  // A run to ERROR breaks an invariant, but no formula.
+  // A run to ERROR violates an invariant but not a formula, so search again with the failing steps ignored.
   if (result.counterexample && !result.counterexample->condition) {
     result = ask(Monitor::Role::Target);
     if (result.verdict == Verdict::Holds) {
@@ -435,13 +441,14 @@ static Lowered<Answer> decideAsInvariant(const Question &asked, const AssertionM
   return result;
 }
 
-/// Whether each run is a part of one that counts, so that no formula holds for lack of runs.
+/// Whether every finite run extends to a fair run within the bound, so that no formula holds for lack of runs.
 static bool allRunsCount(const Question &question, const SystemModel &system) {
   return (question.meaning.fair == Choice::Fair || question.meaning.fair == Choice::Weak) && !system.hasBound();
 }
 
-/// The question with the fairness under which this formula is checked. Unless a run can rest before a step, a safety
-/// formula has the same verdict under weak fairness as under fair choice, for which there are more methods.
+/// Returns the question with the fairness under which the formula is checked. A safety formula defaults to fair choice,
+/// which has more methods. Its verdict is the same as under weak fairness, unless a run may stop before an enabled
+/// step.
 static Question withFairness(Question question, const TemporalFormula &formula, const Model &model) {
   const SystemModel *data = model.findSystem(question.system);
   auto mayRest = [](const SystemLeaf &leaf) {
@@ -458,7 +465,7 @@ void Checker::checkFormula(const Question &given, const AssertionModel &assertio
   const Model &model = lowering.theModel();
   const Question asked = withFairness(given, *assertion.formula, model);
   StringRef system = asked.system;
-  // The default checks ask every assertion of every system, also of those that it was not written for.
+  // The default checks apply every assertion to every system, even to those that it was not written for.
   bool isMeant = asked.aim || isOnlyTarget;
   DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
   std::optional<std::vector<ir::ExprRef>> conditions =
@@ -479,7 +486,7 @@ void Checker::checkFormula(const Question &given, const AssertionModel &assertio
       return safetyResult(task, decide(task), /*isDeadlock=*/false);
     });
   };
-  // The graph has more to tell, but lacks the reductions of a search for safety. So it is left to small systems.
+  // The graph gives a more detailed answer, but lacks the reductions of a safety search. So only small systems use it.
   auto isLarge = [&] {
     Lowered<Answer> glance = askInvariant(/*isGlance=*/true);
     return glance && glance->verdict == Verdict::Unknown && glance->reachesError != true;
@@ -573,13 +580,14 @@ void Checker::checkFormula(const Question &given, const AssertionModel &assertio
 // Goals and default checks
 //===----------------------------------------------------------------------===//
 
-/// Terminal sets are what fair choice leads to. `--fair=off` leaves progress alone, but a goal can ask for it.
+/// Whether progress tests are decided on terminal sets, which assumes fair choice. The option `--fair=off` does not
+/// change that, but a goal's own `fair off` does.
 static bool isAboutTerminalSets(const Question &question, const Model &model) {
   return question.fairnessIn(model) != Choice::Weak &&
          (!question.goal || question.goal->fairness != Goal::Fairness::Off);
 }
 
-/// Progress tests as the formula that their actions recur.
+/// Converts progress tests to the formula that their actions recur, such as `[]<>a`.
 static AssertionModel assertionOf(ArrayRef<const ProgressTest *> tests, StringRef name) {
   using Op = TemporalFormula::Op;
   auto make = [](Op op, TemporalFormulaRef lhs, TemporalFormulaRef rhs = nullptr, std::vector<LabelId> labels = {}) {
@@ -598,7 +606,8 @@ static AssertionModel assertionOf(ArrayRef<const ProgressTest *> tests, StringRe
   return assertion;
 }
 
-/// Whether a part of a graph violates each test. The review would take an action that the part lacks for a slip.
+/// Whether a partial graph violates every test. Returns false if the part lacks an action of a test, which the review
+/// would report as a typo.
 static bool violatesAll(const LiveSystem &part, ArrayRef<const ProgressTest *> tests, const Lowering &lowering) {
   Alphabet occurring = part.network.visibleAlphabet();
   std::vector<ProgressRequirement> requirements =
@@ -645,7 +654,7 @@ void Checker::checkDataLiveness(const Question &question, std::optional<Definiti
   const SystemModel &data = *model.findSystem(question.system);
   Verdict deadlock = results[0].verdict;
   bool isUnsafe = results[1].verdict == Verdict::Violated;
-  // Where only a search shows that the data is finite, nothing is looked for that the file does not ask for.
+  // If only a search can show that the data is finite, run it only if the file has progress tests or assertions.
   std::string byTypes = whyInfinite(data);
   bool isAsked = !model.progressTests.empty() || !model.assertions.empty();
   std::string obstacle = isAsked ? whyUnbounded(data, lowering) : byTypes;
@@ -654,7 +663,7 @@ void Checker::checkDataLiveness(const Question &question, std::optional<Definiti
   bool isFinite = obstacle.empty(), needsGraph = view.crashesAreSpurious || needsGraphForFairChoice(question, lowering);
   bool hasParts = !needsGraph && (known || (isFinite && usesComponentLts(question, lowering, options)));
 
-  // Unless the file has progress tests, nobody has asked for the graph, so it is kept in proportion to the search.
+  // Without progress tests, nobody has asked for the graph, so limit its size in proportion to the safety search.
   constexpr uint64_t PatientStates = uint64_t(1) << 21, StatesOfMergedState = 4, LeastWorkOfState = 50;
   Lowered<LiveSystem> graph;
   if (isFinite && !hasParts && (!isUnsafe || !model.progressTests.empty())) {
@@ -692,7 +701,7 @@ static bool hasVariablesOf(const AssertionModel &assertion, StringRef system, Lo
   return conditionsOf(*assertion.formula, system, lowering.theModel(), unheard).has_value();
 }
 
-/// The default checks skip an assertion in a system that lacks its variables. So some other system has to have them.
+/// Reports an assertion whose variables no checked system has, since the default checks would skip it everywhere.
 static void refuseIfUnfit(const AssertionModel &assertion, ArrayRef<std::optional<DefinitionRef>> systems,
                           Lowering &lowering) {
   for (const std::optional<DefinitionRef> &system : systems)
@@ -706,13 +715,13 @@ static void refuseIfUnfit(const AssertionModel &assertion, ArrayRef<std::optiona
       .note("a goal such as `check S satisfies " + assertion.name.text + ";` says what S lacks");
 }
 
-/// The file's progress tests, or the default one, and its assertions.
+/// Checks the file's progress tests, or else the default test, and then its assertions.
 void Checker::checkLiveness(const Question &question, const std::optional<LiveSystem> &system, const Finding &known,
                             const std::string &obstacle) {
   const Model &model = lowering.theModel();
   const SystemModel *data = model.findSystem(question.system);
   auto check = [&](const AssertionModel &assertion) {
-    // A formula has a graph of its own.
+    // A formula builds its own graph, so it may be checked even without `system`.
     bool takesFormulas =
         system || (data && (!whyUnbounded(*data, lowering).empty() || !usesComponentLts(question, lowering, options)));
     bool isSettled = std::get<SafetySearch>(known.found).error && known.engine != &options.engines->direct();
@@ -733,7 +742,7 @@ void Checker::checkLiveness(const Question &question, const std::optional<LiveSy
       check(assertionOf(&test, test.name));
   if (!tests.empty() && refusesUnfair(question, tests.front()->name, lowering))
     return;
-  // It is the purpose of a controller that some actions do not happen.
+  // A model with controllers skips the default test, since a controller is meant to prevent some actions.
   if (!tests.empty() ||
       (model.progressTests.empty() && (!data || (system && whyInfinite(*data).empty())) && model.specs.empty())) {
     if (system)
@@ -743,7 +752,7 @@ void Checker::checkLiveness(const Question &question, const std::optional<LiveSy
         addUnknown(question, CheckKind::Progress, tests.empty() ? "" : tests[i]->name, obstacle);
   }
   for (const AssertionModel &assertion : model.assertions) {
-    // Beside a spec, an assertion without temporal operators is the name of a condition.
+    // In a model with a controller spec, an assertion without temporal operators only names a condition.
     if (assertion.constraint || (!model.specs.empty() && isPropositional(*assertion.formula)))
       continue;
     if (isOnlyTarget || hasVariablesOf(assertion, question.system, lowering))

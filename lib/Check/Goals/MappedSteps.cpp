@@ -8,10 +8,11 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The number of the empty set. That of the set before the initial states is 0.
+/// The number of the empty set of specification states. Number 0 is the set before the initial values are chosen.
 static constexpr uint32_t Lost = 1;
 
-/// An image is a row of values of the mapped variables. All states of a set have the same.
+/// The subset construction on the specification. The *image* of a state is the values of its mapped variables. All
+/// states of a set have the same image.
 class MappedSteps::Follower {
 public:
   Follower(const CompiledSteps &steps, ArrayRef<Term> targets, const Budget &budget)
@@ -33,7 +34,7 @@ public:
           reached.insert(next);
     };
     for_each(*sets[set], follow);
-    // The steps that leave the image as it is need no step of the system.
+    // Close the set under the steps that keep the image, since those need no step of the system.
     Set first(reached.begin(), reached.end());
     llvm::sort(first);
     auto [closure, isNew] = closures.try_emplace(std::move(first));

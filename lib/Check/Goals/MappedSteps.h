@@ -1,8 +1,8 @@
 //===- MappedSteps.h - The product for a refinement mapping ---------------===//
 //
-// This decides `refines Q with { … }` (Abadi and Lamport, "The Existence of Refinement Mappings", 1991). The mapping
-// need not name all variables of Q, and cannot name its locations. So these are found by an on-demand subset
-// construction.
+// The product decides `refines Q with { … }` (Abadi and Lamport, "The Existence of Refinement Mappings", 1991). The
+// mapping need not name all variables of Q, and cannot name its locations. The possible values of those are tracked by
+// an on-demand subset construction.
 //
 //===----------------------------------------------------------------------===//
 

@@ -21,12 +21,12 @@ namespace {
 
 struct MappedSide {
   ProgramSystem programs;
-  std::vector<Term> terms = {};                   ///< The mappedTerms() of each variable in turn.
-  Term isDefined = programs.terms->boolean(true); ///< All of them are defined.
+  std::vector<Term> terms = {}; ///< The mappedTerms() of all mapped variables, concatenated.
+  Term isDefined = programs.terms->boolean(true); ///< The condition that all mapped values are defined.
 };
 
-/// The compiled steps of a side, and the scalars of its mapped values but for the late places of lists. If a value
-/// fits, no other has the same scalars, since the lengths are among them.
+/// The compiled steps of a side, and the scalars of its mapped values. Only the first `places` elements of a list are
+/// compared. The length is compared too, so a value that fits differs from every other value.
 struct CompiledSide {
   CompiledSide(const MappedSide &side, const Goal &goal, StateRoom room, unsigned places)
       : steps(side.programs, planOf(side.programs, room), /*stopsAtViolation=*/false), terms(*side.programs.terms),
@@ -67,7 +67,7 @@ struct CompiledSide {
   Term fits = terms.boolean(true);
 };
 
-/// A search of both sides, which also ends at a mapped value that does not fit.
+/// A search of the product of both sides. It also stops at a mapped list that has more elements than are compared.
 struct MappedSearch {
   struct Room {
     ListRoom system, specification;
@@ -86,7 +86,7 @@ struct MappedSearch {
                  ? search.path()
                  : std::nullopt) {}
 
-  /// Makes more room if the search may have lacked it, and says whether it has.
+  /// Enlarges `room` and returns true if the search may have lacked space for a list.
   bool grows(Room &room) const {
     if (room.system.growIfOutgrown(system.steps) || room.specification.growIfOutgrown(specification.steps))
       return true;
@@ -107,7 +107,7 @@ struct MappedSearch {
 
 static Lowered<MappedSide> lowerMappedSide(StringRef name, const Goal &goal, ir::ExprRef Goal::Mapped::*part,
                                            Lowering &lowering) {
-  // A mapping is about variables, on which neither labels nor marks have any effect.
+  // A mapping is only about variables, so labels and acceptance marks have no effect on it.
   constexpr FeatureSet Mapped = FeaturesOfSteps | FeatureSet{Feature::Initially, Feature::Acceptance};
   const SystemModel &system = *lowering.theModel().findSystem(name);
   if (std::string why = whyDeclined(featuresOf(system), Mapped); !why.empty())
@@ -130,7 +130,7 @@ static Lowered<MappedSide> lowerMappedSide(StringRef name, const Goal &goal, ir:
   return side;
 }
 
-/// The value of each mapped variable in a state, unless it is undefined.
+/// Returns the text of each mapped value in a state, or nullopt where the value is undefined.
 static std::vector<std::optional<std::string>> mappedTexts(const Goal &goal, ArrayRef<Term> terms,
                                                            const ConcreteState &state) {
   std::vector<std::optional<std::string>> texts;
@@ -181,7 +181,7 @@ void Checker::checkMapping(const Question &question) {
   Answer result;
   result.kind = CheckKind::Refinement;
   result.statistics = last->search.statistics();
-  // The zero vector is no state, and the choice of initial values no step.
+  // Do not count the artificial start state, or its steps that choose the initial values.
   result.statistics.states -= std::min<uint64_t>(result.statistics.states, 1);
   result.statistics.transitions -= std::min(result.statistics.transitions, system.initialCount());
   result.searched = true;

@@ -32,7 +32,7 @@ static bool isWordOfValue(StringRef word, DataType type) {
                           : isWordOfValue(word, type.element());
 }
 
-/// Whether the parts behind the name of a channel are no message, and yet consist of nothing but values.
+/// Whether the label parts after a channel's name are all values, but do not form a message of the channel.
 static bool areOtherValues(LabelPath parts, const ChannelModel &channel) {
   std::vector<DataType> types = typesInLabel(channel);
   return !channel.messageNamed(parts) && all_of(parts, [&](const PathPart &part) {
@@ -50,7 +50,7 @@ static bool isPartOfMessage(LabelPath parts, const ChannelModel &channel) {
   return channel.message && parts.size() < channel.message->scalars.size() && areOtherValues(parts, channel);
 }
 
-/// Explains the labels of a channel by that of its least message, unless that is very long.
+/// Explains the labels of a channel, with its least message as an example unless that is very long.
 static std::string adviceOnLabels(LabelPath name, const ChannelModel &channel) {
   constexpr size_t MaxShown = 16;
   std::string advice = "a label has all single values of a message, even those that are not in use";
@@ -73,7 +73,8 @@ std::vector<ChannelModel> stepsAsChannels(const ComponentModel &component, const
     if (none_of(steps, isSame))
       steps.emplace_back(step).message = signature;
   };
-  // The passes remove dead code. Before them, a step has its last word but not yet its whole label.
+  // Walk the code as it was before the passes, which remove dead code. There, only the last word of a step's label is
+  // known.
   auto note = [&](const ir::Stmt &s) {
     if (s.kind != ir::Stmt::Kind::Action || !s.name || !s.name->signature || s.name->signature->parameters.empty())
       return;
@@ -87,7 +88,8 @@ std::vector<ChannelModel> stepsAsChannels(const ComponentModel &component, const
   return steps;
 }
 
-/// A step waits for nobody, so its label matters only to what watches it.
+/// Whether a property or formula may observe named steps. Their labels matter only then, since steps do not
+/// synchronize.
 static bool watchesSteps(const Question &question, const SystemModel &system, const Model &model) {
   const ObserverModel *observer = model.findObserver(question.property);
   bool isAboutStates = question.aim && (question.property.empty() || (observer && !observer->conditions.empty()));
@@ -123,14 +125,15 @@ public:
            concat<const ContractModel::Clause>(contract->assumptions, contract->guarantees, contract->followed)) {
         if (const AssertionModel *assertion = model.findAssertion(clause.name.text))
           forEachLabelOf(*assertion, lowering, std::bind_front(&MessageLabels::check, this));
-        else if (clause.arguments.empty()) // The defaults of the others may be wrong.
+        // Skip a clause with arguments, since the process's default arguments may give other labels.
+        else if (clause.arguments.empty())
           checkProcesses(clause.name.text);
       }
     return hasReportedStep || !reported.empty();
   }
 
 private:
-  /// Notes the steps whose labels lack their arguments. Returns false after an error.
+  /// Records the steps whose labels lack their arguments. Returns false after an error.
   bool checkSteps(const SystemLeaf &leaf) {
     LabelTable &labels = *model.labels;
     for (const ChannelModel &step : stepsAsChannels(*leaf.component, labels)) {
@@ -164,7 +167,7 @@ private:
     }
   }
 
-  /// Notes its plain actions, and checks the relabellings and hidings around it.
+  /// Records a component's plain actions, and checks the relabellings and hidings that apply to it.
   void checkComponent(const SystemLeaf &leaf) {
     LabelTable &labels = *model.labels;
     for (LabelId action : leaf.component->alphabet)
@@ -185,7 +188,7 @@ private:
     for (const Participant &participant : participantsOf(definition, lowering))
       if (!participant.leaf.component)
         for (const Participant::Part &part : participant.parts)
-          for (LabelId label : labelsInSystem(part.written, participant.leaf, *model.labels)) // These keep the value.
+          for (LabelId label : labelsInSystem(part.written, participant.leaf, *model.labels)) // With the value.
             check(label, [&] { return placeOfAction(participant, part.written, model); });
   }
 
@@ -197,7 +200,7 @@ private:
       report(model.labels->path(label), suffix->parts.size(), *suffix->channel, place());
   }
 
-  /// The last `values` parts of the label are meant for the message.
+  /// Reports a label that matches no message. Its last `values` parts were meant as the message.
   void report(LabelPath label, size_t values, const ChannelModel &channel, SMRange place) {
     reported.insert(&channel);
     std::string name = sourceName(label.drop_back(values));
@@ -213,7 +216,8 @@ private:
   const ChannelNames &channels;
   DenseSet<LabelId> actions;
   DenseSet<const ChannelModel *> reported;
-  DenseMap<LabelId, ChannelModel> unspelled; ///< By their names in the system.
+  /// The steps whose labels lack their arguments, by their names in the system.
+  DenseMap<LabelId, ChannelModel> unspelled;
   bool hasReportedStep = false;
 };
 

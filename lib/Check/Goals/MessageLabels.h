@@ -18,11 +18,11 @@ bool hasOtherSpelling(DataType type);
 /// arguments. A name has one entry for each list of argument types.
 std::vector<ChannelModel> stepsAsChannels(const ComponentModel &component, const LabelTable &labels);
 
-/// Reports an error for each channel of which the question or its system names a value in a way that matches no label,
-/// and returns whether there is one. The label of a message with a container, an option or a union lists all its
-/// scalars. So `reply.none` and `reply[2]` match nothing, and a goal that forbids them would hold vacuously. The same
-/// goes for a prefix of any message's values. Also reports a value of a step that is renamed or hidden by itself, or
-/// that the step's labels lack. Composes nothing.
+/// Reports an error for each channel for which the question or its system names a value in a way that matches no label,
+/// and returns true if there is one. The label of a message with a container, an option or a union lists all its
+/// scalars. So `reply.none` and `reply[2]` match nothing, and a goal that forbids them would hold vacuously. A label
+/// with only the first few values of a message matches nothing either. Also reports a single value of a step that is
+/// renamed or hidden, or that the step's labels lack. Composes nothing.
 bool refuseMisspeltMessages(const Question &question, Lowering &lowering);
 
 } // namespace tenon

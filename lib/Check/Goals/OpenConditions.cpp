@@ -16,8 +16,8 @@ static void addDefinitionsNamed(StringRef name, const Model &model, std::vector<
       nodes.emplace_back(definition);
 }
 
-/// The names in these nodes, and in all that they call. Only the syntax tree has them, because a checked condition has
-/// constants for the variables that its system lacks.
+/// Returns the names in these nodes and in all functions that they call. This needs the syntax tree, because a checked
+/// condition has constants in place of the variables that its system lacks.
 static StringSet<> namesReadBy(std::vector<ast::Node> pending, const Model &model) {
   StringSet<> names, called;
   auto note = [&](ast::Node node) {

@@ -1,8 +1,9 @@
 //===- OpenVariables.cpp - Comparing parts that share variables -----------===//
 //
-// A variable is open if a composition of the model shares it between a side and another component. If each side is one
-// thread, it is also open if both use it, or any other component does. A specification that is a process usually leaves
-// the values uncompared.
+// A *side* is one of the two compared systems. A variable is *open* if a composition of the model shares it between a
+// side and another component. If each side is one thread, a variable is also open if both sides use it, or any other
+// component does. A specification that is a process usually leaves the values uncompared. A *column* is one of the
+// scalars or arrays into which a structured variable is split.
 //
 // In a system that does not use a shared variable, a condition reads its initial value. So a comparison or an interface
 // is unknown if its bound or invariant reads a variable that only others change. A comparison is also unknown if:
@@ -42,48 +43,49 @@ namespace tenon {
 
 namespace {
 
-/// What some components do with a shared variable.
+/// How a set of components uses a shared variable.
 struct SharedUse {
   const VariableModel *variable = nullptr;
   bool isWritten = false;
 };
 using SharedUses = std::map<std::string, SharedUse>;
 
-/// A variable that somebody beside the two sides can get at.
+/// A variable that components other than the two sides can access.
 struct OpenVariable {
   const VariableModel *model;
-  bool isSeen;    ///< Its values are part of what is compared.
-  bool isChanged; ///< The others may write it.
+  bool isSeen; ///< True if the variable's values are compared.
+  bool isChanged; ///< True if other components may write the variable.
 
   ProgramVariable declared() const { return variableOf(model->name, model->type); }
 };
 
-/// One step of the others. It is possible where the variables have the values `before`, and stores those `after`.
+/// One step of the environment. It is enabled if the variables have the values `before`, and stores the values `after`.
 struct OutsideStep {
   using Values = std::vector<std::pair<const OpenVariable *, DataValue>>;
   Values before, after;
 };
 
-/// A restriction of a side that reads only open variables. The other side lacks it if it does not use them.
+/// An `initially` or `bound` of one side that reads only open variables. The other side lacks it if it does not use
+/// them.
 struct OpenRestriction {
   const Restriction *source;
-  Term isFalse; ///< It is over the variables of the side that has the restriction.
+  Term isFalse; ///< The negated condition, over the variables of the side that has the restriction.
   std::vector<VariableId> ids = {};
   std::vector<const OpenVariable *> variables = {}; ///< One for each of the `ids`.
 };
 
 /// The open restrictions of one side that the other lacks.
 struct LackingRestrictions {
-  std::vector<OpenRestriction> ofTypes; ///< These only keep a variable from starting outside of its type.
-  const Restriction *partly = nullptr;  ///< A written one of whose variables the side uses some.
-  const Restriction *wholly = nullptr;  ///< A written one of whose variables it uses none.
+  std::vector<OpenRestriction> ofTypes; ///< Implicit restrictions, which only keep an initial value within its type.
+  const Restriction *partly = nullptr; ///< A restriction in the source, if the side uses only some of its variables.
+  const Restriction *wholly = nullptr; ///< A restriction in the source, if the side uses none of its variables.
 };
 
-/// What the two sides, and the components beside them, do with shared variables.
+/// How the two sides, and the components that run beside them, use shared variables.
 struct Surroundings {
   std::vector<const SystemLeaf *> threads[2];
   SharedUses own[2], beside[2];
-  SharedUses elsewhere; ///< The usesOfOtherComponents(), if the sides are single.
+  SharedUses elsewhere; ///< The usesOfOtherComponents(), if each side is a single thread.
 
   bool areSingle() const { return threads[0].size() == 1 && threads[1].size() == 1; }
 };
@@ -134,8 +136,8 @@ static SharedUses sharedUsesOf(const ComponentSet &components, const Model &mode
   return uses;
 }
 
-/// Identifies the outermost copy of a definition that a leaf is part of, or that has started it. It is null if there is
-/// none.
+/// Returns an identifier of the outermost copy of `definition` that contains or has spawned this instance, or null if
+/// there is none.
 static const void *copyAround(const SystemLeaf &leaf, StringRef definition, const SystemModel &system) {
   if (leaf.isProperty)
     return nullptr;
@@ -158,8 +160,8 @@ std::vector<const SystemModel *> compositionsOf(const Model &model) {
   return systems;
 }
 
-/// The components that some composite or parent of the model puts beside a definition, whose threads are `own`. Further
-/// copies of it are among them.
+/// Returns the components that some composite or spawning parent runs beside a definition, including further copies of
+/// it. `own` has the definition's threads.
 static ComponentSet neighborsOf(StringRef definition, ArrayRef<const SystemLeaf *> own, const Model &model) {
   ComponentSet others;
   for (const SystemModel *system : compositionsOf(model)) {
@@ -179,7 +181,7 @@ static ComponentSet neighborsOf(StringRef definition, ArrayRef<const SystemLeaf 
   return others;
 }
 
-/// The components that run beside a process, if they are not just the `watched` threads with which it is compared.
+/// Returns the components that run beside a process, other than the `watched` threads with which it is compared.
 static ComponentSet neighborsOfProcess(StringRef process, ArrayRef<const SystemLeaf *> watched, const Model &model) {
   ComponentSet others;
   for (const SystemModel *system : compositionsOf(model)) {
@@ -200,7 +202,8 @@ static ComponentSet neighborsOfProcess(StringRef process, ArrayRef<const SystemL
   return others;
 }
 
-/// A single thread is no whole system. So if two are compared, any other component may be meant to run beside them.
+/// Returns how all components other than the compared ones use shared variables. A single thread is not a whole system,
+/// so any of them may be meant to run beside it.
 static SharedUses usesOfOtherComponents(ArrayRef<const ComparedSystem *> sides, ArrayRef<const SystemLeaf *> compared) {
   SharedUses uses;
   for (const ComparedSystem *side : sides)
@@ -235,7 +238,7 @@ static Surroundings surroundingsOf(const ComparedSystem &left, const ComparedSys
   }
   if (own[0].empty() && own[1].empty() && !isRestricted)
     return around;
-  // A process that runs beside the threads of the other side watches them, and does not take their place.
+  // A process that is composed with the other side's threads observes them, so those threads are not its environment.
   for (size_t i : {0, 1}) {
     const Model &model = sides[i]->lowering.theModel();
     beside[i] = sharedUsesOf(threads[i].empty() ? neighborsOfProcess(sides[i]->name, threads[1 - i], model)
@@ -247,7 +250,7 @@ static Surroundings surroundingsOf(const ComparedSystem &left, const ComparedSys
   return around;
 }
 
-/// Some column of the variable that the source calls `root`, or null.
+/// Returns any column of the variable that the source calls `root`, or null.
 static const VariableModel *findColumnOf(StringRef root, const SharedUses &uses) {
   for (const SharedUse &use : make_second_range(uses))
     if (use.variable && use.variable->written.root == root)
@@ -271,7 +274,7 @@ static std::vector<OpenVariable> openVariablesOf(const Surroundings &around, boo
       }
     bool isCommon = use.variable && findColumnOf(use.variable->written.root, own[0]) &&
                     findColumnOf(use.variable->written.root, own[1]);
-    // Like an action, a variable is left out if one side has nothing to do with it.
+    // As with actions, a variable is not compared if it does not concern one of the sides.
     bool concernsLeft = own[0].contains(name) || beside[0].contains(name);
     bool concernsRight = own[1].contains(name) || beside[1].contains(name);
     bool concernsBoth =
@@ -299,8 +302,8 @@ static bool haveSameValues(DataType a, DataType b) {
          std::ranges::equal(a.alternatives(), b.alternatives(), haveSameValues);
 }
 
-/// Names an open variable that two files declare with different types. Only its columns are compared, which would then
-/// not mean the same.
+/// Describes an open variable that two files declare with different types, or returns an empty string. Only its columns
+/// are compared, and these would have different meanings.
 static std::string whyTypesDiffer(const Surroundings &around) {
   const SharedUses *others[] = {&around.beside[0], &around.beside[1], &around.elsewhere};
   for (size_t i : {0, 1})
@@ -319,7 +322,8 @@ static std::string whyTypesDiffer(const Surroundings &around) {
   return {};
 }
 
-/// Names a bound of a side that others can move, although the side reads a constant there.
+/// Describes a bound that reads a variable which only other components change, and which the side therefore treats as a
+/// constant. Empty if there is none.
 static std::string whyBoundsMove(const ComparedSystem &left, const ComparedSystem &right, const Surroundings &around) {
   std::vector<const VariableModel *> changed;
   for (const SharedUses *others : {&around.beside[0], &around.beside[1], &around.elsewhere})
@@ -335,8 +339,8 @@ static std::string whyBoundsMove(const ComparedSystem &left, const ComparedSyste
   return {};
 }
 
-/// Names a channel of both sides whose messages nothing compares, because it counts as shared without being declared
-/// so.
+/// Describes a channel of both sides whose messages are not compared, because it counts as shared without being
+/// declared so. Empty if there is none.
 static std::string whyMessagesAreLost(const Model &model, const Surroundings &around, ArrayRef<OpenVariable> open) {
   auto isSeen = [&](StringRef name) {
     return any_of(open, [&](const OpenVariable &one) { return one.isSeen && one.model->written.root == name; });
@@ -354,12 +358,12 @@ static std::string whyMessagesAreLost(const Model &model, const Surroundings &ar
 }
 
 //===----------------------------------------------------------------------===//
-// The steps of the others
+// The steps of the environment
 //===----------------------------------------------------------------------===//
 
 static constexpr size_t MaxOutsideSteps = 4096;
 
-/// All valuations of these variables, or nullopt if there are more than `most`.
+/// Returns all valuations of these variables, or nullopt if there are more than `most`.
 static std::optional<std::vector<OutsideStep::Values>> valuationsOf(ArrayRef<const OpenVariable *> variables,
                                                                     size_t most) {
   TermContext terms;
@@ -384,7 +388,8 @@ static bool isLeastValue(DataType type, ArrayRef<Rational> scalars) {
   return equal(type.leastValue(), scalars.take_front(type.scalarCount()));
 }
 
-/// Whether the scalars at the front make a value: what is not in use has its least value, and a sorted set ascends.
+/// Whether the leading scalars are a canonical value of the type: unused slots have their least value, and a sorted set
+/// ascends.
 static bool isValueOf(DataType type, ArrayRef<Rational> scalars) {
   if (type.isFlat() || type.isSet())
     return true;
@@ -409,7 +414,7 @@ static bool isValueOf(DataType type, ArrayRef<Rational> scalars) {
   return true;
 }
 
-/// Whether each variable of which there are all columns has a value of its type. No code can store anything else.
+/// Whether each variable whose columns are all present has a canonical value. Code cannot store any other value.
 static bool areValues(const OutsideStep::Values &values) {
   StringMap<std::vector<const OutsideStep::Values::value_type *>> byVariable;
   for (const auto &entry : values)
@@ -436,8 +441,8 @@ static OutsideStep::Values valuesAfter(const OutsideStep &step) {
   return values;
 }
 
-/// Adds the steps that store to the columns of one variable which nobody compares. If the variable has too many values,
-/// the columns change one by one, which leads to all its values and to more. Returns false if even that is too much.
+/// Adds the steps that store to the columns of one variable that is not compared. If it has too many values, each step
+/// changes one column, which overapproximates the values. Returns false if there are still too many steps.
 static bool addUnseenStores(ArrayRef<const OpenVariable *> columns, size_t most, std::vector<OutsideStep> &steps) {
   DataType type = columns.front()->model->written.type;
   bool changesWhole = columns.size() == 1 || type.isPadded() || type.is(DataType::Kind::Queue);
@@ -450,7 +455,8 @@ static bool addUnseenStores(ArrayRef<const OpenVariable *> columns, size_t most,
   return true;
 }
 
-/// An `atomic` block can read and write all variables at once, so a step has all values before it and after it.
+/// Returns all steps of the environment, or nullopt if there are too many. An `atomic` block can read and write all
+/// variables at once, so a step relates whole valuations.
 static std::optional<std::vector<OutsideStep>> outsideSteps(ArrayRef<OpenVariable> open) {
   std::vector<const OpenVariable *> seen, changed;
   std::map<std::string, std::vector<const OpenVariable *>> unseen;
@@ -478,7 +484,7 @@ static std::optional<std::vector<OutsideStep>> outsideSteps(ArrayRef<OpenVariabl
   return steps;
 }
 
-/// `others see n = 1, and set n = 2`
+/// Describes a step of the environment, as in `others see n = 1 and set n = 2`.
 static std::string describeOutsideStep(const OutsideStep &step) {
   auto describe = [](const OutsideStep::Values &values) {
     return join(map_range(values,
@@ -493,7 +499,8 @@ static std::string describeOutsideStep(const OutsideStep &step) {
   return "others see " + describe(step.before) + (step.after.empty() ? "" : " and set " + describe(step.after));
 }
 
-/// The number of an open variable in a system. If the system does not use it, it gets a provider.
+/// Returns the ID of an open variable in a system. If the system does not use the variable, adds it with a provider
+/// component.
 static Expected<VariableId> provide(const OpenVariable &open, ProgramSystem &system) {
   ProgramVariable variable = open.declared();
   for (auto [id, known] : enumerate(system.variables)) {
@@ -518,7 +525,7 @@ static Expected<VariableId> provide(const OpenVariable &open, ProgramSystem &sys
   return static_cast<VariableId>(system.variables.size() - 1);
 }
 
-/// Each step becomes an action in which the providers of its variables take part.
+/// Adds each step of the environment as an action in which the providers of its variables take part.
 static Error addOutsideSteps(ProgramSystem &system, ArrayRef<OpenVariable> open, ArrayRef<OutsideStep> steps) {
   TermContext &terms = *system.terms;
   DenseMap<const OpenVariable *, VariableId> ids;
@@ -571,7 +578,8 @@ static Lowered<ProgramSystem> programsOfSide(const ComparedSystem &side, const C
   return system;
 }
 
-/// The terms belong to `programs`, which programsOfSide() has made of the side.
+/// Returns the side's restrictions that read only open variables. Their terms belong to `programs`, which must come
+/// from programsOfSide().
 static Lowered<std::vector<OpenRestriction>>
 openRestrictionsOf(const ComparedSystem &side, const ProgramSystem &programs, ArrayRef<OpenVariable> open) {
   const SystemModel *system = open.empty() ? nullptr : side.lowering.theModel().findSystem(side.name);
@@ -594,7 +602,7 @@ openRestrictionsOf(const ComparedSystem &side, const ProgramSystem &programs, Ar
   return all;
 }
 
-/// Whether there are values for all variables of a restriction, and they make it false.
+/// Whether `values` covers all variables of a restriction and makes it false.
 static bool rulesOut(const OpenRestriction &restriction, const OutsideStep::Values &values) {
   DenseMap<VariableId, const DataValue *> known;
   for (auto [id, variable] : zip_equal(restriction.ids, restriction.variables))
@@ -605,7 +613,7 @@ static bool rulesOut(const OpenRestriction &restriction, const OutsideStep::Valu
          isTrue(evaluate(restriction.isFalse, [&](VariableId id) { return *known.at(id); }).scalar());
 }
 
-/// Keeps a system, which has all open variables, from starting with values that a restriction rules out.
+/// Removes the initial states that a restriction rules out. The system must already have all open variables.
 static Error restrictStarts(ProgramSystem &system, const OpenRestriction &restriction) {
   std::optional<std::vector<OutsideStep::Values>> all = valuationsOf(restriction.variables, MaxOutsideSteps);
   if (!all)
@@ -638,8 +646,8 @@ static bool hasVariable(const ProgramSystem &system, const OpenVariable *open) {
   });
 }
 
-/// Looks at the restrictions of the other side that have a variable which `system` does not use. A written one is not
-/// passed on, because the other side may read a constant where this one has a variable.
+/// Classifies the other side's restrictions that have a variable which `system` does not use. Those from the source are
+/// not applied to `system`, because the other side may read a constant where this one has a variable.
 static LackingRestrictions restrictionsBeyond(const ProgramSystem &system, ArrayRef<OpenRestriction> ofOther) {
   LackingRestrictions lacking;
   auto isUsed = [&](const OpenVariable *open) { return hasVariable(system, open); };
@@ -712,7 +720,7 @@ static Expected<Answer> compareBesideOthers(const ComparedSystem &left, const Co
     return problem(watcher.failure().reason);
   Expected<Answer> answer = compare(system, watcher);
   bool isSymmetric = kind == ComparisonKind::Equivalence;
-  // A side that lacks a restriction lets the others show values that they cannot have.
+  // The violation may be spurious: without the restriction, the environment can show values that are impossible.
   if (answer && answer->verdict == Verdict::Violated && (leftLacks.wholly || (isSymmetric && rightLacks.wholly)))
     return leftLacks.wholly ? problemOfLacking(*leftLacks.wholly, left) : problemOfLacking(*rightLacks.wholly, right);
   return answer;
@@ -747,7 +755,8 @@ void compareInEnvironment(Answer &result, const ComparedSystem &left, const Comp
     leaveUndecided(result, doubt + ", but " + toString(std::move(error)));
     return false;
   };
-  // Arguments only tell steps apart, but they can make a step equal to an action or a message of the other side.
+  // Arguments usually only distinguish steps. But they can make a step match an action or message of the other side,
+  // which can undo a violation.
   bool mayMatchMore = named && (named->left != named->right || !named->bareLeft.empty() || !named->bareRight.empty());
   const std::string valuesCount = "the values of steps and messages count";
   if (result.verdict == Verdict::Holds ? !named || !named->empty() : mayMatchMore)

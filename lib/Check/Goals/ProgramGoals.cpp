@@ -23,8 +23,8 @@ struct OutgrownParts {
 };
 } // namespace
 
-/// By itself a component takes every value. So the parts are lowered and the whole is searched in turns that
-/// grow, until one of the two is done.
+/// Whether searching the whole system is cheaper than lowering its components, each of which accepts every value in
+/// isolation. Alternates between the two with growing limits, until one finishes.
 static bool partsOutgrowWhole(const SystemModel &data, Lowering &lowering) {
   constexpr uint64_t FirstTransitions = 100'000, Growth = 4, SpeedOfSearch = 8;
   bool areSmall = data.leaves.size() < 2 || lowering.hasSmallParts(data, FirstTransitions);
@@ -69,7 +69,8 @@ bool shouldUsePrograms(const Question &question, Lowering &lowering) {
     if (bool wantsPrograms = engine->input == Engine::Input::Programs;
         wantsPrograms || getsNetwork(*engine, *data, lowering))
       return wantsPrograms;
-  // `verify` accepts a property with values that a buffer or an operation does not have, and addMonitor() does not.
+  // Use a network if the property names a value that a buffer or operation lacks. `verify` accepts that, and
+  // addMonitor() does not.
   std::optional<DefinitionRef> property = model.findDefinition(question.property);
   if (!property || !question.method.mayDivide || !data->isFlat || !whyNotExplicit(*data).empty())
     return true;

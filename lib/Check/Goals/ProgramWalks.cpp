@@ -33,12 +33,12 @@ public:
   uint32_t distance(uint32_t cell, uint32_t from, uint32_t to) override;
 
   ProgramRun runAlong(const Path &path);
-  /// A path through the same states. There is none if it takes more work, or the initial values do not fit into a
-  /// choice.
+  /// Converts a run to a path through the same states. Returns nullopt if that takes more than the `most` work, or if
+  /// the initial values do not fit into one choice.
   std::optional<Path> pathOf(const ProgramRun &run, Work most);
-  /// The same for a path of steps that do not reduce. There is none unless it leads to a fault within the budget.
+  /// Converts a path of unreduced compiled steps. Returns nullopt unless it leads to a fault within the budget.
   std::optional<Path> pathOf(const CompiledSteps &steps, const StatePath &packed);
-  /// The most choices that any rule has had so far.
+  /// Returns the largest number of choices that any rule has had so far.
   uint64_t mostChoices() const { return widest; }
 
 private:
@@ -68,7 +68,7 @@ private:
   FiniteStates::UnstoredState now{initialPlace(system), {}}, next;
   std::vector<FiniteStates::Offer> offers;
   std::vector<uint32_t> offered{Start}; ///< The rule of each offer.
-  std::vector<DataValue> inputs;        ///< Of the last step.
+  std::vector<DataValue> inputs; ///< The inputs of the last step.
 };
 
 } // namespace detail
@@ -109,7 +109,8 @@ void WalkedPrograms::update() {
       append_range(parts, memoriesOf(system, offer.movers));
       rules.push_back({offer.action->label, std::move(parts)});
       widest = std::max(widest, countValues(offer.inputs));
-      count(offer.chosen.empty() ? 20'000 : 1000); // The step was compiled, but only once for all its choices.
+      // Charge for compiling the step, which happens once for all its choices.
+      count(offer.chosen.empty() ? 20'000 : 1000);
     }
     offered.push_back(known->second);
     count(150 * offer.chosen.size());
@@ -134,7 +135,8 @@ uint64_t WalkedPrograms::choices(uint32_t rule) {
   return rule == Start ? states.initialCount() : countValues(offerOf(rule)->inputs);
 }
 
-/// Tries the choices from this one on, until the offer admits the inputs.
+/// Tries consecutive choices from `choice` on, until the offer admits the inputs. Returns false if none of the first
+/// few does.
 bool WalkedPrograms::chooseInputs(const FiniteStates::Offer &offer, uint64_t choice) {
   constexpr uint64_t MaxTries = 64;
   for (uint64_t i = 0; i < MaxTries; ++i) {
@@ -157,7 +159,7 @@ bool WalkedPrograms::isDeadlock() {
   if (!wantsDeadlock || state().front() == 0)
     return false;
   update();
-  // A step with too many inputs to try them all may be possible.
+  // Assume that a step is enabled if it has too many inputs to try them all.
   auto isOpen = [](const FiniteStates::Offer &offer) {
     return !offer.isFiltered || countValues(offer.inputs) > FewInputs;
   };
@@ -200,7 +202,8 @@ bool WalkedPrograms::apply(Move move) {
   return true;
 }
 
-/// Locations have no order. Numbers often count, but a large difference says no more than a small one.
+/// Returns the distance between two values of a cell. Locations are only equal or different. For numbers, it is the
+/// difference, capped because a large one says no more than a small one.
 uint32_t WalkedPrograms::distance(uint32_t cell, uint32_t from, uint32_t to) {
   constexpr uint32_t Far = 16;
   return cell <= now.place.size() ? from != to : std::min({from - to, to - from, Far});
@@ -307,7 +310,7 @@ std::optional<Walkable::Path> WalkedPrograms::pathOf(const CompiledSteps &steps,
   return isFault() ? std::optional(std::move(path)) : std::nullopt;
 }
 
-/// A step with data costs as much as many of a network.
+/// The work for shortening a run of programs, whose steps cost more than those of a network.
 static constexpr Work RunShorteningWork = 3 * ShorteningWork;
 
 ProgramRun shortenRun(const ProgramSystem &system, bool isDeadlock, ProgramRun run, const Budget &budget) {
@@ -315,7 +318,8 @@ ProgramRun shortenRun(const ProgramSystem &system, bool isDeadlock, ProgramRun r
   std::optional<Walkable::Path> path = walked.pathOf(run, RunShorteningWork);
   if (path)
     path = shortenPath(walked, *path, RunShorteningWork);
-  bool isShorter = path && path->size() <= run.moves.size(); // Its first move only chooses the initial values.
+  // The path has one extra move, which chooses the initial values.
+  bool isShorter = path && path->size() <= run.moves.size();
   size_t components = system.components.size();
   walked.count(isShorter ? path->size() * components * (2000 + 20 * components) : 0);
   return walked.report() == Budget::Limit::None && isShorter ? walked.runAlong(*path) : std::move(run);
@@ -359,14 +363,14 @@ std::optional<Walkable::Path> ProgramWalks::Walks::steer(Work until) {
   return std::nullopt;
 }
 
-/// The two kinds of walks take turns. The biased ones find most of their faults early, so their share falls.
+/// Alternates between biased and steered walks. The biased ones find most of their faults early, so their share falls.
 std::optional<Walkable::Path> ProgramWalks::Walks::search(Work until, bool stopsWhenStale) {
   constexpr Work BiasedTurn = 20 * WorkPerMillisecond, GreatestLead = 7;
   for (Work lead = 0; system.work() < until; lead = std::min(lead + 1, GreatestLead)) {
     Work before = system.work(), end = std::min(until, before + BiasedTurn);
     if (walker.run(end, stopsWhenStale))
       return walker.path();
-    // Tired walks may only be stuck at a narrow place, so the steered ones get a last turn.
+    // The biased walks find nothing new. They may only be stuck at a bottleneck, so the steered ones get a last turn.
     if (system.work() < end)
       return steer(std::min(until, 2 * system.work()));
     if (std::optional<Walkable::Path> path = steer(std::min(until, system.work() + lead * (system.work() - before))))

@@ -13,7 +13,7 @@ namespace tenon {
 Question::Question(const CheckOptions &options, const Goal &source)
     : Question(options, (source.kind == Goal::Kind::Repair ? source.system : source.subject).text, source.kind,
                source.property.text) {
-  // What a repair goal names is how to repair, and not how to check.
+  // The method of a repair goal says how to repair, and not how to check.
   if (source.kind != Goal::Kind::Repair)
     method = options.engines->findMethod(source.method.text).value_or(method);
   expectation = static_cast<Expectation>(source.expectation);

@@ -12,7 +12,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The answer where the code alone rules a race out.
+/// Returns the answer for a system whose code rules out a race without a search.
 static Answer holdsWithoutSearch(std::string reason) {
   Answer result;
   result.kind = CheckKind::Race;
@@ -41,7 +41,7 @@ void Checker::checkRaces(const Question &question, std::optional<DefinitionRef> 
   Answer result = safetyResult(task, decide(task), /*isDeadlock=*/false);
   result.kind = CheckKind::Race;
   result.property.clear();
-  result.evidence = {}; // An invariant would speak of the claims.
+  result.evidence = {}; // Drop the invariant, which would mention the variables of the instrumentation.
   if (result.counterexample)
     result.counterexample = runToRace(*result.counterexample, std::move(probed), programs, lowering);
   add(question, std::move(result));

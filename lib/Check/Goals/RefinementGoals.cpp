@@ -45,20 +45,20 @@ static std::vector<std::string> wordOf(const Run &run) {
   return word;
 }
 
-/// Replaces a mere word by a run of the system that does it, if there is one.
+/// Replaces a counterexample that has only labels by a run of the system with that trace, if there is one.
 static void replaceWord(Run &word, std::optional<Run> run) {
   if (!run)
     return;
   run->word = wordOf(word);
-  // The last action is at fault, so it is beside the point that the system cannot go on.
+  // The last action is the violation, so do not report that the system is blocked after it.
   run->leaves.clear();
   if (run->ending != Run::Ending::Error)
     run->ending = Run::Ending::Open;
   word = std::move(*run);
 }
 
-/// The property that allows just the traces of a specification. It is null if that takes more than the `most` work, or
-/// if the specification has ERROR, which would allow the system to fail.
+/// Determinizes a specification into a safety property that allows exactly its traces. Returns null if that takes more
+/// than the `most` work, or if the specification has ERROR, which would allow the system to fail.
 static LtsRef propertyOfTraces(const LtsRef &specification, Work most, const Budget &budget) {
   constexpr Work WorkOfMember = 20;
   if (!specification || specification->hasError())
@@ -78,7 +78,8 @@ static LtsRef propertyOfTraces(const LtsRef &specification, Work most, const Bud
   return std::make_shared<const Lts>(builder.build(specification->name()));
 }
 
-/// The programs of a system with data, which the traces of a specification without data watch.
+/// Lowers a system with data to programs, with the traces of the specification as their monitor. Returns nullopt if
+/// that is impossible, as when the specification has data.
 static std::optional<ProgramSystem> watchedByTraces(const Question &question, Work most, Lowering &lowering) {
   const Model &model = lowering.theModel();
   const SystemModel *data = model.findSystem(question.system);
@@ -97,7 +98,7 @@ static std::optional<ProgramSystem> watchedByTraces(const Question &question, Wo
   return programs;
 }
 
-/// The run of a violation, without the property that has stood for the specification.
+/// Returns the run of a violation, without the property that represented the specification.
 static Run runOfSystem(const Finding &finding, const Network *watched) {
   if (const Claim *claim = finding.claim()) {
     auto programs = std::make_shared<ProgramSystem>(*claim->counterexample->programs);
@@ -109,7 +110,8 @@ static Run runOfSystem(const Finding &finding, const Network *watched) {
   return unwatchedRun(runOf(*watched, std::get<SafetySearch>(finding.found).error->trace.steps), std::move(system));
 }
 
-/// Compares a run that an engine has found as if it were the whole system, so that the reason is that of a small one.
+/// Builds the answer for a run that an engine has found. It compares the run with the specification as if it were the
+/// whole system, so that the reason is worded as for a small system.
 static Answer answerAboutRun(Run run, const Question &question, Lowering &lowering) {
   LtsBuilder builder(lowering.theModel().labels);
   StateId last = builder.addState();
@@ -127,7 +129,7 @@ static Answer answerAboutRun(Run run, const Question &question, Lowering &loweri
     result.reason = specification.failure().reason;
     return result;
   }
-  // The specification has been determinized before, so this is short.
+  // This comparison is cheap, since the specification has been determinized within a small limit before.
   result = refinementAnswer(cantFail(refinesTraces(line, *specification, Budget())), question);
   assert(result.verdict == Verdict::Violated && "the property allows just the traces of the specification");
   replaceWord(*result.counterexample, std::move(run));
@@ -153,7 +155,7 @@ static Answer refinementAnswer(const Finding &finding, const Network *watched, c
 std::optional<Answer> Checker::refinesAsSafety(const Question &question) {
   Work most = options.engines->schedule().openingWork;
   if (std::optional<ProgramSystem> programs = watchedByTraces(question, most, lowering)) {
-    // The trace of a violation consists of labels, so it comes from the network if that is at hand.
+    // A counterexample should consist of labels, so take it from the network if that is small enough to build.
     bool hasNetwork = lowering.hasSmallParts(*lowering.theModel().findSystem(question.system),
                                              options.engines->schedule().openingStates);
     Finding finding = decide(
@@ -216,7 +218,7 @@ void Checker::checkRefines(const Question &question) {
     return answer;
   };
   unsigned errors = lowering.theDiagnostics().errorCount();
-  // The independent check reads both sides whole.
+  // Certification needs both sides composed.
   std::optional<Answer> result = options.certify ? std::nullopt : refinesOnDemand(question);
   if (lowering.theDiagnostics().errorCount() != errors)
     return;
@@ -230,7 +232,7 @@ void Checker::checkRefines(const Question &question) {
     if (Error error = compare(left, right).moveInto(result))
       return addUnknown(question, CheckKind::Refinement, "", toString(std::move(error)));
   }
-  // Nobody reads an answer that is not reviewed, such as that about a candidate for a repair.
+  // Look for a run only in a reviewed answer. Nobody reads the others, such as those about candidates for a repair.
   if (std::optional<Run> &run = result->counterexample; options.review && run && !run->network && !run->programs)
     replaceWord(*run, findRunWithTrace(wordOf(*run), run->ending == Run::Ending::Error, question.system, lowering));
   compareInEnvironment(*result, {lowering, question.system}, {lowering, question.property}, compare,

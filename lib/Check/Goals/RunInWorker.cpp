@@ -13,7 +13,7 @@ namespace {
 
 /// What a worker reports after each portion of its work.
 struct WorkerNews {
-  Work counted = 0; ///< Since it began.
+  Work counted = 0; ///< The total work that the worker has counted so far.
   std::string progress;
 };
 
@@ -77,7 +77,7 @@ static std::string superviseWorker(Worker &worker, const Budget &budget) {
 }
 
 std::string runInWorker(const Task &task, const Budget &budget, function_ref<std::string(const Budget &, bool)> work) {
-  // Each process sees only its own memory, and several rivals may have one.
+  // Limit a worker's memory if several engines may have one, since each process sees only its own usage.
   constexpr double ShareOfRival = 0.6;
   std::unique_ptr<Worker> worker;
   if (task.startWorker)

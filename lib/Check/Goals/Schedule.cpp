@@ -37,7 +37,7 @@ std::string describeProgress(const SearchProgress &progress) {
          std::to_string(progress.depth);
 }
 
-/// How the turn of a contestant has ended, for the log.
+/// Describes how an engine's turn has ended, for the log.
 std::string describeTurn(const EngineRun &contestant, double share) {
   std::string ending = describeProgress(contestant.progress);
   if (!contestant.hasEnded())
@@ -50,7 +50,7 @@ std::string describeTurn(const EngineRun &contestant, double share) {
                  describeWork(share), describeWork(double(contestant.workSpent())), ending, contestant.seconds);
 }
 
-/// Shortens the traces of a finding, and says whether they are runs of the network.
+/// Shortens the traces of a finding. Returns false if one of them does not replay on the network.
 bool polish(Finding &finding, const Task &task, const Budget &budget) {
   auto *search = std::get_if<SafetySearch>(&finding.found);
   const Network *network = finding.network ? finding.network.get() : task.network;
@@ -63,7 +63,7 @@ bool polish(Finding &finding, const Task &task, const Budget &budget) {
          (!search->deadlock || canReplayTo(*network, search->deadlock->trace, ReplayOutcome::Deadlock));
 }
 
-/// What a finding leaves open of its aim, where ERROR and deadlock are wanted together.
+/// Returns which of ERROR and deadlock remain undecided, out of those `wanted`, after a finding for the aim `asked`.
 SafetyAim openAfter(const Finding &finding, SafetyAim asked, SafetyAim wanted) {
   const auto &search = std::get<SafetySearch>(finding.found);
   bool isComplete = finding.limit == Limit::None, isOver = wanted.stopAtFirst && (search.error || search.deadlock);
@@ -83,7 +83,7 @@ bool isDecisive(const Finding &finding) {
          (std::holds_alternative<SafetySearch>(finding.found) && finding.verdict() == Verdict::Violated);
 }
 
-/// Sets up the budget of the engine that begins.
+/// Sets up the budget of the primary engine, which runs first.
 void inheritAsHost(Budget &own, const Budget &budget, const Task &task) {
   own.inherit(budget);
   own.onProofProgress = budget.onProofProgress;
@@ -91,31 +91,32 @@ void inheritAsHost(Budget &own, const Budget &budget, const Task &task) {
     own.setMaxStates(std::min(task.maxStatesOfPrimary, budget.stateLimit()));
 }
 
-/// Returns Finding::statesInMemory for that engine. The user's limit on states does not count as a lack of memory.
+/// Returns Finding::statesInMemory for the primary engine. The user's limit on states does not count as a lack of
+/// memory.
 uint64_t statesInMemoryOf(const Finding &finding, const SearchProgress &last, const Task &task, const Budget &budget) {
   bool isAtLimit =
       task.maxStatesOfPrimary == 0 && budget.stateLimit() != UINT64_MAX && lastShortage() == Shortage::States;
   return finding.limit == Limit::Memory && last.text.empty() && !isAtLimit ? last.states : 0;
 }
 
-/// One run of the schedule. The host, which is the direct search if that applies, runs in the calling thread, and the
-/// rounds take place while it waits in Budget::spend().
+/// One run of the schedule. The *host* is the primary engine, usually the direct search, and runs in the calling
+/// thread. The other engines are the *contestants*. They get rounds of turns while the host waits in Budget::spend().
 class Tournament {
 public:
-  /// `failed` has tried the task already, and gets no turn. It may be null.
+  /// `failed` is an engine that has already tried the task, and so gets no turn. It may be null.
   Tournament(Task given, const Engine &first, const Engine *failed, const Budget &limits, const ScheduleLog &taskLog)
       : task(std::move(given)), schedule(task.engines->schedule()), budget(limits), log(taskLog), host(&first),
         excluded(failed), termCount(task.programs ? task.programs->terms->size() : 0) {
     venue.onProgress = [this] { showProgress(); };
   }
 
-  /// It fails if the host meets an obstacle, and with the InternalError of any engine.
+  /// Runs the schedule. Fails if the host meets an obstacle, or if any engine has an InternalError.
   Expected<Finding> run();
 
 private:
-  /// The direct search needs at least this much for a state.
+  /// A lower bound on the work that the direct search needs for one state.
   static constexpr double WorkOfState = 100;
-  /// While the direct search runs, the others end when the process has this share of the memory.
+  /// While the direct search runs, the other engines stop once the process uses this share of the memory.
   static constexpr double SpareMemory = 0.5;
 
   Expected<Finding> contest();
@@ -156,26 +157,29 @@ private:
   const Budget &budget;
   const ScheduleLog &log;
   const Engine *host, *excluded;
-  double mergedStates = 1; ///< As in Task::onSymmetry.
-  size_t termCount;        ///< Those that the host makes depend on its threads, so the others do not get them.
+  double mergedStates = 1; ///< The number of states that symmetry is expected to merge into one (Task::onSymmetry).
+  /// The number of terms before the search. The other engines do not get the primary engine's later terms, which depend
+  /// on thread timing.
+  size_t termCount;
   std::shared_ptr<const Network> parts;
-  Work loweringWork = schedule.firstRound; ///< What the next attempt to get `parts` may take.
+  Work loweringWork = schedule.firstRound; ///< The work limit of the next attempt to lower `parts`.
   double contestantsMemory = 0;
   SearchProgress hostProgress;
   Work hostWork = 0, totalWork = 0;
   uint64_t statesInMemory = 0;
   const std::vector<Turn> &turns = schedule.turns;
-  Work clock = 0;       ///< The sum of the rounds of this contest.
-  double reachable = 0; ///< The system has at least so many states.
+  Work clock = 0; ///< The total work of all rounds since the engines last started.
+  double reachable = 0; ///< A lower bound on the number of states of the system.
   bool isOpening = true, isHopeless = false;
-  /// The direct search keeps one fault to itself while it looks for the other. So it is stopped once, when the system
-  /// turns out to be large and it is still cheap to begin again.
+  /// The direct search does not report an ERROR while it still looks for a deadlock, or vice versa. So it is stopped
+  /// once, when the system turns out to be large and a restart is still cheap.
   enum class Halt { Needless, Due, Now } halt = Halt::Needless;
   std::optional<Finding> winner, uncertified, earlier;
-  std::optional<Unconfirmed> unconfirmed; ///< A contestant has found this, but lacks the run or the certificate.
+  /// A verdict that a secondary engine has found, but without its run or certificate.
+  std::optional<Unconfirmed> unconfirmed;
   SmallVector<const Engine *> handedOver;
   SafetyAim winnersAim;
-  std::string internalError; ///< That of a contestant. It ends the contest.
+  std::string internalError; ///< The InternalError of a secondary engine, which stops all engines.
   detail::TurnSync venue;
   std::list<EngineRun> contestants;
 };
@@ -212,7 +216,8 @@ std::string Tournament::obstacleOf(const Turn &turn, const Task &own) const {
     return "it runs already";
   if (host->isOpenEnded() && (task.maxStates != 0 || task.maxSets != 0))
     return "only a short look is wanted";
-  // A walk needs no bounds, and among many threads it finds the faults that lie too deep for a search or a solver.
+  // Random walks may still run on threads. They need no bounds, and find faults that are too deep for a search or a
+  // solver.
   bool walksThreads = turn.onlyRefutes && own.programs && hasThreads(*own.programs);
   if (host->isOpenEnded() && engine.input != Engine::Input::Programs && !walksThreads)
     return "the data is too large for it";
@@ -256,14 +261,15 @@ void Tournament::enter(const Turn &turn, Task own) {
   EngineRun &contestant = contestants.emplace_back(turn, std::move(own), budget, contestantsMemory, venue);
   contestant.network = programs ? nullptr : parts;
   contestant.programs = programs;
-  // Many never get a turn, and need no terms of their own.
+  // Create the engine's own TermContext at its first turn, since many engines never get one.
   if (programs)
     contestant.prepare = [programs, count = termCount] {
       programs->terms = std::make_shared<TermContext>(programs->terms, count);
     };
 }
 
-/// Lowering changes the table of labels, so it takes place between rounds. It gets about a third of their work.
+/// Tries to lower the components to LTSs, with about a third of the work of the rounds. This runs between rounds,
+/// because lowering changes the label table.
 void Tournament::lowerParts() {
   constexpr unsigned Growth = 4;
   if (!task.lowerParts || parts || clock < 2 * loweringWork || Growth * loweringWork > schedule.hopelessWork)
@@ -289,7 +295,8 @@ bool Tournament::awaitsHandover(const EngineRun &contestant) const {
   });
 }
 
-/// Between rounds, this lets those begin again whose forerunner has ended. They leave if there is nothing to prove.
+/// Restarts each engine whose predecessor (Turn::follows) has ended, with that one's handover. Removes such engines if
+/// a violation is known, since they can only prove. Runs between rounds.
 void Tournament::handOver() {
   bool isRefuted = unconfirmed && unconfirmed->verdict == Verdict::Violated;
   std::list<EngineRun> leaving;
@@ -315,26 +322,27 @@ void Tournament::handOver() {
 }
 
 void Tournament::dismissAll() {
-  // A contestant may still tell of its progress, which reads the list.
+  // Empty the list before destroying the engines, since they may still report progress, which reads the list.
   std::list<EngineRun> leaving;
   std::lock_guard lock(venue.mutex);
   leaving.swap(contestants);
 }
 
-/// What the direct search would need for so many states. In a search for liveness, the cost of its states so far
-/// depends on the jobs.
+/// Estimates the direct search's work for this many states. The measured cost per state is used only for safety,
+/// because in a liveness search it depends on the number of jobs.
 double Tournament::workOfStates(double count) const {
   bool isKnown = std::holds_alternative<SafetyAim>(task.aim) && hostProgress.states != 0;
   return count * std::max(WorkOfState, isKnown ? double(hostWork) / double(hostProgress.states) : 0);
 }
 
-/// Few states of programs can have very many transitions.
+/// Whether the system is known to be large. For programs the work counts too, since few states can have very many
+/// transitions.
 bool Tournament::isLarge() const {
   return std::max(reachable, double(hostProgress.states)) > double(schedule.openingStates) ||
          (task.programs && hostWork > (host->isOpenEnded() ? schedule.openingWork : schedule.breakEvenWork));
 }
 
-/// The work that the direct search is known to need.
+/// Returns the work that the direct search is known to need.
 double Tournament::need() const {
   double known = workOfStates(task.programs ? reachable / std::max(schedule.reductionFactor, mergedStates) : reachable);
   if (task.maxStates != 0)
@@ -342,7 +350,7 @@ double Tournament::need() const {
   return std::max(double(hostWork), known);
 }
 
-/// The others get at most so many times the work of the direct search.
+/// Returns the maximum ratio of the other engines' work to that of the direct search.
 double Tournament::lead() const {
   if (!task.programs || hasSuitedRival())
     return schedule.maxWorkRatio;
@@ -362,7 +370,8 @@ bool Tournament::isRoundDue() const {
   return double(nextClock()) <= std::min(allowed, double(hostWork) * lead());
 }
 
-/// To check a proof state by state takes longer than the direct search, so such a proof does not end the contest.
+/// Whether an engine's finding can end the schedule. A proof that lacks a required certificate cannot, since certifying
+/// it state by state takes longer than the direct search.
 bool Tournament::mayWin(const EngineRun &contestant) const {
   const std::optional<Finding> &finding = contestant.finding;
   if (winner || !finding || !isDecisive(*finding))
@@ -372,17 +381,18 @@ bool Tournament::mayWin(const EngineRun &contestant) const {
          finding->verdict() != Verdict::Holds;
 }
 
-/// Whoever has covered the most states gains the most, if those are more than the direct search has.
+/// Returns an engine's relative share of the next round. The engine that has covered the most states gets a double
+/// share, if it is ahead of the direct search.
 double Tournament::weightOf(const EngineRun &contestant) const {
   if (contestant.hasEnded() || isWaiting(contestant.turn) || awaitsHandover(contestant))
     return 0;
   double fading = std::sqrt(std::min(1.0, double(schedule.breakEvenWork) / double(clock)));
   if (host->isOpenEnded())
     return contestant.turn.onlyRefutes ? fading : 1;
-  // The walks of programs build on what they have seen, so they keep their share where the search is hopeless.
+  // Random walks of programs learn from earlier walks, so they keep their full share if the direct search is hopeless.
   if (contestant.turn.onlyRefutes)
     return task.programs && isHopeless ? 1 : fading;
-  // Several last resorts run at a time, and get about one share together.
+  // Several last-resort engines run at a time, and get about one share together.
   if (isLastResort(contestant.turn))
     return std::sqrt(std::min(1.0, double(schedule.breakEvenWork) / double(contestant.workAllowed() + 1))) / 3;
   bool leads = contestant.progress.reachable == reachable && workOfStates(reachable) > double(hostWork);
@@ -398,7 +408,7 @@ void Tournament::logRound(Work round) const {
   });
 }
 
-/// Keeps what a contestant knows that has not won its round.
+/// Records what an engine that has not won the round has found: a state count, an error, or an unconfirmed verdict.
 void Tournament::takeNews(const EngineRun &contestant) {
   reachable = std::max(reachable, contestant.progress.reachable);
   if (internalError.empty())
@@ -413,7 +423,8 @@ void Tournament::takeNews(const EngineRun &contestant) {
     unconfirmed = claim->unconfirmed;
 }
 
-/// A last resort may never end, so it keeps the contest going only until it has had as much work as the host.
+/// Whether an engine may still prove the task. A last-resort engine may never end, so it counts only until it has had
+/// as much work as the primary engine.
 bool Tournament::isWorthWaitingFor(const EngineRun &contestant) const {
   if (contestant.hasEnded() || contestant.turn.onlyRefutes)
     return false;
@@ -421,7 +432,7 @@ bool Tournament::isWorthWaitingFor(const EngineRun &contestant) const {
          (!awaitsHandover(contestant) && contestant.workAllowed() < std::max(hostWork, schedule.breakEvenWork));
 }
 
-/// Returns whether there is anybody left who could prove the task.
+/// Gives each secondary engine one turn. Returns true if the task is undecided and some engine could still prove it.
 bool Tournament::playRound() {
   lowerParts();
   isHopeless |= need() > double(schedule.hopelessWork);
@@ -435,7 +446,7 @@ bool Tournament::playRound() {
   double unit = double(round) / std::max(1.0, std::accumulate(weights.begin(), weights.end(), 0.0));
   auto weight = weights.begin();
   auto isRunning = std::mem_fn(&EngineRun::isRunning);
-  auto first = contestants.end(); // Of those who have decided.
+  auto first = contestants.end(); // The first engine that has decided the task.
   for (auto next = contestants.begin();;) {
     first = find_if(contestants, [&](const EngineRun &contestant) { return mayWin(contestant); });
     if (first == contestants.end() && next != first && std::cmp_less(count_if(contestants, isRunning), task.jobs)) {
@@ -447,7 +458,7 @@ bool Tournament::playRound() {
       break;
     }
   }
-  // Those after the winner may or may not have had their turn.
+  // Log no engine after the winner, since those may or may not have had their turn.
   for (auto [contestant, share] :
        zip(make_range(contestants.begin(), first == contestants.end() ? first : std::next(first)), weights))
     if (share != 0)
@@ -468,7 +479,8 @@ bool Tournament::playRound() {
   });
   if (const auto *aim = std::get_if<SafetyAim>(&first->task.aim))
     winnersAim = *aim;
-  // Those after it may be in the middle of their turns, so they cannot go on in the same way each time.
+  // Remove the winner and all later engines. They may be in the middle of a turn, so continuing them would not be
+  // deterministic.
   std::list<EngineRun> leaving;
   leaving.splice(leaving.end(), contestants, first, contestants.end());
   lock.unlock();
@@ -482,7 +494,8 @@ bool Tournament::hostMayGoOn(Work work) {
     log.write([] { return "the system is large, so the search stops to hand over a fault that it may have found"; });
     return false;
   }
-  // A host that has words in the place of counts plans its search, or improves on its answer.
+  // Start no round during the opening, or while the primary engine reports text instead of counts. It is then planning
+  // its search or improving its answer.
   if ((isOpening && !isLarge() && hostWork <= schedule.openingWork) ||
       (!hostProgress.text.empty() && !host->isOpenEnded()))
     return true;
@@ -494,15 +507,16 @@ bool Tournament::hostMayGoOn(Work work) {
     });
     enter(SpareMemory);
   }
-  // A winner waits until somebody has shown that the system is large.
+  // A winner counts only once the system is known to be large, so that the direct search answers small systems.
   auto isOver = [this] { return (winner && isLarge()) || !internalError.empty(); };
   while (!isOver() && !contestants.empty() && isRoundDue() && budget.exceeded() == Limit::None)
     playRound();
   return !isOver();
 }
 
-/// The others get all the memory that the host has given back. A limit on states is meant to keep a run short, so then
-/// they get only the work that they would have got beside it, or enough for an easy proof about data.
+/// Continues the other engines after the primary one has reached a limit, with the memory that it has freed. A limit on
+/// states is meant to keep the check short. With such a limit, they get only the work that they would have had beside
+/// the primary engine, or enough for an easy proof about data.
 void Tournament::goOnWithoutHost(Limit limit) {
   bool lacksMemory =
       limit == Limit::Memory && (!isOpening || isLarge() || task.maxStatesOfPrimary != 0 || task.programs);
@@ -510,7 +524,7 @@ void Tournament::goOnWithoutHost(Limit limit) {
     return;
   isHopeless = true;
   auto isShortEnough = [&] {
-    // What the host has spent on compiling and planning does not count.
+    // Cap the primary engine's work by its state limit, so that compiling and planning do not count.
     constexpr double WorkOfSlowState = 20'000;
     double searched = std::min(double(hostWork), double(budget.stateLimit()) * WorkOfSlowState);
     Work least = hasSuitedRival() ? schedule.hopelessWork : task.programs ? schedule.breakEvenWork : 0;
@@ -526,7 +540,7 @@ void Tournament::goOnWithoutHost(Limit limit) {
     ;
 }
 
-/// Adds how far each engine has got to the finding of a host that has not decided.
+/// Adds how far each engine has got to an undecided finding of the primary engine.
 void Tournament::explainUnknown(Finding &finding) const {
   finding.attempts = attempts();
   auto *evidence = std::get_if<ProgramEvidence>(&finding.found);
@@ -545,7 +559,7 @@ void Tournament::explainUnknown(Finding &finding) const {
                     unconfirmed->lack + (unconfirmed->verdict == Verdict::Violated ? ": " + evidence->reason : ""));
 }
 
-/// Runs the engines until one has settled something.
+/// Runs the engines until one has decided at least a part of the task, or all have stopped.
 Expected<Finding> Tournament::contest() {
   clock = hostWork = 0;
   hostProgress = {};
@@ -564,7 +578,7 @@ Expected<Finding> Tournament::contest() {
   if (!task.hasRivals)
     hosted.shorteningBudget = &budget;
   if (host->needsProcess() && hasWorkers())
-    hosted.startWorker = Worker::start; // No contestant runs while the host does.
+    hosted.startWorker = Worker::start; // Forking is safe, since no other engine runs at the same time.
   Expected<Finding> attempt = host->attempt(hosted, own);
   if (!attempt) {
     dismissAll();
@@ -590,7 +604,7 @@ Expected<Finding> Tournament::contest() {
   return finding;
 }
 
-/// Takes from the aim what a finding has settled, and says whether that is all.
+/// Removes from the task's aim what a finding has decided. Returns true if nothing is left.
 bool Tournament::settles(Finding &finding, SafetyAim asked) {
   auto &aim = std::get<SafetyAim>(task.aim);
   SafetyAim open = openAfter(finding, asked, aim);
@@ -630,7 +644,7 @@ Expected<Finding> Tournament::run() {
       return winner->engine->replayError();
     if (!wantsBoth(task))
       return conclude(winner ? *winner : uncertified ? *uncertified : own);
-    // The runs of the direct search are shortest, so what it has found comes first.
+    // Prefer what the direct search has found, since its runs are shortest.
     if (settles(own, std::get<SafetyAim>(task.aim)))
       return conclude(std::move(own));
     if (winner && settles(*winner, winnersAim))
@@ -641,8 +655,7 @@ Expected<Finding> Tournament::run() {
   }
 }
 
-/// Runs the engine that was asked for. Whoever asks for one wants its counts, while the schedule wants only the
-/// verdict.
+/// Runs only the engine that the user named. Unlike in the schedule, it is also asked for its counts.
 Expected<Finding> runAlone(const Engine &engine, Task task, const Budget &budget) {
   task.wantsCounts = true;
   Work spent = 0;
@@ -662,7 +675,7 @@ Expected<Finding> runAlone(const Engine &engine, Task task, const Budget &budget
     return finding;
   finding->work = spent;
   finding->statesInMemory = statesInMemoryOf(*finding, last, task, budget);
-  // The result of a search of a network has its own counts.
+  // A search of a network has its counts in its result, so it needs only a progress text.
   std::string progress = task.programs ? describeProgress(last) : last.text;
   if (finding->limit != Limit::None && !progress.empty() && finding->reason.empty())
     finding->attempts = {{engine.name.str(), progress}};
@@ -671,7 +684,7 @@ Expected<Finding> runAlone(const Engine &engine, Task task, const Budget &budget
   return finding;
 }
 
-/// A finding that fits the task and decides nothing.
+/// Returns an undecided finding with the result type that the task expects.
 Finding undecidedFinding(const Task &task, const Engine &engine, std::string reason) {
   Finding finding{.found = {}, .limit = Limit::States, .engine = &engine, .reason = std::move(reason)};
   if (task.programs)
@@ -688,21 +701,21 @@ Finding undecidedFinding(const Task &task, const Engine &engine, std::string rea
   return finding;
 }
 
-/// Turns an InternalError into a finding that decides nothing. An obstacle stays as it is.
+/// Turns an InternalError into an undecided finding. An obstacle stays an error.
 Expected<Finding> unlessMistaken(Expected<Finding> attempt, const Task &task, const Engine &engine) {
   if (!attempt.errorIsA<InternalError>())
     return attempt;
   return undecidedFinding(task, engine, toString(attempt.takeError()));
 }
 
-/// The host is the first engine without a turn that takes the task. The last one for each form of a system has no
-/// obstacle, but it may decline a feature.
+/// Runs the schedule. The primary engine is the first one without a Turn that takes the task. For each form of system,
+/// the last such engine has no obstacle, but it may decline a feature.
 Finding followSchedule(const Task &task, const Engine *failed, const Budget &budget, const ScheduleLog &log) {
   for (const Engine &host : task.engines->engines()) {
     if (is_contained(map_range(task.engines->schedule().turns, std::mem_fn(&Turn::engine)), &host))
       continue;
     if (std::string obstacle = host.objection(task, /*isInSchedule=*/true); !obstacle.empty()) {
-      // That an engine reads another form of system is not worth a line.
+      // Do not log an engine that merely reads another form of system.
       if (task.programs && host.input == Engine::Input::Programs)
         log.write([&] { return formatv("{0} does not begin: {1}", host.title(), obstacle).str(); });
       continue;
@@ -717,7 +730,7 @@ Finding followSchedule(const Task &task, const Engine *failed, const Budget &bud
                           "no method handles " + featuresOf(task, Engine::Input::Programs).describe());
 }
 
-/// Leaves the task to the schedule if the method has an obstacle.
+/// Runs the named engine, and falls back to the schedule if it has an obstacle.
 Finding followMethod(const Task &task, const Engine &method, const Budget &budget, const ScheduleLog &log) {
   log.write([&] { return method.title().str() + " runs alone, because it was asked for"; });
   Expected<Finding> attempt = unlessMistaken(runAlone(method, task, budget), task, method);

@@ -22,7 +22,7 @@ template <typename Search> static bool isConclusive(const Search &search) {
   return search.limit == Budget::Limit::None && !search.reachesError;
 }
 
-/// Adds what a search or projection has cost to `total`, and says whether the question is still open.
+/// Adds the counts of a search or projection to `total`. Returns false if it has reached a limit.
 template <typename Search, typename Part> static bool goesOnAfter(Search &total, const Part &part) {
   total.statistics.states += part.statistics.states;
   total.statistics.transitions += part.statistics.transitions;
@@ -30,7 +30,8 @@ template <typename Search, typename Part> static bool goesOnAfter(Search &total,
   return total.limit == Budget::Limit::None;
 }
 
-/// One of several projections that share a limit of states. If there is none, `total` says why.
+/// Projects the network onto `seen`, within what remains of a state limit that several projections share. On failure,
+/// returns nullopt and records the reason in `total`.
 template <typename Search>
 static std::optional<ProjectedNetwork> projectFor(Search &total, const Network &network, ArrayRef<LabelId> seen,
                                                   uint64_t maxStates, const Budget &budget) {
@@ -44,15 +45,17 @@ static std::optional<ProjectedNetwork> projectFor(Search &total, const Network &
 // Progress
 //===----------------------------------------------------------------------===//
 
-/// `numbers` gets what the states of each component were called before.
+/// Returns the network with these initial states. `numbers` receives the original number of each state of each
+/// component.
 static Network startingAt(Network network, ArrayRef<StateId> states, std::vector<std::vector<StateId>> &numbers) {
   for (auto [component, start] : zip(network.components, states))
     component.lts = std::make_shared<const Lts>(Lts(*component.lts).reachableFrom(start, numbers.emplace_back()));
   return network;
 }
 
-/// Lists a set of a reduced system, whose run is one of the network, and in which `seen` were looked for. If few states
-/// can follow that run, a whole terminal set of the network takes its place.
+/// Records a terminal set of a reduced system as a violation. The set's run must be a run of the network, and `seen`
+/// has the labels that were looked for. If few states can follow that run, a whole terminal set of the network replaces
+/// the set.
 static void listViolation(ProgressSearch &result, TerminalSet set, ArrayRef<LabelId> seen, const Network &network,
                           const ProgressRequirement &requirement, const Budget &budget) {
   constexpr uint64_t QuickStates = uint64_t(1) << 16;
@@ -79,7 +82,8 @@ static void listViolation(ProgressSearch &result, TerminalSet set, ArrayRef<Labe
   result.sets.push_back(std::move(set));
 }
 
-/// To see all labels at once is to hide nothing, so each is asked for with those of the smallest component that has it.
+/// Splits a requirement about every label into several, since observing all labels at once would leave nothing to hide.
+/// Each label is grouped by the component with the smallest alphabet that has it.
 static std::vector<ProgressRequirement> partsOf(const ProgressRequirement &requirement, const Network &network) {
   if (!requirement.every || requirement.labels.empty())
     return {requirement};
@@ -138,7 +142,8 @@ static ProgressSearch reducedProgress(const Network &network, ArrayRef<ProgressR
 // Formulas about finite runs
 //===----------------------------------------------------------------------===//
 
-/// `monitor` is the number of the component that watches, or of the observer.
+/// Converts a safety search to a search for a bad prefix. `monitor` is the index of the monitoring component or the
+/// observer.
 static AcceptanceSearch badPrefixOf(const SafetySearch &search, uint32_t monitor) {
   AcceptanceSearch result{{}, search.error && search.error->culprit != monitor, search.limit, search.statistics};
   if (search.error) {
@@ -197,11 +202,12 @@ static AcceptanceSearch searchViolation(Network network, const BuchiAutomaton &v
              : searchAcceptance(network, violations.accepting, question.choice, budget, options);
 }
 
-/// By stubborn sets if the options say so, and else by projections.
+/// Searches for a violation of each conjunct in turn, with stubborn sets if the options say so, and otherwise in a
+/// projection.
 static Expected<AcceptanceSearch> searchConjuncts(const Network &network, const FormulaQuestion &question,
                                                   const LivenessOptions &options, const Budget &budget) {
   AcceptanceSearch result;
-  // An observer that has seen enough ends the search, maybe before an ERROR that the direct one would meet.
+  // Look for ERROR first. The observer can end the reduced search before an ERROR that the direct search would find.
   if (options.partialOrder && any_of(network.components, [](const Component &c) { return c.lts->hasError(); })) {
     SafetySearch safety = searchReduced(network, {.wantDeadlock = false, .jobs = options.jobs}, budget);
     result.reachesError = goesOnAfter(result, safety) && safety.error;
@@ -230,7 +236,7 @@ static Expected<AcceptanceSearch> searchConjuncts(const Network &network, const 
   return result;
 }
 
-/// Steps of the observer alone, at the end of a run, say no more than one of them.
+/// Collapses the steps at the end of a run in which only the observer moves into a cycle of one such step.
 static Lasso withoutRests(const Lasso &source) {
   auto isRest = [](const Step &step) { return step.movers.empty(); };
   Lasso run = source;
@@ -368,7 +374,7 @@ public:
   }
 
 private:
-  /// The engine that does the work for programs, if there is one.
+  /// Returns the engine to which a task on programs is delegated, or null.
   const Engine *searchOfPrograms(const Task &task) const {
     const Engine *search = task.engines ? task.engines->searchOfPrograms() : nullptr;
     return !needsComponentLts() && search && search->objection(task).empty() ? search : nullptr;
@@ -383,7 +389,8 @@ private:
     return finding;
   }
 
-  /// To compose and minimize a state takes far longer than to visit one, so the limit is on work.
+  /// Runs the task with its state limit converted to a work limit, since composing and minimizing a state costs far
+  /// more than visiting one.
   Expected<Finding> runForWorkOfStates(Task task, const Budget &budget) const {
     Budget share;
     share.inherit(budget);
@@ -392,7 +399,8 @@ private:
     return run(task, share);
   }
 
-  /// The reductions do not keep what comes after ERROR apart from what comes beside it.
+  /// Wraps a liveness search in a finding. A reducing engine declines if ERROR is reachable, since it cannot tell the
+  /// steps after ERROR from those concurrent with it.
   template <typename Search> Expected<Finding> conclude(Search search) const {
     if (search.reachesError && technique != Technique::Direct)
       return problem("the system can reach ERROR");
@@ -411,7 +419,8 @@ private:
       finding.notes = std::move(reduced.notes);
       search = std::move(reduced);
     } else if (options.sharedSearch) {
-      constexpr size_t LivenessFactor = 3; // It keeps a number for each state, and stacks that may hold most of them.
+      // A liveness search also keeps a number for each state, and stacks that may hold most states.
+      constexpr size_t LivenessFactor = 3;
       search = options.sharedSearch(network, how, budget);
       finding.exceedsOneProcess =
           search.limit == Budget::Limit::Memory || !budget.allows(LivenessFactor * search.statistics.storageBytes);
@@ -431,7 +440,8 @@ private:
       return searchBadPrefix(std::move(network), *aim.monitor, search);
     network.observer = {"", aim.monitor, aim.question.choice != Choice::Arbitrary};
     AcceptanceSearch result = badPrefixOf(search(network), network.components.size());
-    return result.reachesError ? searchObserverError(network, budget) : result; // The formula may fail later.
+    // If the system reaches ERROR first, a longer run may still violate the formula.
+    return result.reachesError ? searchObserverError(network, budget) : result;
   }
 
   Technique technique;

@@ -11,8 +11,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The interpreter is slow and keeps all its states. It gives up early where the data may have no end, and where
-/// nobody has asked for a certificate.
+/// Returns the state limit of the interpreter, which is slow and stores all states. The limit is low if the data may be
+/// unbounded, or if the user has not asked for a certificate.
 static size_t maxStatesFor(const SystemModel &system, Lowering &lowering, const CheckOptions &options) {
   constexpr size_t ManyStates = 500'000, FewStates = 20'000;
   return options.maxCertifiedMoves == UINT64_MAX && whyUnbounded(system, lowering).empty() ? ManyStates : FewStates;
@@ -30,13 +30,14 @@ void noteSourceCheck(Answer &answer, std::optional<bool> isConfirmed) {
                               "this is a fault in Tenon");
 }
 
-/// The states and steps that an answer says are reached, or are not.
+/// Describes the states and steps whose reachability an answer is about.
 struct SourceCertifier::Sought {
   CheckKind kind;
   reference::SystemOptions options;
   bool countsError = false;
 
-  /// Where the manual leaves a doubt, only `isSure` decides.
+  /// Whether a state is one of those sought. With `isSure`, cases that the language manual leaves unspecified do not
+  /// count.
   bool isIn(const reference::Expansion &state, bool isSure) const {
     if (!state.choices.empty())
       return false;
@@ -77,7 +78,8 @@ std::optional<SourceCertifier::Sought> SourceCertifier::soughtBy(const Answer &a
   return sought.options.property ? std::optional(sought) : std::nullopt;
 }
 
-/// There is no result if the run does not say what the components do, or if the interpreter gives up.
+/// Replays a run in the interpreter. Returns nullopt if the run has no steps of programs, or if the interpreter gives
+/// up.
 std::optional<reference::Replay> SourceCertifier::replay(const Run &run, reference::SystemOptions options) const {
   if (!run.programs)
     return std::nullopt;
@@ -95,7 +97,8 @@ bool SourceCertifier::mayHaveRun(const Answer &answer) const {
   return !followed || followed->outcome == reference::Replay::Outcome::Followed;
 }
 
-/// `isSure` says whether to count only what the manual leaves no doubt about.
+/// Whether the interpreter reaches what is sought, or nullopt if its search is incomplete. With `isSure`, cases that
+/// the language manual leaves unspecified do not count.
 std::optional<bool> SourceCertifier::isReached(const Sought &sought, bool isSure) const {
   std::unique_ptr<reference::System> source;
   if (errorToBool(interpret(system, lowering, sought.options).moveInto(source)))

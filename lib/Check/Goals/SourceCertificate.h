@@ -20,15 +20,15 @@ public:
   /// `system` is the system of the question. All arguments must outlive the certifier.
   SourceCertifier(const SystemModel &system, const Question &question, Lowering &lowering, const CheckOptions &options);
 
-  // SourceCertificate.cpp
-  /// Checks an answer about deadlock, safety, an invariant or a target, as the user gets it. A run is replayed, in time
-  /// linear in its length. Without a run, all states are visited.
+  // Defined in SourceCertificate.cpp.
+  /// Checks a user-visible answer about deadlock, safety, an invariant or a target. If the answer has a run, replays it
+  /// in linear time. Otherwise visits all states.
   std::optional<bool> certifyStates(const Answer &answer) const;
   /// Checks an answer about the mapping of the goal, by visiting the states of both sides.
   std::optional<bool> certifyMapping(const Answer &answer) const;
 
-  // SourceGraph.cpp. These replay the run of a violation, and then ask the question again of the interpreter's states.
-  // `occurring` has the labels of the translated system.
+  // SourceGraph.cpp. These replay the counterexample, if any, and then decide the question again on the interpreter's
+  // state graph. `occurring` has the labels of the translated system.
   std::optional<bool> certifyProgress(const Answer &answer, const ProgressRequirement &requirement,
                                       const Alphabet &occurring) const;
   /// Certifies an answer about an assertion, whose formula the interpreter reads from the syntax tree.
@@ -43,7 +43,7 @@ private:
   std::optional<Sought> soughtBy(const Answer &answer) const;
   std::optional<reference::Replay> replay(const Run &run, reference::SystemOptions options) const;
   std::optional<bool> isReached(const Sought &sought, bool isSure) const;
-  /// Whether the interpreter can take the steps of the answer's run, if it has one.
+  /// Returns false only if the answer has a run that the interpreter shows to be impossible.
   bool mayHaveRun(const Answer &answer) const;
   std::optional<Graph> graphOf(const Answer &answer, const Alphabet &occurring,
                                std::vector<reference::Condition> conditions = {}) const;

@@ -13,14 +13,15 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The states of the interpreter, in the form that lowerToGraph() gives to those of the translation.
+/// The interpreter's state graph, in the same form as lowerToGraph() builds for the translated system.
 struct SourceCertifier::Graph : SystemGraph {
-  /// The interpreter may choose an initial value late, and the manual does not say what a step that fails is called. A
-  /// formula may see both, so it can contradict an answer only if the graph has neither.
+  /// True if the graph has no late choice of an initial value, and no failing step, whose label is unspecified. A
+  /// formula may observe both, so only an exact graph can contradict an answer.
   bool isExact = true;
-  /// The messages of each channel that the interpreter or the translation has. The interpreter says whose they are.
+  /// The messages of each channel, from both the interpreter and the translation. The interpreter assigns them to
+  /// channels.
   ChannelValues values;
-  bool beginsWithChoice = false; ///< Its first step only chooses initial values, and shows no conditions.
+  bool beginsWithChoice = false; ///< True if the first step only chooses initial values, and shows no conditions.
 };
 
 namespace {
@@ -31,14 +32,14 @@ public:
       : states(std::move(states)), leaves(leaves), occurring(occurring), labels(*occurring.table()),
         builder(occurring.table()) {}
 
-  /// If `errorIsHarmless`, a state that does every action for ever takes the place of ERROR. With a `fairness`, a run
-  /// may stay where it forces no step.
+  /// Builds the graph. If `errorIsHarmless`, ERROR is replaced by a state that loops on every action. With a
+  /// `fairness`, a state in which it forces no step gets a self-loop.
   SystemGraph build(size_t conditions, bool errorIsHarmless, std::optional<Choice> fairness);
 
-  std::vector<StateId> order; ///< After build(), this has the interpreter's number for each state of the graph.
+  std::vector<StateId> order; ///< The interpreter's number for each state of the graph. Set by build().
 
 private:
-  /// A state that only chooses a value stands for those that it leads to.
+  /// Returns the states that result once all pending choices of values in `state` are made.
   SmallVector<StateId, 1> chosenFrom(reference::State state) const;
   LabelId ruleOf(const reference::Step &step, const BitVector &before, const BitVector &after);
   LabelId changeOf(LabelId plain, const BitVector &started, const BitVector &ended);
@@ -51,7 +52,8 @@ private:
   LtsBuilder builder;
   SystemGraph graph;
   std::map<std::vector<uint32_t>, LabelId> rules, changes;
-  std::map<reference::FairnessConstraint, uint32_t> duties; ///< They count as threads, behind the leaves.
+  /// The thread number of each fairness constraint. They follow the numbers of the instances.
+  std::map<reference::FairnessConstraint, uint32_t> duties;
 };
 
 } // namespace
@@ -134,7 +136,7 @@ SystemGraph SourceGraphBuilder::build(size_t conditions, bool errorIsHarmless, s
   };
   builder.reserveStates(states.size());
   StateId start = builder.addState(), harmless = builder.addState(), beyond = builder.addState();
-  // A formula takes what is outside of the alphabet for a constant.
+  // Put all labels into the alphabet, since a formula treats a label outside it as a constant.
   for (LabelId label : occurring.labels())
     if (!labels.isTagged(label))
       builder.add(harmless, label, harmless);
@@ -209,7 +211,7 @@ std::optional<SourceCertifier::Graph> SourceCertifier::graphOf(const Answer &ans
   };
   if (reference::explore(*source, maxStates, lowering.theBudget(), visit) != reference::ExploreResult::All)
     return std::nullopt;
-  // ERROR keeps a progress test from holding, but it is no violation of it.
+  // ERROR keeps a progress test from holding, but does not violate it.
   bool errorIsHarmless = answer.kind == CheckKind::Progress && answer.verdict == Verdict::Violated;
   // The default progress test asks only what is possible, so it assumes no fairness.
   std::optional<Choice> fairness;
@@ -266,8 +268,8 @@ std::optional<bool> SourceCertifier::certifyStuck(const Answer &answer) const {
   std::optional<Graph> graph = graphOf(answer, none);
   if (!graph)
     return std::nullopt;
-  // The interpreter sees only some runs beyond a bound. So it can show that a thread is freed there, but not that it is
-  // not.
+  // The interpreter sees only some runs beyond a bound. So it can show that a thread is unblocked there, but not that
+  // it stays stuck.
   ThreadRoles threads = graph->threads;
   threads.freedBeyond = [&](StateId s, const BitVector &waiting, const Budget &budget) {
     std::optional<ThreadRoles::Freed> freed = graph->threads.freedBeyond(s, waiting, budget);
@@ -278,7 +280,7 @@ std::optional<bool> SourceCertifier::certifyStuck(const Answer &answer) const {
 
 namespace {
 
-/// A formula of the interpreter over the labels of its graph.
+/// A formula of the interpreter, rewritten over the labels of its graph.
 class FormulaOverSource {
 public:
   FormulaOverSource(const reference::Formula &source, const SystemGraph &graph, const ChannelValues &values)
@@ -346,7 +348,8 @@ private:
 
 } // namespace
 
-/// An assertion that is written nowhere stands for the progress tests of its name.
+/// Reads an assertion's formula from the source. An assertion without a definition stands for the progress tests of
+/// that name.
 static Expected<reference::Formula> formulaInSource(const AssertionModel &assertion, Lowering &lowering) {
   const Model &model = lowering.theModel();
   if (const auto *definition = dyn_cast_or_null<ast::FormulaDefinition>(definitionAt(assertion.name.range, model)))
@@ -378,7 +381,7 @@ std::optional<bool> SourceCertifier::certifyFormula(const Answer &answer, const 
   TemporalFormula formula = graph->beginsWithChoice ? afterInitialChoice(*over.formula) : *over.formula;
   FormulaQuestion asked{over.model, formula, *question.meaning.fair, byPrefix, &graph->threads};
   std::optional<bool> isRight = agrees(answer, tenon::certifyFormula(graph->network, asked, lowering.theBudget()));
-  // The certifier does not try the runs on which only some spurious wakeups go on.
+  // The certifier skips the runs on which only some of the spurious wakeups recur, so it may miss a violation.
   bool mayMissRun = answer.verdict == Verdict::Violated && needsEndComponents(asked);
   return isRight == false && (!graph->isExact || mayMissRun) ? std::nullopt : isRight;
 }

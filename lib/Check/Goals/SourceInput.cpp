@@ -74,7 +74,7 @@ static std::optional<reference::Process> translateForSource(Lowering &lowering, 
   return lts ? std::optional(sourceProcessOf(*lts)) : std::nullopt;
 }
 
-/// The defaults of parameters count as constants, since `-D` can change them.
+/// Passes on the evaluated defaults of parameters, as is done for constants, since `-D` can change them.
 static void addParameterDefaults(const Model &model, reference::Source &source) {
   auto add = [&](SMRange name, const Value &value) {
     source.defaults[name.Start.getPointer()] = wordsOfValue(value, *model.labels);

@@ -15,7 +15,7 @@ std::optional<reference::Replay> replayInSource(const SystemModel &system, Lower
   if (programs.components.size() != system.leaves.size())
     return std::nullopt;
   ConcreteState now{initialPlace(programs), run.initialValues};
-  // A function has variables of its own for each call, so a declaration may stand for several.
+  // Each call of a function has its own variables, so one declaration may have several initial values.
   options.initialValues = [&programs, initial = now.values](const reference::Slot &slot) {
     std::vector<Rational> values;
     for (auto [variable, value] : zip(programs.variables, initial))

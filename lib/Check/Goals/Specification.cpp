@@ -35,7 +35,7 @@ bool isPlainProduct(StringRef name, const Model &model) {
          !composite.modifiers.deterministic && !composite.modifiers.minimal;
 }
 
-/// A message counts even if one of its numbers is too large for a NamedMessage.
+/// Whether a label is a message on one of the channels, even if one of its numbers is too large for a NamedMessage.
 static bool isOnChannel(LabelId label, const ChannelNames &channels) {
   std::optional<ChannelNames::Suffix> suffix = channels.suffixOf(label);
   return suffix && (suffix->message ||
@@ -45,7 +45,7 @@ static bool isOnChannel(LabelId label, const ChannelNames &channels) {
 static Alphabet labelsOfPrograms(const ProgramSystem &programs, const ChannelNames &channels,
                                  const Alphabet &occurring) {
   std::vector<LabelId> labels = visibleEvents(programs);
-  // A call without arguments or result has just its name.
+  // A call without arguments or result has only its name as a label.
   for (const Program &program : programs.components)
     for (LabelId rule : program.channels)
       if (const ChannelModel *channel = channels.find(programs.visible(rule));
@@ -80,7 +80,8 @@ LoweredLts asSpecification(const Lts &behavior, StringRef specification, const C
                                                       : channels.expandChannels(watcher, occurring));
 }
 
-/// A plain action with the name of a channel of the other side stands for its values, which only the parts can tell.
+/// Whether a plain action of the specification may have the name of a channel of the other side. It then stands for
+/// that channel's values, which only the lowering of components expands.
 static bool mayNameChannel(StringRef specification, const ChannelNames &channels, Lowering &lowering) {
   const SystemModel &data = *lowering.theModel().findSystem(specification);
   Lowered<ProgramSystem> programs = lowerSystem(data, lowering, {.keepsChoices = true});

@@ -19,7 +19,8 @@ struct StarvationSearch {
     return satisfies(model, {outer, {}, 0, inner, nullptr}, prefix, cycle);
   }
 
-  /// A part that is as it should be at all times is not to blame. `isDue` is set below an operator that waits.
+  /// Collects the eventualities that the run misses in a subformula, unless that has the value `isWanted` at all times.
+  /// `isDue` is true below an operator that requires something eventually.
   void visit(const TemporalFormula &formula, bool isWanted, bool isDue) {
     if (isWanted ? isTrue(formula, Op::Always) : !isTrue(formula, Op::Eventually))
       return;

@@ -35,7 +35,7 @@ void Checker::translate(const Question &question, std::optional<DefinitionRef> d
     checkDefaultInvariants(question, definition);
     checkDefaultStuck(question, definition);
   }
-  // A rule has made up a property, and has blamed the system for reaching ERROR without it.
+  // A compositional rule checks `errorfree` with an artificial property. Remove that property from its counterexample.
   if (question.aim == Goal::Kind::ErrorFree && !results.empty() && results.back().counterexample &&
       results.back().answeredBy && results.back().answeredBy->input == Engine::Input::Source) {
     Answer &result = results.back();
@@ -52,12 +52,13 @@ Answer *Checker::askWithMonitor(const Question &question, std::optional<Definiti
   dispatch(question, definition);
   if (results.size() == before || !results.back().counterexample)
     return results.size() == before ? nullptr : &results.back();
-  // A rule sees variables through probes, whose run is none of the system.
+  // A compositional rule observes variables through added probe components, so its run is not a run of the system.
   const Model &model = lowering.theModel();
   bool isProbed = results.back().counterexample->network && model.findObserver(question.property);
   if (!isProbed)
     removeMonitor(results.back(), definition);
-  // Only the programs tell an action that leads to ERROR from one that fails before it is done.
+  // Search the programs for the run. Only they distinguish an action that leads to ERROR from one that fails before it
+  // completes.
   const Run &run = *results.back().counterexample;
   if (!isProbed && !(run.network && run.ending == Run::Ending::Error && model.hasData(question.system)))
     return &results.back();
@@ -82,7 +83,7 @@ void Checker::removeMonitor(Answer &result, std::optional<DefinitionRef> definit
   if (run.network) {
     Network own = *run.network;
     own.components.erase(own.components.begin());
-    // The search may have been one without failures, or one of the product.
+    // Prefer the original network, since the search may have used one without failing steps, or the composed product.
     if (std::optional<Network> written = networkOf(definition);
         written && std::ranges::equal(written->components, own.components, {}, &Component::name, &Component::name) &&
         written->priority.has_value() == own.priority.has_value())
@@ -121,7 +122,7 @@ void Checker::recheckIgnoringErrors(const Question &question, std::optional<Defi
   if (!programs)
     return addLimit(question, CheckKind::Invariant, "", programs.failure());
   blockFailures(*programs);
-  // The methods that lower a system by themselves would get its failures back.
+  // An engine that lowers the source itself would see the failing steps again, so use `auto`.
   Question asked = question;
   if (const Engine *named = asked.method.engine; named && named->input == Engine::Input::Source)
     asked.method = {};
@@ -134,7 +135,7 @@ void Checker::recheckIgnoringErrors(const Question &question, std::optional<Defi
   Answer &result = results.back();
   result.kind = CheckKind::Invariant;
   result.seconds += seconds;
-  if (result.meetsBound == false) // A step that would pass both a range and the bound was left out as one that fails.
+  if (result.meetsBound == false) // A step that exceeds both a range and the bound was blocked as a failing step.
     result.meetsBound.reset();
   if (result.counterexample)
     removeMonitor(result, definition);

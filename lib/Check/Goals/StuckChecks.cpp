@@ -32,8 +32,8 @@ static Answer proofOfNoStuckThread(StringRef method, SearchStatistics statistics
   return result;
 }
 
-/// Gives saturation a turn beside a graph of which this part has been built. It gets little work, unless it finds that
-/// the graph will have far more states.
+/// Tries a proof by saturation while the state graph is being built. `part` is the graph so far. Saturation gets little
+/// work, unless it finds that the graph will have far more states.
 static std::optional<Answer> proofBySaturation(const SystemModel &system, const LiveSystem &part, Lowering &lowering,
                                                const EngineTable &engines) {
   constexpr double WorkOfTransition = 200, LeastShare = 0.3, WorkOfUnreducedState = 10;
@@ -55,8 +55,8 @@ static bool spawnsThreads(const SystemModel &system) {
   return any_of(system.leaves, [](const SystemLeaf &leaf) { return leaf.parent.has_value(); });
 }
 
-/// Lets the FSP processes of a graph rest anywhere, and the components where they are no longer needed, as the check
-/// for deadlock does (docs/semantics.md, Idle states).
+/// Allows a graph's FSP processes to stop anywhere, and its server components to stop once their clients have ended, as
+/// the deadlock check does (docs/semantics.md, Idle states).
 static void excuseServers(LiveSystem &system, const SystemModel &data) {
   const Component &whole = system.network.components.front();
   std::vector<RestProfile> profiles;
@@ -76,7 +76,7 @@ static void excuseServers(LiveSystem &system, const SystemModel &data) {
   };
 }
 
-/// Whether a program has an end, and no cycle in its control graph.
+/// Whether a program has an end location, and no cycle in its control graph.
 static bool runsStraightToEnd(const Program &program) {
   auto count = static_cast<uint32_t>(program.locations.size());
   Components components = findComponents(count + 1, [&](uint32_t from, size_t i) -> std::optional<uint32_t> {
@@ -88,16 +88,16 @@ static bool runsStraightToEnd(const Program &program) {
   return !is_contained(components.trivial, false) && any_of(program.locations, std::mem_fn(&ProgramLocation::end));
 }
 
-/// Whether a program can crash, restart or wake up spuriously. A thread is stuck even if such a step is possible.
+/// Whether a program can crash, restart or wake up spuriously. Such a step does not keep a thread from being stuck.
 static bool hasOptionalSteps(const Program &program) {
   return any_of(program.transitions, [&](const ProgramTransition &transition) {
     return transition.isSpurious || isCrash(program, transition);
   });
 }
 
-/// If all runs are finite, a thread can get stuck only on the way to a state without steps. That state is a deadlock,
-/// since a thread with an end is not excused there. A step that a bound cuts would hide the deadlock, and so would a
-/// step that does not count as a way out.
+/// Whether deadlock freedom implies that no thread gets stuck. If all runs are finite, a stuck thread leads to a state
+/// without steps. That is a deadlock, since a thread with an end may not stop earlier. A step that a bound cuts off
+/// would hide the deadlock, and so would an optional step.
 static bool getsStuckOnlyInDeadlock(const SystemModel &system, Lowering &lowering) {
   Lowered<ProgramSystem> programs = lowerSystem(system, lowering, {.keepsChoices = true});
   return programs && !programs->bound && all_of(programs->components, [](const Program &program) {
@@ -114,8 +114,8 @@ void Checker::checkDefaultStuck(const Question &question, std::optional<Definiti
     return safety == Verdict::Violated ? addUnknown(question, CheckKind::Stuck, "", SettledByError)
                                        : checkStuck(question, definition);
 
-  // A composition has the checks of LTSA, and gets this result only if they are not the whole truth. One with plain
-  // actions and channels has the default progress test of LTSA, which is skipped for unbounded data as well.
+  // A composition gets LTSA's default checks, and this result is shown only if it finds a problem that they miss. With
+  // only plain actions and channels, it is skipped for unbounded data, like LTSA's default progress test.
   if (deadlock != Verdict::Holds || safety != Verdict::Holds ||
       (!isProtocol(lowering.theModel(), question.system) && !whyUnbounded(*data, lowering).empty()))
     return;
@@ -128,13 +128,13 @@ void Checker::checkDefaultStuck(const Question &question, std::optional<Definiti
 void Checker::checkStuck(const Question &question, std::optional<DefinitionRef> definition) {
   const SystemModel *data = lowering.theModel().findSystem(question.system);
   const Engine *named = question.method.engine;
-  // A small system keeps its own search, which finds the nearest stuck thread.
+  // A known deadlock is only a fallback. A small system is still searched, which finds the nearest stuck thread.
   std::optional<Answer> byDeadlock =
       data && !named && !options.certify ? stuckInKnownDeadlock(*data, lowering) : std::nullopt;
   if (std::string obstacle = data ? whyUnbounded(*data, lowering) : ""; !obstacle.empty()) {
     if (byDeadlock)
       return add(question, std::move(*byDeadlock));
-    // The proofs for deadlock need no graph, so they take data of any size.
+    // Try to prove deadlock freedom instead, which needs no graph and so handles unbounded data.
     if (size_t count = results.size(); !named && getsStuckOnlyInDeadlock(*data, lowering)) {
       Question aboutDeadlock = question;
       aboutDeadlock.aim = Goal::Kind::DeadlockFree;
@@ -142,7 +142,8 @@ void Checker::checkStuck(const Question &question, std::optional<DefinitionRef> 
       checkSafetyGoal(aboutDeadlock, definition);
       if (results.size() > count && results.back().verdict == Verdict::Holds && results.back().certified != false) {
         results.back().kind = CheckKind::Stuck;
-        results.back().certified.reset(); // The certificate does not cover the step from deadlocks to stuck threads.
+        // The certificate does not cover the inference from deadlock freedom to stuck freedom.
+        results.back().certified.reset();
         return;
       }
       results.resize(count);
@@ -155,7 +156,8 @@ void Checker::checkStuck(const Question &question, std::optional<DefinitionRef> 
             options.engines->saturateThreads(*data, lowering, lowering.theBudget()))
       return add(question, proofOfNoStuckThread(SaturationMethod, std::move(*counts), std::nullopt));
 
-  // A large graph is built only without a known deadlock or a proof by symmetry, and then takes turns with saturation.
+  // Build a large graph only if there is no known deadlock and no proof by symmetry. Saturation then takes turns with
+  // it.
   std::optional<Answer> proof;
   bool isLarge = false;
   auto isDecided = [&] {

@@ -34,7 +34,7 @@ TemporalFormulaRef TruncatedFormula::relaxedAtom(const TemporalFormula &atom, bo
   return isWanted ? applied(Op::Or, same, isBeyond) : applied(Op::And, same, applied(Op::Not, isBeyond));
 }
 
-/// `isWanted` says that the part stands under an even number of negations.
+/// Rewrites a subformula for the weak view. `isWanted` is true if it is under an even number of negations.
 TemporalFormulaRef TruncatedFormula::relaxed(const TemporalFormula &formula, bool isWanted, const Alphabet &occurring) {
   using Op = TemporalFormula::Op;
   TemporalFormulaRef &result = done[{&formula, isWanted}];

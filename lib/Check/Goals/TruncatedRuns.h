@@ -3,7 +3,8 @@
 // The continuation of a run beyond the bound is unknown, so the run satisfies a formula unless its prefix already
 // violates it. That is the weak view of Eisner, Fisman, Havlicek, Lustig, McIsaac and Van Campenhout, "Reasoning with
 // Temporal Logic on Truncated Paths", 2003: the run continues with a letter at which each literal is true. In a graph,
-// that letter is ThreadRoles::beyond. So only the formula changes, and the search stays the same.
+// that letter is the label of the steps that the bound cuts off. So only the formula changes, and the search stays the
+// same.
 //
 //===----------------------------------------------------------------------===//
 

@@ -28,7 +28,8 @@ ValueNames valueNamesOf(StringRef system, const Lowering &lowering) {
       known.push_back(std::move(signature));
     return true;
   };
-  // These include single values that are renamed, but have only one of the channels that get the same name.
+  // This table includes renamed single values, but keeps only one of several channels with the same name. The loop over
+  // the instances adds the others.
   for (const auto &[name, channel] : channels.all())
     add(name, *channel);
   const SystemModel *data = model.findSystem(system);

@@ -69,7 +69,7 @@ private:
   static Finding badPrefix(Network network, const FormulaAim &aim, const WalkOptions &how, const Budget &budget) {
     network.observer = {"", aim.monitor, aim.question.choice != Choice::Arbitrary};
     WalkSearch search = searchByWalks(network, {.wantDeadlock = false}, how, budget);
-    // The monitor can fail, even if no step of this system has the label for that.
+    // Walks never prove anything, even if they stop at once because no step has a label on which the monitor fails.
     if (!search.error && search.limit == Budget::Limit::None)
       search.limit = Budget::Limit::States;
     Finding finding = ending(search.limit, search.counts, how);
@@ -84,7 +84,8 @@ private:
   Expected<Finding> walkPrograms(const Task &task, const WalkOptions &how, const Budget &budget) const {
     const ProgramSystem &system = *task.programs;
     bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
-    // Both kinds of walk compile the steps, and one of them does so step by step, which takes longer.
+    // Charge for compiling in advance. Both kinds of walk compile the steps, and one does so lazily, which takes
+    // longer.
     constexpr Work Compilations = 4, Trifle = 50 * WorkPerMillisecond;
     if (Work compiling = Compilations * workOfCompiling(system); task.hasRivals && compiling > Trifle)
       if (Budget::Limit limit = budget.spend(compiling - Trifle); limit != Budget::Limit::None)

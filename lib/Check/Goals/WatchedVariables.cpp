@@ -34,7 +34,8 @@ private:
     const VariableModel *variable;
   };
 
-  /// A record has a variable for each member, and all of them begin with its name.
+  /// Returns the name in the source. A record is split into one variable for each member, such as `r.x`, and all are
+  /// named `r`.
   static std::string nameOf(const VariableModel &variable) { return variable.name.substr(0, variable.name.find('.')); }
 
   void addVariables(const SystemLeaf &leaf) {
@@ -48,7 +49,7 @@ private:
           variables.try_emplace(owner + nameOf(variable), Owned{&leaf, &variable});
   }
 
-  /// Whether the rest of a label can be a part or a value of a variable.
+  /// Whether the rest of a label can name a member, an element or a value of a variable of this type.
   static bool canFollow(const DataType &type, LabelPath rest) {
     if (!type.isScalar() || rest.empty())
       return true;
@@ -57,7 +58,7 @@ private:
            (rest.front().isNumber() || value == "true" || value == "false" || (type.isEnum() && type.find(value)));
   }
 
-  /// The text of a process has the action also where a guard keeps it out of the alphabet.
+  /// Whether the text of a process mentions the action, even if a guard keeps it out of the alphabet.
   bool isWrittenIn(const Participant &participant, LabelPath name) const {
     const ProcessModel *process = model.findProcess(participant.leaf.definition);
     std::optional<LabelId> label = model.labels->find(name);
@@ -75,7 +76,7 @@ private:
            });
   }
 
-  /// One formula can be asked of several systems, of which only some have the action.
+  /// Whether any definition has this action. One formula can be asked of several systems, of which only some have it.
   bool isAction(LabelPath name) {
     auto isIn = [&](StringRef definition) {
       auto [entry, isNew] = participants.try_emplace(definition);
@@ -83,7 +84,7 @@ private:
         entry->second = participantsOf(definition, lowering);
       return any_of(entry->second, [&](const Participant &participant) { return hasAction(participant, name); });
     };
-    // Without participants, as when the budget has ended, nothing is known about the actions.
+    // Without participants, as when the budget has ended, the actions are unknown, so assume that the name is one.
     return isIn(system.name) || participants[system.name].empty() ||
            any_of(model.definitions, [&](const DefinitionRef &other) { return isIn(model.definitionName(other)); });
   }
@@ -127,7 +128,7 @@ private:
   Lowering &lowering;
   const Model &model;
   bool isReached = false;
-  StringMap<Owned> variables; ///< A variable is here under each label that could be meant for it.
+  StringMap<Owned> variables; ///< The system's variables, each under every label that could be meant to name it.
   StringMap<std::vector<Participant>> participants;
   DenseSet<const VariableModel *> reported;
 };

@@ -8,9 +8,9 @@
 
 namespace tenon {
 
-/// Reports an error where a formula, fluent, progress test or property names a variable of the system as if it were an
-/// action, and returns whether there is one. It looks at all that the question asks. A name that is an action of any
-/// definition of the model stays an action. Nothing is composed.
+/// Reports an error wherever a formula, fluent, progress test or property of the question uses a variable of the system
+/// as an action, and returns true if there is one. A name that is an action of any definition in the model is accepted.
+/// Composes nothing.
 bool refuseWatchedVariables(const Question &question, Lowering &lowering);
 
 } // namespace tenon

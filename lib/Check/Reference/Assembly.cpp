@@ -29,7 +29,7 @@ public:
   bool hasIdleState(const ast::Definition &definition);
 
   Assembly result;
-  /// How many leaves of a component there are under a prefix, and how many threads have got their numbers.
+  /// A count for each prefix and component: of its instances, or of the threads that have been numbered so far.
   using Census = std::map<std::pair<Words, StringRef>, size_t>;
   Census counted, expected, numbered;
 
@@ -60,8 +60,8 @@ std::vector<Words> Assembly::alphabet() const {
 // Compositions
 //===----------------------------------------------------------------------===//
 
-/// "A nested composition with a priority or a modifier … is composed first into one transition system, which then
-/// counts as one leaf."
+/// Whether a nested composition is first composed into one transition system, which then counts as one leaf. That
+/// applies if it has a priority or a modifier.
 static bool isOneLeaf(const ast::CompositeDefinition &definition) {
   const ast::Modifiers &is = definition.modifiers;
   return definition.priority || definition.spec || is.minimal || is.deterministic || is.compose || is.property;
@@ -107,8 +107,8 @@ Ports Assembler::body(const ast::CompositeBody *body, const PlainScope &scope) {
   });
 }
 
-/// "Prefixes apply first, from the inside out, followed by relabelling." "`p[i:R]:P(i)` declares `i` for the arguments
-/// of `P`, but not for a relabelling that follows."
+/// Applies the prefixes, sharing and relabelling of an operand. "Prefixes apply first, from the inside out, followed by
+/// relabelling." "`p[i:R]:P(i)` declares `i` for the arguments of `P`, but not for a relabelling that follows."
 Ports Assembler::decorated(const ast::Decoration &decoration, const PlainScope &scope,
                            function_ref<Ports(const PlainScope &)> operand) {
   Ports ports;
@@ -127,7 +127,8 @@ Ports Assembler::decorated(const ast::Decoration &decoration, const PlainScope &
   return ports;
 }
 
-/// DEFAULT has the processes, the components and then the constraints. Of the library, it has what is called.
+/// Assembles DEFAULT: the processes and components, and then the constraints. A library component is included only if
+/// something calls it.
 Ports Assembler::everything() {
   DenseSet<Name> called;
   for (const ast::Definition *definition : file.source.definitions)
@@ -243,7 +244,8 @@ Ports Assembler::component(const ast::ComponentDefinition &definition, ArrayRef<
   return ports;
 }
 
-/// "Channels and operations take no prefix, so the threads meet on them. A plain action takes the thread's name."
+/// Adds the threads that the most recently added component spawns. Their plain actions get the thread's name as a
+/// prefix. Channels and operations get none, so that the threads can communicate on them.
 void Assembler::addThreadsOfLast(Ports &ports) {
   auto parent = static_cast<uint32_t>(result.parts.size() - 1);
   std::vector<Words> arguments;
@@ -273,7 +275,8 @@ void Assembler::addThreadsOfLast(Ports &ports) {
 // Buffers
 //===----------------------------------------------------------------------===//
 
-/// "A component that is checked outside of a composition has the buffer only if it uses both ends."
+/// Whether components both write to and read from a buffer. A component that is checked by itself gets the buffer only
+/// then.
 bool Assembler::hasBothEnds(const Ports &buffer) const {
   std::set<Port::Role> used;
   for (const Port &end : buffer)
@@ -284,15 +287,16 @@ bool Assembler::hasBothEnds(const Ports &buffer) const {
   return used.size() == 2;
 }
 
-/// A port that was hidden before a sharing belongs to all copies.
+/// Whether two candidates denote the same buffer. A port that was hidden before a sharing operator belongs to all
+/// copies.
 static bool isSameBuffer(Port::Candidate one, Port::Candidate other) {
   one.copy.resize(std::min(one.copy.size(), other.copy.size()));
   other.copy.resize(one.copy.size());
   return one == other;
 }
 
-/// "There is one buffer for each channel name that remains after prefixes and relabelling." It is that of the first
-/// reader, or else of the first writer.
+/// Adds one buffer for each channel name that remains after prefixes and relabelling. It takes the candidate of the
+/// first reader, or else of the first writer.
 void Assembler::addBuffers() {
   std::map<uint32_t, Ports> brought;
   std::map<Port::Candidate, Ports> inputs;
@@ -327,7 +331,8 @@ void Assembler::addBuffers() {
   followLooks(looks);
 }
 
-/// "A look goes to the buffer that a send of the same component would use."
+/// Connects each read of a buffer's contents, such as `c.length`, to the buffer that a send of the same component would
+/// use.
 void Assembler::followLooks(const Ports &looks) {
   for (const Port &look : looks)
     for (const Port &input : result.ports)
@@ -343,7 +348,8 @@ Assembly assemble(const ast::Definition *definition, bool isAlone, Definitions &
   auto portsOf = [&](Assembler &by) {
     return composite ? by.composition(*composite, {}) : definition ? by.leaf(*definition, {}) : by.everything();
   };
-  if (!file.source.plans.empty()) { // The name of a thread depends on whether more of its kind will follow.
+  // Count the threads in a first pass, since a thread's name has a number only if there are several of its kind.
+  if (!file.source.plans.empty()) {
     Assembler first(file);
     portsOf(first);
     assembler.expected = std::move(first.counted);
@@ -364,14 +370,16 @@ Assembly::Part partOf(const ast::Definition &definition, ArrayRef<Words> argumen
 // Idle states
 //===----------------------------------------------------------------------===//
 
-/// Buffers and shared variables are always idle. So is a provider at its end, and a component that can restart.
+/// Whether a definition has an idle state. Buffers and shared variables are always idle. So is a provider at its end,
+/// and a component that can restart.
 bool Assembler::hasIdleState(const ast::Definition &definition) {
   auto isMarked = std::mem_fn(&ast::LocalProcess::idle);
   if (const auto *process = dyn_cast<ast::ProcessDefinition>(&definition))
     return any_of(process->locals, isMarked);
   if (const auto *channel = dyn_cast<ast::ChannelDefinition>(&definition))
     return channel->capacity && !is_contained(file.source.queues, channel);
-  if (isa<ast::ImportDefinition>(definition)) { // Reading one that the system lacks could report errors.
+  // Check an import only if it is already loaded, since loading an unused one could report errors.
+  if (isa<ast::ImportDefinition>(definition)) {
     auto read = file.processes.find({&definition, {}});
     return read != file.processes.end() && any_of(read->second.states, std::mem_fn(&Process::Place::isIdle));
   }
@@ -383,7 +391,8 @@ bool Assembler::hasIdleState(const ast::Definition &definition) {
          !Instance(file, 0, written).operations.empty();
 }
 
-/// This looks at each component with the defaults of its parameters, while the translation knows all instances.
+/// This checks each component only with its default parameters. The translation knows all instances, so the two can
+/// disagree.
 bool hasIdleStates(Definitions &file) {
   if (!file.hasIdle)
     file.hasIdle = any_of(file.source.definitions,

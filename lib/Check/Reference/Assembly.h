@@ -30,7 +30,8 @@ struct Assembly {
     const ast::Definition *definition = nullptr;
     std::vector<Words> arguments = {};
     const Process *process = nullptr;
-    /// Set for a part that is composed first. It has no process yet, because that depends on the system's channels.
+    /// The assembly of a nested composition that is composed first, into one leaf. Its process is built later, because
+    /// that depends on the system's channels.
     std::shared_ptr<const Assembly> composed = nullptr;
 
     std::vector<Words> alphabet() const { return composed ? composed->alphabet() : process->alphabet; }

@@ -6,7 +6,7 @@
 // rules that fits applies:
 // 1. A condition that only reads waits, and can also be tested as a whole in one step.
 // 2. If each operand of `&&` has at most one access, as in `x > 0 && tryLock()`, that access waits.
-// 3. If a second try would go the same way, as in `x < get()`, the thread starts over once a value changes. That
+// 3. If a second attempt would take the same path, as in `x < get()`, the thread starts over once a value changes. That
 //    repeats all calls, with their effects.
 // 4. Otherwise it spins like `while (!e) ;`, and a remark says so.
 //
@@ -19,11 +19,11 @@ using namespace llvm;
 namespace tenon::reference {
 
 namespace {
-/// The phases of its frame. The middle three evaluate the condition, and say what happens if that is false.
+/// The phases of an `assume`. The middle three all evaluate the condition, and differ in what happens if it is false.
 enum AssumePhase : uint32_t { NotBegun, WaitsInPlace, TriesAgain, NotesReadings, AwaitsChange };
 } // namespace
 
-/// It does not "if each operand of its outermost `&&` has at most one access".
+/// Whether some operand of the condition's outermost `&&` has more than one access, so that rule 2 does not apply.
 bool Machine::needsOldValues(const ast::Expr &condition) const {
   if (const auto *paren = dyn_cast<ast::ParenExpr>(&condition))
     return needsOldValues(*paren->inner);
@@ -55,7 +55,8 @@ void Machine::assume(Frame &frame, const ast::Expr &condition) {
   endStep();
 }
 
-/// Ends the step. The statement is not done, so it keeps its `idle`.
+/// Ends the step, so that the condition is evaluated again later. The statement is not done, so it keeps its `idle`
+/// mark.
 void Machine::startOver(Frame &frame) {
   frame.phase = frame.phase == NotesReadings ? AwaitsChange : NotBegun;
   if (frame.phase == NotBegun)
@@ -76,7 +77,7 @@ void Machine::noteReading(Reading reading) {
     noting->readings.push_back(std::move(reading));
 }
 
-/// "It waits until one of its reads or calls would give another value. Repeating that one is a step."
+/// Waits until one of the condition's recorded reads or calls would give another value. Repeating that one is a step.
 void Machine::awaitChange(Frame &frame) {
   if (frame.count == 0) {
     if (beginsStep() && waitsUntil(Datum::ofBool(!frame.readings.empty())))
@@ -91,7 +92,8 @@ void Machine::awaitChange(Frame &frame) {
     startOver(frame);
 }
 
-/// A condition that only reads "can also be tested as a whole, in one step, wherever it has got to".
+/// Adds the paths on which a partly evaluated `assume` is tested again as a whole, in one step. This applies only to a
+/// condition that just reads (rule 1).
 void Machine::retest(StepPaths &ways) const {
   for (size_t depth = thread.frames.size() - 1; depth-- > 0;) {
     const auto *statement = thread.frames[depth].asStatement<ast::ClaimStatement>();

@@ -33,7 +33,7 @@ void Machine::run(Frame &frame, const ast::ProcessBody &body) {
     stop();
 }
 
-/// STOP and END have marks only where they are the whole of a local process.
+/// Clears the `accept` or `reject` mark, unless the STOP or END being entered is the whole body of the local process.
 void Machine::leaveMarks() {
   if (thread.frames.size() > 2)
     thread.mark = ast::LocalProcess::Mark::None;
@@ -47,7 +47,7 @@ void Machine::stop() {
   }
 }
 
-/// "`Q[e]`: a local process, or ERROR if the index is out of range."
+/// Jumps to a local process such as `Q[e]`, or to ERROR if the index is out of range.
 void Machine::goTo(const ast::ReferenceBody &reference) {
   StringRef name = reference.target.name;
   if (name == "STOP")
@@ -101,7 +101,7 @@ void Machine::run(Frame &frame, const ast::Alternative &alternative) {
   }
   if (frame.count > 0 && std::exchange(frame.isAtomic, false))
     return endStep();
-  // The places between the steps of the first action are as idle as the local process, and later ones are not.
+  // The local process's `idle` mark covers the steps of the first action, but not the later actions.
   if (frame.count > 0)
     thread.frames.front().isIdle = thread.frames.front().staysIdle = false;
   if (frame.count < alternative.actions.size())
@@ -110,8 +110,8 @@ void Machine::run(Frame &frame, const ast::Alternative &alternative) {
     push(alternative.body);
 }
 
-/// "Arithmetic or a comparison on integer constants and FSP indices alone … is an ordinary FSP label and no
-/// constraint."
+/// Returns the condition of an action `[e]`, or null if the action is not a constraint. With only integer constants and
+/// FSP indices, `[e]` is an ordinary label.
 const ast::Expr *Machine::constraintOf(const ast::Action &action) const {
   if (action.kind != ast::Action::Kind::Label || action.label->parts.size() != 1 || isPlain(*action.label))
     return nullptr;
@@ -131,7 +131,7 @@ ast::SimpleStatement statementOf(const ast::Action &action) {
   return simple;
 }
 
-/// "The other steps are split like the corresponding statements."
+/// Runs one action of an alternative. It is split into steps like the corresponding statement.
 void Machine::run(Frame &frame, const ast::Action &action) {
   using Kind = ast::Action::Kind;
   if (action.kind == Kind::Statement) {
@@ -156,8 +156,9 @@ void Machine::run(Frame &frame, const ast::Action &action) {
   run(frame, statementOf(action));
 }
 
-/// "`[else]` [is possible] only if none of the other constraints of that choice [holds]", and "a guard on variables
-/// counts as a constraint". The frame counts the alternatives, and has the values of the conditions of the one at hand.
+/// Runs `[else]`, which is enabled only if no other constraint of its choice holds. A guard on variables counts as a
+/// constraint. The frame's count is the index of the alternative being tested, and its values are that one's
+/// conditions.
 void Machine::otherwise(Frame &frame) {
   if (!beginsStep())
     return;

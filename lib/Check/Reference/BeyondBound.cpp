@@ -1,8 +1,8 @@
 //===- BeyondBound.cpp - Runs that exceed the bound -----------------------===//
 //
 // Beside a clock with `bound now <= 3;`, a thread in `when (now > 5)` is not stuck, because a run beyond the bound
-// frees it. If such a run can be neither found nor ruled out, as for `x != y` while both grow in step, the verdict is
-// unknown. Fairness forces a step even if it is cut.
+// unblocks it. If such a run can be neither found nor ruled out, as for `x != y` while both grow together, the verdict
+// is unknown. Fairness forces a step even if the bound cuts it off.
 //
 //===----------------------------------------------------------------------===//
 

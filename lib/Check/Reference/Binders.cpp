@@ -14,7 +14,7 @@ SmallVector<const ast::Expr *, 2> operandsOf(const ast::IndexSpec &index) {
   return {};
 }
 
-/// The set or the list of an index. Braces have the type of their members.
+/// Returns the type of the set or list that an index ranges over. For a set in braces, it is inferred from the members.
 const Type *Machine::typeOfWhole(const ast::IndexSpec &index) const {
   const auto *listed = dyn_cast<ast::ListExpr>(index.low);
   if (!listed)
@@ -33,8 +33,8 @@ const Type *Machine::typeOfWhole(const ast::IndexSpec &index) const {
                               listed->items.size());
 }
 
-/// "An index evaluates its bounds or its set once, before it takes its values." This says whether the frame has their
-/// values. If not, the next one is evaluated.
+/// Returns true if the frame has the values of the index's bounds or set, and otherwise starts to evaluate the next
+/// one. They are evaluated once, before the index takes its values.
 bool Machine::hasOperands(Frame &frame, const ast::IndexSpec &index, bool isOneStep) {
   SmallVector<const ast::Expr *, 2> operands = operandsOf(index);
   if (frame.values.size() >= operands.size()) {
@@ -42,7 +42,7 @@ bool Machine::hasOperands(Frame &frame, const ast::IndexSpec &index, bool isOneS
       frame.values.front() = Datum::filled(*set, Datum::Kind::Undefined);
     return true;
   }
-  // A blind machine knows a constant, even if a function has computed it with variables of its own.
+  // A machine with `ignoresValues` still knows a constant, even one that a function computes with local variables.
   const ast::Expr *next = operands[frame.values.size()];
   const Type *listed = isa<ast::ListExpr>(next) ? typeOfWhole(index) : nullptr;
   if (std::optional<Datum> value = ignoresValues && !listed ? constant(*next) : std::nullopt) {
@@ -67,7 +67,7 @@ Domain Machine::domainOf(const ast::IndexSpec &index, ArrayRef<Datum> operands) 
                                                         : Domain(membersIn(operands.front()));
   if (any_of(operands, [](const Datum &operand) { return operand.kind == Datum::Kind::Undefined; }))
     return Domain::unknown();
-  // Nothing stops a blind machine early, so it does not go through a long range, nor guess each member of a large set.
+  // With `ignoresValues`, nothing ends the iteration early, so treat a long range or a large set as one unknown value.
   constexpr int64_t MaxBlindValues = 64;
   if (ignoresValues && index.setVariable() && std::ssize(operands[0].parts) > MaxBlindValues &&
       operands[0].has(Datum::Kind::Undefined))
@@ -90,8 +90,8 @@ Domain Machine::domainOf(const ast::IndexSpec &index, ArrayRef<Datum> operands) 
   return Domain(std::move(values));
 }
 
-/// Whether an index fetches its values from a list or a `set<T, N>`. Braces and the subsets of a `set<T>` only stand
-/// for their values here.
+/// Whether an index fetches its values by position from a list or a `set<T, N>`. False for braces and for the subsets
+/// of a `set<T>`, whose values are enumerated directly.
 bool Machine::goesByPosition(const ast::IndexSpec &index) const {
   const Type *whole = index.setVariable() && !isa<ast::ListExpr>(index.low) ? typeOfWhole(index) : nullptr;
   if (!whole || !whole->isSequence())
@@ -100,18 +100,19 @@ bool Machine::goesByPosition(const ast::IndexSpec &index) const {
   return !(callee && builtinAt(*callee) == Builtin::Subsets && whole->element().setOf);
 }
 
-/// A value that is fetched by its position is no constant, so a function takes a step to test it.
+/// Returns the variable of an index. A value that is fetched by position is not a constant, so testing it in a function
+/// takes a step.
 Variable Machine::variableOf(const ast::IndexSpec &index, Datum value) const {
   bool isConstant = !value.has(Datum::Kind::Undefined) && !goesByPosition(index);
   return {&*index.variable, std::move(value), isConstant ? Variable::Lifetime::Constant : Variable::Lifetime::Scoped};
 }
 
-/// A list without a type and without parts stands for the least, the greatest or the first of nothing.
+/// Whether a value is the placeholder for a `min`, `max` or `first` over no values: an empty list without a type.
 static bool isNothing(const Datum &value) {
   return value.kind == Datum::Kind::Parts && !value.type && value.parts.empty();
 }
 
-/// The members of a `set [i:R] (e)` are gathered in a plain list.
+/// Folds one more value into an aggregate. The members of a `set [i:R] (e)` are collected in a plain list.
 static Datum accumulated(ast::QuantifierExpr::Word word, Datum before, const Datum &value) {
   using Word = ast::QuantifierExpr::Word;
   if (before.kind == Datum::Kind::Undefined || isNothing(value))
@@ -127,8 +128,8 @@ static Datum accumulated(ast::QuantifierExpr::Word word, Datum before, const Dat
   return before;
 }
 
-/// Whether the newest variable of the frame has the tag of its index, and passes the filter. There is no answer while
-/// the filter is being evaluated, whose value follows `earlier` ones.
+/// Whether the frame's newest variable has the tag of its index and passes the filter. Returns nullopt while the filter
+/// is being evaluated. `earlier` is the number of frame values before the filter's.
 std::optional<Datum> Machine::passes(Frame &frame, const ast::IndexSpec &index, size_t earlier, bool isOneStep) {
   Datum tagged = index.tag.name.empty() ? Datum::ofBool(true) : hasTag(frame.locals.back().value, index.tag.name);
   if (!index.filter || !isTrue(tagged.number))
@@ -139,7 +140,8 @@ std::optional<Datum> Machine::passes(Frame &frame, const ast::IndexSpec &index, 
   return std::nullopt;
 }
 
-/// A number can have any value, unless it is a variable or a part of one.
+/// Returns the type of a quantifier's operand. An integer is unbounded, unless the operand is a variable or a part of
+/// one.
 const Type *Machine::typeOfOperand(const ast::QuantifierExpr &e) const {
   Machine scope = inner();
   scope.surroundings = surroundings;
@@ -159,7 +161,8 @@ const Type *Machine::typeOfOperand(const ast::QuantifierExpr &e) const {
   return !type || (type->kind == Type::Kind::Int && !isa<ast::NameExpr, ast::PathExpr>(operand)) ? &intType() : type;
 }
 
-/// "Without any `i` [a minimum or maximum] fails, like a division by zero", unless it has an `else`.
+/// Yields the result once an index has taken all its values. "Without any `i` [a minimum or maximum] fails, like a
+/// division by zero", unless it has an `else`.
 void Machine::finishIndex(Frame &frame, const ast::QuantifierExpr &e, const Datum &soFar) {
   if (frame.phase == 0 && e.word == ast::QuantifierExpr::Word::Set && soFar.kind == Datum::Kind::Parts)
     return yield(loose(Type::Shape::SortedSet,
@@ -168,7 +171,7 @@ void Machine::finishIndex(Frame &frame, const ast::QuantifierExpr &e, const Datu
     return yield(Datum(soFar));
   if (!e.otherwise)
     return yield(fail());
-  // `{}` is the value nearest to zero of what is expected, or else of the values that might have been found.
+  // `else {}` is the value nearest to zero of the expected type, or else of the operand's type.
   const auto *braces = dyn_cast<ast::ListExpr>(e.otherwise);
   bool isEmpty = braces && braces->items.empty();
   frame = {.node = e.otherwise,
@@ -178,9 +181,9 @@ void Machine::finishIndex(Frame &frame, const ast::QuantifierExpr &e, const Datu
            .isAtomic = frame.isAtomic};
 }
 
-/// "It goes through the values in ascending order." Each index has a frame, whose phase is the number of the index, and
-/// which counts its candidates. Its values are the operands of the index, the result so far, whether the candidate at
-/// hand has passed the filter, and what it has given.
+/// Evaluates a quantifier or aggregate over its values in ascending order. Each index has a frame, whose phase is the
+/// number of the index, and whose count is the current candidate. The frame's values are the operands of the index, the
+/// result so far, whether the candidate has passed the filter, and the candidate's result.
 void Machine::quantifier(Frame &frame, const ast::QuantifierExpr &e) {
   const ast::IndexSpec &index = e.indices[frame.phase];
   if (!hasOperands(frame, index, /*isOneStep=*/false))
@@ -242,7 +245,7 @@ void Machine::quantifier(Frame &frame, const ast::QuantifierExpr &e) {
   }
 }
 
-/// Whether a mark stands in the statement, or could in a function that it calls.
+/// Whether the statement may have an `idle` or `accept` mark, directly or in a function that it calls.
 static bool mayHaveMarks(const ast::Statement &statement) {
   bool found = false;
   ast::walk(&statement, [&](ast::Node node) {
@@ -254,7 +257,7 @@ static bool mayHaveMarks(const ast::Statement &statement) {
   return found;
 }
 
-/// A copy of the machine goes on with this value for the index of the `choose` at hand.
+/// Forks a copy of the machine that continues with this value for the current index of a `choose`.
 void Machine::branchOff(const ast::IndexSpec &index, Datum value, bool isMember) {
   Machine &copy = others->emplace_back(*this);
   copy.isRuledOut |= !isMember;
@@ -262,7 +265,8 @@ void Machine::branchOff(const ast::IndexSpec &index, Datum value, bool isMember)
   copy.thread.frames.back().locals.push_back(variableOf(index, std::move(value)));
 }
 
-/// "In `choose`, the filter is a part of the first step." Returns whether the frame is done with its newest variable.
+/// Evaluates the filter of a `choose`, which is a part of its first step. Returns true once the frame's newest variable
+/// has been filtered.
 bool Machine::filterChoice(Frame &frame, const ast::ChooseStatement &statement) {
   if (frame.locals.size() == frame.phase || frame.phase == statement.indices.size())
     return true;
@@ -279,25 +283,24 @@ bool Machine::filterChoice(Frame &frame, const ast::ChooseStatement &statement) 
   return false;
 }
 
-/// "The head of a `for` reads like any other expression." This says whether a part of it, which may be null, has
-/// accesses.
+/// Whether a part of the head of a `for` has accesses, which take steps as in any other expression. `part` may be null.
 bool Machine::takesSteps(const ast::Expr *part) const {
   return part && !isWithinStep() && effectsOf(*part).accesses != 0;
 }
 
 /// "A `for` takes one step to evaluate its index, one for each value with its filter, and one to end." A lower bound or
-/// a filter with accesses takes steps of its own. Each index has a frame, which counts its candidates. Its values are
-/// the operands of the index, and then marks of its progress.
+/// a filter with accesses takes extra steps. Each index has a frame, whose count is the next candidate. The frame's
+/// values are the operands of the index, followed by placeholders that record the progress.
 void Machine::forEach(Frame &frame, const ast::ForEachStatement &statement) {
   const ast::IndexSpec &index = statement.indices[frame.phase];
   size_t operands = operandsOf(index).size();
-  if (frame.values.size() == operands + 3) { // The body is over.
+  if (frame.values.size() == operands + 3) { // The body has finished.
     frame.values.resize(operands + 1);
     endScope(frame);
   }
   if (!beginsStep())
     return;
-  // Until the index has its operands, the frame counts the steps that have ended between them.
+  // While the bounds are evaluated, the count records whether a step has ended between them.
   if (index.high && frame.values.size() == 1 && frame.count == 0 && takesSteps(index.low)) {
     frame.count = 1;
     return endStep();
@@ -315,7 +318,7 @@ void Machine::forEach(Frame &frame, const ast::ForEachStatement &statement) {
       drop();
       return endStep();
     }
-    // A `set<T>` keeps the members of a tag together, so those with another tag take no step.
+    // A `set<T>` stores the members with one tag contiguously, so those with another tag take no step.
     bool isSkipped = !index.tag.name.empty() && operands == 1 && frame.values.front().type->setOf &&
                      !isOption(frame.values.front().type->setOf) && !domain[frame.count].has(Datum::Kind::Undefined) &&
                      !isTrue(hasTag(domain[frame.count], index.tag.name).number);
@@ -336,8 +339,8 @@ void Machine::forEach(Frame &frame, const ast::ForEachStatement &statement) {
     push(statement.body);
 }
 
-/// "It is a `select` with one branch for each value." "Bounds and sets are evaluated as a part of the first step."
-/// The phase counts the indices that have their values.
+/// Runs a `choose`, which is a `select` with one branch for each value. "Bounds and sets are evaluated as a part of the
+/// first step." The frame's phase counts the indices that have their values.
 void Machine::choose(Frame &frame, const ast::ChooseStatement &statement) {
   if (!filterChoice(frame, statement))
     return;
@@ -370,7 +373,7 @@ void Machine::choose(Frame &frame, const ast::ChooseStatement &statement) {
     if (isMember || hasMarks)
       branchOff(index, domain[i], isMember);
   }
-  // The bounds would have decided whether a step that has failed needs a partner.
+  // If the step has failed, the undefined bounds would decide whether it needs a partner, so it may also end alone.
   if (varies && hasFailed)
     status = Status::Done;
   else if (others->size() != before)

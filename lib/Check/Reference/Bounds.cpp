@@ -8,7 +8,7 @@ namespace tenon::reference {
 
 static constexpr int64_t MaxIndexValues = 65536;
 
-/// If the call is that of a `def`, this visits its expression in the scope of its parameters.
+/// If the call is to a `def`, visits its body in the scope of its parameters and returns true.
 bool Machine::UseFinder::expandsMacro(const ast::CallExpr &call, function_ref<void(const ast::Expr &)> visit) {
   const auto *macro = file.find<ast::MacroDefinition>(call.callee.name);
   if (!macro)
@@ -23,7 +23,8 @@ bool Machine::UseFinder::expandsMacro(const ast::CallExpr &call, function_ref<vo
   return true;
 }
 
-/// Arithmetic gives an `int`, whatever the ranges of its operands are.
+/// Returns the type of an expression, or null. Arithmetic gives an unbounded `int`, whatever the ranges of its
+/// operands.
 const Type *Machine::UseFinder::typeOf(const ast::Expr &e) {
   if (const auto *paren = dyn_cast<ast::ParenExpr>(&e))
     return typeOf(*paren->inner);
@@ -111,7 +112,7 @@ Machine::UseFinder::Bounds Machine::UseFinder::boundsOf(const ast::Expr &e) {
   return operand && unary->op == ast::UnaryOperator::Minus ? std::pair(-operand->second, -operand->first) : operand;
 }
 
-/// A power counts as a product.
+/// Returns the bounds of a power, by repeated multiplication of the base's bounds.
 Machine::UseFinder::Bounds Machine::UseFinder::boundsOfPowers(const Bounds &base, const Bounds &exponent) {
   constexpr int64_t MaxFactors = 4096;
   if (!exponent || exponent->second > MaxFactors)
@@ -124,7 +125,8 @@ Machine::UseFinder::Bounds Machine::UseFinder::boundsOfPowers(const Bounds &base
   return all;
 }
 
-/// A mask that is not negative bounds an `&`. Otherwise the result has no more digits than the operands.
+/// Returns the bounds of a bitwise operator. A nonnegative operand bounds an `&`. Otherwise the result has no more bits
+/// than the operands.
 Machine::UseFinder::Bounds Machine::UseFinder::boundsOfBits(ast::BinaryOperator op, const Bounds &left,
                                                             const Bounds &right) {
   Bounds masked;
@@ -169,7 +171,7 @@ Machine::UseFinder::Bounds Machine::UseFinder::boundsOf(ast::BinaryOperator op, 
   return hull(corners);
 }
 
-/// A function of type `int` has the bounds of what it returns.
+/// Returns the bounds of a call. For a function of type `int`, they are the hull of its `return` values.
 Machine::UseFinder::Bounds Machine::UseFinder::boundsOf(const ast::CallExpr &e) {
   std::vector<Bounds> results;
   if (expandsMacro(e, [&](const ast::Expr &body) { results.push_back(boundsOf(body)); }))
@@ -221,7 +223,8 @@ Variable Machine::UseFinder::unknown(const ast::Identifier &name, const Type &ty
   return {&name, Datum::filled(type, Datum::Kind::Undefined)};
 }
 
-/// A variable of this type that is known to have the value of the expression.
+/// Returns a variable of this type that holds what is known about the expression: its constant value, or else its
+/// bounds.
 Variable Machine::UseFinder::standingFor(const ast::Expr &e, const ast::Identifier &name, const Type &type) {
   if (type.isCompound())
     return unknown(name, type);
@@ -232,7 +235,8 @@ Variable Machine::UseFinder::standingFor(const ast::Expr &e, const ast::Identifi
   return unknown(name, fits ? file.rangeType(bounds->first, bounds->second) : type);
 }
 
-/// In a function without loops, a variable gets the bounds of what is assigned. Within an `if`, it may keep its own.
+/// Updates the bounds of an assigned variable, in a function without loops. Within an `if`, the old bounds remain
+/// possible too.
 void Machine::UseFinder::followAssignment(const ast::SimpleStatement &assignment) {
   StringRef name = assignment.target->parts.front().name;
   const ast::Identifier &declared = *machine.find(name)->name;
@@ -249,7 +253,7 @@ void Machine::UseFinder::followAssignment(const ast::SimpleStatement &assignment
   const_cast<Variable &>(*machine.find(name)) = unknown(declared, *type);
 }
 
-/// Whether the types let the outermost operator of an expression fail.
+/// Whether the outermost operator of an expression can fail, judging by the types of its operands.
 bool Machine::UseFinder::mayFail(const ast::Expr &e) {
   using Op = ast::BinaryOperator;
   const auto *path = dyn_cast<ast::PathExpr>(&e);
@@ -272,8 +276,8 @@ bool Machine::UseFinder::mayFail(const ast::Expr &e) {
          !isTrue(machine.constant(*binary->rhs).value_or(Datum()).number);
 }
 
-/// Whether an argument cannot fail, and keeps its value during a call. Between the steps of a provider, its operations
-/// may change the variables at its top.
+/// Whether an argument cannot fail, and keeps its value during a call. A provider's top-level variables do not, since
+/// its operations may change them between its steps.
 bool Machine::UseFinder::isSteady(const ast::Expr &e, const Effects &during) {
   if (machine.constant(e))
     return true;

@@ -1,13 +1,14 @@
 //===- Buffer.cpp - The buffer of a channel -------------------------------===//
 //
-// A component "looks" into a buffer if it reads `c.length` or `c.item[i]`. The buffer keeps its actions and its
-// environment. A channel that no part of the system uses is empty, and a place behind the last message is no wrong
-// index.
+// A component may read a buffer's contents as `c.length` or `c.item[i]`. That does not change the buffer's actions or
+// its environment. A channel that no part of the system uses reads as empty, and a position after the last message does
+// not count as a wrong index.
 //
-// Components do not wait for each other to clear a buffer. That includes those whose action is renamed to `c.clear`, if
-// the system has that buffer or a component that clears it. But a relabelling that parts `c.clear` from the name of
-// `c`, or gives that name to a channel, makes it a plain action, which all who have it do together, even within a named
-// composition. `c.all.clear`, with a fixed word or a value of another type for an index, is a plain action too.
+// Components do not synchronize with each other to clear a buffer. That includes a component whose action is renamed to
+// `c.clear`, if the system has that buffer or a component that clears it. But if a relabelling separates `c.clear` from
+// the name of `c`, or gives that name to a channel, it becomes a plain action. All who have it then synchronize, even
+// within a named composition. `c.all.clear`, whose index is a fixed word or a value of another type, is a plain action
+// too.
 //
 //===----------------------------------------------------------------------===//
 
@@ -83,7 +84,7 @@ private:
     return queue;
   }
 
-  /// The places that are not in use have the value nearest to zero.
+  /// Returns the state for a queue. Unused slots hold the value nearest to zero.
   uint32_t stateOf(const Queue &queue) {
     Thread thread;
     thread.variables = {{&names[Length], Datum::ofInt(std::ssize(queue))},

@@ -1,7 +1,7 @@
 //===- Builtins.cpp - The built-in calls ----------------------------------===//
 //
 // Quotation marks enclose rules of the language, in more detail than docs/semantics.md and docs/components.md. The
-// calls for threads go on in Threads.cpp.
+// calls for threads are implemented in Threads.cpp.
 //
 //===----------------------------------------------------------------------===//
 
@@ -60,8 +60,8 @@ const Type *Machine::resultOf(Builtin builtin, const ast::CallExpr &call) const 
                                      : typeOf(*call.arguments.front());
 }
 
-/// "Its arguments are evaluated like those of a function, and the call itself is an access." The frame has the indices
-/// of the places, and then the other values.
+/// Runs a built-in call. "Its arguments are evaluated like those of a function, and the call itself is an access." The
+/// frame's values are the indices of the lvalue arguments, and then the other arguments.
 void Machine::callBuiltin(Frame &frame, const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments) {
   if (builtinAt(callee) >= Builtin::Extreme)
     return callPure(frame, *cast<ast::CallExpr>(frame.as<ast::Expr>()));
@@ -95,7 +95,7 @@ void Machine::callBuiltin(Frame &frame, const ast::LabelElement &callee, ArrayRe
   if (frame.values.size() < operands.size())
     return evaluate(*operands[frame.values.size()].first, operands[frame.values.size()].second);
 
-  // The handle of a join is a value, and so is read with the arguments.
+  // The handle of a `join` is passed by value, so it is read together with the arguments.
   if (builtin == Builtin::Join && frame.values.size() == operands.size())
     return frame.values.push_back(
         load(locate(written.front().root, written.front().steps, frame.values)).value_or(Datum()));
@@ -104,7 +104,7 @@ void Machine::callBuiltin(Frame &frame, const ast::LabelElement &callee, ArrayRe
   hasGuessed |= ignoresValues;
   ArrayRef<Datum> values = frame.values;
   SmallVector<Place, 2> places;
-  for (const Written &place : drop_begin(written, builtin == Builtin::Count ? 1 : 0)) // That finds its own place.
+  for (const Written &place : drop_begin(written, builtin == Builtin::Count ? 1 : 0)) // countOne() locates its own.
     places.push_back(locateNext(place, values));
   std::optional<Datum> value = Datum();
   if (builtin < Builtin::Store) {
@@ -114,7 +114,8 @@ void Machine::callBuiltin(Frame &frame, const ast::LabelElement &callee, ArrayRe
       hasReadShared = hadRead;
   } else if (builtin == Builtin::Store) { // "`x = y = e` stores into y, and then the same value into x."
     store(places.front(), values.front());
-    SaveAndRestore decidedByStore(failsLate); // A variable that the bound reads may still come back into its range.
+    // store() has decided this: a variable that the bound reads may return to its range.
+    SaveAndRestore decidedByStore(failsLate);
     value = fitted(values.front(), *places.front().type);
   } else if (builtin == Builtin::Count)
     value = countOne(frame, callee, written.front());
@@ -135,7 +136,8 @@ void Machine::callBuiltin(Frame &frame, const ast::LabelElement &callee, ArrayRe
   endStep();
 }
 
-/// "`cas(x, old, new)` stores `new` if x equals `old`, and says whether it has." The other two "give the old value".
+/// Runs `cas`, `exchange` or `fetchAdd`. `cas(x, old, new)` stores `new` if x equals `old`, and returns whether it has.
+/// The other two return the old value.
 std::optional<Datum> Machine::update(Builtin builtin, const Place &place, ArrayRef<Datum> operands) {
   SaveAndRestore atomically(isUpdating, true);
   std::optional<Datum> old = load(place);
@@ -153,7 +155,8 @@ std::optional<Datum> Machine::update(Builtin builtin, const Place &place, ArrayR
   return isSame;
 }
 
-/// "A shared variable is read in one step and written in another." The frame keeps the old value between them.
+/// Runs `++` or `--` within an expression. A shared variable is read in one step and written in another, and the frame
+/// keeps the old value in between.
 std::optional<Datum> Machine::countOne(Frame &frame, const ast::LabelElement &sign, const Written &written) {
   Place place =
       frame.count == 0 ? locate(written.root, written.steps, frame.values) : locateAgain(written, frame.values.back());
@@ -174,7 +177,7 @@ std::optional<Datum> Machine::countOne(Frame &frame, const ast::LabelElement &si
   return sign.form == ast::CallForm::Postfix ? *old : counted;
 }
 
-/// "An arbitrary value of a finite type, anew each time." It waits as long as its range is empty.
+/// Runs `any`, which chooses an arbitrary value of a finite type each time. It blocks while its range is empty.
 std::optional<Datum> Machine::anyValue(const ast::CallExpr *call, ArrayRef<Datum> bounds) {
   if (!call || ignoresValues || any_of(bounds, [](const Datum &bound) { return bound.kind == Datum::Kind::Undefined; }))
     return Datum();

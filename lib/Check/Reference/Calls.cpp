@@ -13,8 +13,8 @@ using namespace llvm;
 
 namespace tenon::reference {
 
-/// "Inside the function `put`, a call of `put` means the operation. Everywhere else it means the function." A function
-/// of the file does not see those of the component, and one of the library does not see those of the file.
+/// "Inside the function `put`, a call of `put` means the operation. Everywhere else it means the function." A top-level
+/// function does not see the component's functions, and a library function does not see the file's.
 const ast::FunctionStatement *functionCalled(const ast::LabelElement &callee,
                                              ArrayRef<const ast::FunctionStatement *> callers,
                                              const Instance &instance) {
@@ -30,7 +30,7 @@ const ast::FunctionStatement *functionCalled(const ast::LabelElement &callee,
   return is_contained(callers, function) ? nullptr : function;
 }
 
-/// The frame of the innermost call, or null. Its first value is the prefix of the call.
+/// Returns the frame of the innermost call, or null. That frame's first value is the label prefix of the call.
 const Frame *Machine::activation() const {
   for (const Frame &frame : reverse(thread.frames))
     if (frame.as<ast::FunctionStatement>())
@@ -38,7 +38,7 @@ const Frame *Machine::activation() const {
   return nullptr;
 }
 
-/// Whether the innermost call is one of the library that "never waits, because its `select` has a default".
+/// Whether the innermost call is to a library function, from a `select` with a default. Such a call never waits.
 bool Machine::isPolling() const {
   const Frame *called = activation();
   if (!called || called == thread.frames.data() ||
@@ -65,8 +65,8 @@ const ast::FunctionStatement *Machine::functionAt(const ast::LabelElement &calle
                                                                   : functionCalled(callee, callers(), *instance);
 }
 
-/// "If a function never assigns a parameter, and the argument is a constant … that fits, an `if` or a loop takes no
-/// step to test that parameter alone."
+/// Returns which arguments count as constants. "If a function never assigns a parameter, and the argument is a constant
+/// … that fits, an `if` or a loop takes no step to test that parameter alone."
 SmallVector<bool, 4> Machine::constantsAmong(ArrayRef<const ast::Expr *> arguments,
                                              const ast::FunctionStatement &function) const {
   SmallVector<bool, 4> isConstant(arguments.size());
@@ -87,7 +87,8 @@ SmallVector<bool, 4> Machine::constantsAmong(ArrayRef<const ast::Expr *> argumen
   return isConstant;
 }
 
-/// The frame is that of a statement or of an expression. Its values are the callee's label, the arguments, the result.
+/// Runs a call, as a statement or an expression. The frame's values are the callee's label, the arguments and the
+/// result.
 void Machine::call(Frame &frame, const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments) {
   if (builtinAt(callee) != Builtin::None)
     return callBuiltin(frame, callee, arguments);
@@ -111,7 +112,7 @@ void Machine::call(Frame &frame, const ast::LabelElement &callee, ArrayRef<const
   Operands operands = operandsOfCall(signature, arguments);
   if (size_t given = frame.values.size() - 1; given < operands.size()) {
     auto [operand, type] = operands[given];
-    // A blind machine knows a constant, even if a function has computed it with variables of its own.
+    // A machine with `ignoresValues` still knows a constant, even one that a function computes with local variables.
     if (std::optional<Datum> value = ignoresValues ? constant(*operand, type) : std::nullopt)
       return frame.values.push_back(std::move(*value));
     return evaluate(*operand, type);
@@ -137,13 +138,13 @@ void Machine::call(Frame &frame, const ast::LabelElement &callee, ArrayRef<const
     endStep();
 }
 
-/// Notes that a value has decided whether code with steps is run.
+/// Records in `hasBranched` that a condition that is not constant decides whether code with steps runs.
 void Machine::noteBranch(const ast::Expr &condition, const Effects &dependent) {
   if (!dependent.onlyComputes() || dependent.readsShared)
     hasBranched |= !constant(condition);
 }
 
-/// Whether a function that begins with a mark could still be entered in this step.
+/// Whether this step could still enter a function that begins with an `idle` or `accept` mark.
 bool Machine::mayMeetMark() const {
   return !hasBranched && !hasAccessed && !isOver && !isAtomic();
 }
@@ -168,8 +169,8 @@ void Machine::enter(Frame &frame, const ast::FunctionStatement &function, ArrayR
   bool isInExpression = frame.as<ast::Expr>() != nullptr;
   bool onlyComputes = isInExpression && effectsOf(function, callers()).onlyComputes();
   if (!onlyComputes && !isWithinStep()) {
-    // "An argument that does not fit its parameter leads to ERROR, even if the first step would have to wait", and one
-    // that reads has had its step.
+    // "An argument that does not fit its parameter leads to ERROR, even if the first step would have to wait." If an
+    // argument has made an access, the step ends here.
     if (hasFailed)
       status = Status::Done;
     hasBadArgument = failsLate;
@@ -187,7 +188,7 @@ void Machine::enter(Frame &frame, const ast::FunctionStatement &function, ArrayR
     if (!file().isReference(formal))
       called.locals.push_back({&formal.name, ignoresValues && !isFixed ? *convert({}, *value.type) : std::move(value),
                                isFixed ? Variable::Lifetime::Constant : Variable::Lifetime::Scoped});
-  // An `accept` with which the function begins marks the place before the call, even if an argument is bad.
+  // An `accept` at the start of the function marks the state before the call, even if an argument does not fit.
   if (hasFailed && !onlyComputes && !isWithinStep() && !isOver && !hasBranched) {
     Machine rest = *this;
     rest.hasFailed = false;
@@ -222,7 +223,7 @@ void Machine::run(Frame &frame, const ast::FunctionStatement &function) {
 }
 
 /// "A `return` with a value is one step … In `y = f(x);`, its last step also assigns to `y`, unless `y` is shared."
-/// Outside of a function, it ends the component.
+/// Outside a function, `return` ends the component.
 void Machine::runReturn(Frame &frame, const ast::ReturnStatement &statement) {
   if (!statement.value) {
     leave(Exit::Return);
@@ -238,7 +239,7 @@ void Machine::runReturn(Frame &frame, const ast::ReturnStatement &statement) {
     handOver(std::move(value));
 }
 
-/// Ends the innermost call with this value.
+/// Returns from the innermost call with this value.
 void Machine::handOver(Datum value) {
   while (!thread.frames.back().as<ast::FunctionStatement>())
     drop();

@@ -21,7 +21,8 @@ ArrayRef<Offer> CommonStep::offersOf(uint32_t leaf, const Memory &memory) {
   return later.offers;
 }
 
-/// A party whose partner has failed has to be ready, but there is no value for it to be ready for.
+/// If a party's partner has failed, the party must still be ready, but gets no value. Its outcomes are doubtful if that
+/// value could make it wait.
 std::vector<Outcome> CommonStep::finish(const Party &party, const Memory &memory) {
   Outcomes outcomes = party.offer->finish(party.given, memory);
   if (!found.missing)
@@ -39,7 +40,7 @@ std::vector<Outcome> CommonStep::finish(const Party &party, const Memory &memory
   return std::move(outcomes.all);
 }
 
-/// The ports belong to one leaf.
+/// Returns the offers of plain actions at these ports, which must belong to one leaf.
 SmallVector<const Offer *, 2> CommonStep::actionsAt(Joiners ports, const Memory &memory) {
   SmallVector<const Offer *, 2> actions;
   for (const Offer &offer : offersOf(ports.front()->leaf, memory))
@@ -48,7 +49,7 @@ SmallVector<const Offer *, 2> CommonStep::actionsAt(Joiners ports, const Memory 
   return actions;
 }
 
-/// The positions of the joiners whose order can matter.
+/// Returns the positions of the joining leaves whose order can matter, because they use shared variables.
 SmallVector<size_t> CommonStep::rivalsAmong(ArrayRef<Joiners> joiners, const Memory &memory) {
   if (count_if(joiners, [&](Joiners ports) { return prospects[ports.front()->leaf].mayShare; }) < 2)
     return {};
@@ -63,9 +64,9 @@ SmallVector<size_t> CommonStep::rivalsAmong(ArrayRef<Joiners> joiners, const Mem
   return rivals;
 }
 
-/// "A plain action synchronizes all components and processes that have it." "An FSP action with the name and indices
-/// of a channel joins every communication on that channel." These come last, "and each of their orders is a possible
-/// step."
+/// "A plain action synchronizes all components and processes that have it." "An FSP action with the name and indices of
+/// a channel joins every communication on that channel." The joining leaves run last, and each of their orders is a
+/// possible step.
 void CommonStep::complete(const CombinedStep &meeting, Parties parties, Joiners joiners) {
   constexpr size_t MaxRivals = 7;
   SmallVector<Joiners> byLeaf;

@@ -12,7 +12,7 @@
 
 namespace tenon::reference {
 
-/// A leaf that has run up to the communication.
+/// A participant of a synchronized step: a leaf (an instance in the system) that has run up to the communication.
 struct Party {
   uint32_t leaf = 0;
   const Offer *offer = nullptr;
@@ -22,12 +22,13 @@ struct Party {
   const Outcome *outcome = nullptr; ///< Set for an operation, which has already run to its end.
 };
 
+/// Runs the participants of a synchronized step in the required order.
 class CommonStep {
 public:
   using Joiners = llvm::ArrayRef<const Composition::Member *>;
   using Parties = llvm::SmallVector<Party, 2>;
 
-  /// The steps are added to `found`.
+  /// The resulting steps are added to `found`.
   CommonStep(llvm::ArrayRef<LeafOffers> prospects, CombinedSteps &found) : prospects(prospects), found(found) {}
 
   llvm::ArrayRef<Offer> offersOf(uint32_t leaf, const Memory &memory);

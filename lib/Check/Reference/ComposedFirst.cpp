@@ -44,7 +44,7 @@ public:
     result.alphabet = assembly.alphabet();
   }
 
-  /// There is none if it has too many states.
+  /// Builds the product. Returns nullopt if it has too many states.
   std::optional<Process> run() {
     rows.numberOf(std::vector<State>(leaves.size()));
     while (result.states.size() < rows.order.size()) {
@@ -60,7 +60,7 @@ private:
   bool isLow(const CombinedStep &meeting) const {
     const Composition::Event *event = meeting.event;
     bool hasName = event && (event->junction->scope == 0 || event->junction->scope == assembly.ownScope);
-    // The loop of an accepting state yields to everything.
+    // The self-loop that marks an accepting state always has low priority.
     if (hasName && !assembly.low.listed.empty() && event->label->front().starts_with('@'))
       return true;
     return assembly.low.hides(hasName ? *event->label : Words());

@@ -13,15 +13,15 @@ namespace {
 
 using Members = Composition::Members;
 
-/// Finds the sets of ports that act together.
+/// Finds the sets of ports that can synchronize.
 class WayFinder {
 public:
-  /// `values` are the words of the message. Without a message, it looks at a channel as a whole.
+  /// `values` are the words of the message. Without a message, the finder considers a channel as a whole.
   explicit WayFinder(Definitions &file, const Message *message = nullptr, Words values = {})
       : message(message), values(std::move(values)), file(file) {}
 
-  /// "A plain action happens when every process and component that has it in its alphabet can do it." The ports lie
-  /// within the same `depth` named compositions.
+  /// Returns the sets of these ports that can synchronize. "A plain action happens when every process and component
+  /// that has it in its alphabet can do it." All ports lie within the same `depth` outermost named compositions.
   std::vector<Members> inParallel(const Members &ports, size_t depth = 0) {
     std::vector<Members> ways(1);
     std::map<uint32_t, Members> nested;
@@ -37,7 +37,8 @@ public:
   }
 
 private:
-  /// Labels of a named composition, each with its ports. Only one of them happens at a time.
+  /// Labels of a named composition that were renamed to one name, each with its ports. They interleave instead of
+  /// synchronizing.
   struct Rivals {
     std::vector<Members> labels;
     std::set<std::pair<Port::Role, std::optional<Message>>> roles = {};
@@ -57,9 +58,9 @@ private:
     return name;
   }
 
-  /// "Its own definition has already settled what synchronizes." "Channels behave in the same way if the named
-  /// composition writes to both, or reads from both … If it only writes to one and only reads from the other, the
-  /// common name does connect them."
+  /// Groups the labels of a named composition that interleave, since "its own definition has already settled what
+  /// synchronizes". "Channels behave in the same way if the named composition writes to both, or reads from both … If
+  /// it only writes to one and only reads from the other, the common name does connect them."
   std::vector<Rivals> rivalsAmong(const Members &ports, size_t depth) const {
     std::map<Words, Members> byLabel;
     for (const Composition::Member *port : ports)
@@ -83,7 +84,8 @@ private:
     return all;
   }
 
-  /// A leaf chooses among its own actions by itself, so those that it does alone need only one way.
+  /// Returns the sets of ports for any one of these labels. The labels that a leaf does alone share one set, since the
+  /// leaf chooses among them itself.
   std::vector<Members> oneOf(const Rivals &rivals, size_t depth) {
     std::vector<Members> ways;
     std::map<uint32_t, Members> alone;
@@ -117,7 +119,8 @@ private:
 
 } // namespace
 
-/// A value whose new name is no message of a channel makes a channel of its own if that name ends in a value.
+/// Registers a new channel for a renamed message whose new name ends in a value, unless that name already belongs to a
+/// channel.
 void Composition::addRenamedValue(const Port &port) {
   WordsRef name = port.name;
   size_t count = port.only->values.size();
@@ -128,7 +131,8 @@ void Composition::addRenamedValue(const Port &port) {
     channels[port.scope][name.drop_back(count)] = port.channel;
 }
 
-/// A value of a process's plain `c` only joins communications. It is no action by itself if no component has it.
+/// Whether some channel end has this port's name. A message that was split off a process's plain `c` only joins
+/// communications, so it is not an action unless a component has it.
 static bool isPassed(const Port &value, const Ports &ports) {
   return any_of(ports,
                 [&](const Port &end) { return end.channel && end.scope == value.scope && end.name == value.name; });
@@ -181,7 +185,8 @@ ArrayRef<const Composition::Member *> Composition::membersOf(uint32_t leaf, Name
   return found == byLeaf.end() ? ArrayRef<const Member *>() : ArrayRef(found->second);
 }
 
-/// "In a process that has both `ch[v]` and `ch`, the plain `ch` matches only the other values."
+/// Splits ports into channel ends and joiners. "In a process that has both `ch[v]` and `ch`, the plain `ch` matches
+/// only the other values."
 static Composition::PortCombination combinationOf(const Members &ports) {
   SmallDenseSet<uint32_t> naming;
   for (const Composition::Member *port : ports)
@@ -204,13 +209,14 @@ bool Composition::isClearing(ArrayRef<const Member *> ports) {
          });
 }
 
-/// A buffer is never cleared by itself, and any one of the components that have `c.clear` can do it. If the action was
-/// renamed, or a channel has got its name, it synchronizes like any other.
+/// Adds a combination of ports, split into several where its members interleave. A buffer never clears itself, and any
+/// one component that has `c.clear` can clear it. If that action was renamed, or a channel has its name, it
+/// synchronizes like any other.
 static void addWay(const Composition::PortCombination &way, std::vector<Composition::PortCombination> &ways) {
   auto has = [&](Port::Owner owner) {
     return any_of(way.joiners, [&](const Port *port) { return port->owner == owner; });
   };
-  // "A step makes nobody wait." Only properties take part in it.
+  // "A step makes nobody wait", so only properties synchronize with a named step.
   if (auto step = find_if(way.joiners, std::mem_fn(&Port::isStep)); step != way.joiners.end()) {
     auto isOwn = [&](const Port *port) { return port->isStep && port->leaf == (*step)->leaf; };
     auto watches = [](const Port *port) { return port->owner == Port::Owner::Property; };
@@ -241,7 +247,8 @@ const Composition::Event &Composition::eventOf(Junction &junction, const Message
     return event;
   Words values = junction.channel ? junction.channel->spell(message) : Words();
   event = {&junction, file.nameOf(followedBy(*junction.name, values))};
-  // An end that has lost this value to another name still says whether its composition reads or writes the channel.
+  // Include the ends from which this value was renamed away. They still tell whether their composition reads or writes
+  // the channel.
   Members ports;
   copy_if(junction.members, std::back_inserter(ports),
           [&](const Member *port) { return port->carries(message) || (port->channel && !port->only); });

@@ -34,8 +34,9 @@ public:
 
   /// One combination of ports that can synchronize on a label.
   struct PortCombination {
-    Members ends;    ///< A step takes one of these that writes, and another that reads.
-    Members joiners; ///< Each leaf among these takes part in every step. Sorted by leaf.
+    Members ends; ///< The channel ends. A step uses one that writes and another that reads.
+    /// The ports that only synchronize, sorted by leaf. Each of their leaves takes part in every step.
+    Members joiners;
   };
   /// A plain action, or one message of a channel.
   struct Event {
@@ -51,7 +52,7 @@ public:
     bool hasEnds = false;
     Members members = {};
     std::set<Message> named = {}; ///< The messages that the members name. A member without one adds the empty message.
-    std::vector<Members> partners = {}; ///< The groups of ports that belong together for any message.
+    std::vector<Members> partners = {}; ///< The groups of ports that can synchronize, whatever the message.
     std::map<Message, Event> events = {};
   };
 
@@ -75,11 +76,11 @@ private:
   bool hasUnspecifiedCase() const;
 
   Definitions &file;
-  std::map<uint32_t, Channels> channels; ///< Keyed by scope.
+  std::map<uint32_t, Channels> channels; ///< The channels of each scope.
   std::deque<Member> all;
   std::map<std::pair<uint32_t, Words>, Junction> junctions;
   llvm::DenseMap<std::pair<uint32_t, Name>, Members> byLeaf;
-  std::map<uint32_t, Channels> joined; ///< Keyed by leaf.
+  std::map<uint32_t, Channels> joined; ///< The result of channelsJoinedBy() for each leaf.
 };
 
 } // namespace tenon::reference

@@ -33,7 +33,8 @@ static bool isAboutData(const ast::Expr &e, const IndexNames &indices, const Def
   });
 }
 
-/// "`[e]` is a constraint if it mentions a shared variable or that of a component." The result is e, or else null.
+/// Returns e if the label is a constraint `[e]`, and otherwise null. "`[e]` is a constraint if it mentions a shared
+/// variable or that of a component."
 static const ast::Expr *conditionIn(const ast::LabelElement &label, const IndexNames &indices,
                                     const Definitions &file) {
   const ast::IndexSpec &index = label.parts.front().index;

@@ -1,6 +1,6 @@
 //===- ContainerOperators.cpp - Computing with lists, options and unions --===//
 //
-// The comments follow docs/data.md.
+// Quotation marks enclose rules from docs/data.md.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,12 +12,12 @@ using namespace llvm;
 
 namespace tenon::reference {
 
-/// "Using `none` as a T fails."
+/// Unwraps an option, and returns any other value unchanged. "Using `none` as a T fails."
 Datum Machine::valueIn(const Datum &value) {
   return isNone(value) ? *convert(fail(), value.type->part(1)) : payloadOf(value);
 }
 
-/// Whether the value of the innermost frame is wanted even if it is `none`.
+/// Whether the context of the innermost frame accepts an option, so that its value is not unwrapped.
 bool Machine::takesOption() const {
   const Frame &own = thread.frames.back();
   if (!own.as<ast::Expr>() || thread.frames.size() == floor + 1 ||
@@ -105,7 +105,8 @@ static Datum withTag(const Type &type, StringRef tag) {
   return value;
 }
 
-/// A name that nothing declares can be `none`, a tag, or "all values of a range or an enumeration".
+/// Evaluates a name that is not a variable or constant. It can be `none`, a union tag, the set of all values of a range
+/// or enumeration, or a plain label.
 Datum Machine::undeclared(const ast::Identifier &name, const Type *expected) const {
   Datum label = Datum::ofLabel(name.name);
   const Type *tagged = unionWith(name.name, expected);
@@ -163,7 +164,8 @@ void Machine::container(Frame &frame, const ast::ContainerExpr &e) {
   yield(loose(Type::Shape::List, values[0].type->element(), std::move(part)));
 }
 
-/// `min` and `max` of two values, and the list of all subsets or permutations, which only an index can use.
+/// Evaluates `min` or `max` of two values, or the list of all subsets or permutations. Only an index can use such a
+/// list.
 void Machine::callPure(Frame &frame, const ast::CallExpr &e) {
   if (size_t next = frame.values.size(); next < e.arguments.size())
     return evaluate(*e.arguments[next], typeOf(*e.arguments[e.arguments.size() - 1 - next]));
@@ -194,7 +196,7 @@ void Machine::callPure(Frame &frame, const ast::CallExpr &e) {
   yield(loose(Type::Shape::List, *all.front().type, all));
 }
 
-/// Goes from a place to a part of it. "An index outside of the list, and a member of another tag, fail."
+/// Moves a place to one of its members or elements. "An index outside of the list, and a member of another tag, fail."
 void Machine::descend(Place &place, const ast::PathStep &step, const Datum &index) {
   const Datum *value =
       place.exists && (!ignoresValues || place.variable->isConstant()) ? &place.variable->value : nullptr;

@@ -1,6 +1,6 @@
 //===- Containers.cpp - The values of lists, sets, options and unions -----===//
 //
-// The comments follow docs/data.md.
+// Quotation marks enclose rules from docs/data.md.
 //
 //===----------------------------------------------------------------------===//
 
@@ -56,7 +56,7 @@ bool areEqual(const Datum &left, const Datum &right) {
   return left.number == right.number;
 }
 
-/// "Places beyond its length are no part of the state", so they have their least value.
+/// The slots beyond a list's length are not part of the state, so they get the value nearest to zero.
 std::optional<Datum> reshaped(const Datum &value, const Type &type,
                               function_ref<std::optional<Datum>(const Datum &, const Type &)> fit) {
   if (value.has(Datum::Kind::Undefined))

@@ -118,7 +118,7 @@ std::optional<Datum> convert(const Datum &value, const Type &type) {
     // "The elements that an initializer leaves out are zero."
     bool isShort = !isForAll && type.kind == Type::Kind::Array && value.parts.size() < type.partCount() &&
                    !value.has(Datum::Kind::Undefined);
-    // An undefined item has no parts, and so can make its list look like one element of the array.
+    // An undefined item has no parts, so it can make the sizes differ. The result is then undefined.
     if (!isForAll && !isShort && value.parts.size() != type.partCount())
       return Datum::filled(type, Datum::Kind::Undefined);
     Datum result{Datum::Kind::Parts, &type};
@@ -204,7 +204,7 @@ static Datum shift(bool isLeft, const Datum &value, Integer distance) {
   return wrap(number, *value.type);
 }
 
-/// `a & b` "on two's complement of unlimited width", where `-a - 1` has just the digits that `a` lacks.
+/// Returns `a & b` in two's complement of unlimited width, where `-a - 1` has exactly the bits that `a` lacks.
 static Integer commonDigits(const Integer &a, const Integer &b) {
   return a < 0 ? b - commonDigits(-a - 1, b) : b < 0 ? commonDigits(b, a) : bitwise(TermOp::BitAnd, a, b);
 }

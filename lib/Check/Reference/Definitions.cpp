@@ -85,8 +85,8 @@ Definitions::Definitions(const Source &source) : source(source), outside(*this) 
   noteCallsOfThreads();
 }
 
-/// "A constant with a type, and a `#define`, are computed as within a component." What is no number there, or has other
-/// bits than the constant, has the value that FSP gives it.
+/// "A constant with a type, and a `#define`, are computed as within a component." If that gives no number, or bits of
+/// another width than the constant's, the constant keeps the value that FSP gives it.
 void Definitions::addTypedConstant(const ast::ConstDefinition &definition) {
   StringRef name = definition.name.name;
   Machine evaluator(outside);
@@ -166,7 +166,8 @@ static const Type &condsLike(const Type &mutexes, Definitions &file) {
   return mutexes.isCompound() ? file.arrayType(condsLike(mutexes.part(0), file), mutexes.size) : file.condType();
 }
 
-/// "A mutex has one [condition variable] of its own."
+/// Records which components are spawned. If any code waits or notifies, also gives each mutex its own condition
+/// variable.
 void Definitions::noteCallsOfThreads() {
   bool mayWait = false;
   for (const ast::Definition *definition : source.definitions)
@@ -202,7 +203,7 @@ void Definitions::addChannels(const ast::ChannelDefinition &definition) {
     }
 }
 
-/// The names before a `length` or an `item` in components and functions.
+/// Returns the names `c` for which a component or function has `c.length` or `c.item`.
 static StringSet<> namesLookedInto(ArrayRef<const ast::Definition *> definitions) {
   StringSet<> names;
   for (const ast::Definition *definition : definitions)
@@ -216,7 +217,8 @@ static StringSet<> namesLookedInto(ArrayRef<const ast::Definition *> definitions
   return names;
 }
 
-/// "Threads and goals can read `c.length` and `c.item[0]`." For a thread, the buffers are declared like one array.
+/// Registers the unshared buffers whose contents are read, as in `c.length`. To a thread, the buffers of an indexed
+/// channel look like one array.
 void Definitions::addViews() {
   StringSet<> names = namesLookedInto(source.definitions);
   auto isIndex = [&](const ast::LabelPart &part) {
@@ -238,7 +240,7 @@ void Definitions::addViews() {
   }
 }
 
-/// "A system has only one copy of it." "Its initializer is a constant; without one, it starts with any value."
+/// Creates the shared variables, of which a system has one copy. One without an initializer starts with any value.
 void Definitions::addSharedVariables() {
   shared = std::make_shared<Variables>();
   for (const ast::Definition *definition : source.definitions)
@@ -246,7 +248,7 @@ void Definitions::addSharedVariables() {
       for (const ast::Declarator &item : declared->declaration.items) {
         Variable &variable = shared->emplace_back(Machine(outside).initially(declared->declaration.type, item));
         if (declared->isMutex ||
-            isBuiltin(declared->declaration.type.name.name, ast::CondWord)) // It "is free at first".
+            isBuiltin(declared->declaration.type.name.name, ast::CondWord)) // Starts free.
           variable.value = Datum::filled(*variable.value.type, Datum::Kind::Number);
       }
   for (const SharedChannel &channel : make_second_range(queues))

@@ -27,14 +27,15 @@ using Name = const Words *;
 struct Uses {
   llvm::SetVector<Name> actions;
   llvm::SetVector<Name> steps;                          ///< The actions that are names of steps.
-  llvm::MapVector<Name, const Channel *> reads, writes; ///< A provider reads its operations, and callers write them.
+  /// The channels and operations that are read and written. A provider reads its operations, and callers write them.
+  llvm::MapVector<Name, const Channel *> reads, writes;
   llvm::StringSet<> shared;
   bool hasAccept = false, hasIdle = false, hasFairness = false;
 };
 
 /// The effects of a function, including those of its callees (docs/semantics.md, Functions).
 struct Effects {
-  bool acts = false;        ///< Communicates, has marks, or assigns a variable that is not its own.
+  bool acts = false; ///< True if it communicates, has `idle` or `accept`, or assigns a variable that is not its own.
   bool hasSteps = false;    ///< Has statements other than initialized declarations, assignments, `if` and `return`.
   bool readsShared = false; ///< Reads a shared variable.
   bool hasRanges = false;   ///< Has ranges, arrays or records of its own.
@@ -141,9 +142,10 @@ public:
   /// Returns the expression `#l - 1`, for the list that a path names before its step `last`. Cached for each such step.
   const ast::Expr &lastPositionOf(const ast::Identifier &root, llvm::ArrayRef<ast::PathStep> before,
                                   llvm::SMRange last);
+  /// The implicit condition variable of each mutex.
   llvm::StringMap<const ast::Identifier *> condsOfMutexes;
-  llvm::DenseSet<const ast::LabelElement *> chanPolls; ///< The ast::pollsOf() each `select`.
-  llvm::StringSet<> spawned;                           ///< The components that the `spawn` of another one names.
+  llvm::DenseSet<const ast::LabelElement *> chanPolls; ///< The labels that ast::pollsOf() finds in any `select`.
+  llvm::StringSet<> spawned; ///< The names of the components that another component spawns.
   bool isMutex(llvm::StringRef name) const { return mutexes.contains(name); }
   /// Whether the name is that of unshared buffers whose contents a component may read.
   bool isViewed(llvm::StringRef name) const { return queues.contains(name) && !queues.at(name).viewed.empty(); }
@@ -173,11 +175,11 @@ public:
     const Channel *cleared = channel(WordsRef(*action).drop_back());
     return cleared && cleared->input && clearingOf(*cleared) == action;
   }
-  /// Whether an action differs from the clearingOf() some channel only in numbers, for which none is declared. If
-  /// a computed word may be the wrong index, that is an obstacle.
+  /// Whether an action is the clearingOf() a channel but for a number that is no declared index, as in `c.7.clear`.
+  /// Records an obstacle if a computed word may be a wrong index.
   bool clearsUndeclared(WordsRef action, bool mayHaveComputedWords = false);
   const Process &keep(Process process) { return kept.emplace_back(std::move(process)); }
-  /// Calls Source::translate. If that fails, there is an obstacle.
+  /// Calls Source::translate, and records an obstacle if that fails.
   Process translate(const ast::Definition &definition, llvm::ArrayRef<Words> arguments, const Messages &named = {});
 
   /// Records why the interpreter cannot handle a system. Only the first reason is kept.
@@ -198,6 +200,7 @@ public:
   bool hasBound = false; ///< True if the system has a bound, so that a step continues after a value leaves its range.
   llvm::StringSet<> namedByBounds; ///< The names in the bounds of the system, and in the functions that they call.
   bool isBeyondBound = false;      ///< If true, the bound cuts no step, and numbers may leave their ranges.
+  /// The buffered channels that are shared or whose contents are read, by name.
   std::map<llvm::StringRef, SharedChannel> queues;
   const Instance outside; ///< The scope of code outside all components.
   /// The statements that have run to compute constants, keyed by their start.

@@ -17,7 +17,8 @@ using namespace llvm;
 
 namespace tenon::reference {
 
-/// The parts of a value that can vary, once its length, its presence or its tag is known.
+/// Returns the parts of a value that can vary once its variant is fixed: a list's length, an option's presence, or a
+/// union's tag.
 static std::vector<Datum *> freePartsOf(Datum &value) {
   const Type &type = *value.type;
   std::vector<Datum *> free;
@@ -31,7 +32,7 @@ static std::vector<Datum *> freePartsOf(Datum &value) {
 
 static Integer valueCountOf(const Type &type);
 
-/// Goes on to the next length, presence or tag, if there is one.
+/// Advances a value to its next variant. Returns false if there is none.
 static bool takesNextVariant(Datum &value) {
   Rational &variant = value.parts.front().number;
   if (value.type->shape == Type::Shape::Plain || variant.numerator == value.type->part(0).bounds->second)
@@ -57,7 +58,7 @@ static Integer valueCountOf(const Type &type) {
   return count;
 }
 
-/// The last single value of a record changes fastest.
+/// Sets `value` to the value of its type at this position. The last scalar of a record changes fastest.
 static void moveTo(Integer position, Datum &value) {
   if (!value.type->isCompound())
     value.number = value.type->bounds->first + position;

@@ -11,9 +11,9 @@ namespace tenon::reference {
 /// there may be very many.
 class Domain {
 public:
-  /// All values of a finite type.
+  /// Creates the domain of all values of a finite type.
   explicit Domain(const Type &type) : type(&type) {}
-  /// All values that a set could hold. The set has to outlive the domain.
+  /// Creates the domain of all values that a set could hold. The set must outlive the domain.
   explicit Domain(const Datum &set) : type(set.type->setOf), flags(set.parts) {}
   explicit Domain(std::vector<Datum> listed) : listed(std::move(listed)) {}
   /// Returns a domain of unknown values of the type. One Undefined candidate stands for all of them.

@@ -6,8 +6,8 @@
 // bits, `/` rounds, and a member of an `enum` equals no number. Where Tenon sees that this changes a component's label
 // or argument, it reports an error.
 //
-// A record, union or array in braces can be compared even if its numbers do not fit. `{}` is a value of the type that
-// is expected, or else of its neighbor's.
+// A record, union or array in braces can be compared even if its numbers are out of range. `{}` has the expected type,
+// or else the type of the other operand.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,7 +19,7 @@ using namespace llvm;
 
 namespace tenon::reference {
 
-/// The value will be the next one of the frame that is innermost now.
+/// Starts to evaluate an expression. Its value will be appended to the values of the current innermost frame.
 void Machine::evaluate(const ast::Expr &e, const Type *expected) {
   push(&e).expected = expected;
 }
@@ -96,14 +96,15 @@ void Machine::run(Frame &frame, const ast::Expr &e) {
   }
 }
 
-/// An index of plain FSP is a label, which means the member of that name in whichever enumeration it meets.
+/// Converts a member of an enumeration to a label. An index of plain FSP is such a label, and matches the member of
+/// that name in any enumeration.
 Datum Machine::asLabel(const Datum &value) {
   if (value.kind != Datum::Kind::Number || value.type->kind != Type::Kind::Enum)
     return value;
   return Datum::ofLabel(value.type->members[static_cast<int64_t>(value.number.numerator)]);
 }
 
-/// The value with this type, whatever the bounds of that are.
+/// Gives a value this type, without checking the type's bounds.
 static Datum adapted(Datum value, const Type &type) {
   if (isOption(&type) && !isOption(value.type))
     return adapted(value, type.part(1));
@@ -119,8 +120,8 @@ static Datum adapted(Datum value, const Type &type) {
   return value;
 }
 
-/// "A member needs no expected type if only one enumeration has it." This gives a label that type, or the type of the
-/// value that it is compared with. Values in braces get the latter too.
+/// Gives a label or a value in braces the type of `other`, with which it is compared. Without such a type, a label gets
+/// the first visible enumeration that has it as a member.
 Datum Machine::numbered(const Datum &value, SMLoc place, const Datum &other) const {
   if (value.kind == Datum::Kind::Parts && !value.type && other.type)
     return convert(value, *stripOption(other.type)).value_or(value);
@@ -140,12 +141,13 @@ Datum Machine::numbered(const Datum &value, SMLoc place, const Datum &other) con
   return value;
 }
 
-/// A member of an `enum` is a constant whose value is its own name.
+/// Whether a label is a member of an `enum`, which is stored as a constant whose value is its own name.
 static bool isEnumerator(const Words &value, const Definitions &file) {
   return file.source.constants.lookup(value.front()) == value;
 }
 
-/// "Where its own type does not fit, a constant of the file is its number." The innermost frame reads one of this type.
+/// Whether the innermost frame should read a top-level constant of type `own` as a plain number, because its context
+/// expects another type.
 bool Machine::wantsNumberFor(const Type &own) const {
   const Frame &frame = thread.frames.back();
   const Type *expected = frame.expected ? stripOption(&frame.expected->innermost()) : nullptr;
@@ -157,7 +159,7 @@ bool Machine::wantsNumberFor(const Type &own) const {
   const auto *both = dyn_cast_or_null<ast::BinaryExpr>(user.as<ast::Expr>());
   if (!both)
     return !isa_and_nonnull<ast::UnaryExpr>(user.as<ast::Expr>());
-  // A constant int on the other side becomes bits.
+  // Keep the bits if the other operand is a constant int, which adapts to them.
   return !takesCount(both->op) &&
          (expected->kind != Type::Kind::Int || !constant(user.values.empty() ? *both->rhs : *both->lhs));
 }
@@ -209,9 +211,9 @@ void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::Path
 void Machine::part(Frame &frame, const ast::PartExpr &e) {
   if (frame.values.empty())
     return evaluate(*e.whole);
-  if (const Type *type = frame.values.front().type ? nullptr : typeOf(*e.whole)) // It was written in braces.
+  if (const Type *type = frame.values.front().type ? nullptr : typeOf(*e.whole)) // A value in braces has no type yet.
     frame.values.front() = adapted(frame.values.front(), *type);
-  // An index that is outside fails before the next one is evaluated.
+  // An index that is out of bounds fails before the next one is evaluated.
   Variable whole{nullptr, frame.values.front(), Variable::Lifetime::Constant};
   Place place{&whole, {.leaf = 0}, whole.value.type, whole.value.kind != Datum::Kind::Undefined};
   size_t next = 1;
@@ -226,8 +228,8 @@ void Machine::part(Frame &frame, const ast::PartExpr &e) {
     yield(place.exists ? *load(place) : Datum());
 }
 
-/// "An integer literal takes the numeric type that it is used with, also after `~` and before `<<`." So does an index,
-/// which fails if it does not fit.
+/// Converts an integer to bits if those are expected, and fails if it does not fit. "An integer literal takes the
+/// numeric type that it is used with, also after `~` and before `<<`." So does an index.
 Datum Machine::asBitsIf(const Type *expected, const Datum &value) {
   while (expected && expected->kind == Type::Kind::Array)
     expected = &expected->part(0);
@@ -255,7 +257,8 @@ static bool outgrowsNumbers(ast::BinaryOperator op, const Datum &left, const Dat
   return !isComputable(same, Sort::integer(), {&left.number, &right.number});
 }
 
-/// "A component goes to ERROR when it divides by zero." A way through a step whose numbers get too long is left out.
+/// Applies a binary operator. "A component goes to ERROR when it divides by zero." A path on which numbers grow too
+/// long is dropped, and the state is marked as partial.
 Datum Machine::combined(ast::BinaryOperator op, const Datum &left, const Datum &right) {
   bool isEquality = op == ast::BinaryOperator::Equal || op == ast::BinaryOperator::NotEqual;
   if ((isOption(left.type) || isOption(right.type)) &&
@@ -276,7 +279,7 @@ Datum Machine::combined(ast::BinaryOperator op, const Datum &left, const Datum &
   return value ? std::move(*value) : fail();
 }
 
-/// A set or a list whose numbers may also be those of an `other` one. Any other type stays as it is.
+/// Widens the integer range of a set or list type to include the elements of `other`. Returns any other type unchanged.
 const Type *Machine::withMembersOf(const Type *other, const Type *type) const {
   if (!isContainer(type) || !isContainer(other = stripOption(other)))
     return type;
@@ -289,7 +292,8 @@ const Type *Machine::withMembersOf(const Type *other, const Type *type) const {
   return &both == &own ? type : &file().sequenceType(type->setOf ? Type::Shape::SortedSet : type->shape, both, 0);
 }
 
-/// A `{}` takes the declared type of the operand beside it, unless it is a part of an operand that has a type.
+/// Returns the expected type for an operand. A `{}` takes the declared type of the other operand, unless its own
+/// operand already has a type.
 const Type *Machine::typeBeside(const ast::Expr &operand, const ast::Expr &neighbor, const Type *type) const {
   auto isEmpty = [](const ast::Expr &e) { return isa<ast::ListExpr>(e) && cast<ast::ListExpr>(e).items.empty(); };
   if (!type || type->kind != Type::Kind::Int || !anyPart(operand, isEmpty))
@@ -327,7 +331,7 @@ void Machine::binary(Frame &frame, const ast::BinaryExpr &e) {
   if (frame.values.size() == 2) {
     for (size_t side = 0; side < 2; ++side) {
       Datum &own = frame.values[side], &other = frame.values[1 - side];
-      // An index or a parameter of FSP has the member of an `enum` as a label, and that counts as an integer too.
+      // FSP indices and parameters hold a member of an `enum` as a label. Beside an integer, convert it to its number.
       if (own.kind == Datum::Kind::Label && isEnumerator(own.label, file()) && other.type &&
           other.type->kind == Type::Kind::Int)
         own = numbered(own, e.range.Start);
@@ -352,7 +356,8 @@ void Machine::binary(Frame &frame, const ast::BinaryExpr &e) {
   evaluate(*e.rhs, sharesType ? withMembersOf(whole, typeBeside(*e.rhs, *e.lhs, left)) : nullptr);
 }
 
-/// "`e % 1` reads nothing, so a step round a ring of one place is a plain write."
+/// Whether the current expression is inside `e % 1`, which reads nothing. So `i = (i + 1) % N` with N = 1 is a plain
+/// write.
 bool Machine::isWithinRemainderByOne() const {
   auto isCall = [](const ast::Expr &part) { return isa<ast::CallExpr>(part); };
   for (const Frame &frame : reverse(thread.frames)) {
@@ -374,8 +379,7 @@ bool Machine::isWithinQuantifier() const {
   return false;
 }
 
-/// Only one side of `?:` is evaluated, but "an integer literal takes the numeric type that it is used with", which may
-/// be the other's.
+/// Evaluates `?:`. Only one branch is evaluated, but an integer literal in it may take the numeric type of the other.
 void Machine::conditional(Frame &frame, const ast::ConditionalExpr &e) {
   if (frame.values.empty())
     return evaluate(*e.condition);
@@ -421,7 +425,7 @@ void Machine::conversion(Frame &frame, const ast::CallExpr &e) {
   yield(value.kind == Datum::Kind::Undefined ? Datum() : wrap(value.number, *typeOf(e)));
 }
 
-/// A `def` is "an expression over earlier constants and defs".
+/// Evaluates a call of a `def`, which is "an expression over earlier constants and defs".
 void Machine::macro(Frame &frame, const ast::MacroDefinition &definition, const ast::CallExpr &e) {
   if (frame.values.size() < e.arguments.size())
     return evaluate(*e.arguments[frame.values.size()], &intType());

@@ -14,7 +14,8 @@ const ast::LabelElement *calleeOf(const ast::Expr &e, const Definitions &file) {
   return call && !file.find<ast::MacroDefinition>(call->callee.name) ? call->label : nullptr;
 }
 
-/// "An expression is constant if its evaluation needs no variable and has only constant calls", and does not fail.
+/// Returns the value of a constant expression, or nullopt. An expression is constant if its evaluation needs no
+/// variable, has only constant calls, and does not fail.
 std::optional<Datum> Machine::constant(const ast::Expr &e, const Type *expected) const {
   Machine own = inner();
   own.wantsConstant = own.hasCommunicated = true;
@@ -25,7 +26,7 @@ std::optional<Datum> Machine::constant(const ast::Expr &e, const Type *expected)
   return own.status == Status::Done && !own.hasFailed ? std::optional(std::move(own.result)) : std::nullopt;
 }
 
-/// Whether the variable of a `choose` is among its operands, at any depth. The `hidden` names belong to quantifiers.
+/// Whether an expression mentions the variable of an enclosing `choose`. Quantifiers shadow the `hidden` names.
 bool Machine::namesChosen(const ast::Expr &e, ArrayRef<StringRef> hidden) const {
   if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&e)) {
     SmallVector<StringRef> inner(hidden);
@@ -50,7 +51,7 @@ bool Machine::namesChosen(const ast::Expr &e, ArrayRef<StringRef> hidden) const 
   return any_of(subexpressionsOf(e), [&](const ast::Expr *operand) { return namesChosen(*operand, hidden); });
 }
 
-/// Whether it is an expression of plain FSP, which has only numbers, constants, parameters and indices.
+/// Whether an expression is plain FSP, which has only numbers, constants, parameters and indices.
 bool Machine::isPlain(const ast::Expr &e) const {
   if (const auto *name = dyn_cast<ast::NameExpr>(&e)) {
     const Variable *own = find(name->name);
@@ -67,7 +68,7 @@ bool Machine::isPlain(const ast::LabelElement &label) const {
   });
 }
 
-/// Goes through a function or an expression, with the names that are declared within it.
+/// Collects the Effects of a function or an expression, and tracks the names that are declared within it.
 class Machine::EffectFinder {
 public:
   EffectFinder(const Machine &machine, ArrayRef<const ast::FunctionStatement *> callers, Frame::Visibility sight)
@@ -114,7 +115,7 @@ public:
   Effects found;
 
 private:
-  /// Whether it declares only scalars that are made of numbers and constants.
+  /// Whether a declaration has only scalars whose initializers consist of numbers and constants.
   bool isFixed(const ast::Declaration &declaration) const {
     return all_of(declaration.items, [&](const ast::Declarator &item) {
       return item.sizes.empty() && !ast::anyPart(*item.initial, [&](const ast::Expr &part) {
@@ -138,15 +139,16 @@ private:
       read(name ? name->name : path->root.name);
     if (const ast::LabelElement *callee = calleeOf(e, machine.file()))
       visitCall(*callee, cast<ast::CallExpr>(e).arguments, /*usesResult=*/true);
-    if (const auto *call = dyn_cast<ast::CallExpr>(&e); call && call->width) // No run computes the width.
+    // Skip the width, which is computed statically.
+    if (const auto *call = dyn_cast<ast::CallExpr>(&e); call && call->width)
       visit(*call->arguments.front());
     else if (!hasNoValues(e))
       visitChildren(&e);
     found.accesses += isa<ast::QuantifierExpr>(e) && found.accesses != before;
   }
 
-  /// Its value, if it has only numbers and the constants and parameters that `scope` sees. The head of an operation
-  /// sees no parameters, since its provider is not known.
+  /// Returns the value of an expression that has only numbers, and constants and parameters that `scope` sees. An
+  /// operation's signature sees no parameters, since its provider is not known.
   std::optional<Datum> constantIn(const Machine &scope, const ast::Expr &e) const {
     auto hasValue = [&](StringRef name) {
       auto isNamed = [&](const Variable &one) { return one.name->name == name; };
@@ -162,7 +164,7 @@ private:
     return hasVariable ? std::nullopt : scope.constant(e);
   }
 
-  /// Whether it is a quantifier whose range is empty by numbers and constants alone.
+  /// Whether an expression is a quantifier whose range is constant and empty.
   bool hasNoValues(const ast::Expr &e) const {
     const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&e);
     if (!quantifier || quantifier->otherwise || !quantifier->indices.front().high)
@@ -202,7 +204,7 @@ private:
     });
   }
 
-  /// What is passed by reference counts as assigned.
+  /// Records an argument that is passed by reference as assigned.
   void lend(const ast::Expr &argument) {
     StringRef root = lentBy(argument).root.name;
     if (count(locals, root) == 1)
@@ -297,7 +299,7 @@ private:
         isa<ast::UnfairStatement, ast::FairStatement, ast::IdleStatement, ast::SynchronizedStatement>(statement);
   }
 
-  /// A declaration lasts to the end of its block, or of its branch.
+  /// Visits a statement. A declaration is in scope until the end of its block or branch.
   void visit(const ast::Statement &statement) {
     note(statement);
     if (isa<ast::DeclareStatement, ast::IdleStatement>(statement))
@@ -355,8 +357,8 @@ bool Machine::isOneStep(const ast::WhenStatement &statement) const {
          (statement.guardsSimpleStatement() && !effectsOfCode(statement.step).callsSteps);
 }
 
-/// "A declaration with a constant initializer does not choose a branch." The arguments of a function and the variable
-/// of a `choose` are no constants here.
+/// Whether a declaration shares a step with what follows it in a branch: "A declaration with a constant initializer
+/// does not choose a branch." Function parameters and the variable of a `choose` do not count as constants here.
 bool Machine::joinsBranch(const ast::Expr &initializer, const Type &type) const {
   const Frame *called = activation();
   auto isParameter = [&](const ast::Expr &part) {

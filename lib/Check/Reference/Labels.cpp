@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace tenon::reference {
 
-/// The indices of plain FSP are numbers, also where they compare.
+/// Converts a bool to an int, since in plain FSP even a comparison gives a number.
 static Datum asIndex(const Datum &constant) {
   return constant.type == &boolType() ? Datum::ofNumber(constant.number, intType()) : constant;
 }
@@ -19,8 +19,8 @@ Datum Machine::joined(const Datum &before, const Datum &after) {
   return Datum::ofPath(followedBy(before.label, after.words()));
 }
 
-/// "A label consists of names and indices." "The index of a channel, action or call can depend on variables." The frame
-/// has the words so far, and then the value of the index at hand.
+/// Evaluates a label, whose indices can depend on variables. The frame's values are the words so far, and then the
+/// value of the current index.
 void Machine::run(Frame &frame, const ast::LabelElement &label) {
   if (frame.values.empty()) {
     const Frame *called = activation();
@@ -52,7 +52,8 @@ void Machine::run(Frame &frame, const ast::LabelElement &label) {
   }
 }
 
-/// In an index, a name that the component does not declare is looked up as "set, range, parameter, constant".
+/// Whether an index is a set or range, and not one value. A name that the component does not declare is looked up as
+/// "set, range, parameter, constant".
 bool Machine::standsForSeveral(const ast::IndexSpec &index) const {
   if (index.kind != ast::IndexSpec::Kind::Expression)
     return true;
@@ -91,7 +92,7 @@ std::vector<Datum> Machine::valuesOf(const ast::LabelPart &part) const {
   return part.kind == ast::LabelPart::Kind::Set ? membersOf(*part.set) : valuesOf(part.index);
 }
 
-/// A set has its labels in the order in which they are written, each once.
+/// Returns the labels of a set in source order, without duplicates.
 std::vector<Datum> Machine::membersOf(const ast::LabelSet &set) const {
   if (set.kind == ast::LabelSet::Kind::Named)
     return file().setNamed(set.name.name) ? file().membersOf(file().source.sets.at(set.name.name))
@@ -109,7 +110,7 @@ std::vector<Datum> Machine::membersOf(const ast::LabelSet &set) const {
   return labels;
 }
 
-/// Appends all labels that begin with `before` and go on with these parts, which are constant.
+/// Appends all labels that begin with `before` and continue with these parts, which must be constant.
 void Machine::expand(ArrayRef<ast::LabelPart> parts, const Datum &before, std::vector<Datum> &labels) const {
   if (parts.empty())
     return labels.push_back(Datum::ofIndex(before.label));

@@ -18,7 +18,7 @@ uint32_t ThreadStore::numberOf(Thread thread) {
   return entry->second;
 }
 
-/// The end of an offer that depends on no partner.
+/// Returns an Offer::finish that gives this outcome, whatever the partner does.
 static std::function<Outcomes(const Datum &, const Memory &)> always(Outcome outcome) {
   return [outcome = std::move(outcome)](const Datum &, const Memory &) { return Outcomes{{outcome}}; };
 }
@@ -89,7 +89,8 @@ private:
     return prospect;
   }
 
-  /// "Until then it is idle, and does nothing else."
+  /// Returns the offers of a spawned thread for its extra first or last step. Until it starts, the thread is idle and
+  /// does nothing else.
   LeafOffers atStartOrFinish(const Thread &thread, const LeafContext &scene) {
     ast::LocalProcess::Mark mark = thread.isUnstarted ? ast::LocalProcess::Mark::None : thread.mark;
     LeafOffers prospect{.isIdle = thread.isUnstarted,
@@ -99,19 +100,19 @@ private:
     StepPaths ways = machineAt(thread, scene).startOrFinish();
     for (Machine &machine : ways.done)
       prospect.offers.push_back({.finish = always(outcomeOf(std::move(machine)))});
-    // "A thread counts only from its `spawn` on."
+    // A thread that has not been spawned yet counts as accepting.
     prospect.accepts |= thread.isUnstarted && prospect.offers.empty();
     return prospect;
   }
 
-  /// "It can also restart after its last statement, where it counts as idle."
+  /// Whether the component can restart. It can also do so after its last statement, where it counts as idle.
   bool canRestart() const { return instance.component && instance.component->restarts; }
 
   bool canCrash() const {
     return instance.component && instance.component->crash.isValid() && !instance.component->restarts;
   }
 
-  /// The value with any numbers in its Unset parts.
+  /// Returns all values that result from choosing numbers for the Unset parts.
   std::vector<Datum> completionsOf(const Datum &value) const {
     if (value.kind == Datum::Kind::Unset)
       return valuesOf(*value.type, *value.type, instance.file->isPartial);
@@ -131,7 +132,8 @@ private:
     return all;
   }
 
-  /// "The component then begins again. Its variables start anew, except those that are declared `durable`."
+  /// Returns the outcomes of a restart. The component's variables are initialized again, except those declared
+  /// `durable`.
   Outcomes restarted(const Thread &old, const LeafContext &scene) {
     std::vector<Machine> machines{machineAt({.hasRestarted = true}, scene)};
     machines.front().start();
@@ -172,7 +174,8 @@ private:
     return machine;
   }
 
-  /// "The half in which a partner fails stores nothing."
+  /// Returns the shared variables after the machine's stores, or null if it has none. A partner that fails stores
+  /// nothing.
   static Memory storedBy(const Machine &machine) {
     return machine.hasWrittenShared && !machine.hasFailed ? machine.shared : nullptr;
   }
@@ -208,7 +211,7 @@ private:
     return outcomes;
   }
 
-  /// "Properties see … a read [from a buffer] as `c.out`."
+  /// Returns the label of a communication. A read from the buffer `c` has the label `c.out`.
   Name labelOf(const Communication &wanted) const {
     const Words &label = wanted.label.label;
     const Channel *read = wanted.kind == Communication::Kind::Read ? instance.file->channel(label) : nullptr;
@@ -228,7 +231,8 @@ private:
     offer.finish = [this, machine = std::make_shared<Machine>(std::move(machine))](const Datum &value,
                                                                                    const Memory &memory) {
       Outcomes outcomes = outcomesOf(machine->resume(value, memory), machine->notesAccesses && !machine->hasFailed);
-      // A partner's stores may have led to the reads before the meeting, so the prospect may lack them.
+      // Add the reads before the communication. They may depend on a partner's stores, so LeafOffers::reads may lack
+      // them.
       if (outcomes.reads && !machine->failsLate)
         copy_if(machine->accesses, std::back_inserter(*outcomes.reads), std::not_fn(&Access::isWrite));
       return outcomes;
@@ -236,7 +240,7 @@ private:
     return offer;
   }
 
-  /// A provider "takes calls between its own steps".
+  /// Adds an offer for each operation. A provider "takes calls between its own steps".
   void addOperations(uint32_t state, const LeafContext &scene, std::vector<Offer> &offers) {
     if (operations.empty())
       for (const ast::Statement *item : instance.component->items)
@@ -265,9 +269,9 @@ private:
 
 } // namespace
 
-/// "A component without `or crash` has no END if its code cannot get to the end, as after `while (true)` or
-/// `assume(false);`." "It needs the mark if it … calls or provides an operation, or uses a buffer or a shared
-/// variable." So its code is run without values.
+/// Runs the component's code without values, to find what it can reach. "A component without `or crash` has no END if
+/// its code cannot get to the end, as after `while (true)` or `assume(false);`." It needs an `idle` mark to stop if it
+/// calls or provides an operation, or uses a buffer or a shared variable.
 LeafSummary ThreadLeaf::profile(bool isSure, const LeafContext &scene) {
   LeafSummary profile{.hasIdle = instance.record != nullptr};
   ThreadStore places;

@@ -29,13 +29,14 @@ private:
 struct Outcome {
   uint32_t state = ErrorState;
   bool hasFailed = false; ///< True if the leaf reached ERROR without finishing the step.
+  /// True if the semantics leave it unspecified whether the step fails or waits.
   bool isDoubtful = false;
   Datum result = {};  ///< The return value of an operation.
   Memory shared = {}; ///< The new shared variables. Null unless the leaf has written one and has not failed.
   bool hasReadShared = false;
   std::vector<llvm::SMRange> ran = {};
   bool isUnfair = false, isCrash = false;
-  bool failsLate = false, isExplicitlyFair = false; ///< As in Machine.
+  bool failsLate = false, isExplicitlyFair = false; ///< Copies of Machine::failsLate and Machine::isExplicitlyFair.
   std::vector<FairnessConstraint> duties = {};
   std::vector<Access> accesses = {};
   bool isSpurious = false;
@@ -45,14 +46,17 @@ struct Outcome {
 
 struct Outcomes {
   std::vector<Outcome> all = {};
-  std::optional<Cell> missing = {}; ///< See StepPaths::missing.
+  /// An initial value that must be chosen first. If set, the other members are meaningless.
+  std::optional<Cell> missing = {};
   bool isBlocked = false;
   bool mayWait = false;    ///< True if an undefined value decided whether the step continues.
-  bool usesShared = false; ///< See StepPaths::usesShared.
-  /// See StepPaths::reads. Set only if accesses are recorded, and the leaf did not fail before the communication.
+  bool usesShared = false; ///< True if some path reads or writes a shared variable.
+  /// What any path reads before it waits or fails. Set only if accesses are recorded, and the leaf did not fail before
+  /// the communication.
   std::optional<std::vector<Access>> reads = {};
 };
 
+/// A step that a leaf is ready for, executed up to its communication.
 struct Offer {
   enum class Kind { Alone, Action, Write, Read, Call, Answer };
   Kind kind = Kind::Alone;
@@ -60,10 +64,10 @@ struct Offer {
   Datum message = {};          ///< The written value, or the arguments. Undefined if the step has already failed.
   const Type *takes = nullptr; ///< The type that a Read can store, or the parameter types of an operation.
   const Type *gives = nullptr; ///< The result type of an operation, if it has one.
-  bool assigns = false;        ///< The operation has an assignment to a variable of its provider.
+  bool assigns = false; ///< True if the operation assigns a variable of its provider.
   /// Runs the rest of the step, given the value that is read, the arguments or the result.
   std::function<Outcomes(const Datum &, const Memory &)> finish = {};
-  Memory shared = {}; ///< As in Outcome, for the part of the step before the communication.
+  Memory shared = {}; ///< The shared variables at the communication, or null if the step has not written any so far.
 };
 
 /// The offers and status of a leaf in one state.
@@ -74,7 +78,7 @@ struct LeafOffers {
   bool mayShare = false; ///< True for a component of a model with shared variables.
   /// Recomputes the offers after a partner has written shared variables. Empty if the offers do not depend on those.
   std::function<LeafOffers(const Memory &)> after = {};
-  std::vector<Access> reads = {}; ///< See StepPaths::reads.
+  std::vector<Access> reads = {}; ///< What any path reads before it waits or fails, if accesses are recorded.
 };
 
 /// A summary of what a leaf can do in any of its states.

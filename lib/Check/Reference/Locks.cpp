@@ -19,8 +19,8 @@ bool Machine::isMutex(const ast::LabelElement &lock) const {
   return own->referent && own->referent->cell.leaf == Cell::Shared && file().isMutex(own->referent->cell.name->name);
 }
 
-/// `m.lock();` "waits until `m` is free, and takes it". "Unlocking a free mutex is an ERROR." The first values of the
-/// frame are the indices. It returns whether the access is done.
+/// Locks or unlocks a mutex, and returns true once the access is done. `m.lock();` "waits until `m` is free, and takes
+/// it". "Unlocking a free mutex is an ERROR." The frame's first values are the mutex's indices.
 bool Machine::useMutex(Frame &frame, const ast::LabelElement &mutex, bool takes) {
   Path steps = pathOf(mutex);
   if (!hasIndices(frame, steps, 0) || !beginsAccess())
@@ -43,8 +43,9 @@ void Machine::callMutex(Frame &frame, const ast::LabelElement &callee) {
   endStep();
 }
 
-/// "The lock can also be the prefix of a provider", which is then the first value of the frame. "`synchronized { … }`
-/// calls these two without a prefix", apart from that of the function in which it stands.
+/// Takes or releases the lock of a `synchronized`, and returns true once that is done. The lock is a mutex, or else the
+/// prefix of a provider of `lock` and `unlock`, which becomes the frame's first value. Without a lock, these two are
+/// called with only the prefix of the enclosing function.
 bool Machine::useLock(Frame &frame, const ast::LabelElement *lock, bool takes) {
   static const ast::LabelElement noPrefix;
   if (lock && isMutex(*lock))
@@ -59,8 +60,8 @@ bool Machine::useLock(Frame &frame, const ast::LabelElement *lock, bool takes) {
   return communicate({Communication::Kind::Call, std::move(label), std::move(arguments)}).has_value();
 }
 
-/// "Taking a lock is one step, and so is releasing it." "The indices of the lock are evaluated once", so they stay in
-/// the frame. Its `count` is the way out of the body, and its last value is that of a `return`.
+/// "Taking a lock is one step, and so is releasing it." The lock's indices are evaluated once, and stay in the frame.
+/// The frame's count is the Exit by which control left the body, and its last value is the result of a `return`.
 void Machine::synchronize(Frame &frame, const ast::SynchronizedStatement &statement) {
   enum { Before, Taking, Holding, Releasing, Released };
   auto exit = static_cast<Exit>(frame.count);
@@ -94,8 +95,8 @@ void Machine::synchronize(Frame &frame, const ast::SynchronizedStatement &statem
   }
 }
 
-/// "A jump releases the locks of all `synchronized` statements that it leaves, the innermost first." If the innermost
-/// frame is such a statement, that takes over the jump.
+/// If the innermost frame is a `synchronized`, passes the jump on to it and returns true. "A jump releases the locks of
+/// all `synchronized` statements that it leaves, the innermost first."
 bool Machine::releasesFirst(Exit exit) {
   Frame &frame = thread.frames.back();
   if (!frame.asStatement<ast::SynchronizedStatement>())
@@ -104,8 +105,8 @@ bool Machine::releasesFirst(Exit exit) {
   return true;
 }
 
-/// "A `return` with a value computes it in a step under the locks, then releases them." If the function has a
-/// `synchronized` around the innermost frame, that takes over the value, and the step ends.
+/// If a `synchronized` of the current function encloses this `return`, passes the value on to it, ends the step and
+/// returns true. "A `return` with a value computes it in a step under the locks, then releases them."
 bool Machine::returnsUnderLock(const Datum &value) {
   const Frame *called = activation(), *innermost = &thread.frames.back();
   if (std::none_of(called, innermost,

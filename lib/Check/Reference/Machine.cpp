@@ -122,8 +122,8 @@ StepPaths Machine::runAll() && {
   return ways;
 }
 
-/// "If an undefined value would decide whether the step has to wait, or for whom, the ERROR may come although it would
-/// wait."
+/// Marks the paths as doubtful on which an undefined value has decided the partner. "If an undefined value would decide
+/// whether the step has to wait, or for whom, the ERROR may come although it would wait."
 void Machine::markDoubts(StepPaths &ways) const {
   std::set<std::string> partners;
   for (const Machine &machine : concat<Machine>(ways.done, ways.waiting))
@@ -133,8 +133,8 @@ void Machine::markDoubts(StepPaths &ways) const {
     machine.isDoubtful |= machine.hasGuessed && partners.size() > 1;
 }
 
-/// A step that has failed goes on only to find its communication, because it "reaches ERROR only when its partners are
-/// ready".
+/// Advances the innermost frame once. A step that has failed continues only to find its communication, because it
+/// "reaches ERROR only when its partners are ready".
 void Machine::advance() {
   bool mayCommunicate = !hasCommunicated && !isOver && (!hasAccessed || isAtomic());
   if (thread.frames.size() == floor || (hasFailed && !mayCommunicate && !received)) {
@@ -149,7 +149,7 @@ void Machine::advance() {
 // Frames
 //===----------------------------------------------------------------------===//
 
-/// References to the other frames are invalid afterwards.
+/// Pushes a frame, which invalidates all references to other frames.
 Frame &Machine::push(Frame::Node node) {
   Frame &frame = thread.frames.emplace_back(Frame{node});
   if (!isOver)
@@ -157,7 +157,7 @@ Frame &Machine::push(Frame::Node node) {
   return frame;
 }
 
-/// Removes the innermost frame. A step ends with the `atomic` block that it is, however control leaves that.
+/// Removes the innermost frame, and ends the step if that frame is atomic.
 void Machine::pop() {
   bool wasAtomic = thread.frames.back().isAtomic;
   drop();
@@ -179,7 +179,7 @@ void Machine::endScope(Frame &frame) {
   frame.locals.clear();
 }
 
-/// Ends the innermost frame, and gives its value to the one around it.
+/// Removes the innermost frame, and appends its value to those of the enclosing frame.
 void Machine::yield(Datum value) {
   if (isOption(value.type) && !takesOption())
     value = valueIn(value);
@@ -205,8 +205,8 @@ void Machine::note(const Frame &frame) {
 // Choices and failures
 //===----------------------------------------------------------------------===//
 
-/// Returns one of so many ways. A copy takes each of the others, and begins its work on the frame again. So the caller
-/// must not have changed anything yet.
+/// Makes a nondeterministic choice among `count` alternatives. Each other alternative gets a copy of the machine, which
+/// runs the current frame's code again. So the caller must not have changed anything yet.
 size_t Machine::choose(size_t count) {
   if (decision)
     return *std::exchange(decision, std::nullopt);
@@ -215,7 +215,8 @@ size_t Machine::choose(size_t count) {
   return 0;
 }
 
-/// An undefined condition can go both ways. Ways that have met again need not both go on.
+/// Returns the value of a condition, and forks if it is undefined. A path that arrives where another has already forked
+/// is dropped.
 bool Machine::holds(const Datum &condition) {
   if (condition.kind != Datum::Kind::Undefined)
     return isTrue(condition.number);
@@ -227,8 +228,8 @@ bool Machine::holds(const Datum &condition) {
   return choose(2) == 0;
 }
 
-/// The step is impossible unless the condition holds. One that has failed, or that fails unless it is cut,
-/// waits for nothing but its partner.
+/// Blocks the path and returns false if the condition is false. A step that has failed, or that will fail unless the
+/// bound cuts it off, waits for nothing but its partner.
 bool Machine::waitsUntil(const Datum &condition) {
   hasGuessed |= condition.kind == Datum::Kind::Undefined;
   if (hasFailed || failsLate || condition.kind == Datum::Kind::Undefined || isTrue(condition.number))
@@ -239,7 +240,7 @@ bool Machine::waitsUntil(const Datum &condition) {
 }
 
 Datum Machine::fail() {
-  isDoubtful |= hasOverflowed && !hasFailed; // Nobody can tell any more whether the bound would leave the step out.
+  isDoubtful |= hasOverflowed && !hasFailed; // It is now unknown whether the bound would cut the step off.
   hasFailed = !ignoresValues;
   return {};
 }
@@ -252,7 +253,7 @@ bool Machine::isAtomic() const {
   return any_of(thread.frames, std::mem_fn(&Frame::isAtomic));
 }
 
-/// Whether statements here are no steps of their own.
+/// Whether the current statements run inside a larger step, instead of being steps themselves.
 bool Machine::isWithinStep() const {
   return any_of(thread.frames, [](const Frame &frame) { return frame.isAtomic || frame.onlyComputes; });
 }
@@ -261,15 +262,16 @@ bool Machine::isIdle() const {
   return any_of(thread.frames, std::mem_fn(&Frame::isIdle));
 }
 
-/// A `select` or a call asks this first, because it belongs to the step that follows. If the step at hand is over, the
-/// thread rests here.
+/// Stops the machine and returns false if the current step is over. A `select` or a call asks this first, because it
+/// belongs to the step that follows.
 bool Machine::leadsToStep() {
   if (isOver && !isWithinStep())
     status = Status::Done;
   return !isOver || isWithinStep();
 }
 
-/// Each construct that is a step asks this first.
+/// Like leadsToStep(), but also records whether the step begins at an idle location. Each construct that is a step
+/// calls this first.
 bool Machine::beginsStep() {
   if (!leadsToStep())
     return false;
@@ -278,8 +280,8 @@ bool Machine::beginsStep() {
   return true;
 }
 
-/// "Each call of an operation is a step, and so is each read of a shared variable." So are writes of shared variables,
-/// communications and actions. Outside of `atomic`, a step ends where a second of these would begin.
+/// Begins an access: a read or write of a shared variable, a call of an operation, a communication or an action.
+/// Outside `atomic`, a step has only one, so a second stops the machine and returns false.
 bool Machine::beginsAccess() {
   if (isAtomic())
     return true;
@@ -290,7 +292,7 @@ bool Machine::beginsAccess() {
   return status == Status::Running;
 }
 
-/// An assignment, a test, a communication or an action is done.
+/// Ends the current step after an assignment, test, communication or action, unless that is inside a larger step.
 void Machine::endStep() {
   if (isWithinStep())
     return;
@@ -299,7 +301,8 @@ void Machine::endStep() {
   useMarks();
 }
 
-/// Control leaves a `choose` or an `unfair` statement.
+/// Ends the step when control leaves a `choose`, `when`, `unfair`, `weak` or `strong` statement, unless it has already
+/// ended.
 void Machine::endOpenStep() {
   if (!isOver && beginsStep())
     endStep();
@@ -307,7 +310,7 @@ void Machine::endOpenStep() {
     useMarks();
 }
 
-/// An `idle` is about the statement that comes next, with all that its expressions call.
+/// Clears the `idle` marks that are used up. A mark covers the next statement, including all that its expressions call.
 void Machine::useMarks() {
   for (Frame &frame : reverse(thread.frames)) {
     if (frame.isInExpression)
@@ -316,7 +319,7 @@ void Machine::useMarks() {
   }
 }
 
-/// Returns what the partner has given. There is nothing if the machine has to stop here first.
+/// Returns the value that the partner has delivered, or nullopt if the machine must first stop and wait for a partner.
 std::optional<Datum> Machine::communicate(Communication wanted) {
   if (received)
     return std::exchange(received, std::nullopt);

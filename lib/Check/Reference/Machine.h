@@ -4,10 +4,10 @@
 // over or needs a partner. At a nondeterministic choice, the machine is copied, and each copy follows one *path*
 // through the step.
 //
-// One class, several files: where steps begin and end (Machine.cpp), statements (Statements.cpp), `assume`
+// The class is split into several files: step boundaries (Machine.cpp), statements (Statements.cpp), `assume`
 // (Assumptions.cpp), the automaton form (Automata.cpp), expressions (Expressions.cpp), calls (Calls.cpp), locks
 // (Locks.cpp), labels and sets (Labels.cpp), names and types (Names.cpp), `set<T>` (Sets.cpp), quantifiers and `choose`
-// (Binders.cpp), shared channels (Queues.cpp), and what can be told without running (Forms.cpp, UseFinder.h).
+// (Binders.cpp), shared channels (Queues.cpp), and static analysis (Forms.cpp, UseFinder.h).
 //
 //===----------------------------------------------------------------------===//
 
@@ -29,7 +29,7 @@ class Machine;
 struct Communication {
   enum class Kind { Action, Write, Read, Call };
   Kind kind = Kind::Action;
-  Datum label;                 ///< Undefined if one of its indices is.
+  Datum label; ///< The label. Undefined if one of its indices is undefined.
   Datum message = {};          ///< The value that is written, or the arguments.
   const Type *takes = nullptr; ///< The type of the variable that a Read fills.
 };
@@ -51,7 +51,7 @@ struct StepPaths {
   std::optional<Cell> missing;
   bool isBlocked = false;    ///< True if some path has to wait.
   bool isIdle = false;       ///< True if the step begins at an idle location.
-  bool hasStopped = false;   ///< The thread is at STOP.
+  bool hasStopped = false; ///< True if the thread is at STOP.
   bool accepts = false;      ///< True if the step begins at an `accept`.
   bool usesShared = false;   ///< True if some path reads or writes a shared variable.
   std::vector<Access> reads; ///< With `notesAccesses`, what any path reads before it waits or fails.
@@ -116,15 +116,15 @@ public:
   bool ignoresValues = false;
   bool notesStatements = false, notesAccesses = false;
 
-  Communication communication; ///< What the machine waits for.
+  Communication communication; ///< The communication that the machine waits for.
   Datum result;                ///< The result of answer() or test().
-  bool hasFailed = false;      ///< The step goes to ERROR.
-  bool entersError = false;    ///< The step is complete, and the local process after it is ERROR.
+  bool hasFailed = false; ///< True if the step goes to ERROR.
+  bool entersError = false; ///< True if the step completes, and the local process after it is ERROR.
   /// `hasGuessed` is true if an undefined value has decided a branch. A failed step `isDoubtful` if that has also
   /// decided its partner.
   bool hasGuessed = false, isDoubtful = false;
   bool hasReadShared = false, hasWrittenShared = false;
-  bool isUnfair = false;          ///< The step enters an `unfair` statement, or begins within one.
+  bool isUnfair = false; ///< True if the step enters an `unfair` statement, or begins within one.
   std::vector<llvm::SMRange> ran; ///< With `notesStatements`, the statements and actions that the step has run.
   bool isExplicitlyFair = false;  ///< True if the step's only fairness is that of its `duties`.
   std::vector<FairnessConstraint> duties;
@@ -132,7 +132,7 @@ public:
   /// Under a bound, a step continues after a value has left its range. If `failsLate` is set, the step goes to ERROR
   /// unless the bound cuts it off.
   bool hasOverflowed = false, failsLate = false;
-  /// Whether a variable is still outside of its range.
+  /// Whether a variable is still outside its range.
   bool isOutOfRange() const;
   bool hasBadArgument = false; ///< True if a value left its range before a function whose statements are steps.
   bool isSpurious = false;     ///< True if the step is a spurious wakeup.
@@ -433,20 +433,21 @@ private:
   llvm::StringSet<> *guesses = nullptr;   ///< The program points at which some copy has branched on an undefined value.
   std::optional<size_t> decision;         ///< The alternative that this copy takes at the choice where it was forked.
   std::optional<Datum> received;
-  size_t floor = 0;              ///< The machine leaves the thread's frames below this depth alone.
+  size_t floor = 0; ///< The stack depth at which the machine stops. It leaves the frames below alone.
   size_t firstAssume = SIZE_MAX; ///< The depth of the outermost `assume` that has begun in this step.
 
-  bool isOver = false;        ///< The step has done its work, and control moves on to where the next one begins.
-  bool hasAccessed = false;   ///< The step has had its one access outside of `atomic`.
-  bool hasChosen = false;     ///< The step has taken a branch of a `select`, or the only one after a guard.
-  bool hasBranched = false;   ///< Within an expression, a value has decided whether an operand with steps is evaluated.
-  bool isDeclaring = false;   ///< So far, the component has only declared variables with constant values.
-  bool isRuledOut = false;    ///< This path is infeasible, and continues only to find the step's marks.
-  bool isAnswering = false;   ///< The machine is running an operation.
-  bool isUpdating = false;    ///< The machine is running `cas`, `exchange` or `fetchAdd`.
-  bool isReferring = false;   ///< The machine is creating a reference, whose target need not exist until it is used.
-  bool wantsConstant = false; ///< The machine gives up at the first variable.
-  bool hasCommunicated = false;                            ///< The step is past its communication, or cannot have one.
+  bool isOver = false; ///< True once the step has done its work. Control then moves on to where the next one begins.
+  bool hasAccessed = false; ///< True once the step has made its one access outside of `atomic`.
+  bool hasChosen = false; ///< True if the step has taken a branch of a `select`, or passed a guard.
+  bool hasBranched = false; ///< True if, within an expression, a value has decided whether an operand with steps runs.
+  bool isDeclaring = false; ///< True while the component has only declared variables with constant values.
+  bool isRuledOut = false; ///< True if this path is infeasible, and continues only to find `idle` and `accept` marks.
+  bool isAnswering = false; ///< True while the machine runs an operation.
+  bool isUpdating = false; ///< True while the machine runs `cas`, `exchange` or `fetchAdd`.
+  /// True while the machine creates a reference, whose target need not exist until it is used.
+  bool isReferring = false;
+  bool wantsConstant = false; ///< True if the machine evaluates a constant, and so gives up at the first variable.
+  bool hasCommunicated = false; ///< True if the step is past its communication, or cannot have one.
   llvm::SmallVector<const ast::LoopStatement *, 2> rounds; ///< The loops whose heads were passed without a step.
 };
 

@@ -16,14 +16,15 @@ namespace tenon::reference {
 
 namespace {
 
-/// The states of one side, each with the values that the mapping gives it.
+/// The state graph of one side. The *image* of a state is the text of its mapped values.
 struct MappedGraph {
   struct Node {
     std::vector<State> choices, targets = {};
-    std::optional<std::string> image = {}; ///< There is none if a value is undefined, or has yet to be chosen.
+    std::optional<std::string> image = {}; ///< Unset if a value is undefined, or has yet to be chosen.
   };
 
-  /// The first state of the specification that has an image sets `like`.
+  /// Explores a system, and returns true if that was complete. If `like` is empty, it receives the values of the first
+  /// state that has an image.
   bool read(System &system, const ast::GoalDefinition &goal, std::vector<Datum> &like, size_t maxStates,
             const Budget &budget) {
     const std::vector<Datum> given = like;
@@ -44,7 +45,7 @@ struct MappedGraph {
            }) == ExploreResult::All;
   }
 
-  /// Adds the states with this image that `state` stands for, and those that they lead to without changing it.
+  /// Adds the states with this image that are reachable from `state` without passing through another image.
   void addAlike(State state, const std::string &image, std::set<State> &found) const {
     for (SmallVector<State> pending{state}; !pending.empty();)
       if (State next = pending.pop_back_val(); next != ErrorState) {
@@ -59,8 +60,8 @@ struct MappedGraph {
 
 } // namespace
 
-/// "Each step of P leaves them as they are, or changes them as Q can." So a state of P goes with all states that Q can
-/// be in by then. There are none before the first.
+/// Each step of the system must keep the mapped values, or change them as the specification can. So each system state
+/// is paired with the set of states that the specification can be in. That set is empty before the initial state.
 std::optional<bool> refinesByMapping(System &system, System &specification, const ast::GoalDefinition &goal,
                                      size_t maxStates, const Budget &budget) {
   MappedGraph own, allowed;

@@ -35,7 +35,8 @@ static std::optional<int64_t> scalarNamed(StringRef word, const Type &type) {
   return number;
 }
 
-/// The word for a failure gets `_` in front until it is no member of the enumeration in whose place it stands.
+/// Returns the words of a message. The word for a failure gets `_` prepended until it differs from all members of the
+/// enumeration at its position.
 Words Channel::spell(const Message &message) const {
   if (message.failure == Message::Failure::None)
     return message.values;

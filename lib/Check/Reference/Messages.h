@@ -31,10 +31,11 @@ struct Channel {
   const ast::ChannelDefinition *definition = nullptr; ///< Null for an operation.
   llvm::SMRange range = {};                           ///< The range of the name in the declaration.
   size_t position = 0;                                ///< The channel's index in source order.
-  const Channel *input = nullptr, *output = nullptr;  ///< With a buffer, these are `c` and `c.out`.
+  /// The two ends of a buffered channel, `c` and `c.out`. Null without a buffer.
+  const Channel *input = nullptr, *output = nullptr;
 
   bool isOperation() const { return !definition; }
-  /// "Buffers and operations that get the same name are joined even inside a named composition."
+  /// Whether this is a buffer or an operation. Those that get the same name are joined even inside a named composition.
   bool isOnePerName() const { return isOperation() || input; }
 
   /// Returns the types of the scalars of a whole message.
@@ -42,7 +43,8 @@ struct Channel {
   /// Parses words as a message, or returns nullopt. A number may be outside its range.
   std::optional<Message> read(WordsRef words) const;
   Words spell(const Message &message) const;
-  /// "A buffer for an enumeration with the member `out` or `clear` has `c._out` or `c._clear`."
+  /// Returns the word, with `_` prepended until it is not a message. So a buffer for an enumeration with the member
+  /// `out` has `c._out`.
   std::string freeWord(const std::string &word) const { return read(word) ? freeWord("_" + word) : word; }
   /// Returns the value of a message that is not a failure. It may not fit the type. Must not be called for an
   /// operation.

@@ -5,9 +5,8 @@
 // enumeration whose members compare by position, but as an index, `{data, ack}` is a set of labels. A variable of an
 // inner block that has no initializer has the value nearest to zero after a restart.
 //
-// The names in a function mean what they do where it is defined. One within a component sees the variables of the
-// outermost block that are declared before the call. If only goals call a function, it can read the variables of
-// components.
+// The names in a function are resolved where it is defined. A function within a component sees the top-level variables
+// that are declared before the call. A function that only goals call can read the variables of components.
 //
 //===----------------------------------------------------------------------===//
 
@@ -21,7 +20,7 @@ namespace tenon::reference {
 // Scopes
 //===----------------------------------------------------------------------===//
 
-/// A machine without frames that sees the names which this one sees.
+/// Returns a machine without frames that sees the same names as this one.
 Machine Machine::inner() const {
   Machine own(*instance, {}, shared);
   own.outer = this;
@@ -35,7 +34,8 @@ static const Variable *lastNamed(ArrayRef<Variable> variables, StringRef name) {
   return nullptr;
 }
 
-/// Whether a constant, range or set "stands before the function or before the component" that has this place.
+/// Whether a constant, range or set is visible at a location. It must precede the definition that contains the
+/// location, or the current component.
 bool Machine::isDefinedAt(const ast::Definition *sought, SMLoc place) const {
   if (!sought)
     return false;
@@ -43,7 +43,7 @@ bool Machine::isDefinedAt(const ast::Definition *sought, SMLoc place) const {
   for (const ast::Definition *definition : file().source.definitions) {
     if (definition == sought)
       break;
-    // A function that a condition calls can use what stands before that condition.
+    // A function that a condition calls can use whatever precedes that condition.
     isPastPlace |= definition->range.Start.getPointer() <= place.getPointer() &&
                    place.getPointer() < definition->range.End.getPointer() &&
                    (instance->component || !isa<ast::FunctionDefinition>(definition));
@@ -52,8 +52,8 @@ bool Machine::isDefinedAt(const ast::Definition *sought, SMLoc place) const {
   return !isPastPlace || !isPastComponent;
 }
 
-/// The innermost variable, parameter or index of this name, apart from shared variables. A function does not see the
-/// blocks of its caller, and one of the file "cannot see the caller's variables" at all.
+/// Returns the innermost variable, parameter or index of this name, or null. Shared variables are not searched. A
+/// function does not see its caller's blocks, and a top-level function sees none of its caller's variables.
 const Variable *Machine::find(StringRef name, Frame::Visibility sight) const {
   for (const Frame &frame : reverse(thread.frames)) {
     if (sight != Frame::Visibility::All)
@@ -78,7 +78,8 @@ const Variable *Machine::find(StringRef name, Frame::Visibility sight) const {
   return own ? own : lastNamed(instance->parameters, name);
 }
 
-/// Before its declaration, the name of a variable still means the shared one. Operations see all variables.
+/// Returns how many top-level variables are in scope. Before its declaration, a variable's name still means the shared
+/// one. Operations see all variables.
 uint32_t Machine::visibleCount() const {
   if (outer)
     return outer->visibleCount();
@@ -99,7 +100,8 @@ std::optional<Variable> Machine::asConstant(const ast::Declaration &declaration,
   return value ? std::optional(Variable{&item.name, *value, Variable::Lifetime::Constant}) : std::nullopt;
 }
 
-/// A condition finds an unshared buffer among the leaves, by the name that it has in the system.
+/// Returns the shared variable of this name, or null. A condition does not find an unshared buffer here, but among the
+/// leaves, under its name in the system.
 const Variable *Machine::findShared(StringRef name) const {
   return shared && (instance->component || !file().isViewed(name)) ? lastNamed(*shared, name) : nullptr;
 }
@@ -111,7 +113,7 @@ Variable Machine::initially(const ast::TypeName &type, const ast::Declarator &it
   std::optional<Datum> value;
   if (item.initial && instance->component && !instance->component->isAutomaton)
     value = constant(*item.initial, &typeGiven(*item.initial, declared));
-  else if (item.initial) // No step could run it.
+  else if (item.initial) // No step could run this initializer, so evaluate it now.
     value = compute(*item.initial, &typeGiven(*item.initial, declared));
   if (value)
     value = convert(*value, declared);
@@ -128,7 +130,7 @@ Variable Machine::initially(const ast::TypeName &type, const ast::Declarator &it
 // Places
 //===----------------------------------------------------------------------===//
 
-/// The parser takes the target of an assignment for a label.
+/// Converts the target of an assignment, which the parser reads as a label, to an access path.
 Machine::Path Machine::pathOf(const ast::LabelElement &place) {
   Path steps;
   for (const ast::LabelPart &part : place.parts.drop_front())
@@ -136,7 +138,8 @@ Machine::Path Machine::pathOf(const ast::LabelElement &place) {
   return steps;
 }
 
-/// Whether the frame has the values of all indices, from position `first` on. If not, the next one is evaluated.
+/// Returns true if the frame has the values of all indices, from position `first` on. Otherwise starts to evaluate the
+/// next one.
 bool Machine::hasIndices(Frame &frame, ArrayRef<ast::PathStep> steps, size_t first) {
   for (const ast::PathStep &step : steps)
     if (step.index && first++ == frame.values.size()) {
@@ -146,15 +149,15 @@ bool Machine::hasIndices(Frame &frame, ArrayRef<ast::PathStep> steps, size_t fir
   return true;
 }
 
-/// It is null if the type has no such part.
+/// Returns the type at the end of an access path, or null if the type has no such part.
 static const Type *typeAfter(ArrayRef<ast::PathStep> steps, const Type *type) {
   for (const ast::PathStep &step : steps)
     type = typeOfPathStep(type, step);
   return type;
 }
 
-/// Finds the variable at the beginning of a path, and leaves the steps and indices that follow it. "The variable `pw`
-/// of `c[1]:Client` is called `c[1].pw`" in a property.
+/// Finds the variable at the beginning of an access path, and removes the steps and indices that name it. In a
+/// property, "the variable `pw` of `c[1]:Client` is called `c[1].pw`".
 Machine::Place Machine::rootOf(const ast::Identifier &root, ArrayRef<ast::PathStep> &steps,
                                ArrayRef<Datum> &indices) const {
   auto placeOf = [](const Variable *variable, uint32_t leaf) {
@@ -188,7 +191,7 @@ Machine::Place Machine::rootOf(const ast::Identifier &root, ArrayRef<ast::PathSt
   return {};
 }
 
-/// Whether the lists, options and unions on the way to a part have it now.
+/// Whether a part currently exists in all the lists, options and unions on the path to it.
 static bool isInUse(const Datum &value, ArrayRef<uint32_t> path) {
   if (path.empty() || value.has(Datum::Kind::Undefined))
     return true;
@@ -199,20 +202,20 @@ static bool isInUse(const Datum &value, ArrayRef<uint32_t> path) {
   return isThere && isInUse(value.parts[path.front()], path.drop_front());
 }
 
-/// "A component goes to ERROR when it indexes outside an array."
+/// Resolves an access path to an lvalue. "A component goes to ERROR when it indexes outside an array."
 Machine::Place Machine::locate(const ast::Identifier &root, ArrayRef<ast::PathStep> steps, ArrayRef<Datum> indices) {
   Place place = rootOf(root, steps, indices);
   assert((place.variable || surroundings) && "Sema has resolved all names");
   if (!place.variable)
     return place;
-  if (place.exists && !ignoresValues && !isReferring) // Only a reference has a path so far.
+  if (place.exists && !ignoresValues && !isReferring) // The path is empty here, except for a reference.
     place.exists = isInUse(place.variable->value, place.cell.path);
   if (!place.exists)
     fail();
   ArrayRef<ast::LabelPart> declared; // The indices of a shared channel need not begin at 0.
   if (auto channel = file().queues.find(root.name); channel != file().queues.end() && place.cell.leaf == Cell::Shared)
     declared = channel->second.indices;
-  // The contents of an unshared buffer decide which parts its messages have.
+  // Fetch the contents of an unshared buffer, since they decide which parts of its messages exist.
   Variable *variable = place.variable;
   std::optional<Variable> looked;
   if (place.cell.leaf == Cell::Shared && instance && instance->look && file().isViewed(place.cell.name->name)) {
@@ -239,7 +242,8 @@ static Datum &partAt(Datum &whole, ArrayRef<uint32_t> path) {
   return path.empty() ? whole : partAt(whole.parts[path.front()], path.drop_front());
 }
 
-/// There is no value if the run needs an initial one that has not been chosen yet.
+/// Reads a place. Returns nullopt, and records the missing cell, if that needs an initial value that has not been
+/// chosen yet.
 std::optional<Datum> Machine::load(const Place &place) {
   noteAccess(place, /*isWrite=*/false);
   if (place.cell.leaf == Cell::Shared) {
@@ -282,7 +286,7 @@ void Machine::store(const Place &place, const Datum &value) {
     variable = &(*shared)[number];
     hasWrittenShared = found->usesShared = true;
   }
-  // The step has failed by now if the place does not exist, and nobody can tell what it has overwritten.
+  // If the place does not exist, the step has already failed, and the whole variable becomes undefined.
   if (place.exists)
     partAt(variable->value, place.cell.path) = std::move(stored);
   else
@@ -342,7 +346,8 @@ bool Machine::isOverSets(const ast::BinaryExpr &e) const {
   return e.overSets && (isa<ast::ListExpr>(e.besideComparison()) || isContainer(typeOf(e.besideComparison())));
 }
 
-/// A name is a range, a record, or "a set of plain names".
+/// Returns the type with this name: a built-in type, a `typedef`, a range, a record, or an enumeration (a set of plain
+/// names).
 const Type &Machine::namedType(StringRef name) const {
   for (StringRef word : {ast::ThreadWord, ast::MutexWord, ast::CondWord})
     if (file().isBuiltin(name, word))
@@ -356,7 +361,7 @@ const Type &Machine::namedType(StringRef name) const {
   if (!definition)
     return *file().membersOf(source.sets.at(name)).front().type;
   Type record{.kind = Type::Kind::Record, .primitive = source.library.contains("struct " + name.str()) ? name : ""};
-  // The members of a union that have one name and one type are one part.
+  // Members of a union with the same name and type share one part.
   auto add = [&](ArrayRef<ast::Declaration> members) {
     std::vector<uint32_t> positions;
     for (const ast::Declaration &declaration : members)
@@ -383,7 +388,7 @@ const Type &Machine::namedType(StringRef name) const {
   return file().intern(std::move(record));
 }
 
-/// A machine that sees the names which the signature of a function sees.
+/// Returns a machine that sees the names that are in scope in a function's signature.
 Machine Machine::atHeadOf(const ast::FunctionStatement &function) const {
   Machine scope(function.isOperation ? file().outside : *instance);
   scope.push(&function).sight = instance->defines(function) ? Frame::Visibility::Component : Frame::Visibility::File;
@@ -403,7 +408,7 @@ const Type *Machine::resultOf(const ast::FunctionStatement &function) const {
   return function.result.kind == ast::TypeName::Kind::Void ? nullptr : &scope.typeOf(function.result);
 }
 
-/// Null for a label or a list, which have no type by themselves.
+/// Returns the type of an expression. Null for a label or a list in braces, which have no type by themselves.
 const Type *Machine::typeOf(const ast::Expr &e) const {
   using Op = ast::BinaryOperator;
   if (const auto *name = dyn_cast<ast::NameExpr>(&e)) {
@@ -460,7 +465,7 @@ const Type *Machine::typeOf(const ast::Expr &e) const {
 }
 
 const Type *Machine::typeOf(const ast::Identifier &root, ArrayRef<ast::PathStep> steps) const {
-  // The indices of arrays do not matter here. A variable index of a component stands for any.
+  // Array indices do not affect the type. A variable index in a component's name matches any instance.
   std::vector<Datum> values;
   for (const ast::PathStep &step : steps)
     if (step.index)

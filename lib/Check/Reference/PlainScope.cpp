@@ -98,7 +98,7 @@ Words PlainScope::valueOf(const ast::Expr &e) const {
     return wrapped(integer->value);
   if (const auto *name = dyn_cast<ast::NameExpr>(&e)) {
     Words value = find(name->name) ? *find(name->name) : file->source.constants.lookup(name->name);
-    if (value.empty() && !isUpper(name->name.front())) // It is the argument for a parameter with a type.
+    if (value.empty() && !isUpper(name->name.front())) // A lowercase name is the argument for a typed parameter.
       return {name->name == "true" ? "1" : name->name == "false" ? "0" : name->name.str()};
     return value.empty() ? wrapped(noValue()) : value;
   }
@@ -141,7 +141,7 @@ std::vector<Words> PlainScope::valuesOf(ArrayRef<const ast::Expr *> list) const 
 // Labels and sets
 //===----------------------------------------------------------------------===//
 
-/// In an index, a name is looked up as "set, range, parameter, constant".
+/// Returns the values of an index. A name is looked up as "set, range, parameter, constant".
 std::vector<Words> PlainScope::domainOf(const ast::IndexSpec &index) const {
   if (index.kind == ast::IndexSpec::Kind::Set)
     return membersOf(*index.set);
@@ -200,7 +200,7 @@ std::vector<Words> PlainScope::labelsOf(const ast::LabelElement &label) const {
   return labels;
 }
 
-/// A set has its labels in the order in which they are written, each once.
+/// Returns the labels of a set in source order, without duplicates.
 std::vector<Words> PlainScope::membersOf(const ast::LabelSet &set) const {
   if (set.kind == ast::LabelSet::Kind::Named)
     return file->setNamed(set.name.name) ? file->source.sets.at(set.name.name)
@@ -238,7 +238,7 @@ Renaming PlainScope::renamingOf(ArrayRef<const ast::RelabelClause *> clauses) co
 
 HidingSet PlainScope::hidingSetOf(const ast::HidingClause &clause) const {
   std::vector<Words> listed = membersOf(*clause.set);
-  // The threads that meet on a Chan do so across any `@`, as they do on every shared variable.
+  // An interface `@` never hides the internal channel of a library `Chan`, which must act like a shared variable.
   for (const ast::Definition *definition : file->source.definitions)
     if (const auto *channel = dyn_cast<ast::ChannelDefinition>(definition);
         channel && clause.expose && channel->type.name.name == "ChanHandOver" &&

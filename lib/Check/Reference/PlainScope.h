@@ -12,8 +12,8 @@ namespace tenon::reference {
 /// A relabelling, `/{new/old}`.
 struct Renaming {
   std::map<Words, std::set<Words>> oldToNew;
-  /// "A label also stands for the labels that continue it after a dot." "If several old labels of a relabelling match,
-  /// the longest one applies."
+  /// Returns the new names of a label. An old label also matches the labels that continue it after a dot, and the
+  /// longest match applies.
   std::vector<Words> imagesOf(WordsRef label) const;
 };
 

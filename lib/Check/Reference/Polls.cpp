@@ -8,8 +8,8 @@ using namespace llvm;
 
 namespace tenon::reference {
 
-/// "The locks are mutexes, condition variables, read-write locks, and semaphores that start with permits." This is
-/// asked about the initial value of a part of a variable that is no mutex.
+/// Whether an initial value is that of a lock other than a mutex: a condition variable, a read-write lock, or a
+/// semaphore that starts with permits.
 static bool startsAsLock(const Datum &initial, Definitions &file) {
   if (initial.kind != Datum::Kind::Parts)
     return false;
@@ -18,7 +18,7 @@ static bool startsAsLock(const Datum &initial, Definitions &file) {
          (name == "Semaphore" && isTrue(initial.parts.front().number));
 }
 
-/// A lock can only be an element of an array, or a member of a record.
+/// Whether a value is a plain array or record, which are the only things that can contain a lock.
 static bool mayHoldLocks(const Datum &value) {
   return value.kind == Datum::Kind::Parts && value.type->shape == Type::Shape::Plain;
 }

@@ -11,10 +11,10 @@
 
 namespace tenon::reference {
 
-/// "A component can poll if it uses shared data other than locks, or calls an operation that is no lock."
+/// Whether a component can poll: "if it uses shared data other than locks, or calls an operation that is no lock".
 bool mayPoll(const Uses &uses, Definitions &file);
 
-/// "For such a component, it is no progress to name a step or to call a lock."
+/// Whether an offer only names a step or calls a lock. For a component that can poll, that is not progress.
 bool isQuiet(const Offer &offer, const Uses &uses);
 
 /// Returns the shared variables `after` a step, with the locks reset to their values `before` it.

@@ -27,7 +27,7 @@ struct ListedValues {
 };
 } // namespace
 
-/// Finds the labels that are values of the visible channels among the ports, by the names of these.
+/// Returns the labels that are messages of the ports' visible channels, grouped by channel name.
 static std::map<Words, ListedValues> valuesAmong(const auto &labels, const Ports &ports) {
   Channels channels;
   for (const Port &port : ports)
@@ -42,7 +42,7 @@ static std::map<Words, ListedValues> valuesAmong(const auto &labels, const Ports
   return values;
 }
 
-/// Gives these values ports of their own. "In a process that has both `ch[v]` and `ch`, the plain `ch` matches only
+/// Gives each of these messages its own port. "In a process that has both `ch[v]` and `ch`, the plain `ch` matches only
 /// the other values."
 static void separate(Ports &ports, const std::map<Words, ListedValues> &values) {
   Ports singles;
@@ -75,7 +75,7 @@ void applyRenaming(Ports &ports, const Renaming &renaming) {
   for (const Port &port : std::exchange(ports, {}))
     for (Words &image : port.scope == 0 ? renaming.imagesOf(port.name) : std::vector<Words>{port.name})
       ports.emplace_back(port).name = std::move(image);
-  // A clearing and its channel can only be parted, or come together again, while neither is hidden.
+  // Update whether each `c.clear` still has the name of its channel. That can change only while neither is hidden.
   for (Port &port : ports) {
     if (port.role != Port::Role::Joins || port.scope != 0 || !port.cleared)
       continue;

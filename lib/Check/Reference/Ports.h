@@ -26,8 +26,8 @@ struct Port {
   uint32_t scope = 0; ///< The named composition that hides the port, or 0. No operator changes a hidden port.
   /// The enclosing named compositions, innermost first, each with the port's name there.
   std::vector<std::pair<uint32_t, Words>> borders = {};
-  /// A value that an operator names gets its own port (`only`), and becomes one of the `exceptions` of the port for the
-  /// other values.
+  /// A message that a relabelling or hiding names gets its own port, with `only` set. The port for the remaining
+  /// messages lists it in `exceptions`.
   std::optional<Message> only = {};
   std::set<Message> exceptions = {};
 

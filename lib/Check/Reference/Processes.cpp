@@ -27,7 +27,7 @@ public:
   Process run();
 
 private:
-  /// What remains of an alternative in a state.
+  /// The remaining actions of an alternative, and the state in which they start.
   struct Chain {
     State from;
     ArrayRef<const ast::Action *> actions;
@@ -166,7 +166,7 @@ State ProcessWriter::runBefore(State next, const Process &first) {
   return copyOf(0);
 }
 
-/// "`P = Q` makes both the same state."
+/// Follows aliases to the actual state. `P = Q` makes both the same state.
 State ProcessWriter::resolved(State state) {
   SmallVector<State> names;
   for (; aliases.contains(state) && file.goesOn(names.size()); state = aliases.at(state))
@@ -197,7 +197,7 @@ Process ProcessWriter::run() {
     if (local.idle || local.accepting)
       marked.emplace_back(&local, state);
   });
-  // The mark of one local process must not come to every STOP.
+  // If any local process has a mark, do not alias one to the common STOP state, or every STOP would get the mark.
   forEachLocal([&](const ast::LocalProcess &local, State state, const PlainScope &scope) {
     if (State body = stateOf(local.body, scope); body != Stop || marked.empty())
       aliases[state] = body;

@@ -11,8 +11,8 @@ namespace tenon::reference {
 /// failure.
 const Process &processOf(const ast::Definition &definition, llvm::ArrayRef<Words> arguments, Definitions &file);
 
-/// "`property` adds a step to ERROR wherever a state lacks an action of the alphabet", and "END becomes an ordinary
-/// state."
+/// Turns a process into a property: adds a step to ERROR wherever a state lacks an action of the alphabet, and makes
+/// END an ordinary state.
 void makeProperty(Process &process);
 
 } // namespace tenon::reference

@@ -19,7 +19,7 @@ static size_t smallNumberOf(const Datum &value) {
   return static_cast<size_t>(static_cast<int64_t>(value.number.numerator));
 }
 
-/// "That buffer is a shared variable", with the members `length` and `item`.
+/// Returns the shared variable that represents a buffer, with the members `length` and `item`.
 Variable Machine::initially(const SharedChannel &channel) const {
   Datum capacity = compute(*channel.definition->capacity);
   Type queue{Type::Kind::Record};
@@ -40,8 +40,8 @@ const SharedChannel *Machine::queueOf(const ast::LabelElement &label) const {
                                                                                                    : &channel->second;
 }
 
-/// As hasIndices(), for those that choose a shared channel, if the name is that of one. "The member of an enumeration
-/// [hides a shared variable] where such a member is expected."
+/// Like hasIndices(), but evaluates the indices of a shared channel with their declared types, so that a member of an
+/// enumeration hides a shared variable. Returns true at once for any other name.
 bool Machine::hasQueueIndices(Frame &frame, StringRef name, ArrayRef<ast::PathStep> steps) {
   auto channel = file().queues.find(name);
   if (channel == file().queues.end() || find(name) || (file().isViewed(name) && !findShared(name)))
@@ -60,7 +60,7 @@ bool Machine::hasQueueIndices(Frame &frame, StringRef name, ArrayRef<ast::PathSt
   return true;
 }
 
-/// "A wrong index is an ERROR."
+/// Returns the queue that the indices select. "A wrong index is an ERROR."
 Machine::Place Machine::locateQueue(const SharedChannel &channel, ArrayRef<ast::PathStep> steps,
                                     ArrayRef<Datum> indices) {
   std::vector<Datum> positions;
@@ -72,7 +72,7 @@ Machine::Place Machine::locateQueue(const SharedChannel &channel, ArrayRef<ast::
   return locate(channel.name, steps, positions);
 }
 
-/// "Reading an item at or behind the length of a buffer is an ERROR."
+/// Whether a place is an item at or after the length of its buffer. Reading such an item is an ERROR.
 bool Machine::lacksMessage(const Place &place) const {
   ArrayRef<uint32_t> path = place.cell.path;
   if (place.variable->messages)

@@ -13,7 +13,7 @@ using namespace llvm;
 
 namespace tenon::reference {
 
-/// "A set, a list, an option or a union is one place."
+/// Truncates a cell at the first list, option or union on its path, since each counts as one memory location.
 static Cell withoutPartsOfContainers(Cell cell) {
   size_t depth = 0;
   for (const Type *type = cell.type; depth < cell.path.size() && type->shape == Type::Shape::Plain; ++depth)
@@ -22,7 +22,8 @@ static Cell withoutPartsOfContainers(Cell cell) {
   return cell;
 }
 
-/// "An `add` that raises a wait group from 0 races with a `wait`", because its read of this member is not atomic.
+/// Whether a cell is the member `order` of a library type. Its reads are never atomic, so that "an `add` that raises a
+/// wait group from 0 races with a `wait`".
 static bool isOrder(const Cell &cell) {
   const Type *type = cell.type;
   for (uint32_t position : cell.path) {
@@ -64,7 +65,7 @@ static bool areInConflict(const Access &a, const Access &b) {
 
 namespace {
 
-/// The accesses that some leaves can make next, together.
+/// The accesses that a group of leaves can make together in its next step.
 struct NextAccesses {
   SmallVector<uint32_t, 2> leaves;
   std::vector<Access> accesses;
@@ -77,7 +78,8 @@ struct NextAccesses {
 
 } // namespace
 
-/// There are none if a part fails. Of a meeting that is no step, only the reads count.
+/// Returns the accesses of a combined step, or nullopt if a participant fails. If the step cannot complete, only its
+/// reads count.
 static std::optional<NextAccesses> accessesIn(const CombinedStep &meeting) {
   auto onlyReads = [](const CombinedStep::Part &part) { return part.outcome.onlyReads; };
   auto isAnswer = [](const CombinedStep::Part &part) { return part.offer->kind == Offer::Kind::Answer; };
@@ -102,7 +104,8 @@ static std::optional<NextAccesses> accessesIn(const CombinedStep &meeting) {
 }
 
 /// "A thread can next make each access of a step that is possible and does not fail", and "each read that it gets to
-/// before it has to wait or fails". It gets behind a meeting if the partners come there, and those before it finish.
+/// before it has to wait or fails". It gets past a communication if all partners arrive there, and those that run
+/// before it finish.
 bool isRace(ArrayRef<LeafOffers> prospects, const CombinedSteps &meetings) {
   std::vector<NextAccesses> all;
   for (uint32_t leaf = 0; leaf < prospects.size(); ++leaf)

@@ -18,7 +18,7 @@ Machine::Written Machine::lentBy(const ast::Expr &argument) {
     return {{name->name, name->range}, {}};
   if (const auto *path = dyn_cast<ast::PathExpr>(&argument))
     return {path->root, Path(path->steps)};
-  return lentBy(*subexpressionsOf(argument).front()); // It stands in parentheses, or behind `&`.
+  return lentBy(*subexpressionsOf(argument).front()); // Strip parentheses or `&`.
 }
 
 Machine::Written Machine::withLastAsIndex(const Written &written) const {
@@ -32,13 +32,14 @@ Machine::Written Machine::withLastAsIndex(const Written &written) const {
   return place;
 }
 
-/// "A reference keeps the place that was passed", so `l.last` is `l[#l-1]` there.
+/// Returns the lvalue that a reference argument denotes. A reference stays bound to its element, so `l.last` becomes
+/// `l[#l-1]`.
 Machine::Written Machine::referredBy(const ast::Expr &argument) const {
   return withLastAsIndex(lentBy(argument));
 }
 
-/// "`l.last++` writes the element that it has read." The result has the value that was read, and then all indices of
-/// its place, with a position for each `last`.
+/// Packs a value that was read with all indices of its place, including the position of each `last`. That lets
+/// `l.last++` write the element that it has read.
 Datum Machine::withItsIndices(const Datum &old, const Written &written, ArrayRef<Datum> indices) {
   std::vector<Datum> all{old};
   ArrayRef<Datum> left = indices;
@@ -53,7 +54,7 @@ Datum Machine::withItsIndices(const Datum &old, const Written &written, ArrayRef
   return Datum::ofParts(std::move(all));
 }
 
-/// `read` comes from withItsIndices().
+/// Returns the place of an earlier read. `read` must come from withItsIndices().
 Machine::Place Machine::locateAgain(const Written &written, const Datum &read) {
   return locate(written.root, withLastAsIndex(written).steps, ArrayRef(read.parts).drop_front());
 }
@@ -64,7 +65,8 @@ void Machine::addIndices(const Written &place, Operands &operands) {
       operands.emplace_back(step.index, nullptr);
 }
 
-/// "Accesses happen from left to right", and the indices of a reference "are evaluated once".
+/// Returns the expressions that a call evaluates, from left to right: the value arguments, and the indices of the
+/// references.
 Machine::Operands Machine::operandsOfCall(const ast::FunctionStatement &function,
                                           ArrayRef<const ast::Expr *> arguments) const {
   Operands operands;
@@ -76,14 +78,14 @@ Machine::Operands Machine::operandsOfCall(const ast::FunctionStatement &function
   return operands;
 }
 
-/// It takes its indices from the front of the list.
+/// Locates an lvalue, and consumes its indices from the front of `indices`.
 Machine::Place Machine::locateNext(const Written &place, ArrayRef<Datum> &indices) {
   size_t count = count_if(place.steps, [](const ast::PathStep &step) { return step.index; });
   return locate(place.root, place.steps, std::exchange(indices, indices.drop_front(count)));
 }
 
-/// "An index outside of its array fails where the function uses the reference." A condition changes nothing of the
-/// system, so a copy will do there. There is none if that needs an initial value.
+/// Creates a reference parameter. An index that is out of bounds fails only where the function uses the reference. A
+/// condition cannot change the system, so it gets a copy. Returns nullopt if that copy needs an initial value.
 std::optional<Variable> Machine::referenceTo(const Written &written, const ast::Identifier &name,
                                              ArrayRef<Datum> &indices) {
   if (const Variable *own = find(written.root.name); surroundings && !own) {

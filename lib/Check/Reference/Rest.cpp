@@ -2,9 +2,9 @@
 //
 // Quotation marks enclose rules of the language, in more detail than docs/semantics.md, Idle states.
 //
-// Formulas and progress tests treat a state in which all may rest like END. Of the comparisons, only bisimilarity tells
-// an idle state from another. A thread that can crash or restart has a step left, unless it is at STOP or sleeps in a
-// `wait`.
+// Formulas and progress tests treat a valid end state like END. Among the comparisons, only bisimilarity distinguishes
+// an idle state from another. A thread that can crash or restart always has a step left, unless it is at STOP or sleeps
+// in a `wait`.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,8 +17,8 @@ using namespace llvm;
 
 namespace tenon::reference {
 
-/// The rule "ignores the actions that a nested composition hides, if all its leaves are FSP processes with no END and
-/// no idle state." These are the numbers of such compositions.
+/// Returns the scopes of the *servers*: the nested compositions whose leaves are all FSP processes with no END and no
+/// idle state. The rule for valid end states ignores the actions that a server hides.
 static DenseSet<uint32_t> serversIn(const Assembly &assembly, ArrayRef<LeafSummary> profiles) {
   auto isEndless = [&](uint32_t leaf) {
     Port::Owner kind = assembly.parts[leaf].kind;
@@ -32,7 +32,8 @@ static DenseSet<uint32_t> serversIn(const Assembly &assembly, ArrayRef<LeafSumma
   return servers;
 }
 
-/// "Of the processes that these actions connect, one must be waiting for an action that is not hidden."
+/// Whether each group of server processes that hidden actions connect has one that waits for an action that is not
+/// hidden.
 static bool areServersReady(const DenseSet<uint32_t> &servers, const Composition &composition,
                             ArrayRef<LeafOffers> prospects) {
   IntEqClasses connected(prospects.size());
@@ -54,7 +55,8 @@ static bool areServersReady(const DenseSet<uint32_t> &servers, const Composition
   return all_of(within, [&](uint32_t leaf) { return ready.contains(connected.findLeader(leaf)); });
 }
 
-/// Steps of one name are no partners, since "a step makes nobody wait". Neither are the components that clear a buffer.
+/// Whether every combination with this port needs a leaf that has ended. Named steps do not synchronize, so they are
+/// not partners. Nor are two components that clear the same buffer.
 static bool hasEndedPartner(const Composition::Member &port, ArrayRef<LeafOffers> prospects) {
   auto hasEnded = [&](const Port *partner) { return !partner->isStep && prospects[partner->leaf].hasEnded; };
   auto isComponent = [](const Port *one) { return one->owner == Port::Owner::Component; };
@@ -69,9 +71,9 @@ static bool hasEndedPartner(const Composition::Member &port, ArrayRef<LeafOffers
   });
 }
 
-/// Each leaf is at its END, or idle, or no longer needed. "That is so if it has no END and no idle state anywhere, at
-/// least one leaf has ended, and each of its actions also belongs to a leaf that has ended. This case does not apply to
-/// a component that uses shared variables, buffers or operations."
+/// Each leaf must be at its END, idle, or no longer needed. A leaf is no longer needed "if it has no END and no idle
+/// state anywhere, at least one leaf has ended, and each of its actions also belongs to a leaf that has ended. This
+/// case does not apply to a component that uses shared variables, buffers or operations."
 bool mayRest(const Assembly &assembly, const Composition &composition, ArrayRef<LeafSummary> profiles,
              ArrayRef<LeafOffers> prospects) {
   auto rests = [](const LeafOffers &prospect) { return prospect.hasEnded || prospect.isIdle; };
@@ -93,8 +95,8 @@ bool mayRest(const Assembly &assembly, const Composition &composition, ArrayRef<
   return areServersReady(servers, composition, prospects);
 }
 
-/// "If some of its parts have ended while another idly waits for an action that they do not have, that leaf is idle,
-/// but has not ended."
+/// A composition has not ended, but is only idle, if some of its parts have ended while another idly waits for an
+/// action that they do not have.
 bool isEnd(const Composition &composition, ArrayRef<LeafSummary> profiles, ArrayRef<LeafOffers> prospects) {
   for (auto [profile, prospect] : zip(profiles, prospects))
     if (profile.hasEnd && !prospect.hasEnded)

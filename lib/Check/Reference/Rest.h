@@ -9,8 +9,8 @@
 
 namespace tenon::reference {
 
-/// Whether a state without steps is a valid end state and no deadlock (docs/semantics.md, Idle states). `profiles` and
-/// `prospects` have one entry for each leaf. The time is linear in the partners of all ports.
+/// Whether a state without steps is a valid end state, and so not a deadlock (docs/semantics.md, Idle states).
+/// `profiles` and `prospects` have one entry for each leaf. The time is linear in the partners of all ports.
 bool mayRest(const Assembly &assembly, const Composition &composition, llvm::ArrayRef<LeafSummary> profiles,
              llvm::ArrayRef<LeafOffers> prospects);
 

@@ -22,11 +22,11 @@ ExploreResult explore(System &system, size_t maxStates, const Budget &budget,
   return isPartial ? ExploreResult::Some : ExploreResult::All;
 }
 
-/// States, each with the number of the step that has led to it. The steps count from 1.
+/// Maps each state to the 1-based number of the recorded step that led to it.
 using Arrivals = MapVector<State, size_t>;
 
-/// The states with all that they can get to while no leaf moves. There is nothing if they are too many.
-/// `origins` gets the number of the step for each.
+/// Expands the states, and all that are reachable from them while no leaf moves. Returns nullopt if there are too many.
+/// `origins` receives the step number for each expansion.
 static std::optional<std::vector<Expansion>> closureOf(System &system, Arrivals states, std::vector<size_t> &origins,
                                                        std::optional<ArrayRef<Rational>> inputs) {
   constexpr size_t MaxStates = 4096;

@@ -1,7 +1,7 @@
 //===- Sets.cpp - Sets of values ------------------------------------------===//
 //
-// Where numbers in braces may lie outside of the range, as in `s - {k}` with k = -1, constants still have to fit, and
-// so do members that are options, records or containers.
+// In some contexts, numbers in braces may lie outside the element range, as in `s - {k}` with k = -1. Even there,
+// constants must fit, and so must members that are options, records or containers.
 //
 //===----------------------------------------------------------------------===//
 
@@ -11,7 +11,8 @@ using namespace llvm;
 
 namespace tenon::reference {
 
-/// "Adding a number outside [the range] is an ERROR. Removing one does nothing."
+/// Adds a member to a set or list, or removes it. "Adding a number outside [the range] is an ERROR. Removing one does
+/// nothing."
 Datum Machine::withMember(Datum set, const Datum &value, bool isMember) {
   if (set.type->isSequence())
     return withElement(set, value, isMember);
@@ -25,7 +26,7 @@ Datum Machine::withMember(Datum set, const Datum &value, bool isMember) {
   return set;
 }
 
-/// Whether the operand that a frame is evaluating is compared, intersected or taken away.
+/// Whether the operand that a frame is evaluating is only compared, intersected or subtracted.
 static bool onlyLooksAtOperand(const Frame &user) {
   using Op = ast::BinaryOperator;
   const auto *statement = user.asStatement<ast::StepStatement>();
@@ -85,8 +86,8 @@ static size_t bracesOf(const Type *type) {
              : 0;
 }
 
-/// One value can stand for all elements of an array. The braces of a set mean nothing without its type, so with sets
-/// that has to be known beforehand.
+/// Returns the type that an initializer has: the declared array type, or an element type if one value stands for all
+/// elements. Braces can mean a set or an array, so with sets this must be known before evaluation.
 const Type &Machine::typeGiven(const ast::Expr &initializer, const Type &declared) const {
   if (declared.kind != Type::Kind::Array || declared.setOf || !hasSets(declared))
     return declared;

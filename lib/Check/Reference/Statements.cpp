@@ -151,8 +151,8 @@ void Machine::run(Frame &frame, const ast::Declaration &declaration) {
 // Control
 //===----------------------------------------------------------------------===//
 
-/// "`if (x > 0)` takes the step `[x > 0]` or its negation", and "a constant condition is no step". There is no answer
-/// while the condition is being evaluated.
+/// Evaluates the condition of an `if` or a loop, and returns nullopt until that is done. "`if (x > 0)` takes the step
+/// `[x > 0]` or its negation", and "a constant condition is no step".
 std::optional<bool> Machine::decide(Frame &frame, const ast::Expr &condition) {
   if (frame.values.empty()) {
     if (std::optional<Datum> value = isWithinStep() ? std::nullopt : constant(condition)) {
@@ -227,16 +227,16 @@ void Machine::loop(Frame &frame, const ast::LoopStatement &statement) {
     frame.phase = Third;
     push(statement.body);
     return;
-  default: // `continue` leads here, too.
+  default: // The phase Third, which `continue` also leads to.
     frame.phase = testsFirst ? Head : Repeat;
     if (statement.step)
       push(&*statement.step);
   }
 }
 
-/// Whether control passes the head of a loop. "A round [without a step] counts as one silent step, unless it has begun
-/// with a `select`." Within a step, the compiler has made sure that the loop ends. Only undefined values can make it
-/// seem endless, and "variables can decide on at most 256 rounds".
+/// Whether control passes the head of a loop. An iteration without a step counts as one silent step, unless it began
+/// with a `select`. Within a step, the compiler has checked that the loop ends. Only undefined values can make it seem
+/// endless, so those may decide at most 256 iterations.
 bool Machine::continuesLoop(Frame &frame, const ast::LoopStatement &statement) {
   constexpr uint32_t MaxOpenRounds = 256, MaxRounds = 1 << 16;
   frame.isIdle = frame.hasIdleHead;
@@ -256,7 +256,8 @@ bool Machine::continuesLoop(Frame &frame, const ast::LoopStatement &statement) {
   return false;
 }
 
-/// "`select` takes any one branch whose first step is possible." For a branch without steps, that is what follows.
+/// "`select` takes any one branch whose first step is possible." For a branch without steps, that is the first step
+/// after the `select`.
 void Machine::select(Frame &frame, const ast::SelectStatement &statement) {
   if (frame.phase == 0) {
     if (leadsToStep())
@@ -270,7 +271,7 @@ void Machine::select(Frame &frame, const ast::SelectStatement &statement) {
   sequence(frame, items);
 }
 
-/// "A `switch` takes one step to find its case." From there on, the frame counts the cases that it has passed.
+/// "A `switch` takes one step to find its case." After that, the frame's count is the index of the next case to run.
 void Machine::dispatch(Frame &frame, const ast::SwitchStatement &statement) {
   enum { Testing, Found };
   ArrayRef<ast::SwitchStatement::Case> cases = statement.cases;
@@ -315,7 +316,8 @@ void Machine::jump(const ast::JumpStatement &statement) {
     useMarks();
 }
 
-/// Takes a jump without a value to its loop or function, or to the next lock that it has to release.
+/// Unwinds the stack for a `break`, `continue` or `return` without a value, up to its target or to the next lock that
+/// it must release.
 void Machine::leave(Exit exit) {
   auto isTarget = [&](const Frame &frame) {
     if (exit == Exit::Return)
@@ -335,7 +337,7 @@ void Machine::leave(Exit exit) {
   }
   if (exit != Exit::Break)
     return;
-  // "A `break` leaves all indices of a `for`", so the outer ones have no more values.
+  // "A `break` leaves all indices of a `for`", so mark the outer ones as exhausted.
   if (const auto *left = thread.frames.back().asStatement<ast::ForEachStatement>())
     for (Frame &frame : MutableArrayRef(thread.frames).take_back(left->indices.size()))
       frame.count = UINT32_MAX;
@@ -355,7 +357,7 @@ void Machine::claim(Frame &frame, const ast::ClaimStatement &statement) {
   const Datum &value = frame.values.front();
   if (value.kind == Datum::Kind::Number && !isTrue(value.number))
     fail();
-  // What follows an `assert` can be reached only if it may hold.
+  // The code after an `assert` is reached only if the condition holds, so without values that is a guess.
   hasGuessed |= ignoresValues && (value.kind == Datum::Kind::Undefined || !isTrue(value.number));
   drop();
   endStep();
@@ -449,7 +451,7 @@ void Machine::assign(Frame &frame, const ast::SimpleStatement &simple) {
     return;
   size_t indices = indexCount(steps), operands = frame.values.size() - indices;
   const Type *whole = simple.op >= ast::BinaryOperator::Add ? stripOption(typeOf(root, steps)) : nullptr;
-  // Where no other thread can come between, `s += x` and `s -= x` evaluate x first, and count as a plain write.
+  // If no other thread can interleave, `s += x` and `s -= x` evaluate x first, and count as a plain write.
   if (isContainer(whole) && (isAtomic() || !isShared(root))) {
     if (operands == 0)
       return evaluate(*simple.value, &whole->element());
@@ -504,8 +506,8 @@ void Machine::act(Frame &frame, const ast::SimpleStatement &simple) {
   endStep();
 }
 
-/// "All actions, channels and calls in its body get the prefix `m`, except for shared channels." The label has been
-/// worked out within the call `called`, if that is not null.
+/// Removes the prefix of the call `called`, which may be null, from the label of a shared channel. In `m.f()`, all
+/// other labels get the prefix `m`.
 static Datum channelNamed(const Datum &label, const Frame *called, Definitions &file) {
   if (!called || label.kind != Datum::Kind::Label)
     return label;
@@ -524,7 +526,7 @@ void Machine::send(Frame &frame, const ast::SimpleStatement &simple) {
   const Type *type = channel ? channel->type : nullptr;
   if (frame.values.size() == 1)
     return evaluate(*simple.value, type);
-  // The value has to fit in the step of the communication, and no sooner.
+  // Check the value's range in the step of the communication, and no sooner.
   bool isNow = !hasAccessed || isAtomic();
   SaveAndRestore atOnce(file().hasBound, false);
   Datum message = type && isNow ? fitted(frame.values.back(), *type) : Datum();
@@ -547,7 +549,7 @@ void Machine::receive(Frame &frame, const ast::SimpleStatement &simple) {
   if (frame.values.size() == 1 + indexCount(steps)) {
     const Type *type = typeOf(root, steps);
     Datum name = channelNamed(frame.values.front(), activation(), file());
-    // The value has to fit in the step that receives it. If that also stores it, the store tests this.
+    // Check the value's range in the step that receives it. If that step also stores it, store() does the check.
     if (std::optional<Datum> value = communicate({Communication::Kind::Read, name, {}, type}))
       frame.values.push_back(isShared(root) && !isAtomic() ? fitted(*value, *type) : *value);
     return;

@@ -1,11 +1,11 @@
-//===- StepMarks.cpp - Names, fairness, guards, `old`, and late tests of ranges -===//
+//===- StepMarks.cpp - Step names, fairness, guards, `old` and deferred range checks -===//
 //
-// The comments follow docs/steps.md.
+// Quotation marks enclose rules from docs/steps.md.
 //
-// Under a bound, a step runs to its end even if a value leaves its range. If it is not cut, it is an ERROR as usual. A
-// failure that comes after a value has left its range is cut with the step, since it may come from a value that the
-// model does not have. A full set or list counts further members but loses some, so only an upper limit of its size is
-// known. A bound whose condition is undefined cuts nothing, and one that cuts no step changes no verdict.
+// Under a bound, a step runs to its end even if a value leaves its range. Unless the bound then cuts it off, it is an
+// ERROR as usual. A later failure in such a step is cut off with it, since it may be caused by the impossible value. A
+// full set or list counts further members but loses some, so only an upper bound on its size is known. A bound whose
+// condition is undefined cuts off nothing, and one that cuts off no step changes no verdict.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,7 +15,8 @@ using namespace llvm;
 
 namespace tenon::reference {
 
-/// "The arguments are evaluated before the statement." Returns whether the step has got its name, or needs none.
+/// Evaluates and emits the name and arguments of a `step`, before its body. Returns true once that is done, or if there
+/// is no name.
 bool Machine::hasName(Frame &frame, const ast::AtomicStatement &statement) {
   if (!statement.name || frame.phase == 1)
     return true;
@@ -29,7 +30,7 @@ bool Machine::hasName(Frame &frame, const ast::AtomicStatement &statement) {
   return false;
 }
 
-/// A text that no other place has.
+/// Returns a string that identifies a cell uniquely.
 static std::string identityOf(const Cell &cell) {
   std::string text = std::to_string(reinterpret_cast<uintptr_t>(cell.name));
   for (uint32_t position : cell.path)
@@ -37,8 +38,8 @@ static std::string identityOf(const Cell &cell) {
   return text;
 }
 
-/// "Each value of a `choose` around it, and of a parameter of its function, is owed fairness by itself." So is each
-/// place that a reference stands for.
+/// Runs a `weak` or `strong` statement. It has a separate fairness constraint for each value of an enclosing `choose`,
+/// and of the parameters of its function. For a reference, the target counts as its value.
 void Machine::fair(Frame &frame, const ast::FairStatement &statement) {
   if (frame.count == 1) {
     endOpenStep();
@@ -59,8 +60,8 @@ void Machine::fair(Frame &frame, const ast::FairStatement &statement) {
   sequence(frame, statement.body);
 }
 
-/// "A guard joins only the first step of its block, branch, call or `synchronized`." Returns whether the condition has
-/// been tested, so that control goes on behind it.
+/// Tests a guard as part of the first step of its block, branch, call or `synchronized`. Returns true once it has been
+/// tested, so that control continues after it.
 bool Machine::passesGuard(Frame &frame, const ast::Expr &condition) {
   if (frame.values.empty()) {
     if (leadsToStep())
@@ -68,7 +69,7 @@ bool Machine::passesGuard(Frame &frame, const ast::Expr &condition) {
     return false;
   }
   hasChosen = true;
-  // The marks of what follows count even where the condition is false.
+  // Continue even if the guard is false, since the `idle` and `accept` marks after it still count.
   if (!waitsUntil(std::exchange(frame.values, {}).front())) {
     status = Status::Running;
     isRuledOut = true;
@@ -78,7 +79,7 @@ bool Machine::passesGuard(Frame &frame, const ast::Expr &condition) {
 
 /// "`old(e)` is the value of e before the step."
 void Machine::old(Frame &frame, const ast::CallExpr &e) {
-  if (!oldSurroundings) { // It is no constant.
+  if (!oldSurroundings) { // There is no previous state, as in a constant.
     status = Status::Blocked;
     return;
   }
@@ -87,7 +88,8 @@ void Machine::old(Frame &frame, const ast::CallExpr &e) {
   frame.values.empty() ? evaluate(*e.arguments.front(), frame.expected) : yield(Datum(frame.values.front()));
 }
 
-/// "A step that the bound cuts is no ERROR, even if a value has left its range." That is not so within an expression.
+/// Whether range errors are deferred to the end of the step, since a step that the bound cuts off is no ERROR. They are
+/// not deferred in a function that only computes.
 bool Machine::defersRanges() const {
   return file().hasBound && instance->component && !outer && !ignoresValues && !hasFailed &&
          none_of(thread.frames, std::mem_fn(&Frame::onlyComputes));
@@ -97,15 +99,16 @@ static bool isPlainType(const Type &type) {
   return type.shape == Type::Shape::Plain && all_of(make_pointee_range(type.parts), isPlainType);
 }
 
-/// "Within a step, a variable that a bound reads can leave its range and come back."
+/// Whether a place may leave its range and return to it within a step. That is allowed for a variable that a bound
+/// reads.
 bool Machine::mayComeBack(const Place &place) const {
   return isPlainType(*place.cell.type) && file().namedByBounds.contains(place.cell.name->name) &&
          (place.cell.leaf == Cell::Shared || is_contained(make_pointer_range(thread.variables), place.variable));
 }
 
-/// A value that does not fit, with this type all the same.
+/// Gives a value that is out of range this type anyway, and marks the step as overflowed.
 Datum Machine::overflown(const Datum &value, const Type &type) {
-  // A container that has no room cannot go on even beyond the bound.
+  // Beyond the bound, numbers may leave their ranges, but a container still cannot exceed its capacity.
   if (!file().isBeyondBound || type.shape != Type::Shape::Plain || type.setOf)
     hasOverflowed = failsLate = true;
   if (!type.isCompound())

@@ -63,7 +63,7 @@ private:
   using Member = Composition::Member;
   using Kind = Offer::Kind;
 
-  /// Finds the steps that an offer begins. Each step is found once.
+  /// Finds the steps that this offer initiates. Each step is found only once.
   void lead(const Party &party) {
     const Offer &offer = *party.offer;
     if (offer.kind == Kind::Alone)
@@ -85,8 +85,8 @@ private:
     }
   }
 
-  /// Within what is composed first, the messages of a channel are actions like any other. The first leaf may be
-  /// ready only after another has stored.
+  /// Finds the steps of a plain action. In a composition that is composed first, the messages of a channel are plain
+  /// actions too. The lowest leaf normally initiates, but so does one that stores, since that may enable the others.
   void synchronize(const Party &party) {
     for (const Message &message : party.port->junction->named) {
       const Composition::Event &event = composition.eventOf(*party.port->junction, message);
@@ -154,7 +154,7 @@ private:
     return value.has(Datum::Kind::Undefined) ? Message{{}, Message::Failure::Undefined} : Message{value.words()};
   }
 
-  /// "The environment … may send any [value] that fits both `c` and `x`" in `c?x`.
+  /// Returns the values that the environment may send: in `c?x`, any that fit both `c` and `x`.
   std::vector<Datum> sentBy(const Type &type, const Type &other) {
     if (!inputs)
       return valuesOf(type, other, found.isPartial);
@@ -181,7 +181,8 @@ private:
         pass(std::nullopt, reader, value, message);
   }
 
-  /// The environment stands in for the one that is missing. The reader gets `value`, and the system sees `message`.
+  /// Passes a message from a writer to a reader. The environment replaces whichever is missing. The reader gets
+  /// `value`, and the label shows `message`.
   void pass(const std::optional<Party> &writer, std::optional<Party> reader, const Datum &value,
             const Message &message) {
     Memory memory = reader && reader->offer->shared ? reader->offer->shared : writer ? writer->offer->shared : nullptr;

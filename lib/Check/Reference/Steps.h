@@ -18,7 +18,7 @@ struct CombinedStep {
     Outcome outcome;
   };
   const Composition::Event *event = nullptr; ///< Null for a step that a leaf takes alone.
-  llvm::SmallVector<Part, 2> parts = {};     ///< A writer comes first, then its reader.
+  llvm::SmallVector<Part, 2> parts = {}; ///< The participants. A writer comes first, then its reader.
   bool isDoubtful = false;
   Memory shared = {};
 };
@@ -26,8 +26,9 @@ struct CombinedStep {
 struct CombinedSteps {
   std::vector<CombinedStep> all;
   std::vector<CombinedStep> unfinished; ///< Incomplete steps, in which the outcome of some part has `onlyReads` set.
-  std::optional<Cell> missing;          ///< See StepPaths::missing.
-  bool isPartial = false;      ///< The environment has more values, or partners have more orders, than were tried.
+  /// An initial value that must be chosen first. If set, the other members are meaningless.
+  std::optional<Cell> missing;
+  bool isPartial = false; ///< True if not all inputs of the environment, or not all orders of partners, were tried.
   std::list<LeafOffers> later; ///< Owns the offers that were recomputed after a partner's write.
 };
 

@@ -16,7 +16,7 @@ using namespace llvm;
 
 namespace tenon::reference {
 
-/// The members of a type that are no records themselves, whatever arrays they are in.
+/// Returns the number of members of the flattened type. An array counts like one element.
 static uint32_t memberCount(const Type &type) {
   uint32_t count = type.isCompound() ? 0 : 1;
   for (const Type *part : type.parts)
@@ -24,7 +24,7 @@ static uint32_t memberCount(const Type &type) {
   return count;
 }
 
-/// Goes from the first value of a variable to that of one of its parts.
+/// Returns the slot of the first scalar of a part, given that of the whole value.
 static Slot partOf(Slot slot, const Type &type, uint32_t position) {
   if (type.kind == Type::Kind::Array)
     slot.element = slot.element * type.size + position;
@@ -73,10 +73,11 @@ public:
   std::vector<Datum> mappedValues(State state, const ast::GoalDefinition &goal, ArrayRef<Datum> like) override;
 
 private:
-  /// The state of each leaf, that of the watcher, and that of a thread whose variables are the shared ones.
+  /// A system state: the state of each leaf, that of the property's monitor, and a pseudo-thread that holds the shared
+  /// variables.
   using Row = SmallVector<uint32_t, 8>;
 
-  /// The variables of the leaves in one row.
+  /// Gives conditions access to the variables of the leaves in one state.
   struct RowView final : Surroundings {
     RowView(const Interpreter &owner, const Row &row) : owner(owner), row(row) {}
     std::optional<std::pair<Variable *, uint32_t>> find(const Words &key, StringRef name) const override {
@@ -117,18 +118,20 @@ private:
   const uint32_t watcherPosition, sharedPosition;
   mutable ThreadStore store;
   Composition composition;
-  std::vector<std::unique_ptr<Leaf>> leaves; ///< The last is the watcher, or null.
+  std::vector<std::unique_ptr<Leaf>> leaves; ///< The system's leaves, followed by the property's monitor or null.
   std::multimap<Words, uint32_t> leavesNamed;
-  std::map<uint32_t, const ast::Identifier *> records; ///< Of the threads, by their leaves.
+  std::map<uint32_t, const ast::Identifier *> records; ///< The hidden record of each spawned thread, by leaf.
   DenseSet<Name> watched;
   StringSet<> usedShared;
   DenseSet<uint32_t> pollers; ///< The leaves that mayPoll().
   bool watcherBlocks = false;
   const ast::Expr *stepInvariant = nullptr;
-  const size_t givenConditions = options.conditions.size(); ///< Those of an invariant or a target follow them.
-  std::map<Words, Name> spelled; ///< The labels of steps with their arguments, each with the name alone.
+  /// The number of the caller's conditions. Those of an invariant or target follow them.
+  const size_t givenConditions = options.conditions.size();
+  std::map<Words, Name> spelled; ///< Maps each step label with arguments to the step's name alone.
   std::vector<Instance> conditionScopes;
-  std::vector<LeafSummary> profiles[2]; ///< By `isSure`. They are made for the first state without steps.
+  /// The summary of each leaf, indexed by `isSure`. Computed at the first state without steps.
+  std::vector<LeafSummary> profiles[2];
   std::vector<SMRange> passed;
   StringMap<State> numbers;
   std::vector<StringRef> rows;
@@ -181,7 +184,7 @@ std::unique_ptr<Leaf> Interpreter::watcherFor(const Process &process) {
   return processLeaf(process, /*isIdle=*/false, file);
 }
 
-/// It is null for a property that only adds conditions.
+/// Returns the monitor of a property, or null for an invariant or target that only adds conditions.
 std::unique_ptr<Leaf> Interpreter::watcherFor(const ast::Definition &property) {
   if (const auto *invariant = dyn_cast<ast::InvariantDefinition>(&property)) {
     if (ast::anyPart(*invariant->condition, [&](const ast::Expr &part) { return file.isOld(part); }))
@@ -231,7 +234,7 @@ Error Interpreter::begin() {
   leaves.push_back(options.property ? watcherFor(*options.property) : nullptr);
   if (Error obstacle = file.takeObstacle())
     return obstacle;
-  file.computed.clear(); // No run has needed the constants in the alphabets yet.
+  file.computed.clear(); // Constants that were computed only for the alphabets do not count as executed.
   for (const Condition &condition : options.conditions)
     conditionScopes.emplace_back(file).parameters = variablesOf(condition.bindings);
   file.hasBound = any_of(options.restrictions, std::mem_fn(&ast::RestrictionDefinition::isBound));
@@ -268,7 +271,8 @@ Expected<std::unique_ptr<System>> System::create(Source source, const ast::Defin
 // States and their values
 //===----------------------------------------------------------------------===//
 
-/// "If any part is in ERROR, the whole system is." A watcher in ERROR stays there while the others move on.
+/// Interns a state. "If any part is in ERROR, the whole system is." A monitor in ERROR does not count, and stays there
+/// while the others move on.
 State Interpreter::numberOf(const Row &row) {
   if (is_contained(ArrayRef(row).take_front(watcherPosition), ErrorState))
     return ErrorState;
@@ -297,7 +301,7 @@ std::optional<std::pair<Variable *, uint32_t>> Interpreter::find(const Row &row,
   return std::nullopt;
 }
 
-/// "A look sees the buffer as it is before the step."
+/// Copies the contents of the buffers with this name into `queues`, as they were before the current step.
 void Interpreter::look(const Assembly::Part &looker, StringRef name, Datum &queues) {
   for (auto [channel, buffer] : looker.looks) {
     if (channel->name.front() != name || now.empty())
@@ -339,8 +343,8 @@ void Interpreter::forEachValue(State state, function_ref<void(const Slot &, cons
   });
 }
 
-/// "A variable without an initializer starts with any value of its type, and a verdict covers all of them." Nothing
-/// depends on that value before it is read, so it is chosen then.
+/// Returns one successor for each initial value of a cell. A variable without an initializer starts with any value of
+/// its type. Nothing depends on that value before it is read, so it is chosen only then.
 Expansion Interpreter::choose(const Cell &cell) {
   Expansion expansion;
   for (const Row &row : rowsWith(cell, now, expansion.isPartial))
@@ -371,7 +375,7 @@ std::vector<Interpreter::Row> Interpreter::rowsWith(const Cell &cell, const Row 
   return all;
 }
 
-/// `old` sees the state that is being expanded.
+/// Evaluates a condition in the state `row`. In it, `old` refers to the state that is being expanded.
 bool Interpreter::holdsIn(const Row &row, const ast::Expr &condition, std::optional<Cell> &missing, bool ifUndefined,
                           Instance *scope) {
   RowView view(*this, row);
@@ -391,8 +395,8 @@ bool Interpreter::isAllowed(const Row &row, bool isInitial, std::optional<Cell> 
   });
 }
 
-/// Whether the lists, options and unions in a value are values of their types. If one of them has an Unset part, that
-/// is `missing`.
+/// Whether all lists, options and unions in a value are canonical. If one has an Unset part, returns false and sets
+/// `missing` to that part.
 static bool hasWholeVariants(const Datum &value, Cell &cell, bool isWithinOne, std::optional<Cell> &missing) {
   if (value.kind == Datum::Kind::Unset && isWithinOne) {
     missing = cell;
@@ -408,7 +412,8 @@ static bool hasWholeVariants(const Datum &value, Cell &cell, bool isWithinOne, s
   return !hasVariants || value.words() == convert(value, *value.type)->words();
 }
 
-/// Only some rows of scalars are values of an open parameter, so those with variants are chosen before all others.
+/// Whether a state may be initial. Not every combination of scalars is a valid list, option or union, so an unspecified
+/// parameter of such a type is chosen up front.
 bool Interpreter::canStartIn(const Row &row, std::optional<Cell> &missing) {
   for (uint32_t leaf = 0; leaf < watcherPosition; ++leaf)
     for (const Variable &variable : leaves[leaf]->hasThreads() ? store[row[leaf]].variables : Variables())
@@ -417,7 +422,8 @@ bool Interpreter::canStartIn(const Row &row, std::optional<Cell> &missing) {
   return isAllowed(row, /*isInitial=*/true, missing);
 }
 
-/// "Only the initial states in which e holds count." There is no result if the first state needs no values for that.
+/// Returns the initial states that satisfy the restrictions. Returns nullopt if the first state does so without
+/// choosing any value.
 std::optional<Expansion> Interpreter::chooseInitial() {
   if (std::optional<Cell> missing; canStartIn(now, missing))
     return std::nullopt;
@@ -435,7 +441,7 @@ std::optional<Expansion> Interpreter::chooseInitial() {
   return expansion;
 }
 
-/// The same type, as one of this file.
+/// Interns a type of another system in `file`.
 static const Type &imported(Type type, Definitions &file) {
   if (type.setOf)
     return file.setType(imported(*type.setOf, file));
@@ -462,7 +468,7 @@ std::vector<Datum> Interpreter::mappedValues(State state, const ast::GoalDefinit
   return values;
 }
 
-/// Whether the state after a cut step breaks the invariant, or is one of the targets.
+/// Whether the state after a step that the bound cuts off violates the invariant, or is a target.
 bool Interpreter::isSoughtAfterCut(const Row &row, std::optional<Cell> &missing) {
   if (stepInvariant)
     return !holdsIn(row, *stepInvariant, missing);
@@ -491,7 +497,8 @@ std::optional<Cell> Interpreter::testConditions(Expansion &expansion) {
 // Steps
 //===----------------------------------------------------------------------===//
 
-/// The label of a meeting that has an event. "A goal can also name the values of the arguments" of a step.
+/// Returns the label of a combined step, which must have an event. A named step includes its arguments if a goal names
+/// their values.
 Name Interpreter::labelFor(const CombinedStep &meeting) {
   for (const CombinedStep::Part &part : meeting.parts)
     if (const Offer &offer = *part.offer; offer.kind == Offer::Kind::Action && !offer.message.parts.empty() &&
@@ -507,9 +514,10 @@ bool Interpreter::isThread(uint32_t leaf) const {
   return system.parts[leaf].kind == Port::Owner::Component || system.parts[leaf].kind == Port::Owner::Process;
 }
 
-/// "A step is a move of all threads that take part. A call is a move of its caller, and not of the provider." "To read
-/// is to read a shared variable, or to call an operation that has no assignment to its provider's variables. A call
-/// that returns a value and leaves its provider as it was is a read, too."
+/// Converts a combined step to a Step, and determines its movers and actors. "A step is a move of all threads that take
+/// part. A call is a move of its caller, and not of the provider." "To read is to read a shared variable, or to call an
+/// operation that has no assignment to its provider's variables. A call that returns a value and leaves its provider as
+/// it was is a read, too."
 Step Interpreter::stepOf(const CombinedStep &meeting) {
   Step step;
   const Composition::Event *event = meeting.event;
@@ -546,7 +554,7 @@ Step Interpreter::stepOf(const CombinedStep &meeting) {
     hasQuietLabel |= pollers.contains(leaf) && isQuiet(*offer, system.parts[leaf].uses);
     append_range(step.ran, outcome.ran);
   }
-  // "The environment is fair, too."
+  // A step without a thread is a move of its first leaf, because the environment is fair too.
   if (step.movers.empty())
     step.movers.push_back(step.leaves.front());
   if (step.isCrash)
@@ -559,8 +567,8 @@ Step Interpreter::stepOf(const CombinedStep &meeting) {
   return step;
 }
 
-/// The states that the watcher can be in after a step. "A state omits an action of the alphabet: [in a property] the
-/// action leads to ERROR; [in an observer] the action is blocked."
+/// Returns the states that the property's monitor can be in after a step. If its state lacks an action of its alphabet,
+/// a property goes to ERROR, and an observer blocks the action.
 std::vector<uint32_t> Interpreter::watch(const CombinedStep &meeting, const LeafOffers &watcher,
                                          std::optional<Cell> &missing) {
   const Composition::Event *event = meeting.event;
@@ -593,15 +601,15 @@ void Interpreter::add(const CombinedStep &meeting, const LeafOffers &watcher, Ex
     next[sharedPosition] = store.numberOf({.variables = *meeting.shared});
   step.changesState = next != now;
   bool isError = is_contained(ArrayRef(next).take_front(watcherPosition), ErrorState);
-  // "A step after which e is false is left out, before ranges are tested", unless a component fails in it.
+  // Cut off a step after which a bound is false, before ranges are checked, unless a component fails in it.
   bool hasFailedThread = any_of(meeting.parts, [&](const CombinedStep::Part &part) {
     return part.outcome.state == ErrorState && leaves[part.leaf]->hasThreads();
   });
   if (!hasFailedThread && !file.isBeyondBound && !isAllowed(next, /*isInitial=*/false, missing)) {
     step.name = step.label = {};
     step.isCut = true;
-    // "Invariants and targets are also tested after a cut step", unless it takes one of their variables out of its
-    // range. The interpreter does not know which variables those are.
+    // Invariants and targets are also tested after a step that is cut off, unless it takes one of their variables out
+    // of range. The interpreter does not know which variables those are, so any overflow makes the result doubtful.
     step.breaksInvariant = !isError && isSoughtAfterCut(next, missing);
     step.isDoubtful |= step.breaksInvariant &&
                        any_of(meeting.parts, [](const CombinedStep::Part &part) { return part.outcome.failsLate; });

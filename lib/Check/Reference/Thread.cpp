@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace tenon::reference {
 
-/// The list is sorted, so that the order in which blocks were left does not tell states apart.
+/// Keeps the list sorted, so that the order in which blocks were left does not distinguish states.
 void Thread::keep(Variable variable) {
   auto place = partition_point(kept, [&](const Variable &other) { return std::less()(other.name, variable.name); });
   kept.insert(place, std::move(variable));
@@ -28,7 +28,7 @@ void Thread::set(const Cell &cell, const Datum &value) {
       *part = value;
       return;
     }
-  // Control has not got to the declaration yet.
+  // Control has not reached the declaration yet, so store the value until it does.
   keep({cell.name, Datum::filled(*cell.type, Datum::Kind::Unset), Variable::Lifetime::Kept});
   set(cell, value);
 }
@@ -58,7 +58,7 @@ static void appendKey(std::string &key, const Variables &variables) {
   appendBytes(key, static_cast<uint32_t>(variables.size()));
   for (const Variable &variable : variables) {
     appendBytes(key, reinterpret_cast<uintptr_t>(variable.name));
-    appendBytes(key, variable.isConstant()); // A parameter can be fixed in one thread, and not in another.
+    appendBytes(key, variable.isConstant()); // A parameter can be constant in only one of two threads.
     appendKey(key, variable.value);
     if (const Referent *referent = variable.referent.get()) {
       appendBytes(key, referent->exists);

@@ -23,7 +23,8 @@ static Datum argumentAs(const Type &type, const Words &argument) {
   return convert(Datum::ofIndex(argument), type).value_or(Datum());
 }
 
-/// Unlike a variable without an initializer, it is also any list, option or union.
+/// Returns an arbitrary value for an unspecified parameter. Unlike a variable without an initializer, it can also be
+/// any list, option or union.
 static Datum openValueOf(const Type &type) {
   Datum value = Datum::filled(type, Datum::Kind::Unset);
   for (Datum &part : value.parts)
@@ -39,8 +40,9 @@ const Type &Machine::recordOf(const ast::ComponentDefinition &component) const {
   return file().intern(std::move(record));
 }
 
-/// "A fixed parameter has its value from the beginning, and is a constant unless the component assigns it." Any other
-/// "has the value nearest to zero until the thread starts", or any value if its component is checked by itself.
+/// Declares the component's typed parameters. One with a constant argument has that value from the start, and is a
+/// constant unless the component assigns it. Any other has the value nearest to zero until the thread starts, or any
+/// value if its component is checked by itself.
 void Machine::declareParameters() {
   if (!instance->component)
     return;
@@ -71,7 +73,8 @@ static bool hasStatus(const std::optional<Datum> &value, ThreadStatus status) {
   return value && value->number.numerator == status;
 }
 
-/// It "starts the first of its threads that has these arguments and has not started yet".
+/// Starts the first planned thread of this `spawn` that has these arguments and has not started yet. Returns its
+/// handle.
 Datum Machine::spawn(const ast::LabelElement &callee, ArrayRef<Datum> arguments) {
   const Type &type = recordOf(*file().find<ast::ComponentDefinition>(callee.parts.front().name));
   Datum empty = Datum::filled(type, Datum::Kind::Number), record = empty;
@@ -93,7 +96,7 @@ Datum Machine::spawn(const ast::LabelElement &callee, ArrayRef<Datum> arguments)
       return Datum::ofNumber(Integer(static_cast<int64_t>(position) + 1), file().threadType());
     }
   }
-  // The plan is wrong. The translation has no such ERROR, so a comparison with it fails.
+  // The ThreadPlan lacks this thread. The translation has no such ERROR, so comparing the two reveals the bug.
   return fail();
 }
 
@@ -118,7 +121,8 @@ StepPaths Machine::startOrFinish() && {
   return ways;
 }
 
-/// "Waits until that thread has ended, or all that this one has started." "Joining a handle without a thread fails."
+/// Waits until the thread with this handle has ended, or without a handle, all threads that this one has started.
+/// Joining a handle without a thread fails.
 bool Machine::awaitEnd(const Datum *handle) {
   if (ignoresValues || (handle && handle->kind == Datum::Kind::Undefined))
     return waitsUntil({});
@@ -140,8 +144,8 @@ Machine::Place Machine::condAt(const Place &object) {
   return {place.variable, place.cell, &file().condType(), object.exists};
 }
 
-/// "A wait releases the mutex, and either sleeps or goes on without a signal. A sleeper takes a step when it is woken.
-/// The last step takes the mutex again." It returns whether that is done.
+/// Runs a wait on a condition variable, and returns true once it is done. "A wait releases the mutex, and either sleeps
+/// or goes on without a signal. A sleeper takes a step when it is woken. The last step takes the mutex again."
 bool Machine::wait(Frame &frame, const Place &cond, const Place &mutex) {
   using Op = ast::BinaryOperator;
   enum { Releasing, Sleeping, Taking };

@@ -10,7 +10,7 @@ using namespace llvm;
 
 namespace tenon::reference {
 
-/// What a port is called within a named composition. It is empty if the port is outside of it.
+/// Returns a port's name within a named composition. Empty if the port is outside it.
 static Words nameWithin(const Port &port, uint32_t border) {
   for (const auto &[number, name] : port.borders)
     if (number == border)
@@ -18,8 +18,8 @@ static Words nameWithin(const Port &port, uint32_t border) {
   return {};
 }
 
-/// A process has `c` and `c[v]`, and a relabelling has taken `c[v]` away. Its plain `c` then meets that value again,
-/// in another operator or in another part of what is composed first.
+/// Whether a process has both `c` and `c[v]`, a relabelling has renamed `c[v]` away, and the plain `c` then matches
+/// that value again. That can happen in another operator, or in another part of a composition that is composed first.
 static bool regainsValue(const Composition::Member &port, const Composition &composition) {
   auto portsOf = [&](const Message &value) {
     return make_filter_range(composition.members(),
@@ -38,7 +38,7 @@ static bool regainsValue(const Composition::Member &port, const Composition &com
          });
 }
 
-/// The plain `c` of a process has lost a value to another name, and some component still passes it as one of `c`.
+/// Whether a value of a process's plain `c` was renamed away, while some component still passes that value on `c`.
 static bool meetsLostValue(const Composition::Member &port) {
   return !port.channel && any_of(port.exceptions, [&](const Message &value) {
     auto passes = [&](const Composition::Member *end) { return end->channel && end->carries(value); };
@@ -47,15 +47,15 @@ static bool meetsLostValue(const Composition::Member &port) {
   });
 }
 
-/// The plain `c` of a process joins several channels, and a value of one of them goes its own way.
+/// Whether a process's plain `c` joins several channels, and a value of one of them is renamed or hidden separately.
 static bool joinsSeveralChannels(const Composition::Member &port, const Composition &composition) {
   auto joinsChannel = [](const Composition::Member *other) { return !other->only && other->junction->channel; };
   return !port.channel && !port.exceptions.empty() &&
          count_if(composition.membersOf(port.leaf, port.own), joinsChannel) > 1;
 }
 
-/// A single value is merged with another label of a named composition, and not all users have both. Those that lack one
-/// may or may not keep the environment from being the partner.
+/// Whether a single value is merged with another label of a named composition, and not all users have both. It is
+/// unspecified whether a user that lacks one keeps the environment from being the partner.
 static bool hasUnevenUsers(const Composition::Member &value, uint32_t border) {
   if (!value.channel || !value.only)
     return false;
@@ -73,8 +73,8 @@ static bool hasUnevenUsers(const Composition::Member &value, uint32_t border) {
   return merged.size() > 1 && !all_equal(to_vector(make_second_range(byUser)));
 }
 
-/// A named composition has `c` and `c[v]` in its processes, but no user of that channel. One of the two is then merged
-/// with a third label.
+/// Whether a named composition has `c` and `c[v]` in its processes but no user of that channel, and one of the two is
+/// then merged with a third label.
 static bool hasMergedValues(const Composition::Member &plain, uint32_t border, const Words &name) {
   if (plain.channel || plain.message || !plain.junction->channel)
     return false;

@@ -73,7 +73,7 @@ private:
   Uses found;
   Labels prefixes{Words()}; ///< The possible label prefixes of the innermost call.
   bool isAtomic = false;
-  bool isInFormula = false; ///< The function of the innermost call is just an expression over its parameters.
+  bool isInFormula = false; ///< True if the innermost called function is just an expression over its parameters.
                             /// Collects the bounds of each `return`, inside a call whose bounds are wanted.
   std::vector<Bounds> *returned = nullptr;
 };

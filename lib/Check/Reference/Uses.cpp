@@ -59,7 +59,7 @@ void Machine::UseFinder::within(function_ref<void()> visit) {
   machine.thread.frames.pop_back();
 }
 
-/// It leaves out the further values of the last index once `visit` returns false.
+/// Calls `visit` in the scope of each combination of index values, until it returns false.
 void Machine::UseFinder::forEach(ArrayRef<ast::IndexSpec> indices, Variable::Lifetime life,
                                  function_ref<bool()> visit) {
   if (indices.empty())
@@ -83,7 +83,7 @@ void Machine::UseFinder::forEach(ArrayRef<ast::IndexSpec> indices, Variable::Lif
   }
 }
 
-/// Continues the labels with these parts, and visits them once for each value of the variables that they declare.
+/// Extends the labels by these parts, and visits them once for each value of the variables that the parts declare.
 void Machine::UseFinder::forEach(ArrayRef<ast::LabelPart> parts, Labels labels,
                                  function_ref<void(const Labels &)> visit, bool isChannel) {
   if (parts.empty())
@@ -107,7 +107,8 @@ void Machine::UseFinder::forEach(ArrayRef<ast::LabelPart> parts, Labels labels,
     goOn(machine.valuesOf(part));
 }
 
-/// "All actions, channels and calls in its body get the prefix `m`, except for shared channels."
+/// Records a label under each prefix of the current call. In `m.f()`, all labels get the prefix `m`, except shared
+/// channels.
 void Machine::UseFinder::addLabel(ast::SimpleStatement::Kind kind, const Words &label, bool isComputed) {
   using Kind = ast::SimpleStatement::Kind;
   for (const Words &prefix : prefixes) {
@@ -150,7 +151,7 @@ void Machine::UseFinder::visit(const ast::ProcessBody *body) {
         return visit(branch.body);
     return visit(conditional->otherwise);
   }
-  // A guard with such a constant is one over data, and so excludes nothing.
+  // A guard with a constant that plain FSP cannot represent counts as a guard over data, and so excludes nothing.
   auto isBeyondFsp = [&](const ast::Expr &part) {
     const auto *name = dyn_cast<ast::NameExpr>(&part);
     Datum value = name && !machine.find(name->name) ? file.typedConstants.lookup(name->name) : Datum();
@@ -187,7 +188,7 @@ void Machine::UseFinder::visit(ArrayRef<const ast::Action *> actions, const ast:
 // Statements
 //===----------------------------------------------------------------------===//
 
-/// `then` runs in the scope of the indices that the label declares.
+/// Visits a simple statement, and then calls `then` in the scope of the indices that its label declares.
 void Machine::UseFinder::visit(const ast::SimpleStatement &simple, function_ref<void()> then) {
   using Kind = ast::SimpleStatement::Kind;
   if (simple.kind == Kind::Call) {
@@ -343,7 +344,8 @@ void Machine::UseFinder::addCalls(ArrayRef<ast::LabelPart> provider, StringRef o
   });
 }
 
-/// An argument stands for its parameter if neither of them can change during the call.
+/// Visits the body of a called function. A parameter gets the bounds of its argument if neither can change during the
+/// call.
 void Machine::UseFinder::visitCall(const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments,
                                    std::vector<Bounds> *results) {
   found.hasIdle |= callee.form == ast::CallForm::Spawn;

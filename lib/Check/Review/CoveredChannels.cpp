@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The channels of which all values are among the labels.
+/// Returns the channels whose values are all among the labels.
 static DenseSet<LabelId> coveredChannels(ArrayRef<LabelId> named, const ChannelNames &channels) {
   DenseMap<LabelId, DenseSet<LabelId>> values;
   for (LabelId label : named)
@@ -22,7 +22,8 @@ static DenseSet<LabelId> coveredChannels(ArrayRef<LabelId> named, const ChannelN
   return covered;
 }
 
-/// A step that matches no message can only make a requirement fail. A part of the system would block the message.
+/// Reports a plain channel name that matches no message. In a requirement it is a remark, since it can only cause a
+/// violation. In the system it is an error, since it would block the message.
 static void reportCovered(LabelId written, StringRef process, bool isRequirement, SMRange place, Lowering &lowering) {
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
   std::string text = "this plain '" + sourceName(lowering.theModel().labels->path(written)) +
@@ -76,7 +77,7 @@ void reviewCoveredChannels(const Question &question, Lowering &lowering) {
     watchers.clear();
     for (const auto &clause :
          concat<const ContractModel::Clause>(contract->assumptions, contract->guarantees, contract->followed))
-      if (clause.arguments.empty()) // Others have never been lowered with their defaults, which may be wrong.
+      if (clause.arguments.empty()) // With arguments, the unused defaults may be wrong.
         watchers.push_back(clause.name.text);
   }
   for (StringRef name : watchers)

@@ -1,6 +1,7 @@
 //===- CoveredChannels.h - A plain channel that stands for no value -------===//
 //
-// A plain `c` stands for the values that its process does not name. If the process names all of them, it is reported.
+// A plain `c` stands for the values that its process does not name. If the process names all values, `c` matches
+// nothing, and is reported.
 //
 //===----------------------------------------------------------------------===//
 

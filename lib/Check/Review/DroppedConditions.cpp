@@ -14,7 +14,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Whether a leaf is a copy of the component `owner`, or has that word as its first prefix.
+/// Whether an instance is a copy of the component `owner`, or has `owner` as its first prefix.
 static bool isOwnedBy(const SystemLeaf &leaf, StringRef owner) {
   return leaf.component &&
          (leaf.component->declaredName == owner || (!leaf.prefix.empty() && leaf.prefix.front().text() == owner));
@@ -26,8 +26,8 @@ static bool isOwner(StringRef name, const Model &model) {
          });
 }
 
-/// The components and prefixes that a condition names in its paths, and in those of the functions, fluents and
-/// formulas that it uses.
+/// Collects the components and prefixes that a condition names, as `Worker` in `Worker.x`, including those in the
+/// functions, fluents and formulas that it uses.
 static void addOwners(ast::Node code, const Model &model, StringSet<> &called, SetVector<StringRef> &owners) {
   ast::walk(code, [&](ast::Node node) {
     if (const auto *path = node.as<ast::PathExpr>()) {
@@ -62,7 +62,7 @@ static bool refuseIfMeantFor(const SystemModel &system, const ast::Definition &c
     for (const SystemLeaf &leaf : owned)
       copies.insert(leaf.name);
   }
-  // A component that is checked by itself is not expected to meet a condition about its copies.
+  // A component that is checked by itself need not satisfy a condition about several copies of it.
   SMRange place = condition.name.name.empty() ? condition.range : condition.name.range;
   if (copies.empty() || (copies.size() == 1 && owners.front() == system.name) ||
       lowering.theDiagnostics().allows(Warning::DroppedCondition, place))

@@ -11,10 +11,10 @@ using namespace llvm;
 
 namespace tenon {
 
-/// How many subterms may be evaluated for one condition.
+/// The maximum number of subterms that are evaluated for one condition.
 constexpr uint64_t MaxEvaluated = 20'000;
 
-/// A bound on the number of subterms that one evaluation visits.
+/// Returns an upper bound on the number of subterms that one evaluation visits.
 static uint64_t evaluationCost(Term term) {
   if (term->hasWideArithmetic()) // A power can be of any size.
     return UINT64_MAX;
@@ -35,7 +35,8 @@ static uint64_t evaluationCost(Term term) {
   return cost;
 }
 
-/// If an integer is only compared with constants, then these and their neighbors stand for all its values.
+/// If an integer is only compared with constants, returns these and their neighbors, which represent all its values.
+/// Otherwise returns nothing.
 static std::set<Rational> borderValues(Term variable, Term condition) {
   std::set<Rational> values;
   for (Term part : subtermsOf(condition)) {
@@ -52,7 +53,7 @@ static std::set<Rational> borderValues(Term variable, Term condition) {
   return values;
 }
 
-/// The values to try for a variable, or for each element of an array. There are none if they would be too many.
+/// Returns the values to try for a variable, or for each element of an array. Empty if there would be too many.
 static std::vector<Rational> valuesToTry(Term variable, const ProgramVariable &type, Term condition) {
   std::vector<Rational> values;
   if (type.sort.kind == SortKind::Int)

@@ -11,7 +11,7 @@ namespace tenon {
 /// and returns false if that does not settle it.
 bool isAlways(bool value, Term condition, const ProgramSystem &system);
 
-/// Whether the initializers of its variables give a condition this value.
+/// Whether a condition has this value in the initial state, judging by the initializers of its variables.
 bool isInitially(bool value, Term condition, const ProgramSystem &system);
 
 } // namespace tenon

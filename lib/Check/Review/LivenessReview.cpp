@@ -21,7 +21,7 @@ using namespace llvm;
 namespace tenon {
 
 namespace {
-/// Goals that follow each other are often about one system, so what was last worked out about its actions is kept.
+/// Caches the lookup tables for the last system's actions, since consecutive goals are often about the same system.
 class LastActions {
 public:
   const LabelSpelling &spellingOf(const Alphabet &alphabet) {
@@ -46,7 +46,7 @@ private:
 // Absent labels
 //===----------------------------------------------------------------------===//
 
-/// Where the assertion names the label; at least its own name.
+/// Returns where the assertion names the label, or else the location of the assertion's name.
 static SMRange placeOf(LabelId label, const AssertionModel &assertion, Lowering &lowering) {
   DenseMap<LabelId, SMRange> places;
   if (!assertion.declaration)
@@ -58,7 +58,8 @@ static SMRange placeOf(LabelId label, const AssertionModel &assertion, Lowering 
   return place.isValid() ? place : assertion.name.range;
 }
 
-/// `; the system does a[1..2]`, if it has some of these actions with another prefix or index.
+/// Returns a hint such as `; the system does a[1..2]` if the system has some of these actions with another prefix or
+/// index. Otherwise it is empty.
 static std::string offerFor(ArrayRef<LabelId> absent, const SystemActions &actions) {
   std::vector<LabelId> moved;
   copy_if(absent, std::back_inserter(moved), [&](LabelId label) {
@@ -73,7 +74,7 @@ void Review::warnOfAbsentLabels(const CheckedFormula &formula) {
   StringRef system = formula.asked.system;
   if (expectsVacuous(lowering.theModel(), system, assertion.name.text))
     return;
-  // Without fair choice, progress tests are checked as a formula, which nobody has written.
+  // Without fair choice, progress tests are checked as a generated formula. Warn about the tests themselves.
   if (const Model &model = lowering.theModel(); model.findAssertion(assertion.name.text) != &assertion) {
     for (const ProgressTest *test : model.findProgressTests(assertion.name.text))
       warnOfAbsentLabels(*test, formula.asked, occurring, /*isMeant=*/true);
@@ -100,9 +101,8 @@ void Review::warnOfAbsentLabels(const CheckedFormula &formula) {
                                         (many ? "them" : "it") + offer);
 }
 
-/// A set of actions none of which occurs says nothing, and gets a warning where it seems to be misspelt. Other absent
-/// actions get a remark if the system has them under another prefix or index, or if a set has no others and the test is
-/// meant for this system.
+/// If no action of a set occurs and one seems misspelt, gives a warning. Otherwise absent actions get a remark if the
+/// system has them under another prefix or index, or if the whole set is absent and the test is meant for this system.
 void Review::warnOfAbsentLabels(const ProgressTest &test, const Question &question, const Alphabet &occurring,
                                 bool isMeant) {
   const LabelTable &table = *lowering.theModel().labels;
@@ -155,7 +155,7 @@ void Review::markIfUnseen(Answer &result, ArrayRef<LabelId> watched, const Alpha
   if (!present.empty() && !neverDoes(result.system, present, &result))
     return;
   const SystemActions &actions = lowering.memo<LastActions>().actionsOf(result.system, lowering);
-  // To ask whether a channel ever carries some value is to look at the channel.
+  // A goal about a value that a channel never carries still observes that channel, so it is not vacuous.
   bool seesChannel = present.empty() && any_of(watched, [&](LabelId label) { return actions.isDone(label); });
   if (!seesChannel && !(formula && onlyForbids(*formula, lowering.theBudget())))
     result.setVacuous(actions.describeUnseen(result.property, watched));
@@ -168,7 +168,7 @@ std::string Review::whyFormulaIsVacuous(const CheckedFormula &checked, const Fin
   const FormulaOverValues *over = checked.over;
   auto labelsOf = [&](ArrayRef<LabelId> actions) { return over ? over->expand(actions) : actions.vec(); };
   auto isViolated = [&](const FormulaQuestion &other) -> std::optional<bool> {
-    // Nobody has asked for this search, so it is kept in proportion to the one that was asked for.
+    // Nobody has asked for this search, so limit it in proportion to the goal's own search.
     constexpr Work LeastWork = 1000 * WorkPerMillisecond;
     Budget share;
     share.inherit(lowering.theBudget());
@@ -182,7 +182,8 @@ std::string Review::whyFormulaIsVacuous(const CheckedFormula &checked, const Fin
     const auto &search = std::get<AcceptanceSearch>(found.found);
     return search.found || search.limit == Budget::Limit::None ? std::optional(search.found.has_value()) : std::nullopt;
   };
-  // The graph has looked at the conditions already, so one that never changes settles a formula by right.
+  // The graph has already evaluated the conditions. So if a constant condition settles the formula, that is a real
+  // result, and not vacuity.
   bool hasConditions = any_of(fluentsOf(formula.formula),
                               [&](uint32_t number) { return formula.model.fluents[number].condition != nullptr; });
   HeldFormula held{formula,  checked.occurring, lowering.theBudget(), !finding.engine && !hasConditions,

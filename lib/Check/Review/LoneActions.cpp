@@ -36,13 +36,13 @@ public:
         else if (!who.isProperty && uses.front().part == &part && !isCrash(who, part))
           lone.push_back(uses.front());
       }
-    // The most telling sign comes first, and explains both ends of the action, so that one cause is reported once.
+    // Try the strongest evidence first. A match explains both ends of the action, so that each cause is reported once.
     for (auto sign : {&LoneActions::misspelt, &LoneActions::speltTwoWays, &LoneActions::misprefixed,
                       &LoneActions::misindexed, &LoneActions::sharedWithNobody, &LoneActions::blockingNobody})
       for (const Use &use : lone)
         if (!explained.contains(use.part->label))
           (this->*sign)(use);
-    // Ranges often have room for values that are never reached.
+    // Skip a wrong index if no run reaches it, since ranges often include values that never occur.
     for (const Finding &finding : findings)
       if (finding.advice != IndexAdvice ||
           !neverDoes(to_vector_of<LabelId>(concat<const LabelId>(finding.labels, finding.partnersOwn))))
@@ -57,13 +57,13 @@ public:
 private:
   using Use = SystemActions::Use;
   using Role = Participant::Part::Role;
-  /// A definition, and a name in it without indices.
+  /// A definition and one of its action names, without indices.
   using Family = std::pair<StringRef, std::string>;
   struct Finding {
-    Use use, partner; ///< There may be no partner.
+    Use use, partner; ///< The lone action, and its likely partner, which may be empty.
     StringRef advice;
     std::vector<LabelId> labels, meant;
-    std::vector<LabelId> partnersOwn; ///< What the partner does alone for the same reason.
+    std::vector<LabelId> partnersOwn; ///< The actions that the partner does alone for the same reason.
   };
   static constexpr StringLiteral SpellingAdvice = "processes act together only where the names are spelt alike";
   static constexpr StringLiteral SharingAdvice =
@@ -85,14 +85,15 @@ private:
   bool does(const Participant *who, LabelId label) const {
     return any_of(actions.usesOf(label), [&](const Use &use) { return use.who == who && use.part->isDone; });
   }
-  /// Who does `label` and is of another definition. Copies of one process have similar actions by design.
+  /// Returns a participant of another definition that does `label`, or null. Copies of one process have similar actions
+  /// by design.
   const Use *strangerIn(LabelId label, const Use &use) const {
     for (const Use &other : actions.usesOf(label))
       if (other.who->leaf.definition != use.who->leaf.definition && other.part->isDone)
         return &other;
     return nullptr;
   }
-  /// Whether the action has nobody but one process to do it: it is alone, or `use` blocks it.
+  /// Whether only one process can do the action, because no other has it or because the process of `use` blocks it.
   bool lacksPartner(LabelId label, const Use &use) const {
     return isLone(label) ||
            any_of(actions.usesOf(label), [&](const Use &other) { return other.who == use.who && !other.part->isDone; });
@@ -103,7 +104,7 @@ private:
   }
 
   SMRange placeOf(const Use &use) const { return placeOfAction(*use.who, use.part->written, lowering.theModel()); }
-  /// Whether the last name of the action stands in the text, and does not come from a named set or an index.
+  /// Whether the action's last name is written literally, and does not come from a named set or an index.
   bool isSpeltOut(const Use &use) const {
     SMRange place = placeOf(use);
     StringRef text(place.Start.getPointer(), place.End.getPointer() - place.Start.getPointer());
@@ -111,7 +112,8 @@ private:
     return at != StringRef::npos && text.take_front(at).count('[') == text.take_front(at).count(']');
   }
 
-  /// A component that both calls and offers an operation has the role of a caller, and serves only the others.
+  /// Whether `provider` offers the operation to `caller`. A component that both calls and offers an operation has the
+  /// role Call, and serves only other components.
   bool serves(const Use &provider, const Participant *caller) const {
     if (provider.part->role != Role::Call)
       return provider.part->role == Role::Offer;
@@ -119,7 +121,8 @@ private:
            is_contained(provider.who->leaf.component->reads, lowering.theModel().findChannel(provider.part->written));
   }
 
-  /// An operation that nobody calls is no slip, unless a process waits for it.
+  /// Reports a call that no component serves, and a process that waits for an operation that nobody calls. An uncalled
+  /// operation is otherwise no mistake.
   void checkCall(const Use &use, ArrayRef<Use> uses) {
     auto withRole = [&](Role role) {
       return find_if(uses, [&](const Use &other) {
@@ -148,7 +151,8 @@ private:
         return found(use, *other, SpellingAdvice);
   }
 
-  /// One definition has both spellings, which shows also where the right one is renamed or only a goal has it.
+  /// Reports an action that one definition spells in two ways. This works even if the right spelling is renamed, or
+  /// only a goal has it.
   void speltTwoWays(const Use &use) {
     auto [known, isNew] = spellings.try_emplace(use.who);
     auto &[spelling, parts] = known->second;
@@ -162,7 +166,8 @@ private:
         return found(use, {use.who, part}, SpellingAdvice);
   }
 
-  /// The plain actions of spawned threads are not meant to meet those of other components.
+  /// Whether both are plain actions of components, of which one is a spawned thread. Those are not meant to
+  /// synchronize.
   static bool areThreadsOfOneModel(const Use &a, const Use &b) {
     return (a.who->leaf.parent || b.who->leaf.parent) && a.who->leaf.component && b.who->leaf.component &&
            !a.part->isChannel;
@@ -170,7 +175,7 @@ private:
 
   void misprefixed(const Use &use) {
     if (!use.part->isDone && !isSpeltOut(use))
-      return; // A named set is judged as a whole, by blockingNobody().
+      return; // blockingNobody() judges a named set as a whole.
     for (LabelId label : actions.reprefixed(pathOf(use)))
       if (const Use *other = strangerIn(label, use);
           other && !areThreadsOfOneModel(use, *other) &&
@@ -178,7 +183,7 @@ private:
         found(use, *other, "a prefix or an index is part of the name");
   }
 
-  /// With the next index, the same action of the same definition has a partner.
+  /// Reports an action that has a partner if one of its indices is changed by one.
   void misindexed(const Use &use) {
     if (!use.part->isDone)
       return;
@@ -188,9 +193,10 @@ private:
         return found(use, *other, IndexAdvice);
   }
 
-  /// `{a, b}::LOCK` offers its actions to a and b, unless they are renamed afterwards.
+  /// Reports a shared action that no user takes part in. `{a, b}::LOCK` offers its actions to a and b, unless they are
+  /// renamed afterwards.
   void sharedWithNobody(const Use &use) {
-    // A provider is shared for the sake of its operations.
+    // Skip a provider, which is shared for its operations and not for its actions.
     if (use.who->leaf.component && !use.who->leaf.component->operations.empty())
       return;
     if (use.part->isDone && !isSingle && isShared(use) &&
@@ -212,7 +218,8 @@ private:
     return known->second;
   }
 
-  /// An extension may be there to keep an action in the alphabet for a fluent, or for the property of a goal.
+  /// Whether a fluent, an assertion or a goal's property names the label. An alphabet extension may exist just for
+  /// that.
   bool isWatched(LabelId label) {
     struct Watched : std::optional<DenseSet<LabelId>> {};
     auto &watched = lowering.memo<Watched>();
@@ -240,8 +247,8 @@ private:
     if (use.part->isDone || isSingle || joined.contains(familyOf(use)) ||
         !(use.who->leaf.component || (process && process->extension)) || isWatched(use.part->label))
       return;
-    // A named set is written for several processes, and is of use if any of its members has a partner. An action in
-    // front of the extension stands in a part of the process that is never reached.
+    // A named set serves several processes, so it is useful if any member has a partner. An action that is written
+    // before the extension belongs to an unreachable part of the process, and is skipped.
     if (!process ? mayBeInExtension(use.part->written, *use.who->leaf.component, lowering.theModel())
                  : (isSpeltOut(use) ? placeOf(use).Start.getPointer() >= process->extension->range.Start.getPointer()
                                     : !isExtensionUsed(*use.who, *process)))
@@ -252,9 +259,9 @@ private:
     auto isStep = [](const Use &one) {
       return one.who && one.who->leaf.component && one.who->leaf.component->isStep(one.part->written);
     };
-    if (isStep(use) || isStep(partner)) // A step has no partners.
+    if (isStep(use) || isStep(partner)) // Named steps do not synchronize.
       return;
-    // The findings about two definitions are one, whichever of them has the slip.
+    // Merge the findings about the same two definitions, whichever of them has the mistake.
     StringRef own = use.who->leaf.definition, other = partner.who ? StringRef(partner.who->leaf.definition) : "";
     auto [number, isNew] = numbers.try_emplace({std::min(own, other), std::max(own, other), advice}, findings.size());
     if (isNew)
@@ -272,7 +279,8 @@ private:
       finding.meant.push_back(partner.part->label);
   }
 
-  /// A system of processes keeps the verdicts of LTSA, so it gets only a warning. So does what is often meant.
+  /// Reports an error if the mistake is certain and the system has data, and otherwise a warning. A system of processes
+  /// must keep LTSA's verdicts.
   Diagnostic &report(bool isSure, SMRange place, const Twine &message) {
     DiagnosticEngine &diagnostics = lowering.theDiagnostics();
     return isSure && lowering.theModel().hasData(actions.system)
@@ -285,8 +293,8 @@ private:
     return !component || (component->shared.empty() && component->reads.empty() && component->writes.empty());
   }
 
-  /// Whether the sign can hardly be meant. Two declared channels may well have similar names. So may the actions of
-  /// components that cooperate by other means, since those only name their steps.
+  /// Whether the finding is almost certainly a mistake. Two declared channels may well have similar names. So may the
+  /// actions of components that cooperate by other means, since those actions only name their steps.
   bool isSure(const Finding &finding) const {
     const Use &use = finding.use, &partner = finding.partner;
     if (!partner.who)
@@ -316,8 +324,8 @@ private:
 
   const SystemActions &actions;
   Lowering &lowering;
-  std::set<Family> joined; ///< Those that have a partner for some index, or in some copy.
-  /// A process by itself is open: its partners are elsewhere.
+  std::set<Family> joined; ///< The families that have a partner for some index, or in some copy.
+  /// True if the system has at most one process. It is then open, and its partners are elsewhere.
   bool isSingle = count_if(actions.participants, [](const Participant &who) { return !who.isProperty; }) < 2;
   DenseMap<const Participant *, bool> usedExtensions;
   std::map<const Participant *, std::pair<LabelSpelling, StringMap<const Participant::Part *>>> spellings;

@@ -1,8 +1,9 @@
 //===- LooseEnds.cpp - Unconnected channels and processes -----------------===//
 //
-// A system with `spawn` is a whole program, so an open channel is refused there. It is reported under `check Main;`,
-// and where a single component is searched for deadlocks or stuck threads. Other compositions may be open on purpose,
-// so they get a warning only for a buffer, or if no input drives them.
+// A channel is *open* if only the environment serves its other end. A system with `spawn` is a whole program, so an
+// open channel is an error there. It is also reported under `check Main;`, and if a single component is searched for
+// deadlocks or stuck threads. Other compositions may be open on purpose, so they get a warning only for a buffer, or if
+// no input drives them.
 //
 //===----------------------------------------------------------------------===//
 
@@ -23,7 +24,7 @@ namespace tenon {
 
 namespace {
 
-/// A channel that one component or buffer has to itself.
+/// A channel that only one component or buffer uses.
 struct OpenEnd {
   SystemActions::Use use;
   const ChannelModel *channel;
@@ -43,7 +44,8 @@ static std::vector<OpenEnd> openEndsOf(const SystemActions &actions, const Model
   return ends;
 }
 
-/// Whether a component can read this input before it has used a channel with another one, so that it is no reply.
+/// Whether a component can read this input before it communicates with any other component. The input then drives the
+/// system, and is not a reply.
 static bool drivesSystem(const OpenEnd &end, const SystemActions &actions, const Model &model) {
   if (!end.isInput || end.channel->buffer)
     return false;
@@ -53,7 +55,7 @@ static bool drivesSystem(const OpenEnd &end, const SystemActions &actions, const
       connected.insert(part.written);
   TermContext terms;
   Program program = lowerComponent(*end.use.who->leaf.component, model, terms, {/*clean=*/false});
-  SetVector<Location> reached; // Without ErrorLocation, which has no steps and which a DenseSet reserves.
+  SetVector<Location> reached; // Never holds ErrorLocation, which is a reserved key of DenseSet.
   if (program.initial != ErrorLocation)
     reached.insert(program.initial);
   for (size_t next = 0; next < reached.size(); ++next)
@@ -66,9 +68,9 @@ static bool drivesSystem(const OpenEnd &end, const SystemActions &actions, const
   return false;
 }
 
-/// An index that is data names more channels than its statement may ever use, as `net[Me][j]` does if j is never Me. So
-/// where others of its family have partners, a channel counts as open only if some run uses it. With `isSure`, all runs
-/// are searched for that, and otherwise only the first few states.
+/// Whether a channel is in the alphabet only because of a variable index, and no run uses it, like `net[Me][Me]` for
+/// `net[Me][j]`. This is tested only if other channels of its declaration have partners. With `isSure`, all states are
+/// searched, and otherwise only the first few.
 static bool isOnlyNamed(const OpenEnd &end, bool isSure, const SystemActions &actions, Lowering &lowering) {
   constexpr uint64_t FewStates = 4096;
   const Model &model = lowering.theModel();
@@ -91,8 +93,8 @@ static bool isOnlyNamed(const OpenEnd &end, bool isSure, const SystemActions &ac
   return graph && !isUsedIn(*graph);
 }
 
-/// Whether the system is taken for a whole program, which has no environment. Whoever writes `spawn` or `check S;` does
-/// so, and whoever asks whether a single component can wait for ever.
+/// Whether the system is meant as a whole program, without an environment. That is assumed if it has `spawn` or `check
+/// S;`, or if a goal asks whether a single component can wait forever.
 static bool isMeantAsProgram(const SystemActions &actions, bool isSingle, const Model &model) {
   return any_of(actions.participants, [](const Participant &who) { return who.leaf.parent.has_value(); }) ||
          any_of(model.goalsAbout(actions.system), [&](const Goal *goal) {
@@ -144,7 +146,8 @@ static void warnOfOpenChannels(const SystemActions &actions, bool isSingle, cons
   }
 }
 
-/// `check S;` is about a whole program, so a provider that is not in it has most likely been forgotten.
+/// Remarks on calls whose provider is not in the system. `check S;` is about a whole program, so the provider was
+/// probably forgotten.
 static void remarkOnAbsentProviders(const SystemActions &actions, Lowering &lowering) {
   const Model &model = lowering.theModel();
   if (none_of(model.goalsAbout(actions.system), std::mem_fn(&Goal::isPart)))
@@ -199,7 +202,7 @@ void warnOfLooseEnds(const SystemActions &actions, const StringSet<> &lone, Lowe
     }
   warnOfOpenChannels(actions, /*isSingle=*/processes < 2, lone, lowering);
   remarkOnAbsentProviders(actions, lowering);
-  // Nobody has composed DEFAULT, and it is for a controller to connect the parts of a plant.
+  // Skip DEFAULT, which the user has not composed, and plants, whose parts a controller connects.
   const CompositeModel *composite = lowering.theModel().findComposite(actions.system);
   if (!composite || !lowering.theModel().specs.empty() || definitions.size() < 2 || !lone.empty() ||
       sharesVariables(actions.participants) ||

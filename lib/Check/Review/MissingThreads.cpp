@@ -9,13 +9,13 @@ using namespace llvm;
 namespace tenon {
 
 namespace {
-/// The components that have been reported.
+/// The source positions of the components that have already been reported.
 struct ReportedComponents : DenseSet<const char *> {};
-/// The operands of all composites whose prefix ends in an index, by the word in front of that index.
+/// The operands of all composites whose prefix ends in an index, keyed by the word before it, such as `w` for `w[2]:P`.
 struct IndexedOperands : std::optional<StringMap<std::vector<const CompositeBodyModel *>>> {};
 } // namespace
 
-/// Whether a copy of the participant does this action with it, and nothing shows that this is intended.
+/// Whether another copy of the participant synchronizes on this action, and nothing shows that this is intended.
 static bool isJointBySlip(const Participant &who, const Participant::Part &part, const SystemActions &actions) {
   const ComponentModel &component = *who.leaf.component;
   ArrayRef<SystemActions::Use> uses = actions.usesOf(part.label);
@@ -36,8 +36,8 @@ static bool isJointBySlip(const Participant &who, const Participant::Part &part,
   });
 }
 
-/// Copies that differ in their arguments and have nothing but actions can cooperate only by joint actions, as in FSP.
-/// Others are written like threads.
+/// Whether the copies look like independent threads. Copies that differ in their arguments and have only actions do
+/// not, since they can cooperate only by joint actions, as in FSP.
 static bool areThreads(const Participant &who, const SystemActions &actions) {
   const ComponentModel &component = *who.leaf.component;
   return !component.shared.empty() || !component.reads.empty() || !component.writes.empty() ||
@@ -83,10 +83,10 @@ static void collectIndexedOperands(const CompositeBodyModel *body, IndexedOperan
   collectIndexedOperands(body->otherwise, operands);
   for (const CompositeBodyModel *operand : body->operands)
     collectIndexedOperands(operand, operands);
-  // The body of a `forall` is left out, because its author knows how to make copies.
+  // Skip the body of a `forall`, whose author evidently knows how to make copies.
 }
 
-/// The words that have the same number behind them in all prefixes of the system. The others have 0.
+/// Maps each word in the system's prefixes to the index that follows it, or to 0 if it occurs with several.
 static MapVector<StringRef, int64_t> soleIndices(const SystemActions &actions) {
   MapVector<StringRef, int64_t> indices;
   for (const Participant &who : actions.participants)

@@ -7,8 +7,8 @@
 
 namespace tenon {
 
-/// Reports an error if copies of a component synchronize on an action because they have no prefixes of their own. It is
-/// only a remark if they have no other way to cooperate.
+/// Reports an error if copies of a component synchronize on an action because they have no prefixes of their own. Gives
+/// only a remark if joint actions are their only means to cooperate.
 void reviewJointActions(const SystemActions &actions, Lowering &lowering);
 
 /// Reports an error for `w[2]:Worker`, which makes only one thread, if the model has no other `w`. A system without

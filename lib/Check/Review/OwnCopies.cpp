@@ -23,15 +23,15 @@ struct ChannelCopy {
 
 struct ChannelCopies {
   std::map<std::string, ChannelCopy> byPrefix;
-  bool isWired = false; ///< A relabelling or a process shows that the author knows of the copies.
+  bool isWired = false; ///< True if a relabelling or a process shows that the author knows of the copies.
 };
 
-/// The declarations and operands that have been refused.
+/// The source positions of the channels and providers that have already been reported.
 struct RefusedCopies : DenseSet<const char *> {};
 
 } // namespace
 
-/// The copies of each channel. The two ends of a buffer count as the channel that leads into it.
+/// Returns the copies of each channel. Both ends of a buffer count as its input channel.
 static MapVector<const ChannelModel *, ChannelCopies> copiesOfChannels(const SystemActions &actions,
                                                                        const Model &model) {
   MapVector<const ChannelModel *, ChannelCopies> channels;
@@ -78,7 +78,7 @@ static void refuseOwnChannels(const SystemActions &actions, Lowering &lowering) 
   }
 }
 
-/// The only caller of a provider, if the provider stands under that caller's prefix. Otherwise null.
+/// Returns the only caller of a provider, if the provider is under that caller's prefix. Otherwise null.
 static const Participant *soleCallerOf(const Participant &provider, const SystemActions &actions) {
   const Participant *caller = nullptr;
   for (const Participant::Part &part : provider.parts)
@@ -98,7 +98,7 @@ static void refuseOwnProviders(const SystemActions &actions, Lowering &lowering)
   std::map<std::pair<StringRef, std::string>, const Participant *> firstCallers;
   for (const Participant &who : actions.participants) {
     const ComponentModel *component = who.leaf.component;
-    // Copies that use shared variables are connected by those.
+    // Skip providers with shared variables, since those connect the copies.
     if (!component || component->operations.empty() || !component->shared.empty())
       continue;
     const Participant *caller = soleCallerOf(who, actions);

@@ -16,7 +16,7 @@ static std::string plainSpellingOf(StringRef word) {
   return name;
 }
 
-/// Whether a name can hardly be meant as an event. Others, such as `wait` and `exit`, often are.
+/// Whether a name is almost certainly meant as a call. Others, such as `wait` and `exit`, are often real actions.
 static bool isOnlyCall(StringRef name) {
   return name.starts_with("pthread") ||
          is_contained<StringRef>({"panic", "fatal", "unreachable", "condwait", "notifyone", "notifyall", "signalall",
@@ -24,7 +24,7 @@ static bool isOnlyCall(StringRef name) {
                                  name);
 }
 
-/// How to write what a call of this name does in other languages. It is empty if the name is not known.
+/// Returns advice on how to write what a call of this name does in other languages. Empty if the name is unknown.
 static StringRef adviceForCall(StringRef name) {
   return StringSwitch<StringRef>(name)
       .Cases({"wait", "await", "condwait", "pthreadcondwait"},
@@ -56,7 +56,7 @@ static StringRef adviceForCall(StringRef name) {
 namespace {
 /// The words in the labels of processes, properties, formulas, compositions and goals.
 struct WordsOutsideCode : std::optional<DenseSet<StringRef>> {};
-/// The components and actions that have their remark.
+/// The pairs of a component and an action that have already been reported.
 struct RemarkedActions : DenseSet<std::pair<const char *, StringRef>> {};
 } // namespace
 

@@ -7,9 +7,9 @@
 
 namespace tenon {
 
-/// Remarks on statements such as `wait;` that have the name of a well-known function, and that nothing else takes part
-/// in or names. A name that is hardly ever an action, such as `panic`, is an error. The source is scanned once for each
-/// model.
+/// Remarks on statements such as `wait;` that have the name of a well-known function, if nothing else takes part in the
+/// action or names it. A name that is hardly ever an action, such as `panic`, is an error. The source is scanned once
+/// for each model.
 void reviewPlainActions(const SystemActions &actions, Lowering &lowering);
 
 } // namespace tenon

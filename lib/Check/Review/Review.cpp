@@ -45,12 +45,13 @@ namespace tenon {
 struct Review::Watcher {
   std::string name;
   SMRange place;
-  bool isComposed = false;  ///< It is part of the system, and so does by itself what no process has.
-  bool looksAtData = false; ///< It has a constraint to test before any action.
+  /// True if the property is part of the system, and so does alone the actions that no process has.
+  bool isComposed = false;
+  bool looksAtData = false; ///< True if the property tests a constraint before any action.
   std::vector<LabelId> allowed = {}, forbidden = {};
 };
 
-/// A system that results are about.
+/// A reviewed system, with what is known about it.
 struct Review::Subject {
   Subject(StringRef system, Lowering &lowering) : actions(system, lowering) {}
   SystemActions actions;
@@ -74,7 +75,7 @@ Review::Subject &Review::subjectOf(StringRef system) {
     return *subject;
   subject = std::make_unique<Subject>(system, lowering);
   const SystemActions &actions = subject->actions;
-  // Tenon itself has written the system that isolates a contract, so its connections are no slips of the user.
+  // Skip the systems that Tenon generates to isolate a contract, since their connections are not the user's mistakes.
   if (!lowering.theModel().isolated.contains(system)) {
     subject->lone = warnOfLoneActions(
         actions, lowering, [&](ArrayRef<LabelId> labels) { return neverDoes(actions.system, labels, nullptr); });
@@ -110,7 +111,7 @@ bool Review::refusesQuestions(ArrayRef<Question> questions, bool isWholeFile) {
   bool refuses = isWholeFile && refuseUnusedProperties(questions, lowering);
   if (refuseDroppedConditions(questions, lowering) || refuses)
     return true;
-  // No verdict is given on a system whose components are not connected as they seem to be.
+  // Check the connections of systems with data now, since an error in them prevents all verdicts.
   for (const Question &question : questions)
     if (question.isAboutClosedSystem() && lowering.theModel().hasData(question.system))
       subjectOf(question.system);
@@ -130,7 +131,7 @@ void Review::warnOfPriorityMasking(const Question &question, const Answer *resul
 }
 
 void Review::addUncheckedError(std::vector<Answer> &results, const Question &question, Subject &subject) {
-  // A property by itself reaches ERROR by design.
+  // Skip a system that has only properties, which reach ERROR by design.
   ArrayRef<Participant> parts = subject.actions.participants;
   if (impliesErrorCheck(question, lowering) && (parts.empty() || !all_of(parts, std::mem_fn(&Participant::isProperty))))
     if (std::optional<Answer> error = uncheckedError(results.front(), question.method, lowering, options)) {
@@ -144,10 +145,10 @@ void Review::addUncheckedError(std::vector<Answer> &results, const Question &que
 }
 
 //===----------------------------------------------------------------------===//
-// Properties that look at nothing
+// Properties that observe nothing
 //===----------------------------------------------------------------------===//
 
-/// Whether it would take more than a moment to make transition systems of components that the check has done without.
+/// Whether lowering the system's components to LTSs would take noticeable time.
 static bool hasLargeParts(StringRef system, Lowering &lowering) {
   constexpr uint64_t FewTransitions = 10'000;
   const SystemModel *data = lowering.theModel().findSystem(system);
@@ -155,12 +156,13 @@ static bool hasLargeParts(StringRef system, Lowering &lowering) {
          (staysWhole(system, lowering, Schedule().openingStates) || !lowering.hasSmallParts(*data, FewTransitions));
 }
 
-/// Formulas and progress tests have no alphabet of their own; LivenessReview.cpp looks at their actions.
+/// Returns the property of a question with its alphabet, or nullopt if it cannot be lowered. The alphabet is empty for
+/// formulas and progress tests, which LivenessReview.cpp reviews.
 std::optional<Review::Watcher> Review::watcherOf(const Question &question) {
   const Model &model = lowering.theModel();
   Watcher watcher{question.property, question.goal ? question.goal->property.range : SMRange()};
   if (const ProcessModel *process = model.findProcess(watcher.name); process && !watcher.place.isValid())
-    watcher.place = process->name.range; // The command line has named it.
+    watcher.place = process->name.range; // The property was named on the command line.
   std::vector<LabelId> alphabet;
   DenseSet<LabelId> allowed;
   const SystemModel *system = model.findSystem(question.system);
@@ -185,14 +187,14 @@ std::optional<Review::Watcher> Review::watcherOf(const Question &question) {
   }
   for (LabelId label : alphabet)
     (allowed.contains(label) ? watcher.allowed : watcher.forbidden).push_back(label);
-  if (isTarget(watcher.name)) // What a target allows is only there to be left out of it.
+  if (isTarget(watcher.name)) // A target allows an action only to exclude it from the target.
     watcher.allowed.clear();
   return watcher;
 }
 
 void Review::warnOfAbsentActions(const Watcher &watcher, const SystemActions &actions) {
   std::vector<LabelId> absent = watcher.allowed;
-  // That a forbidden action never comes is what was wanted, unless it comes under a similar name.
+  // An absent forbidden action is what the user wants, unless the system has it under a similar name.
   copy_if(watcher.forbidden, std::back_inserter(absent), [&](LabelId label) {
     LabelPath name = actions.pathOf(label);
     return watcher.isComposed || isTarget(watcher.name) || !actions.named(name).empty() ||
@@ -226,7 +228,7 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *r
   constexpr uint64_t FewStates = 10'000, FewSets = 100;
   const Model &model = lowering.theModel();
   if (any_of(labels, [&](LabelId label) { return model.labels->isTagged(label); }))
-    return false; // No search sees what is hidden.
+    return false; // A search cannot observe hidden actions.
   bool isAsked =
       result && (result->expectation == Expectation::Vacuous || expectsVacuous(model, name, result->property));
   auto forbidding = [&](ArrayRef<LabelId> forbidden) {
@@ -252,7 +254,7 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *r
           .aim = SafetyAim(), .programs = &*system, .maxStates = maxStates, .maxSets = maxSets, .wantsOnlyProof = true};
       return decide(task, *options.engines, lowering.theBudget()).verdict();
     };
-    // Where single states have given the answer, they are also the quickest way to an action.
+    // If an explicit-state search gave the answer, it is also the quickest way to find an action.
     Verdict never = result && result->searched ? look(FewStates, 0) : Verdict::Unknown;
     return (never == Verdict::Unknown ? look(0, isAsked ? 0 : FewSets) : never) == Verdict::Holds;
   }
@@ -267,7 +269,7 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *r
   LtsRef never = network->overRules(forbidding(wanted));
   wanted = never->alphabet().labels();
   for (Component &component : network->components)
-    // Without a verdict, ERROR may be reached in other ways, which would end the search.
+    // Without a verdict, the system may reach ERROR by itself, which would end the search. So remove those steps.
     if (!result && none_of(wanted, [&](LabelId label) { return component.lts->alphabet().contains(label); }))
       component.lts = withoutErrors(*component.lts);
   network->components.push_back({"NEVER", never});
@@ -277,7 +279,7 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *r
   Finding finding = decide(task, *options.engines, lowering.theBudget(), direct);
   task.maxStates = 0;
   if (finding.limit == Budget::Limit::States && winner && winner != direct && winner->input == Engine::Input::Network) {
-    // Nobody has asked for this search, so it is kept in proportion to the one that was asked for.
+    // Nobody has asked for this search, so limit it in proportion to the goal's own search.
     Budget share;
     share.inherit(lowering.theBudget());
     share.limitWork(2 * result->work + options.engines->schedule().firstRound);
@@ -300,7 +302,7 @@ static bool endsWithOneOf(const Answer &result, ArrayRef<LabelId> labels, const 
   if (!result.counterexample || result.counterexample->trace.empty())
     return false;
   LabelPath action = actions.pathOf(result.counterexample->trace.back().name);
-  // Either of the two may name a channel, and the other one of its values.
+  // Either label may name a channel, and the other one of its values.
   return any_of(labels, [&](LabelId label) {
     LabelPath name = actions.pathOf(label);
     return actions.isDone(label) && (startsWith(name, action) || startsWith(action, name));
@@ -313,15 +315,15 @@ void Review::markIfVacuous(Answer &result, const Watcher &watcher, const SystemA
     return;
   std::vector<LabelId> done;
   copy_if(watcher.allowed, std::back_inserter(done), [&](LabelId label) { return actions.isDone(label); });
-  // An action that the system never reaches by itself may wait for a value that others store.
+  // An action that the system never reaches by itself may be enabled by a value that other components store.
   bool isClosed = (result.kind != CheckKind::Refinement && result.kind != CheckKind::Simulation) ||
                   !areChangedByOthers({lowering, actions.system}, {lowering, watcher.name});
   if (done.empty() || (result.verdict == Verdict::Holds && isClosed && neverDoes(actions.system, done, &result)))
     result.setVacuous(actions.describeUnseen(watcher.name, watcher.allowed));
 }
 
-/// The watchedLabels() of a specification, where the name of a channel stands for the messages of a system's
-/// components.
+/// Returns the watchedLabels() of a specification, plus the names of its channels, which stand for the messages of the
+/// system's components.
 static std::optional<Alphabet> comparedLabels(StringRef specification, const SystemActions &actions,
                                               Lowering &lowering) {
   const std::shared_ptr<LabelTable> &table = lowering.theModel().labels;
@@ -339,14 +341,14 @@ static std::optional<Alphabet> comparedLabels(StringRef specification, const Sys
   return Alphabet(table, std::move(labels));
 }
 
-/// The programs of a side, if it has steps whose labels lack their arguments.
+/// Returns the programs of a compared system, if it has steps whose labels lack their arguments.
 static std::optional<ProgramSystem> programsWithArguments(StringRef side, Lowering &lowering) {
   if (!featuresOf(side, "", lowering.theModel()).contains(Feature::StepArguments))
     return std::nullopt;
   return lowerSystem(*lowering.theModel().findSystem(side), lowering);
 }
 
-/// Whether the system does the bare name of a step whose labels have its arguments in the specification.
+/// Whether the system does a step without arguments that has arguments in the specification's labels.
 static bool meetWithoutArguments(StringRef specification, const SystemActions &actions, Lowering &lowering) {
   if (!featuresOf(specification, "", lowering.theModel()).contains(Feature::StepValues))
     return false;
@@ -410,7 +412,8 @@ void Review::markIfNothingCompared(Answer &result, const std::string &specificat
                              (lowering.theModel().hasData(actions.system) ? ", and no variable is compared" : ""));
   if (meetByArguments(specification, *watched, actions, lowering))
     return;
-  // A product may be too large to be composed. So, whatever its size, all its actions count as allowed if one is.
+  // A product may be too large to compose. So if it allows any action, all its actions count as allowed, whatever its
+  // size.
   std::optional<Watcher> watcher;
   if (!isPlainProduct(specification, lowering.theModel()))
     watcher = watcherOf({options, actions.system, Goal::Kind::Refines, specification});
@@ -427,16 +430,17 @@ void Review::reviewNamesOf(Answer &result, const Watcher &watcher, const SystemA
 }
 
 //===----------------------------------------------------------------------===//
-// Deadlocks behind properties
+// Deadlocks that properties hide
 //===----------------------------------------------------------------------===//
 
-/// A property hides a deadlock by steps of its own, or by ending the run in ERROR before it gets there.
+/// Searches the system without its properties for a deadlock. A property can hide one by steps of its own, or by ending
+/// the run in ERROR first.
 std::optional<Answer> Review::hiddenDeadlock(const Subject &subject, bool mayReachError, double seconds) {
   if (lowering.language().ltsa || subject.watchers.empty() || !(subject.hasActiveWatcher || mayReachError))
     return std::nullopt;
   DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
-  // LTSA does without this search, so for processes it is kept in proportion to the `seconds` of the one that was asked
-  // for.
+  // LTSA has no such search, so for a system of processes, limit it in proportion to the `seconds` of the goal's own
+  // search.
   constexpr double LeastSeconds = 2, Factor = 10;
   Budget budget;
   budget.inherit(lowering.theBudget());
@@ -459,7 +463,7 @@ std::optional<Answer> Review::hiddenDeadlock(const Subject &subject, bool mayRea
 // Results
 //===----------------------------------------------------------------------===//
 
-/// The names that the components of a system have in its network. A system with data is not lowered for that.
+/// Returns the names that a system's components have in its network. Does not lower a system with data.
 static std::vector<std::string> componentNamesOf(StringRef system, Lowering &lowering) {
   std::vector<std::string> names;
   const Model &model = lowering.theModel();
@@ -476,7 +480,7 @@ static std::vector<std::string> componentNamesOf(StringRef system, Lowering &low
 void Review::annotate(Answer &result, Subject &subject) {
   if (!result.counterexample)
     return;
-  // The engines for data call components as properties do, which is short already.
+  // The engines for data already use the short names by which properties refer to components.
   if (subject.shortNames.empty() && (result.searched || !lowering.theModel().findSystem(result.system)) &&
       result.engine.empty() && !result.isAboutPrograms) {
     std::vector<std::string> components = componentNamesOf(result.system, lowering);
@@ -521,7 +525,7 @@ void Review::run(std::vector<Answer> &results, const Question &question) {
   } else if (std::optional<Watcher> watcher = question.aim && isWatchable ? watcherOf(question) : std::nullopt) {
     markIfVacuous(results.front(), *watcher, subject.actions);
     reviewNamesOf(results.front(), *watcher, subject.actions);
-    // An observer that a goal names gets this warning when it is bound to the system.
+    // An observer has already got this warning, when it was bound to the system.
     if (!expectsVacuous(lowering.theModel(), question.system, watcher->name) &&
         !lowering.theModel().findObserver(watcher->name))
       warnOfAbsentActions(*watcher, subject.actions);
@@ -553,12 +557,12 @@ void Review::run(std::vector<Answer> &results, const Question &question) {
       } else {
         first.reason = "but only because of " + names;
         hidden->expectation = first.expectation;
-        if (first.expectation == Expectation::Violated) // The deadlock that was expected is there.
+        if (first.expectation == Expectation::Violated) // The second result meets the expectation.
           first.expectation = Expectation::None;
-        results.push_back(std::move(*hidden)); // It comes last, so that the others keep their places in the JSON.
+        results.push_back(std::move(*hidden)); // Append it, so that the others keep their positions in the JSON.
       }
     }
-  // The searches for other faults would only run into the same limit again.
+  // After a lowering limit, skip the searches for other faults, which would reach the same limit.
   subject.isSearched |= any_of(results, std::mem_fn(&Answer::hitLoweringLimit));
   warnOfPriorityMasking(question, &results.front());
   reviewTrivialGoals(question, results, lowering);

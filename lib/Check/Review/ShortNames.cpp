@@ -10,7 +10,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The name with every choice of its qualifiers.
+/// Returns all spellings of a name that omit some kinds of qualifiers: prefixes, sharing, composites or arguments.
 static std::set<std::string> spellingsOf(StringRef name) {
   constexpr unsigned Prefix = 1, Sharing = 2, Composite = 4, Arguments = 8;
   std::vector<std::pair<unsigned, StringRef>> pieces;

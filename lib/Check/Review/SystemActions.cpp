@@ -8,9 +8,10 @@ using namespace llvm;
 
 namespace tenon {
 
-/// What is left of a label without some neighboring parts. The last name stays, because it says what is done.
+/// Returns the labels that result from removing consecutive parts. The last name stays, because it says what the action
+/// does.
 static std::vector<PathBuffer> shorteningsOf(LabelPath label) {
-  constexpr size_t MaxParts = 12; // The work is cubic in them.
+  constexpr size_t MaxParts = 12; // The work is cubic in the number of parts.
   size_t verb = std::max<size_t>(upToLastWord(label).size(), 1) - 1, count = std::min(label.size(), MaxParts);
   std::vector<PathBuffer> shorter;
   for (size_t first = 0; first < count; ++first)
@@ -131,7 +132,7 @@ std::vector<LabelId> SystemActions::shifted(LabelPath name) const {
 std::string SystemActions::describeLikely(ArrayRef<LabelId> absent) const {
   constexpr size_t MaxNamed = 3;
   std::vector<LabelId> hidden;
-  MapVector<StringRef, std::vector<LabelId>> likely; // By the last name in the absent label.
+  MapVector<StringRef, std::vector<LabelId>> likely; // Keyed by the last name in the absent label.
   for (LabelId label : absent) {
     append_range(hidden, named(pathOf(label)));
     std::vector<LabelId> &found = likely[lastWordOf(pathOf(label))];

@@ -36,10 +36,11 @@ public:
   /// Returns the processes and components that have a label, or the channel that it is a value of. Properties do not
   /// count.
   llvm::ArrayRef<Use> usesOf(LabelId label) const;
+  /// Whether some process or component has a transition with this label.
   bool isDone(LabelId label) const;
 
-  // The next functions find labels of processes that resemble a name. They find none if the system has over 50,000
-  // labels.
+  // The next functions find the system's labels that resemble a name. They find none if the system has over 50,000
+  // labels, and isCompared() is then false.
   bool isCompared() const { return !byName.empty(); }
   llvm::ArrayRef<LabelId> named(LabelPath name) const;
   std::vector<std::pair<LabelSpelling::Likeness, LabelId>> similarlySpelled(LabelPath name) const;

@@ -25,7 +25,8 @@ bool isShortFormula(const TemporalFormula &formula) {
 
 namespace {
 
-/// Makes the actions and fluents of a formula independent of each other, with a label for each combination of them.
+/// Rewrites a formula so that its actions and fluents are independent propositions, with one label for each combination
+/// of them.
 class FreeAtoms {
 public:
   explicit FreeAtoms(FluentTest isFixed) : isFixed(isFixed) {}

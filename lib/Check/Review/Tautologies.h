@@ -17,7 +17,7 @@ bool isShortFormula(const TemporalFormula &formula);
 /// Whether a formula holds for all sequences of its actions and fluents, given the values of the fixed fluents.
 bool isTautology(const TemporalFormula &formula, FluentTest isFixed, const Budget &budget);
 
-/// Whether the fluents of the first state give a formula this value, whatever follows.
+/// Whether the values of fluents in the first state give a formula this value, whatever follows.
 bool isSettledAtOnce(const TemporalFormula &formula, bool value, FluentTest isAtFirst);
 
 } // namespace tenon

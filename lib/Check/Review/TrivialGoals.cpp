@@ -18,20 +18,21 @@ namespace tenon {
 
 namespace {
 
-/// Goals that follow each other are often about one system, so its variables are kept.
+/// Caches the last system's variables, since consecutive goals are often about the same system.
 struct LastVariables {
   const SystemModel *of = nullptr;
   std::optional<ProgramSystem> system;
 };
 
-/// The formulas that others are built from.
+/// The names of the formulas that other formulas use.
 struct Subformulas : std::optional<DenseSet<StringRef>> {};
 
 class TrivialGoals {
 public:
   TrivialGoals(const Question &question, Lowering &lowering) : question(question), lowering(lowering) {}
 
-  /// Returns whether the property is a formula that seems to lack a `[]`, and that no comment allows.
+  /// Remarks on a property if it is trivial. Returns true if it is a formula that seems to lack a `[]`, and no comment
+  /// allows that.
   bool review(StringRef property, bool mayHold) {
     if (const AssertionModel *assertion = model.findAssertion(property))
       return assertion->formula && assertion->deferredErrors.empty() && (question.aim || !isSubformula(property)) &&
@@ -73,7 +74,8 @@ private:
     auto &last = lowering.memo<LastVariables>();
     if (std::exchange(last.of, data) != data) {
       std::optional<ProgramSystem> system = lowerSystem(*data, lowering, {.keepsChoices = true, .isHasty = true});
-      // A range that Lower has found for an `int` follows from what the system does, and not from its types.
+      // Drop the ranges that lowering has inferred for `int` variables, since they follow from the system's behavior
+      // and not from its types.
       for (ProgramVariable &variable : system ? MutableArrayRef(system->variables) : MutableArrayRef<ProgramVariable>())
         if (variable.item == DataType())
           variable.low = variable.high = std::nullopt;
@@ -114,7 +116,7 @@ private:
           .note("a property sees only the actions that it names; to forbid another, add it with `+ {...}`");
   }
 
-  /// Whether a conjunct of the formula asks for a response to an action, and has no `[]` around it.
+  /// Whether a conjunct of the formula has the form `a -> <>b`, without a `[]` around it.
   static bool hasResponseAtStart(const TemporalFormula &formula) {
     using Op = TemporalFormula::Op;
     if (formula.op == Op::And)
@@ -122,7 +124,7 @@ private:
     return formula.op == Op::Implies && formula.lhs->op == Op::Action && formula.rhs->op == Op::Eventually;
   }
 
-  /// Returns whether the formula seems to lack a `[]`.
+  /// Remarks on an assertion if it is trivial. Returns true if it seems to lack a `[]`.
   bool reviewAssertion(const AssertionModel &assertion, bool mayHold) {
     using Op = TemporalFormula::Op;
     const TemporalFormula &formula = *assertion.formula;
@@ -150,7 +152,7 @@ private:
     if (isWorthTrying && isSettledAtOnce(formula, true, isAtFirst)) {
       remark(place, "the first state makes " + name + " true, whatever " + question.system + " does afterwards")
           .note("to ask it of every state, put `[]` in front of the formula");
-      return formula.op != Op::Eventually; // To ask whether something happens at all is a whole question.
+      return formula.op != Op::Eventually; // `<>p` is a sensible question even without `[]`.
     }
     if (mayHold && hasResponseAtStart(formula)) {
       remark(place, name + " looks for the action in front of `->` only at the start of a run")

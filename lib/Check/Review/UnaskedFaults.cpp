@@ -21,7 +21,7 @@ static SafetySearch searchUnasked(const Network &network, bool wantDeadlock, con
   constexpr uint64_t Share = 8;
   SafetyOptions safety;
   safety.wantDeadlock = wantDeadlock;
-  // An engine may have counted far more states than a search could visit with the same work.
+  // A symbolic engine may have counted far more states than an explicit search could visit with the same work.
   constexpr Work LeastWorkOfState = 50;
   uint64_t asked = checked ? std::min(checked->statistics.states, checked->work / LeastWorkOfState) : 0;
   safety.maxStates = std::max(UnaskedStates, asked / Share);
@@ -42,10 +42,10 @@ std::string traceNote(const Run &run) {
 }
 
 //===----------------------------------------------------------------------===//
-// Behind priorities
+// Faults that priorities mask
 //===----------------------------------------------------------------------===//
 
-/// The composites that one is made of, in the order of their names.
+/// Returns the composites that `whole` uses directly, sorted by name.
 static std::vector<const CompositeModel *> compositesIn(const CompositeModel &whole, const Model &model) {
   StringSet<> used;
   collectUses(*whole.body, used);
@@ -63,7 +63,8 @@ static bool isOnlyUnderPriority(const CompositeModel &part, const Model &model) 
          all_of(model.usersOf(part), [&](const CompositeModel *user) { return user->prioritySet || user == &part; });
 }
 
-/// The part may rely on its arguments and neighbors, so all that stands under the priority is searched.
+/// Warns if `whole` has a fault without its priority, but not with it. All of `whole` is searched, since `part` may
+/// rely on its arguments and neighbors.
 static void warnIfMasked(const CompositeModel &whole, StringRef part, const Answer *checked, Lowering &lowering) {
   std::optional<Network> network = lowering.compositeNetwork(whole, {});
   if (!network || network->components.empty())
@@ -95,7 +96,8 @@ void warnOfMaskedFaults(StringRef system, const Answer *checked, Lowering &lower
   for (size_t next = 0; next < within.size(); ++next) {
     const CompositeModel &whole = *within[next];
     std::vector<const CompositeModel *> parts = compositesIn(whole, model);
-    // In LTSA's reading, errors must stay hidden in a part that is not used with its default parameters.
+    // In LTSA's mode, do not descend. Lowering a part with its default parameters could report errors that LTSA never
+    // sees.
     if (!lowering.language().ltsa)
       within.insert(parts.begin(), parts.end());
     erase_if(parts,
@@ -106,7 +108,7 @@ void warnOfMaskedFaults(StringRef system, const Answer *checked, Lowering &lower
 }
 
 //===----------------------------------------------------------------------===//
-// Beside goals
+// ERROR that no goal asks about
 //===----------------------------------------------------------------------===//
 
 static bool hasNoErrorState(StringRef system, Lowering &lowering) {
@@ -116,17 +118,18 @@ static bool hasNoErrorState(StringRef system, Lowering &lowering) {
 
 std::optional<Answer> uncheckedError(const Answer &checked, const Method &method, Lowering &lowering,
                                      const CheckOptions &options) {
-  // The searches for other goals leave out the steps that fail.
+  // Only these two kinds of search can rule out ERROR, since the others omit the steps that fail.
   bool isRuledOut = is_contained({CheckKind::Deadlock, CheckKind::Ltl}, checked.kind) &&
                     checked.verdict == Verdict::Holds && checked.reachesError == false;
   if (checked.hitLoweringLimit || isRuledOut || hasNoErrorState(checked.system, lowering))
     return std::nullopt;
   CheckOptions unreviewed = options;
   unreviewed.review = false;
-  // The method that the user has named may be the only one that can handle the system, or be unable to prove anything.
+  // Reuse the named method only if it has proved the goal. It may be the only one that handles the system, but it may
+  // also be unable to prove anything.
   bool hasProved = checked.verdict == Verdict::Holds && checked.answeredBy == method.engine;
   unreviewed.method = {.engine = hasProved ? method.engine : nullptr};
-  // If the goal has failed already, the run to ERROR is only a further hint, and the search is kept in proportion.
+  // If the goal has already failed, a run to ERROR is only a further hint, so limit the search in proportion.
   constexpr Work LeastWork = 1000 * WorkPerMillisecond;
   Budget share;
   share.inherit(lowering.theBudget());

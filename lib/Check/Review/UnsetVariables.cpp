@@ -31,7 +31,8 @@ void remarkOnUnsetVariables(const Answer &invariant, Lowering &lowering, const C
              [&](VariableId id) { return is_contained(invariant.changedVariables, system->variables[id].name); }))
     return;
 
-  // The invariant holds, so the system has no way to ERROR but those that it gets here.
+  // Redirect each step that sets one of the variables to ERROR. The invariant holds, so the system reaches ERROR in no
+  // other way.
   SetVector<const char *> statements;
   SmallVector<SMRange> setters;
   for (Program &component : system->components)
@@ -39,7 +40,7 @@ void remarkOnUnsetVariables(const Answer &invariant, Lowering &lowering, const C
       if (ProgramAction &action = transition.action;
           any_of(action.stores, [&](const auto &store) { return watched.contains(store.variable); })) {
         transition.to = ErrorLocation;
-        // What the step would store, and whether it fails by itself, would only take time to compile.
+        // Drop the step's stores and its failure condition, which would only take time to compile.
         if (!action.communicates() && action.halves.empty() && !system->bound) {
           action.stores.clear();
           action.defined = nullptr;

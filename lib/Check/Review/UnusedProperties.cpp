@@ -19,7 +19,8 @@ static bool isCheckedByDefault(const ast::Definition &definition) {
   return isa<ast::CompositeDefinition, ast::InvariantDefinition, ast::ProgressDefinition>(definition);
 }
 
-/// The names of all that takes part in some check. `byDefault` has the properties of the default checks.
+/// Returns the names of all definitions that take part in some check. `byDefault` has the properties of the default
+/// checks.
 static SetVector<StringRef> checkedDefinitions(const Model &model, ArrayRef<StringRef> byDefault = {}) {
   SetVector<StringRef> checked;
   StringMap<SmallVector<const ast::Definition *, 1>> byName;
@@ -50,7 +51,8 @@ static SetVector<StringRef> checkedDefinitions(const Model &model, ArrayRef<Stri
   return checked;
 }
 
-/// A file with `check S;` is a program, in which each component is meant to run.
+/// Remarks on components that nothing starts, in a file with `check S;`. Such a file is a program, in which each
+/// component is meant to run.
 static void remarkOnUnstartedComponents(const Model &model, DiagnosticEngine &diagnostics) {
   if (none_of(model.goals, std::mem_fn(&Goal::isPart)))
     return;
@@ -71,7 +73,7 @@ static void remarkOnUnstartedComponents(const Model &model, DiagnosticEngine &di
 
 bool refuseUnusedProperties(ArrayRef<Question> questions, Lowering &lowering) {
   const Model &model = lowering.theModel();
-  if (!model.specs.empty()) // A file for synthesis is a collection, of which each controller takes what it needs.
+  if (!model.specs.empty()) // A synthesis file is a collection, from which each controller takes what it needs.
     return false;
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
   const SourceMgr &sources = diagnostics.sourceManager();
@@ -82,9 +84,10 @@ bool refuseUnusedProperties(ArrayRef<Question> questions, Lowering &lowering) {
       append_range(byDefault, defaultPropertiesOf(question.system, lowering));
   SetVector<StringRef> checked = checkedDefinitions(model, byDefault);
   std::vector<const ast::Definition *> unused;
-  DenseSet<StringRef> parts; // The remark on the whole speaks for these.
+  DenseSet<StringRef> parts; // Used by another unused definition, whose report covers them.
   for (const ast::Definition *definition : model.source.definitions)
-    // An included file may serve other models, too. But an invariant is about the variables of this one.
+    // Skip included files, which may serve other models too. Their invariants still count, since those are about this
+    // model's variables.
     if (!requirementKind(*definition).empty() && !checked.contains(definition->name.name) &&
         (isa<ast::InvariantDefinition>(definition) ||
          sources.FindBufferContainingLoc(definition->range.Start) == sources.getMainFileID())) {
@@ -96,7 +99,8 @@ bool refuseUnusedProperties(ArrayRef<Question> questions, Lowering &lowering) {
   if (unused.empty())
     return false;
 
-  // A file that spells out all its goals has chosen what to check, but `check S;` and the default checks ask for all.
+  // A file that lists all its goals has chosen what to check, so it gets only remarks. `check S;` and the default
+  // checks promise to check everything.
   const auto *all = find_if(questions, [&](const Question &question) {
     return question.goal ? question.goal->isPart : !keepsLtsaDefaults(question, model);
   });

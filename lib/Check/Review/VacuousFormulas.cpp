@@ -11,7 +11,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Whether some action or fluent stands in a formula under an even number of negations.
+/// Whether some action or fluent occurs in a formula under an even number of negations.
 static bool asksForSomething(const TemporalFormula &formula, bool isNegated) {
   using Op = TemporalFormula::Op;
   if (formula.op == Op::Action || formula.op == Op::Fluent)
@@ -32,7 +32,7 @@ std::vector<LabelId> HeldFormula::absentCauses(const SystemActions &actions) con
   std::vector<LabelId> absent;
   collectLabels(question.model, question.formula, absent);
   erase_if(absent, [&](LabelId label) { return occurring.contains(label); });
-  // To ask whether a channel ever carries some value is to look at the channel.
+  // A formula about a value that a channel never carries still observes that channel, so ignore such labels.
   size_t unseen = absent.size();
   erase_if(absent, [&](LabelId label) { return !actions.usesOf(label).empty(); });
   if (absent.empty())
@@ -58,7 +58,8 @@ std::vector<LabelId> HeldFormula::absentCauses(const SystemActions &actions) con
     addMeant(fluent.starting);
     addMeant(fluent.ending);
   }
-  // That a forbidden action never comes is what was wanted. A fluent, however, is there to follow the system.
+  // An absent forbidden action is what the user wants. A fluent, however, is meant to track the system, so its labels
+  // must match.
   if (forbids && replaced.empty())
     return {};
   TemporalFormulaRef formula = withLabels(&question.formula, addMeant);
@@ -75,7 +76,7 @@ bool HeldFormula::isBounded() const {
 bool HeldFormula::hasNoRun() const {
   if ((question.choice != Choice::Arbitrary && !isBounded()) || question.byPrefix)
     return false;
-  // Each run that counts violates this.
+  // Build a formula that every relevant run violates.
   TemporalFormula never;
   never.op = TemporalFormula::Op::False;
   if (isBounded()) {

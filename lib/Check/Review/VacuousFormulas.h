@@ -9,7 +9,8 @@
 
 namespace tenon {
 
-/// Whether each action that a formula looks at violates it (`[]!crash`), or has to cease (`<>[]!jam`).
+/// Whether a formula only forbids actions: each one that it names violates it (`[]!crash`), or has to cease
+/// (`<>[]!jam`).
 bool onlyForbids(const FormulaQuestion &question, const Budget &budget);
 
 /// A formula that holds for a system, with the callbacks to find out whether it does so vacuously.
@@ -30,7 +31,8 @@ struct HeldFormula {
   std::vector<LabelId> absentCauses(const SystemActions &actions) const;
   /// Whether some runs exceed a `bound`.
   bool isBounded() const;
-  /// Whether only infinite runs count, or only those within a bound, and the system has none.
+  /// Whether the formula is checked only on infinite runs, or only on runs within a bound, and the system has no such
+  /// run.
   bool hasNoRun() const;
 };
 

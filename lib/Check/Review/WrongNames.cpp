@@ -11,7 +11,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The actions of the system that an absent one may stand for.
+/// Returns the system's actions that an absent one may have been meant to name.
 static std::vector<LabelId> lookalikesOf(LabelId absent, const SystemActions &actions) {
   LabelPath name = actions.pathOf(absent);
   std::vector<LabelId> found = actions.reprefixed(name);
@@ -24,7 +24,7 @@ static std::vector<LabelId> lookalikesOf(LabelId absent, const SystemActions &ac
   return found;
 }
 
-/// What spawned threads call an action of a component that is not spawned.
+/// Returns the labels under which spawned threads do an action of a component that is not spawned.
 static std::vector<LabelId> threadVersionsOf(LabelId present, const SystemActions &actions) {
   const Participant::Part &own = *actions.usesOf(present).front().part;
   LabelPath name = actions.pathOf(own.label);
@@ -48,12 +48,13 @@ static bool isAllowedFor(SMRange goal, StringRef requirement, Lowering &lowering
 
 namespace {
 struct WrongNames {
-  std::string text; ///< What the goal watches and what it overlooks, as a sentence without its subject.
-  bool isAbsent;    ///< The system lacks what is watched. Otherwise spawned threads do it too.
+  std::string text; ///< What the goal observes and what it overlooks, as a sentence without its subject.
+  bool isAbsent; ///< True if the system lacks the observed actions. False if spawned threads do them too.
 };
 } // namespace
 
-/// More occurrences of the `decisive` actions could change the verdict. `alphabet` gives all that the goal names.
+/// Finds the actions that a goal overlooks. The `decisive` actions are those whose further occurrences could change the
+/// verdict. `alphabet` returns all that the goal names.
 static std::optional<WrongNames> findWrongNames(ArrayRef<LabelId> decisive,
                                                 function_ref<std::vector<LabelId>()> alphabet,
                                                 const SystemActions &actions, const LabelTable &table) {
@@ -71,7 +72,7 @@ static std::optional<WrongNames> findWrongNames(ArrayRef<LabelId> decisive,
   for (LabelId label : decisive) {
     bool isAbsent = actions.usesOf(label).empty();
     std::vector<LabelId> others = isAbsent ? lookalikesOf(label, actions) : threadVersionsOf(label, actions);
-    // Whoever names the action of one thread has chosen to leave out those of the others.
+    // A goal that names the action of one thread omits those of the others on purpose.
     if (!isAbsent && any_of(others, isWatched))
       continue;
     erase_if(others, [&](LabelId other) { return !actions.isDone(other) || isWatched(other); });
@@ -96,7 +97,7 @@ static std::optional<WrongNames> findWrongNames(ArrayRef<LabelId> decisive,
 static void reviewDecisiveNames(Answer &result, StringRef requirement, ArrayRef<LabelId> decisive,
                                 function_ref<std::vector<LabelId>()> alphabet, const SystemActions &actions,
                                 Lowering &lowering) {
-  // A counterexample stays one, and so does a run to a target.
+  // A verdict with a run, whether a counterexample or a witness, stands whatever the goal overlooks.
   Verdict withoutRun = result.kind == CheckKind::Reachability ? Verdict::Violated : Verdict::Holds;
   if (result.verdict != withoutRun || result.vacuous || (withoutRun == Verdict::Violated && !result.meetsExpectation()))
     return;
@@ -144,7 +145,7 @@ void reviewNamesInFormula(Answer &result, const Question &question, const System
   for (const ProgressTest *test : model.findProgressTests(result.property))
     append_range(decisive, test->condition);
   StringRef family = StringRef(result.property).split('.').first;
-  // The default checks ask each formula of each system, also of those that it was not written for.
+  // The default checks apply every formula to every system, even to those that it was not written for.
   if (decisive.empty() || (!question.aim && !requirementAppliesTo(family, result.system, lowering)))
     return;
   reviewDecisiveNames(

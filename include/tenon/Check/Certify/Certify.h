@@ -17,7 +17,7 @@
 
 namespace tenon {
 
-/// The number of configurations up to which verdicts on progress and formulas are checked again.
+/// The maximum number of configurations (network states) for which verdicts on progress and formulas are certified.
 constexpr size_t MaxCertifiedConfigurations = 20000;
 
 /// Checks that no reachable state of the network has the outcome (Deadlock or Error). Returns nullopt if the budget
@@ -36,11 +36,14 @@ struct ProgressClaim {
   const ThreadRoles *threads = nullptr;
 };
 
-/// Checks a claim. It is right if the following holds. The trace of each set leads into a closed, strongly connected
-/// set of configurations from which ERROR is not possible, of the size and with the actions that are claimed, which
-/// violate the requirement; its cycle is a cycle in that set; and no two are the same. The network has as many terminal
-/// sets as claimed; if there are none, ERROR cannot be reached. Returns nullopt if the network is too large or the
-/// budget ended. The count of a network that is too large is not checked if there is one at all.
+/// Checks a claim about progress. The claim is right if:
+/// - each set's trace leads into a closed, strongly connected set of configurations that cannot reach ERROR;
+/// - that set has the claimed size and actions, violates the requirement, and contains the claimed cycle;
+/// - no two sets are the same;
+/// - the network has as many violating terminal sets as claimed, and if there are none, cannot reach ERROR.
+///
+/// Returns nullopt if the network is too large or the budget ends. If the claim has at least one set, a network that is
+/// too large only leaves the count unchecked.
 std::optional<bool> certifyProgress(const Network &network, const ProgressClaim &claim, const Budget &budget);
 
 /// A temporal formula, with the semantics under which it is checked.
@@ -53,20 +56,26 @@ struct FormulaQuestion {
   const ThreadRoles *threads = nullptr; ///< Required for Choice::Weak, bounds and spurious wakeups.
 };
 
-/// Checks whether the formula holds. With fair choice it must hold with probability 1, where runs that end go on
-/// silently. With weak fairness it must hold for each run that is fair to all threads, where runs that end go on
-/// silently, too. Otherwise it must hold for every infinite run or, with `byPrefix`, every finite run must have a
-/// continuation that satisfies it. A run into ERROR must satisfy the formula whatever comes after, and one that passes
-/// a bound must not have violated it by then. Under fair choice, spurious wakeups are tried in two ways only: they go
-/// on for ever, or they all cease. Returns nullopt if the network is too large or the budget ended.
+/// Checks whether the formula holds:
+/// - With fair choice, it must hold with probability 1. Spurious wakeups either all go on forever or all cease.
+/// - With weak fairness, it must hold for each run that is fair to all threads.
+/// - Otherwise it must hold for every infinite run.
+/// - With `byPrefix`, every finite run must have a continuation that satisfies it.
+///
+/// Under both kinds of fairness, a run that ends continues with silent steps. A run into ERROR must satisfy the formula
+/// whatever follows, and a run that exceeds a bound must not have violated it by then. Returns nullopt if the network
+/// is too large or the budget ends.
 std::optional<bool> certifyFormula(const Network &network, const FormulaQuestion &question, const Budget &budget);
 
-/// Checks whether a run belongs to the network and shows that the formula does not hold. Without a cycle: no
-/// continuation whatsoever, with labels that the network has after hiding, satisfies the formula. With a cycle: it
-/// leads back to the configuration where it begins, or nothing is possible there (not with arbitrary choice); with weak
-/// fairness no thread waits throughout it; the run does not satisfy the formula; and with fair choice the formula is
-/// satisfied with probability 0 after the prefix, with all spurious wakeups or with none. Returns nullopt if too many
-/// configurations can follow, if only some spurious wakeups may go on, or if the budget ended.
+/// Checks that a run belongs to the network and violates the formula. For a run without a cycle, no continuation over
+/// the network's visible labels may satisfy the formula. For a run with a cycle:
+/// - the cycle returns to its first configuration, or no step is possible there (not with arbitrary choice);
+/// - the run does not satisfy the formula;
+/// - with weak fairness, no thread waits throughout the cycle;
+/// - with fair choice, the formula has probability 0 after the prefix, with all spurious wakeups or with none.
+///
+/// Returns nullopt if too many configurations can follow, if only some spurious wakeups may go on, or if the budget
+/// ends.
 std::optional<bool> certifyViolation(const Network &network, const FormulaQuestion &question, const Lasso &run,
                                      const Budget &budget);
 

@@ -17,8 +17,9 @@ namespace tenon {
 /// is one state.
 struct StateDiagram {
   struct Level {
-    std::vector<uint32_t> components;         ///< Each component belongs to one level.
-    std::vector<std::vector<StateId>> values; ///< Each value gives a state to each of these components.
+    std::vector<uint32_t> components; ///< The components of this level. Each component belongs to exactly one level.
+    /// The values of this level. Each assigns a state to each of its components.
+    std::vector<std::vector<StateId>> values;
     /// The edges of each node: a value, and a node of the next level, which is 0 after the last one.
     std::vector<std::vector<std::pair<uint32_t, uint32_t>>> nodes;
   };

@@ -64,10 +64,10 @@ struct AutomatonReport {
   std::string source;                ///< The automaton as a complete FSP definition.
 };
 
-/// An assumption that a proof rests on.
+/// An assumption that an assume-guarantee proof relies on.
 struct AssumptionReport {
   AutomatonReport automaton;
-  std::string about; ///< The side of the system that satisfies it, or its sides, joined by ` || `.
+  std::string about; ///< The part of the system that satisfies the assumption. Several parts are joined by ` || `.
   LtsRef lts;
 };
 
@@ -85,13 +85,15 @@ struct InterfaceReport {
 
   Outcome outcome = Outcome::NotBegun;
   std::optional<AutomatonReport> automaton; ///< Unset if no environment is safe.
+  /// True if the interface is known to be safe.
   bool safe = false;
+  /// Whether the interface allows every safe environment.
   Permissive permissive = Permissive::NotBegun;
   std::vector<std::string> alphabet;                 ///< The actions that an environment sees, in label order.
   std::vector<std::string> internal;                 ///< The other actions of the component and the property.
   std::optional<std::vector<std::string>> allowed;   ///< A shortest word that a given interface wrongly allows.
   std::optional<std::vector<std::string>> forbidden; ///< A shortest word that a given interface wrongly forbids.
-  /// A predicate of the may and must abstractions, with its place.
+  /// A predicate of the may and must abstractions, with the program location that it belongs to.
   struct Predicate {
     std::string place, condition;
   };
@@ -185,7 +187,7 @@ struct CutReport {
   std::string places; ///< Where executions exceed the bound, such as `loop at sum.c:4`.
 };
 
-/// A proof by contracts, or how far it has got (Contracts/ContractEngine.h).
+/// A proof by contracts, which may be incomplete (Contracts/ContractEngine.h).
 struct ContractReport {
   /// The premise that some identical copies of a definition satisfy a contract. The last premise has no copies, and
   /// states that the guarantees imply the goal.
@@ -217,8 +219,8 @@ struct ContractReport {
   std::vector<Reliance> reliances;
   std::optional<Gap> gap;
   std::optional<Run> run;            ///< A run that violates the last of the premises.
-  std::optional<bool> isReal;        ///< Whether the whole system can do that run, if this has been decided.
-  std::vector<std::string> refusing; ///< The copies that cannot follow that run.
+  std::optional<bool> isReal; ///< Whether the whole system can perform `run`. Unset if that is undecided.
+  std::vector<std::string> refusing; ///< The components that cannot take part in `run`.
   std::string whyVacuous;            ///< Set if a contract, checked by itself, holds vacuously.
 };
 
@@ -234,7 +236,7 @@ struct SizeReport {
   std::shared_ptr<const void> store = {}; ///< Owns the data that a counterexample at another size refers to.
 };
 
-/// The progress of an engine that stopped without a verdict.
+/// How far an engine got before it stopped without a verdict.
 struct Attempt {
   std::string engine;
   std::string progress; ///< In words, such as "120000 states to depth 9".
@@ -265,8 +267,9 @@ struct Answer {
   std::string property;               ///< Empty if `kind` already identifies the check.
   std::string method;                 ///< The name of the method in reports. Empty for the direct search.
   std::string engine;                 ///< The engine that answered, if several could. It may change from run to run.
-  const Engine *answeredBy = nullptr; ///< The engine of the table that answered, or null.
-  std::string networkEngine; ///< The name of that engine if it reads networks. Copied, since answers outlive the table.
+  const Engine *answeredBy = nullptr; ///< The engine that answered, which the EngineTable owns. May be null.
+  /// The name of `answeredBy` if it reads networks. A copy, since answers outlive the table.
+  std::string networkEngine;
   bool isAboutPrograms = false;   ///< The system was given to the engines as programs.
   bool hitLoweringLimit = false;  ///< True if the verdict is Unknown because lowering reached a limit.
   bool isDefaultProperty = false; ///< True if the default checks chose `property`, which is not part of `system`.
@@ -283,16 +286,16 @@ struct Answer {
       evidence;
   /// The assumptions of an assume-guarantee proof. The one about the most sides comes first.
   std::vector<AssumptionReport> assumptions;
-  std::vector<std::string> components;        ///< The components that a proof rests on, if it did not need all.
+  std::vector<std::string> components; ///< The components that the proof used, if it did not need all of them.
   std::vector<Attempt> attempts;              ///< How far each engine got, if the verdict is Unknown.
-  std::optional<uint64_t> iterations;         ///< The conjectures of an assume-guarantee rule.
+  std::optional<uint64_t> iterations; ///< The number of assumptions that an assume-guarantee rule has conjectured.
   std::optional<uint64_t> membershipQueries;  ///< Set by learning methods.
   std::optional<uint64_t> equivalenceQueries; ///< Set by learning methods.
   std::optional<uint64_t> satVariables;       ///< Set by rules that use SAT.
   std::optional<uint64_t> satClauses;         ///< Set by rules that use SAT.
-  std::vector<std::string> notes;             ///< What the method made use of, or why it did not apply.
+  std::vector<std::string> notes; ///< User-visible: which techniques the method used, or why it did not apply.
   SearchStatistics statistics;
-  bool searched = false;             ///< Whether `statistics` is meaningful.
+  bool searched = false; ///< True if `statistics` is meaningful.
   bool hasCountsOfOtherGoal = false; ///< True if `statistics` come from another goal's search, so reports hide them.
   /// Whether the system's `bound` cuts off a step. Unset if the search cannot tell.
   std::optional<bool> meetsBound = {};
@@ -303,7 +306,7 @@ struct Answer {
   bool isAfterTranslation = false;
   double seconds = 0;
   Work work = 0;                    ///< The work that the engines spent on this answer.
-  bool vacuous = false;             ///< The property looked at nothing, so the verdict says nothing of the system.
+  bool vacuous = false; ///< True if the property observed nothing, so that the verdict says nothing about the system.
   std::vector<std::string> without; ///< For a deadlock check, the properties removed from the system.
 
   /// For a deadlock check, whether some run ends in ERROR. Unset if the search did not find out.

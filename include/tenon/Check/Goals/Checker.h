@@ -36,11 +36,11 @@ public:
     llvm::function_ref<void(const Question &, const Answer &)> onQuestion;
     /// Selects the questions to answer. If empty, all are answered.
     llvm::function_ref<bool(const Question &)> wants = {};
-    /// Called when a violation is found, before it is explained, since explaining can outlast the time limit. It gets
-    /// the question's results so far, of which the last may lack its run. Each call supersedes the previous one, and
-    /// onAnswers supersedes all. If this is set, a result may lack its run when the budget ends.
+    /// Called when a violation is found, before its counterexample is built, since that can outlast the time limit. The
+    /// argument is the question's results so far, of which the last may lack its run. Each call supersedes the previous
+    /// one, and onAnswers supersedes all. If this callback is set, a result may lack its run when the budget ends.
     llvm::function_ref<void(const Question &, llvm::ArrayRef<Answer>)> onViolation = {};
-    /// With Run::Detail::Ends, the results must not outlive the source text if their omitted steps are to be read.
+    /// How much of each run is stored. With Run::Detail::Ends, reading the omitted steps needs the source text.
     Run::Detail detail = Run::Detail::Whole;
   };
 
@@ -96,7 +96,7 @@ private:
   Finding decide(const Task &task, const Engine *method) const;
   /// Decides the task with the method that its question names.
   Finding decide(const Task &task) const { return decide(task, task.question->method.engine); }
-  /// Describes and certifies what was found about deadlock, or else about ERROR.
+  /// Builds and certifies the answer about deadlock (if `isDeadlock`) or about ERROR from a finding.
   Answer safetyResult(const Task &task, const Finding &finding, bool isDeadlock) const;
   /// Records in `result` the deciding engine and its cost, or else how far each engine got.
   void credit(Answer &result, const Finding &finding) const;
@@ -171,14 +171,16 @@ private:
   /// Decides a task with a search that is shared among goals. Only tasks with the same `variant` of a system have the
   /// same states.
   Finding decideJointly(const Task &task, llvm::StringRef variant = "");
+  /// What earlier searches have proved about one system.
   struct SystemProofs;
+  /// The later goals that can share the current search.
   struct LaterGoals;
   /// Searches with the monitors of later goals added, unless the system is small. Returns nullopt if the task is still
   /// undecided.
   std::optional<Finding> decideWithLaterGoals(const Task &task, SystemProofs &proofs);
   /// Returns the later goals that can be checked on the states of this task, with at most `most` monitors.
   LaterGoals laterGoals(const Task &task, const SystemProofs &proofs, size_t most = SIZE_MAX);
-  /// Searches with all these goals at once. Whenever one is violated, drops it and restarts.
+  /// Searches for the task and all `later` goals at once. When a later goal is violated, drops it and restarts.
   std::optional<Finding> searchWith(const Task &task, LaterGoals &later, SystemProofs &proofs);
 
   // LivenessChecks.cpp
@@ -220,9 +222,11 @@ private:
   bool isOnlyTarget = false;    ///< True if the file's default checks cover just one system.
   std::vector<Answer> results;  ///< The results of the current question.
   Agenda *agenda = nullptr;     ///< Non-null during run().
+  /// Measures the time since the previous result.
   Stopwatch watch;
-  /// run() copies these two from its listener. The callback is bound to the current question, and may be empty.
+  /// How much of each run is stored. Set from the listener of run().
   Run::Detail detail = Run::Detail::Whole;
+  /// The listener's onViolation, bound to the current question. May be empty.
   std::function<void(llvm::ArrayRef<Answer>)> onViolation;
   llvm::StringSet<> errorFreeSystems; ///< The systems that are known not to reach ERROR.
   /// A safety search that has exhausted the memory during the current run() or ask().

@@ -16,9 +16,10 @@ Answer checkControl(ControlTask &task, Lowering &lowering, unsigned jobs, uint64
 std::optional<Answer> checkControl(const CompositeModel &composite, Lowering &lowering, unsigned jobs,
                                    uint64_t maxWrittenStates);
 
-/// Checks a controller together with its plant by the ordinary searches, which share nothing with the solver of games:
-/// no ERROR, no deadlock, no uncontrollable action blocked, and the goal on every infinite run, or a marked state
-/// always in reach. The answer is empty if all that holds, and otherwise says what is wrong or which limit was met.
+/// Checks a controller in parallel with its plant, by searches that share no code with the game solver. There must be
+/// no ERROR, no deadlock and no blocked uncontrollable action. Every infinite run must satisfy the goal, or a marked
+/// state must always be reachable. Returns the flaw or the limit that was reached, or an empty string if the controller
+/// is correct.
 std::string flawOfController(const ControlTask &task, const Lts &controller, unsigned jobs, const Budget &budget);
 
 } // namespace tenon

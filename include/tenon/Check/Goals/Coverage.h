@@ -13,12 +13,12 @@
 namespace tenon {
 
 struct Coverage {
-  /// A part of the source that no run has reached. What lies within it, or behind it in a chain of actions, is not
-  /// listed again.
+  /// A part of the source that no run has reached. The code inside it, or after it in a chain of actions, is not listed
+  /// separately.
   struct Gap {
     enum class Kind { Statement, Function, Alternative, Action };
     Kind kind = Kind::Statement;
-    std::string definition; ///< The process, component or function that it is in.
+    std::string definition; ///< The process, component or function that contains the gap.
     std::string text;
     SourcePlace source;
   };
@@ -31,9 +31,9 @@ struct Coverage {
 
 llvm::StringRef gapKindName(Coverage::Gap::Kind kind);
 
-/// Finds the parts of the processes and components that none of the closed systems of these answers ever runs.
-/// Properties and the built-in library are left out. It visits the states of each system in the reference interpreter,
-/// until everything has run, the budget ends, or it has seen a million.
+/// Finds the parts of processes and components that never run in any closed system of these answers. Properties and the
+/// built-in library are skipped. The reference interpreter visits the states of each system until everything has run,
+/// the budget ends, or it has seen a million states.
 Coverage findCoverage(llvm::ArrayRef<Answer> answers, Lowering &lowering);
 
 } // namespace tenon

@@ -21,7 +21,7 @@ struct DefinitionUse {
 };
 
 /// Returns the uses of a definition in all compositions and in all components that spawn threads, at any depth. The
-/// first call for a lowering flattens all of them. One with an error is skipped silently.
+/// first call for a lowering flattens all compositions, and silently skips those with errors.
 llvm::ArrayRef<DefinitionUse> usesOfDefinition(llvm::StringRef definition, Lowering &lowering);
 
 /// Returns the systems with data that a goal asks about, followed by those that are not part of another system.

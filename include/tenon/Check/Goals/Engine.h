@@ -29,9 +29,9 @@ struct SystemModel;
 /// Converts a state limit into a work limit, for engines that do not enumerate states: the work allowed per state.
 constexpr Work WorkPerLimitState = 200;
 
-/// Asks whether the system can reach ERROR or a deadlock. The members are as in SafetyOptions. A task on programs asks
-/// for one of the two. If both are set, it asks for deadlock, and only the explicit-state search also stops at a
-/// violation of the monitor.
+/// Asks whether the system can reach ERROR or a deadlock. The members are as in SafetyOptions. A task on programs
+/// normally sets only one of the two. If it sets both, it asks for deadlock, and the explicit-state search also stops
+/// at a violation of the monitor.
 struct SafetyAim {
   bool wantError = true, wantDeadlock = false, stopAtFirst = false;
 };
@@ -50,14 +50,14 @@ struct FormulaAim {
 /// not say how the engine was chosen, only the settings that follow from that choice.
 struct Task {
   std::variant<SafetyAim, ProgressAim, FormulaAim> aim;
-  const Network *network = nullptr;        ///< The property, if any, is its first component.
-  const ProgramSystem *programs = nullptr; ///< The property is their monitor.
-  /// Where the task comes from. Both are null for a system that no model has, such as a premise.
+  const Network *network = nullptr; ///< The system as a network, or null. The property, if any, is the first component.
+  const ProgramSystem *programs = nullptr; ///< The system as programs, or null. The property is their monitor.
+  /// The origin of the task. Both are null for a system that is not in the model, such as a premise of a rule.
   const Question *question = nullptr;
   Lowering *lowering = nullptr;
   unsigned jobs = 1;
   bool certify = false;
-  /// True if a proof without Finding::certificate would be certified state by state, however large the system.
+  /// True if a proof should come with Finding::certificate, since otherwise every state must be visited to certify it.
   bool needsCertificate = false;
   /// The engine gives up with Budget::Limit::States at about this many states, or sets of states. 0 means no limit.
   uint64_t maxStates = 0, maxSets = 0;
@@ -81,7 +81,7 @@ struct Task {
   std::function<void(double states)> onSymmetry = {};
   /// True if the engine should set Finding::meetsBound.
   bool notesBound = false;
-  /// True if ProgramEvidence::invariant is worth a second search of a small system.
+  /// True if ProgramEvidence::invariant is wanted, even if that takes a second search of a small system.
   bool showsInvariant = false;
   /// Lowers the question of `programs` to a network, if that takes no more than about the given work. The engines that
   /// need one LTS per component then run on it. No engine is running during the call.
@@ -90,7 +90,7 @@ struct Task {
   /// not do so itself, and may run indefinitely, since their answer stops it. If false, no other engine starts until
   /// this one gives up.
   bool hasRivals = false;
-  /// True if the state and transition counts of the unreduced system are worth extra work.
+  /// True if the engine should count the states and transitions of the unreduced system, even at extra cost.
   bool wantsCounts = false;
   /// True if the search of programs must use its reduction passes from the start, even for a small system or a
   /// certificate.
@@ -102,8 +102,8 @@ struct Task {
   std::function<std::unique_ptr<Worker>(llvm::function_ref<std::string()>)> startWorker = {};
   /// The Finding::handover of the engine that this one depends on (Turn::follows), once that engine has ended.
   std::any handover = {};
-  /// If set, the task has no ERROR provided that the question's original system has none and satisfies these
-  /// properties. Reset it when you give a copy of the task another system.
+  /// If set, the task's system cannot reach ERROR if the question's original system cannot, and satisfies the
+  /// properties with these names. Reset this when you give a copy of the task another system.
   std::optional<std::vector<std::string>> followsFrom = {};
 };
 
@@ -132,8 +132,8 @@ struct Finding {
   Work work = 0; ///< The total work of all engines. decide() sets it.
   /// The number of states that the primary engine had stored if it ran out of memory. decide() sets it.
   uint64_t statesInMemory = 0;
-  /// If ERROR and deadlock were settled by different runs, this is the finding of the first, which has settled the
-  /// deadlock if `isDeadlockEarlier`, and else ERROR. Its trace is in `found`, too.
+  /// Set if ERROR and deadlock were decided by two searches, and then the finding of the first. That search decided
+  /// deadlock if `isDeadlockEarlier`, and otherwise ERROR. Its trace is also copied into `found`.
   std::shared_ptr<const Finding> earlier = {};
   bool isDeadlockEarlier = false;
   /// True if the programs without their monitor were also proved to reach neither ERROR nor a deadlock.
@@ -231,16 +231,16 @@ public:
 /// lowering has already handled or declined them.
 FeatureSet featuresOf(const Task &task, Engine::Input input);
 
-/// Whether a run of programs has replayed, and ends in a violation unless it is to show a deadlock.
+/// Whether a run of programs was replayed without a problem and, unless `isDeadlock`, ends in a violation.
 bool replays(const ProgramRun &run, bool isDeadlock);
 
-/// How the method `auto` schedules an engine beside the direct search. All engines get the same share of a round,
-/// except that the one that has covered the most states gets twice as much.
+/// How the method `auto` schedules an engine beside the direct search. All engines get the same share of a scheduling
+/// round, except that the one that has covered the most states gets twice as much.
 struct Turn {
   /// True if the engine cannot prove anything and finds most bugs early, so that its share shrinks with each round.
   bool onlyRefutes = false;
-  /// If set, the engine is a last resort: unless this returns true for the task, it waits until the search looks
-  /// hopeless.
+  /// If set, this tells whether the engine suits a task. If it does not, the engine is a last resort, and waits until
+  /// the direct search is known to need Schedule::hopelessWork.
   bool (*suits)(const Task &) = nullptr;
   /// If set, the engine only proves, and benefits from the Finding::handover of this other engine. It waits for that up
   /// to Schedule::patience, and restarts when it arrives. It drops out if the other engine meets an obstacle.
@@ -269,8 +269,9 @@ struct Schedule {
   double initialShare = 0.1;
   /// The factor by which the reductions may shrink the number of states that other engines have found.
   double reductionFactor = 1000;
-  Work patience = 1000 * WorkPerMillisecond; ///< See Turn::follows.
-  std::vector<Turn> turns = {};              ///< Of two engines that decide in the same round, the earlier one wins.
+  /// How much work an engine waits for the engine that it depends on (Turn::follows).
+  Work patience = 1000 * WorkPerMillisecond;
+  std::vector<Turn> turns = {}; ///< The engines that take turns. If two decide in the same round, the earlier one wins.
 };
 
 /// All engines, and the schedule. The table of the product is in Workspace/Engines.h.
@@ -319,10 +320,10 @@ private:
 /// programs with finite data, that is the explicit-state search. Naming an engine for programs also selects this
 /// schedule.
 ///
-/// An engine waits for its next turn in a thread of its own, and with several jobs as many run at a time. The result
-/// does not depend on the jobs or on any clock, unless the budget ends or runInWorker() charges by the clock. On a host
-/// without threads an engine begins again whenever its share has doubled, so another one may win there. The winner's
-/// trace is shortened and replayed. Each engine gets programs with a TermContext of its own.
+/// Each engine waits for its next turn in its own thread, and up to Task::jobs engines run at a time. The result does
+/// not depend on the number of jobs or on any clock, unless the budget ends or runInWorker() charges processor time. On
+/// a host without threads, an engine restarts whenever its share has doubled, so another engine may win there. The
+/// winner's trace is shortened and replayed. Each engine gets programs with its own TermContext.
 ///
 /// After an InternalError the verdict is unknown, and Finding::reason has its message.
 ///

@@ -27,24 +27,26 @@ struct ProgramEvidence : Claim {
   llvm::StringRef prover; ///< The technique that has decided, if the engine has several.
   std::optional<InvariantReport> invariant;
   SearchStatistics statistics;
+  /// True if `statistics` is meaningful.
   bool searched = false;
   bool hasFewStates = false; ///< True if an unreduced search has visited all states, and could describe them.
   std::optional<bool> reachesError;
   std::vector<std::string> verboseNotes = {};
-  std::vector<std::string> changedVariables = {}; ///< As in Answer.
+  std::vector<std::string> changedVariables = {}; ///< The qualified names of variables that the search has seen change.
 };
 
 /// The outcome of an assume-guarantee rule.
 struct RuleEvidence : Claim {
   llvm::StringRef rule;      ///< The rule's name, or `assumption` if given assumptions about data were checked.
-  bool isSimulation = false; ///< The claim is that the property simulates the system. A violation then has a tree.
+  /// True if the claim is that the property simulates the system. A violation then has a `tree`.
+  bool isSimulation = false;
   std::optional<std::vector<ActionTree>> tree;
   std::vector<AssumptionReport> assumptions;
   std::optional<uint64_t> iterations, membershipQueries, equivalenceQueries, satVariables, satClauses;
   std::optional<ContractReport> contracts;
 };
 
-/// The interface of a component, or the judgment on one that was given.
+/// The computed interface of a component, or the verdict on an interface that the user gave.
 struct InterfaceEvidence : Claim {
   llvm::StringRef technique; ///< `construct`, `learn`, `maymust` or `given`.
   std::optional<InterfaceReport> report;

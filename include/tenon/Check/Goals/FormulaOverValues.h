@@ -21,6 +21,7 @@ public:
   /// Returns the labels of the system that stand for these actions.
   std::vector<LabelId> expand(llvm::ArrayRef<LabelId> labels) const;
 
+  /// The visible labels of the network.
   Alphabet occurring;
   Model model;
   TemporalFormulaRef formula;

@@ -1,9 +1,9 @@
 //===- tenon/Check/Goals/FormulaTranslator.h - Automata for one system ----===//
 //
 // An automaton keeps the values of fluents in its states. So n fluents can take 2^n states, although most systems reach
-// few of these combinations. A translation that takes long therefore shares its time with a search for the combinations
-// that the system does reach. If that search ends first, the formula is translated for these alone. The cost is within
-// a constant factor of the cheaper way, and the result depends on no clock.
+// few of these valuations. A slow translation therefore shares its time with a search for the valuations that the
+// system does reach. If that search ends first, the formula is translated for those valuations alone. The cost is
+// within a constant factor of the cheaper approach, and the result does not depend on any clock.
 //
 //===----------------------------------------------------------------------===//
 
@@ -55,6 +55,7 @@ private:
   const Budget &budget;
   Work headStart;
   Alphabet occurring;
+  /// The reachable valuations of the fluents, or null if they are not known.
   std::unique_ptr<FluentValuations> possible;
 };
 

@@ -1,4 +1,4 @@
-//===- tenon/Check/Goals/ImpliedGoals.h - Checks that no goal spells out -===//
+//===- tenon/Check/Goals/ImpliedGoals.h - Implicit checks -----------------===//
 
 #ifndef TENON_CHECK_GOALS_IMPLIEDGOALS_H
 #define TENON_CHECK_GOALS_IMPLIEDGOALS_H
@@ -13,8 +13,8 @@ inline bool keepsLtsaDefaults(const Question &question, const Model &model) {
   return !question.aim && model.components.empty();
 }
 
-/// Whether the system of a question has to be searched for ERROR as well, because no goal does that and no comment
-/// allows it. Among the goals about one system, only the first does that, and the first with `every`.
+/// Whether the question's system must also be searched for ERROR, because no goal asks for that and no comment turns
+/// the check off. Among the goals about one system, this is true only for the first, and for the first with `every`.
 bool impliesErrorCheck(const Question &question, Lowering &lowering);
 
 } // namespace tenon

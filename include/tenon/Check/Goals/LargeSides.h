@@ -13,20 +13,20 @@
 
 namespace tenon {
 
-/// Whether a side is a plain composition with more than about `few` states, or has a component with more transitions.
-/// It takes the time to visit that many. Errors in the model go to the diagnostics.
+/// Whether a side is a plain composition with more than about `few` states, or has a component with more than `few`
+/// transitions. Visits up to that many states. Errors in the model go to the diagnostics.
 bool isLargeSide(const ComparedSystem &side, uint64_t few);
 
-/// Whether a plain product can do a visible action that does not lead to ERROR. It follows silent steps depth first,
-/// and also says yes if there are millions of these.
+/// Whether a plain product can do a visible action that does not lead to ERROR. Follows silent steps depth first, and
+/// conservatively returns true after millions of them.
 bool allowsSomeAction(const ComparedSystem &side);
 
 /// Returns the part of a network that the traces of `guide` reach: those states with all their transitions, and the
 /// whole visible alphabet. Other target states have no transitions, and no state is END or idle. Labels that the
 /// network lacks move only the guide. Both must use the same label table.
 ///
-/// The time is linear in the transitions of the pairs of states that are met. There is no result if the budget ends, or
-/// if there are so many pairs for each state that it is cheaper to compose the network.
+/// The time is linear in the transitions of the visited pairs of states. Returns nullopt if the budget ends, or if
+/// there are so many pairs for each state that composing the network is cheaper.
 std::optional<Lts> partReachedBy(const Network &network, const Lts &guide, const Budget &budget);
 
 /// Returns the part of lowerSpecification() that the traces of `system` reach. If a component has more than `few`

@@ -76,8 +76,8 @@ Lowered<LiveSystem> graphFor(const Question &question, GraphOptions view, Loweri
                              llvm::function_ref<bool(const LiveSystem &)> isEnough = {},
                              llvm::function_ref<bool()> isSettled = {});
 
-/// Whether the bad prefixes of a formula decide it for a system with these labels. `<>z` has one if the system lacks
-/// `z`, but without fairness that is no violation unless the run goes on for ever.
+/// Whether a formula is violated exactly by its bad prefixes, in a system with these labels. For example, `<>z` has a
+/// bad prefix if the system lacks `z`, but without fairness only an infinite run violates it.
 bool isDecidedByPrefix(const Model &model, const TemporalFormula &formula, const Alphabet &occurring, Choice fair);
 
 /// Returns the engine that should search this system, or null for the schedule.

@@ -1,7 +1,8 @@
 //===- tenon/Check/Goals/OpenConditions.h - Conditions that others affect -===//
 //
-// In a system that does not use a shared variable, a condition reads its initial value. That is right for a closed
-// system. Beside a component that stores to the variable, a bound would cut other steps, and an invariant could fail.
+// If a system does not use a shared variable, its conditions read the variable's initial value. That is correct for a
+// closed system. But if another component writes the variable, a bound would cut off different steps, and an invariant
+// could fail.
 //
 //===----------------------------------------------------------------------===//
 

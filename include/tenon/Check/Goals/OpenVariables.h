@@ -30,8 +30,8 @@ bool areChangedByOthers(const ComparedSystem &left, const ComparedSystem &right)
 
 /// The role of the right side of a comparison.
 enum class ComparisonKind : uint8_t {
-  Specification, ///< It ignores actions outside its alphabet, and its plain `c` matches all values of `c`.
-  Preorder,      ///< It must match all actions of the left side.
+  Specification, ///< The right side ignores actions outside its alphabet, and its plain `c` matches all values of `c`.
+  Preorder, ///< The right side must match all actions of the left side.
   Equivalence,   ///< Each side must match all actions of the other.
 };
 
@@ -40,9 +40,9 @@ enum class ComparisonKind : uint8_t {
 /// variables. It becomes Unknown if the variables have too many values, or if the budget ends. Both sides are composed.
 /// The right side determines which variables count, except in an equivalence.
 ///
-/// The second comparison also has the arguments of steps in its labels, where both sides have values behind one name.
-/// For those, it takes place even if no variable is open. A result that holds becomes unknown if the sides spell
-/// their values differently, or have a shared variable with different types.
+/// In the second comparison, labels also include the arguments of steps, where both sides have values after the same
+/// name. If there are such steps, it runs even if no variable is shared with others. Holds becomes Unknown if the sides
+/// spell their values differently, or give a shared variable different types.
 void compareInEnvironment(Answer &result, const ComparedSystem &left, const ComparedSystem &right,
                           llvm::function_ref<llvm::Expected<Answer>(LtsRef left, LtsRef right)> compare,
                           ComparisonKind kind);

@@ -8,9 +8,9 @@
 
 namespace tenon {
 
-/// Takes the walks of Search/Walkable.h through the concrete states of programs, so no component is ever enumerated.
-/// Inputs and arbitrary initial values are drawn at random. A step is not taken if a value would need more than 32
-/// bits. If these walks find nothing at once and steps have few inputs, most of the work goes to SteeredWalks.
+/// Performs random walks (Search/Walkable.h) through the concrete states of programs, so that no component is ever
+/// enumerated. Inputs and arbitrary initial values are drawn at random. A step is not taken if a value would need more
+/// than 32 bits. If these walks find nothing early and steps have few inputs, most of the work goes to SteeredWalks.
 class ProgramWalks {
 public:
   /// The walks look for a deadlock if `wantsDeadlock`, and otherwise for a violation. Requires

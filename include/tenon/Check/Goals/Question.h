@@ -15,9 +15,9 @@ class EngineTable;
 
 /// The options that affect the semantics of a question.
 struct Meaning {
-  /// The runs for which temporal formulas must hold: almost all, where every enabled transition has positive
-  /// probability; or all infinite ones; or those of them that are weakly fair to each thread. Without a value,
-  /// it depends on the system; see Question::fairnessIn().
+  /// The runs for which temporal formulas must hold: almost all runs, if every enabled transition has positive
+  /// probability (Fair); all infinite runs (Arbitrary); or those that are weakly fair to each thread (Weak). If unset,
+  /// Question::fairnessIn() chooses by the system.
   std::optional<Choice> fair = {};
   /// When a property's constraints are evaluated, in a system with data.
   ConstraintReading reading = ConstraintReading::Urgent;
@@ -40,16 +40,17 @@ struct CheckOptions {
   Method method = {}; ///< The default for questions that name no method.
   Meaning meaning = {};
   unsigned jobs = 1;
-  /// Re-check every verdict with the independent interpreter.
+  /// True if the independent interpreter re-checks every verdict.
   bool certify = false;
-  uint64_t maxCertifiedMoves = UINT64_MAX; ///< With more transitions, a system without data stays uncertified.
+  /// A system without data is not certified if it has more transitions than this.
+  uint64_t maxCertifiedMoves = UINT64_MAX;
   /// True if the results are shown to a user, and should be reviewed (Reviewer.h).
   bool review = true;
-  /// The default checks look for stuck threads even without a review.
+  /// True if the default checks look for stuck threads even without `review`.
   bool seeksStuckThreads = false;
-  /// Every definition gets the default checks, in place of the model's goals.
+  /// True if every definition gets the default checks, in place of the model's goals.
   bool each = false;
-  /// The report shows Answer::invariant(). A search of states has to visit them all again for that.
+  /// True if the report shows Answer::invariant(). An explicit-state search must revisit all states for that.
   bool showsInvariants = true;
   /// The sizes (--every) for the goals that name none of their own.
   std::optional<Sizes> every = {};
@@ -81,7 +82,7 @@ struct Question {
 
   std::string system;
   std::optional<Goal::Kind> aim; ///< If unset, the question asks for the default checks.
-  std::string property;          ///< What the system satisfies, refines or simulates.
+  std::string property; ///< The name of what the system satisfies, refines or simulates.
   Method method;
   Meaning meaning;
   Expectation expectation = Expectation::None;

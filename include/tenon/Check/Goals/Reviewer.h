@@ -1,7 +1,7 @@
 //===- tenon/Check/Goals/Reviewer.h - The interface for reviewing results -===//
 //
-// The library Review implements this interface, and asks questions of its own. So it stands above the checker, which
-// gets it from EngineTable::makeReviewer.
+// The library Review implements this interface. It asks questions of its own, so it depends on the checker, and the
+// checker gets it indirectly, from EngineTable::makeReviewer.
 //
 //===----------------------------------------------------------------------===//
 
@@ -22,6 +22,7 @@ struct CheckedFormula {
   const LiveSystem &system;
   const FormulaQuestion &question; ///< The formula over the labels of `system`.
   const FormulaOverValues *over;   ///< Null if the system uses the assertion's own labels.
+  /// The visible labels of the system.
   const Alphabet &occurring;
   bool hasConditions; ///< True if one of the formula's fluents is a condition on variables.
 };

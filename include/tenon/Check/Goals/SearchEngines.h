@@ -17,7 +17,7 @@ namespace tenon {
 
 struct SearchOptions {
   Reductions reductions;
-  bool compress = true; ///< See SafetyOptions.
+  bool compress = true; ///< Whether stored states are compressed (SafetyOptions::compress).
   /// If set, replaces searchSafety() with a search that is distributed over several processes.
   std::function<SafetySearch(const Network &, const SafetyOptions &, const Budget &)> sharedSearch = {};
   /// The distributed search of compiled steps. If set, the direct engine leaves programs to their explicit-state
@@ -25,12 +25,12 @@ struct SearchOptions {
   DistributedSearch sharedSteps = {};
 };
 
-/// Searches all states, by searchSafety(), searchProgress() and searchAcceptance().
+/// Creates the engine that searches all states, with searchSafety(), searchProgress() and searchAcceptance().
 std::unique_ptr<Engine> directEngine(SearchOptions options = {});
-/// Searches by searchReduced(), and by stubborn sets for liveness. It has the states of programs searched with all
-/// passes, but not in a schedule, where that search runs already.
+/// Creates the engine that uses searchReduced() for safety and stubborn sets for liveness. Given programs, it runs
+/// their explicit-state search with all reduction passes, except in a schedule, which runs that search anyway.
 std::unique_ptr<Engine> reducedEngine(SearchOptions options = {});
-/// Searches by searchCompositional(), and in projections for liveness.
+/// Creates the engine that uses searchCompositional() for safety, and projections for liveness.
 std::unique_ptr<Engine> compositionalEngine(SearchOptions options = {});
 
 /// Returns the obstacle that an engine for networks reports for a task without a network.
@@ -41,16 +41,17 @@ std::string whyNoNetwork(const Task &task);
 llvm::Expected<AcceptanceSearch> searchBadPrefix(Network network, const Lts &monitor,
                                                  llvm::function_ref<SafetySearch(const Network &)> searchError);
 
-/// Whether steps that a formula does not name can change its value, with the combinations of fluents that the network
-/// reaches. It is nullopt when the budget ends.
+/// Whether steps that a formula does not name can change its value, given the valuations of fluents that the network
+/// reaches. Returns nullopt if the budget ends.
 std::optional<bool> dependsOnOtherSteps(const FormulaQuestion &question, const Network &network, const Budget &budget);
 
-/// Whether the question is one for searchEndComponent(), which only the direct engine has.
+/// Whether the question needs searchEndComponent(), which only the direct engine implements.
 bool needsEndComponents(const FormulaQuestion &question);
 
-/// Translates a formula, and has `search` look for a run of the network that violates it, such as certifyViolation()
-/// accepts. The result holds an AcceptanceSearch. It has no engine if the translation settles the question or reaches a
-/// limit. A run that passes a bound violates the formula if it has done so by then, and is reported up to that step.
+/// Translates a formula, and calls `search` to look for a violating run of the network, in the form that
+/// certifyViolation() accepts. The result holds an AcceptanceSearch, and has no engine if the translation settles the
+/// question or reaches a limit. A run that exceeds a bound is a violation only if its prefix up to the bound is one,
+/// and only that prefix is reported.
 Finding decideFormula(const Network &network, const FormulaQuestion &question, const Budget &budget,
                       llvm::function_ref<Finding(FormulaAim)> search);
 

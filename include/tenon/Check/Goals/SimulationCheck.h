@@ -19,10 +19,10 @@ struct ComparedSystem {
   std::string title = name.str(); ///< The name in the report.
 };
 
-/// Checks whether `right` simulates `left`, of one model or of two, by searchSimulation(): a composite on the left is
-/// not composed. The result has both titles, and the tree that `right` cannot do. With `certify`, certifySimulation()
-/// or certifyTree() checks the answer on the composed LTS. If the result is nullopt, the diagnostics of a lowering say
-/// why. Variables that the two share with others count, as compareInEnvironment() says.
+/// Checks with searchSimulation() whether `right` simulates `left`. They may belong to different models, and a
+/// composite on the left is not composed. The result has both titles, and the tree of actions that `right` cannot
+/// match. With `certify`, certifySimulation() or certifyTree() checks the answer on the composed LTS. Variables that
+/// are shared with other components count too; see compareInEnvironment(). Returns nullopt after reporting an error.
 std::optional<Answer> checkSimulation(const ComparedSystem &left, const ComparedSystem &right,
                                       const SimulationOptions &options, bool certify);
 

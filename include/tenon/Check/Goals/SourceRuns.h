@@ -14,8 +14,8 @@ struct RawRun {
   InternedVector<ConcreteMove> moves;
 };
 
-/// Follows a run of `programs`, which are the translation of `system`, as reference::replay() does. There is no result
-/// if the reference interpreter cannot take the system or gives up.
+/// Replays a run of `programs`, which are the translation of `system`, with reference::replay(). Returns nullopt if the
+/// reference interpreter does not support the system or gives up.
 std::optional<reference::Replay> replayInSource(const SystemModel &system, Lowering &lowering,
                                                 const ProgramSystem &programs, const RawRun &run,
                                                 reference::SystemOptions options = {},

@@ -36,7 +36,7 @@ public:
   const Rational *valueIn(llvm::ArrayRef<DataValue> values, const reference::Slot &slot) const;
 
 private:
-  /// The members of a record follow each other, and share their declaration.
+  /// The variables for each component and declaration. The members of a record share one entry, in order.
   std::map<std::pair<std::optional<uint32_t>, const char *>, std::vector<VariableId>> byDeclaration;
 };
 

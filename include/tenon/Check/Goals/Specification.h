@@ -23,8 +23,8 @@ bool isPlainProduct(llvm::StringRef name, const Model &model);
 /// product.
 Lowered<Alphabet> watchedLabels(llvm::StringRef specification, const Alphabet &occurring, Lowering &lowering);
 
-/// Makes the `behavior` of a specification watch a system with these channels and labels. The result has all of its
-/// watchedLabels(), and a plain `c` is replaced by the values of `c`. It takes linear time.
+/// Adapts the `behavior` of a specification to a system with these channels and labels. The result has all of
+/// watchedLabels() in its alphabet, and a plain `c` is replaced by the values of `c`. Takes linear time.
 LoweredLts asSpecification(const Lts &behavior, llvm::StringRef specification, const ChannelNames &channels,
                            const Alphabet &occurring, Lowering &lowering);
 

@@ -27,21 +27,24 @@ std::string textOf(WordsRef label);
 struct Type {
   enum class Kind { Int, Real, Bool, Bits, Enum, Record, Array };
   Kind kind = Kind::Int;
-  /// The least and the greatest value. An Int that has them is a range.
+  /// The least and the greatest value. An Int with bounds is a range type.
   std::optional<std::pair<Integer, Integer>> bounds = {};
   uint32_t size = 0;                         ///< The width of Bits, or the length of an Array.
   std::vector<llvm::StringRef> members = {}; ///< The names in an Enum or a Record.
-  std::vector<const Type *> parts = {};      ///< The types of the members of a Record, or the one of an Array.
-  const Type *setOf = nullptr; ///< A `set<T>` is an Array with a bool for each value of this T, in ascending order.
+  std::vector<const Type *> parts = {}; ///< The types of a Record's members, or the element type of an Array.
+  /// For a `set<T>`, the type T. The set is an Array with one bool for each value of T, in ascending order.
+  const Type *setOf = nullptr;
 
-  /// A list or a sorted set is a Record of its length and an Array, or else a *loose* Array, which has any length. An
-  /// option is a Record of a bool and a value. A union is a Record of its tag and all members, whose names may repeat.
+  /// The container that a Record or Array represents. A list or sorted set is a Record of its length and an Array.
+  /// Without a capacity, it is just an Array of any length, and is called *loose*. An option is a Record of a bool and
+  /// a value. A union is a Record of its tag and all members, whose names may repeat.
   enum class Shape { Plain, List, SortedSet, Option, Union };
   Shape shape = Shape::Plain;
   std::vector<std::vector<uint32_t>> fields = {}; ///< For each tag of a union, the parts that are its members.
   const Type *index = nullptr;       ///< The range or enumeration that indexes an Array, if it was declared with one.
   std::vector<Integer> numbers = {}; ///< The member values of an `enum` that does not fill its range.
-  llvm::StringRef primitive = {};    ///< The name of a Record that the library has defined.
+  /// The name of a Record from the built-in library, such as `Semaphore`. Otherwise empty.
+  llvm::StringRef primitive = {};
 
   bool isSequence() const { return shape == Shape::List || shape == Shape::SortedSet; }
   bool isLoose() const { return isSequence() && kind == Kind::Array; }

@@ -36,12 +36,12 @@ struct Formula {
     Kind kind = Kind::True;
     ast::TemporalUnary unary = {};
     ast::TemporalBinary binary = {};
-    std::vector<Node> operands = {}; ///< `&&` and `||` have one or more.
+    std::vector<Node> operands = {}; ///< The operands. `&&` and `||` have one or more.
     std::vector<Words> labels = {};
     uint32_t fluent = 0;
   };
   Node root;
-  std::vector<Fluent> fluents; ///< Conditions that are written at different places are different fluents.
+  std::vector<Fluent> fluents; ///< The fluents that the nodes refer to. Each condition in the source is its own fluent.
 };
 
 /// Expands an assertion with the defaults of its parameters, in time linear in the result. Fails if an expression has

@@ -29,8 +29,9 @@ struct Process {
   static constexpr uint32_t Silent = ~uint32_t(0);
   struct Transition {
     uint32_t action = Silent; ///< A position in the alphabet.
+    /// The target state, or ErrorState.
     State target = 0;
-    llvm::SMRange range = {}; ///< Where the action is written, if it is.
+    llvm::SMRange range = {}; ///< The source range of the action, if it has one.
   };
   struct Place {
     std::vector<Transition> transitions = {};
@@ -45,14 +46,15 @@ constexpr size_t MaxComposedStates = 50'000;
 /// The labels of some messages, by the names of their channels.
 using Messages = std::map<Words, std::vector<Words>>;
 
-/// The threads that a component may start. Each `spawn` that runs checks that this list has room for it.
+/// The threads that a component may start. Each executed `spawn` checks that this list has an entry for it.
 struct ThreadPlan {
   struct Entry {
-    llvm::SMLoc site; ///< Where the name behind `spawn` begins.
+    llvm::SMLoc site; ///< The location of the name after `spawn`.
     std::string component;
-    std::vector<Words> arguments; ///< An argument that is not constant is `?`.
+    std::vector<Words> arguments; ///< The arguments. One that is not constant is `?`.
   };
   std::vector<Entry> threads;
+  /// True if the component joins its threads.
   bool joins = false;
 };
 
@@ -72,8 +74,8 @@ struct Source {
   llvm::StringSet<> spelledSteps;               ///< The names of the steps whose labels include their arguments.
   llvm::StringSet<> library;                    ///< The names of the definitions that come from the built-in library.
   bool hasIdle = false;           ///< True if any definition has an idle state. The interpreter verifies this.
-  bool isLikeLtsa = false;        ///< Expressions are evaluated as with `--compat=ltsa`.
-  bool ignoresProperties = false; ///< Each `property` is a process without actions.
+  bool isLikeLtsa = false; ///< True if expressions are evaluated as with `--compat=ltsa`.
+  bool ignoresProperties = false; ///< True if each `property` is replaced by a process without actions.
   const Budget *budget = nullptr; ///< Limits the work of assembling a system.
 
   /// Translates a process that the interpreter does not build itself, or returns nullopt after an error. This applies

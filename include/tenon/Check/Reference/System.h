@@ -31,10 +31,11 @@ struct Slot {
 };
 
 struct SystemOptions {
-  /// A property or an observer that watches the system, an invariant, or a goal with `reaches`. The conditions of the
-  /// last two follow `conditions`. A target of actions is a watcher that fails when it is reached.
+  /// The property, observer, invariant or `reaches` goal to check. The conditions of an invariant or goal are appended
+  /// to `conditions`. A goal whose target is an action gets a monitor that fails when the action occurs.
   const ast::Definition *property = nullptr;
   bool isAlone = false; ///< If true, the environment answers calls even in a composition, as for a single component.
+  /// True if the property evaluates its constraints before any component moves.
   bool areConstraintsUrgent = true;
   std::vector<Condition> conditions = {}; ///< The conditions to evaluate in each state.
   /// Returns the initial values to try for a variable without an initializer. If empty, all values are tried.
@@ -57,12 +58,12 @@ struct FairnessConstraint {
 };
 
 struct Step {
-  /// The action, channel or operation, and the same with the values, such as `c` and `c.3`. Both are empty for a step
-  /// without a name, and for one that a nested composition hides. They last as long as the system.
+  /// The action, channel or operation without and with its values, such as `c` and `c.3`. Both are empty for a step
+  /// without a name, and for one that a nested composition hides. The system owns the words.
   WordsRef name, label;
   bool isHidden = false;
   State target = 0;
-  /// For a step to ErrorState: true if the action itself was done, and the watcher saw it and failed too.
+  /// True if the step goes to ErrorState, and its action completed and made the property's monitor fail too.
   bool breaksWatcher = false;
   /// True if the semantics leave it unspecified whether this step fails here or waits (docs/semantics.md, Failures).
   bool isDoubtful = false;
@@ -99,10 +100,11 @@ struct Expansion {
   /// depends on behavior that the semantics leave unspecified.
   bool isDeadlock = false, mayBeDeadlock = false;
   bool hasRace = false; ///< Computed only with `findsRaces`.
+  /// True if every leaf is in an accepting state.
   bool allAccept = true;
   bool watcherFails = false;  ///< True if the watcher is in ERROR or rejects.
   llvm::BitVector conditions; ///< The conditions that hold. An undefined condition counts as false.
-  llvm::BitVector resting;    ///< The leaves that have ended or are idle, and those that are no threads.
+  llvm::BitVector resting; ///< The leaves that have ended or are idle, and those that are not threads.
 };
 
 class System {
@@ -129,8 +131,8 @@ public:
   /// Like expand(), but ignores the system's bound and the ranges of its numbers. Call it only after all states within
   /// the bound have been found, because it adds others.
   virtual Expansion expandBeyondBound(State state) = 0;
-  /// Visits the values of the shared variables, of the buffers and of the variables at the top of the components, as
-  /// far as they have been chosen.
+  /// Visits the values of the shared variables, the buffers and the components' top-level variables. Skips values that
+  /// have not been chosen yet.
   virtual void forEachValue(State state, llvm::function_ref<void(const Slot &, const Rational &)> visit) = 0;
   /// Evaluates the left sides of a refinement mapping or, if `like` is given, its right sides in the types of `like`. A
   /// failed evaluation gives Undefined. Requires `choosesAtOnce`.

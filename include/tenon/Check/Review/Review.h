@@ -23,16 +23,18 @@ public:
   ~Review() override;
 
   bool refusesQuestions(llvm::ArrayRef<Question> questions, bool isWholeFile) override;
-  /// Warns of the mistakes that the alphabets of a system reveal, with no more than a short search.
+  /// Warns of the mistakes that a system's alphabets reveal. Takes at most a short search.
   void warnAbout(llvm::StringRef system) override { subjectOf(system); }
-  /// Also warns of faults that a priority masks. That search is bounded by work, and runs once for each system.
+  /// Warns of trivial goals, and of faults that a priority masks. The latter takes a bounded search, once for each
+  /// system.
   void warnWithoutAnswer(const Question &question) override;
 
   /// Reviews the results of one question:
-  /// - A result is vacuous if its property, or one in its system, allows actions of which the system does none. Where
-  ///   the alphabets leave that open, a search looks for the first such action.
+  /// - A result is vacuous if the system does none of the actions that its property, or a property within it, allows.
+  ///   If the alphabets do not decide that, a search looks for the first such action.
   /// - A result is also vacuous if it may be due to a wrong name (WrongNames.h), or to a missing `[]`.
-  /// - If no goal asks about ERROR, a full search does. Unless it rules ERROR out, its answer is added as a result.
+  /// - If no goal asks about ERROR, a full search looks for it. Unless that rules ERROR out, its answer is added as a
+  ///   result.
   /// - A deadlock that the system has only without its properties is added as a result, which takes a second search.
   /// - An invariant gets a remark if its variables are never set, which takes a short search.
   /// - Steps of counterexamples get short names, and a mark if an action lacks its partner.
@@ -76,9 +78,9 @@ private:
   llvm::StringSet<> warned; ///< The assertions and progress tests already warned about for absent labels.
 };
 
-/// Says how a property, formula or target overlooks actions of a system, because it names absent ones that resemble
-/// them, or leaves out those of spawned threads. The result is empty if it does not, or if a comment allows
-/// `absent-action`. It compares alphabets, and searches nothing.
+/// Describes how a property, formula or target overlooks actions of a system: it names absent actions that resemble
+/// them, or omits those of spawned threads. Returns an empty string if it overlooks none, or if a comment allows
+/// `absent-action`. Compares only alphabets, without a search.
 std::string describeWrongNames(llvm::StringRef requirement, llvm::StringRef system, Lowering &lowering);
 
 /// Creates a Review. This is Tenon's EngineTable::makeReviewer.
