@@ -15,8 +15,9 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The rules that a label of an assumption stands for: those that show it, or else those that had it before they were
-/// hidden. One rule can also be spelled with its number.
+/// Maps each label that an assumption may use to the synchronization rules that it stands for. A name stands for the
+/// rules with that visible label or, if there are none, for the hidden rules that had it. A numbered name such as
+/// `lock._1` selects a single rule.
 static StringMap<SmallVector<LabelId, 1>> rulesByName(const Network &network) {
   StringMap<SmallVector<LabelId, 1>> rules;
   Alphabet shown = network.alphabet();
@@ -32,7 +33,8 @@ static StringMap<SmallVector<LabelId, 1>> rulesByName(const Network &network) {
   return rules;
 }
 
-/// The label of an action without its tags, if the assumption treats all rules of that name alike.
+/// Returns the label of an action without its tags if the assumption treats all rules of that name alike, and the
+/// tagged label otherwise.
 static LabelParts plainestLabel(Action own, const Lts &assumption, const StringMap<SmallVector<LabelId, 1>> &rules) {
   auto isAlike = [&](LabelId rule) {
     std::optional<Action> other = assumption.alphabet().find(rule);
@@ -86,7 +88,7 @@ ActionNames::ActionNames(const Network &network, Lowering &lowering) : network(n
   }
 
   for (LabelId rule : labels) {
-    // The values that pass stand behind the tag of the rule.
+    // Look up the rule without its message values, which follow the last tag of the label.
     LabelParts parts = table.parts(rule);
     size_t length = parts.tags.empty() ? parts.path.size() : parts.tags.back().position;
     auto stem = stems.find(table.find(LabelParts{parts.path.take_front(length), parts.tags}).value_or(rule));
@@ -141,7 +143,7 @@ Network ActionNames::namedNetwork() const {
   return named;
 }
 
-/// It is empty if FSP cannot spell a label.
+/// Returns the FSP source of an assumption, or an empty string if one of its labels is not valid in FSP.
 std::string ActionNames::sourceOf(const Lts &assumption, const std::string &name, bool isProperty) const {
   std::set<size_t> explained;
   Lts named = withLabels(assumption, [&](Action action, LabelTable &table) {

@@ -43,10 +43,10 @@ findUnacceptedTrace(const Program &program, const Program &other,
 
 namespace {
 
-/// What a step does, however it was written.
+/// The semantics of a step as terms, so that steps that are written differently can be compared.
 struct StepMeaning {
   Term failsBefore, begins, failsAfter, succeeds;
-  std::vector<Term> values; ///< Of all variables after it.
+  std::vector<Term> values; ///< The value of each variable after the step.
 
   StepMeaning(const ProgramAction &action, ArrayRef<ProgramVariable> variables, TermContext &terms) {
     auto holds = [&](Term condition) { return condition ? condition : terms.boolean(true); };
@@ -69,7 +69,8 @@ struct StepMeaning {
 
 } // namespace
 
-/// Whether a partner of the action can fail as soon as the action is ready, even if it then refuses the message.
+/// Returns true if a communication partner may fail as soon as the action is enabled, even if the partner then refuses
+/// the message.
 static bool mayPartnerFail(const ProgramAction &action, const ProgramSystem &system) {
   return action.communicates() && any_of(system.components, [&](const Program &program) {
            return any_of(program.transitions, [&](const ProgramTransition &t) {
@@ -79,7 +80,8 @@ static bool mayPartnerFail(const ProgramAction &action, const ProgramSystem &sys
          });
 }
 
-/// Whether the labels of a system have the arguments of steps, which its parts by themselves only show.
+/// Returns true if the arguments of steps are part of the system's labels. In a single component they are only
+/// displayed.
 static bool hasStepValues(const ProgramSystem &system) {
   return any_of(system.components, [](const Program &program) {
     return any_of(program.transitions,
@@ -91,7 +93,7 @@ static bool takeSameArguments(const ProgramAction &a, const ProgramAction &b) {
   return a.signature && b.signature ? *a.signature == *b.signature : a.arguments.empty() && b.arguments.empty();
 }
 
-/// What has to be valid for `wide` to do all that `narrow` does.
+/// Returns a formula that is valid if the step `wide` has every behavior of the step `narrow`.
 static Term isStepWithin(const ProgramAction &narrow, const ProgramAction &wide, ArrayRef<ProgramVariable> variables,
                          const ProgramSystem &system, bool argumentsCount) {
   TermContext &terms = *system.terms;
@@ -107,7 +109,8 @@ static Term isStepWithin(const ProgramAction &narrow, const ProgramAction &wide,
     claims.push_back(terms.implies(terms.orOf({own.begins, own.failsBefore}), terms.equal(a, b)));
   for (auto [a, b] : zip(narrow.inputs, wide.inputs)) {
     claims.push_back(terms.implies(a.admits(terms, a.name), b.admits(terms, a.name)));
-    // Other inputs have the bounds of their variable, to which a writer need not keep.
+    // Assume the input's bounds only for operations and non-numeric messages. Any other input has the bounds of the
+    // receiving variable, which the sender may exceed.
     if (narrow.isOperation() || (narrow.message && !narrow.message->parameters.front().innermost().isNumeric()))
       known.push_back(a.admits(terms, a.name));
   }
@@ -143,7 +146,8 @@ std::optional<TransitionSequence> findUnimpliedTrace(const Program &part, const 
       return false;
     if (argumentsCount && !takeSameArguments(own, *their))
       return false;
-    // Steps that mean the same by themselves can differ for a partner that comes between their halves.
+    // Equivalent steps may still differ in which shared accesses come before and after the communication (their
+    // `halves`). A partner that uses shared variables can observe that.
     if (own.halves != their->halves && (partnersUseMemory || own.halves.empty()) &&
         (usesMemory(own) || usesMemory(*their)))
       return false;

@@ -12,7 +12,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The evidence of a rule that has made no conjecture.
+/// Returns empty evidence for a rule, with all of the rule's counters at zero.
 static RuleEvidence evidenceWithoutWork(Rule rule) {
   RuleEvidence evidence;
   evidence.rule = ruleName(rule);
@@ -24,7 +24,8 @@ static RuleEvidence evidenceWithoutWork(Rule rule) {
   return evidence;
 }
 
-/// Looks for a violation in the programs as they are written. `maxStates` is as in ProgramCheckOptions.
+/// Searches the original programs, without guessed ranges, for a violation. `maxStates` limits the search as in
+/// ProgramCheckOptions.
 static std::optional<RuleEvidence> findRealViolation(const Question &question, const VerifyOptions &options,
                                                      size_t maxStates, Lowering &lowering, const Budget &budget) {
   const SystemModel &system = *lowering.theModel().findSystem(question.system);
@@ -52,7 +53,8 @@ Expected<Finding> proveByAutomata(const Question &question, const VerifyOptions 
   constexpr size_t FewStates = size_t(1) << 17;
   const SystemModel *data = lowering.theModel().findSystem(question.system);
   bool isGuessed = data && needsGuessedRanges(*data, lowering);
-  // Behind a race, a number often grows without end, and then no range can be guessed.
+  // Run a short search for a violation first. After a data race, an integer often grows without bound, so that no range
+  // can be guessed for it.
   bool looksFirst = isGuessed || (data && spawnsThreads(*data));
   std::optional<RuleEvidence> near =
       looksFirst ? findRealViolation(question, options, FewStates, lowering, budget) : std::nullopt;
@@ -68,7 +70,8 @@ Expected<Finding> proveByAutomata(const Question &question, const VerifyOptions 
     return obstacle;
   if (!system)
     return Finding{system.failure()};
-  // If the steps are very many, the reason may only have shown now, and the network is then the system in one piece.
+  // Check again: in a system with very many steps, the obstacle may only be found during lowering, which then returns
+  // the undivided system.
   if (std::string why = isGuessed ? "" : lowering.whyIndivisible(question.system); !why.empty())
     return createStringError(why);
   Expected<RuleEvidence> result = verifyAnyDecomposition(*system, question, options, lowering, budget);
@@ -95,11 +98,11 @@ std::optional<Finding> proveBySmallAutomata(const Question &question, const Veri
   share.limitWork(WorkOfSmallAutomata);
   Lowering limited = lowering.sibling(share);
   VerifyOptions own = options;
-  own.jobs = 1; // Only one job counts its work.
+  own.jobs = 1; // The work limit is only enforced with a single job.
   std::optional<Finding> finding = expectedToStdOptional(proveByAutomata(question, own, limited, share));
   if (lowering.theDiagnostics().hasErrors())
     return Finding();
-  // A given assumption that fits the automata is about them, whether or not it is good enough.
+  // If the user's assumption applies to the automata but a premise fails, report that instead of falling back.
   bool hasFailedPremise = finding && finding->claim() && options.assumption && finding->limit == Budget::Limit::None;
   return finding && (finding->verdict() != Verdict::Unknown || hasFailedPremise) ? finding : std::nullopt;
 }

@@ -16,7 +16,7 @@ namespace tenon {
 
 namespace {
 
-/// Makes a problem of the sides of a system, and a result of what is found.
+/// Applies a circular assume-guarantee rule to the sides of a system, and reports the result.
 class CircularRule : RuleApplication {
 public:
   using RuleApplication::RuleApplication;
@@ -26,8 +26,8 @@ private:
   void reportProof(const CircularResult &found);
   Expected<RuleEvidence> checkGiven();
 
-  std::vector<LtsRef> sides; ///< Without ERROR.
-  LtsRef property;           ///< With what watches for ERROR of the sides.
+  std::vector<LtsRef> sides; ///< The composition of each side, without its ERROR.
+  LtsRef property; ///< The property, composed with a monitor for the ERROR of the sides.
 };
 
 } // namespace
@@ -51,7 +51,8 @@ void CircularRule::reportProof(const CircularResult &found) {
     reportUncertified();
 }
 
-/// An assumption over the letters of its side. It allows those that it does not name.
+/// Converts a user's assumption to a conjecture over the letters of its side. Letters outside the assumption's alphabet
+/// are always allowed.
 static Conjecture conjectureOf(const std::optional<Lts> &given, const Alphabet &letters) {
   Conjecture conjecture{given ? given->stateCount() : 1, static_cast<Action>(letters.size()), {}};
   for (StateId s = 0; s < conjecture.stateCount; ++s)
@@ -104,7 +105,8 @@ Expected<RuleEvidence> CircularRule::checkGiven() {
   return result;
 }
 
-/// A violated system has no assumptions, and the solver may try ever larger ones before a premise shows that.
+/// Runs a short search of the whole system for ERROR. A system with a violation has no valid assumptions, and the
+/// solver might try ever larger ones before a premise reveals that.
 static std::optional<SafetySearch::Finding> findNearViolation(const Network &whole, const VerifyOptions &options,
                                                               const Budget &budget) {
   constexpr uint64_t FewStates = uint64_t(1) << 17;

@@ -20,7 +20,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// A name as printProgram() writes it.
+/// Converts a name to the identifier that printProgram() prints for it.
 static std::string asIdentifier(std::string name) {
   std::ranges::replace_if(
       name, [](char c) { return !isAlnum(c); }, '_');
@@ -38,7 +38,8 @@ static void renameEvents(Program &program, const DenseMap<LabelId, LabelId> &nam
     rename(transition.action.label);
 }
 
-/// Whether two leaves have one program. Threads that are spawned alike do not, since each has its own start.
+/// Returns true if two components of the system (leaves) have the same program. Threads spawned from the same
+/// definition do not, because each has its own start step.
 static bool isCopy(const SystemLeaf &leaf, const SystemLeaf &other) {
   return leaf.component ? other.component == leaf.component
                         : other.definition == leaf.definition && other.arguments == leaf.arguments;
@@ -52,8 +53,8 @@ static bool isSameAction(const ProgramAction &own, const ProgramAction *their) {
   return their && own == *their;
 }
 
-/// Whether a part offers the same operations at each of its locations, and stays there. A thread that has not been
-/// started, or has crashed, offers none.
+/// Returns true if a part offers the same operations at every location, each as a self-loop. That is false for a thread
+/// that offers none before its start or after a crash.
 static bool hasConstantOffers(const Program &part) {
   auto offersAt = [&](Location at) { return make_filter_range(part.from(at), isOfferingStep); };
   for (Location at = 0; at < part.locations.size(); ++at)
@@ -67,7 +68,8 @@ static bool hasConstantOffers(const Program &part) {
 
 namespace {
 
-/// Teaches the traces of a component. The operations that it offers are no part of them, as they are always there.
+/// The teacher from which the learner learns the traces of a component. Traces omit the offered operations, which are
+/// always enabled.
 class TraceTeacher : public Teacher {
 public:
   TraceTeacher(const Program &part, const Budget &budget)
@@ -77,9 +79,11 @@ public:
     return budget.exceeded() == Budget::Limit::None ? std::optional(automaton.accepts(word)) : std::nullopt;
   }
 
-  /// The first conjecture that has all traces of the component, and is enough for the proof or has no others.
+  /// Returns the first conjecture that contains all traces of the component, and that either satisfies `isEnough` or
+  /// contains no other traces.
   Program learn(LearnerKind kind, function_ref<bool(const Program &)> isEnough, RuleEvidence &result) {
-    // Traces do not tell of failures where nothing is accepted any more, nor when the operations are offered.
+    // Use the component itself if traces cannot describe it. They show neither a failure from which nothing is accepted
+    // any more, nor where operations are offered.
     if (part.initial == ErrorLocation || alphabet.size() == 0 || hasDeadPart(automaton) || !hasConstantOffers(part))
       return part;
     Word letters;
@@ -131,14 +135,14 @@ private:
   TraceAutomaton automaton;
 };
 
-/// Members that return false have reported an error.
+/// One application of the assume-guarantee rule with data. A member function that returns false has reported an error.
 class DataRule {
 public:
   DataRule(const Question &question, Lowering &lowering, const VerifyOptions &options)
       : question(question), lowering(lowering), options(options), model(lowering.theModel()),
         budget(lowering.theBudget()), system(*model.findSystem(question.system)) {}
 
-  /// Without assumptions, they are learned.
+  /// Checks the `given` assumptions, or learns assumptions if none are given.
   std::optional<RuleEvidence> run(ArrayRef<const ComponentModel *> given) {
     result.rule = given.empty() ? ruleName(Rule::AsymLearn) : "assumption";
     if (std::string why = whyDeclined(featuresOf(question.system, question.property, model), FeaturesOfDataRule);
@@ -184,7 +188,8 @@ private:
       if (LoweredInPlace watched = addMonitor(whole, system, question.property, question.observer(), lowering);
           !watched)
         return watched;
-    // The traces that an assumption has to have are those that count under this monitor.
+    // Copy the accepting locations back to the parts, because the monitor determines which traces an assumption must
+    // contain.
     for (auto [part, joinedPart] : zip(lowered->programs, whole.components))
       for (auto [location, same] : zip(part.locations, joinedPart.locations))
         location.accepting = same.accepting;
@@ -194,7 +199,8 @@ private:
     return IsLowered;
   }
 
-  /// The positions of leaves. Buffers and shared variables belong to no side, and stay as they are.
+  /// Returns the indices of the system's components (leaves) that pass the test. Skips buffers and shared variables,
+  /// which belong to no side and are never replaced by an assumption.
   std::vector<size_t> leavesWith(function_ref<bool(const SystemLeaf &)> test) const {
     std::vector<size_t> found;
     for (auto [i, leaf] : enumerate(system.leaves))
@@ -246,7 +252,8 @@ private:
                           [&](VariableId id) { return part.variables[id].name; });
   }
 
-  /// The start of the name of an assumption tells which copies it is about.
+  /// Returns the first part of the name of a leaf's assumption (its stem), which identifies the leaves that the
+  /// assumption describes.
   std::string stemOf(const SystemLeaf &leaf) const {
     if (leaf.component)
       return asIdentifier(leaf.component->name);
@@ -260,7 +267,8 @@ private:
     return leavesWith([&](const SystemLeaf &leaf) { return stemOf(leaf) == stem; });
   }
 
-  /// A single `PAssumption` would be about all copies of P, whatever their arguments.
+  /// Returns the name of a leaf's assumption, such as `PAssumption`. If that is the only assumption, this name would
+  /// cover all copies of P whatever their arguments, so one that covers only some is called `P_Assumption`.
   std::string assumptionNameOf(const SystemLeaf &leaf, bool isSingle) const {
     std::string stem = stemOf(leaf);
     bool hasVariants = any_of(system.leaves, [&](const SystemLeaf &other) {
@@ -269,14 +277,16 @@ private:
     return stem + (isSingle && hasVariants && stem == asIdentifier(leaf.definition) ? "_Assumption" : "Assumption");
   }
 
-  /// The name for a leaf that needs another assumption than the first one with its stem. It ends with its position.
+  /// Returns a numbered name, such as `PAssumption2`, for a leaf whose assumption differs from that of the first leaf
+  /// with the same stem. The number is its position among those leaves.
   std::string numberedNameOf(size_t leaf) const {
     std::vector<size_t> namesakes = leavesWithStem(stemOf(system.leaves[leaf]));
     auto first = find_if(namesakes, [&](size_t i) { return isCopy(system.leaves[leaf], system.leaves[i]); });
     return assumptionNameOf(system.leaves[leaf], /*isSingle=*/false) + std::to_string(first - namesakes.begin() + 1);
   }
 
-  /// Whether a component cannot have this plain action, because it belongs to a channel, an operation or a mutex.
+  /// Returns true if a component cannot use this name as a plain action, because it belongs to a channel, an operation
+  /// or a mutex.
   bool isReserved(LabelPath action) const {
     auto isOfChannel = [&](const ChannelModel &channel) {
       LabelPath name = model.labels->path(channel.label);
@@ -289,7 +299,8 @@ private:
     return any_of(model.channels, isOfChannel) || any_of(whole.variables, isOfMutex);
   }
 
-  /// The assumption about a process is a component, so it writes `on.c` for a reserved action `c`.
+  /// Maps each reserved action `c` of a process to a substitute, `on.c`. The assumption about a process is printed as a
+  /// component, which cannot use reserved actions.
   DenseMap<LabelId, LabelId> spellingsOf(size_t leaf) const {
     DenseMap<LabelId, LabelId> spellings;
     if (system.leaves[leaf].component)
@@ -326,10 +337,12 @@ private:
     added.automaton.source = sourceOf(leaf, name);
   }
 
-  /// Leaves with one stem share an assumption wherever the same source stands for what was learned about them.
+  /// Reports the learned assumptions. Leaves with the same stem share one if their assumptions have the same source
+  /// text.
   void reportLearned(ArrayRef<size_t> learned) {
     StringMap<std::string> firstSources;
-    std::vector<std::pair<size_t, bool>> distinct; // These are leaves, and whether each is the first with its stem.
+    // The leaves to report, each with whether it is the first with its stem.
+    std::vector<std::pair<size_t, bool>> distinct;
     for (size_t leaf : learned) {
       std::string stem = stemOf(system.leaves[leaf]), source = sourceOf(leaf, stem);
       if (auto [first, isFirst] = firstSources.try_emplace(stem, source); isFirst || first->second != source)
@@ -339,7 +352,8 @@ private:
       report(leaf, isFirst ? assumptionNameOf(system.leaves[leaf], distinct.size() == 1) : numberedNameOf(leaf));
   }
 
-  /// Premise 1: the system has the property with these parts. `maxSets` makes it a quick look.
+  /// Checks premise 1: the system composed of the parts `with` satisfies the property. A nonzero `maxSets` requests a
+  /// short trial, which leaves `result` unchanged unless lowering fails.
   ProgramAnswer decide(const SystemParts &with, size_t maxSets = 0) {
     ProgramSystem trial = whole;
     Lowered<ProgramSystem> joined = joinParts(system, with, lowering);
@@ -376,7 +390,7 @@ private:
     result.unconfirmed.reset();
   }
 
-  /// The trace is the one that `check` shows.
+  /// Checks the original system without assumptions, so that a counterexample is the one that `tenon check` shows.
   void decideWhole() {
     ProgramAnswer answer = decide(parts);
     if (!answer.run)
@@ -389,12 +403,12 @@ private:
   }
 
   bool learn() {
-    // A conjecture that is too weak can be much harder to decide than the system.
+    // Limit the effort per conjecture, because one that is too weak can be much harder to check than the system.
     constexpr size_t SetsForConjecture = 50;
     std::vector<size_t> side, covered, learned, done;
     if (!divide(side))
       return false;
-    // An assumption that is read back is about all leaves with its stem, so the proof has to be as well.
+    // Cover all leaves with the same stem, because a saved assumption applies to all of them when it is loaded again.
     for (size_t leaf : side)
       append_range(covered, leavesWithStem(stemOf(system.leaves[leaf])));
     result.membershipQueries = result.equivalenceQueries = 0;
@@ -418,7 +432,7 @@ private:
     reportLearned(learned);
     result.iterations = result.equivalenceQueries;
     result.notes.push_back("assumption about: " + namesOf(done, " || "));
-    // The learner should make premise 2 true, but a proof must not rest on that.
+    // The learner should guarantee premise 2 (each part satisfies its assumption), but check it independently.
     auto breaksAssumption = [&](size_t i) {
       return findUnacceptedTrace(parts.programs[i], assumed.programs[i], isSameAction).has_value();
     };
@@ -429,7 +443,7 @@ private:
     return true;
   }
 
-  /// The assumption gets the variables and the alphabet of the leaf.
+  /// Replaces the program of a leaf by a user's assumption, which takes over the leaf's variables and alphabet.
   bool placeGiven(const ComponentModel &given, size_t leaf) {
     std::optional<Program> assumption = lowering.program(given, *parts.terms, {});
     if (!assumption)
@@ -449,7 +463,7 @@ private:
         return asIdentifier(other.name) == asIdentifier(variable.name) && other.sort == variable.sort &&
                other.isShared == variable.isShared;
       });
-      // Compound steps test the ranges that they were written with.
+      // The ranges must match too if the assumption has compound steps, because these have their range checks built in.
       if (same == part.variables.end() ||
           (given.extended.isValid() && (same->low != variable.low || same->high != variable.high)))
         return refuse("the assumption is about a variable '" + variable.name + "', which '" + system.leaves[leaf].name +
@@ -473,7 +487,8 @@ private:
     return true;
   }
 
-  /// The leaves that an assumption is about by its name alone. It is one of those that are `given`.
+  /// Returns the leaves that the assumption called `name` describes, judging only by its name. It must be one of the
+  /// `given` assumptions.
   std::vector<size_t> leavesNamedBy(StringRef name, ArrayRef<const ComponentModel *> given) const {
     bool isSingle = given.size() == 1;
     if (isSingle && !name.ends_with("_Assumption"))
@@ -486,7 +501,7 @@ private:
       if (own == name)
         leaves.push_back(leaf);
     }
-    // Earlier releases have also written the underscore for threads that are spawned alike.
+    // Saved files may also use `P_Assumption` for several threads that are spawned from one definition.
     return leaves.empty() && isSingle && name.consume_back("_Assumption") ? leavesWithStem(name) : leaves;
   }
 
@@ -535,10 +550,10 @@ private:
   const Budget &budget;
   const SystemModel &system;
   std::vector<size_t> all = leavesWith([](const SystemLeaf &) { return true; });
-  SystemParts parts, assumed; ///< As they are written, and with assumptions in the place of some.
+  SystemParts parts, assumed; ///< The original parts, and a copy in which assumptions replace some of them.
   ProgramSystem whole;
   RuleEvidence result;
-  SMRange unmatched; ///< The step with which a part leaves its given assumption.
+  SMRange unmatched; ///< The source range of the step at which a part violates its given assumption.
 };
 
 } // namespace

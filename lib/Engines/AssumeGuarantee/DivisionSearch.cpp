@@ -11,7 +11,7 @@ namespace tenon {
 
 namespace {
 
-/// One way to apply a rule.
+/// One decomposition of the system, and the options with which to apply the rule to it.
 struct Division {
   VerifyOptions options;
   std::vector<Operand> operands;
@@ -19,7 +19,8 @@ struct Division {
 
 } // namespace
 
-/// Whether a component does nothing with others but start and join them. The rest would be the whole system.
+/// Returns true if a component interacts with others only by starting and joining threads. Splitting it off is useless,
+/// because the rest is effectively the whole system.
 static bool onlyStartsThreads(const Component &part, const MonitoredSystem &system) {
   auto shares = [&](const Lts &other) {
     return any_of(part.lts->alphabet().labels(), [&](LabelId label) { return other.alphabet().contains(label); });
@@ -29,7 +30,8 @@ static bool onlyStartsThreads(const Component &part, const MonitoredSystem &syst
   });
 }
 
-/// The last copy of each kind of thread, and then each buffer and each group of shared variables.
+/// Returns the components that are worth splitting off alone: the last copy of each kind of thread, followed by each
+/// buffer and each group of shared variables.
 static std::vector<const Component *> singleParts(const MonitoredSystem &system, const SystemModel &source) {
   std::vector<const Component *> threads, memories;
   StringSet<> kinds;
@@ -61,8 +63,9 @@ static void addDivisions(std::vector<Division> &all, const VerifyOptions &option
               [&](const Component &other) { return &other != part; });
       all.push_back({options, {std::move(rest), {part->name, {*part}}}});
     }
-    // An assumption about one thread is the easiest to read, unless the user has written operands.
-    // Where all threads compete for a call, their operand is nearly the whole system, and comes last.
+    // Unless the user has written operands, try a single thread first, because its assumption is the easiest to read.
+    // If all threads compete for a call, they form one operand that is nearly the whole system, so that split is tried
+    // last.
     auto isSide = [](const Operand &operand) { return !all_of(operand.components, isThreadLink); };
     auto byOperands = all.begin() + static_cast<ptrdiff_t>(first);
     if (all_of(source->leaves, [](const SystemLeaf &leaf) { return leaf.operand == 0; }))
@@ -72,7 +75,7 @@ static void addDivisions(std::vector<Division> &all, const VerifyOptions &option
     all.emplace_back(Division{options, system.operands}).options.split.keepsLinks = true;
 }
 
-/// Numbered assumptions are for the rules with one for each side.
+/// Returns the rules to try. Numbered assumptions imply a rule that has one assumption per side.
 static std::vector<Rule> rulesFor(const VerifyOptions &options) {
   bool isAsymmetric = options.rule == Rule::AsymLearn || options.rule == Rule::AsymSat;
   if (!isAsymmetric || options.assumptionsOfSides.empty())
@@ -97,7 +100,7 @@ static Expected<RuleEvidence> verifyInTurns(std::vector<Division> open, const Mo
       share.limitWork(turn);
       VerifyOptions options = division.options;
       if (!isAlone)
-        options.jobs = 1; // Only one job counts its work.
+        options.jobs = 1; // The work limit is only enforced with a single job.
       Expected<RuleEvidence> result =
           verify(system.network, division.operands, property, system.monitor, options, isAlone ? budget : share);
       if (!result) {

@@ -15,7 +15,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Whether each state of the component has a step that needs nobody else.
+/// Returns true if every state of the component has a step that synchronizes with no other component.
 static bool movesAlone(const PartsSystem &system, uint32_t component) {
   const Lts &lts = system.lts(component);
   return all_of(seq(lts.stateCount()), [&](StateId s) {
@@ -42,8 +42,9 @@ void GrowingSubset::add(uint32_t component) {
     ++sharers[label];
 }
 
-/// Two instances of a process are often enough for a proof. Where a third is needed, usually all are that have to do
-/// with the subset, and each would cost a round.
+/// Adds components to the subset. When one is the third instance of a process, also adds all other instances that share
+/// a label with the subset. Two instances often suffice for a proof; otherwise all are usually needed, and each would
+/// cost an iteration.
 void GrowingSubset::addWithReplicas(ArrayRef<uint32_t> components) {
   auto kindOf = [&](uint32_t component) {
     StringRef name = system.network.components[component].name;
@@ -69,8 +70,8 @@ void GrowingSubset::addWithReplicas(ArrayRef<uint32_t> components) {
 // Premises
 //===----------------------------------------------------------------------===//
 
-/// What a member does with outsiders alone is no longer seen, and the states in between would multiply in the product.
-/// So the member is replaced by the minimal automaton of its words over the other labels, if that is smaller.
+/// Replaces a member by its minimal projection onto the labels that it shares with other members, if that is smaller.
+/// Its other steps are invisible to the subset, and their intermediate states would multiply in the product.
 void GrowingSubset::reduce(size_t member, Watched watched, const Budget &budget) {
   Part &part = parts[member];
   LtsRef source = system.abstractionOf(inside[member], watched, budget);
@@ -90,7 +91,8 @@ void GrowingSubset::reduce(size_t member, Watched watched, const Budget &budget)
     part.isHard = !projected && inside.size() > 1;
 }
 
-/// A monitor that fails where a component leaves its projection, and blocks the steps by which the projection fails.
+/// Returns a monitor that goes to ERROR on any step that the projection lacks, and blocks the steps that take the
+/// projection to ERROR.
 static LtsRef monitorOfProjection(const Lts &projection) {
   LtsBuilder builder(projection.alphabet());
   builder.reserveStates(projection.stateCount());
@@ -122,8 +124,8 @@ PartsOutcome GrowingSubset::checkErrors(ArrayRef<uint32_t> watched, bool mayBeWh
   return outcome;
 }
 
-/// One more process allows the labels that need an outsider, until it silently stops. The premise thus has a deadlock
-/// exactly if the subset can get to where it cannot move by itself.
+/// Checks whether the subset can reach a state where it cannot move on its own. An extra process enables all labels
+/// shared with outside components until it silently stops, which turns exactly those states into deadlocks.
 PartsOutcome GrowingSubset::checkDeadlock(bool mayBeWhole, const Budget &budget) {
   if (!mayBeWhole && inside.size() == system.size())
     return {};
@@ -148,7 +150,8 @@ PartsOutcome GrowingSubset::checkDeadlock(bool mayBeWhole, const Budget &budget)
 // Counterexamples
 //===----------------------------------------------------------------------===//
 
-/// The steps of a premise with the movers as the system numbers them, and without those that are no members.
+/// Converts a trace of a premise to the system's component numbers, and drops the moves of components that are not
+/// `members`.
 static Trace renumbered(Trace trace, ArrayRef<uint32_t> members) {
   for (Step &step : trace.steps) {
     std::map<uint32_t, StateId> moves;
@@ -162,9 +165,11 @@ static Trace renumbered(Trace trace, ArrayRef<uint32_t> members) {
   return trace;
 }
 
-/// Returns the outcome if there is one, and otherwise makes the next premise more exact.
+/// Analyzes a counterexample of the subset. Returns the final outcome if there is one; otherwise refines the
+/// abstraction and returns nullopt.
 std::optional<PartsOutcome> GrowingSubset::refine(Trace trace, const Budget &budget) {
-  // For ERROR the members were reduced, so only their common steps are known. A deadlock needs their very states.
+  // A run to ERROR comes from reduced members, so keep only the steps that they share. A run to a deadlock keeps the
+  // members' exact states.
   DenseSet<LabelId> settled;
   for (auto [label, count] : sharers)
     if (!target || count > 1)
@@ -183,7 +188,7 @@ std::optional<PartsOutcome> GrowingSubset::refine(Trace trace, const Budget &bud
     assert((follows || run.limit() != Budget::Limit::None) && "a member can do the words of its projection");
   }
 
-  // Often one refuser is enough, but the rounds must be few.
+  // One refuting component is often enough, but add more as the subset grows, to keep the number of iterations small.
   std::vector<uint32_t> wanted = run.refutingComponents(isInside);
   wanted.resize(std::min(wanted.size(), 1 + inside.size() / 4));
   bool isRefused = !wanted.empty();
@@ -198,8 +203,9 @@ std::optional<PartsOutcome> GrowingSubset::refine(Trace trace, const Budget &bud
   return std::nullopt;
 }
 
-/// The system has this run, after which the subset cannot move by itself. This adds those who take a step there, if any
-/// do. It prefers a step of the subset that needs few others.
+/// Adds the participants of a step that is enabled after `run`, a real run after which the subset cannot move on its
+/// own. Prefers a step that involves the subset and needs few other components. Returns the final outcome if no step is
+/// enabled.
 std::optional<PartsOutcome> GrowingSubset::addEnabledComponent(const Trace &run, const Budget &budget) {
   Configuration states(system.size(), Lts::initial());
   for (const Step &step : run.steps)

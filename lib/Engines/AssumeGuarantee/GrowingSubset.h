@@ -30,7 +30,7 @@ public:
   std::function<void()> onIteration;
 
 private:
-  /// A member of the subset, in the form that the last premise used.
+  /// A member of the subset, with the reduced automaton that the last premise used for it.
   struct Part {
     LtsRef source, reduced;
     size_t shown = 0;

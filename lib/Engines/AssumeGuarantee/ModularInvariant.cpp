@@ -19,7 +19,8 @@ bool ModularInvariant::forbids(StateId mode, LabelId label) const {
   return label != LabelTable::Tau && (rule == rules.end() || rule->second.offers < system.holders(label).size());
 }
 
-/// Those who take no part in a step are in the next mode wherever they were in this one.
+/// Records that `label` leads from `mode` to another mode. Components that do not have the label carry all their
+/// reached states over to that mode.
 Work ModularInvariant::allowExit(StateId mode, LabelId label) {
   Work work = 0;
   StateId next = after(mode, label);
@@ -81,7 +82,7 @@ bool ModularInvariant::compute(const Budget &budget) {
   return true;
 }
 
-/// A holder of the label that never offers it in the mode.
+/// Returns a component that has the label in its alphabet but never offers it in the mode: `preferred`, if that is one.
 uint32_t ModularInvariant::blocker(ModalLabel forbidden, uint32_t preferred) const {
   auto blocks = [&](uint32_t holder) {
     return !known.at(forbidden.first).offered[holder][*system.lts(holder).alphabet().find(forbidden.second)];
@@ -89,8 +90,8 @@ uint32_t ModularInvariant::blocker(ModalLabel forbidden, uint32_t preferred) con
   return blocks(preferred) ? preferred : *find_if(system.holders(forbidden.second), blocks);
 }
 
-/// The automaton of the modes, with these labels beside its own. It lacks the steps that have a blocker, and goes to
-/// ERROR by those whose blocker is watched.
+/// Returns the mode automaton, extended with `labels`. A step that is listed in `blockers` leads to ERROR if its
+/// blocking component is `watched`, and is omitted otherwise.
 LtsRef ModularInvariant::monitor(std::vector<LabelId> labels, const DenseMap<ModalLabel, uint32_t> &blockers,
                                  std::optional<uint32_t> watched, const Budget &budget) const {
   append_range(labels, modes.alphabet().labels());
@@ -107,7 +108,8 @@ LtsRef ModularInvariant::monitor(std::vector<LabelId> labels, const DenseMap<Mod
   return std::make_shared<const Lts>(builder.build("assumption"));
 }
 
-/// The first forbidden step of a run would be one that its blocker offers although none has happened before.
+/// The premises suffice by induction: the first forbidden step of a run would have to be offered by its blocking
+/// component, whose premise rules that out until some forbidden step has occurred.
 LtsRef ModularInvariant::justify(PartsProof &proof, const Budget &budget) const {
   std::vector<uint32_t> relying(proof.components.begin(), proof.components.end());
   DenseMap<ModalLabel, uint32_t> blockers;

@@ -16,7 +16,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// What the rules prove of systems: `DEFAULT` is the composition of all processes.
+/// Returns the operands of a system's definition. The implicit system `DEFAULT` has no definition, so each of its
+/// processes is an operand.
 static Lowered<std::vector<Operand>> operandsOf(Lowering &lowering, const Network &network,
                                                 const std::optional<DefinitionRef> &definition) {
   if (definition)
@@ -27,7 +28,8 @@ static Lowered<std::vector<Operand>> operandsOf(Lowering &lowering, const Networ
   return operands;
 }
 
-/// The operands of a flat system are named after their first leaves. This gives nested composites their own names.
+/// Names each operand that is a nested composite after that composite. By default, the operands of a flattened system
+/// are named after their first component.
 static void nameNestedOperands(const SystemModel &system, const Model &model, MutableArrayRef<Operand> operands) {
   auto isBorder = [](const LabelOperation *operation) { return operation->kind == LabelOperation::Kind::Enclose; };
   for (Operand &operand : operands) {
@@ -39,14 +41,16 @@ static void nameNestedOperands(const SystemModel &system, const Model &model, Mu
   }
 }
 
-/// Makes one operand of a flat system from what the name of a leaf, a definition or a composite stands for.
+/// Regroups the operands of a flattened system, so that all components that `name` refers to form one operand. The name
+/// may be that of a component, a definition or a composite.
 static void gatherOperand(StringRef name, const SystemModel &system, const Model &model,
                           std::vector<Operand> &operands) {
   bool isLeaf = any_of(system.leaves, [&](const SystemLeaf &leaf) { return leaf.name == name; });
   if (isLeaf && any_of(operands, [&](const Operand &operand) { return operand.name == name; }))
     return;
   StringSet<> meant;
-  DenseSet<const char *> places; // A buffer or shared variable has the place of a user, and goes with it.
+  // A buffer or shared variable has the source position of one of its users, and joins that user's operand.
+  DenseSet<const char *> places;
   for (const SystemLeaf &leaf : system.leaves)
     if (const char *place = leaf.range.Start.getPointer();
         isLeafNamed(leaf, name, model) ||
@@ -78,7 +82,8 @@ LtsRef emptyProperty(const std::shared_ptr<LabelTable> &table) {
   return std::make_shared<const Lts>(builder.build("errorfree"));
 }
 
-/// The components by the operands that their leaves belong to, or one by one if there is a single operand.
+/// Groups the components by the operand that they belong to. If there is only one operand, each component becomes its
+/// own.
 static std::vector<Operand> operandsOfLeaves(const SystemModel &system, const Network &network) {
   bool isSingle = all_equal(map_range(system.leaves, std::mem_fn(&SystemLeaf::operand)));
   MapVector<size_t, Operand> operands;
@@ -102,7 +107,8 @@ static Lowered<MonitoredSystem> plainSystemOf(StringRef name, Lowering &lowering
   return MonitoredSystem{std::move(*network), std::move(*operands), nullptr};
 }
 
-/// The system with ranges for all integers. If the question has conditions, it also has their probes and their monitor.
+/// Lowers the system with a range for every integer. If the question has conditions, also adds their probes and their
+/// monitor.
 static Expected<Lowered<MonitoredSystem>> extendedSystemOf(const Question &question, const SystemModel &system,
                                                            bool guesses, Lowering &lowering) {
   const Model &model = lowering.theModel();
@@ -124,7 +130,7 @@ static Expected<Lowered<MonitoredSystem>> extendedSystemOf(const Question &quest
       addInferredRanges(parts, system, lowering);
     if (conditions)
       obstacle = toString(addProbes(parts, *conditions, system, *guessed, lowering).moveInto(monitor));
-    if (!obstacle.empty()) // The network would be of no use, and might take long.
+    if (!obstacle.empty()) // The network will not be used, so empty the parts to make building it cheap.
       for (Program &part : parts.components)
         part.transitions.clear();
   });
@@ -137,11 +143,13 @@ static Expected<Lowered<MonitoredSystem>> extendedSystemOf(const Question &quest
   return MonitoredSystem{*network, operandsOfLeaves(system, *network), monitor};
 }
 
-/// The result has a monitor only if the question has conditions.
+/// Lowers the system of a question to a network and its operands. The result has a monitor only if the question has
+/// conditions.
 static Expected<Lowered<MonitoredSystem>> partsFor(const Question &question, Lowering &lowering) {
   const SystemModel *data = lowering.theModel().findSystem(question.system);
   if (data && needsGuessedRanges(*data, lowering)) {
-    // The search for a target leaves out the steps to ERROR, so it would not confirm a guess.
+    // Guessed ranges do not work for a target: exceeding one leads to ERROR, and the search for a target ignores steps
+    // to ERROR.
     if (isTarget(question.property))
       return problem(whyNotFiniteParts(*data, lowering));
     return extendedSystemOf(question, *data, /*guesses=*/true, lowering);
@@ -183,7 +191,8 @@ Expected<Lowered<MonitoredSystem>> monitoredSystemOf(const Question &question, L
   if (isTarget(question.property))
     blockFailures(network, *monitor, operands);
   if (const SystemModel *data = lowering.theModel().findSystem(question.system); data && data->isFlat) {
-    if (options.split.items.empty()) // In a split, the first leaf also stands for what is left of its operand.
+    // Keep the default names for a split, where a component's name also denotes the rest of its operand.
+    if (options.split.items.empty())
       nameNestedOperands(*data, lowering.theModel(), operands);
     for (StringRef side : options.split.items.empty() ? ArrayRef(options.assume) : ArrayRef(options.split.items))
       for (StringRef name : llvm::split(side, '+'))
@@ -193,13 +202,13 @@ Expected<Lowered<MonitoredSystem>> monitoredSystemOf(const Question &question, L
 }
 
 std::string whyNotDecomposable(StringRef system, Lowering &lowering) {
-  // Cutting the steps counts as transitions, and the reason only shows while they are cut.
+  // The obstacle is only found while steps are cut into their accesses, which counts toward the transition limit.
   constexpr uint64_t TransitionsForCutting = 100'000;
   auto isMemory = [](const SystemLeaf &leaf) { return leaf.component && leaf.component->isShared; };
   const SystemModel *data = lowering.theModel().findSystem(system);
   if (std::string known = lowering.whyIndivisible(system); !known.empty() || !data || none_of(data->leaves, isMemory))
     return known;
-  // The limit of states ends the probe as soon as it begins to build a part.
+  // A limit of one state stops this trial lowering as soon as it begins to build a part.
   Lowering probe = lowering.sibling(lowering.theBudget());
   probe.setMaxStates(1);
   probe.hasSmallParts(*data, TransitionsForCutting);

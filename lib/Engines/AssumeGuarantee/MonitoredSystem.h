@@ -33,8 +33,8 @@ LtsRef emptyProperty(const std::shared_ptr<LabelTable> &table);
 llvm::Expected<Lowered<MonitoredSystem>> monitoredSystemOf(const Question &question, Lowering &lowering,
                                                            const VerifyOptions &options);
 
-/// The features that the rules support. They observe an invariant through probes. `initially`, `bound` and `old` are
-/// unsupported, because they belong to no single side.
+/// The features that the rules support. The rules observe an invariant through probes, which are extra steps that
+/// report values to a monitor. `initially`, `bound` and `old` are unsupported, because they belong to no single side.
 constexpr FeatureSet FeaturesOfRules = FeaturesOfParts | FeatureSet{Feature::Invariant};
 constexpr FeatureSet FeaturesOfDataRule = FeaturesOfRules | FeatureSet{Feature::Acceptance};
 

@@ -43,7 +43,7 @@ PartialRun::ComponentPath PartialRun::findPath(uint32_t component, bool toError)
       else if (toError)
         return {tree.pathTo(node, {t})};
       else if (allowsError && isNext && done + 1 == word.size() && !way.transitions)
-        way.transitions = tree.pathTo(node, {t}); // It is the last resort.
+        way.transitions = tree.pathTo(node, {t}); // Use this path to ERROR only if no other is found.
     }
   }
   return way;
@@ -61,7 +61,7 @@ bool PartialRun::join(uint32_t component, bool toError) {
   std::vector<Step> steps;
   auto next = run.steps.begin();
   for (const Transition &t : *way) {
-    // The component moves as late as it can, but not after another one has failed.
+    // Insert the component's step as late as possible, but before any step to ERROR.
     for (; next != run.steps.end() && !isOwn(*next) && !fails(*next); ++next)
       steps.push_back(std::move(*next));
     LabelId label = alphabet.label(t.action);
@@ -79,7 +79,7 @@ bool PartialRun::join(uint32_t component, bool toError) {
   return true;
 }
 
-/// The holders of the run's labels that are not known yet, which they then are.
+/// Returns the components that share a label of the run and are not yet marked in `isKnown`, and marks them.
 std::vector<uint32_t> PartialRun::involved(std::vector<bool> &isKnown) {
   std::vector<uint32_t> found;
   for (const Step &step : run.steps) {
@@ -111,7 +111,7 @@ std::vector<uint32_t> PartialRun::refutingComponents(const std::vector<bool> &is
 }
 
 std::vector<uint32_t> PartialRun::complete(std::vector<bool> isInside) {
-  // Each component may multiply the length, as the digits of a counter do.
+  // Limit the length of the run, because each joining component may multiply it, like a digit of a counter.
   const size_t longest = 64 * (run.size() + system.size());
   std::vector<uint32_t> queue = involved(isInside);
   std::vector<std::optional<size_t>> cause(queue.size());

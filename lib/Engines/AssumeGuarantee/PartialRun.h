@@ -16,7 +16,8 @@ namespace tenon {
 /// is no backtracking, so a failure does not prove that the whole system lacks such a run.
 class PartialRun {
 public:
-  /// Each step needs only its rule, and the moves and target states of the components that will not join.
+  /// Starts from `steps`. Each step needs its synchronization rule, but participants and target states only for the
+  /// components that will not join later.
   PartialRun(const PartsSystem &system, Trace steps, llvm::DenseSet<LabelId> settled, bool allowsError,
              const Budget &budget);
 
@@ -28,7 +29,8 @@ public:
   /// ordered by where they first fail.
   std::vector<uint32_t> refutingComponents(const std::vector<bool> &isInside);
   /// Joins all outside components that the run involves. Returns an empty list on success. Otherwise returns the first
-  /// component that cannot join or makes the run too long, and those whose steps involved it.
+  /// component that cannot join or makes the run too long, preceded by the chain of components whose steps pulled it
+  /// in.
   std::vector<uint32_t> complete(std::vector<bool> isInside);
 
   const Trace &trace() const { return run; }

@@ -16,7 +16,7 @@ namespace tenon {
 
 namespace {
 
-/// One run of the engine.
+/// The state of one run of the engine `parts`.
 class PartsSearch {
 public:
   PartsSearch(const Task &asked, const Budget &outer)
@@ -49,7 +49,8 @@ void PartsSearch::showProgress(const GrowingSubset &subset) const {
                              std::to_string(system.size()) + " components"});
 }
 
-/// The division that the user has given, if any. The target's side comes first, and a property joins the first side.
+/// Returns the sides of the user's split, if there is one. The target's side comes first. A component that the split
+/// does not name, such as the property, joins the user's first side.
 std::vector<std::vector<uint32_t>> PartsSearch::givenSides(uint32_t target) const {
   if (!task.question || task.question->sides.empty())
     return {};
@@ -64,7 +65,8 @@ std::vector<std::vector<uint32_t>> PartsSearch::givenSides(uint32_t target) cons
   return sides;
 }
 
-/// The members that were added first, as far as their product is sure to be small.
+/// Returns the earliest members whose product is certain to be small, but at least two if possible, and never the whole
+/// system.
 static ArrayRef<uint32_t> nearestMembers(const PartsSystem &system, ArrayRef<uint32_t> members) {
   constexpr uint64_t FewStates = 1 << 16;
   uint64_t states = 1;
@@ -74,8 +76,8 @@ static ArrayRef<uint32_t> nearestMembers(const PartsSystem &system, ArrayRef<uin
   return members.take_front(std::min<size_t>(count, system.size() - 1));
 }
 
-/// Tries the rules from the beginning, each with its part of this share of work. The outcome is empty if more work
-/// would not help.
+/// Runs each fallback rule from scratch, with a work limit proportional to `share`. Returns an empty outcome if more
+/// work would not help.
 PartsOutcome PartsSearch::tryRules(uint32_t target, ArrayRef<uint32_t> members, Work share) {
   std::vector<std::vector<uint32_t>> sides = givenSides(target);
   std::vector<uint32_t> checked = sides.empty() ? nearestMembers(system, members).vec() : sides.front();
@@ -100,8 +102,9 @@ PartsOutcome PartsSearch::tryRules(uint32_t target, ArrayRef<uint32_t> members, 
   return open;
 }
 
-/// The subset wins far more often than the rules, so it is never interrupted. They get their turns while it waits in
-/// Budget::spend(), whenever its work has grown fourfold, and go on alone if it gives up.
+/// Decides whether `target` can reach ERROR. The growing subset succeeds far more often than the fallback rules, so it
+/// is never restarted. The rules run inside its calls to Budget::spend(), each time its work has grown fourfold, and
+/// continue alone if it gives up.
 PartsOutcome PartsSearch::decideTarget(uint32_t target) {
   constexpr Work FirstShare = 32 * WorkPerMillisecond, Growth = 4;
   GrowingSubset subset(system, target);
@@ -134,7 +137,8 @@ PartsOutcome PartsSearch::decideTarget(uint32_t target) {
   return outcome.isDecided() ? outcome : ruled.isDecided() ? ruled : PartsOutcome{.limit = budget.causeOfFailure()};
 }
 
-/// Each component's ERROR has a subset of its own, because together they would often need the whole system.
+/// Checks the ERROR of each component with a separate subset, because checking all at once would often need the whole
+/// system.
 PartsOutcome PartsSearch::decideErrors() {
   PartsProof proof;
   for (uint32_t target = 0; target < system.size(); ++target) {
@@ -148,8 +152,8 @@ PartsOutcome PartsSearch::decideErrors() {
   return {std::move(proof)};
 }
 
-/// A part that can always move is either small or not there, so after a short time the work is better spent on the
-/// whole.
+/// Looks briefly for a subset that can always move. Such a subset is usually small if it exists, so further work is
+/// better spent on the whole system.
 PartsOutcome PartsSearch::decideDeadlock() {
   GrowingSubset subset(system, std::nullopt);
   subset.onIteration = [&] { showProgress(subset); };
@@ -162,7 +166,8 @@ PartsOutcome PartsSearch::decideDeadlock() {
 
 void PartsSearch::report(PartsProof proof, Finding &finding) const {
   system.justifyExclusions(proof, budget);
-  bool hasProperty = task.question && !task.question->property.empty(); // It comes first, and is not listed.
+  // The property is component 0, and is not listed.
+  bool hasProperty = task.question && !task.question->property.empty();
   if (hasProperty)
     proof.components.erase(0);
   if (proof.components.size() + hasProperty < system.size())
@@ -229,7 +234,8 @@ public:
       return "a premise is not divided again";
     if (task.network->components.size() < 2)
       return "the system cannot be divided";
-    // Otherwise the answer about ERROR, which is far more likely, would wait for the other one.
+    // Decline a combined question, or the answer about ERROR, which this engine is far more likely to find, would wait
+    // for the one about deadlock.
     const auto &aim = std::get<SafetyAim>(task.aim);
     return aim.wantError && aim.wantDeadlock ? "it looks for ERROR and deadlock one at a time" : "";
   }

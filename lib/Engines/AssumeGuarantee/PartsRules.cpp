@@ -20,14 +20,15 @@ static std::vector<LtsRef> viewsOf(PartsSystem &system, ArrayRef<uint32_t> compo
   return abstractions;
 }
 
-/// It is null at a limit.
+/// Returns the parallel composition of the abstractions, or null if the budget runs out.
 static LtsRef productOfAbstractions(std::vector<LtsRef> abstractions, const Budget &budget) {
   if (abstractions.size() == 1)
     return abstractions.front();
   return expectedToStdOptional(composeAll("side", std::move(abstractions), budget)).value_or(nullptr);
 }
 
-/// A run of the system into ERROR that does this word, or the beginning of it. A rule has shown that there is one.
+/// Finds a run of the system to ERROR that projects to `word` or to a prefix of it. The caller must have shown that
+/// such a run exists.
 static PartsOutcome violationAlong(PartsSystem &system, const Alphabet &interface, ArrayRef<Action> word,
                                    const Budget &budget) {
   Network guided = system.network;
@@ -75,7 +76,7 @@ PartsOutcome learnAssumptionOnRest(PartsSystem &system, uint32_t target, ArrayRe
   for (auto [component, number] : zip(second.components, rest))
     component.name = system.network.components[number].name;
   second.components.emplace_back();
-  PartsProof proof; // The last question of a learner that succeeds is the second premise.
+  PartsProof proof; // The proof of the last query, which is premise 2 if learning succeeds.
   LearningOptions options;
   options.searchCovered = [&](LtsRef monitor) {
     budget.spend(20'000 + 500 * monitor->alphabet().size() + 60 * monitor->transitionCount());
@@ -109,15 +110,16 @@ PartsOutcome learnAssumptionOnRest(PartsSystem &system, uint32_t target, ArrayRe
   return {std::move(proof)};
 }
 
-/// Whether the component only watches: it blocks nothing, and all its labels are those of others, too.
+/// Returns true if the component is a pure monitor: it is deterministic, blocks nothing, and shares each of its labels
+/// with another component.
 static bool onlyWatches(const PartsSystem &system, uint32_t component) {
   const Lts &lts = system.lts(component);
   return lts.isDeterministic() && lts.transitionCount() == size_t(lts.stateCount()) * lts.alphabet().size() &&
          all_of(lts.alphabet().labels(), [&](LabelId label) { return system.holders(label).size() > 1; });
 }
 
-/// The target is the property of the rule. If it takes part in the system's behavior, a copy of it that stops in place
-/// of ERROR stays on its side, so that the others can rely on it.
+/// The target serves as the rule's property. Unless it is a pure monitor, its side keeps a copy of it that stops
+/// instead of going to ERROR, so that the other sides can rely on its behavior.
 PartsOutcome proveByCircularRule(PartsSystem &system, uint32_t target, std::vector<std::vector<uint32_t>> sides,
                                  const Budget &budget) {
   if (onlyWatches(system, target))

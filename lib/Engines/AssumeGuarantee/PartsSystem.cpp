@@ -97,13 +97,14 @@ PartsOutcome PartsSystem::ask(std::vector<LtsRef> parts, bool isDeadlock, const 
 PartsOutcome PartsSystem::ask(Network premise, bool isDeadlock, const Budget &budget) {
   if (Budget::Limit limit = budget.spend(10'000 + 300 * premise.components.size()); limit != Budget::Limit::None)
     return {.limit = limit};
-  auto kept = std::make_shared<const Network>(std::move(premise)); // A certificate may refer to it.
+  // Shared, because a certificate may refer to the network.
+  auto kept = std::make_shared<const Network>(std::move(premise));
   Task asked{.aim = SafetyAim{!isDeadlock, isDeadlock}, .network = kept.get()};
   asked.certify = task.certify;
   asked.needsCertificate = task.needsCertificate;
   Finding finding = decide(asked, *task.engines, budget);
   if (internalError.empty())
-    internalError = finding.reason; // The schedule gives up by itself for no other reason.
+    internalError = finding.reason; // decide() gives a reason only after an internal error.
   auto &search = std::get<SafetySearch>(finding.found);
   if (finding.verdict() != Verdict::Unknown) {
     statistics.states = std::min<uint64_t>(statistics.states + search.statistics.states, INT64_MAX);

@@ -18,7 +18,7 @@ struct PartsProof {
   };
   std::set<uint32_t> components;
   std::vector<Assumption> assumptions;
-  std::vector<decltype(Finding::certificate)> certificates; ///< One for each premise.
+  std::vector<decltype(Finding::certificate)> certificates; ///< The certificate of each premise.
 
   void add(PartsProof other);
   /// Adds the premise that these components cannot reach ERROR, for the certifying interpreter to check.
@@ -76,7 +76,7 @@ public:
   /// Asks the engines whether the composition of `parts` can reach ERROR or, with `isDeadlock`, a deadlock. A violation
   /// is a run of these parts, and a proof lists no components.
   PartsOutcome ask(std::vector<LtsRef> parts, bool isDeadlock, const Budget &budget);
-  /// Asks the same question about an arbitrary network.
+  /// Like the overload above, but for an arbitrary network.
   PartsOutcome ask(Network premise, bool isDeadlock, const Budget &budget);
 
   const Network &network;

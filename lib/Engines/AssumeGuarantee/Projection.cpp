@@ -16,8 +16,8 @@
 
 namespace tenon {
 
-/// The subset automaton over the letters that the side has, without the empty set. Nullopt if it takes too long, or if
-/// the empty word leads to ERROR.
+/// Projects `side` onto `letters` by the subset construction, omitting the empty set. Returns nullopt if that exceeds
+/// `maxWork` or the budget, or if the empty word leads to ERROR.
 static std::optional<Lts> projectedSubsets(const Lts &side, const Alphabet &letters, uint64_t maxWork,
                                            const Budget &budget) {
   Alphabet alphabet = lettersOf(side, letters);
@@ -91,13 +91,13 @@ Alphabet lettersOf(const Lts &side, const Alphabet &letters) {
 }
 
 //===----------------------------------------------------------------------===//
-// Chains
+// Chained projections
 //===----------------------------------------------------------------------===//
 
-/// By label: the sides that have it and have no conjecture yet. The property counts as one more side.
+/// Maps each label to the sides that have it and still lack a conjecture. The property counts as an extra side.
 using OpenOwners = llvm::DenseMap<LabelId, std::vector<size_t>>;
 
-/// With how many groups of open sides these letters are shared: a leaf has one.
+/// Counts the distinct groups of remaining sides that share a letter of `own`. A side at the end of a chain has one.
 static size_t linkCount(const Alphabet &own, const OpenOwners &owners) {
   std::set<std::vector<size_t>> groups;
   for (LabelId label : own.labels())
@@ -106,7 +106,7 @@ static size_t linkCount(const Alphabet &own, const OpenOwners &owners) {
   return groups.size();
 }
 
-/// The conjecture over more letters, which it allows at any time.
+/// Extends a conjecture from the alphabet `shown` to the larger alphabet `own`. The new letters are always allowed.
 static Conjecture widenedTo(const Alphabet &own, const Conjecture &conjecture, const Alphabet &shown) {
   Conjecture wide{conjecture.stateCount, static_cast<Action>(own.size()), {}};
   for (uint32_t s = 0; s < wide.stateCount; ++s)
@@ -120,7 +120,7 @@ static Conjecture widenedTo(const Alphabet &own, const Conjecture &conjecture, c
 static std::optional<Conjecture> projectedProduct(std::vector<LtsRef> parts, const Alphabet &shown,
                                                   const CircularEffort &effort, const Budget &budget) {
   Network network = networkOf("link", shown.table(), std::move(parts));
-  // Composing cannot be limited, so the product of the sizes has to be.
+  // compose() has no size limit, so bound the product of the state counts in advance.
   uint64_t states = 1;
   for (const Component &part : network.components)
     states = llvm::SaturatingMultiply<uint64_t>(states, part.lts->stateCount());

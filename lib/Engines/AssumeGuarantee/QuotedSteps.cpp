@@ -11,7 +11,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Whether source can use a column as the number, Boolean, mutex or array from 0 that it is.
+/// Returns true if source text can refer to the variable directly, as a number, Boolean, mutex or zero-based array.
 static bool hasSourceName(const ProgramVariable &variable) {
   if (variable.isScratch || !variable.written || !variable.written->type.isNumeric())
     return false;
@@ -29,7 +29,7 @@ static bool usesMutex(const ProgramAction &action, const Program &part) {
                 [&](VariableId id) { return part.variables[id].written && part.variables[id].written->isMutex; });
 }
 
-/// Whether a step that uses a mutex only takes or releases it, which is all that printPart() can say about one.
+/// Returns true if a step only locks or unlocks a mutex. printPart() can print no other use of a mutex.
 static bool isMutexCall(const ProgramAction &action) {
   if (action.label != LabelTable::Tau || action.stores.size() != 1)
     return false;
@@ -38,7 +38,7 @@ static bool isMutexCall(const ProgramAction &action) {
 }
 
 QuotedSteps::QuotedSteps(const Program &part, LabelTable &labels) : part(part), labels(labels) {
-  // Files of earlier releases quote only these steps, so these get their numbers first.
+  // Number these steps first, so that saved assumptions that quote only these steps keep their meaning.
   for (const ProgramTransition &step : part.transitions)
     if (step.action.label == LabelTable::Tau && !hasSourceNames(step.action, part))
       addName(step);
@@ -68,10 +68,11 @@ bool QuotedSteps::isPrintable(const ProgramAction &action, bool partnersUseMemor
     return false;
   if (usesMutex(action, part))
     return isMutexCall(action);
-  // The operations of a component are printed as they are offered at first, and a thread has none before its start.
+  // Only operations that are offered at the initial location can be printed. A thread offers none before its start.
   if (isOfferedOperation(action))
     return any_of(part.from(part.initial), [&](const ProgramTransition &first) { return first.action == action; });
-  // A printed step has all its stores behind the communication, and only a partner can see the difference.
+  // A printed step performs all its stores after the communication. That matters only if a partner uses shared
+  // variables in the same step.
   return action.label == LabelTable::Tau || !partnersUseMemory;
 }
 

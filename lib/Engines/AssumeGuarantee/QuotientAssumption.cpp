@@ -12,7 +12,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Tells the states apart that differ within one more step.
+/// Performs one step of partition refinement: groups states by their actions and the blocks of `coarse` that these lead
+/// to.
 static Partition splitBySuccessors(const Lts &lts, const Partition &coarse) {
   std::map<std::vector<Transition>, uint32_t> blocks;
   Partition fine;
@@ -39,7 +40,7 @@ static LtsRef withMergedStates(const Lts &lts, const Partition &partition) {
 
 QuotientAssumption findQuotientAssumption(const LtsRef &checked, const LtsRef &covered, const Lts &specification,
                                           const Budget &budget) {
-  // A long counter gains one block in a round, which would take quadratic time.
+  // Limit the depth, because a long counter gains only one block per iteration, which would take quadratic time.
   constexpr unsigned MaxDepth = 32;
   QuotientAssumption found;
   auto isEnough = [&](LtsRef candidate) {

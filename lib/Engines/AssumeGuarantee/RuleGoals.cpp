@@ -67,7 +67,8 @@ public:
   }
 
 private:
-  /// Whether the system or the property is no transition system, and this is the rule for that.
+  /// Returns true if the rule with data applies: the system or the property is not a plain transition system, the rule
+  /// is the learned asymmetric one, and no assumption is given.
   bool takesData(const Task &task) const {
     const Model &model = task.lowering->theModel();
     const SystemModel *data = model.findSystem(task.question->system);
@@ -77,7 +78,8 @@ private:
             (hasPlainProperty(*task.question, model) && !whyNotExplicit(*data).empty()));
   }
 
-  /// The rule for data keeps all steps of a thread. An automaton has only those that matter to the others.
+  /// Returns true if the automata of the parts should be tried before the rule with data. That rule keeps all steps of
+  /// a thread, whereas an automaton keeps only those that other threads can observe.
   static bool prefersAutomata(const Task &task) {
     const Model &model = task.lowering->theModel();
     const Question &question = *task.question;

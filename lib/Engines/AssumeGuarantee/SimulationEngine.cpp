@@ -27,7 +27,7 @@ namespace {
 
 constexpr const char *LargeParts = "its parts are too large by themselves";
 
-/// One question, from the model to the evidence.
+/// Answers one question with the rule for simulation, from lowering the model to building the evidence.
 class SimulationTask {
 public:
   SimulationTask(const Task &task, VerifyOptions given, const Budget &budget)
@@ -58,8 +58,8 @@ private:
   VerifyOptions options;
   const Model &model = lowering.theModel();
   const SystemModel *data = model.findSystem(question.system);
-  std::string undivided;                ///< Why the system is one side, if it is.
-  std::optional<ProgramSystem> watched; ///< It is set if that side has the property in it.
+  std::string undivided; ///< The reason why the system is treated as a single side, or empty.
+  std::optional<ProgramSystem> watched; ///< The programs of the single side, if the property was lowered into it.
 };
 
 class SimulationEngine : public Engine {
@@ -82,7 +82,7 @@ public:
     return "";
   }
 
-  /// A system with other features than FeaturesOfRules stays in one piece.
+  /// A system that uses features outside FeaturesOfRules is accepted, but not decomposed.
   FeatureSet features(const Task &) const override {
     return FeaturesOfSteps | FeatureSet{Feature::Initially, Feature::Acceptance};
   }
@@ -97,7 +97,8 @@ private:
 
 } // namespace
 
-/// By itself, a memory takes every value of its types, such as each set of messages.
+/// Returns true if lowering the whole system is cheaper than lowering its parts. In isolation, a shared variable or
+/// buffer takes every value of its type, such as every set of messages.
 bool SimulationTask::isWholeCheaper() {
   constexpr Work WorkOfState = 1000;
   if (!data || !data->isFlat || !options.allowsEnd || isDividedByUser())
@@ -123,13 +124,14 @@ std::string SimulationTask::whyUndivided() {
   return "";
 }
 
-/// Safety is proved of threads and of integers without ranges as by the other rules.
+/// Returns true if the question goes to proveByAutomata(), as for the other rules. That is the case for safety
+/// questions about threads, or about integers without ranges.
 bool SimulationTask::isLikeOtherRules() {
   return data && whyUndivided().empty() &&
          (needsGuessedRanges(*data, lowering) ? options.allowsEnd : options.asksForRun && spawnsThreads(*data));
 }
 
-/// If this sets `undivided`, its result means nothing.
+/// Lowers the system to separate sides. If that is not possible, sets `undivided`, and the result is meaningless.
 Lowered<MonitoredSystem> SimulationTask::lowerSides() {
   Lowered<MonitoredSystem> system;
   if (undivided = whyUndivided(); !undivided.empty())
@@ -187,7 +189,8 @@ Lowered<MonitoredSystem> SimulationTask::lowerWhole() {
   return MonitoredSystem{network, {{question.system, network.components}}, property};
 }
 
-/// The transition system has neither the statements nor the values.
+/// Replaces the counterexample by a run of the programs, because a run of the transition system shows neither
+/// statements nor values.
 void SimulationTask::showRunOfPrograms(RuleEvidence &result) const {
   result.reason.clear();
   result.counterexample.reset();

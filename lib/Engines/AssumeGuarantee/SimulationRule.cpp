@@ -1,8 +1,8 @@
 //===- SimulationRule.cpp - Rule AG-NC for simulation ---------------------===//
 //
-// If M1 || A is simulated by S, and M2 is simulated by A, then M1 || M2 is simulated by S, with a tree automaton A that
-// is learned (Chaki, Clarke, Sinha and Thati, CAV 2005, §4). Where that automaton grows large, a quotient of M2 takes
-// its place.
+// If M1 || A is simulated by S, and M2 is simulated by A, then M1 || M2 is simulated by S. The assumption A is a
+// learned tree automaton (Chaki, Clarke, Sinha and Thati, CAV 2005, §4). If that automaton grows large, a quotient of
+// M2 replaces it.
 //
 //===----------------------------------------------------------------------===//
 
@@ -25,19 +25,19 @@ namespace tenon {
 
 namespace {
 
-/// Turns the sides of a system and a specification into tree languages over the actions that matter, and the outcome
-/// into a result.
+/// Applies the rule for simulation. Converts the sides and the specification to tree languages over the relevant
+/// actions, finds an assumption, and reports the result.
 class SimulationRule : RuleApplication {
 public:
   using RuleApplication::RuleApplication;
   Expected<RuleEvidence> run();
 
 private:
-  /// M1 or M2. END is an action in it, if the system has an end.
+  /// One of the sides M1 and M2. If the system can terminate, END is an action of the side.
   struct Side : Decomposition::Side {
     LtsRef composed = {};
-    LtsRef seen = {};    ///< Its ERROR is an action, and what is no letter is silent.
-    LtsRef minimal = {}; ///< It has the same trees as `seen`.
+    LtsRef seen = {}; ///< The side with ERROR as an action, and all actions outside `letters` silent.
+    LtsRef minimal = {}; ///< `seen`, minimized by branching bisimulation, which preserves its trees.
   };
 
   Error chooseSides();
@@ -64,8 +64,8 @@ private:
   bool asksForRun = options.asksForRun;
   Side checked, covered;
   LtsRef specification = decomposition.property;
-  LtsRef allowed;               ///< It is the specification without ERROR, and forbids that of the sides.
-  std::vector<LabelId> letters; ///< In label order.
+  LtsRef allowed; ///< The specification without its ERROR. It also forbids the ERROR actions of the sides.
+  std::vector<LabelId> letters; ///< The actions of the tree languages, in label order.
 };
 
 } // namespace
@@ -74,7 +74,7 @@ private:
 // The sides
 //===----------------------------------------------------------------------===//
 
-/// END becomes an action that stays possible in the states that are over.
+/// Returns a copy of the LTS with a self-loop on `label`, which stands for END, in each state where `isOver` holds.
 static LtsRef withEndAction(const Lts &lts, LabelId label, function_ref<bool(StateId)> isOver) {
   LtsBuilder builder(lts.alphabet().table());
   builder.copy(lts);
@@ -85,7 +85,8 @@ static LtsRef withEndAction(const Lts &lts, LabelId label, function_ref<bool(Sta
   return std::make_shared<const Lts>(builder.build(lts.name(), LtsBuilder::Keep::All));
 }
 
-/// M1 is the first side, M2 all others, composed, unless `assume` names the one that is M2. A single side is M2.
+/// Makes the first side M1 and the composition of all others M2, unless the option `assume` names M2. A single side
+/// becomes M2.
 Error SimulationRule::chooseSides() {
   std::vector<const Decomposition::Side *> sides;
   for (const Decomposition::Side &side : decomposition.sides)
@@ -115,7 +116,7 @@ void SimulationRule::nameEnd() {
   LabelId end = table->intern(EndAction);
   size_t number = 0;
   for (Component &component : concat<Component>(checked.components, covered.components)) {
-    // A component without END is no obstacle to the end of the whole, where it may rest and has no silent step.
+    // A component that has no END allows the system to end wherever it may rest and has no silent step.
     unsigned standings = rule.allowed(number) & RestRule::AtEnd ? unsigned(RestRule::AtEnd) : rule.allowed(number);
     component.lts = withEndAction(*component.lts, end, [&](StateId s) {
       return (standings & rule.standing(number, *component.lts, s)) && component.lts->successors(s, TauAction).empty();
@@ -125,8 +126,8 @@ void SimulationRule::nameEnd() {
   specification = withEndAction(*specification, end, [&](StateId s) { return specification->end() == s; });
 }
 
-/// A side could choose its initial values late, and so fork where the system does not. Only a specification with
-/// choices notices that. All components then begin with a common action, in which they choose.
+/// Makes all components choose their initial values in one common first action. Otherwise a side could choose late, and
+/// so branch where the system does not. Only a nondeterministic specification can observe that.
 void SimulationRule::nameInitialChoice() {
   if (specification->isDeterministic() || none_of(decomposition.whole.components, choosesValues))
     return;
@@ -146,8 +147,8 @@ void SimulationRule::nameInitialChoice() {
   }
 }
 
-/// Without its memory or its partners, a side can be far larger than the system, which then becomes one side.
-/// Returns false at a limit, or if it has met a violation.
+/// Composes each side. In isolation a side can be far larger than the whole system, which is then treated as a single
+/// side. Returns false if the budget runs out or a violation has been reported.
 bool SimulationRule::composeSides() {
   Side nothing, whole;
   whole.name = decomposition.system;
@@ -165,7 +166,7 @@ bool SimulationRule::composeSides() {
     };
     if (fits(checked) && fits(covered))
       return true;
-    if (asksForRun) { // Most of the states may lie behind a violation.
+    if (asksForRun) { // Search briefly, since most states may be reachable only after a violation.
       SafetySearch found = searchSafety(decomposition.whole, {.wantDeadlock = false, .jobs = options.jobs},
                                         StateLimitedBudget(budget, allowance));
       if (found.error) {
@@ -185,7 +186,7 @@ bool SimulationRule::composeSides() {
   return false;
 }
 
-/// A copy without END and idle states, in which only these labels are not silent.
+/// Returns a copy of the LTS without END and idle states, in which all labels outside `letters` are silent.
 static LtsRef seenThrough(const Lts &lts, const Alphabet &letters) {
   LtsBuilder builder(letters.table());
   builder.copy(mapLabels(lts, [&](LabelId label, SmallVectorImpl<LabelId> &images) {
@@ -194,7 +195,7 @@ static LtsRef seenThrough(const Lts &lts, const Alphabet &letters) {
   return std::make_shared<const Lts>(builder.build(lts.name()));
 }
 
-/// The letters are what the sides do together, and what the specification sees. The rest is each side's own concern.
+/// Hides all actions except those that the sides share or the specification observes, and minimizes each side.
 Error SimulationRule::reduceSides() {
   for (Side *side : {&checked, &covered})
     side->seen = withoutError(side->composed);
@@ -239,7 +240,7 @@ TreeSide SimulationRule::sideOf(const LtsRef &lts) const {
 // Results
 //===----------------------------------------------------------------------===//
 
-/// The tables of the automaton, as a comment.
+/// Prints the transition tables of a tree automaton as a source comment.
 static std::string tables(const TreeDfa &automaton, ArrayRef<std::string> letters) {
   std::string text;
   raw_string_ostream os(text);
@@ -317,7 +318,7 @@ std::optional<bool> SimulationRule::certifyPremise(std::vector<LtsRef> parts, co
   return certifyTree(**whole, follower, PremiseSimulation, found.tree);
 }
 
-/// Whether the system can do the tree, whatever it does in between that has no letter.
+/// Returns true if the LTS can perform the tree, with any steps outside `letters` in between.
 bool SimulationRule::replays(const LtsRef &lts, const SpelledTree &tree) const {
   TreeReplay replay;
   replay.weak = true;
@@ -344,8 +345,8 @@ void SimulationRule::reportTree(SpelledTree tree) {
 // The search for an assumption
 //===----------------------------------------------------------------------===//
 
-/// The sides go on after an ERROR that is an action, and the specification cannot answer that with its own. So where
-/// failures matter, a tree only shows that there is no proof, and the counterexample comes from the sides as they are.
+/// Decides the question on the original sides, where ERROR is still a state. A failing tree is not conclusive once
+/// ERROR is an action, because the sides continue after it, and the specification cannot match it with its own ERROR.
 void SimulationRule::decideWithFailures() {
   if (asksForRun) {
     SafetySearch found = searchSafety(decomposition.whole, {.wantDeadlock = false, .jobs = options.jobs}, budget);
@@ -368,14 +369,16 @@ void SimulationRule::decideWithFailures() {
     noteCertificate(certifyPremise(both, *specification, found));
 }
 
-/// No process has the trees of a tree automaton, so a file gets a quotient that also carries the proof.
+/// Attaches a quotient that also proves the goal to the reported assumption, so that it can be saved. A tree automaton
+/// cannot be written as a process.
 void SimulationRule::addProcess() {
   QuotientAssumption found = findQuotientAssumption(checked.minimal, covered.minimal, *allowed, budget);
   if (found.premise.limit == Budget::Limit::None && found.premise.simulated)
     result.assumptions.back().lts = found.assumption;
 }
 
-/// The given process forbids the actions of its side that it does not name.
+/// Checks both premises with the user's assumption. The assumption forbids those actions of its side that are not in
+/// its alphabet.
 Expected<RuleEvidence> SimulationRule::checkGiven() {
   const Alphabet &named = options.assumption->alphabet();
   for (Action action : named.actions())
@@ -468,7 +471,7 @@ Expected<RuleEvidence> SimulationRule::run() {
     return error;
   result.rule = ruleName(Rule::Simulation);
   result.isSimulation = !asksForRun;
-  if (options.allowsEnd) { // A property is violated if any of its runs fails.
+  if (options.allowsEnd) { // Determinize, because a property is violated if any of its runs fails.
     Expected<Lts> property = determinized(*specification, budget);
     if (!property)
       return outOfBudget(property.takeError());

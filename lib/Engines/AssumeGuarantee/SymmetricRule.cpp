@@ -14,7 +14,7 @@ namespace tenon {
 
 namespace {
 
-/// Brings a system into the shape that the learning needs, and turns the outcome into a result.
+/// Applies the symmetric rule: prepares the sides for learning, and reports the result.
 class SymmetricRule : RuleApplication {
 public:
   using RuleApplication::RuleApplication;
@@ -26,7 +26,7 @@ private:
   void reportProof(ArrayRef<Lts> assumptions);
   Expected<RuleEvidence> checkGiven();
 
-  std::vector<LtsRef> sides; ///< Composed, without ERROR.
+  std::vector<LtsRef> sides; ///< The composition of each side, without its ERROR.
   SymmetricProblem problem;
 };
 
@@ -43,7 +43,7 @@ Error SymmetricRule::composeSides() {
   return Error::success();
 }
 
-/// None of these compositions may come to ERROR.
+/// Returns the premises of the rule, each as a list of automata whose composition must not reach ERROR.
 std::vector<std::vector<LtsRef>> SymmetricRule::premisesOf(ArrayRef<Lts> assumptions) const {
   std::vector<std::vector<LtsRef>> premises;
   std::vector<LtsRef> last{std::make_shared<const Lts>(complement(*problem.property, problem.done))};

@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// In the order of Rule.
+/// The name and summary of each rule, indexed by Rule.
 static constexpr std::pair<const char *, const char *> RuleWords[] = {
     {"asym-learn", "learn an assumption about one side of the system"},
     {"asym-sat", "find the smallest assumption with a SAT solver"},
@@ -29,7 +29,7 @@ StringRef ruleSummary(Rule rule) {
 static Expected<RuleEvidence> apply(const Decomposition &decomposition, const VerifyOptions &options,
                                     const Budget &budget) {
   if (decomposition.sides.size() < 2) {
-    bool hasParts = decomposition.whole.components.size() > 2; // The property is one.
+    bool hasParts = decomposition.whole.components.size() > 2; // One component is the property.
     return createStringError(hasParts
                                  ? "the split leaves '" + decomposition.system + "' on one side; two or more are needed"
                                  : "'" + decomposition.system + "' cannot be divided: it has a single component");

@@ -24,7 +24,8 @@ using namespace detail;
 
 namespace {
 
-/// A batch of words for each rank, or from each. Its length travels in front of it.
+/// One message buffer per rank, for sending or for receiving. The first word of each buffer holds the length of its
+/// batch.
 class RankBatches {
 public:
   RankBatches(unsigned ranks, size_t recordWords)
@@ -38,14 +39,15 @@ public:
   llvm::ArrayRef<uint64_t> message(unsigned rank) const { return {&words[rank * stride], words[rank * stride] + 1}; }
   llvm::MutableArrayRef<uint64_t> room(unsigned rank) { return {&words[rank * stride], stride}; }
   bool hasRoom(unsigned rank, size_t n) const { return words[rank * stride] + n < stride; }
-  /// The place for `n` more words.
+  /// Extends the batch for `rank` by `n` words, and returns a pointer to them.
   uint64_t *append(unsigned rank, size_t n) {
     uint64_t *batch = &words[rank * stride];
     return batch + 1 + std::exchange(*batch, *batch + n);
   }
 
 private:
-  /// A round has to outlast a nap by far, and a batch has to be worth the latency of a network.
+  /// The total size of all batches, and the minimum size of one. An iteration must take much longer than a sleep in
+  /// Ranks::wait(), and a batch must amortize the network's latency.
   static constexpr size_t RoundWords = size_t(1) << 19, LeastWords = size_t(1) << 11;
   size_t stride;
   std::unique_ptr<uint64_t[]> words;
@@ -53,15 +55,16 @@ private:
 
 constexpr size_t NoLevel = SIZE_MAX;
 
-/// What the ranks tell each other with each round. They decide by this alone, so that all decide alike.
+/// The status that each rank broadcasts in every iteration. All decisions depend only on these, so that all ranks
+/// decide alike.
 struct RankStatus : RankStatistics {
-  size_t errorLevel = NoLevel, deadlockLevel = NoLevel; ///< Of the faults that are wanted.
+  size_t errorLevel = NoLevel, deadlockLevel = NoLevel; ///< The level of the first ERROR and deadlock, if requested.
   bool hasSeenError = false, hasSeenDeadlock = false, isIncomplete = false;
-  size_t largestBatch = 0; ///< In words.
-  bool hasMore = false;    ///< Of the present level.
+  size_t largestBatch = 0; ///< The size of the largest batch sent, in words.
+  bool hasMore = false; ///< True if the current level has more successors to send.
 };
 
-/// What all ranks know at the end of a search.
+/// The result of a search, which is the same on all ranks.
 struct JointResult {
   SearchStatistics statistics;
   Budget::Limit limit = Budget::Limit::None;
@@ -70,7 +73,8 @@ struct JointResult {
   std::vector<RankStatistics> shares;
 };
 
-/// One rank's part in a search. Words is as in Expander.
+/// The part of a search that runs on one rank. `Words` is the length of a state vector, or 0 if it is only known at run
+/// time.
 template <unsigned Words> class RankSearch {
 public:
   RankSearch(Ranks &job, const Product &source, const SafetyOptions &wanted, const Budget &limits)
@@ -78,11 +82,12 @@ public:
         successors(source.words()), filling(job.count(), words() + 1), sending(job.count(), words() + 1),
         received(job.count(), words() + 1) {}
 
-  /// `steps` is the source of the product, if that is no network.
+  /// Runs the search. `steps` are the compiled steps that the product was built from, or null for a network.
   JointResult run(const CompiledSteps *steps);
 
 private:
-  /// A state that the least trace may be in, and how it is reached from the level before.
+  /// A candidate state of the lexicographically least trace, with its parent in the previous level and the action from
+  /// there.
   struct Node {
     std::vector<uint64_t> vector;
     size_t parent = 0;
@@ -93,7 +98,8 @@ private:
   static constexpr size_t PollInterval = 1024, CheckInterval = 4096;
 
   unsigned words() const { return Words ? Words : product.words(); }
-  /// The table uses both ends of the hash. It is mixed again, lest a rank's states crowd in a part of the slots.
+  /// Returns the rank that owns a state. The hash is remixed because the table uses both its high and low bits, so a
+  /// rank's states would otherwise cluster in some of the slots.
   unsigned ownerOf(const uint64_t *vector) const {
     uint64_t hash = table.hash(vector);
     return (Wide((hash ^ hash >> 32) * 0x9e3779b97f4a7c15U) * ranks.count()) >> 64;
@@ -102,7 +108,7 @@ private:
     successors.clear();
     expander.expand(vector, successors);
   }
-  /// These two are about the state that was expanded last.
+  /// isDeadlock() and errorAction() refer to the state that was expanded last.
   bool isDeadlock(const uint64_t *vector) const { return successors.size() == 0 && !product.mayRest(vector); }
   std::optional<Action> errorAction() const {
     for (size_t i = 0; i < successors.size(); ++i)
@@ -145,17 +151,18 @@ private:
   size_t nextState = 0, nextSuccessor = 0, uncheckedStates = 0;
   RankStatus own, told, total;
   std::vector<RankStatus> statuses;
-  std::vector<bool> useful; ///< For each state, whether it is on a shortest path to the finding that is traced.
+  std::vector<bool> useful; ///< For each state, true if it is on a shortest path to the fault being traced.
 };
 
 //===----------------------------------------------------------------------===//
-// Rounds
+// Exchanging batches
 //===----------------------------------------------------------------------===//
 
 template <unsigned Words> void RankSearch<Words>::startSending() {
   own.largestBatch = 0;
   for (unsigned k = 0; k < ranks.count(); ++k) {
-    unsigned rank = (ranks.own() + k) % ranks.count(); // Otherwise all would begin with the same rank.
+    // Stagger the order, so that the ranks do not all send to one rank first.
+    unsigned rank = (ranks.own() + k) % ranks.count();
     ranks.startExchange(rank, sending.message(rank), received.room(rank));
     own.largestBatch = std::max(own.largestBatch, sending.content(rank).size());
     own.sentBytes += k == 0 ? 0 : sending.message(rank).size() * sizeof(uint64_t);
@@ -188,14 +195,16 @@ template <unsigned Words> void RankSearch<Words>::awaitStatus() {
   budget.progress({total.states, total.transitions, levelStart.size() - 2});
 }
 
-/// A trace needs little memory, so it is still told when the table has used up the budget.
+/// Records any exceeded limit in this rank's status. Building a trace needs little memory, so that pass ignores the
+/// memory limit.
 template <unsigned Words> void RankSearch<Words>::checkBudget(Pass pass) {
   uncheckedStates = 0;
   if (Budget::Limit limit = budget.exceeded(); pass == Pass::Explore || limit != Budget::Limit::Memory)
     own.limit = std::max(own.limit, limit);
 }
 
-/// Goes on with a level until some batch is full; false at its end. For a trace, each vector is followed by its source.
+/// Expands states of the level until a batch is full. Returns false at the end of the level. In the trace pass, each
+/// successor is followed by the number of its source state.
 template <unsigned Words>
 template <typename RankSearch<Words>::Pass Purpose>
 bool RankSearch<Words>::fillBatches(size_t level) {
@@ -228,7 +237,8 @@ bool RankSearch<Words>::fillBatches(size_t level) {
   }
 }
 
-/// Brings all successors of a level to their owners. The batches of a round travel while those of the next are filled.
+/// Sends all successors of a level to their owners. The batches of one iteration are in transit while those of the next
+/// are filled.
 template <unsigned Words>
 template <typename RankSearch<Words>::Pass Purpose>
 void RankSearch<Words>::sweep(size_t level) {
@@ -258,7 +268,7 @@ void RankSearch<Words>::sweep(size_t level) {
 // Exploration
 //===----------------------------------------------------------------------===//
 
-/// Whether no deeper level can matter.
+/// Returns true if the requested faults have been found, so that no deeper level matters.
 template <unsigned Words> bool RankSearch<Words>::isSettled() const {
   bool hasError = total.errorLevel != NoLevel, hasDeadlock = total.deadlockLevel != NoLevel;
   return (hasError || hasDeadlock) &&
@@ -280,13 +290,13 @@ template <unsigned Words> void RankSearch<Words>::inspect(const uint64_t *vector
 template <unsigned Words> bool RankSearch<Words>::makeRoom(size_t more) {
   Room room = table.reserve(0, more, budget);
   for (; room == Room::Grow && table.beginGrowth(budget); room = table.reserve(0, more, budget))
-    table.growShare(0, Budget()); // A table that is half grown could not be asked for a trace.
+    table.growShare(0, Budget()); // Grow without a budget: a half-grown table is unusable for a trace.
   if (room != Room::Enough)
     own.limit = Budget::Limit::Memory;
   return room == Room::Enough;
 }
 
-/// Vectors are looked up in groups, so that memory is read ahead.
+/// Inserts state vectors into the table, in groups so that their slots can be prefetched.
 template <unsigned Words> void RankSearch<Words>::insert(llvm::ArrayRef<uint64_t> vectors) {
   constexpr size_t Group = 128;
   std::array<uint64_t, Group> hashes;
@@ -306,8 +316,8 @@ template <unsigned Words> void RankSearch<Words>::insert(llvm::ArrayRef<uint64_t
   }
 }
 
-/// All ranks make room for the same number of states. If their tables grew in different rounds, each would wait for
-/// all.
+/// Inserts the received states. All ranks reserve space for the same number of states, so that their tables grow in the
+/// same iteration. Otherwise each growth would stall all other ranks.
 template <unsigned Words> void RankSearch<Words>::insertReceived() {
   uint64_t most = std::ranges::max(statuses, {}, &RankStatus::states).states + total.largestBatch / words();
   if (makeRoom(most - table.size()))
@@ -343,13 +353,14 @@ template <unsigned Words> JointResult RankSearch<Words>::explore() {
 // Traces
 //===----------------------------------------------------------------------===//
 
-/// Only the owner of a state says yes.
+/// Returns true if this rank owns the state, and the state is in `level` and on a shortest path to the fault.
 template <unsigned Words> bool RankSearch<Words>::isUseful(const uint64_t *vector, size_t level) const {
   StateId s = table.find(vector);
   return s >= levelStart[level] && s < levelStart[level + 1] && useful[s];
 }
 
-/// Tells each rank which of its states of the level have a useful successor here.
+/// Tells each rank which of its states in `level` have a successor on this rank that is on a shortest path to the
+/// fault.
 template <unsigned Words> void RankSearch<Words>::answerReceived(size_t level) {
   for (unsigned rank = 0; rank < ranks.count(); ++rank) {
     sending.clear(rank);
@@ -364,8 +375,9 @@ template <unsigned Words> void RankSearch<Words>::answerReceived(size_t level) {
       useful[source] = true;
 }
 
-/// The useful states of `level` that the least action leads to. All ranks have the same front, in the order in which
-/// searchSafety() has it, because that decides between runs with equal labels.
+/// Returns the next frontier of the trace: the states of `level` that are on a shortest path and that the least action
+/// reaches from `front`. All ranks order it as searchSafety() does, because the order breaks ties between runs with
+/// equal labels.
 template <unsigned Words> auto RankSearch<Words>::advance(const Front &front, size_t level) -> Front {
   successors.clear();
   std::vector<size_t> parents;
@@ -390,7 +402,8 @@ template <unsigned Words> auto RankSearch<Words>::advance(const Front &front, si
   return next;
 }
 
-/// Marks the useful states from the last level back to the first, and then follows the least actions through them.
+/// Builds the trace to a fault in `lastLevel`. Marks the states on shortest paths backward, level by level, and then
+/// follows the least actions through them.
 template <unsigned Words> std::optional<StatePath> RankSearch<Words>::trace(size_t lastLevel, bool isError) {
   useful.assign(levelStart[lastLevel + 1], false);
   for (size_t s = levelStart[lastLevel]; s < useful.size(); ++s) {
@@ -428,7 +441,7 @@ template <unsigned Words> JointResult RankSearch<Words>::run(const CompiledSteps
   compiled = steps;
   JointResult search = explore();
   size_t errorLevel = total.errorLevel, deadlockLevel = total.deadlockLevel;
-  if (options.stopAtFirst && deadlockLevel != NoLevel) // A move to ERROR from the same level is a step longer.
+  if (options.stopAtFirst && deadlockLevel != NoLevel) // Prefer the deadlock, whose trace is one step shorter.
     errorLevel = NoLevel;
   Budget::Limit reached = std::exchange(own.limit, Budget::Limit::None);
   uncheckedStates = 0;
@@ -493,7 +506,7 @@ ClusterSearch<StepsSearch> searchOnCluster(Ranks &ranks, const ProgramSystem &sy
   using Status = StateSearch::Status;
   std::vector<uint64_t> words = encodeRequest(system, passes, options);
   sendOrder(ranks, words);
-  // All ranks begin with the very same terms, so that the passes give them the same plan.
+  // Rank 0 decodes the request too, so that all ranks run the passes on identical terms and get the same plan.
   JointResult found = takePart(ranks, *decodeRequest(words).programs, passes, options, budget);
   std::optional<StatePath> &path = found.error ? found.error : found.deadlock;
   Status status = path ? Status::Found : found.limit == Budget::Limit::None ? Status::Exhausted : Status::OutOfBudget;

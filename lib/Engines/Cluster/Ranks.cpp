@@ -8,7 +8,7 @@
 #include <numeric>
 #include <thread>
 
-// The bindings for C++ would need another library.
+// Skip MPI's C++ bindings, which would need another library.
 #define OMPI_SKIP_MPICXX
 #define MPICH_SKIP_MPICXX
 #include <mpi.h>
@@ -33,7 +33,7 @@ Ranks::~Ranks() {
   MPI_Finalize();
 }
 
-/// MPI counts with `int`.
+/// Calls `start` on pieces of `words` that are small enough for MPI, whose counts have type `int`.
 template <typename Start> static void inPieces(llvm::MutableArrayRef<uint64_t> words, Start start) {
   constexpr size_t Piece = size_t(1) << 27;
   for (size_t at = 0; at < words.size(); at += Piece)
@@ -89,8 +89,8 @@ bool Ranks::poll() {
   return isDone;
 }
 
-/// MPI_Wait would spin, on a core that the awaited rank may need. A nap is a fraction of the wait so far, so that it
-/// adds little to it.
+/// Polls and sleeps, because MPI_Wait would spin on a core that the awaited rank may need. Each sleep is a fraction of
+/// the time waited so far, so it adds little delay.
 void Ranks::wait() {
   using Clock = std::chrono::steady_clock;
   constexpr Clock::duration ShorterThanNap = std::chrono::microseconds(50), LongestNap = std::chrono::milliseconds(10);

@@ -17,7 +17,8 @@ using PassBytes = std::array<uint8_t, sizeof(StepPasses)>;
 
 struct OrderWriter {
   std::vector<uint64_t> words;
-  std::vector<Term> terms = {}; ///< They travel as one text. The words have their numbers, which count from 1.
+  /// The terms, which are sent separately as text. `words` refers to them by number, from 1.
+  std::vector<Term> terms = {};
 
   template <typename... Numbers> void put(Numbers... numbers) { (words.push_back(numbers), ...); }
   template <typename List> void putList(const List &list) {
@@ -122,7 +123,7 @@ struct OrderWriter {
     }
   }
   void putSystem(const ProgramSystem &system) {
-    // A new member of ProgramSystem is an error here, until it is sent, too.
+    // This binding stops compiling when ProgramSystem gains a member, as a reminder to serialize it.
     const auto &[context, labels, variables, components, hidden, monitor, reading, seenAs, buffered, servers, initially,
                  initialRows, bound, cuts, observed] = system;
     putTerm(initially);
@@ -147,7 +148,7 @@ struct OrderWriter {
     putList(hidden);
     put(static_cast<uint64_t>(reading), monitor.has_value());
     if (monitor) {
-      const auto &[program, partial, role, explain] = *monitor; // Only the report explains.
+      const auto &[program, partial, role, explain] = *monitor; // `explain` is only needed for reports.
       putProgram(program, *context);
       put(partial, static_cast<uint64_t>(role));
     }
@@ -240,7 +241,7 @@ struct OrderReader {
     program.initial = get();
     for (bool *flag : {&program.isLibrary, &program.isBuffer, &program.isShared, &program.isSpawned})
       *flag = getFlag();
-    program.process = getFlag() ? "process" : ""; // A search only asks whether it is one.
+    program.process = getFlag() ? "process" : ""; // A search only tests whether this name is empty.
     program.name = getList<std::string>();
     program.channels = getList();
     program.events = getList();
@@ -313,7 +314,7 @@ struct OrderReader {
 } // namespace
 
 std::vector<uint64_t> encodeRequest(const Network &network, const SafetyOptions &options) {
-  // A new member of Network is an error here, until it is sent, too.
+  // This binding stops compiling when Network gains a member, as a reminder to serialize it.
   const auto &[name, table, components, priority, hiding, ltsaEndRule, observer, seenAs] = network;
   OrderWriter out;
   out.putHead(/*hasPrograms=*/false, options, *table);

@@ -35,7 +35,7 @@ ChannelValues channelValuesAmong(const Alphabet &labels, const Copy &copy) {
 // Properties and formulas
 //===----------------------------------------------------------------------===//
 
-/// The error says why the formula is no property.
+/// Converts a safety formula over actions to a property automaton, or fails with the reason why that is impossible.
 static Expected<LoweredLts> formulaAsProperty(StringRef name, const TemporalFormula &formula, const Model &model,
                                               const Alphabet *occurring, const Budget &budget) {
   if (any_of(model.fluents, [](const Fluent &fluent) { return fluent.condition != nullptr; }))
@@ -72,7 +72,8 @@ Expected<LoweredLts> monitorOfGoal(StringRef name, const Network &network, Lower
   return network.restrictToVisible(*network.overRules(property));
 }
 
-/// In a formula, the name of a channel is also true of the values that the formula names.
+/// Converts the formula of a clause to a property automaton. A bare channel name in the formula also matches those
+/// values of the channel that the formula mentions.
 static LoweredLts formulaOfClause(const Name &name, ArrayRef<Value> arguments, const Copy &copy, Lowering &lowering) {
   const Model &model = lowering.theModel();
   const AssertionModel &assertion = *model.findAssertion(name.text);
@@ -106,7 +107,8 @@ static LoweredLts formulaOfClause(const Name &name, ArrayRef<Value> arguments, c
   }
   if (!*property)
     return *property;
-  // A monitor lacks the labels that change nothing. Such a value would be taken for its channel.
+  // Add self-loops for mentioned labels that the monitor omits. Otherwise such a value would be matched by its
+  // channel's bare name.
   LtsBuilder builder(model.labels);
   builder.copy(**property);
   for (LabelId label : named)
@@ -171,7 +173,7 @@ static bool checkOwnActions(const Component &guarantee, bool isProtocol, SMRange
   return false;
 }
 
-/// Whether the end of a label after a channel is a value, a failure, or another action of its buffer.
+/// Returns true if the suffix after a channel's name is a value, a failure, or another action of the channel's buffer.
 static bool canFollow(const ChannelNames::Suffix &suffix, const LabelTable &labels) {
   const ChannelModel &channel = *suffix.channel;
   auto isMeant = [&](LabelId action) {
@@ -180,7 +182,8 @@ static bool canFollow(const ChannelNames::Suffix &suffix, const LabelTable &labe
   return suffix.message || (channel.buffer && any_of(channel.buffer->alphabet, isMeant));
 }
 
-/// An assumption may name actions of other parts, but no message or call that cannot exist.
+/// Reports an error and returns false if an assumption mentions a message or call that cannot exist. It may mention
+/// actions of other parts.
 static bool checkAssumedValues(const Component &assumption, SMRange place, const Copy &copy, Lowering &lowering) {
   const Model &model = lowering.theModel();
   ChannelNames channels = copy.channels;
@@ -208,7 +211,7 @@ static bool checkAssumedValues(const Component &assumption, SMRange place, const
   return true;
 }
 
-/// The actions and channels of a copy, also under the names that a protocol may have for them.
+/// Returns a Copy with the same actions, whose channels also have their protocol names, such as `c` for `c.out`.
 static Copy withNamesOnLinks(const Copy &copy, const Model &model) {
   Copy wider(*model.labels);
   wider.actions = copy.actions;
@@ -270,7 +273,7 @@ Lowered<Clauses> clausesOf(const ContractModel &contract, const Copy &copy, Lowe
 
 namespace {
 
-/// Makes one clause of one copy watch the rules of the system.
+/// Translates one clause of one copy into a monitor over the synchronization rules of the system.
 class ClausePlacer {
 public:
   ClausePlacer(const Lts &clause, bool isGuarantee, const Copy &copy, const LeafNetwork &whole)
@@ -279,7 +282,8 @@ public:
     watchOtherRules();
   }
 
-  /// The states of the clause keep their numbers, so that equal copies get equal monitors. Null at a limit.
+  /// Returns the monitor, or null if the budget runs out. The clause's states keep their numbers, so that equal copies
+  /// get equal monitors.
   LtsRef build(const Budget &budget) {
     LtsBuilder builder(whole.network.table);
     for (StateId s = 0; s < clause.stateCount(); ++s)
@@ -297,7 +301,8 @@ public:
 private:
   using StateSet = SmallVector<StateId, 2>;
 
-  /// A call that fails has no result, so it stands for the calls with the same arguments.
+  /// Appends the clause's actions that a failed call may stand for. Such a call has no result, so it matches all calls
+  /// with the same arguments.
   void addCompletions(const RuleName &name, SmallVectorImpl<Action> &actions) const {
     LabelPath call = labels.path(name.label).drop_back();
     for (Action action : clause.alphabet().actions())
@@ -310,7 +315,8 @@ private:
     for (const auto &[rule, names] : copy.names) {
       bool isFailure = whole.failures.contains(rule);
       auto fails = [&, rule = rule](uint32_t leaf) { return onlyFailsWith(*whole.network.components[leaf].lts, rule); };
-      // Whoever fails may have assumed that this is not asked of it. Its partner may guarantee not to ask.
+      // A failing rule is observed only by the assumptions of the copy that fails, which may assume that it gets no
+      // such request, and by the guarantees of its partner, which may promise to make none.
       if (isFailure && isGuarantee == any_of(copy.leaves, fails))
         continue;
       SmallVector<Action, 1> actions;
@@ -324,7 +330,8 @@ private:
     }
   }
 
-  /// An assumption may name actions that the definition does not have.
+  /// Maps the rules that the copy takes no part in, because an assumption may mention actions that the definition
+  /// lacks.
   void watchOtherRules() {
     DenseMap<LabelId, SmallVector<Action, 1>> byImage;
     for (Action action : clause.alphabet().actions()) {
@@ -373,7 +380,7 @@ private:
   const LeafNetwork &whole;
   LabelTable &labels;
   MapVector<LabelId, SmallVector<Action, 1>>
-      view; ///< What each rule may be to the clause; tau is a name that it lacks.
+      view; ///< The clause's actions for each rule, with tau for a name that the clause lacks.
   std::vector<StateSet> sets;
   std::map<StateSet, StateId> numbers;
 };

@@ -9,19 +9,19 @@
 
 namespace tenon {
 
-/// Returns the clauses of a contract for the arguments of a copy, over the labels of its definition. Reports a
-/// non-safety formula, an assumption about a value that its channel lacks, a protocol without directions and, if
-/// `isStrict`, a guarantee with an action that the definition lacks.
+/// Returns the clauses of a contract for one instance (copy) of its definition, over the definition's labels. Reports a
+/// non-safety formula, an assumption about a value that its channel lacks, and a protocol without directions. If
+/// `isStrict`, also reports a guarantee with an action that the definition lacks.
 Lowered<Clauses> clausesOf(const ContractModel &contract, const Copy &copy, Lowering &lowering, bool isStrict);
 
-/// Translates clauses to the synchronization rules of the system. They observe an action of the definition only where
-/// this copy takes part in it. If a rule has several names, an assumption must allow all of them and a guarantee only
-/// one, which may take exponentially many states.
+/// Translates clauses to the synchronization rules of the system. A clause observes an action of the definition only
+/// where this copy takes part in it. If a rule has several names, an assumption must allow all of them and a guarantee
+/// only one, which may take exponentially many states.
 Lowered<Clauses> clausesInSystem(const Clauses &clauses, const Copy &copy, const LeafNetwork &whole,
                                  const Budget &budget);
 
 /// Returns the property or safety formula of a goal as a monitor over the rules of the system. An empty name gives a
-/// monitor that observes nothing. An error is an obstacle.
+/// monitor that observes nothing. An error explains why contracts cannot prove the goal.
 llvm::Expected<LoweredLts> monitorOfGoal(llvm::StringRef name, const Network &network, Lowering &lowering);
 
 /// Returns the channels of a copy that occur in `labels`, each with those of its values that occur there.

@@ -105,7 +105,7 @@ static Finding checkOn(const Lowered<LeafNetwork> &alone, const ContractModel &c
   Budget forVacuity;
   forVacuity.inherit(budget);
   if (!report.premises.empty()) {
-    // The search for an action that matters must not compose what the proof has kept apart.
+    // Limit the vacuity check, which would otherwise compose the parts that the proof has kept separate.
     constexpr Work ShortSearch = 500 * WorkPerMillisecond;
     forVacuity.limitWork(ShortSearch);
     evidence.rule = ContractsMethod;
@@ -126,8 +126,9 @@ static Finding checkOn(const Lowered<LeafNetwork> &alone, const ContractModel &c
   return Finding{std::move(evidence)};
 }
 
-/// Clauses about actions cannot say what others do to a shared variable. So such a contract holds only if it does
-/// whatever they store, and is violated only if it is without them.
+/// Checks a contract on its definition in isolation. Clauses about actions cannot restrict what other components write
+/// to shared variables. So the contract holds only if it does under any such writes, and is violated only if it fails
+/// without them.
 static Expected<Finding> checkByItself(const ContractModel &contract, ArrayRef<Value> arguments, const Task &task,
                                        const Budget &budget) {
   Lowering &lowering = *task.lowering;
@@ -177,7 +178,7 @@ static Expected<Finding> checkAllCopies(const ContractModel &contract, const Tas
 
 namespace {
 
-/// Decides the premises of one argument in turn, until one fails.
+/// A proof of one goal by contracts. Decides the premises in order, until one fails.
 class ContractProof {
 public:
   ContractProof(const SystemWithContracts &argument, const Task &task, const Budget &budget)
@@ -220,7 +221,7 @@ private:
     return false;
   }
 
-  /// What the component of the last premise with this number stands for.
+  /// Explains why the guarantees are insufficient, given the component of the final premise that reached ERROR.
   std::string describeFault(size_t culprit, const Network &premise) const {
     if (culprit == 0)
       return "they do not imply " + argument.watcher.name;
@@ -270,7 +271,8 @@ private:
           " could rule it out");
   }
 
-  /// ERROR of the system violates a property, but leaves a formula open.
+  /// Returns true if a trace to ERROR violates the goal. Any ERROR violates a property, but a formula is violated only
+  /// by the ERROR of its own monitor.
   bool violatesGoal(const Trace &trace) const {
     const Step &last = trace.steps.back();
     StringRef property = argument.watcher.name;
@@ -289,7 +291,7 @@ private:
     if (trial.violation && violatesGoal(*trial.violation)) {
       evidence.verdict = Verdict::Violated;
       evidence.counterexample = runOf(argument.watched(), trial.violation->steps);
-      evidence.certified = task.certify ? std::optional(true) : std::nullopt; // The trial has replayed it.
+      evidence.certified = task.certify ? std::optional(true) : std::nullopt; // Already replayed above.
       evidence.notes.push_back("the run is real in " + system);
     } else if (trial.isReal == true) {
       evidence.notes.push_back("the run is real in " + system + ", but no violation of the goal was found after it");
@@ -331,7 +333,8 @@ public:
                                                              : "it is for properties, safety formulas and errorfree";
   }
 
-  /// A contract is about its definition alone, to which `initially` and `bound` do not apply.
+  /// `initially` and `bound` are allowed when checking a contract, because they do not apply to a definition in
+  /// isolation.
   FeatureSet features(const Task &task) const override {
     bool isAlone = task.question->aim == Goal::Kind::Contract;
     return isAlone ? FeaturesOfParts | FeatureSet{Feature::Initially, Feature::Bound} : FeaturesOfParts;
@@ -349,7 +352,8 @@ public:
     if (!argument)
       return Finding{argument.failure()};
     RuleEvidence evidence = ContractProof(*argument, task, budget).run();
-    // A missing action is tolerated only where a contract is broken, since a repair starts from that run.
+    // Report missing actions after all if no contract was broken. They are tolerated only so that a repair can start
+    // from the violating run.
     if (!isStrict && evidence.contracts->premises.back().copies.empty())
       for (const Obligation &one : argument->obligations)
         if (auto strict = clausesOf(*task.lowering->theModel().goals[one.goal].contract, argument->copies[one.copy],

@@ -18,7 +18,7 @@ namespace tenon {
 // Names
 //===----------------------------------------------------------------------===//
 
-/// The labels that a leaf's definition writes, each with its channel if it has values.
+/// Returns the labels of a leaf's definition before any relabeling, each with its channel if it carries values.
 static MapVector<LabelId, const ChannelModel *> writtenLabels(const SystemLeaf &leaf, Lowering &lowering) {
   LabelTable &labels = *lowering.theModel().labels;
   MapVector<LabelId, const ChannelModel *> written;
@@ -38,7 +38,8 @@ static MapVector<LabelId, const ChannelModel *> writtenLabels(const SystemLeaf &
   return written;
 }
 
-/// Every leaf of a rule has to agree on its name.
+/// Intersects the known names of a rule with those from another leaf, since all its leaves must agree. Takes the union
+/// if they have no name in common.
 static void narrowNames(SmallVector<RuleName, 1> &known, ArrayRef<RuleName> others) {
   SmallVector<RuleName, 1> common;
   for (const RuleName &name : others)
@@ -51,17 +52,17 @@ static void narrowNames(SmallVector<RuleName, 1> &known, ArrayRef<RuleName> othe
 }
 
 namespace {
-/// An action or channel of a leaf, with the label that it has within the border of a copy.
+/// An action or channel of a leaf, with the label that the enclosing copy's definition has for it.
 struct InnerAction {
   LabelId label;
   const ChannelModel *channel;
 };
-/// By the name in the system, without its scope.
+/// The actions of a leaf, indexed by their label in the system without its scope.
 using InnerActions = DenseMap<LabelId, SmallVector<InnerAction, 1>>;
 } // namespace
 
-/// The name of the action by which a leaf takes part in a step: the label itself, or else the channel of which it is a
-/// message, or else the longest action that it begins with, which follows such a channel.
+/// Returns the action of a leaf that matches a step's label. That is the label itself, or else the channel of which it
+/// is a message, or else the longest action that is a prefix of it (a process that observes a channel).
 static LabelId actionBehind(LabelId label, const InnerActions &actions, const LabelTable &labels) {
   SmallVector<LabelId, 4> names = labels.prefixes(label);
   erase_if(names, [&](LabelId name) { return !actions.contains(name); });
@@ -74,7 +75,7 @@ static LabelId actionBehind(LabelId label, const InnerActions &actions, const La
   return names.front();
 }
 
-/// Adds the actions of a leaf, and the names that its rules have within the border of the copy.
+/// Adds to the copy the actions of one of its leaves, and the names that its definition has for that leaf's rules.
 static void addNamesOfLeaf(Copy &copy, uint32_t number, const LeafNetwork &whole, Lowering &lowering) {
   LabelTable &labels = *whole.network.table;
   const SystemLeaf &leaf = whole.system.leaves[number];
@@ -94,7 +95,7 @@ static void addNamesOfLeaf(Copy &copy, uint32_t number, const LeafNetwork &whole
       }
       if (!copy.channels.find(way[level]))
         copy.channels.add(way[level], *written.second);
-      if (leaf.component->isStep(written.first)) // It has no direction.
+      if (leaf.component->isStep(written.first)) // A step with values has no direction.
         return;
       uint32_t channel = *lowering.theModel().findChannel(written.first);
       ChannelUse &use = copy.uses[way[level]];
@@ -190,7 +191,7 @@ Expected<Lowered<LeafNetwork>> leafNetworkOf(StringRef system, Lowering &lowerin
   return withRuleNames(std::move(*leaves), std::move(network), lowering);
 }
 
-/// Gives a program a rule of its own for a channel, whose other end is then the environment.
+/// Gives one program a private rule for a channel, so that its partner on that channel is the environment.
 static void openChannel(ProgramSystem &system, size_t user, LabelId channel) {
   Program &program = system.components[user];
   LabelId own = system.labels->variant(channel, user, "open");
@@ -202,8 +203,9 @@ static void openChannel(ProgramSystem &system, size_t user, LabelId channel) {
       transition.action.label = own;
 }
 
-/// The environment is the partner of all who only write a visible channel, or only read it, however many they are. It
-/// calls no hidden operation. The result is a channel that could not be opened because a process follows it.
+/// Connects the environment to each user of a visible channel that the system only writes or only reads, and removes
+/// hidden operations that have no caller. Returns a channel that could not be connected because a process observes it,
+/// if there is one.
 static std::optional<LabelId> openToEnvironment(ProgramSystem &system, const ChannelNames &channels) {
   MapVector<LabelId, std::vector<size_t>> users;
   DenseSet<LabelId> read, written;
@@ -283,7 +285,8 @@ Copy isolatedCopyOf(StringRef definition, ArrayRef<Value> arguments, const LeafN
   return copy;
 }
 
-/// A buffer belongs to the first copy that has both of its ends, and shared variables belong to their only user.
+/// Assigns an implicit leaf to a copy. A buffer goes to the first copy that has both of its ends. Shared variables go
+/// to the copy that uses them, which must be their only user.
 static Error adoptImplicit(uint32_t number, MutableArrayRef<Copy> copies, const SystemModel &system,
                            const Model &model) {
   const SystemLeaf &implicit = system.leaves[number];
@@ -315,7 +318,7 @@ Expected<std::vector<Copy>> copiesOf(const StringSet<> &definitions, const LeafN
                                      const Copy *within) {
   const Model &model = lowering.theModel();
   std::vector<Copy> copies;
-  const LabelOperation *last = nullptr; // The leaves of one composite follow each other.
+  const LabelOperation *last = nullptr; // The current composite. Its leaves are consecutive.
   size_t outerLevels = within && !within->isAll ? within->border.operations.size() + 1 : 0;
   for (auto [number, leaf] : enumerate(whole.system.leaves)) {
     if (within && !binary_search(within->leaves, number))

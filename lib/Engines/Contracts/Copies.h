@@ -41,13 +41,13 @@ struct Copy {
   explicit Copy(LabelTable &labels) : channels(labels) {}
 
   std::string name;
-  /// The copy as a whole: its definition, all parameter values, and the operators that the system applies to its
-  /// labels.
+  /// The copy as if it were a single leaf: its definition, all parameter values, and the operators that the system
+  /// applies to its labels.
   SystemLeaf border;
   std::vector<uint32_t> leaves;    ///< The leaves of the copy, including its private buffers and shared variables.
   RuleNames names;                 ///< The rules in which the copy takes part, as its definition names them.
   llvm::DenseSet<LabelId> actions; ///< The visible actions of the definition.
-  /// The actions that carry no values in components, even if they look as if they did.
+  /// The actions of components that carry no values, even if their labels look like messages.
   llvm::DenseSet<LabelId> plainActions;
   ChannelNames channels;                    ///< The channels, operations and steps with values among the actions.
   llvm::DenseMap<LabelId, ChannelUse> uses; ///< The use of each of these channels.
@@ -58,7 +58,7 @@ struct Copy {
   std::vector<Component> componentsIn(const LeafNetwork &whole) const;
 };
 
-/// Lowers the system with this name, which may be DEFAULT. An error is an obstacle.
+/// Lowers the system with this name, which may be DEFAULT. An error explains why contracts do not apply to it.
 llvm::Expected<Lowered<LeafNetwork>> leafNetworkOf(llvm::StringRef system, Lowering &lowering);
 /// Lowers a definition in isolation. The environment may store any value in the `changed` shared variables.
 llvm::Expected<Lowered<LeafNetwork>> isolatedLeafNetwork(llvm::StringRef definition, llvm::ArrayRef<Value> arguments,

@@ -63,14 +63,14 @@ std::string withAllReplaced(StringRef text, StringRef old, StringRef replacement
 
 namespace {
 
-/// A label without its numbers, and the position of one of these.
+/// Identifies an index within labels: the parts of the label with all numbers blanked, and the position of one number.
 using IndexPlace = std::pair<std::vector<StringRef>, size_t>;
 
-/// Writes the indices in which the clauses of several instances differ as expressions over one parameter. While a
-/// clause is printed, a word stands for each expression.
+/// Prints the clauses of several instances, expressing the indices in which they differ by one parameter, as in
+/// `in[I+1]`. During printing, a placeholder word stands for each expression.
 class IndexFolder {
 public:
-  /// If the indices wrap around, they are taken modulo the size of their range.
+  /// If `wraps` is set, indices may be taken modulo the size of their range, as in a ring.
   IndexFolder(ArrayRef<LtsRef> clauses, ArrayRef<DraftedContract> instances, size_t parameter, bool wraps)
       : clauses(clauses), name(parameterName(parameter)), wraps(wraps) {
     for (size_t i = 0; i < clauses.size(); ++i) {
@@ -106,7 +106,7 @@ public:
   }
 
 private:
-  /// The parts of a label, with each number replaced.
+  /// Returns the parts of a label, with each number replaced by the result of `map`.
   static std::vector<std::string> mapIndices(LabelPath label,
                                              function_ref<std::string(const IndexPlace &, int64_t)> map) {
     std::vector<StringRef> pattern;
@@ -139,9 +139,9 @@ private:
   ArrayRef<LtsRef> clauses;
   std::string name;
   bool wraps;
-  std::vector<int64_t> values;                                  ///< Of the parameter, for each instance.
-  std::map<IndexPlace, std::vector<std::set<int64_t>>> indices; ///< By place and instance.
-  std::map<std::string, std::string> words;                     ///< By expression.
+  std::vector<int64_t> values; ///< The parameter's value in each instance.
+  std::map<IndexPlace, std::vector<std::set<int64_t>>> indices; ///< The indices used at each place, by instance.
+  std::map<std::string, std::string> words; ///< The placeholder of each expression.
 };
 
 class DraftWriter {
@@ -149,7 +149,7 @@ public:
   explicit DraftWriter(const Model &model) : model(model) {}
 
   std::string run(const DraftedContracts &drafts, const DraftedProtocols &protocols) {
-    // The guarantees come first, so that an assumption that equals one has its name.
+    // Print the guarantees first, so that an assumption that equals one reuses its name.
     std::vector<std::string> guarantees;
     auto saysNothing = [](const DraftedContract &one) { return one.guarantee->alphabet().empty(); };
     for (const auto &[definition, instances] : drafts)
@@ -176,7 +176,7 @@ public:
 private:
   static constexpr StringLiteral Unnamed = "UnnamedClause";
 
-  /// The parameters with `sign` and their values in this instance, or only their names if there is no sign.
+  /// Prints the parameter list, such as `(I=0, I2=1)` if `sign` is `=`, or `(I, I2)` if it is empty.
   std::string listed(const DraftedContract &instance, StringRef sign, StringRef separator) const {
     std::vector<std::string> items;
     for (auto [position, value] : enumerate(instance.arguments))
@@ -185,7 +185,7 @@ private:
   }
   std::string parameters(const DraftedContract &instance) const { return listed(instance, "=", ", "); }
 
-  /// Writes a property unless it stands there already, and returns how a contract names it.
+  /// Emits a property unless an equal one has been emitted, and returns the text by which a contract refers to it.
   std::string define(const Twine &wanted, const std::string &text, const DraftedContract *instance) {
     isSpelled &= !text.empty();
     std::string arguments = instance ? listed(*instance, "", ", ") : "";
@@ -200,7 +200,8 @@ private:
     return known->second + arguments;
   }
 
-  /// The texts of the clauses, with the folding of indices that makes most of them equal.
+  /// Returns the text of each instance's clause, with indices expressed by the parameter that leaves the fewest
+  /// distinct texts. `best` holds the texts with plain indices.
   static std::vector<std::string> foldedTexts(std::vector<std::string> best, ArrayRef<LtsRef> clauses,
                                               ArrayRef<DraftedContract> instances) {
     auto variety = [](ArrayRef<std::string> texts) { return std::set(texts.begin(), texts.end()).size(); };
@@ -218,7 +219,7 @@ private:
     return best;
   }
 
-  /// Writes one clause for all instances, and returns how their contract names it.
+  /// Emits one clause that covers all instances, and returns the text by which their contract refers to it.
   std::string family(const Twine &wanted, ArrayRef<DraftedContract> instances,
                      function_ref<LtsRef(const DraftedContract &)> clauseOf) {
     std::vector<LtsRef> clauses;
@@ -239,7 +240,7 @@ private:
 
   const Model &model;
   std::string properties;
-  StringMap<std::string> names; ///< By text.
+  StringMap<std::string> names; ///< The name of each emitted property, by its text.
   StringSet<> taken;
   bool isSpelled = true;
 };

@@ -47,7 +47,7 @@ public:
 
   bool hasProtocols() const { return best == protocols; }
 
-  /// Parts without channels stand for themselves.
+  /// Drafts contracts from protocols for the links between parts. Parts without channels get no contract.
   std::string byLinks() {
     StringSet<> names = definitions(/*ofOperands=*/false);
     for (const SystemLeaf &leaf : argument.whole.system.leaves)
@@ -57,7 +57,7 @@ public:
   }
 
 private:
-  /// A draft that fits on a screen is not worth another search.
+  /// Returns true if the best draft fits on a screen, so that another search is not worthwhile.
   bool isGood() const {
     constexpr size_t Screen = 24;
     return !best.empty() && StringRef(best).count('\n') <= Screen;
@@ -94,7 +94,8 @@ private:
     return names;
   }
 
-  /// Makes the copies of these definitions those of the argument, except for those that share variables.
+  /// Selects the copies of these definitions to get contracts, except those that share variables. Returns false if none
+  /// are left.
   bool choose(const StringSet<> &wanted) {
     StringSet<> fit;
     for (StringRef name : wanted.keys())
@@ -114,7 +115,8 @@ private:
     return needed;
   }
 
-  /// The copies that have to stand for themselves before the last premise holds.
+  /// Returns the copies whose guarantees are too weak: the final premise holds only if it includes these copies
+  /// themselves.
   std::vector<size_t> tooWeak() const {
     std::vector<size_t> opened;
     while (true) {
@@ -127,7 +129,7 @@ private:
       std::vector<size_t> more = copiesRefuting(result.violation->trace, premise, argument, engines, budget);
       if (more.empty())
         return neededBy({});
-      // A contract is about a definition, so all its copies get the stronger one.
+      // A contract belongs to a definition, so strengthen it for all copies of that definition.
       for (auto [number, copy] : enumerate(argument.copies))
         if (copy.border.definition == argument.copies[more.front()].border.definition)
           opened.push_back(number);
@@ -144,7 +146,8 @@ private:
     share.limitWork(best.empty() ? ForAnyDraft : ForShorterDraft);
   }
 
-  /// A rule of the system may be named without its number. The actions by which a rule stands for ERROR are dropped.
+  /// Translates an assumption to the synchronization rules of the system, which it may name without their tags. Drops
+  /// its transitions to ERROR, and actions that name no rule, such as those that stand for a side's ERROR.
   LtsRef overRules(const Lts &claim) const {
     const LabelTable &labels = *argument.whole.network.table, &own = *claim.alphabet().table();
     DenseMap<LabelId, SmallVector<LabelId, 1>> rules;
@@ -155,7 +158,7 @@ private:
       if (name)
         rules[*name].push_back(rule);
     }
-    LtsBuilder builder(argument.whole.network.table); // The claim may have a table of its own.
+    LtsBuilder builder(argument.whole.network.table); // The claim may use another label table.
     builder.reserveStates(claim.stateCount());
     for (Action action : claim.alphabet().actions())
       for (LabelId rule : rules.lookup(claim.alphabet().label(action))) {
@@ -193,7 +196,8 @@ private:
     return claims;
   }
 
-  /// Applies the n-way rule to these copies and the components of the last premise. The sides are named by numbers.
+  /// Applies the n-way rule with these copies and the components of the final premise as sides. Each side is named by
+  /// its index.
   std::optional<PartClaims> solve(ArrayRef<size_t> opened) const {
     Network rest = argument.conclusion(), network{rest.name, rest.table, {}, {}, {}};
     std::vector<Operand> sides;
@@ -209,7 +213,7 @@ private:
     }
     for (const Component &part : drop_begin(rest.components))
       addSide(part.lts);
-    // The other copies may do what the property watches at any time.
+    // Add a side for the remaining copies, which may perform the property's other actions at any time.
     const Component &watcher = rest.components.front();
     Alphabet known = network.rules();
     addSide(allowingOnly(watcher.lts->alphabet(), [&](LabelId rule) { return !known.contains(rule); }));
@@ -231,7 +235,7 @@ private:
     return claims;
   }
 
-  /// One state with a loop for each of the chosen rules.
+  /// Returns an LTS with one state, and a self-loop for each chosen rule.
   static LtsRef allowingOnly(const Alphabet &rules, function_ref<bool(LabelId)> isChosen) {
     LtsBuilder builder(rules.table());
     StateId only = builder.addState();
@@ -241,7 +245,8 @@ private:
     return std::make_shared<const Lts>(builder.build("others"));
   }
 
-  /// Claims that say nothing, but have all rules that these copies share with each other or with the last premise.
+  /// Returns claims that allow everything. Their alphabets are the rules that these copies share with each other or
+  /// with the final premise.
   PartClaims interfacesOf(ArrayRef<size_t> opened) const {
     Alphabet outer = argument.conclusion().rules();
     DenseMap<LabelId, unsigned> users;

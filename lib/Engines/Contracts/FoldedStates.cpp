@@ -17,9 +17,9 @@ namespace tenon {
 
 namespace {
 
-/// Actions that differ only in one index, whose values follow each other.
+/// Actions that differ only in one index with consecutive values, such as `in[0]` to `in[3]`.
 struct ActionSeries {
-  LabelPath front, back; ///< What stands before and after that index.
+  LabelPath front, back; ///< The parts of the label before and after that index.
   int64_t low = 0;
   std::vector<Action> actions;
 
@@ -60,7 +60,7 @@ public:
   }
 
   std::string run() {
-    // The actions that come first give the names.
+    // Try the series in the order of their first use, so that the earliest actions name the local processes.
     std::vector<const ActionSeries *> done;
     copy_if(make_pointer_range(series), std::back_inserter(done), [&](const ActionSeries *one) {
       return all_of(one->actions, [&](Action action) { return firstStep.contains(action); });
@@ -90,7 +90,7 @@ public:
 
 private:
   using States = std::vector<StateId>;
-  /// A local process has one state for each value of its index, and each step has a target for each of these.
+  /// An indexed local process. It has one state per index value, and each of its steps lists one target per state.
   struct Local {
     std::string name;
     int64_t low = 0;
@@ -99,7 +99,8 @@ private:
     std::vector<std::pair<const ActionSeries *, States>> indexed;
   };
 
-  /// The states before the actions of a series may count, and those after them may remember the value.
+  /// Tries to fold the target states of a series, which may remember its value, and then the source states, which may
+  /// count.
   void tryFamiliesAround(const ActionSeries &one) {
     States sources, targets;
     for (Action action : one.actions) {
@@ -119,7 +120,8 @@ private:
     }
   }
 
-  /// Makes a local process that is named after a label, unless one of the states has one.
+  /// Creates a local process for the states, named after a label. Returns false if a state is repeated or already
+  /// belongs to one.
   bool add(const States &states, int64_t low, LabelPath label) {
     if (std::set(states.begin(), states.end()).size() != states.size() ||
         any_of(states, [&](StateId s) { return places.contains(s); }))
@@ -139,7 +141,7 @@ private:
     return true;
   }
 
-  /// Where each state goes with its action. The result is empty if one cannot do it.
+  /// Returns the successor of each state under the corresponding action, or an empty list if one has no such step.
   States after(const States &states, ArrayRef<Action> actions) const {
     States targets;
     for (auto [s, action] : zip(states, actions)) {
@@ -150,7 +152,7 @@ private:
     return targets;
   }
 
-  /// Whether these are the states of one local process in their order, beginning with any of them.
+  /// Returns true if `states` is a rotation of the states of one local process.
   bool isRotation(States states) const {
     auto place = places.find(states.front());
     if (place == places.end() || locals[place->second.first].states.size() != states.size())
@@ -159,7 +161,8 @@ private:
     return states == locals[place->second.first].states;
   }
 
-  /// Returns whether one text describes all states of a local process. Their targets may become further ones.
+  /// Collects the steps of a local process, and returns true if they cover all transitions of its states. May create
+  /// further local processes for their targets.
   bool findSteps(size_t number) {
     Local local = locals[number];
     std::set<std::pair<StateId, Action>> covered;
@@ -196,7 +199,7 @@ private:
                                     : formatv("{0}[{1}]", local.name, local.low + static_cast<int64_t>(position)).str();
   }
 
-  /// The targets in terms of a variable whose values begin with `low`.
+  /// Prints the targets as one indexed reference, such as `In[v+1]`, where the values of `variable` start at `low`.
   std::string referenceTo(const States &targets, const std::string &variable, int64_t low) const {
     if (all_equal(targets))
       return referenceTo(targets.front());
@@ -243,7 +246,7 @@ private:
   std::map<Action, std::pair<StateId, StateId>> firstStep;
   std::map<StateId, Action> reachedBy;
   std::vector<Local> locals;
-  std::map<StateId, std::pair<size_t, size_t>> places; ///< The local process of a state, and its position there.
+  std::map<StateId, std::pair<size_t, size_t>> places; ///< The local process of each state, and its position there.
   StringSet<> taken{"STOP", "END", "ERROR"};
 };
 

@@ -12,14 +12,14 @@ using namespace llvm;
 
 namespace tenon {
 
-/// For a store in a mutex, this is what it stores and, in an array of them, where.
+/// Returns the value that a store writes to a mutex, and the index if it is an array of mutexes.
 static std::pair<Term, Term> valueAndIndexOf(const ProgramAction::Store &store) {
   if (store.value->op() == TermOp::Store && store.value->operand(0)->op() == TermOp::Variable)
     return {store.value->operand(2), store.value->operand(1)};
   return {store.value, store.index};
 }
 
-/// Whether a step waits for a mutex, or this element of an array of them, to be free.
+/// Returns true if a step is blocked while the mutex, or its element at `index`, is held.
 static bool waitsUntilFree(const ProgramAction &action, const ProgramVariable &mutex, VariableId id, Term index,
                            TermContext &terms) {
   Term held = index ? terms.store(terms.variable(id, mutex.sort), index, terms.boolean(true)) : terms.boolean(true);
@@ -30,8 +30,8 @@ static bool waitsUntilFree(const ProgramAction &action, const ProgramVariable &m
   return isFalseIfHeld(action.guard) || isFalseIfHeld(action.guardAfter);
 }
 
-/// Whether each way to a step that frees this mutex has taken it, and has not freed it since. That is not known of a
-/// step that frees it only for its partners, and takes it again.
+/// Returns true if the program holds the mutex on every path to a step that unlocks it. Returns false for a step that
+/// unlocks it only for its communication partners and then locks it again.
 static bool isHeldWhenFreed(const Program &program, const ProgramAction &releasing, const ProgramAction::Store &release,
                             TermContext &terms) {
   auto [value, index] = valueAndIndexOf(release);
@@ -62,7 +62,8 @@ static bool isHeldWhenFreed(const Program &program, const ProgramAction &releasi
   return true;
 }
 
-/// `before` is the variable that stands for the value which the store replaces.
+/// Records in `changed` the elements that a store may change. `before` is the variable that denotes the overwritten
+/// value.
 static void addStore(const ProgramAction::Store &store, VariableId before, ChangedVariable &changed) {
   auto addElement = [&](Term index) {
     if (index->op() != TermOp::Constant)
@@ -89,8 +90,8 @@ static void addStore(const ProgramAction::Store &store, VariableId before, Chang
   }
 }
 
-/// Those of the halves count too. A partner sees the first, and the second may undo what a partner has stored.
-/// Each store comes with the variable that stands for the value which it replaces.
+/// Returns the stores of an action, each with the variable that denotes the overwritten value. Includes those of its
+/// halves before and after the communication: a partner sees the first, and the second may overwrite a partner's store.
 static std::vector<std::pair<ProgramAction::Store, VariableId>> storesOf(const ProgramAction &action) {
   std::vector<std::pair<ProgramAction::Store, VariableId>> stores;
   auto add = [&](const ProgramAction &part, VariableId first) {
@@ -112,7 +113,7 @@ static void addChanges(const ComponentModel &component, const Model &model,
   for (VariableId id : storesBeyondTransitions(program, component))
     for (ChangedVariable &changed : variables)
       changed.isWhole |= changed.declared->name == program.variables[id].name;
-  // A loop that is not written out seems to change whole arrays.
+  // Unroll loops first, since a loop would appear to change whole arrays.
   if (Program copies = program; !expandBinders(copies, program.variables, terms, Budget()))
     program = std::move(copies);
   for (const ProgramTransition &step : program.transitions)
@@ -133,7 +134,7 @@ std::vector<ChangedVariable> variablesChangedByOthers(StringRef definition, cons
   for (const SystemLeaf &leaf : alone.leaves)
     if (leaf.component && leaf.component->isShared)
       for (const VariableModel &variable : leaf.component->variables)
-        if (!variable.linksThreads) // Each parent has its own, whatever their names are.
+        if (!variable.linksThreads) // Skip thread links, which are private to each parent even if their names agree.
           variables.push_back({&variable});
   if (variables.empty())
     return variables;
@@ -144,7 +145,7 @@ std::vector<ChangedVariable> variablesChangedByOthers(StringRef definition, cons
   return variables;
 }
 
-/// The value after `value` in a cycle through all values of a variable, or of its elements.
+/// Returns the successor of `value` in a cycle through all values of a variable, or of its element type.
 static Term nextInCycle(Term value, const ProgramVariable &variable, TermContext &terms) {
   if (value->sort().kind == SortKind::Bool)
     return terms.notOf(value);
@@ -162,7 +163,7 @@ void addInterference(ProgramSystem &system, ArrayRef<ChangedVariable> variables)
       const ProgramVariable &variable = provider.variables[id];
       const auto *changed =
           find_if(variables, [&](const ChangedVariable &one) { return one.declared->name == variable.name; });
-      if (changed == variables.end() || findInfiniteVariable(variable)) // The latter gets no transition system.
+      if (changed == variables.end() || findInfiniteVariable(variable)) // An infinite variable has no LTS.
         continue;
       Term whole = terms.variable(id, variable.sort);
       bool isArray = variable.sort.kind == SortKind::Array;

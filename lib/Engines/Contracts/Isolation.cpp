@@ -16,7 +16,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// One property for all clauses. A clause that has a channel also sees the values that only others name.
+/// Composes all clauses into one property. A clause with a bare channel name also observes the values that only other
+/// clauses mention.
 static LtsRef conjunctionOf(std::vector<Component> clauses, const ChannelValues &values, Lowering &lowering) {
   for (Component &clause : clauses)
     clause.lts = std::make_shared<const Lts>(withValues(*clause.lts, values));
@@ -73,7 +74,7 @@ Expected<IsolatedContract> isolateContract(const ContractModel &contract, ArrayR
       minimized(environmentUnder(*assumed, *guaranteed, labels), Equivalence::Strong, lowering.theBudget());
   if (!environment)
     return environment.takeError();
-  // A value that a process leaves out would be taken for its channel.
+  // Keep the labels of values, or they would be matched by their channel's bare name.
   Lts world = withoutSelfLoopLabels(*environment, [&](LabelId label) {
     return any_of(values, [&](const auto &channel) { return is_contained(channel.second, label); });
   });

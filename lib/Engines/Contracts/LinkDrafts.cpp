@@ -16,7 +16,7 @@ namespace tenon {
 
 namespace {
 
-/// The copies of a definition that have the same arguments.
+/// A definition with one argument list, lowered in isolation, and the copies that have these arguments.
 struct InstanceAlone {
   std::vector<size_t> copies;
   LeafNetwork network;
@@ -25,12 +25,12 @@ struct InstanceAlone {
 };
 
 struct LinkOptions {
-  bool joinsEnds = false;  ///< All channels of a part count as one link.
-  bool byInstance = false; ///< Instances of one definition may differ in the numbers of their protocols.
+  bool joinsEnds = false; ///< True if all channels of a part count as one link.
+  bool byInstance = false; ///< True if each instance of a definition gets its own protocols.
   BalanceLimits balances;
 };
 
-/// What a guarantee beside the protocols speaks of. Each has all of the one before.
+/// Which actions a guarantee mentions in addition to the protocols. Each level includes the one before.
 enum class GuaranteeDetail { Nothing, ActionsOfGoal, Channels, Values };
 
 class LinkDrafter {
@@ -42,7 +42,8 @@ public:
       parts.push_back({&instance, instance.ends});
   }
 
-  /// There is nothing if other options may help. The text is empty if protocols are of no use here.
+  /// Returns the drafted source, or nullopt if other options might succeed. An empty string means that protocols do not
+  /// help.
   std::optional<std::string> run(const LinkOptions &options) {
     if (!makeLinks(options) || !settle())
       return std::nullopt;
@@ -61,13 +62,14 @@ private:
   struct Part {
     const InstanceAlone *alone;
     std::vector<LinkEnd> ends;
-    size_t firstLink = 0; ///< The protocols of its ends follow each other in `links`.
-    bool isFirst = false; ///< No earlier part has these protocols.
-    bool isKept = false;  ///< It has kept them since they last changed.
+    size_t firstLink = 0; ///< The index in `links` of its first end's protocol. The others follow.
+    bool isFirst = false; ///< True if no earlier part shares these protocols.
+    bool isKept = false; ///< True if the part is known to satisfy its current protocols.
     LtsRef guarantee = {};
   };
 
-  /// Returns false if the instances of a definition have different links.
+  /// Creates a protocol that allows nothing for each link end. Returns false if the instances of a definition have
+  /// different links, or if `byInstance` would change nothing.
   bool makeLinks(const LinkOptions &options) {
     StringMap<const Part *> firsts;
     for (Part &part : parts) {
@@ -89,7 +91,7 @@ private:
   }
 
   //===--------------------------------------------------------------------===//
-  // Protocols that are kept
+  // Inferring the protocols
   //===--------------------------------------------------------------------===//
 
   std::optional<Clauses> clausesFor(const Part &part, const Copy &copy, const LeafNetwork &whole,
@@ -109,7 +111,7 @@ private:
     return links[part.firstLink + end].allow(messagesAt(part.ends[end], copy, run, labels));
   }
 
-  /// Checks a part alone, and weakens a protocol that it breaks. Returns false if that cannot help.
+  /// Checks a part in isolation, and weakens a protocol that it violates. Returns false if weakening cannot help.
   bool check(Part &part) {
     const InstanceAlone &alone = *part.alone;
     std::optional<Clauses> clauses = clausesFor(part, alone.itself, alone.network);
@@ -145,8 +147,8 @@ private:
     return false;
   }
 
-  /// Weakens the protocols until all premises hold, apart from the goal. Further instances of a definition seldom do
-  /// anything new, so they come last.
+  /// Weakens the protocols until all premises hold, ignoring the goal. Further instances of a definition are checked
+  /// last, because they seldom add behavior.
   bool settle() {
     for (Part &part : parts)
       part.isKept = false;
@@ -173,10 +175,10 @@ private:
   }
 
   //===--------------------------------------------------------------------===//
-  // What the goal needs
+  // Guarantees for the goal
   //===--------------------------------------------------------------------===//
 
-  /// The label that the guarantee of a part has for each rule that it speaks of.
+  /// Maps each rule that a part's guarantee observes at this level of detail to its label in the guarantee.
   DenseMap<LabelId, LabelId> lettersOf(const InstanceAlone &alone, GuaranteeDetail detail) const {
     DenseSet<LabelId> watched;
     for (size_t copy : alone.copies)
@@ -195,7 +197,7 @@ private:
     return letters;
   }
 
-  /// What a part does under its protocols. It is null if that is too much work.
+  /// Returns the projected behavior of a part under its protocols, or null if that is too expensive to compute.
   LtsRef guaranteeOf(const Part &part, GuaranteeDetail detail) const {
     constexpr uint64_t WorkOfProjection = 1'000'000;
     const InstanceAlone &alone = *part.alone;
@@ -212,7 +214,7 @@ private:
     std::optional<Lts> seen = projectedLts(named, named.alphabet(), WorkOfProjection, budget);
     if (!seen)
       return nullptr;
-    // A step that breaks an assumption must not break the guarantee, too.
+    // Always allow the actions that can violate an assumption, because such a step must not violate the guarantee too.
     std::set<Action> excused;
     for (const Component &assumption : clauses->assumptions)
       forEachError(*assumption.lts, [&](StateId, LabelId rule) {
@@ -239,7 +241,8 @@ private:
     return conclude(/*withGoal=*/true).verdict == Verdict::Holds;
   }
 
-  /// Links that are alike lose a fact together, so that one property still serves them all.
+  /// Drops the facts that the proof does not need. Links with the same pattern drop a fact together, so that they can
+  /// still share one property.
   void prune(GuaranteeDetail detail) {
     std::map<std::pair<std::vector<std::string>, size_t>, std::vector<size_t>> families;
     PathPart anyName("c");
@@ -289,7 +292,7 @@ private:
 
 } // namespace
 
-/// There are none if one of them cannot be lowered alone.
+/// Lowers each distinct instance in isolation. Returns an empty list if that fails for any.
 static std::vector<InstanceAlone> instancesAlone(const SystemWithContracts &argument, Lowering &lowering) {
   std::vector<std::vector<LinkEnd>> ends = linkEndsOf(argument.copies, argument.whole);
   std::vector<InstanceAlone> instances;

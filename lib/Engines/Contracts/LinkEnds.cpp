@@ -12,7 +12,8 @@ static LabelId channelBehind(const RuleName &name) {
   return name.channel == LabelTable::Tau ? name.label : name.channel;
 }
 
-/// The leaves that take part in each rule, with those on the other side of a buffer in the place of that.
+/// Maps each rule to the leaves that take part in it. A buffer or shared variable is replaced by all leaves that use
+/// it.
 static DenseMap<LabelId, std::set<size_t>> leavesByRule(const LeafNetwork &whole) {
   DenseMap<LabelId, std::set<size_t>> users;
   for (auto [number, leaf, part] : enumerate(whole.system.leaves, whole.network.components))

@@ -12,9 +12,8 @@ namespace tenon {
 /// them.
 using LinkEnd = std::vector<LabelId>;
 
-/// Returns the link ends of each copy. A buffer belongs to the link that it is on, and a channel that a copy uses in
-/// both directions belongs to none. The order of the ends does not depend on indices if their names or directions
-/// differ.
+/// Returns the link ends of each copy. A buffer is part of the link that passes through it. A channel that a copy uses
+/// in both directions belongs to no link. The ends are ordered by name and direction, and only then by index.
 std::vector<std::vector<LinkEnd>> linkEndsOf(llvm::ArrayRef<Copy> copies, const LeafNetwork &whole);
 
 /// Returns the messages that pass through a link end in a run of a premise.

@@ -174,7 +174,7 @@ bool LinkFacts::allow(ArrayRef<LinkMessage> run) {
   State state = initial();
   if (run.empty() || any_of(run.drop_back(), [&](const LinkMessage &one) { return step(state, one) != Fault::None; }))
     return false;
-  // The result of a forbidden call is arbitrary, so nothing is learnt from it.
+  // Weaken only for the first fault: if the call itself is forbidden, its result is arbitrary and must not be learned.
   Fault fault = step(state, run.back());
   if (fault == Fault::None)
     return false;

@@ -28,12 +28,12 @@ struct NumberInterval {
 using MessageShape = std::vector<llvm::StringRef>;
 /// For each shape that occurs, the range of the numbers at each position.
 using MessageSpans = std::map<MessageShape, std::vector<NumberInterval>>;
-/// The index of a channel, and the shape of a message on it.
+/// A kind of message: the index of its channel, and its shape.
 using LinkEvent = std::pair<size_t, MessageShape>;
 
 struct LinkChannel {
   const ChannelModel *declared = nullptr;
-  MessageSpans sent = {}, results = {}; ///< A result has no positions if nothing is returned.
+  MessageSpans sent = {}, results = {}; ///< The ranges of the values sent and of the results, which may be empty.
   size_t rank = SIZE_MAX;               ///< The channel's position in the order of first use.
 
   /// Returns the position in a message at which its result starts, or SIZE_MAX if there is no result.
@@ -44,11 +44,11 @@ struct LinkChannel {
 
 /// A candidate invariant that has held in all runs so far, and that a single number can track.
 struct LinkFact {
-  /// When a draft is minimized, the earlier kinds are dropped first.
+  /// The kinds of fact, in the order in which minimizing a draft tries to drop them.
   enum class Kind {
     Echo, ///< The number at `second` equals the last one at `first`, or 0 if there was none.
-    /// The count of `first` minus that of `second` stays in `span`. If a field has a `place`, each message is weighted
-    /// by the number there.
+    /// The number of messages at `first` minus that at `second` stays in `span`. If a field has a `place`, each message
+    /// is weighted by its number at that position.
     Balance,
     Sequence, ///< The numbers at `first` count up from `start` through `span`.
     Turns,    ///< On the channel of `first`, the last event determines which may come next.
@@ -64,7 +64,8 @@ struct LinkFact {
   NumberInterval span = {};
   std::optional<int64_t> start = {};
   bool wraps = false, isDropped = false;
-  /// The events that may come first (index 0), and after each of `events`. Only `events` include their results.
+  /// The events that may come first (index 0), and those that may follow each of `events`. These omit the results of
+  /// calls, whereas `events` include them.
   std::vector<std::set<LinkEvent>> next = {{}};
   std::vector<LinkEvent> events = {};
 
@@ -83,7 +84,7 @@ class LinkFacts {
 public:
   LinkFacts(std::vector<LinkChannel> given, BalanceLimits limits);
 
-  using State = std::vector<int64_t>; ///< A number for each fact.
+  using State = std::vector<int64_t>; ///< The number that each fact tracks.
   enum class Fault { None, Sent, Result };
   State initial() const;
   /// Advances `state` by a message, unless the message is forbidden or has failed.

@@ -11,10 +11,10 @@ using namespace llvm;
 
 namespace tenon {
 
-/// What some patterns have in one gap.
+/// The values that several patterns have in the same gap of their text.
 using GapFillings = std::vector<std::string>;
 
-/// The result is empty if there is a word among them.
+/// Parses the values as integers. Returns an empty list if one is not a number.
 static std::vector<int64_t> asNumbers(const GapFillings &gapValues) {
   std::vector<int64_t> numbers;
   for (StringRef filling : gapValues)
@@ -27,8 +27,8 @@ static std::string asArgument(const std::string &filling) {
   return PathPart(filling).isNumber() ? filling : "'" + filling;
 }
 
-/// An expression that has the `wanted` values where a variable has the `given` ones. It is linear, or goes around a
-/// ring, or else it is empty.
+/// Returns an expression over `variable` that maps the `given` values to the `wanted` ones, or an empty string. The
+/// expression is linear, as in `2*I+1`, or modular, as in `(I+1)%4`.
 static std::string inTermsOf(const std::string &variable, const GapFillings &given, const GapFillings &wanted) {
   if (given == wanted)
     return variable;
@@ -47,7 +47,7 @@ static std::string inTermsOf(const std::string &variable, const GapFillings &giv
   return "";
 }
 
-/// One formula for all instances, or nothing.
+/// Returns one expression over the parameters that gives each instance its `wanted` value, or an empty string.
 static std::string formulaOver(ArrayRef<LinkedInstance> instances, const GapFillings &wanted,
                                const LabelTable &labels) {
   if (all_equal(wanted))
@@ -62,7 +62,8 @@ static std::string formulaOver(ArrayRef<LinkedInstance> instances, const GapFill
   return "";
 }
 
-/// The first or the last instance often differs from the others, so these become special cases.
+/// Like formulaOver(), but adds special cases such as `I == 0 ? 3 : …` if needed. The first or last instance often
+/// differs from the others.
 static std::string argumentOver(ArrayRef<LinkedInstance> instances, ArrayRef<std::string> wanted,
                                 const LabelTable &labels) {
   auto caseOf = [&](size_t number) {
@@ -83,11 +84,11 @@ static std::string argumentOver(ArrayRef<LinkedInstance> instances, ArrayRef<std
 
 namespace {
 
-/// The patterns with the same pieces.
+/// The link patterns that have the same fixed text, and so share one property.
 struct LinkFamily {
   std::vector<const LinkPattern *> members;
   std::string name;
-  std::vector<size_t> parameters; ///< The gaps whose fillings are the arguments.
+  std::vector<size_t> parameters; ///< The gaps whose values are passed as arguments.
 
   GapFillings fillingsAt(size_t gap) const {
     GapFillings gapValues;
@@ -95,7 +96,8 @@ struct LinkFamily {
     return gapValues;
   }
 
-  /// It adds a parameter if none tells what stands in the gap.
+  /// Returns an expression over the property's parameters for the value of a gap. Adds a parameter if none determines
+  /// it.
   std::string expressionAt(size_t gap) {
     for (auto [position, known] : enumerate(parameters))
       if (std::string text = inTermsOf(parameterName(position), fillingsAt(known), fillingsAt(gap)); !text.empty())

@@ -15,9 +15,9 @@ struct LinkedInstance {
 };
 using LinkedDefinitions = llvm::MapVector<llvm::StringRef, std::vector<LinkedInstance>>;
 
-/// Prints one property for all patterns with the same pieces, with a parameter for each filling that differs. The
-/// arguments are expressions over the parameters of a contract. Returns nullopt if two instances of a definition need
-/// different properties for one link.
+/// Prints one property for all patterns with the same fixed text, with a parameter for each gap whose value differs.
+/// The arguments are expressions over the parameters of a contract. Returns nullopt if two instances of a definition
+/// need different properties for one link.
 std::optional<DraftedProtocols> writeProtocols(const LinkedDefinitions &definitions, const Model &model);
 
 } // namespace tenon

@@ -10,7 +10,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// While a text is put together, the fillings of its gaps stand between two of these.
+/// The delimiter that encloses the value of each gap while the text is being built.
 static constexpr char GapMark = '`';
 
 static std::string gapWith(LinkPattern::Gap gap, StringRef filling) {
@@ -25,7 +25,7 @@ static std::string gapWith(NumberInterval span) {
 
 namespace {
 
-/// The classes of events after which the same may follow. That of the start is the first.
+/// The phases of a link, each given by the set of events that may come next. The first is the initial phase.
 using LinkPhases = std::vector<std::set<LinkEvent>>;
 
 class LinkWriter {
@@ -61,7 +61,7 @@ public:
     for (auto [phase, own] : enumerate(choices))
       locals.push_back((locals.empty() ? "" : localName(phase) + ranges + " = ") +
                        (own.empty() ? "STOP" : "(" + join(own, " | ") + ")"));
-    // The bare name of a channel forbids the values that are not named.
+    // Add bare channel names to the alphabet, to forbid the values that are not mentioned.
     return join(locals, ",\n") + (closed.empty() ? "" : " + {" + join(closed, ", ") + "}") + ".\n";
   }
 
@@ -74,12 +74,13 @@ private:
     int64_t start = 0;
     LinkPhases turns = {};
   };
-  /// What one event does. `checks` are the conditions that need its values.
+  /// The choice that is printed for one event. `guards` precede the event, and `checks` follow it because they need its
+  /// values.
   struct Branch {
     LinkEvent event, sent;
     std::vector<NumberInterval> spans;
     std::vector<std::string> guards = {}, checks = {};
-    std::map<size_t, std::string> fixed = {}, bound = {}; ///< The variables at some places of the message.
+    std::map<size_t, std::string> fixed = {}, bound = {}; ///< The index variable or new variable at each position.
     std::string updates = {};
   };
 
@@ -152,7 +153,7 @@ private:
     return count != 0 && count == link.channels[channel].declared->messageCount();
   }
 
-  /// The variable that has the number at a place of the message.
+  /// Returns the variable that holds the number at a position of the message, and binds a new one if needed.
   static std::string variableAt(size_t place, Branch &branch) {
     if (branch.fixed.contains(place))
       return branch.fixed[place];
@@ -191,7 +192,8 @@ private:
     return std::to_string(find(index.turns, nextAfter(*index.fact, branch.event)) - index.turns.begin());
   }
 
-  /// The value of an index after an event. What the event demands of the index goes to the branch.
+  /// Returns the expression for an index after the branch's event, and adds the event's conditions on that index to the
+  /// branch.
   static std::string after(const Index &index, Branch &branch) {
     const LinkFact &fact = *index.fact;
     if (branch.event.first != fact.first.channel && branch.event.first != fact.second.channel)
@@ -232,7 +234,7 @@ private:
     return text;
   }
 
-  /// What stands before the label of a choice, and what stands behind it.
+  /// The text before and after the label of a choice.
   using Frame = std::pair<std::string, std::string>;
   Frame frameOf(const Branch &branch) const {
     std::string target =
@@ -270,7 +272,7 @@ private:
 
   const LinkFacts &link;
   ArrayRef<LabelPath> names;
-  std::vector<size_t> order; ///< The channels by their ranks.
+  std::vector<size_t> order; ///< The channels, in the order of their first use.
   const LinkFact *phased = nullptr;
   LinkPhases phases;
   std::vector<Index> indices;

@@ -17,8 +17,8 @@ struct LinkPattern {
   std::vector<std::string> gapValues;
 };
 
-/// Returns the pattern of a link's facts. Phases become local processes, and each other fact becomes an index of them.
-/// The pattern has no pieces if the facts allow everything.
+/// Returns the text of a link's facts as a pattern. Each phase becomes a local process, and each other fact an index of
+/// these processes. The pattern has no pieces if the facts allow everything.
 LinkPattern patternOf(const LinkFacts &link, llvm::ArrayRef<LabelPath> channelNames);
 
 } // namespace tenon

@@ -24,7 +24,7 @@ LtsRef composedIfSmall(std::vector<Component> components, const Budget &budget) 
   return product ? std::make_shared<const Lts>(std::move(*product)) : nullptr;
 }
 
-/// Gives the rules the names that the definition of a copy has for them. The others become silent.
+/// Relabels the rules of an LTS with the names that the copy's definition has for them. All other rules become silent.
 static Lts withOwnNames(const Lts &lts, const Copy &copy, const LeafNetwork &whole) {
   return mapLabels(lts, [&](LabelId rule, SmallVectorImpl<LabelId> &images) {
     if (whole.failures.contains(rule))
@@ -67,8 +67,8 @@ public:
     std::optional<DraftedContract> claimed = exact ? std::nullopt : commonClaim();
     if (claimed && sizeOfDraft(*claimed) == 1)
       return claimed;
-    // What a solver has found is arbitrary where the proof does not care, so the definition's own behavior reads
-    // better.
+    // Prefer the definition's own behavior unless it is larger. It reads better than a solver's claim, which is
+    // arbitrary wherever the proof does not constrain it.
     std::optional<DraftedContract> own = projection();
     return own && (!claimed || sizeOfDraft(*own) <= sizeOfDraft(*claimed)) ? own : claimed;
   }
@@ -103,7 +103,8 @@ private:
     DraftedContract draft{border().arguments, local(claims.ofCopies[number]), {}};
     if (holds(draft))
       return draft;
-    // The others are listed from this copy on, so that all copies in a ring see their neighbors in one order.
+    // List the other claims starting after this copy, so that all copies in a ring see their neighbors in the same
+    // order.
     std::vector<LtsRef> others = ArrayRef(claims.ofCopies).drop_front(number + 1);
     append_range(others, ArrayRef(claims.ofCopies).take_front(number));
     append_range(others, claims.ofOthers);
@@ -121,7 +122,8 @@ private:
     return draft;
   }
 
-  /// A copy without a claim can have the contract of the others, if that assumes nothing.
+  /// Returns the contract that the claims give for all copies alike, or nullopt if they differ. Copies without a claim
+  /// are ignored if the contract has no assumptions.
   std::optional<DraftedContract> commonClaim() const {
     std::vector<size_t> claimed;
     copy_if(copies, std::back_inserter(claimed), [&](size_t copy) { return claims.ofCopies[copy] != nullptr; });
@@ -149,7 +151,7 @@ private:
     LtsRef product = composedIfSmall(alone.network.components, budget);
     if (!product)
       return std::nullopt;
-    // A component by itself has no label for a value that it never sends.
+    // Add the values that the component never sends, since in isolation it has no labels for them.
     Alphabet letters = lettersOfProof();
     std::vector<LabelId> values = letters.labels();
     erase_if(values, [&](LabelId label) { return itself.actions.contains(label) || !itself.has(label); });

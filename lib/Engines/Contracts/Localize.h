@@ -8,16 +8,18 @@
 
 namespace tenon {
 
-/// The automata that a proof claims for the parts of a system. They are over the system's rules, and have no ERROR.
+/// The assumptions (claims) that a proof makes about the parts of a system: automata over its rules, without ERROR.
 struct PartClaims {
   std::vector<LtsRef> ofCopies; ///< One for each copy; null if the proof needs nothing from that copy.
   std::vector<LtsRef> ofOthers;
 };
 
 /// Builds contracts for the definitions of the copies in `argument`. A definition guarantees the claims about its
-/// copies, and assumes those other claims that it needs. If its copies disagree, if that contract does not hold, or if
-/// `exact` is set, it instead guarantees its exact behavior on the actions of the proof, and assumes what keeps it from
-/// ERROR. A definition for which that is too expensive gets no contract.
+/// copies, and assumes those other claims that it needs.
+///
+/// The fallback is to guarantee its exact behavior on the actions of the proof, and assume what keeps it from ERROR.
+/// That is used if its copies disagree, if the first contract does not hold or is no smaller, or if `exact` is set. A
+/// definition for which both fail gets no contract.
 DraftedContracts localize(const PartClaims &claims, bool exact, const SystemWithContracts &argument,
                           const EngineTable &engines, Lowering &lowering);
 

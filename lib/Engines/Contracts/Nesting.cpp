@@ -55,7 +55,7 @@ ContractChecker::Outcome ContractChecker::decide(const Copy &copy, const Clauses
   Lowered<std::vector<Obligation>> obligations = obligationsOf(parts, whole, quiet, /*isStrict=*/false);
   if (parts.empty() || !obligations)
     return byComposing(budget);
-  // Weak guarantees can have far more states together than the parts themselves.
+  // Alternate between the two methods, because the product of weak guarantees can be far larger than that of the parts.
   constexpr Work FirstTurn = 4'000 * WorkPerMillisecond, Growth = 4;
   for (Work turn = FirstTurn; budget.exceeded() == Budget::Limit::None; turn *= Growth) {
     Budget forParts, forWhole;
@@ -77,7 +77,7 @@ ContractChecker::Outcome ContractChecker::decide(const Copy &copy, const Clauses
 PremiseResult ContractChecker::discharge(const Obligation &obligation, const Copy &copy, ContractReport &report,
                                          const Budget &budget) {
   Outcome outcome = decide(copy, obligation.clauses, budget);
-  // Several contracts of one composition rest on the same premises.
+  // List the premises about the parts only once, even if the composition has several contracts.
   bool areListed = any_of(report.premises, [&](const ContractReport::Premise &other) {
     return other.goal != obligation.goal && other.engine == ContractsMethod && other.copies.back() == copy.name;
   });

@@ -11,14 +11,14 @@ namespace tenon {
 ///
 /// This applies the rule of Premises.h to the composition's inductive premise: its parts satisfy their own contracts,
 /// and the premise holds with their clauses in their place. That can prove a contract, but not refute it. If it fails,
-/// the parts are composed. While it is undecided, the two methods alternate.
+/// the parts are composed instead. If it takes long, the two methods alternate under growing work limits.
 class ContractChecker {
 public:
   ContractChecker(const LeafNetwork &whole, const Task &task);
 
   struct Outcome {
     PremiseResult result;   ///< A violation is a run of inductivePremise().
-    ContractReport ofParts; ///< Has premises only if the proof uses the contracts of parts.
+    ContractReport ofParts; ///< The premises about the parts, if the proof uses their contracts.
   };
   Outcome decide(const Copy &copy, const Clauses &clauses, const Budget &budget);
 

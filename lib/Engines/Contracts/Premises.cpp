@@ -56,7 +56,7 @@ Expected<Lowered<SystemWithContracts>> systemWithContractsFor(const Question &qu
   if (!watcher)
     return watcher.failure();
   const Model &model = lowering.theModel();
-  // A label that is no value of its channel is judged as the default method judges it.
+  // If the property mentions a value that its channel lacks, lower the programs to get the default method's diagnostic.
   if (std::optional<DefinitionRef> property = model.findDefinition(question.property);
       property && model.findSystem(question.system) &&
       namesMissingValue(*lowering.lts(*property), whole->system, model))
@@ -82,7 +82,7 @@ Network SystemWithContracts::watched() const {
   return network;
 }
 
-/// Two automata are the same if these numbers are.
+/// Serializes an LTS as a list of numbers, for comparing automata.
 static std::vector<uint32_t> contentsOf(const Lts &lts) {
   std::vector<uint32_t> numbers = lts.alphabet().labels();
   numbers.push_back(LabelTable::Tau);
@@ -92,7 +92,8 @@ static std::vector<uint32_t> contentsOf(const Lts &lts) {
   return numbers;
 }
 
-/// The groups of components that chains of shared rules link, as far as they have one with ERROR.
+/// Groups the components that are connected by shared rules, and returns the groups that contain a component with
+/// ERROR.
 static std::vector<std::vector<unsigned>> groupsWithError(const Network &network) {
   IntEqClasses linked(network.components.size());
   DenseMap<LabelId, unsigned> firstWith;
@@ -143,7 +144,7 @@ std::vector<Component> contractAbstractions(ArrayRef<Copy> copies, ArrayRef<Obli
 Network SystemWithContracts::conclusion(ArrayRef<size_t> opened) const {
   if (copies.empty())
     return watched();
-  // A message that fails is an ERROR of the part that fails, and so needs no watching.
+  // The monitor ignores failing messages, because each is already an ERROR of the part that fails.
   auto unlessFailure = [&](LabelId rule, SmallVectorImpl<LabelId> &images) {
     if (!whole.failures.contains(rule))
       images.push_back(rule);
@@ -164,7 +165,7 @@ Network SystemWithContracts::conclusion(ArrayRef<size_t> opened) const {
 // Induction
 //===----------------------------------------------------------------------===//
 
-/// The purpose of the variant of a rule that breaks a guarantee.
+/// The tag of the duplicate of a rule that is used for a step that violates a guarantee.
 static constexpr StringLiteral LastStep = "last";
 
 LabelId ruleInSystem(LabelId rule, LabelTable &labels) {
@@ -178,8 +179,8 @@ void forEachError(const Lts &lts, function_ref<void(StateId, LabelId)> visit) {
         visit(s, lts.alphabet().label(t.action));
 }
 
-/// The assumptions block what they do not allow. They must not block the very step that breaks a guarantee, so that
-/// step gets a second rule, in which only the copy and this guarantee take part.
+/// The assumptions block the steps that they forbid, but must not block the step that violates a guarantee. So that
+/// step gets a duplicate rule, in which only the copy and that guarantee take part.
 Network inductivePremise(std::vector<Component> subject, const Clauses &clauses, const LeafNetwork &whole) {
   LabelTable &labels = *whole.network.table;
   DenseSet<LabelId> mayBeBlocked;
@@ -263,8 +264,8 @@ PremiseResult decidePremise(const Network &premise, const Task &like, const Budg
 }
 
 namespace {
-/// A network without its names. For each rule that can happen, it lists the component, source and target of all its
-/// transitions. The silent steps come first.
+/// A cache key for a network, independent of its names. For each rule that is not blocked, it lists the component,
+/// source and target of all its transitions. The silent steps come first.
 using PremiseShape = std::vector<std::vector<uint32_t>>;
 struct ProvedPremises : std::map<PremiseShape, PremiseResult> {};
 } // namespace

@@ -45,12 +45,13 @@ struct SystemWithContracts {
   /// Returns the whole system, with the goal's monitor as its first component.
   Network watched() const;
   /// Returns the final premise: the goal's monitor, all assumptions, all guarantees, and the parts without a contract.
-  /// The `opened` copies are included themselves too. An assumption that is also a guarantee is left empty.
+  /// The `opened` copies are included in addition to their contracts. An assumption that equals a guarantee is replaced
+  /// by an empty monitor.
   Network conclusion(llvm::ArrayRef<size_t> opened = {}) const;
 };
 
-/// Lowers the system of a question and applies the contracts of the model. An error is an obstacle or an
-/// UnsuitableSystem. `isStrict` is passed to clausesOf().
+/// Lowers the system of a question and applies the contracts of the model. An error, possibly UnsuitableSystem,
+/// explains why contracts do not apply. `isStrict` is passed to clausesOf().
 llvm::Expected<Lowered<SystemWithContracts>> systemWithContractsFor(const Question &question, Lowering &lowering,
                                                                     bool isStrict = true);
 

@@ -64,7 +64,7 @@ bool checkDirections(const Component &protocol, SMRange place, const Copy &copy,
   return false;
 }
 
-/// The operation of which the label is a call, if it has a result.
+/// Returns the operation that the label is a call of, or null if it is no call or the operation has no result.
 static const MessageType *returningOperation(LabelId label, const Copy &copy) {
   std::optional<ChannelNames::Suffix> suffix = copy.channels.suffixOf(label);
   return suffix && suffix->isWhole() && suffix->channel->isOperation() && suffix->channel->message->result
@@ -72,10 +72,10 @@ static const MessageType *returningOperation(LabelId label, const Copy &copy) {
              : nullptr;
 }
 
-/// Whether the protocol would allow a call with the same arguments and some other result.
+/// Returns true if the protocol would allow a call with the same arguments and a different result.
 static bool isWrongResult(const Lts &protocol, StateId s, LabelId label, const Copy &copy) {
   const MessageType *operation = returningOperation(label, copy);
-  // The bare name of an operation without parameters stands only for other results.
+  // If an operation has no parameters, its bare name differs from the listed calls only in the result.
   if (const ChannelModel *bare = copy.channels.find(label);
       bare && bare->isOperation() && bare->message->result && bare->message->argumentScalars == 0)
     operation = bare->message.get();
@@ -98,7 +98,8 @@ static bool isWrongResult(const Lts &protocol, StateId s, LabelId label, const C
 }
 
 void addProtocol(Clauses &clauses, const Component &protocol, const Copy &copy) {
-  // The bare name of an operation may stand for wrong calls and wrong results at once.
+  // Expand the bare name of an operation into its calls, because it may cover both forbidden calls and forbidden
+  // results.
   ChannelValues calls;
   DenseSet<LabelId> seen;
   for (const auto &names : make_second_range(copy.names))

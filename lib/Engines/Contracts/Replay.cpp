@@ -14,7 +14,8 @@ namespace {
 enum class AfterRun { Fail, AllowAll };
 } // namespace
 
-/// Searches the components together with a guide, which lets these rules happen only as they do in the run.
+/// Searches the network composed with a guide, an automaton that allows the `rules` only in the order of `run`. At the
+/// end of the run, the guide goes to ERROR or allows everything, depending on `after`.
 static PremiseResult searchGuided(Network network, const Trace &run, const Alphabet &rules, AfterRun after,
                                   const EngineTable &engines, const Budget &budget) {
   std::vector<LabelId> common = network.rules().labels();
@@ -38,7 +39,7 @@ static PremiseResult searchGuided(Network network, const Trace &run, const Alpha
                        share);
 }
 
-/// Takes the guide out of a run, and also the steps that its last one does not depend on.
+/// Removes from a trace the moves of the guide, and the steps that the last step does not depend on.
 static Trace withoutGuide(Trace trace, const Network &network) {
   DenseSet<uint32_t> needed;
   for (Step &step : reverse(trace.steps))
@@ -100,7 +101,7 @@ ReplayResult replayInSystem(const Trace &run, const Network &premise, const Syst
   trial.isReal.reset();
   if (!along.violation)
     return trial;
-  // The searches ignore priority, and a replay does not.
+  // Replay the run, because the searches above ignore priority.
   Trace real = withoutGuide(along.violation->trace, whole);
   std::optional<ReplayOutcome> outcome = replay(whole, real);
   if (!outcome)

@@ -9,7 +9,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Holds if a premise without ERROR takes none of these rules.
+/// Checks that a premise, which must not reach ERROR itself, never takes any of these rules.
 static Verdict neverTakes(Network premise, ArrayRef<LabelId> rules, const Task &like, const Budget &budget) {
   LtsBuilder never(premise.table);
   StateId start = never.addState();
@@ -24,14 +24,15 @@ std::string whyVacuous(const Copy &copy, const Clauses &clauses, const LeafNetwo
   std::vector<LabelId> rules, labels;
   for (auto [number, guarantee] : enumerate(clauses.guarantees)) {
     auto allowed = transitionLabelsOf(*guarantee.lts, /*isProperty=*/true);
-    // One half of a protocol lets pass what only the other half forbids.
+    // For a protocol, keep only the rules that both its guarantee and its assumption allow. Each ignores the violations
+    // that the other reports.
     auto assumed =
         number < clauses.followed ? transitionLabelsOf(*clauses.assumptions[number].lts, /*isProperty=*/true) : allowed;
     DenseSet<LabelId> both(assumed.begin(), assumed.end());
     copy_if(allowed, std::back_inserter(rules), [&](LabelId rule) { return both.contains(rule); });
   }
   erase_if(rules, [&](LabelId rule) { return alone.failures.contains(rule); });
-  // Guarantees that only forbid are put to the test by whatever the definition does.
+  // If the guarantees only forbid actions, any visible action of the definition makes them non-vacuous.
   bool onlyForbids = rules.empty();
   if (onlyForbids && !clauses.assumptions.empty())
     copy_if(make_first_range(copy.names), std::back_inserter(rules),

@@ -15,8 +15,8 @@ namespace tenon {
 
 namespace {
 
-/// Take any run that has not reached ERROR. Each fact that the solver gets is true if the unknowns are the numbers of
-/// its steps and the zones in which it ends.
+/// Checks a CountingProof with a fresh solver. Every constraint that it adds is true of any run that has not reached
+/// ERROR, if the unknowns are the run's step counts and the zones (classes of states) in which it ends.
 class CountingCertifier {
 public:
   CountingCertifier(const Network &network, const CountingProof &proof, const Budget &budget)
@@ -28,16 +28,16 @@ public:
 
 private:
   using Pair = std::pair<uint32_t, uint32_t>;
-  /// An action of a leaf.
+  /// The data about one action of one leaf (an LTS of the network).
   struct Use {
     Term count = nullptr;
-    std::set<Pair> moves;               ///< From zone to zone.
-    std::vector<Term> offers, failures; ///< The leaf is in a zone that has the action, or fails by it.
+    std::set<Pair> moves; ///< The source and target zones of its transitions.
+    std::vector<Term> offers, failures; ///< The `isAt` terms of the zones that offer the action, or fail by it.
   };
   struct Leaf {
     std::vector<Use> uses;
-    std::vector<StateId> samples; ///< A state of each zone.
-    std::vector<Term> isAt;       ///< For each zone.
+    std::vector<StateId> samples; ///< A representative state of each zone.
+    std::vector<Term> isAt; ///< For each zone, a Boolean that is true if the leaf is in it.
   };
 
   const Lts &ltsOf(uint32_t leaf) const { return *network.components[leaf].lts; }
@@ -67,7 +67,7 @@ private:
   SmtSolver solver;
   VariableId variables = 0;
   std::vector<Leaf> leaves;
-  std::vector<std::vector<Pair>> rules; ///< The leaves that move together, with their actions.
+  std::vector<std::vector<Pair>> rules; ///< The (leaf, action) pairs of each synchronization rule.
 };
 
 } // namespace
@@ -209,7 +209,8 @@ void CountingCertifier::readFlow(uint32_t leaf) {
   }
 }
 
-/// To empty a trap, one leaf has to leave it, and all others of the step have to end outside.
+/// Checks that a trap is occupied initially and cannot be emptied, and asserts that it is occupied. A step empties it
+/// only if one leaf leaves it and all participants end outside.
 bool CountingCertifier::readTrap(const CountingProof::Trap &trap) {
   std::vector<Term> cases;
   bool holdsAtStart = false;
@@ -238,7 +239,7 @@ bool CountingCertifier::readTrap(const CountingProof::Trap &trap) {
   return holdsAtStart;
 }
 
-/// Returns false if a part of the proof is wrong, or the meter stops.
+/// Checks each part of the proof and adds its constraints. Returns false if one is wrong, or the budget runs out.
 bool CountingCertifier::readProof() {
   if (network.observer || proof.leaves.size() != network.components.size())
     return false;

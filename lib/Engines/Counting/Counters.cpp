@@ -12,8 +12,8 @@ namespace tenon::counting {
 
 namespace {
 
-/// Keeps a basis of the counters of the transitions that it has seen, by Gaussian elimination. To drop a counter is
-/// always sound.
+/// Maintains a basis of the counters that are consistent with the transitions seen so far, by Gaussian elimination.
+/// Dropping a counter is always sound.
 class CounterBasis {
 public:
   CounterBasis(const Lts &lts, WorkMeter &meter)
@@ -23,7 +23,8 @@ public:
 
 private:
   static constexpr size_t MaxCounters = 32;
-  /// A sum of three such numbers fits into 32 bits, and a sum of two products of these into 64.
+  /// The limit on a counter's values. A sum of three values fits into 32 bits, and a sum of two products of such sums
+  /// into 64.
   static constexpr int64_t MaxValue = int64_t(1) << 29;
 
   void reachNewState(StateId source, Transition step);
@@ -38,7 +39,8 @@ private:
 
 } // namespace
 
-/// A new action may have any effect here, which adds a dimension.
+/// Handles a transition to an unvisited state. If its action is new too, its effect is unconstrained, which adds a
+/// basis vector.
 void CounterBasis::reachNewState(StateId source, Transition step) {
   if (!hasEffect[step.action] && counters.size() < MaxCounters) {
     counters.push_back({std::vector<int32_t>(hasValue.size()), std::vector<int32_t>(hasEffect.size())});
@@ -50,7 +52,8 @@ void CounterBasis::reachNewState(StateId source, Transition step) {
   erase_if(counters, [&](const Counter &counter) { return std::abs(counter.values[step.target]) > MaxValue; });
 }
 
-/// This fixes the effect of a new action. For a known one it is an equation, which may take a dimension away.
+/// Handles a transition to a visited state. That determines the effect of a new action. For a known action it gives an
+/// equation, which may remove a basis vector.
 void CounterBasis::reachKnownState(StateId source, Transition step) {
   auto mismatch = [&](const Counter &counter) {
     return int64_t(counter.values[step.target]) - counter.values[source] - counter.effects[step.action];
@@ -77,7 +80,7 @@ bool CounterBasis::combine(Counter &counter, int64_t factor, const Counter &othe
   int64_t divisor = 0;
   for (size_t action = 0; action < hasEffect.size(); ++action)
     divisor = std::gcd(divisor, factor * counter.effects[action] + otherFactor * other.effects[action]);
-  // Each value is a sum of effects, so it has their divisor.
+  // The division is exact, because each value is a sum of effects.
   auto update = [&](std::vector<int32_t> &numbers, const std::vector<int32_t> &others) {
     for (size_t i = 0; i < numbers.size(); ++i) {
       int64_t number = (factor * numbers[i] + otherFactor * others[i]) / divisor;

@@ -8,7 +8,8 @@
 
 namespace tenon::counting {
 
-/// A value for each state of an LTS that each transition changes by the effect of its action, unless it leads to ERROR.
+/// An integer for each state of an LTS, such that all transitions with the same action change it by the same amount.
+/// Transitions to ERROR are exempt.
 struct Counter {
   std::vector<int32_t> values;  ///< The value in each state; 0 in the initial state.
   std::vector<int32_t> effects; ///< The change by each action, including tau.

@@ -13,7 +13,8 @@ using namespace counting;
 
 namespace {
 
-/// Makes the equations stronger for as long as they have a solution: by traps, by smaller zones, and by integers.
+/// Strengthens the state equations until they have no solution: first by traps, then by finer zones, then by requiring
+/// integers.
 class CountingProver {
 public:
   CountingProver(const Network &network, CountedFaults faults, const Budget &budget)
@@ -23,10 +24,12 @@ public:
 
 private:
   using Outcome = CountingResult::Outcome;
-  /// Flow is far harder for the solver than counters are, so large leaves get single states only in a small net.
+  /// The zone options of the first and second attempt. Flow equations are far harder for the solver than counters, so a
+  /// large LTS gets a zone per state only if the net stays small.
   static constexpr ZoneOptions Coarse{.exactStates = 64, .maxSize = 200'000};
   static constexpr ZoneOptions Fine{.exactStates = ErrorState, .maxSize = 5'000};
-  /// What the solver does not count: to start, to read a unit of ZoneNet::size, and to tell of a zone.
+  /// The work that the solver does not count itself: starting, reading one unit of ZoneNet::size, and reporting one
+  /// zone.
   static constexpr Work WorkOfStart = 10 * WorkPerMillisecond, WorkOfSize = 4'000, WorkOfZone = 3'000;
 
   Outcome refute(Sort numbers);
@@ -40,7 +43,7 @@ private:
   SmtContext context;
   std::optional<ZoneNet> net;
   std::vector<std::vector<ZoneId>> traps;
-  bool hasFraction = false; ///< In the solution that no trap has excluded.
+  bool hasFraction = false; ///< True if the last solution that no trap excludes has a non-integer value.
 };
 
 } // namespace
@@ -51,7 +54,7 @@ void CountingProver::showProgress() const {
 }
 
 CountingProver::Outcome CountingProver::refute(Sort numbers) {
-  // This is paid in advance, so that no solver is started where another engine is quick.
+  // Charge the work in advance, so that no solver is started if another engine finishes quickly.
   if (!meter.spend(WorkOfStart + WorkOfSize * net->size))
     return Outcome::GivenUp;
   StateEquation equation(*net, faults, context, numbers);

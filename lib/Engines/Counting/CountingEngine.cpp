@@ -24,7 +24,8 @@ static std::string whyNoProof(CountingResult::Outcome outcome, CountedFaults fau
   return "the counts of the actions do not rule out " + fault;
 }
 
-/// A search in unbounded integers may have no end. Most proofs come at once, so rivals soon get their share back.
+/// Returns the work limit for the solver, whose search over unbounded integers may not terminate. The limit is low if
+/// other engines are running, since most proofs are found quickly.
 static Work patienceFor(const Network &network, const Task &task) {
   constexpr Work Alone = 25'000 * WorkPerMillisecond;
   constexpr Work AmongRivals = 300 * WorkPerMillisecond, ForEachLeaf = 5 * WorkPerMillisecond;
@@ -57,7 +58,8 @@ static Expected<Finding> safetyByCounting(const Network &network, SafetyAim aim,
   return Finding{.found = search, .limit = search.limit};
 }
 
-/// There is no certificate, because the equations say nothing of whether the monitor is the formula's.
+/// Proves a formula through its monitor for bad prefixes. There is no certificate, because the equations do not show
+/// that the monitor matches the formula.
 static Expected<Finding> formulaByCounting(const Lts &monitor, const Task &task, const Budget &budget) {
   std::string refusal;
   Expected<AcceptanceSearch> search = searchBadPrefix(*task.network, monitor, [&](const Network &watched) {

@@ -33,7 +33,7 @@ void TrapFinder::removeSourcesOf(uint32_t rule) {
   }
 }
 
-/// Leaves the greatest trap within the set, or returns false if there is none.
+/// Shrinks the set to the greatest trap that it contains. Returns false if there is none.
 bool TrapFinder::shrinkToTrap() {
   for (; followed < removed.size() && initialZones != 0; ++followed) {
     ZoneId zone = removed[followed];
@@ -51,7 +51,7 @@ bool TrapFinder::shrinkToTrap() {
   return initialZones != 0;
 }
 
-/// Puts back all but the first `count` zones that were removed.
+/// Undoes all removals of zones except the first `count`.
 void TrapFinder::restore(size_t count) {
   for (; followed > count; --followed)
     for (Arrival arrival : arrivals[removed[followed - 1]])
@@ -70,7 +70,7 @@ std::vector<ZoneId> TrapFinder::findAvoiding(ArrayRef<ZoneId> occupied) {
     remove(zone);
   if (!shrinkToTrap())
     return {};
-  // The smaller a trap is, the more solutions it excludes.
+  // Minimize the trap, because a smaller one excludes more solutions.
   for (ZoneId zone = 0; zone < net.zones.size() && meter.spend(10); ++zone) {
     size_t before = removed.size();
     remove(zone);

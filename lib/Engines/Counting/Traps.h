@@ -33,9 +33,9 @@ private:
   WorkMeter &meter;
   std::vector<std::vector<Arrival>> arrivals; ///< The moves into each zone.
   std::vector<ZoneId> removed;                ///< The zones outside the set, in the order of their removal.
-  size_t followed = 0;         ///< The number of `removed` zones that `exits` and `closedRoleCounts` account for.
-  std::vector<uint32_t> exits; ///< For each role, the number of moves that end outside.
-  std::vector<uint32_t> closedRoleCounts; ///< For each rule, the number of roles without such a move.
+  size_t followed = 0; ///< The number of `removed` zones that the two counts below reflect.
+  std::vector<uint32_t> exits; ///< For each role, the number of its moves that end outside the set.
+  std::vector<uint32_t> closedRoleCounts; ///< For each rule, the number of roles whose moves all end inside.
   std::vector<bool> isRemoved;
   std::vector<bool> isNeeded; ///< For each zone, true if the set is known to contain no trap without it.
   size_t initialZones;        ///< The number of initial zones left in the set.

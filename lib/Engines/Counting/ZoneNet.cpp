@@ -13,7 +13,7 @@ namespace tenon::counting {
 
 namespace {
 
-/// Adds one leaf to a net.
+/// Divides the states of one LTS into zones, and adds it to a ZoneNet as a leaf.
 class LeafDivider {
 public:
   LeafDivider(ZoneNet &net, const Lts &lts, ZoneOptions options, WorkMeter &meter)
@@ -21,12 +21,12 @@ public:
   }
 
   void assignStepRoles(DenseMap<LabelId, uint32_t> &ruleOf);
-  /// These return false if the net gets too large, or the meter stops.
+  /// addZones() and addMoves() return false if the net gets too large, or the budget runs out.
   bool addZones();
   bool addMoves();
 
 private:
-  /// The standing of a state, its actions, and which of them can fail.
+  /// The signature of a state: its actions, which of them lead to ERROR, and its RestRule::Standing.
   using Behavior = std::vector<uint32_t>;
 
   Behavior behaviorOf(StateId state) const;
@@ -72,7 +72,8 @@ LeafDivider::Behavior LeafDivider::behaviorOf(StateId state) const {
   return behavior;
 }
 
-/// Returns whether the leaf is nothing but a counter, whose value tells the state.
+/// Sorts the states by the value of the leaf's only counter. Returns true if there is exactly one counter, and its
+/// value determines the state.
 bool LeafDivider::sortByOnlyCounter(std::vector<StateId> &states) const {
   if (leaf.counters.size() != 1)
     return false;
@@ -112,10 +113,10 @@ bool LeafDivider::addZones() {
   leaf.hasFlow = !sortByOnlyCounter(states);
   bool isExact = leaf.hasFlow && lts.stateCount() <= options.exactStates;
   if (isExact)
-    leaf.counters.clear(); // The flow through single states implies their equations.
+    leaf.counters.clear(); // With one state per zone, the flow equations imply those of the counters.
   leaf.firstZone = net.zones.size();
   leaf.zoneOf.resize(states.size());
-  std::map<Behavior, ZoneId> open; // The zones that may get further states.
+  std::map<Behavior, ZoneId> open; // The zones that may still get more states.
   for (StateId state : states) {
     if (!mayVisit(state))
       return false;

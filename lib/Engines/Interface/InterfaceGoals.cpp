@@ -38,10 +38,10 @@ namespace tenon {
 
 namespace {
 
-/// One question, from the model to the result.
+/// Answers one interface question, from lowering the model to building the result.
 class InterfaceTask {
 public:
-  /// Unless `thread` is null, it takes the place of the component and the property.
+  /// If `thread` is set, it is analyzed instead of the question's component and property.
   InterfaceTask(Lowering &lowering, const InterfaceQuestion &question, const InterfaceOptions &options,
                 const OpenThread *thread = nullptr)
       : lowering(lowering), model(lowering.theModel()), budget(lowering.theBudget()), question(question),
@@ -53,7 +53,7 @@ public:
 private:
   std::optional<InterfaceEvidence> find();
   std::optional<InterfaceEvidence> check(Lts given);
-  /// `given` may be null. It gets the labels of the system.
+  /// Lowers the system and chooses the alphabet. If `given` is not null, translates it to the system's labels.
   LoweredInPlace prepare(Lts *given);
   void takeThread(Lts *given);
   bool isAbsentValue(LabelId label) const;
@@ -62,7 +62,7 @@ private:
   LoweredInPlace compose();
   void warnOfForeignProperty() const;
   void chooseAlphabet(std::vector<LabelId> visible, const Lts *given);
-  /// The result, or nullopt if there are diagnostics instead.
+  /// Returns an unknown verdict if the failure is a limit, or nullopt if it has been reported as a diagnostic.
   std::optional<InterfaceEvidence> unknown(const LoweringFailure &failure);
   std::optional<InterfaceEvidence> unknown(Budget::Limit limit) { return unknown(LoweringFailure::at(limit, budget)); }
 
@@ -86,8 +86,8 @@ private:
   const ChannelNames &channels = lowering.channelsOf(question.componentName(model));
   InterfaceEvidence result;
   LtsRef component, property;
-  LtsRef system;                ///< Both composed.
-  std::vector<LabelId> outside; ///< As in OpenPart.
+  LtsRef system; ///< The component composed with the property.
+  std::vector<LabelId> outside; ///< The actions that only the environment performs.
   Alphabet alphabet;
   LtsRef judged; ///< The interface that was found or given.
 };
@@ -121,19 +121,20 @@ static std::vector<LabelId> openOperationsOf(Lowering &lowering, const Interface
   return system ? openOperations(*system) : std::vector<LabelId>();
 }
 
-/// The transition system of a composite lacks the calls between it and its environment.
+/// Returns true if the component is a composite that has calls to or from its environment, which its ordinary LTS
+/// omits.
 static bool isOpenComposite(Lowering &lowering, const InterfaceQuestion &question) {
   const SystemModel *data = lowering.theModel().findSystem(lowering.theModel().definitionName(question.component));
   return data && !data->isAlone && !openOperationsOf(lowering, question).empty();
 }
 
-/// The result has an observer in it, but no property that is a process.
+/// Lowers the component to an LTS. The result includes the question's observer, but not a property that is a process.
 LoweredLts InterfaceTask::lowerComponent() {
   const SystemModel *data = model.findSystem(componentName);
   bool isShared = data && !outsideUsesOf(*data, model).empty();
   if (!isShared && question.observer.empty() && !isOpenComposite(lowering, question))
     return lowering.lts(question.component);
-  // The environment can give an integer values that it never has in the component by itself.
+  // Inferred ranges are unsound here: an environment can give an integer values that it never has in isolation.
   if (std::string why = !data                                                       ? ""
                         : isShared || !openOperationsOf(lowering, question).empty() ? whyInfinite(*data)
                                                                                     : whyUnbounded(*data, lowering);
@@ -171,7 +172,7 @@ LoweredInPlace InterfaceTask::compose() {
   return IsLowered;
 }
 
-/// Then the interface says how the environment has to keep to the property by itself.
+/// Warns if the property shares no action with the component. The interface then only restates the property.
 void InterfaceTask::warnOfForeignProperty() const {
   auto isShared = [&](LabelId label) { return component->alphabet().contains(label); };
   if (none_of(property->alphabet().labels(), isShared))
@@ -191,8 +192,8 @@ void InterfaceTask::chooseAlphabet(std::vector<LabelId> visible, const Lts *give
       report.internal.push_back(system->alphabet().text(action).str());
 }
 
-/// Whether the label is a message that never passes on a channel or operation of the system, or the name of one on
-/// which nothing passes.
+/// Returns true if the label is a message or call that never occurs in the system, or a channel or operation that is
+/// never used.
 bool InterfaceTask::isAbsentValue(LabelId label) const {
   if (channels.find(label))
     return !system->alphabet().contains(label);
@@ -201,7 +202,8 @@ bool InterfaceTask::isAbsentValue(LabelId label) const {
          channels.expandChannels(suffix->name, system->alphabet()).front() != suffix->name;
 }
 
-/// As in a property, the name of a channel or operation stands for those of its messages that are not named themselves.
+/// Translates a user's interface to the system's labels. As in a property, the bare name of a channel or operation
+/// stands for all its messages that are not mentioned individually.
 Lts InterfaceTask::overSystemLabels(const Lts &given) const {
   LtsBuilder builder(model.labels);
   builder.reserveStates(given.stateCount());
@@ -242,7 +244,7 @@ LoweredInPlace InterfaceTask::prepare(Lts *given) {
       visibleLabels(lowering, question, *component, property.get(), outside, options.alphabet);
   if (!visible)
     return visible.failure();
-  if (options.alphabet.empty()) // An operation never happens by itself.
+  if (options.alphabet.empty()) // Open operations need the environment, so they are always visible.
     for (LabelId label : channels.expandChannels(openOperationsOf(lowering, question), component->alphabet()))
       if (component->alphabet().contains(label))
         visible->push_back(label);
@@ -255,7 +257,7 @@ LoweredInPlace InterfaceTask::prepare(Lts *given) {
 }
 
 //===----------------------------------------------------------------------===//
-// Interfaces that are found
+// Finding an interface
 //===----------------------------------------------------------------------===//
 
 std::string interfaceNameOf(StringRef component) {
@@ -306,7 +308,7 @@ void InterfaceTask::setRun(ArrayRef<Action> run) {
   result.counterexample = std::move(counterexample);
 }
 
-/// The verdict and a sentence.
+/// Sets the verdict and its explanation, and adds the interface's source or a counterexample.
 void InterfaceTask::describe(const FoundInterface &found) {
   InterfaceReport &report = *result.report;
   report.safe = true;
@@ -385,7 +387,7 @@ std::optional<InterfaceEvidence> InterfaceTask::find() {
 }
 
 //===----------------------------------------------------------------------===//
-// Interfaces that are given
+// Checking a user's interface
 //===----------------------------------------------------------------------===//
 
 std::optional<InterfaceEvidence> InterfaceTask::check(Lts given) {
@@ -441,7 +443,8 @@ void InterfaceTask::certifyGiven(const Lts &interface, const WordSearch &allowed
   result.certified = (!allowed.word || !isLegal(*allowed.word)) && (!forbidden.word || isLegal(*forbidden.word));
 }
 
-/// An interface takes what its environment sees for common actions, and a step is none.
+/// Returns an explanation if the alphabet contains a named `step`, or an empty string. An interface assumes that the
+/// environment synchronizes on every visible label, but it cannot take part in a step.
 static std::string whyStepsMatter(const InterfaceReport &report, const SystemModel &system, LabelTable &labels) {
   for (LabelId label : namedStepsOf(system, labels)) {
     std::string name = labels.plainText(label).str();
@@ -459,14 +462,15 @@ static InterfaceEvidence declinedInterface(std::string reason) {
   return unknown;
 }
 
-/// Keeps an interface that was found, but not as an answer for the whole file.
+/// Makes the verdict unknown because the interface does not cover the whole file, but keeps the interface in the
+/// report.
 static void leaveOpen(InterfaceEvidence &found, const Twine &clause) {
   found.verdict = Verdict::Unknown;
   found.reason += (", but " + clause).str();
   found.certified.reset();
 }
 
-/// Listing the states handles all of the first set, and the abstractions with predicates only the second.
+/// The features that the explicit-state methods support, and those that predicate abstraction supports.
 static constexpr FeatureSet FeaturesOfInterfaces =
     FeaturesOfSteps | FeatureSet{Feature::Initially, Feature::Acceptance};
 static constexpr FeatureSet FeaturesOfPredicates =
@@ -476,7 +480,7 @@ static FeatureSet featuresOf(const InterfaceQuestion &question, const Model &mod
   return featuresOf(question.componentName(model), question.observer, model);
 }
 
-/// Whether the question is left to predicates, and not answered by listing states.
+/// Returns true if the question needs predicate abstraction rather than an explicit-state method.
 static bool needsPredicates(Lowering &lowering, const InterfaceQuestion &question, const InterfaceOptions &options) {
   const Model &model = lowering.theModel();
   const SystemModel *data = model.findSystem(question.componentName(model));
@@ -490,7 +494,8 @@ static bool needsPredicates(Lowering &lowering, const InterfaceQuestion &questio
   return observer || isOpenComposite(lowering, question);
 }
 
-/// Why the steps or the conditions of a system with data need more than an interface can say, or else nothing.
+/// Explains why an interface cannot cover the named steps of a system with data, or the conditions of its property.
+/// Returns an empty string if it can.
 static std::string whyNotCovered(const InterfaceReport &report, const InterfaceQuestion &question,
                                  const SystemModel &data, const Model &model) {
   if (std::string obstacle = whyStepsMatter(report, data, *model.labels); !obstacle.empty())
@@ -501,12 +506,13 @@ static std::string whyNotCovered(const InterfaceReport &report, const InterfaceQ
   return whyConditionsDependOnOthers(data, question.observer, shared, model);
 }
 
-/// An interface allows a clearing that its subject never does, like any action that the subject refuses.
+/// Adds a note if the alphabet has an action that clears a buffer. The interface allows it wherever the component would
+/// refuse it, but an environment can clear a buffer alone.
 static void noteClearings(InterfaceEvidence &found, const SystemModel &data, LabelTable &labels) {
   std::vector<LabelId> seen;
   for (const SystemLeaf &buffer : make_filter_range(data.leaves, isBufferLeaf))
     for (LabelId clearing : labelsInSystem(buffer.component->alphabet.front(), buffer, labels)) {
-      // A clearing that is renamed to a channel is listed with the values of that.
+      // A clear action that is renamed to a channel is listed with that channel's values.
       auto names = [&](StringRef action) {
         return action.consume_front(labels.text(clearing)) && (action.empty() || action.front() == '.');
       };
@@ -518,8 +524,8 @@ static void noteClearings(InterfaceEvidence &found, const SystemModel &data, Lab
                           describeActions(seen, labels));
 }
 
-/// An environment can only watch and block what the parts of a system say to each other. If the model has one that
-/// joins in, a run to ERROR still stands, but no claim of safety does.
+/// Withdraws a claim of safety if the model uses the component in a way that no environment can. An environment can
+/// only observe and block the communication within the component, not join it. A run to ERROR stays valid.
 static std::optional<InterfaceEvidence> unlessOthersJoinIn(std::optional<InterfaceEvidence> found, Lowering &lowering,
                                                            const InterfaceQuestion &question,
                                                            ConstraintReading reading) {
@@ -573,13 +579,14 @@ std::optional<InterfaceResult> analyzeOpenThread(const OpenThread &thread, Lower
   return InterfaceTask(lowering, question, options, &thread).judge(given);
 }
 
-/// Compares an interface with the one that predicates find, if that has all its actions and no conditions on values.
+/// Checks a user's interface against the one that predicate abstraction finds. Returns nullopt unless that one has all
+/// the user's actions, and no conditions on values.
 static std::optional<InterfaceResult> checkByPredicates(Lowering &lowering, const InterfaceQuestion &question,
                                                         const Lts &given, const InterfaceOptions &options) {
   std::optional<InterfaceResult> found = findByPredicates(lowering, question, options);
   if (!found || found->evidence.verdict != Verdict::Holds || found->evidence.certified == false || found->byCondition)
     return std::nullopt;
-  // With ERROR for all that it forbids, the interface has the same legal words as the component.
+  // Use the found interface in place of the component: with ERROR for what it forbids, it has the same legal words.
   OpenThread legal{question.componentName(lowering.theModel()).str(),
                    std::make_shared<const Lts>(completedProperty(*found->automaton))};
   auto isLetter = [&](Action action) { return legal.lts->alphabet().find(given.alphabet().text(action)).has_value(); };
@@ -637,7 +644,8 @@ void weakenForOtherConstants(InterfaceEvidence &found, StringRef definition, Low
     leaveOpen(found, other->system + " has " + instanceName(definition, other->arguments, *model.labels));
 }
 
-/// A system can do more than any environment, since it may also give the definition other constants or conditions.
+/// Analyzes the definition in isolation, and then weakens the answer if a system in the file escapes it. A system can
+/// do more than any environment, such as pass other constants.
 static std::optional<InterfaceEvidence> judgeComposed(Lowering &lowering, const InterfaceQuestion &question,
                                                       const InterfaceOptions &options, const Lts *given) {
   std::optional<InterfaceResult> judged = analyzeDefinition(lowering, question, options, given);

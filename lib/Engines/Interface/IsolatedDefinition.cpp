@@ -46,7 +46,7 @@ std::vector<Neighborhood> IsolatedDefinition::copies() const {
   return places;
 }
 
-/// Whether a part of the system that is no property has one of these as a plain action.
+/// Returns true if some part of the system, other than a property, has one of these as a plain action.
 static bool hasOneOf(ArrayRef<LabelId> actions, const SystemModel &system, Lowering &lowering) {
   const Model &model = lowering.theModel();
   for (const SystemLeaf &leaf : system.leaves) {
@@ -59,8 +59,8 @@ static bool hasOneOf(ArrayRef<LabelId> actions, const SystemModel &system, Lower
   return false;
 }
 
-/// Each name of the property must mean the same in the system as in the definition by itself. The exception is that a
-/// property may speak of each thread as its code does, if it has no action of the system that would contradict this.
+/// Returns true if each name in the property means the same in the system as in the isolated definition. The property
+/// may also use the names from the threads' own code, provided that none of its actions is an action of the system.
 bool IsolatedDefinition::hasNamesOfThreads() const {
   WatchedNames names(*alone, lowering, question);
   const SystemLeaf &thread = alone->leaves.front();
@@ -74,7 +74,8 @@ bool IsolatedDefinition::hasNamesOfThreads() const {
   });
 }
 
-/// A `bound` or `initially` takes runs from the definition, so it must restrict the same variables in the system.
+/// Returns true if each `bound` and `initially` of the definition restricts the same variables in the system. Otherwise
+/// the definition would lack some runs of its threads.
 bool IsolatedDefinition::hasRestrictionsOfThreads() const {
   auto keepsNamesOfDescendants = [&](const Neighborhood &place) {
     return all_of(alone->leaves, [&](const SystemLeaf &general) {
@@ -108,7 +109,7 @@ bool IsolatedDefinition::hasOtherArguments() const {
 }
 
 bool IsolatedDefinition::isConstrainedBySystem() const {
-  // Any environment could write each value of a list or a set, of which the real threads make few.
+  // An arbitrary environment could write every value of a shared container, whereas the real threads write only a few.
   OutsideUses uses = outsideUsesOf(*alone, model);
   bool sharesWholeValues = any_of(threads.first().component->shared, [&](const VariableModel &column) {
     return uses.contains(column.written.root) && !column.written.type.innermost().isScalar();

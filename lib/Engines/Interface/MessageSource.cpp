@@ -90,7 +90,7 @@ std::optional<Lts> expandValueLabels(const LetterAutomaton &automaton, ArrayRef<
       if (evaluate(letter.condition, [&](VariableId id) { return values[use.positionOf(id)]; }).scalar() != Rational())
         add(valueLabel(*labels, action, values));
     });
-    // A call that fails has no result, and so none of these labels. The name alone covers it, and is never allowed.
+    // A failing call has no result, and so matches none of these labels. Add the bare name to cover and forbid it.
     if (use.message && use.message->result)
       builder.addLabel(use.label);
   }
@@ -99,7 +99,8 @@ std::optional<Lts> expandValueLabels(const LetterAutomaton &automaton, ArrayRef<
 
 namespace {
 
-/// Keeps the state of the interface in a variable, because operations are offered everywhere.
+/// Prints a component that does whatever an interface allows. It keeps the interface's state in a variable, because a
+/// component offers its operations at every location.
 struct MessageEnvironment {
   const LetterAutomaton &automaton;
   const std::string &name;
@@ -122,7 +123,7 @@ struct MessageEnvironment {
 
 } // namespace
 
-/// Conditions compute with the position of a member of an enumeration.
+/// Returns a source expression for a field's numeric value. Conditions represent an enumerator by its position.
 static std::string numberOf(const ProgramVariable &field) {
   if (!field.item.isEnum())
     return field.name;
@@ -132,7 +133,7 @@ static std::string numberOf(const ProgramVariable &field) {
   return text + "0)";
 }
 
-/// The statements that go to the next state, or wait where the interface forbids the label.
+/// Returns the statements that update `state` for a label, or block if the interface forbids the label.
 std::string MessageEnvironment::moveOf(uint32_t number, const LabelUse &use, StringRef label) const {
   auto nameOf = [&](VariableId id) {
     return use.message ? numberOf(use.fields[use.positionOf(id)]) : variableFor(label, "1");
@@ -175,7 +176,7 @@ void MessageEnvironment::addLabel(uint32_t number, const LabelUse &use, StringRe
   }
   std::string call = spelt + "(" + join(arguments, ", ") + ")", result = variableFor(label, "result");
   std::string type = use.message->result ? toString(*use.message->result) : "void";
-  // A caller guesses the result, since it must know whether the call is allowed before it makes it.
+  // A caller guesses the result in advance, because it must know whether the call is allowed before making it.
   bool hasResult = use.message->result && (!use.isRead || StringRef(move).contains(result));
   if (hasResult)
     declare(type, result, /*isChosen=*/true);
@@ -185,7 +186,7 @@ void MessageEnvironment::addLabel(uint32_t number, const LabelUse &use, StringRe
     members += "  operation " + type + " " + call + " {" + move + (hasResult ? "return " + result : "return") + "; }\n";
 }
 
-/// Why no component can be the partner on this label; null if one can.
+/// Explains why no component can be the communication partner on this label, or returns null if one can.
 static const char *whyNoPartner(const LabelUse &use, const Model &model) {
   std::optional<uint32_t> channel = model.findChannel(use.label);
   if (use.isUndefined)

@@ -13,7 +13,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Whether `coarse` allows each run of the system that `fine` allows. It is false if the budget ends.
+/// Returns true if `coarse` allows every run of the system that `fine` allows. Returns false if the budget runs out.
 static bool allowsAsMuch(const Lts &coarse, const Lts &fine, const Lts &system, const Budget &budget) {
   constexpr Work WorkOfStep = 50;
   ExposedSystem seenCoarsely(system, coarse.alphabet()), seenFinely(system, fine.alphabet());
@@ -44,7 +44,7 @@ std::vector<LabelId> neededLetters(const Lts &system, std::vector<LabelId> lette
   FoundInterface best = constructInterface(system, Alphabet(labels, letters), budget);
   if (!best.interface || best.interface->stateCount() == 1)
     return letters;
-  // These are whole variables, and then their elements, their reads and their writes.
+  // Group the letters by prefix: first whole variables, then their elements, their reads and their writes.
   SetVector<LabelId> groups;
   for (size_t length : {1, 2, 3})
     for (LabelId letter : letters)

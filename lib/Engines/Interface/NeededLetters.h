@@ -1,7 +1,7 @@
 //===- NeededLetters.h - Shrinks the alphabet of an interface -------------===//
 //
-// A weakest assumption tracks every variable, if only to allow everything after an impossible read. Without the letters
-// of such a variable it is far smaller, and equivalent on all possible words.
+// A weakest assumption tracks every variable, if only in order to allow everything after an impossible read. Without
+// the letters (labels) of such a variable it is far smaller, and equivalent on all possible words.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,8 +13,9 @@
 
 namespace tenon {
 
-/// Removes each group of letters with a common prefix if the interface then gets smaller and still allows every legal
-/// word of the system. Constructs one interface per group, and keeps the remaining groups when the budget runs out.
+/// Returns `letters` without each group with a common prefix whose removal gives a smaller interface that still allows
+/// every legal word of the system. Constructs one interface per group, and keeps the remaining groups when the budget
+/// runs out.
 std::vector<LabelId> neededLetters(const Lts &system, std::vector<LabelId> letters, const Budget &budget);
 
 } // namespace tenon

@@ -60,8 +60,8 @@ static void addStartedThreads(const SystemModel &system, ComponentCopy &copy) {
         copy.leaves.insert(&leaf);
 }
 
-/// A system numbers all threads of one name together. So those of the copy are paired in order with those of the
-/// definition by itself.
+/// Fills in ComponentCopy::actionsOfThreads. A system numbers all threads of one name together, so the instance's
+/// threads are matched by order with those of the isolated definition.
 static void addActionsOfThreads(const SystemModel &system, const SystemModel &alone, LabelTable &labels,
                                 ComponentCopy &copy) {
   StringMap<std::deque<const SystemLeaf *>> started;

@@ -11,8 +11,9 @@ namespace tenon {
 
 /// One instance of the analyzed component in a system.
 struct ComponentCopy {
-  SystemLeaf outside;                        ///< Holds only the operators that are applied to the instance as a whole.
-  llvm::DenseSet<const SystemLeaf *> leaves; ///< The leaves of the instance, including the threads that they start.
+  SystemLeaf outside; ///< A dummy leaf that holds the label operators which apply to the whole instance.
+  /// The instance's processes and components, with the threads that they start.
+  llvm::DenseSet<const SystemLeaf *> leaves;
   /// The system's names for each action of a thread that the definition itself starts.
   llvm::DenseMap<LabelId, std::vector<LabelId>> actionsOfThreads;
   bool isPlain = true;   ///< True if the instance has neither a prefix nor arguments.

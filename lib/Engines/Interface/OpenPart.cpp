@@ -78,7 +78,8 @@ LoweredInPlace PartLowering::lower(bool isWatched) {
   return addForeignActions();
 }
 
-/// The environment is the partner only on what a single component has.
+/// Reports an error if several components share an operation with the environment, which can only be the partner of
+/// one. Also removes hidden operations that have no caller.
 bool PartLowering::checkOpenOperations() {
   MapVector<LabelId, std::array<SmallDenseSet<const Program *>, 2>> users;
   for (const Program &component : system->components)
@@ -87,7 +88,7 @@ bool PartLowering::checkOpenOperations() {
         users[action.label][action.kind == ActionKind::Read].insert(&component);
   for (const auto &[label, sides] : users) {
     const auto &[callers, providers] = sides;
-    if (callers.empty() && is_contained(system->hidden, label)) { // Nobody can call it.
+    if (callers.empty() && is_contained(system->hidden, label)) { // The operation can never be called.
       for (Program &component : system->components)
         erase_if(component.transitions, [own = label](const ProgramTransition &t) { return t.action.label == own; });
     } else if ((callers.empty() || providers.empty()) && callers.size() + providers.size() > 1) {
@@ -118,7 +119,8 @@ LoweredInPlace PartLowering::addProperty(const SystemModel *data) {
   return !watched || checkMonitorConstraints(*system, diagnostics, budget) ? watched : std::nullopt;
 }
 
-/// What the property has beyond the system is the environment's, and so are the steps that change nothing.
+/// Adds an environment that performs the property's actions which the system lacks, and stuttering steps if the
+/// property can observe them.
 LoweredInPlace PartLowering::addForeignActions() {
   if (!system->monitor)
     return IsLowered;

@@ -30,10 +30,10 @@ public:
 private:
   using Edges = std::vector<std::pair<LabelId, uint32_t>>;
 
-  /// How a search has first come to a state.
+  /// The step by which a search first reached a state.
   struct Arrival {
     uint32_t from;
-    const SystemStep *step; ///< It is null for an initial state.
+    const SystemStep *step; ///< Null for an initial state.
     std::vector<DataValue> inputs;
   };
   using Arrivals = DenseMap<uint32_t, Arrival>;
@@ -59,11 +59,11 @@ private:
   const ProgramSystem &system = open.system;
   const Program &program = system.components[thread];
   FiniteStates states{system};
-  std::map<VariableId, SmallDomain> room; ///< The values that each wide number may take.
-  std::set<VariableId> confined;          ///< It is an ERROR if one of these leaves its room.
+  std::map<VariableId, SmallDomain> room; ///< The assumed range of each integer with a large domain.
+  std::set<VariableId> confined; ///< The variables for which leaving that range counts as ERROR.
   DenseMap<std::pair<uint32_t, uint32_t>, LabelId> statementLabels;
   SetVector<LabelId> visible;
-  SetVector<LabelId> unseen; ///< These letters stand for the open partners, and lead to ERROR.
+  SetVector<LabelId> unseen; ///< The labels of steps with an open partner (OtherThreads.h), which lead to ERROR.
   OpenThread result{program.name};
 };
 
@@ -87,7 +87,7 @@ bool ThreadExplorer::hasOpenPartner(const SystemStep &step) const {
                 [&](auto mover) { return mover.first == open.isOwn.size() && mover.second >= open.letters.size(); });
 }
 
-/// A key for the thread's part in a step, with the message but not the result.
+/// Returns a key that identifies the thread's side of a step, including the message but not the result.
 std::vector<int64_t> ThreadExplorer::meetingOf(const FiniteStates::Successor &next, ValueRow row) {
   std::vector<int64_t> key;
   for (auto [component, position] : next.step.movers)
@@ -101,7 +101,7 @@ std::vector<int64_t> ThreadExplorer::meetingOf(const FiniteStates::Successor &ne
   return key;
 }
 
-/// There is none if the step does not happen.
+/// Returns the label of a step in the thread's LTS, or nullopt if the step is excluded.
 std::optional<LabelId> ThreadExplorer::labelOf(const FiniteStates::Successor &next, const Place &place, ValueRow row) {
   using Kind = ThreadLetter::Kind;
   if (hasOpenPartner(next.step)) {
@@ -127,7 +127,7 @@ std::optional<LabelId> ThreadExplorer::labelOf(const FiniteStates::Successor &ne
       return letter.label;
     return letter.kind == Kind::Action ? std::optional(statementOf(next.step)) : std::nullopt;
   }
-  // An environment also takes part in a channel without another user, and in a common event that fails.
+  // The environment also takes part in a channel that has no other user, and in a shared event that fails.
   bool needsPartner = next.action.communicates() ? ownMovers == 1 && !next.action.signature
                                                  : binary_search(system.components.back().events, next.action.label);
   if (!needsPartner || system.visible(next.action.label) == LabelTable::Tau)
@@ -151,7 +151,8 @@ std::optional<VariableId> ThreadExplorer::findEscaped(const Place &place, ValueR
   return std::nullopt;
 }
 
-/// An open partner takes part only where no letter does. It returns false if the steps are too many.
+/// Calls `visit` for each step from a state. A step with an open partner is used only if no letter of the environment
+/// matches the thread's side of it. Returns false if there are too many steps.
 bool ThreadExplorer::visitMoves(uint32_t state, function_ref<void(const FiniteStates::Successor &, LabelId)> visit) {
   Place place = states.place(state);
   std::vector<int64_t> row = states.row(state);
@@ -180,7 +181,8 @@ bool ThreadExplorer::visitMoves(uint32_t state, function_ref<void(const FiniteSt
          (!meetsOpenPartner || states.successors(state, openSteps, takeOpen));
 }
 
-/// There are none if they are too many. Where the thread can fail by itself, nothing else matters.
+/// Returns the transitions from a state, or nullopt if there are too many. If the thread can fail there by an invisible
+/// step, returns only such failures.
 std::optional<ThreadExplorer::Edges> ThreadExplorer::edgesFrom(uint32_t state) {
   Edges edges, failures;
   auto visit = [&](const FiniteStates::Successor &next, LabelId label) {
@@ -205,7 +207,8 @@ static LtsRef withoutLabels(const Lts &lts, const SetVector<LabelId> &dropped,
   return std::make_shared<const Lts>(builder.build(lts.name()));
 }
 
-/// It makes the transition system, or else confines one more variable.
+/// Builds `result.lts`, unless another variable leaves its range. In that case it confines the variable, and must be
+/// called again.
 LoweredInPlace ThreadExplorer::explore() {
   constexpr Work WorkOfEdge = 500;
   LabelId escape = system.labels->variant(LabelTable::Tau, 0, "statement");
@@ -267,7 +270,7 @@ Run ThreadExplorer::runTo(uint32_t state, const Arrivals &arrivals) const {
     step.target = states.place(target);
     run.append(system, step, arrivals.at(target).inputs);
   }
-  // A row lacks the initial value of a variable that is written before it is read.
+  // Evaluate the initial values, because a state omits a variable that is written before it is read.
   std::vector<int64_t> row = states.row(state);
   auto inRow = [&](VariableId id) { return survey.cells.layout.valueOf(id, row); };
   for (auto [id, variable] : enumerate(system.variables))
@@ -276,7 +279,7 @@ Run ThreadExplorer::runTo(uint32_t state, const Arrivals &arrivals) const {
   return runOf(system, run);
 }
 
-/// It visits only states that explore() has listed.
+/// Finds a shortest run to ERROR without a visible label. Needs no limit, since explore() has visited all its states.
 std::optional<Run> ThreadExplorer::findOwnFailure() {
   Arrivals arrivals;
   std::vector<uint32_t> queue;
@@ -319,7 +322,8 @@ void ThreadExplorer::chooseLetters(std::vector<LabelId> &internal) {
 }
 
 void ThreadExplorer::watchWideNumbers() {
-  // The thread may add all of its share to the greatest value that the others write, and still be finite.
+  // Allow twice the greatest surveyed value: a finite thread may add its whole contribution to a value that the others
+  // write.
   int64_t greatest = 1;
   for (const SmallDomain &range : make_second_range(survey.ranges))
     greatest = std::max({greatest, -range.low, range.high});
@@ -332,7 +336,7 @@ Lowered<OpenThread> ThreadExplorer::run(const SystemModel &whole) {
   std::vector<LabelId> internal = whole.leaves[thread].component->alphabet;
   chooseLetters(internal);
   for (SetVector<LabelId> chosen = visible; !result.lts;) {
-    visible = chosen; // An earlier attempt may have sent values that are out of range now.
+    visible = chosen; // Forget the labels of an earlier attempt, whose values may now be out of range.
     unseen.clear();
     if (LoweredInPlace explored = explore(); !explored)
       return explored.failure();
@@ -368,7 +372,8 @@ Lowered<OpenThread> openThread(const SystemSurvey &survey, const SystemModel &wh
   Lowered<ThreadWithEnvironment> open = threadWithEnvironment(survey, whole, thread);
   if (!open)
     return open.failure();
-  // A thread may bound its integers by itself, however far beyond the values of its system.
+  // First try without assumed ranges, since a thread may bound its integers itself, even far beyond the surveyed
+  // values.
   constexpr uint64_t MaxUnconfinedStates = 5000;
   uint64_t most = stateLimitOfThreads(budget);
   Lowered<OpenThread> exact =

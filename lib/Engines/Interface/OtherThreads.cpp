@@ -22,7 +22,7 @@ public:
 
 private:
   using Accesses = std::map<uint32_t, CellAccess>;
-  /// A letter before it has its guard and its stores.
+  /// A letter under construction, before its guard and stores are built.
   struct Draft {
     ThreadLetter::Kind kind = ThreadLetter::Kind::Access;
     ProgramAction action = {};
@@ -57,7 +57,8 @@ private:
   ThreadWithEnvironment result{system};
   BitVector &isOwn = result.isOwn;
   std::set<LabelId> ownRules;
-  BitVector isUsed, isWritten; ///< By cell.
+  /// For each cell, whether the thread or the property uses it, and whether the thread writes it.
+  BitVector isUsed, isWritten;
   bool needsSkips = observesStuttering(system);
   std::map<std::tuple<std::string, LabelId, ActionKind, Accesses>, Draft> drafts;
 };
@@ -86,7 +87,7 @@ bool isEverStarted(const SystemSurvey &survey, uint32_t thread) {
 }
 
 //===----------------------------------------------------------------------===//
-// What concerns the thread
+// The parts and accesses that are relevant to the thread
 //===----------------------------------------------------------------------===//
 
 static bool takesPartIn(const Program &program, LabelId rule) {
@@ -121,7 +122,7 @@ void LetterCollector::findUsedCells() {
       all.writes |= one.writes;
     }
   BitVector watched = watchedVariablesOf(system);
-  // Of the links, the others write only those that start the thread to any effect.
+  // Of the variables that link threads, only those that the thread's start step reads matter when others write them.
   const Program &program = system.components[thread];
   std::vector<VariableId> starting;
   for (const ProgramTransition &start : program.from(program.initial))
@@ -155,8 +156,8 @@ std::string LetterCollector::whyEntangled() const {
   return "";
 }
 
-/// Partners without halves have no variable in common that one of them writes, so the variables tell whose access it
-/// is.
+/// Returns the relevant accesses that the other threads make in a step. The variable identifies who accesses it,
+/// because whyEntangled() has rejected partners that share a written variable within one step.
 LetterCollector::Accesses LetterCollector::accessesOfOthers(const ObservedStep &step) const {
   std::vector<VariableId> theirs;
   for (auto mover : step.movers)
@@ -164,11 +165,12 @@ LetterCollector::Accesses LetterCollector::accessesOfOthers(const ObservedStep &
       append_range(theirs, action.variablesRead());
       append_range(theirs, action.variablesWritten());
     }
-  // The thread can cause a joint step again, and its result is the same only for the same reads.
+  // Keep the reads of a step in which the thread takes part: it can repeat that step, whose result depends on them.
   bool isJoint = any_of(make_first_range(step.movers), [&](uint32_t mover) { return isOwn[mover]; });
   Accesses kept;
   for (auto [cell, access] : step.accesses) {
-    // An environment knows the value of what only it writes, if that starts with a fixed value.
+    // Drop the read of a cell that only the environment writes and whose initial value is fixed, since it knows the
+    // value.
     auto isFixedAtFirst = [&](VariableElement scalar) {
       Term initial = system.variables[scalar.first].initial;
       return initial && variablesOf(initial).empty();
@@ -216,8 +218,8 @@ std::vector<LabelId> LetterCollector::partsOf(StringRef action, const Accesses &
   return parts;
 }
 
-/// The part of a partner with just this message. There is none if the step has failed before it had sent its values.
-/// An open partner accepts any value, and returns zeros if it is called.
+/// Returns the partner's action, restricted to this message, or nullopt if the step failed before the partner sent its
+/// values. With `isOpen`, the action accepts any value, and returns zeros if it is called.
 std::optional<ProgramAction> LetterCollector::replayed(const ProgramAction &partner, ArrayRef<DataValue> message,
                                                        bool isOpen) const {
   ProgramAction action;
@@ -235,7 +237,7 @@ std::optional<ProgramAction> LetterCollector::replayed(const ProgramAction &part
   std::vector<Term> tests;
   for (auto [input, value] : zip(action.inputs, reads ? arguments : results))
     tests.push_back(terms.equal(input.name, constantOf(terms, value)));
-  // What the thread has failed to send matches no message.
+  // If the thread failed before sending its values, the action matches no message.
   if (!isOpen)
     action.guardAfter = tests.size() < action.inputs.size() ? terms.boolean(false) : terms.andOf(tests);
   if (reads && (isOpen || arguments.size() < action.inputs.size()))
@@ -244,7 +246,8 @@ std::optional<ProgramAction> LetterCollector::replayed(const ProgramAction &part
   return action.sent.size() == partner.sent.size() ? std::optional(action) : std::nullopt;
 }
 
-/// A step among the others gets a rule of its own, in which the thread takes no part.
+/// Returns an action that shows a step among the other threads to the monitor. It gets its own rule, so that the thread
+/// takes no part in it.
 ProgramAction LetterCollector::shownToMonitor(const ProgramAction &first, ArrayRef<DataValue> message) {
   ProgramAction action;
   action.label = labels.variant(first.label, 0, "others");
@@ -263,7 +266,7 @@ void LetterCollector::addDraft(uint32_t stepNumber) {
   const ProgramAction &first = transitionAt(system, step.movers.front()).action;
   const auto *other = find_if_not(step.movers, isOwnMove);
   bool isJoint = any_of(step.movers, isOwnMove);
-  // A step that fails does not list all who would have followed its event.
+  // The participants of a failing step omit those that would only have synchronized on its event.
   auto isOtherUser = [&](const auto &part) { return !isOwn[part.index()] && takesPartIn(part.value(), first.label); };
   bool hasFollower = step.fails && !first.communicates() && any_of(enumerate(system.components), isOtherUser);
   if ((other == step.movers.end() && !hasFollower) || (step.fails && !isJoint))
@@ -281,7 +284,8 @@ void LetterCollector::addDraft(uint32_t stepNumber) {
     draft = {ThreadLetter::Kind::Action, std::move(*action)};
     name = labels.text(survey.actionOf(step));
   }
-  // The flag of a start is the only link that its thread tests, and the others are arguments.
+  // Name a start after its arguments. The start flag is the only link variable that the thread tests; the others carry
+  // arguments.
   const Program &program = system.components[thread];
   for (const auto &[number, access] : accesses) {
     if (cells[number].kind != StateCell::Kind::Link)
@@ -336,7 +340,7 @@ ProgramTransition LetterCollector::transitionOf(ProgramAction action, const Acce
   return transition;
 }
 
-/// Whether the thread has the other half of this action.
+/// Returns true if the thread has an action that can synchronize with `partner`.
 bool LetterCollector::meetsThread(const ProgramAction &partner) const {
   auto isOtherHalf = [&](const ProgramTransition &own) {
     return own.action.label == partner.label && (!partner.communicates() || own.action.kind != partner.kind);
@@ -353,7 +357,7 @@ std::vector<ProgramAction> LetterCollector::openPartners() {
     std::optional<ProgramAction> open = replayed(real, message, /*isOpen=*/true);
     if (!open || !known.emplace(real.label, real.kind, std::vector<Term>(open->sent.begin(), open->sent.end())).second)
       return;
-    // The step fails, so that no test of a made-up result can block it.
+    // Make the step fail, so that a test of the placeholder result cannot block it.
     if (real.kind == ActionKind::Read)
       open->definedAfter = terms.boolean(false);
     partners.push_back(std::move(*open));
@@ -375,7 +379,7 @@ std::vector<ProgramAction> LetterCollector::openPartners() {
   return partners;
 }
 
-/// Lists the thread's sends and receives on channels of the others for which no component has the other half.
+/// Records the channels shared with the other threads on which the thread sends or receives, but has no partner.
 void LetterCollector::findUnanswered() {
   std::set<std::pair<LabelId, bool>> ends;
   for (const Program &program : result.system.components)
@@ -389,7 +393,8 @@ void LetterCollector::findUnanswered() {
   labels.sortUnique(result.unanswered);
 }
 
-/// Turns each other thread into a memory for its variables. The result has the rules that they share with the thread.
+/// Replaces each other thread by a passive holder of its variables. Returns a component, as yet without steps, that has
+/// the rules which they share with the thread.
 Program LetterCollector::replaceOthers() {
   Program idle;
   idle.name = "Others";
@@ -422,7 +427,7 @@ Lowered<ThreadWithEnvironment> LetterCollector::run() {
     drafts[{"join", LabelTable::Tau, ActionKind::Event, {}}].kind = Kind::End;
 
   Program others = replaceOthers();
-  // The start is silent only if the environment has nothing to prepare, and does nothing else in that step.
+  // Make the start silent only if it can happen in the initial state, and its step does nothing else.
   bool startsEarly = all_of(make_second_range(drafts), [](const Draft &draft) {
     return draft.kind != Kind::Start ||
            (draft.isEarly && draft.parts.size() == 1 && draft.action.label == LabelTable::Tau);

@@ -29,9 +29,9 @@ struct ThreadLetter {
     Skip, ///< Stands for all other steps, if an invariant with `old` can observe them.
   };
   Kind kind = Kind::Access;
-  LabelId label = LabelTable::Tau;    ///< Tau for a start that needs no preparation.
+  LabelId label = LabelTable::Tau; ///< The letter's label; tau for a start that needs no preparation.
   std::vector<LabelId> parts = {};    ///< The letter's action and each of its reads and writes, as separate labels.
-  std::vector<LabelId> accesses = {}; ///< The parts without the action.
+  std::vector<LabelId> accesses = {}; ///< The labels of only its reads and writes.
   std::vector<uint32_t> steps = {};   ///< The steps of the survey that the letter stands for.
 
   /// Returns true if the alphabet given by these prefixes contains the letter: one of its parts matches a prefix, or it

@@ -22,15 +22,16 @@ using namespace llvm;
 namespace tenon {
 
 //===----------------------------------------------------------------------===//
-// Who else uses a variable
+// Finding the other users of a variable
 //===----------------------------------------------------------------------===//
 
-/// Whether a leaf is a copy of the component, with any arguments.
+/// Returns true if a leaf is an instance of the component, with any arguments.
 static bool isCopyOf(const ComponentModel &component, const SystemLeaf &leaf) {
   return leaf.component && leaf.component->range.Start == component.range.Start;
 }
 
-/// To store an element does not read the others, although the new value of the array mentions the old one.
+/// Returns the variables that an action reads. Storing an element does not count as reading the array, although the
+/// term for the new array mentions the old one.
 static std::vector<VariableId> variablesLookedAt(ProgramAction action) {
   action.halves.clear();
   for (ProgramAction::Store store : std::exchange(action.stores, {})) {
@@ -109,7 +110,8 @@ OutsideUses outsideUsesOf(const SystemModel &part, const Model &model) {
 
 namespace {
 
-/// Adds the accesses to one cell of a variable. Its value is a row of terms, one for each scalar.
+/// Builds the environment's accesses to one cell (a variable, array element or record member). A value of the cell is a
+/// list of terms, one per scalar.
 class CellAccesses {
 public:
   CellAccesses(const ProgramSystem &system, const DeclaredVariable &variable, const VariableCell &cell,
@@ -119,7 +121,7 @@ public:
 private:
   using Row = std::vector<Term>;
   struct NamedValue {
-    std::string suffix; ///< It ends a label, as in `.3.ack`.
+    std::string suffix; ///< The value as the end of a label, as in `.3.ack`.
     std::vector<Rational> scalars;
   };
 
@@ -143,7 +145,7 @@ private:
   DataType type;
   std::string name;
   Row now;
-  std::vector<std::pair<VariableId, int64_t>> homes; ///< The column and the element of each scalar.
+  std::vector<std::pair<VariableId, int64_t>> homes; ///< The program variable and the array index of each scalar.
 };
 
 } // namespace
@@ -163,7 +165,8 @@ CellAccesses::CellAccesses(const ProgramSystem &system, const DeclaredVariable &
     }
 }
 
-/// A `set<T, N>` counts its values like a list, but has only those whose members ascend.
+/// Returns true if each `set<T, N>` within the value has its members in ascending order. Its values are enumerated like
+/// those of a list, but only the sorted ones are valid.
 static bool hasAscendingSets(DataType type, ArrayRef<Rational> value) {
   if (type.sortedCapacity() < 2)
     return true;
@@ -249,7 +252,8 @@ void CellAccesses::addMembers(const OutsideUse &use) {
     }
 }
 
-/// Whether a new message goes behind the one at this place. A buffer that reorders keeps its messages sorted.
+/// Returns the condition that a new message is placed after the one at `place`. A reordering buffer keeps its messages
+/// sorted.
 Term CellAccesses::staysAhead(uint32_t place, const NamedValue &message) const {
   Term isAtMost = terms.boolean(true);
   for (size_t i = type.traits().reorders ? message.scalars.size() : 0; i-- > 0;) {

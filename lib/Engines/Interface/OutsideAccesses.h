@@ -21,7 +21,7 @@ namespace tenon {
 /// How the other components of a model use a shared variable.
 struct OutsideUse {
   bool reads = false, writes = false;
-  bool sends = false, receives = false, clears = false; ///< The uses of a channel's buffer.
+  bool sends = false, receives = false, clears = false; ///< Uses of a channel's buffer: send, receive and clear.
 };
 /// The use of each shared variable, by its declared name.
 using OutsideUses = std::map<std::string, OutsideUse>;
@@ -30,7 +30,7 @@ using OutsideUses = std::map<std::string, OutsideUse>;
 /// Condition variables are left out: a wait may wake spuriously, so a signal allows nothing new.
 OutsideUses outsideUsesOf(const SystemModel &part, const Model &model);
 
-/// Returns the components that make the uses which outsideUsesOf() finds.
+/// Returns the other components that use shared variables of `part`.
 std::vector<const ComponentModel *> outsideUsersOf(const SystemModel &part, const Model &model);
 
 /// Returns a component for `system` that can make any of these accesses at any time. A number with too many values for

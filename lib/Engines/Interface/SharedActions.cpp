@@ -20,12 +20,12 @@ namespace tenon {
 
 namespace {
 
-/// Knows which leaves of a system take part in each of its actions. Properties take part in none.
+/// An index of the processes and components (leaves) that take part in each action of a system, excluding properties.
 class ActionUsers {
 public:
   ActionUsers(SystemModel flattened, const Model &model) : system(std::move(flattened)), model(model) {}
 
-  /// Adds those of the copy's `labels` to `shared` in which a leaf outside of it takes part.
+  /// Adds to `shared` those of the instance's `labels` in which a leaf outside the instance takes part.
   LoweredInPlace addShared(const ComponentCopy &copy, ArrayRef<LabelId> labels, Lowering &lowering,
                            DenseSet<LabelId> &shared);
 
@@ -39,20 +39,21 @@ private:
   const Model &model;
   ChannelNames channels{*model.labels};
   DenseMap<LabelId, std::vector<const SystemLeaf *>> users;
-  DenseMap<LabelId, std::vector<const SystemLeaf *>> usersOfValues; ///< These name single values of the channel.
+  DenseMap<LabelId, std::vector<const SystemLeaf *>> usersOfValues; ///< The users of each channel's individual values.
   bool hasUsers = false;
 };
 
-/// All questions about one model share this.
+/// A cache of ActionUsers, shared by all questions about one model.
 struct ModelUsers {
   StringMap<std::shared_ptr<ActionUsers>> composites;
-  StringMap<std::vector<ActionUsers *>> containing; ///< It has the composites by the definitions in them.
-  std::shared_ptr<ActionUsers> file;                ///< It has a leaf for each definition that is no composite.
+  StringMap<std::vector<ActionUsers *>> containing; ///< The composites that contain each definition.
+  std::shared_ptr<ActionUsers> file; ///< The index of a pseudo-system with every non-composite definition.
 };
 
 } // namespace
 
-/// Whoever uses one end of a buffer also has a say in what happens at the other.
+/// Returns the actions and channels of a component. Using one end of a buffer counts as using all the buffer's labels,
+/// since it affects the other end.
 static std::vector<LabelId> declaredLabels(const ComponentModel &component, const Model &model) {
   std::vector<LabelId> labels = component.alphabet;
   for (uint32_t number : concat<const uint32_t>(component.reads, component.writes)) {
@@ -64,7 +65,7 @@ static std::vector<LabelId> declaredLabels(const ComponentModel &component, cons
   return labels;
 }
 
-/// The names that a label of a leaf has in the system.
+/// Returns the names that a label of a leaf has in the system.
 std::vector<LabelId> ActionUsers::namesOf(LabelId label, const SystemLeaf &leaf) const {
   if (auto channel = model.findChannel(label))
     return namesOfChannel(label, model.channels[*channel], leaf, *model.labels);
@@ -74,7 +75,7 @@ std::vector<LabelId> ActionUsers::namesOf(LabelId label, const SystemLeaf &leaf)
 LoweredInPlace ActionUsers::findUsers(Lowering &lowering) {
   if (hasUsers)
     return IsLowered;
-  users.clear(); // An earlier question may have reached a limit here.
+  users.clear(); // An earlier call may have stopped halfway at a limit.
   for (const SystemLeaf &leaf : system.leaves) {
     if (isDeclaredProperty(leaf.definition, model))
       continue;
@@ -101,7 +102,7 @@ LoweredInPlace ActionUsers::findUsers(Lowering &lowering) {
   return IsLowered;
 }
 
-/// Whether one of the leaves takes part in an action with one of these names, or in one of its values.
+/// Returns true if one of the leaves takes part in an action with one of these names, or in one of its values.
 bool ActionUsers::isUsedBy(const DenseSet<const SystemLeaf *> &leaves, ArrayRef<LabelId> names) const {
   auto hasUser = [&](const auto &table, LabelId name) {
     auto entry = table.find(name);
@@ -120,7 +121,7 @@ LoweredInPlace ActionUsers::addShared(const ComponentCopy &copy, ArrayRef<LabelI
   for (const SystemLeaf &leaf : system.leaves)
     if (!isBufferLeaf(leaf) && !copy.leaves.contains(&leaf))
       partners.insert(&leaf);
-  // A buffer only stands for the partners that use it.
+  // A buffer counts as a partner only if another partner uses it.
   std::vector<const SystemLeaf *> buffers;
   for (const SystemLeaf &buffer : make_filter_range(system.leaves, isBufferLeaf))
     for (LabelId label :
@@ -136,7 +137,7 @@ LoweredInPlace ActionUsers::addShared(const ComponentCopy &copy, ArrayRef<LabelI
   return IsLowered;
 }
 
-/// Whether the body of a composite does not tell who takes part in its actions.
+/// Returns true if the participants of a composite's actions cannot be read off its body.
 static bool hasOpaqueBody(const CompositeModel &composite) {
   return composite.modifiers.property || composite.control != ControlKind::None || !composite.deferredErrors.empty();
 }
@@ -208,7 +209,7 @@ Lowered<DenseSet<LabelId>> sharedActions(Lowering &lowering, const DefinitionRef
     if (LoweredInPlace added = known.file->addShared(copy, labels, lowering, shared); !added)
       return added.failure();
   }
-  // A component that shares nothing shows all its actions. Its parts and its other copies must not narrow that.
+  // An empty result makes all actions visible. The component's own parts and other instances must not narrow that.
   if (shared.empty())
     return shared;
   bool seesParts = isMayMust && component.kind == DefinitionKind::Composite;

@@ -9,10 +9,10 @@
 
 namespace tenon {
 
-/// Returns those `labels` of a component that it shares with the rest of the model, as docs/interfaces.md defines that.
-/// A label may be a channel or one of its values. The method maymust counts more as the rest.
+/// Returns those `labels` of a component that it shares with the rest of the model, as defined in docs/interfaces.md. A
+/// label may be a channel or one of its values. With `isMayMust`, a composite also shares the actions of its own parts.
 ///
-/// Lowers the processes of the rest, and fails if that fails. Components are not lowered, so they may be unbounded.
+/// Lowers the other processes, and fails if that fails. Components are not lowered, so they may be unbounded.
 Lowered<llvm::DenseSet<LabelId>> sharedActions(Lowering &lowering, const DefinitionRef &component,
                                                llvm::ArrayRef<LabelId> labels, bool isMayMust);
 

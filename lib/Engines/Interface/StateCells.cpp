@@ -52,12 +52,12 @@ std::string StateCell::suffixOf(const CellAccess &access) const {
 BitVector watchedVariablesOf(const ProgramSystem &system) {
   BitVector watched(system.variables.size());
   auto add = [&](Term term) {
-    // The values before a step are a second row of the variables.
+    // The IDs of `old` values follow those of the variables, so map them back.
     for (VariableId id : term ? variablesOf(term) : std::vector<VariableId>())
       watched.set(id % watched.size());
   };
   add(system.bound);
-  add(system.initially); // To read one of its variables tells something about the others.
+  add(system.initially); // It relates its variables, so reading one reveals something about the others.
   if (!system.monitor)
     return watched;
   for (const ProgramTransition &transition : system.monitor->program.transitions) {
@@ -80,7 +80,7 @@ StateCells::StateCells(const ProgramSystem &system) : layout(system.variables) {
   for (const DeclaredVariable &variable : declared.all())
     if (any_of(variable.columns, [&](VariableId id) { return matters[id]; }))
       addCells(variable, system);
-  // The source declares neither the links between threads nor the variables of buffers.
+  // Add the undeclared variables too: the links between threads, and the contents of buffers.
   for (VariableId id : matters.set_bits()) {
     const ProgramVariable &column = system.variables[id];
     for (size_t element = 0; !declared.find(id) && element < layout.size(id); ++element)

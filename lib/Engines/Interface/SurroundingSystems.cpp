@@ -14,7 +14,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// For each system that has the definition, this has a bit for each leaf, which is set for those of its copies.
+/// Returns the systems that contain the definition, each with a bit set for the leaves that belong to its instances.
 static MapVector<const SystemModel *, BitVector> systemsAround(StringRef definition, const Model &model) {
   MapVector<const SystemModel *, BitVector> systems;
   for (const Neighborhood &place : neighborhoodsOf(definition, model)) {
@@ -37,7 +37,8 @@ static Lowered<SystemSurvey> surveyOf(const SystemModel &whole, Lowering &loweri
   return surveySystem(std::move(*system), whole.name, lowering.theBudget());
 }
 
-/// It is empty if the monitor of the system sees in each copy of the definition what the property sees by itself.
+/// Explains why the system's monitor would not observe in each instance what the property observes in the isolated
+/// definition. Returns an empty string if it would.
 static std::string whyUnwatched(const SystemModel &whole, Lowering &lowering, const InterfaceQuestion &question) {
   const Model &model = lowering.theModel();
   const SystemModel &alone = *model.findSystem(question.componentName(model));

@@ -20,9 +20,9 @@ struct FaultlessQuestions {
   std::set<Key> keys;
 };
 
-/// Returns an empty string if the question's component occurs in some systems of the model, each exposes it under the
-/// names that the property uses, and a full search of each finds no failure of the property or of any part. Otherwise
-/// returns the reason, as in "it fails in Main". The component must have data.
+/// Returns an empty string if a search shows that the question's component fails in no system of the model. The
+/// component must have data. That needs at least one such system, each exposing it under the names that the property
+/// uses, and a complete search of each without any failure. Otherwise returns the reason, as in "it fails in Main".
 std::string whyNotFaultless(Lowering &lowering, const InterfaceQuestion &question, ConstraintReading reading);
 
 /// Returns the names of the systems in which a brief search finds a failure of the component or the property.

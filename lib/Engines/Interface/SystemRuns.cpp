@@ -6,14 +6,15 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Gives the letters for a step. Its ThreadLetter is null if the step is the thread's own, or does not concern it.
+/// A callback that returns the labels for a step. The ThreadLetter is null if the step is the thread's own, or
+/// irrelevant to it.
 using WordOfStep = function_ref<std::vector<LabelId>(const ObservedStep &, const ThreadLetter *)>;
 
 bool failsInSystem(const SystemSurvey &survey, const BitVector &isOwn) {
   return survey.failing.back() || survey.failing.anyCommon(isOwn);
 }
 
-/// A step that the prefixes leave out has no word.
+/// Returns the labels for each surveyed step, or nullopt for an access that the prefixes exclude.
 static std::vector<std::optional<std::vector<LabelId>>> wordsOfSteps(const SystemSurvey &survey,
                                                                      const ThreadWithEnvironment &thread,
                                                                      ArrayRef<std::string> prefixes,
@@ -35,7 +36,7 @@ static LtsRef runsOverWords(const SystemSurvey &survey, const ThreadWithEnvironm
                             ArrayRef<std::string> prefixes, ArrayRef<LabelId> letters, WordOfStep wordOf) {
   std::vector<std::optional<std::vector<LabelId>>> words = wordsOfSteps(survey, thread, prefixes, wordOf);
   LtsBuilder builder(survey.system.labels);
-  // A letter outside of the alphabet could happen at any time.
+  // Add all letters to the alphabet, since a missing one would be unconstrained.
   for (LabelId letter : letters)
     builder.addLabel(letter);
   builder.reserveStates(survey.stateCount);
@@ -71,8 +72,8 @@ LtsRef runsOverLetters(const SystemSurvey &survey, const ThreadWithEnvironment &
   return runsOverWords(survey, thread, prefixes, letters, wordOf);
 }
 
-/// The values end the path, behind a name of `length` parts. An interface that predicates have found has one letter for
-/// all values that it does not tell apart. The result is tau if the interface does not see this.
+/// Returns the interface's letter for a label, or tau if it has none. `path` is a name of `length` parts, followed by
+/// the values. An interface from predicate abstraction has one letter for all values that it does not distinguish.
 static LabelId letterFor(LabelPath path, size_t length, ArrayRef<Rational> values, const Alphabet &alphabet,
                          const LetterByCondition &byCondition) {
   for (LabelPath name : {path, path.take_front(length)})
@@ -87,7 +88,8 @@ LtsRef runsOverAccesses(const SystemSurvey &survey, const ThreadWithEnvironment 
   auto actionAlone = [&](const ObservedStep &step) {
     LabelId rule = labels.plain(transitionAt(survey.system, step.movers.front()).action.label);
     bool isOwn = any_of(make_first_range(step.movers), [&](uint32_t mover) { return thread.isOwn[mover]; });
-    // The definition takes part in each of its actions, so a step of the others is none of these.
+    // The definition takes part in each of its actions, so a step of only other threads is not one, even if it has that
+    // name.
     if (rule == LabelTable::Tau || (!isOwn && is_contained(make_second_range(names), rule)))
       return LabelTable::Tau;
     LabelPath name = labels.path(isOwn && names.contains(rule) ? names.at(rule) : rule);

@@ -28,7 +28,7 @@ LabelId SystemSurvey::actionOf(const ObservedStep &step) const {
 
 namespace {
 
-/// Finds the cells that one step uses in one state.
+/// Finds the cells that one step reads and writes in one state.
 class AccessFinder {
 public:
   AccessFinder(const SystemSurvey &survey, ValueRow before, ArrayRef<DataValue> given);
@@ -54,7 +54,8 @@ public:
   LoweredInPlace run(const std::string &name, const Budget &budget);
 
 private:
-  /// The runs of a symbolic step differ only in its inputs, and in the numbers at these positions of a row.
+  /// The concrete instances of a symbolic step. They differ only in its inputs, and in the values at `positions` of the
+  /// state vector.
   struct Instances {
     SetVector<size_t> positions;
     std::map<std::vector<int64_t>, size_t> known;
@@ -101,7 +102,8 @@ Rational AccessFinder::read(Term term) {
   return evaluate(term, [&](VariableId id) { return values[id]; }).scalar();
 }
 
-/// To store an element does not read the others, although the new value of the array mentions the old one.
+/// Records the elements that an update stores, and what it reads. Storing an element does not count as reading the
+/// array, although the term for the new array mentions the old one.
 void AccessFinder::addStores(VariableId id, Term value) {
   if (value->op() == TermOp::IfThenElse) {
     addStores(id, value->operand(isTrue(read(value->operand(0))) ? 1 : 2));
@@ -155,7 +157,7 @@ SystemSurveyor::Instances &SystemSurveyor::instancesOf(const SystemStep &step) {
   return found;
 }
 
-/// Returns the number of the step in the survey.
+/// Adds a step to the survey if it is new, and returns its index.
 uint32_t SystemSurveyor::record(const FiniteStates::Successor &next, ValueRow row) {
   Instances &all = instancesOf(next.step);
   std::vector<int64_t> key;
@@ -191,7 +193,8 @@ bool SystemSurveyor::isAsAtFirst(const Place &place, ValueRow row) const {
          });
 }
 
-/// Returns a variable whose range has grown so often that nobody would read an interface with all its values.
+/// Extends the observed ranges by the values in a state. Returns a variable whose range has grown so often that an
+/// interface with all its values would be unreadable, if any.
 std::optional<VariableId> SystemSurveyor::widenRanges(const Place &place, ValueRow row) {
   constexpr unsigned MaxWidenings = 256;
   for (auto &[id, count] : widenings) {
@@ -208,7 +211,8 @@ std::optional<VariableId> SystemSurveyor::widenRanges(const Place &place, ValueR
   return std::nullopt;
 }
 
-/// An invariant is tested in a step of its own, and the threads could go on for ever instead.
+/// Returns true if the monitor has failed or can fail in this state. An invariant is tested in a separate step, which
+/// the threads could postpone forever.
 bool SystemSurveyor::isViolated(uint32_t state, ValueRow row) {
   Place place = states.place(state);
   return system.monitor && (isViolation(system, place) ||
@@ -220,14 +224,14 @@ bool SystemSurveyor::isViolated(uint32_t state, ValueRow row) {
                             }));
 }
 
-/// Returns whether a component or the monitor has failed in this state.
+/// Records the failures in a state, and returns true if a component or the monitor has failed.
 bool SystemSurveyor::noteFailures(uint32_t state, ValueRow row) {
   Place place = states.place(state);
   SmallVector<uint32_t, 2> failed;
   for (uint32_t component = 0; component < system.components.size(); ++component)
     if (place[component] == ErrorLocation)
       failed.push_back(component);
-  // A process can reach its ERROR in the same step as the monitor.
+  // A component can reach ERROR in the same step as the monitor.
   if (failed.empty() ? isViolated(state, row) : system.monitor && place.back() == ErrorLocation)
     failed.push_back(system.components.size());
   for (uint32_t who : failed) {
@@ -293,7 +297,8 @@ Lowered<SystemSurvey> surveySystem(ProgramSystem system, const std::string &name
     return LoweringFailure{Budget::Limit::States, "the values of " + name + " cannot be listed"};
   SystemSurvey survey{std::move(system)};
   survey.failing.resize(survey.system.components.size() + 1);
-  // A label has the whole value of a cell, even if the steps read only a part of it.
+  // Keep all variables of each cell in the states, because a label shows the whole value even if the steps read only
+  // part of it.
   for (const StateCell &cell : survey.cells.all())
     for (VariableId id : make_first_range(cell.scalars))
       if (!is_contained(survey.system.observed, id))

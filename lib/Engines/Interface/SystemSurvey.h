@@ -11,7 +11,7 @@ namespace tenon {
 
 /// A step that occurs in some run, with its concrete values.
 struct ObservedStep {
-  /// The moving components as in SystemStep, without the monitor.
+  /// The component and transition of each participant, except the monitor.
   llvm::SmallVector<std::pair<uint32_t, uint32_t>, 2> movers;
   std::vector<DataValue> message = {};
   std::map<uint32_t, CellAccess> accesses = {}; ///< The accesses, keyed by cell.
@@ -34,9 +34,9 @@ struct SystemSurvey {
   };
   uint32_t stateCount = 0, initialCount = 0; ///< The initial states have the lowest numbers.
   std::vector<Edge> edges = {};
-  /// Pairs of a state and the index in `failing` of what failed.
+  /// Each failing state, paired with the index in `failing` of the component that failed.
   std::vector<std::pair<uint32_t, uint32_t>> failures = {};
-  /// The reason why the search stopped early, if it did. Everything that it found is still real.
+  /// The reason why the search stopped early, if it did. The steps and failures found so far are still real.
   std::optional<LoweringFailure> gap = {};
 
   /// Returns the system's label for the action of a step, including the values of its message.

@@ -30,7 +30,7 @@ namespace tenon {
 
 namespace {
 
-/// Chooses between the answer for the threads and that for their definition by itself.
+/// Decides whether to answer for the spawned threads in their system, or for their definition in isolation.
 class ThreadInterfaceTask {
 public:
   using Results = std::vector<ThreadInterface>;
@@ -80,7 +80,8 @@ std::optional<InterfaceResult> ThreadInterfaceTask::byDefinition(Lowering &withi
   return analyzeDefinition(within, question, how, interface.get());
 }
 
-/// The search for predicates need not end where a number grows. It gets a time, since a solver does not count its work.
+/// Analyzes the isolated definition without diagnostics. If `mayDiverge`, predicate discovery may not terminate on a
+/// growing integer, so it gets a time limit (the solver does not count its work).
 std::optional<InterfaceResult> ThreadInterfaceTask::byDefinitionQuietly(bool mayDiverge) {
   constexpr double SecondsForPredicates = 5;
   QuietLowering quiet(lowering);
@@ -96,8 +97,8 @@ Lowered<SystemSurvey> ThreadInterfaceTask::surveyBriefly() {
   return surveyForThreads(threads, quiet.lowering, question, options.reading);
 }
 
-/// The leaves with this definition, spawned or composed, beside which the property fails, or that fail themselves or in
-/// a thread that they start.
+/// Returns the instances of the definition, spawned or composed, that fail in the survey. A failure of the property or
+/// of a thread that the instance starts counts too.
 std::vector<uint32_t> ThreadInterfaceTask::failingCopies(const SystemSurvey &survey) const {
   std::vector<uint32_t> failing;
   for (auto [number, leaf] : enumerate(whole.leaves))
@@ -106,7 +107,7 @@ std::vector<uint32_t> ThreadInterfaceTask::failingCopies(const SystemSurvey &sur
   return failing;
 }
 
-/// Whether the interface may allow a run of the system in which this copy fails.
+/// Returns true if the interface may allow a run of the system in which this instance fails.
 bool ThreadInterfaceTask::mayAllowFailure(const InterfaceResult &general, const SystemSurvey &survey,
                                           uint32_t copy) const {
   Lowered<ThreadWithEnvironment> thread = threadWithEnvironment(survey, whole, copy);
@@ -118,8 +119,8 @@ bool ThreadInterfaceTask::mayAllowFailure(const InterfaceResult &general, const 
   return search.word || search.limit != Budget::Limit::None;
 }
 
-/// Whether a letter goes on behind an access. Only an interface for a thread has such a letter, and the definition
-/// would take it for an action that does nothing.
+/// Returns true if a letter extends the label of an access, as `x.read.0.write.1` does. Only a thread's interface has
+/// such letters; the isolated definition would treat one as an action without effect.
 static bool hasCompoundLetter(const Alphabet &alphabet, const OutsideUses &uses) {
   return any_of(make_first_range(uses), [&](StringRef variable) {
     return any_of(alphabet.startingWith(readPath(variable)),
@@ -127,10 +128,10 @@ static bool hasCompoundLetter(const Alphabet &alphabet, const OutsideUses &uses)
   });
 }
 
-/// Whether the answer for the definition may be given where the system spawns it.
+/// Returns true if the answer for the isolated definition is also valid for the threads that the system spawns.
 bool ThreadInterfaceTask::stands(const InterfaceResult &general, const Lowered<SystemSurvey> &survey) const {
   const InterfaceEvidence &found = general.evidence;
-  // The run to ERROR may need an argument that is never passed.
+  // The run to ERROR may need an argument that the system never passes.
   if (!given && found.verdict == Verdict::Violated)
     return !alone.hasOtherArguments();
   if (given && general.automaton &&
@@ -140,7 +141,7 @@ bool ThreadInterfaceTask::stands(const InterfaceResult &general, const Lowered<S
          none_of(failingCopies(*survey), [&](uint32_t copy) { return mayAllowFailure(general, *survey, copy); });
 }
 
-/// An answer for the definition says that it is not one for the threads.
+/// Returns the answer for the isolated definition, with notes that it is not about the spawned threads.
 ThreadInterfaceTask::Results ThreadInterfaceTask::labelled(InterfaceResult general, const Lowered<SystemSurvey> &survey,
                                                            const Twine &cause) const {
   InterfaceEvidence &found = general.evidence;
@@ -181,8 +182,8 @@ ThreadInterfaceTask::Results ThreadInterfaceTask::fromSystem(bool mayFallBack) {
     return stands(*general, survey) ? labelled(std::move(*general), survey, ", because " + all.failure().reason)
                                     : unknown(all.failure(), survey);
   }
-  // The definition may have an interface where its threads have none, because its environment can refuse its actions
-  // and its predicates need no range.
+  // Try the isolated definition, which may have an interface although its threads have none: its environment can refuse
+  // its actions, and predicate abstraction needs no ranges.
   bool mayHold = hasVerdict(*all, Verdict::Violated)
                      ? !alone.hasOtherConstants()
                      : hasVerdict(*all, Verdict::Unknown) && (given || !whyInfinite(alone.system()).empty());
@@ -193,7 +194,7 @@ ThreadInterfaceTask::Results ThreadInterfaceTask::fromSystem(bool mayFallBack) {
   return std::move(*all);
 }
 
-/// Whether the definition by itself has no interface that stands.
+/// Returns true if the isolated definition has no interface that is valid for its threads.
 bool ThreadInterfaceTask::needsSystem(const Lowered<SystemSurvey> &survey) {
   std::optional<InterfaceResult> general = byDefinitionQuietly(/*mayDiverge=*/true);
   return general && (general->evidence.verdict != Verdict::Holds || !stands(*general, survey));
@@ -205,7 +206,7 @@ ThreadInterfaceTask::Results ThreadInterfaceTask::run() {
   if (options.method == InterfaceOptions::Method::MayMust ? alone.hasOtherConstants() : alone.isConstrainedBySystem())
     return fromSystem(/*mayFallBack=*/true);
   Lowered<SystemSurvey> survey = surveyBriefly();
-  // A given interface is about the same subject as the one that would be found.
+  // Check a user's interface against whichever subject, threads or definition, a search for an interface would choose.
   if (given && survey && ThreadInterfaceTask(threads, lowering, question, options, {}).needsSystem(survey))
     return fromSystem(/*mayFallBack=*/true);
   std::optional<InterfaceResult> general = byDefinition(lowering);
@@ -227,7 +228,7 @@ std::vector<ThreadInterface> interfacesOfThreads(const SpawnedThreads &threads, 
   std::vector<ThreadInterface> all = ThreadInterfaceTask(threads, lowering, question, options, given).run();
   if (threads.isChosen || all.empty())
     return all;
-  // The copies in the other systems are reported only if they have no interface.
+  // Check the instances in the other systems too, but report them only if the answer does not hold there.
   const std::string &definition = threads.first().definition;
   for (const SystemModel *system : systemsOfFile(lowering)) {
     auto isComposedHere = [&](const DefinitionUse &use) { return use.system == system->name && !use.isSpawned; };

@@ -29,7 +29,7 @@ public:
       : threads(threads), survey(survey), lowering(lowering), question(question), options(options) {}
   Lowered<std::vector<ThreadInterface>> run(const GivenInterfaces &given);
 
-  bool isFinal = false, isConfined = false; ///< As in InterfacesInSystem.
+  bool isFinal = false, isConfined = false; ///< These have the same meaning as in InterfacesInSystem.
 
 private:
   Lowered<std::vector<OpenThread>> openThreads();
@@ -57,7 +57,7 @@ static LoweringFailure notInSystem(const Twine &reason) {
   return {Budget::Limit::States, reason.str()};
 }
 
-/// The rules in which some part takes part that is no property.
+/// Returns the synchronization rules of all parts that are not properties.
 static DenseSet<LabelId> rulesOfActors(const ProgramSystem &system, const SystemModel &whole, const Model &model) {
   DenseSet<LabelId> rules;
   for (auto [leaf, program] : zip(whole.leaves, system.components))
@@ -67,8 +67,8 @@ static DenseSet<LabelId> rulesOfActors(const ProgramSystem &system, const System
   return rules;
 }
 
-/// A property refuses nothing, so it is no partner, and its failure must not end the search for another. Therefore each
-/// one outside of the definition only keeps the actions that happen without any other part, and always allows them.
+/// Disables the properties outside the definition. A property refuses nothing, so it is not a partner, and its failure
+/// must not end the search. Each keeps only the actions that no other part has, and always allows them.
 static void disarmProperties(ProgramSystem &system, const SystemModel &whole, StringRef definition,
                              const Model &model) {
   DenseSet<LabelId> ofActors = rulesOfActors(system, whole, model);
@@ -86,7 +86,7 @@ static void disarmProperties(ProgramSystem &system, const SystemModel &whole, St
   }
 }
 
-/// An action of the monitor that no part but a property has.
+/// Returns an action of the monitor that only properties have, if there is one.
 static std::optional<LabelId> findUnknownAction(const ProgramSystem &system, const SystemModel &whole,
                                                 const Model &model) {
   DenseSet<LabelId> known;
@@ -202,7 +202,8 @@ Lowered<std::vector<OpenThread>> ThreadJudge::openThreads() {
   return all;
 }
 
-/// Nothing is known about an action that no other thread does, so an interface that names one cannot be judged here.
+/// Returns an explanation if the interface has an action that no other thread performs, or an empty string. The survey
+/// knows nothing about such an action, so the interface cannot be checked.
 std::string ThreadJudge::whyForeign(const OpenThread &thread, const Lts &interface) const {
   for (Action action : interface.alphabet().actions()) {
     LabelId label = model.labels->intern(interface.alphabet().parts(action));
@@ -213,7 +214,7 @@ std::string ThreadJudge::whyForeign(const OpenThread &thread, const Lts &interfa
   return "";
 }
 
-/// All letters stay if the given interface names a needless one.
+/// Hides the letters that the interface does not need, unless the user's `interface` mentions one of them.
 void ThreadJudge::dropNeedlessLetters(OpenThread &thread, const Lts *interface) const {
   Budget limits;
   limits.inherit(budget);
@@ -236,7 +237,8 @@ static void withdraw(InterfaceEvidence &found, std::string reason) {
   found.certified.reset();
 }
 
-/// It is empty if the interface forbids each run of the system in which the thread fails.
+/// Returns an empty string if the interface forbids every surveyed run in which the thread fails, and otherwise the
+/// reason.
 std::string ThreadJudge::whyUnconfirmed(const OpenThread &thread, const Lts &interface) const {
   for (const LtsRef &runs : thread.failingRuns) {
     WordSearch search = findWronglyAllowed(*runs, interface, budget);
@@ -251,7 +253,7 @@ std::string ThreadJudge::whyUnconfirmed(const OpenThread &thread, const Lts &int
 static bool forbidsEachStart(const OpenThread &thread, const Lts &interface, const Budget &budget) {
   if (thread.starts.empty())
     return false;
-  // The interface is safe, so the only ERROR that it can allow here is a start.
+  // Redirect each start to ERROR. The interface is safe, so it can allow no other path to ERROR.
   const Alphabet &alphabet = thread.lts->alphabet();
   LtsBuilder marked(alphabet);
   marked.copy(*thread.lts, [&](StateId, const Transition &edge) {
@@ -260,7 +262,8 @@ static bool forbidsEachStart(const OpenThread &thread, const Lts &interface, con
   return !findWronglyAllowed(marked.build(thread.name), interface, budget).word;
 }
 
-/// An environment that never starts the thread does not count. The run to ERROR has a start that the interface forbids.
+/// Reports a violation for an interface that forbids every start of the thread, since such an environment does not
+/// count. The counterexample contains one of the forbidden starts.
 void ThreadJudge::refuteEachStart(InterfaceEvidence &found, const OpenThread &thread, const Lts &interface) {
   LtsBuilder starting(interface.alphabet());
   starting.copy(interface);
@@ -271,7 +274,7 @@ void ThreadJudge::refuteEachStart(InterfaceEvidence &found, const OpenThread &th
         starting.addAction(state, letter, started);
   Lts withStarts = starting.build(interface.name());
   std::optional<InterfaceResult> failed = analyzeOpenThread(thread, lowering, question, options, &withStarts);
-  // A learned interface may forbid more than it has to.
+  // Confirm that the interface is permissive, because a learned one may forbid more than necessary.
   std::optional<InterfaceResult> weakest = analyzeOpenThread(thread, lowering, question, options, &interface);
   if (!failed || !failed->evidence.counterexample || !weakest || weakest->evidence.verdict != Verdict::Holds ||
       budget.exceeded() != Budget::Limit::None)
@@ -284,7 +287,8 @@ void ThreadJudge::refuteEachStart(InterfaceEvidence &found, const OpenThread &th
   found.report->automaton.reset();
 }
 
-/// An interface can have exponentially many states, so the limit on states also limits the work for it.
+/// Finds or checks the interface of one thread. An interface can have exponentially many states, so the state limit
+/// also bounds the work of finding one.
 std::optional<InterfaceEvidence> ThreadJudge::judge(const OpenThread &thread, const Lts *interface) {
   constexpr Work WorkPerState = 4000;
   Budget limits;
@@ -320,8 +324,8 @@ std::optional<InterfaceEvidence> ThreadJudge::judge(const OpenThread &thread, co
   return found;
 }
 
-/// To leave the values of the system is no fault, so only a run to a real ERROR refutes safety, and a safe
-/// interface may forbid too much.
+/// Corrects the evidence for escapes (steps that leave the surveyed values), which were treated as ERROR but are not
+/// faults. Only a run to a real ERROR refutes safety, and a safe interface may forbid too much.
 void ThreadJudge::discountEscapes(InterfaceEvidence &found, OpenThread thread, const Lts *interface) {
   if (!thread.withoutEscapes || !found.report || (!interface && thread.ownFailure))
     return;
@@ -367,7 +371,8 @@ Lowered<std::vector<ThreadInterface>> ThreadJudge::run(const GivenInterfaces &gi
       return std::nullopt;
     discountEscapes(*found, thread, interface.get());
     isConfined |= thread.withoutEscapes != nullptr;
-    // The environment of a definition can refuse its actions, and takes a compound letter as a row of accesses.
+    // The isolated definition could still differ: its environment can refuse its actions, and treats a compound letter
+    // as a sequence of accesses.
     isFinal |=
         !interface && thread.ownFailure && options.alphabet.empty() && threads.first().component->alphabet.empty();
     if (found->report && found->report->allowed)

@@ -12,8 +12,8 @@ namespace tenon {
 /// The work limit of an optional survey, so that an answer which needs no search is not delayed by a large system.
 constexpr Work WorkOfBriefSurvey = 100 * WorkPerMillisecond;
 
-/// Lowers a system that contains the definition, with the property as its monitor. Properties of the system outside the
-/// definition neither fail nor take part in other components' steps. Fails with Limit::States and a user-visible
+/// Lowers a system that contains the definition, with the property as its monitor. Any other property outside the
+/// definition is disabled, so that it neither fails nor synchronizes. Fails with Limit::States and a user-visible
 /// message if the question does not apply to that system.
 Lowered<ProgramSystem> lowerWithPropertyMonitor(const SystemModel &whole, llvm::StringRef definition,
                                                 Lowering &lowering, const InterfaceQuestion &question,

@@ -17,13 +17,13 @@ namespace tenon {
 
 namespace {
 
-/// What some leaves do under one name. The messages of a channel count for that channel.
+/// How a set of processes and components (leaves) uses one name. The messages of a channel count as that channel.
 struct NameUses {
   const ChannelModel *channel = nullptr;
-  const SystemLeaf *firstEnd = nullptr; ///< It reads or writes. Buffers and operations have ends too.
+  const SystemLeaf *firstEnd = nullptr; ///< The first leaf that reads or writes it, as a channel or operation.
   bool hasSeveralEnds = false;
   bool isRead = false, isWritten = false;
-  const SystemLeaf *firstActor = nullptr; ///< A component that has it as a plain action.
+  const SystemLeaf *firstActor = nullptr; ///< The first component that has it as a plain action.
   bool hasSeveralActors = false;
   bool isStep = false;
   bool isClearing = false;
@@ -39,7 +39,7 @@ using Leaves = std::vector<const SystemLeaf *>;
 } // namespace
 
 //===----------------------------------------------------------------------===//
-// Who uses a name
+// The users of a name
 //===----------------------------------------------------------------------===//
 
 static void addComponent(const SystemLeaf &leaf, const ChannelNames &names, const Model &model, UsesByName &all) {
@@ -90,17 +90,17 @@ static Lowered<UsesByName> usesOf(const Leaves &leaves, const ChannelNames &name
 }
 
 //===----------------------------------------------------------------------===//
-// What is outside of the subject
+// The leaves outside the analyzed component
 //===----------------------------------------------------------------------===//
 
-/// The input, the output and the clearing.
+/// Returns the labels of a buffer's input, output and clear action.
 static std::array<LabelId, 3> labelsOfBuffer(const SystemLeaf &buffer, const Model &model) {
   const ComponentModel &code = *buffer.component;
   return {model.channels[code.reads.front()].label, model.channels[code.writes.front()].label, code.alphabet.front()};
 }
 
-/// Whether `buffer` is what the subject's buffer `own` has become in this copy. A buffer is renamed as its first user
-/// is, and that may be a partner.
+/// Returns true if `buffer` corresponds to the subject's buffer `own` in this instance. A buffer is renamed along with
+/// its first user, which may be a partner outside the instance.
 static bool isSameBuffer(const SystemLeaf &own, const SystemLeaf &buffer, const ComponentCopy &copy,
                          const Model &model) {
   LabelTable &labels = *model.labels;
@@ -112,7 +112,7 @@ static bool isSameBuffer(const SystemLeaf &own, const SystemLeaf &buffer, const 
       for (LabelId name : labels.isTagged(inner) ? std::vector<LabelId>() : labelsInSystem(inner, copy.outside, labels))
         expected.insert(name);
     }
-    // The tag of a hidden label differs from system to system.
+    // Ignore hidden labels, whose tags differ between systems.
     bool isHiddenInCopy = isHidden && copy.leaves.contains(&buffer);
     std::vector<LabelId> names = labelsInSystem(label, buffer, labels);
     erase_if(names, [&](LabelId name) { return isHiddenInCopy && labels.isTagged(name) && !expected.contains(name); });
@@ -122,7 +122,7 @@ static bool isSameBuffer(const SystemLeaf &own, const SystemLeaf &buffer, const 
   return true;
 }
 
-/// The partners of a copy, and the buffers of the whole that the subject by itself does not have.
+/// Returns the partners of an instance, and the system's buffers that the isolated subject does not have.
 static Leaves leavesOutside(const Neighborhood &place, const SystemModel &subject, const Model &model) {
   Leaves buffers;
   append_range(buffers, make_pointer_range(make_filter_range(place.whole->leaves, isBufferLeaf)));
@@ -137,41 +137,42 @@ static Leaves leavesOutside(const Neighborhood &place, const SystemModel &subjec
 }
 
 //===----------------------------------------------------------------------===//
-// What no environment can do
+// Uses that no environment can simulate
 //===----------------------------------------------------------------------===//
 
-/// Whether the `others` can do something under the name without the subject's `own` users of it.
+/// Returns true if the `others` can take a step with this name that is observed in the subject, without its `own` users
+/// taking part.
 static bool competes(const NameUses &own, const NameUses &others) {
   if ((own.isRead && others.isRead) || (own.isWritten && others.isWritten))
     return own.isWatched() || own.firstActor;
   if (own.isClearing && own.firstActor && others.firstActor)
     return own.isWatched();
-  // Only properties take part in a step.
+  // A named step synchronizes only with properties.
   return own.hasProperty && ((others.isStep && own.canHappen()) || (own.isStep && others.canHappen()));
 }
 
-/// Whether joinsIn() looks at the processes among the others, which have to be lowered for that.
+/// Returns true if joinsIn() depends on the processes among the others, which must then be lowered.
 static bool dependsOnProcesses(const NameUses &own) {
   return (own.isClearing && own.hasBuffer) || (own.isStep && own.hasProperty);
 }
 
-/// Whether the `others` add steps that the subject lacks by itself, or that the watchers in it do not expect.
+/// Returns true if the `others` add steps that the isolated subject lacks, or that its observers do not expect.
 static bool joinsIn(const NameUses &own, const NameUses &others) {
   bool communicatesWithin = own.hasSeveralEnds && others.firstEnd;
   bool clearsBuffer = own.isClearing && own.hasBuffer && others.canHappen();
-  // The components of the subject then no longer wait for each other.
+  // If the others turn the action into a clear, the subject's components no longer synchronize on it.
   bool makesClearing = others.isClearing && !own.isClearing && own.firstActor;
   return communicatesWithin || clearsBuffer || makesClearing || competes(own, others);
 }
 
-/// Whether two names of the subject give it other steps if they become one.
+/// Returns true if merging two of the subject's names into one changes its steps.
 static bool meetAsNamesakes(const NameUses &one, const NameUses &other) {
   bool areEnds = (one.isWritten && other.isRead) || (one.isRead && other.isWritten);
   return (areEnds && one.firstEnd != other.firstEnd) || joinsIn(one, other) || joinsIn(other, one);
 }
 
-/// Whether several clearers of the subject may wait for each other in only one of the two systems. That depends on the
-/// name that the clearing has in the end, and on what else has it.
+/// Returns true if several components that clear a buffer may synchronize in the isolated subject but not in the
+/// system, or vice versa. That depends on the final name of the clear action, and on its other users.
 static bool mayChangeClearing(const NameUses &own, const NameUses &others, const ComponentCopy &copy) {
   auto relabels = [](const LabelOperation *operation) { return operation->kind == LabelOperation::Kind::Relabel; };
   return own.isClearing && own.hasSeveralActors &&
@@ -189,7 +190,7 @@ static Lowered<std::vector<LabelId>> joinedAt(const UsesByName &own, const Syste
   Lowered<UsesByName> others = usesOf(outside, names, lowering);
   if (!others)
     return others.failure();
-  // A relabelling around the subject may also join two of its own names.
+  // A relabeling of the subject may also merge two of its own names.
   DenseMap<LabelId, SetVector<LabelId>> namesakes;
   std::vector<LabelId> joined;
   for (const auto &[label, uses] : own)
@@ -247,7 +248,7 @@ Lowered<UncoveredNames> findUncoveredNames(Lowering &lowering, const InterfaceQu
   const Model &model = lowering.theModel();
   if (const SystemModel *data = model.findSystem(question.componentName(model)))
     return joinedInModel(question, *data, lowering);
-  // Processes have no ends and clear nothing, so only the steps of a component can get past them.
+  // Processes have no channel ends and clear no buffers, so only a component's named steps can bypass them.
   if (all_of(model.components, [](const ComponentModel &component) { return component.steps.empty(); }))
     return UncoveredNames();
   std::optional<SystemModel> processes =

@@ -36,7 +36,7 @@ Lowered<std::vector<LabelId>> actionsOfProperty(const InterfaceQuestion &questio
   return property->alphabet().labels();
 }
 
-/// A system numbers all threads of one definition together, so only their order tells which is which.
+/// Match by position, because a system numbers all threads of one definition together.
 const SystemLeaf *counterpartOf(const SystemLeaf &general, const SystemModel &alone, const Neighborhood &place) {
   auto isAlike = [&](const SystemLeaf &leaf) { return leaf.definition == general.definition; };
   ptrdiff_t earlier = std::count_if(alone.leaves.data(), &general, isAlike);
@@ -46,12 +46,14 @@ const SystemLeaf *counterpartOf(const SystemLeaf &general, const SystemModel &al
   return nullptr;
 }
 
-/// A longer label may be a message of the shorter one.
+/// Returns true if the label is a prefix or an extension of one of `others`, since the longer may be a message of the
+/// shorter.
 static bool mayBeAmong(LabelId label, ArrayRef<LabelId> others, const LabelTable &labels) {
   return any_of(others, [&](LabelId other) { return labels.covers(label, other) || labels.covers(other, label); });
 }
 
-/// The names that the system of the leaf shows for these labels, in order. A single message may have one of its own.
+/// Returns the sorted names that these labels of a leaf have in its system. Individual messages may be renamed
+/// separately.
 static std::vector<LabelId> shownNames(ArrayRef<LabelId> written, const SystemLeaf &leaf, const Model &model) {
   std::vector<LabelId> names;
   for (LabelId label : written) {
@@ -63,7 +65,7 @@ static std::vector<LabelId> shownNames(ArrayRef<LabelId> written, const SystemLe
   return names;
 }
 
-/// Each label of the leaf, paired with each name that it has at some level of its system.
+/// Returns each label of the leaf, paired with each name that it has at some level of its system.
 static std::vector<std::pair<LabelId, LabelId>> namesAtAllLevels(const SystemLeaf &leaf, Lowering &lowering) {
   LabelTable &labels = *lowering.theModel().labels;
   std::vector<std::pair<LabelId, LabelId>> names;
@@ -85,7 +87,8 @@ WatchedNames::WatchedNames(const SystemModel &alone, Lowering &lowering, const I
       watched(actionsOfProperty(question, alone, lowering).value_or(std::vector<LabelId>())) {}
 
 bool WatchedNames::isOwn(LabelId action) const {
-  // Only a channel, an operation or a step with arguments stands for longer labels. `door.open` is not `door`.
+  // Only a channel, an operation or a step with arguments covers longer labels. A plain `door` does not cover
+  // `door.open`.
   const ChannelNames &channels = lowering.channelsOf(alone.name);
   auto isAction = [&](LabelId name) {
     return name == action || channels.channelOf(action) == name || channels.channelOf(name) == action;
@@ -95,7 +98,7 @@ bool WatchedNames::isOwn(LabelId action) const {
   });
 }
 
-/// A property can be a part at any level of a system, so the names of all levels count.
+/// The names at all levels count, because a property can be composed at any level of a system.
 std::vector<LabelId> WatchedNames::namesGivenTo(const Neighborhood &place) const {
   DenseSet<std::pair<LabelId, LabelId>> namedAlone;
   for (const SystemLeaf &leaf : alone.leaves)
@@ -109,7 +112,7 @@ std::vector<LabelId> WatchedNames::namesGivenTo(const Neighborhood &place) const
   return names;
 }
 
-/// Whether the system has the property as a part, and gives its action the name of one of the copy.
+/// Returns true if the system contains the property as a part, and renames its `action` to an action of the instance.
 bool WatchedNames::meetsCopyAsPart(LabelId action, const Neighborhood &place) const {
   for (const SystemLeaf &part : place.whole->leaves) {
     if (part.definition != question.propertyName(model) || place.copy.leaves.contains(&part))
@@ -164,7 +167,8 @@ std::string whyPropertyNeedsSystem(const SystemModel &alone, Lowering &lowering,
   auto isOwn = [&](LabelId action) { return names.isOwn(action); };
   if (all_of(names.actions(), isOwn))
     return "";
-  // Beside a copy that has the names of the definition, the other copies are a part of the environment.
+  // Accept a system in which some instance keeps the definition's names, since the other instances are part of that
+  // one's environment.
   std::vector<std::pair<const SystemModel *, LabelId>> taken;
   DenseSet<const SystemModel *> withPlainCopy;
   for (const Neighborhood &place : neighborhoodsOf(alone.name, model)) {

@@ -28,7 +28,8 @@ bool observesStuttering(const ProgramSystem &system) {
 // The steps of one component
 //===----------------------------------------------------------------------===//
 
-/// The passes turn a small set into one number, so only the code before them tells a member from a whole set.
+/// Returns true if the component assigns a whole non-scalar value. Looks at the code before the passes, which turn a
+/// small set into one number.
 static bool storesWholeValues(const ComponentModel &component) {
   using Kind = ir::Stmt::Kind;
   bool stores = false;
@@ -40,7 +41,8 @@ static bool storesWholeValues(const ComponentModel &component) {
   return stores;
 }
 
-/// Whether an atomic statement may store to several of the named variables, or to several elements or members of one.
+/// Returns true if an atomic statement may store to several of the named variables, or to several elements or members
+/// of one.
 static bool storesSeveral(const ir::Stmt &step, const ComponentModel &component, const StringSet<> &names) {
   std::set<std::string> roots;
   unsigned elements = 0;
@@ -76,19 +78,19 @@ static bool hasStepWithSeveralStores(const ComponentModel &component, const Stri
 
 namespace {
 
-/// For the declared name of each shared variable that some code uses, this says whether it is written.
+/// Maps the declared name of each shared variable that some code uses to whether the code writes it.
 using UsedNames = std::map<std::string, bool>;
 
-/// What one component does in a step that has a label.
+/// One component's side of a labeled step.
 struct Meeting {
   const ComponentModel *component;
   LabelId label;
   ActionKind kind;
-  bool hasPartners = true;              ///< Otherwise the label only names the step.
-  std::array<UsedNames, 2> halves = {}; ///< What it uses up to the communication, and behind it.
+  bool hasPartners = true; ///< False for a named step, which does not synchronize.
+  std::array<UsedNames, 2> halves = {}; ///< The variables used before and after the communication.
 };
 
-/// A condition that can tell a step from a row of accesses.
+/// A `bound` or property that can distinguish an atomic step from a sequence of single accesses.
 struct Watcher {
   std::string title;
   StringSet<> names;
@@ -102,7 +104,7 @@ static void noteUse(const Program &program, VariableId id, bool isWritten, UsedN
     used[variable.written->root] |= isWritten;
 }
 
-/// An operation has no halves, because it runs in one piece.
+/// Collects the shared variables that an action uses. An operation runs in one piece, so it has no second half.
 static Meeting meetingOf(const ProgramAction &action, const Program &program, const ComponentModel &component) {
   Meeting meeting{&component, action.label, action.kind, /*hasPartners=*/!action.signature};
   ArrayRef<ProgramAction> halves = action.halves.empty() ? ArrayRef(action) : ArrayRef(action.halves);
@@ -124,7 +126,7 @@ static std::vector<Meeting> meetingsOf(const ComponentModel &component, const Mo
   for (const ProgramTransition &transition : program.transitions)
     if (transition.action.label != LabelTable::Tau)
       meetings.push_back(meetingOf(transition.action, program, component));
-  // The transitions of such a step do not show all that it may do, or when.
+  // For a step that could not be split into halves, assume that both use every variable that it mentions.
   for (const JointStep &step : program.jointSteps)
     if (step.obstacle != JointStep::Obstacle::None)
       for (UsedNames &used : meetings.emplace_back(Meeting{&component, step.label, step.kind}).halves)
@@ -133,7 +135,7 @@ static std::vector<Meeting> meetingsOf(const ComponentModel &component, const Mo
   return meetings;
 }
 
-/// Whether a system with the part may give two different labels one name.
+/// Returns true if the part, or a system that contains it, may merge two different labels.
 static bool mayJoinLabels(const SystemModel &part, const Model &model) {
   auto renames = [](const SystemLeaf &leaf) {
     using Kind = LabelOperation::Kind;
@@ -146,7 +148,7 @@ static bool mayJoinLabels(const SystemModel &part, const Model &model) {
          });
 }
 
-/// Whether a partner uses one of these variables, and one of the two writes it.
+/// Returns true if the partner uses one of these variables, and at least one of the two sides writes it.
 static bool isContestedBy(const UsedNames &used, const Meeting &partner) {
   return any_of(partner.halves, [&](const UsedNames &theirs) {
     return any_of(used, [&](const auto &own) {
@@ -162,7 +164,8 @@ static bool storesOneOf(const Meeting &meeting, const StringSet<> &names) {
   });
 }
 
-/// An invariant without `old` is none, because a row of accesses ends in the same state as the step.
+/// Returns the bounds and the property that observe whole steps. An invariant without `old` does not, because a
+/// sequence of accesses ends in the same state as the step.
 static std::vector<Watcher> watchersOf(const SystemModel &part, StringRef property, const Model &model) {
   std::vector<Watcher> watchers;
   if (any_of(part.restrictions, std::mem_fn(&Restriction::isBound)))
@@ -194,7 +197,7 @@ private:
   const Model &model;
   std::vector<const ComponentModel *> others = outsideUsersOf(part, model);
   std::vector<Meeting> outside;
-  std::vector<std::vector<Meeting>> inside; ///< By leaf.
+  std::vector<std::vector<Meeting>> inside; ///< The labeled steps of each of the part's components.
   bool ignoresLabels = !others.empty() && mayJoinLabels(part, model);
 };
 
@@ -214,7 +217,7 @@ bool WholeStepFinder::mayBeOneStep(const Meeting &one, const Meeting &other) con
          (ignoresLabels || labels.covers(one.label, other.label) || labels.covers(other.label, one.label));
 }
 
-/// How many halves of the part's components a partner can affect in one step.
+/// Counts the halves of the part's steps (before or after the communication) that a partner can affect in one step.
 ptrdiff_t WholeStepFinder::piecesContestedBy(const Meeting &partner) const {
   auto isContested = [&](const UsedNames &used) { return isContestedBy(used, partner); };
   ptrdiff_t pieces = 0;
@@ -228,8 +231,8 @@ ptrdiff_t WholeStepFinder::piecesContestedBy(const Meeting &partner) const {
   return pieces;
 }
 
-/// Accesses that affect one piece can stand in front of the part's step or behind it, though perhaps not on the side
-/// that their own code has them on.
+/// Describes a partner's step that may access shared variables in the middle of a step of the part. Accesses that
+/// affect only one half can be moved before or after the part's step, but that may reorder them.
 std::string WholeStepFinder::findWithinStep(bool restricts) const {
   for (const Meeting &partner : outside)
     if (piecesContestedBy(partner) > (restricts ? 0 : 1))
@@ -238,7 +241,8 @@ std::string WholeStepFinder::findWithinStep(bool restricts) const {
   return "";
 }
 
-/// Whether the step may have another partner that has variables. Buffers have no meetings, so it errs towards yes.
+/// Returns true if the step may have another partner with variables. Errs toward true, because the steps of buffers are
+/// not recorded.
 bool WholeStepFinder::mayMeetOthers(const Meeting &meeting) const {
   auto hasCopies = [&](const Neighborhood &place) {
     return count_if(place.whole->leaves,

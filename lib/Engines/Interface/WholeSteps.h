@@ -1,8 +1,9 @@
 //===- WholeSteps.h - Atomic steps that single accesses cannot simulate ---===//
 //
-// The environment of a definition makes one access at a time, between the steps of the definition. That simulates any
-// step of another component unless the difference is observable. A bound and most properties with conditions observe
-// it, because they look at whole steps. So does the definition, if a partner runs in the middle of one of its steps.
+// The environment of a definition makes one access at a time, between the steps of the definition. Such a sequence
+// simulates any step of another component, unless the intermediate states are observable. They are observable to a
+// `bound` and to most properties with conditions, which look at whole steps. They are also observable to the
+// definition, if a partner runs in the middle of one of its steps.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,11 +15,12 @@
 
 namespace tenon {
 
-/// The letter for a step of other components that changes nothing in the part. An alphabet cannot leave it out.
+/// The label for a stuttering step: a step of other components that changes nothing in the analyzed part. It is always
+/// visible.
 constexpr llvm::StringLiteral SkipLetter = "others.skip";
 
-/// Returns true if such a step may violate the invariant that monitors a system. Only then does an environment need
-/// SkipLetter.
+/// Returns true if a stuttering step may violate the invariant that monitors a system. Only then does an environment
+/// need SkipLetter.
 bool observesStuttering(const ProgramSystem &system);
 
 /// Describes a step of a component outside the part that a sequence of single accesses may be unable to simulate, or

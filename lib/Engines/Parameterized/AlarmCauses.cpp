@@ -7,7 +7,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The declared variables of some terms that pass a test, each once.
+/// Returns the distinct source names of the fields in `terms` for which `counts` is true.
 static std::vector<std::string> variableNamesIn(ArrayRef<Term> terms, const FamilySystem &system,
                                                 function_ref<bool(FieldId)> counts) {
   std::vector<std::string> names;

@@ -8,8 +8,9 @@
 
 namespace tenon {
 
-/// Returns the likeliest cause of an alarm. In order of preference: approximated arithmetic, a number that a test
-/// needed more precisely than the views track it, or the variables of the failing rule.
+/// Returns the likeliest cause of an alarm (a failure that the views do not exclude). In order of preference:
+/// approximated arithmetic, a number that the views track too coarsely for some test, or the variables of the failing
+/// rule.
 SizeObstacle explainAlarm(const ViewOutcome &outcome, const ClassifiedSystem &classified);
 
 } // namespace tenon

@@ -13,7 +13,8 @@ LinearValue linearValueOf(const Rational &number, Cases &cases) {
   return cases.fresh(number.numerator > 0 ? ValueBounds{.low = LargestTracked} : ValueBounds{.high = -LargestTracked});
 }
 
-/// Makes a constant of an amount that has few values, with a case for each.
+/// If the value has a small range, splits into one case per value and returns that constant. Otherwise returns it
+/// unchanged.
 static LinearValue pinnedIfNarrow(const LinearValue &amount, Cases &cases) {
   constexpr int64_t FewValues = 256;
   auto [low, high] = cases.boundsOf(amount);
@@ -30,8 +31,8 @@ static LinearValue guessedWithin(const LinearValue &low, const LinearValue &high
   return result;
 }
 
-/// The quotient or remainder for a >= 0 and b > 0. It is exact while the quotient is below 2, as it is for the
-/// neighbors in a ring, and if the divisor divides all multiples.
+/// Returns the quotient or remainder for a >= 0 and b > 0. The result is exact if the quotient is below 2, as in `(i +
+/// 1) % N`, or if b is a constant that divides all coefficients of a. Otherwise it is only bounded.
 static LinearValue naturalDivision(TermOp op, const LinearValue &a, const LinearValue &b, Cases &cases) {
   bool wantsRest = op == TermOp::Remainder;
   if (b.isConstant() &&
@@ -87,7 +88,7 @@ LinearValue applyToLinearValues(TermOp op, const Sort &result, ArrayRef<LinearVa
     return a.isConstant() ? cases.combine({}, b, a.constant) : cases.combine({}, a, b.constant);
   if ((op == TermOp::Divide || op == TermOp::Remainder) && cases.isAtMost({}, a) && cases.isAtMost({1}, b))
     return naturalDivision(op, a, b, cases);
-  // Wider numbers are not tracked either, and are slow to compute.
+  // Cap the width: larger numbers are not tracked anyway, and are slow to compute.
   constexpr unsigned WidestQuick = 62;
   if (!isInteger)
     return guessedWithin({}, linearValueOf(powerOfTwo(std::min<unsigned>(result.width, WidestQuick)) - 1, cases),

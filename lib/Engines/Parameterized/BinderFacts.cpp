@@ -12,8 +12,8 @@ BinderFacts::BinderFacts(Term binder, FamilyState &state, Grounding grounding)
     : result(state.symbol(binder->sort())), state(state), terms(state.terms), ground(std::move(grounding)),
       binder(binder), parts(binder), low(ground(parts.low)), high(ground(parts.high)) {}
 
-/// The indices that matter are those at which the binder reads an element of a member. If it ignores its index, the
-/// first stands for all.
+/// Instantiates the binder at each index where it reads an element of one of the members. If it does not use its index,
+/// one instance at the lower bound suffices.
 void BinderFacts::addInstances(const StatePoints &members) {
   if (!parts.filter->mentionsIndex(parts.index) && !parts.body->mentionsIndex(parts.index))
     return addInstance(low);
@@ -30,7 +30,8 @@ void BinderFacts::addInstances(const StatePoints &members) {
 
 namespace {
 
-/// An Exists, a First, a Minimum or a Maximum. Each picks one of the indices that qualify, if there is any.
+/// The constraints for an Exists, First, Minimum or Maximum. Each of these picks one of the qualifying indices, if
+/// there is any.
 class PickFacts final : public BinderFacts {
 public:
   PickFacts(Term term, FamilyState &within, Grounding grounding) : BinderFacts(term, within, std::move(grounding)) {
@@ -78,7 +79,7 @@ private:
   std::vector<Term> instances;
 };
 
-/// A Sum is that of the indices which have been named, and a rest.
+/// The constraints for a Sum, which is split into the summands at the instantiated indices and a bounded remainder.
 class SumFacts final : public BinderFacts {
 public:
   SumFacts(Term term, FamilyState &within, Grounding grounding, unsigned maxWitnesses)
@@ -87,7 +88,8 @@ public:
     boundRest();
   }
 
-  /// Either all summands of the rest have a usual value, or there is a first that has not. That is 0 and 1 in turn.
+  /// Asserts that all remaining summands have a default value, or else introduces the first index where one differs.
+  /// The default alternates between 0 and 1.
   void addWitness() override {
     if (exceptions.size() == 2 * maxWitnesses)
       return;
@@ -102,7 +104,7 @@ public:
   }
 
 private:
-  /// If it does not exist, its index lies behind all others.
+  /// The first index whose summand differs from `usual`. If none exists, `index` is greater than the upper bound.
   struct Exception {
     Term usual, exists, index;
   };
@@ -144,7 +146,7 @@ private:
   }
 
   const unsigned maxWitnesses;
-  std::optional<int64_t> least = 0, most = 0; ///< They bound each summand.
+  std::optional<int64_t> least = 0, most = 0; ///< The bounds of each summand.
   DistinctSum named{state};
   std::vector<Exception> exceptions;
 };

@@ -7,20 +7,20 @@
 
 namespace tenon {
 
-/// Represents the value of a binder (such as a quantifier or a sum) by a symbol. On demand, it adds witnesses for that
-/// value, and instantiates the binder for a member. In each state, all these facts are true for some choice of the
-/// witnesses.
+/// Represents the value of a binder (such as a quantifier or a sum) by a solver symbol. On demand, it asserts witnesses
+/// for that value, and instances of the binder for single members. In every state, these constraints hold for some
+/// choice of the witnesses.
 class BinderFacts {
 public:
   /// A callback that turns a term without free indices into one over the symbols of the state.
   using Grounding = std::function<Term(Term)>;
 
-  /// Creates the facts for a binder. A sum gets at most `maxWitnesses` witnesses for summands that are not 0, and as
-  /// many for those that are not 1.
+  /// Creates the constraints for a binder. A sum gets at most `maxWitnesses` witnesses for summands that are not 0, and
+  /// as many for summands that are not 1.
   static std::unique_ptr<BinderFacts> make(Term binder, FamilyState &state, Grounding ground, unsigned maxWitnesses);
   virtual ~BinderFacts() = default;
 
-  /// These add only facts that are new and may rule out the current solution.
+  /// addInstances() and addWitness() add only constraints that are new and may rule out the solver's current solution.
   void addInstances(const StatePoints &members);
   virtual void addWitness() = 0;
 

@@ -9,7 +9,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// `a + factor * b`, unless that has too many multiples or too large numbers.
+/// Returns `a + factor * b`, or nullopt if the result has too many terms or its numbers are too large.
 static std::optional<LinearValue> combined(const LinearValue &a, const LinearValue &b, int64_t factor) {
   constexpr int64_t LargestFactor = 1024;
   if (std::abs(factor) > LargestFactor)
@@ -31,7 +31,7 @@ static std::optional<LinearValue> combined(const LinearValue &a, const LinearVal
 
 namespace {
 
-/// `factor * (plus - minus)`, with a positive factor.
+/// The expression `factor * (plus - minus)`, with a positive factor.
 struct ScaledDifference {
   Zone::Symbol plus = Zone::Zero, minus = Zone::Zero;
   int64_t factor = 1;
@@ -50,7 +50,7 @@ static std::optional<ScaledDifference> asDifference(ArrayRef<LinearValue::Multip
   return difference;
 }
 
-/// The bounds of `sum + difference`.
+/// Returns the bounds of `sum + difference`.
 static ValueBounds withDifference(ValueBounds sum, ScaledDifference difference, const Zone &zone) {
   auto add = [&](int64_t bound, int64_t more) {
     return bound == Zone::Unbounded || std::abs(more) > LargestTracked ? Zone::Unbounded
@@ -129,7 +129,7 @@ LinearValue Cases::simplify(const LinearValue &amount) {
   return result;
 }
 
-/// Replaces each symbol that has a fixed distance from an earlier one.
+/// Rewrites each symbol that differs from an earlier one by a known constant in terms of that earlier symbol.
 LinearValue Cases::withoutAliases(const LinearValue &amount) const {
   std::optional<LinearValue> sum = LinearValue{amount.constant};
   for (LinearValue::Multiple multiple : amount.multiples()) {
@@ -148,7 +148,8 @@ ValueBounds Cases::boundsOf(const LinearValue &amount) const {
   ValueBounds sum{shorter.constant, shorter.constant};
   if (std::optional<ScaledDifference> difference = asDifference(shorter.multiples()))
     return withDifference(sum, *difference, zone);
-  // Each positive multiple is paired with negative ones as far as they go, which bounds `x - 2 * N` by `x - N`.
+  // Bound the sum in two ways: term by term, and with positive terms paired against negative ones. The latter bounds `x
+  // - 2 * N` through `x - N`.
   ValueBounds apart = sum;
   for (LinearValue::Multiple multiple : shorter.multiples())
     apart = withDifference(apart, *asDifference(multiple), zone);

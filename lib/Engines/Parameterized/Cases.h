@@ -75,7 +75,7 @@ public:
   bool isEqual(const LinearValue &a, const LinearValue &b) { return a == b || (isAtMost(a, b) && isAtMost(b, a)); }
   /// Returns a - b, clamped to the range from `low` to `high`.
   int64_t clampedDifference(const LinearValue &a, const LinearValue &b, int64_t low, int64_t high);
-  /// These two add a constraint, and drop the case if it cannot hold.
+  /// assumeAtMost() and assumeEqual() add a constraint, and drop the case if it cannot hold.
   void assumeAtMost(const LinearValue &a, const LinearValue &b);
   void assumeEqual(const LinearValue &a, const LinearValue &b) {
     assumeAtMost(a, b);
@@ -86,7 +86,7 @@ public:
 
   /// Set whenever a result is less precise than its operands would allow. The caller clears it.
   bool hasApproximated = false;
-  uint64_t splits = 0; ///< The number of questions that had several possible answers.
+  uint64_t splits = 0; ///< The number of case splits so far.
 
 private:
   struct Choice {

@@ -7,7 +7,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The initial states are those that this rule leads to from any state at all.
+/// Returns a rule that leads from an arbitrary state to the initial states.
 static FamilyRule ruleOfInitialStates(const FamilySystem &system) {
   FamilyRule rule{.guard = system.initially};
   for (auto [number, field] : enumerate(system.fields))
@@ -16,7 +16,7 @@ static FamilyRule ruleOfInitialStates(const FamilySystem &system) {
   return rule;
 }
 
-/// How a step changes a column at the indices that its update names.
+/// Returns the total change that a step makes to a column at the indices that its update mentions explicitly.
 static DistinctSum namedChangesOf(FieldId column, FamilyStep &step) {
   FamilyState &state = step.state;
   DistinctSum changes(state);
@@ -32,7 +32,8 @@ static DistinctSum namedChangesOf(FieldId column, FamilyStep &step) {
   return changes;
 }
 
-/// The sum of a column after a step. It is known if no element changes but the named ones, or if all become zero.
+/// Returns a symbol for the sum of a column after a step. It is constrained only if no elements change except the
+/// explicitly indexed ones, or if all become zero.
 static Term totalAfterStep(FieldId column, Term before, FamilyStep &step) {
   FamilyState &state = step.state;
   TermContext &terms = state.terms;
@@ -51,7 +52,8 @@ static Term totalAfterStep(FieldId column, Term before, FamilyStep &step) {
   return after;
 }
 
-/// The condition that a step stores a value outside of the bounds of a field, on which all later steps rely.
+/// Returns the condition that a step stores a value outside the bounds of a field. All later steps rely on these
+/// bounds.
 static Term leavesFieldBounds(FamilyStep &step) {
   FamilyState &state = step.state;
   Term position = state.symbol();
@@ -79,14 +81,15 @@ public:
   }
 
 private:
-  /// The terms of the questions, which leave those of the system as they are.
+  /// A temporary context for the terms of the queries, so that they do not accumulate in the system's.
   struct Scratch {
     explicit Scratch(const FamilySystem &system) : terms(system.parametric->programs.terms, system.terms().size()) {}
     TermContext terms;
     SmtContext context{terms};
   };
 
-  /// Shows that no step has a fault, whose condition a function gives. The other arguments are those of a FamilyStep.
+  /// Checks that no step of the rule satisfies the condition that `faultOf` builds, and updates `verdict`. The other
+  /// arguments are passed to FamilyStep.
   void exclude(const FamilyRule &rule, const FamilyTuple &families, unsigned leader,
                function_ref<Term(FamilyStep &)> faultOf) {
     constexpr size_t MaxKeptTerms = 200'000;
@@ -111,7 +114,8 @@ private:
         checkViews(rule, families);
   }
 
-  /// Such members need no question, because the views have all their parts.
+  /// Returns true if every view of these families is part of a larger view. It then needs no query, because the views
+  /// are closed under removing members.
   bool isAlwaysPartOfLarger(const FamilyTuple &families) const {
     int64_t leastMembers = 0;
     for (const MemberFamily &family : system.families)
@@ -119,7 +123,8 @@ private:
     return std::ssize(families) < std::min<int64_t>(invariant.proof.members, leastMembers);
   }
 
-  /// The first mover is one of the members of the view, or it stands before, between or behind them.
+  /// Checks that the rule preserves the views of these families. Its first participant is either a member of the view,
+  /// or at any position before, between or after them.
   void checkViews(const FamilyRule &rule, const FamilyTuple &families) {
     auto ofAll = [&](FamilyStep &step) { return leavesViews(step, step.members); };
     if (rule.movers.empty())

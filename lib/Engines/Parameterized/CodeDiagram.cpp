@@ -13,7 +13,7 @@ CodeDiagram::CodeDiagram(std::vector<Row> rows) : nodes(End + 1) {
     root = add(rows, 0, numbers);
 }
 
-/// The rows are sorted, and equal before the level.
+/// Returns the node for the suffixes of `rows` from `level` on. The rows must be sorted, and equal before that level.
 uint32_t CodeDiagram::add(ArrayRef<Row> rows, size_t level, std::map<Node, uint32_t> &numbers) {
   if (level == rows.front().size())
     return End;

@@ -21,8 +21,8 @@ public:
   bool contains(llvm::ArrayRef<ViewCode> row) const;
   /// Returns true if some row has, at each given position, either the given code or DeadCode.
   bool agreesWith(llvm::ArrayRef<std::optional<ViewCode>> codes) const;
-  /// Returns the condition that the tested codes form one of the rows. Omits the branches behind a trivially false
-  /// test.
+  /// Returns the condition that the tested codes form one of the rows. Omits the branches whose test is trivially
+  /// false.
   Term condition(TermContext &terms, RangeTest isBetween) const;
 
 private:

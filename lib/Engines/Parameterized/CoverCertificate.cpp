@@ -30,7 +30,7 @@ public:
     return hasAll;
   }
 
-  uint64_t choices = 0; ///< So many choices of members have been looked up.
+  uint64_t choices = 0; ///< The number of member combinations that have been looked up.
 
 private:
   struct Member {
@@ -69,7 +69,8 @@ private:
 
 } // namespace
 
-/// The invariant whose violation an open system has, or the property that it has beside the parts of the system.
+/// Returns the definition of the property that a parametric system checks: its invariant, or the property process that
+/// was added to its parts. May return null.
 static const ast::Definition *propertyOfOpenSystem(const ParametricSystem &parametric, const SystemModel &parts,
                                                    const Model &model) {
   const char *place = parametric.violationRange.Start.getPointer();
@@ -98,7 +99,8 @@ static std::optional<bool> coversStatesOf(reference::System &source, StateCover 
     return false;
   bool isCovered = true;
   reference::explore(source, MaxStates, budget, [&](reference::State number, const reference::Expansion &state) {
-    // A state says nothing about its leaves if it only chooses values, or if `initially` rules it out.
+    // Skip states that only choose initial values or that `initially` rules out, since their components have no state
+    // yet.
     bool isReal = !state.resting.empty();
     isCovered = !isReal || (!failsInSource(state) && cover.covers(source, number));
     return isCovered && cover.choices < MaxChoices &&

@@ -53,13 +53,13 @@ private:
 
   FamilyId familyOf(FieldId field) const { return field == NoField ? NoFamily : system.fields[field].family; }
 
-  /// A difference that needs at most one member.
+  /// Adds a difference that involves at most one member.
   void add(FieldId left, FieldId right, NumberWindow window) {
     FamilyId family = std::min(familyOf(left), familyOf(right));
     addTo(family == NoFamily ? shape.shared : shape.ofMember[family], {left}, {right}, window);
   }
 
-  /// The distances of a field from zero and from N, in the windows that suit the field `like`.
+  /// Adds the differences between a field and zero, and between it and N, with windows that suit the field `like`.
   void addValue(FieldId field, FieldId like) {
     const Field &type = system.fields[like];
     if (hasFewValues(type))
@@ -82,7 +82,8 @@ private:
       nearZero = use.nearZero;
       nearSize = use.nearSize;
     } else if (all.families.empty()) {
-      // A value may pass the constants that it meets and come back. A product or a remainder may need any value.
+      // Widen the window, since a value may go beyond the constants that it is compared with and return. A product or
+      // remainder needs a larger margin.
       constexpr int64_t MarginOfComputed = 8;
       nearZero = nearZero.widened((members - 1) * (all.isComputed ? MarginOfComputed * strideOf(all) : all.stride));
     }
@@ -90,7 +91,7 @@ private:
     add(field, FamilySystem::SizeField, nearSize);
   }
 
-  /// Two fields of one class, which may be the same column.
+  /// Adds the differences between two fields of the same class, which may be the same column.
   void relate(FieldId left, FieldId right) {
     const NumberClass &all = classified.classOf(left);
     bool isCompared = classified.compared.contains({right, left});

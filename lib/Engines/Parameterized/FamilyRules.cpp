@@ -23,7 +23,7 @@ static uint32_t scalarCountOf(const Sort &sort) {
   return sort.kind == SortKind::Array ? static_cast<uint32_t>(sort.length) : 1;
 }
 
-/// The sort and the bounds of one element.
+/// Returns the sort and the bounds of one element of a variable.
 static FamilyRule::Input scalarsOf(const ProgramVariable &variable) {
   Sort sort = scalarSortOf(variable.sort);
   std::optional<int64_t> low, high;
@@ -41,11 +41,11 @@ namespace {
 
 class FamilyBuilder {
 public:
-  /// With a `room` of 0, lists have fields for their whole capacity.
+  /// `room` is the number of elements per list that get fields, or 0 for the full capacity.
   FamilyBuilder(std::shared_ptr<const ParametricSystem> given, unsigned room, const Budget &budget)
       : system{.constant = {}, .name = {}, .parametric = std::move(given)}, room(room), meter(budget) {}
 
-  /// There is no result if some list may start with more members than there is room for.
+  /// Builds the system, or returns nullopt if some list may start with more than `room` elements.
   std::optional<std::variant<FamilySystem, SizeObstacle>> run() {
     assert(!programs.monitor && !programs.bound && "an open system has neither");
     constexpr uint32_t UnusedIndex = (uint32_t(1) << 31) - (uint32_t(1) << 16);
@@ -74,7 +74,7 @@ private:
       obstacle = SizeObstacle{range, clause};
   }
 
-  /// Spends this work and that for the new terms, and says whether there has been no obstacle.
+  /// Charges `work`, plus the work for the terms created since the last call. Returns false after any obstacle.
   bool goesOn(Work work) {
     constexpr Work WorkOfTerm = 1000;
     size_t before = std::exchange(termsPaid, terms.size());
@@ -142,7 +142,7 @@ private:
   }
 
   void addFieldsOf(VariableId id) {
-    // A step that indexes an array gets a case for each element.
+    // Limit the size of arrays, because a step that indexes one gets a case for each element.
     constexpr uint32_t MaxElements = 1024;
     const ProgramVariable &variable = variables[id];
     auto array = find_if(parametric.arrays, [&](const ParametricSystem::Array &one) { return one.variable == id; });
@@ -198,7 +198,7 @@ private:
       bool hasFields = home.first != NoField && system.fields[home.first].variable == id;
       if (!hasFields || (!isShortenedLength(id) && home.kept.size() == home.width))
         continue;
-      // No rule tests the lengths in an array that has an element for each thread.
+      // Arrays with an element per thread need the full capacity, because no rule checks the lengths of their lists.
       if (!variable.initial || home.isParametric)
         return false;
       FieldTerms translator(system, homes, variables);
@@ -215,7 +215,8 @@ private:
 
   Term isTooLong(Term length) const { return terms.less(terms.integer(room), length); }
 
-  /// What is said of a first representative holds for each member. To leave another part out only adds initial states.
+  /// Translates one conjunct of `initially`. A condition on the first representative is generalized to all members. An
+  /// untranslatable one is dropped, which only adds initial states.
   Term initialCondition(Term part) {
     FieldTerms plain(system, homes, variables);
     if (Term condition = plain.scalarOf(part); plain.problem.empty())
@@ -272,7 +273,8 @@ private:
     return components;
   }
 
-  /// Two members stand only for themselves if one is the writer and the other the reader.
+  /// Returns a family whose members all synchronize in the rule, if any. Both representatives in one step stand for all
+  /// members, unless one is the writer and the other the reader.
   std::optional<FamilyId> familyThatAllJoin(const SystemRule &rule) const {
     SmallVector<uint32_t, 4> components = participantsOf(rule);
     for (uint32_t follower : drop_begin(components, rule.reader ? 2 : 1))
@@ -300,7 +302,7 @@ private:
   }
 
   void addRule(const SystemRule &source, const Place &place, const SystemStep &step) {
-    // Each element of an array may come from any other.
+    // The work per pair of array elements, since each element may be copied from any other.
     constexpr Work WorkOfSource = 200;
     FamilyRule rule{.fails = is_contained(step.target, ErrorLocation), .range = source.transition->range};
     FieldTerms translator(system, homes, variables);
@@ -354,13 +356,14 @@ private:
             .fails = true,
             .outgrowsRoom = true,
             .range = rule.range});
-      // A step that is joined behind this one would read the padding in the place of a member.
+      // Exclude the overflow from the normal rule, or a step merged after it would read padding instead of a list
+      // element.
       rule.guard = terms.andOf({rule.guard, terms.notOf(terms.orOf(overflows))});
     }
     keep(std::move(rule));
   }
 
-  /// With a position, only that element of a column gets the value.
+  /// Adds an assignment to the rule. If `position` is set, only that element of the column is assigned.
   void addUpdate(FamilyRule &rule, FieldId field, Term position, Term value) const {
     if (rule.fails || value == system.unchanged(field))
       return;
@@ -370,7 +373,8 @@ private:
     update->value = position ? terms.ifThenElse(terms.equal(system.each, position), value, update->value) : value;
   }
 
-  /// The second representative repeats the rules of the first.
+  /// Adds a rule unless it has no effect or is a duplicate. The second representative yields the same rules as the
+  /// first.
   void keep(FamilyRule rule) {
     std::vector<int64_t> key{rule.fails, rule.guard->id(), std::ssize(rule.movers), std::ssize(rule.inputs)};
     append_range(key, rule.movers);
@@ -401,7 +405,7 @@ private:
     }
     for (Field &field : system.fields)
       field.matters = field.role != Field::Role::Data;
-    // The values of the elements of an array share most of their parts, so each part is looked at only once.
+    // Visit each subterm only once, because the values of an array's elements share most of them.
     for (DenseSet<Term> seen; !pending.empty();) {
       Term term = pending.back();
       pending.pop_back();
@@ -430,7 +434,7 @@ private:
   std::vector<VariableFields> homes{programs.variables.size()};
   std::vector<std::optional<Representative>> owners{programs.components.size()};
   std::vector<FieldId> locations = std::vector(programs.components.size(), NoField);
-  std::vector<std::pair<uint32_t, uint32_t>> twins; ///< The same component in the two representatives.
+  std::vector<std::pair<uint32_t, uint32_t>> twins; ///< The corresponding components of the two representatives.
   std::set<std::vector<int64_t>> kept;
   std::optional<SizeObstacle> obstacle;
 };

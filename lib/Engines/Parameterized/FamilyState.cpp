@@ -103,7 +103,8 @@ Term FamilyState::numberOf(Term value) const {
   return value->sort().kind == SortKind::Bits ? terms.make(TermOp::BitsToInt, value, Sort::integer()) : value;
 }
 
-/// Truth values and words are tested as such, which spares the solver their arithmetic.
+/// Returns `number <= bound`. Booleans and bit vectors are compared in their own sort, which spares the solver the
+/// conversion to integers.
 Term FamilyState::isAtMost(Term number, int64_t bound) const {
   if (number->op() == TermOp::IfThenElse && any_of(number->operands(), isConstant)) {
     Term whenTrue = isAtMost(number->operand(1), bound);

@@ -68,10 +68,11 @@ public:
   bool hasNewFacts() const { return !newFacts.empty(); }
   SmtAnswer check(const Budget &budget);
 
-  /// These evaluate a term in the solution of the last check, which only guides the choice of further facts.
+  /// solved() and isTrueInSolution() evaluate a term in the solution of the last check. That only guides the choice of
+  /// further facts.
   Rational solved(Term term) const;
   bool isTrueInSolution(Term condition) const { return solved(condition).numerator != 0; }
-  /// Returns the first point of each member that has one in the solution, sorted by family and position.
+  /// Returns one point for each distinct member that the points denote in the solution, sorted by family and position.
   StatePoints membersInSolution() const;
 
   const FamilySystem &system;

@@ -6,8 +6,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The constants that a guard plainly asks of the scalars, or else of the first mover, which has this family. With
-/// these in the place of symbols, most views drop out before the solver sees them.
+/// Returns the constants that conjuncts of the guard require of the scalars (if `family` is NoFamily), or of the first
+/// participant's columns. Using these instead of symbols eliminates most views before the solver sees them.
 static FieldValues valuesFixedBy(Term guard, FamilyId family, const FamilySystem &system, TermContext &terms) {
   FieldValues fixed;
   for (Term part : guard->op() == TermOp::And ? guard->operands() : ArrayRef(guard)) {
@@ -76,7 +76,7 @@ Term FamilyStep::groundUncached(Term term) {
     return state.pointAt(field.family, terms.add(index, terms.integer(-field.offset))).elements.at(column);
   }
   if (isBinder(op)) {
-    // A proof looks at the members of a view and at so many others.
+    // The search for a proof considers the members of a view and at most this many others.
     constexpr unsigned OtherMembers = 2;
     auto binder =
         BinderFacts::make(term, state, std::bind_front(&FamilyStep::ground, this), proof.members + OtherMembers);
@@ -102,7 +102,8 @@ Term FamilyStep::valueAfter(FieldId field, const StatePoint *point) {
   return ground(terms.instantiate(update->value, proof.system.each, index));
 }
 
-/// The facts that bring new points or may find no end come last. A binder that they bring waits for the next solution.
+/// Adds facts that rule out the current solution. Those that introduce new points or may not converge come last. A
+/// binder that they introduce is refined only after the next solution.
 void FamilyStep::refine(const StatePoints &solved, bool hasInvariant) {
   if (hasInvariant)
     facts.refineViews(solved);
@@ -113,7 +114,7 @@ void FamilyStep::refine(const StatePoints &solved, bool hasInvariant) {
   size_t count = binders.size(), points = state.allPoints().size();
   for (size_t i = 0; i < count; ++i)
     binders[i]->addInstances(solved);
-  // Instances that keep bringing points must not keep the witnesses out.
+  // Add witnesses too if the instances have introduced points, because that could go on forever.
   if (state.hasNewFacts() && points == state.allPoints().size())
     return;
   for (size_t i = 0; i < count; ++i)

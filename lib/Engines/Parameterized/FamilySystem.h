@@ -50,7 +50,7 @@ struct Field {
   FamilyId family = NoFamily;
   int64_t offset = 0;
   std::optional<int64_t> arraySurplus =
-      {}; ///< If the column comes from an ParametricSystem::Array, that array's `surplus`.
+      {}; ///< If the column comes from a ParametricSystem::Array, that array's `surplus`.
 
   /// The location field of the thread that owns this field, if any. Views drop the field wherever it is not live.
   FieldId location = NoField;
@@ -78,7 +78,7 @@ struct FamilyRule {
   /// The change of location of a thread that takes part in the rule. The guard and the updates express it too.
   struct Start {
     FieldId location = NoField;
-    uint32_t mover = 0; ///< An index into `movers`, used only if the location is a column.
+    uint32_t mover = 0; ///< An index into `movers`, if the location is a column.
     Location at = 0, to = 0;
   };
   /// An assignment. For a column, `value` is the new value of the element at FamilySystem::each.

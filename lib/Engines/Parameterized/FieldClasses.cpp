@@ -45,12 +45,13 @@ private:
 
   struct HolderPlace {
     Holder root;
-    int64_t origin = 0; ///< Relative to that of the root.
+    int64_t origin = 0; ///< The holder's origin, relative to that of the root.
   };
 
   NumberClass &classOf(Holder holder) { return result.classes[places[holder].root]; }
 
-  /// The links may contradict each other about origins, as `i = i + 1` does. Then the surer and shorter ones win.
+  /// Merges linked holders into classes, and computes their origins. Links may contradict each other about origins, as
+  /// `i = i + 1` does; the more reliable and shorter ones take precedence.
   void joinLinked() {
     std::vector<std::vector<Holder>> members;
     for (Holder holder = 0; holder < found.holders; ++holder) {
@@ -79,7 +80,8 @@ private:
     return places[link.right].origin + link.distance - places[link.left].origin;
   }
 
-  /// A column belongs to the first family that indexes it by its own position, or else to any in the class.
+  /// Assigns a column to the first family that indexes it by its own position, or else to any family in the class of
+  /// its index.
   void findFamilyOf(FieldId column) {
     Holder index = fieldCount + column;
     std::vector<FamilyId> &families = classOf(index).families;
@@ -95,7 +97,7 @@ private:
     field.offset = places[index].origin - result.uses[system.families[field.family].position].origin;
   }
 
-  /// The index of a column counts as the position of its family.
+  /// Returns the field of a holder, or NoField. The index of a column counts as the position field of its family.
   FieldId fieldOf(Holder holder) const {
     if (holder >= 2 * fieldCount)
       return NoField;
@@ -111,7 +113,7 @@ private:
         result.uses[left].isLimit = false;
       return;
     }
-    // An order holds at a distance of 1 if it is strict.
+    // Subtract 1 for an order, because a strict one is recorded with a distance of 1.
     all.reach = std::max(all.reach, link.isPartial ? 0 : std::abs(mismatchOf(link)) - (link.kind == Kind::Order));
     for (FieldId field : {left, right})
       if (field != NoField && link.kind != Kind::Order)
@@ -123,7 +125,8 @@ private:
       result.uses[right].indexes = system.fields[left].family;
   }
 
-  /// The value of a counter comes back to it through assignments, of which one changes it.
+  /// Marks the counters: scalars that members write, and whose value flows back to them through assignments that change
+  /// it.
   void findCounters() {
     std::vector<std::vector<const NumberUses::Link *>> sources(found.holders);
     for (const NumberUses::Link &link : found.links)
@@ -135,7 +138,7 @@ private:
         if (!rule.movers.empty() && !system.fields[update.field].isColumn)
           written.insert(update.field);
     for (FieldId field : written) {
-      SetVector<std::pair<Holder, unsigned>> reached; // The number is 1 behind a change.
+      SetVector<std::pair<Holder, unsigned>> reached; // The number is 1 once the value has changed.
       reached.insert({field, 0});
       for (size_t next = 0; next < reached.size(); ++next)
         for (const NumberUses::Link *link : sources[reached[next].first])
@@ -145,7 +148,8 @@ private:
     }
   }
 
-  /// An identity that gets the number of a member, as a loop does at its start, need not remember which.
+  /// Adds a constant to the windows of its class. Skips a member's number that is assigned to an identity, as at the
+  /// start of a loop, since views need not track it.
   void noteMark(const NumberUses::Mark &mark) {
     NumberClass &all = classOf(mark.holder);
     NumberWindow window = mark.window.shifted(-places[mark.holder].origin);
@@ -173,7 +177,7 @@ private:
   ClassifiedSystem result;
   FamilySystem &system = result.system;
   NumberUses found;
-  const FieldId fieldCount = system.fields.size(); ///< The positions of families without threads come later.
+  const FieldId fieldCount = system.fields.size(); ///< Excludes the position fields that are added later.
   std::vector<HolderPlace> places;
 };
 

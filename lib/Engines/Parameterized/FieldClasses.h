@@ -16,8 +16,8 @@ namespace tenon {
 
 struct NumberClass {
   std::vector<FamilyId> families = {}; ///< The families whose positions belong to the class.
-  /// The values that the class's uses distinguish, for a field with origin 0: as absolute values, and as distances from
-  /// N.
+  /// The windows of values that the uses of the class distinguish: near zero, and near N. They apply to a field with
+  /// origin 0.
   NumberWindow nearZero = {}, nearSize = {};
   int64_t stride = 0; ///< The largest amount that an assignment adds or subtracts.
   int64_t reach = 0;  ///< The greatest distance at which two of its numbers are compared.
@@ -28,7 +28,8 @@ struct NumberClass {
 
 struct FieldUse {
   uint32_t numberClass = 0;
-  int64_t origin = 0; ///< Two identities name the same position if they are as far apart as their origins.
+  /// The field's offset. Two identities denote the same position if they differ by as much as their origins.
+  int64_t origin = 0;
   NumberWindow nearZero = {}, nearSize = {}; ///< The windows that cover the constants assigned to the field.
   bool isLimit = true;         ///< True if the field is only assigned constants, and only used in order comparisons.
   bool isCounter = false;      ///< True if members add to the field.

@@ -31,7 +31,8 @@ Term FieldTerms::partOf(Term value, const VariableFields &home, uint32_t element
   const Field &field = system.fields[home.first];
   if (!field.arraySurplus || !value->hasBinders())
     return held;
-  // A member may have an element that the array lacks. No step tests what a loop would store there.
+  // A column may have elements beyond the array's length. Give these a default, because no step checks what a loop
+  // would store there.
   Term length = terms.add(system.scalar(FamilySystem::SizeField), terms.integer(*field.arraySurplus));
   Term exists = terms.andOf({terms.lessEqual(terms.integer(0), system.each), terms.less(system.each, length)});
   return terms.ifThenElse(exists, held, terms.number(field.sort, integral(field.low.value_or(0))));
@@ -58,7 +59,7 @@ Term FieldTerms::translate(Term term) {
   return operands.empty() ? term : terms.make(term->op(), operands, term->sort());
 }
 
-/// A loop over a list gets only the rounds for which the list has room.
+/// Returns a result of a loop by unrolling it. A loop over a list is unrolled only for the elements that have fields.
 Term FieldTerms::unrolled(Term result) {
   constexpr int MaxRounds = 128;
   Term loop = result->operand(0);
@@ -123,7 +124,8 @@ Term FieldTerms::translateElement(Term array, Term index) {
   }
 }
 
-/// A step rules out an index that is outside, so the last element can stand for it.
+/// Selects `valueAt(index)` by a chain of conditionals. The last element is the default, because a step rules out an
+/// index that is out of range.
 Term FieldTerms::oneOf(Term index, uint32_t count, function_ref<Term(uint32_t)> valueAt) {
   std::optional<int64_t> fixed = isConstant(index) ? trackedNumber(index->constant()) : std::nullopt;
   if (fixed && *fixed >= 0 && *fixed < count)
@@ -134,7 +136,8 @@ Term FieldTerms::oneOf(Term index, uint32_t count, function_ref<Term(uint32_t)> 
   return result;
 }
 
-/// The function gets the position of a field among those of the variable.
+/// Selects an element of a variable. `valueOfPart` receives the index among the variable's fields; elements without a
+/// field yield the padding.
 Term FieldTerms::oneOf(Term index, const VariableFields &home, function_ref<Term(uint32_t)> valueOfPart) {
   if (home.kept.size() == home.width)
     return oneOf(index, home.width, valueOfPart);
@@ -144,7 +147,8 @@ Term FieldTerms::oneOf(Term index, const VariableFields &home, function_ref<Term
   return result;
 }
 
-/// The multiples of the width are taken out of the index first, so that a position shows as one.
+/// Reads an element of an array whose length depends on N. Multiples of the width are factored out of the index first,
+/// so that a member's position stays recognizable.
 Term FieldTerms::parametricElement(const VariableFields &home, Term index) {
   LinearForm whole = linearForm(index), row;
   Rational width = integral(home.width);
@@ -188,7 +192,7 @@ Term FieldTerms::equalArrays(Term a, Term b) {
   return terms.andOf(parts);
 }
 
-/// Joins the instances of a binder from the last to the first. The filter has the tests of its bounds.
+/// Unrolls a binder over the indices from `least` to `most`. Its filter must include the tests of its bounds.
 static Term writtenOutBinder(TermOp op, const BinderParts &parts, int64_t least, int64_t most, TermContext &terms) {
   Term result = parts.otherwise ? parts.otherwise : terms.number(parts.body->sort(), {});
   Term hasValue = terms.boolean(false);
@@ -220,7 +224,7 @@ Term FieldTerms::binder(Term term) {
     most = own.high;
   for (Term *part : {&parts.low, &parts.high, &parts.filter, &parts.body, &parts.otherwise})
     *part = *part ? scalarOf(*part) : nullptr;
-  // The bounds may mention an outer index of the same name, which the filter would hide.
+  // The bounds may mention an outer index with the same ID, which would be captured once they move into the filter.
   if (parts.low->mentionsIndex(parts.index) || parts.high->mentionsIndex(parts.index))
     return refuse(term->sort(), "a quantifier stands within the bounds of itself");
 

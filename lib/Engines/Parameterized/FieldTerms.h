@@ -20,7 +20,8 @@ struct VariableFields {
   bool isParametric = false;
   /// The member that owns the variable, if any. Its fields are then columns, read at this member.
   std::optional<Representative> owner = {};
-  /// The elements that have fields, which are consecutive. The others are unused list slots, and hold `padding`.
+  /// The elements that have fields; their fields are consecutive. All other elements are unused list slots, and hold
+  /// `padding`.
   std::vector<uint32_t> kept = {0};
   Term padding = nullptr;
 };

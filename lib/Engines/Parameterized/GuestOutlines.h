@@ -1,8 +1,8 @@
 //===- GuestOutlines.h - Projections of guests for a rule -----------------===//
 //
-// Most guests (PartialState.h) differ only in fields that a rule does not read. The *outline* of a guest omits the
-// codes of these fields, so one Forecast serves all guests with that outline. An outline over-approximates its guest,
-// so any choice of codes is sound.
+// A guest is a member outside a view that takes part in a step (PartialState.h). Most guests differ only in fields that
+// a rule does not read. The *outline* of a guest omits the codes of these fields, so one Forecast serves all guests
+// with that outline. An outline over-approximates its guest, so any choice of codes is sound.
 //
 //===----------------------------------------------------------------------===//
 

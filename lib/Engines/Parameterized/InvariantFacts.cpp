@@ -92,7 +92,7 @@ void InvariantFacts::refineViews(const StatePoints &members) {
     });
 }
 
-/// The sum of a column of shares. Those of the members without a point are bounded by the views of one member.
+/// Returns the sum of a column of shares. The shares of members that have no point are bounded by the one-member views.
 Term InvariantFacts::totalOf(FieldId share) {
   FamilyId family = state.system.fields[share].family;
   DistinctSum named(state);

@@ -22,7 +22,7 @@ public:
       entries.push_back({rule, isLocal(rule)});
   }
 
-  /// Branches multiply the rules, so the local steps that are left at some growth stay as they are.
+  /// Merges the local steps. Branches multiply the rules, so it stops once their number has grown by a fixed factor.
   void run() {
     constexpr size_t MostGrowth = 8;
     size_t mostRules = MostGrowth * entries.size();
@@ -40,7 +40,7 @@ public:
 private:
   struct Entry {
     FamilyRule rule;
-    bool isLocal; ///< A local step that returns to its location does not count, because it can follow itself.
+    bool isLocal; ///< False for a local self-loop, which could follow itself forever.
   };
 
   FieldId threadOf(FieldId field) const {
@@ -66,7 +66,8 @@ private:
            all_of(fieldsOf(rule), isOwn);
   }
 
-  /// The new rules come last, and are looked at too, since a second mover may be at the same location.
+  /// Merges a local step into each rule that can follow it. The new rules are appended and visited too, since a second
+  /// participant may be at the same location.
   void putOff(const FamilyRule &local) {
     const FamilyRule::Start &step = local.starts.front();
     system.postponedSteps.insert({step.location, step.at, step.to});
@@ -82,7 +83,7 @@ private:
       }
   }
 
-  /// The rule `next`, in front of which the thread of one of its starts takes a local step.
+  /// Returns the rule `next`, preceded by a local step of its participant with the index `start`.
   FamilyRule joined(const FamilyRule &local, FamilyRule next, size_t start) const {
     Term position = system.moverPosition(next.starts[start].mover);
     auto ofMover = [&](Term term) {
@@ -126,7 +127,7 @@ private:
 
   FamilySystem &system;
   TermContext &terms;
-  BitVector isWatched; ///< By field: a rule mentions it in which its thread has no part.
+  BitVector isWatched; ///< The fields that occur in a rule without their owning thread.
   std::list<Entry> entries;
   size_t made = 0;
 };

@@ -35,13 +35,14 @@ public:
   }
 
 private:
-  /// A use also pays for what the classes do with it.
+  /// The work for a use includes its later classification.
   static constexpr Work WorkOfUse = 500, WorkOfPart = 100;
 
   using Holder = NumberUses::Holder;
   using Kind = NumberUses::Kind;
 
-  /// `constant + sizes * N` plus multiples of holders. A holder may come twice, as for two elements of one column.
+  /// The sum `constant + sizes * N`, plus multiples of holders. A holder may occur twice, as for two elements of one
+  /// column.
   struct Sum {
     SmallVector<std::pair<Holder, int64_t>, 2> multiples = {};
     int64_t sizes = 0, constant = 0;
@@ -70,12 +71,12 @@ private:
   }
 
   void meet(Kind kind, Holder left, Term right) { note(kind, plus({{{left, 1}}}, right, -1)); }
-  /// An order is that of `left + gap <= right`.
+  /// Records a comparison of `left` and `right`. For Kind::Order, it is `left + gap <= right`.
   void compare(Kind kind, Term left, Term right, int64_t gap = 0) {
     note(kind, plus(plus({.constant = gap}, left, 1), right, -1));
   }
 
-  /// The sum is equal to zero, or at most zero for an order.
+  /// Records the use `sum == 0`, or `sum <= 0` for Kind::Order.
   void note(Kind kind, Sum sum) {
     meter.count(WorkOfUse);
     if (sum.multiples.empty() && sum.sizes != 0)
@@ -116,7 +117,8 @@ private:
     for (Term part : subtermsOf(whole)) {
       if (!meter.spend(WorkOfPart))
         return;
-      // The elements of an array share most of their parts. Only `each` has another holder in each update.
+      // Skip subterms seen before, of which array elements share many. Those with `each` differ, since its holder
+      // changes per update.
       if (!part->mentionsIndex(system.each) && !seen.insert(part).second)
         continue;
       TermOp op = part->op();
@@ -149,7 +151,7 @@ private:
       assign(holderOf(binder), parts.otherwise);
   }
 
-  /// `(i + 1) % N` is the next number, or 0 behind the last.
+  /// Records the uses in a remainder such as `(i + 1) % N`, which is the next number, or 0 after the last.
   void lookAtRing(Term remainder) {
     meet(Kind::Equal, holderOf(remainder), remainder->operand(0));
     compare(Kind::Order, remainder->operand(1), remainder->operand(0));
@@ -169,8 +171,8 @@ private:
   const FamilySystem &system;
   WorkMeter meter;
   NumberUses uses;
-  DenseMap<Term, Holder> holders; ///< Within the present rule.
-  DenseSet<Term> seen;            ///< Likewise.
+  DenseMap<Term, Holder> holders; ///< The holder of each subterm of the current rule.
+  DenseSet<Term> seen; ///< The visited subterms of the current rule.
   DenseSet<std::pair<Holder, Term>> assigned;
 };
 

@@ -1,6 +1,7 @@
 //===- NumberUses.h - How the rules use their integers --------------------===//
 //
-// These facts only guide the choice of differences, so a wrong one can lose a proof but never make one unsound.
+// These facts only guide which differences of fields the views track. A wrong one can lose a proof, but never makes one
+// unsound.
 //
 //===----------------------------------------------------------------------===//
 

@@ -25,7 +25,7 @@ Term OperatorFacts::linearized(Term term) {
   return results[term] = result;
 }
 
-/// For natural numbers, the result is exact while the quotient is below 2, and bounded from there on.
+/// Constrains a quotient or remainder of natural numbers: exactly if the quotient is below 2, and otherwise by bounds.
 void OperatorFacts::boundDivision(Term term, Term result) {
   Term a = term->operand(0), b = term->operand(1), excess = terms.subtract(a, b);
   Term zero = terms.integer(0), one = terms.integer(1);
@@ -39,7 +39,8 @@ void OperatorFacts::boundDivision(Term term, Term result) {
       terms.orOf({terms.less(a, zero), terms.less(b, one), terms.ifThenElse(terms.less(a, b), fitsNever, fits)}));
 }
 
-/// Assumes what the result is wherever so many operands have the values that the solution gives them.
+/// Asserts the exact result for the case that `count` operands, starting at `first`, have their values in the current
+/// solution.
 void OperatorFacts::assumeWithSolved(Term term, Term result, size_t first, size_t count) {
   SmallVector<Term, 3> operands(term->operands()), cases;
   for (Term &operand : MutableArrayRef(operands).slice(first, count)) {
@@ -48,7 +49,7 @@ void OperatorFacts::assumeWithSolved(Term term, Term result, size_t first, size_
     operand = value;
   }
   cases.push_back(terms.equal(result, terms.make(term->op(), operands, term->sort())));
-  // A number that is too long to be computed makes the solver give up.
+  // Also assert a fact whose numbers are too large to evaluate, which makes the solver answer unknown.
   if (Term fact = terms.orOf(cases); fact->hasWideArithmetic() || !state.isTrueInSolution(fact))
     state.assume(fact);
 }

@@ -9,8 +9,8 @@
 
 namespace tenon {
 
-/// Replaces each result that a solver cannot compute or may not decide by a symbol, and constrains the symbol on
-/// demand.
+/// Replaces the result of each nonlinear or very wide operation, which the solver may not decide, by a symbol.
+/// Constrains the symbol on demand.
 class OperatorFacts {
 public:
   explicit OperatorFacts(FamilyState &state) : state(state), terms(state.terms) {}

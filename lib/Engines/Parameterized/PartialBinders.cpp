@@ -10,14 +10,14 @@ using namespace llvm;
 
 namespace tenon {
 
-/// One evaluation of a binder.
+/// The state of one evaluation of a binder (a quantifier, sum, minimum or similar).
 class PartialEvaluator::Instances {
 public:
   Instances(PartialEvaluator &owner, Term binder)
       : owner(owner), cases(owner.cases), parts(binder), anchors(owner.anchorsOf(binder)),
         low(owner.valueOf(parts.low)), high(owner.valueOf(parts.high)) {}
 
-  /// Any index within the bounds.
+  /// Returns a fresh index within the bounds.
   LinearValue witness() {
     LinearValue index = cases.fresh();
     cases.assumeAtMost(low, index);
@@ -25,7 +25,8 @@ public:
     return index;
   }
 
-  /// The indices within the bounds that stand for members.
+  /// Returns the indices within the bounds that correspond to members. With `onlyMet`, skips guests that have not been
+  /// requested yet.
   SmallVector<LinearValue, 4> ofMembers(bool onlyMet) {
     SmallVector<LinearValue, 4> found;
     for (auto [family, offset] : anchors)
@@ -39,7 +40,7 @@ public:
     return found;
   }
 
-  /// Lets a function assume what holds for all indices.
+  /// Instantiates a universal claim: calls `assumeAt` for the index of each present member, without requesting guests.
   void forAll(function_ref<void(const LinearValue &)> assumeAt) {
     SaveAndRestore quiet(owner.mayRequest, false);
     for (const LinearValue &index : ofMembers(/*onlyMet=*/false))
@@ -63,7 +64,7 @@ public:
   const LinearValue low, high;
 };
 
-/// The columns that a binder reads by its index tell which members it is about.
+/// Returns how a binder's index maps to members, based on the columns that it reads with that index.
 ArrayRef<PartialEvaluator::Anchor> PartialEvaluator::anchorsOf(Term binder) {
   auto [entry, isNew] = anchors.try_emplace(binder->id());
   for (Term part : isNew ? subtermsOf(binder) : std::vector<Term>()) {
@@ -118,11 +119,11 @@ void PartialEvaluator::assumeExists(Term term, bool outcome) {
   });
 }
 
-/// A Minimum, a Maximum or a First.
+/// Evaluates a Minimum, Maximum or First.
 LinearValue PartialEvaluator::extreme(Term term) {
   Instances all(*this, term);
   if (cases.choose(2) == 0) {
-    if (isConstant(all.parts.filter)) // It is true, or the term would have been folded.
+    if (isConstant(all.parts.filter)) // The filter is true, or the term would have been folded.
       cases.assumeAtMost(all.high.plus(1), all.low);
     all.forAll([&](const LinearValue &index) { all.assume(all.parts.filter, index, false); });
     return all.parts.otherwise ? valueOf(all.parts.otherwise) : LinearValue();
@@ -143,7 +144,7 @@ LinearValue PartialEvaluator::extreme(Term term) {
   return value;
 }
 
-/// Bounds that hold for a summand in every state, and that include 0.
+/// Returns bounds that hold for a summand in every state, and that include 0.
 static ValueBounds boundsOfSummand(Term term, const FamilySystem &system) {
   if (term->op() == TermOp::IfThenElse) {
     ValueBounds a = boundsOfSummand(term->operand(1), system), b = boundsOfSummand(term->operand(2), system);
@@ -159,8 +160,9 @@ static ValueBounds boundsOfSummand(Term term, const FamilySystem &system) {
   return low ? ValueBounds{std::min<int64_t>(*low, 0), std::max<int64_t>(*high, 0)} : ValueBounds();
 }
 
-/// It adds up the members that it has met. Either all other summands have the usual value, or one that has not is added
-/// too, and so on. The usual value is 0, and in turn 1 if the sum is compared with N.
+/// Evaluates a Sum. Adds up the members seen so far, and then splits: either all other summands have a default value,
+/// or one that differs is added and the split repeats. The default is 0, alternating with 1 if the sum is compared with
+/// N.
 LinearValue PartialEvaluator::sum(Term term) {
   Instances all(*this, term);
   if (!cases.isAtMost(all.low, all.high))

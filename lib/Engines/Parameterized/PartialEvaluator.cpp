@@ -22,7 +22,7 @@ LinearValue PartialEvaluator::valueOf(Term term) {
     return {};
   ++evaluations;
   LinearValue value = compute(term);
-  // A value that was found without requests is not kept, or a later use would leave out its own.
+  // Do not cache a value computed while guest requests are disabled, or a later use would skip its requests.
   if (mayRequest && term->freeIndices().empty()) {
     memo.caseNumber = isConstant(term) && value.isConstant() ? UINT64_MAX : caseNumber;
     memo.value = value;
@@ -94,7 +94,7 @@ void PartialEvaluator::assume(Term condition, bool outcome) {
     for (Term part : condition->operands())
       assume(part, outcome);
   } else if ((op == TermOp::And || op == TermOp::Or) && condition->hasBinders() && mayRequest) {
-    // To show that the parts before it have the other outcome could use up the room for guests.
+    // Choose one operand directly. Evaluating the earlier ones first could use up the limit on guests.
     assume(condition->operand(cases.choose(std::ssize(condition->operands()))), outcome);
   } else if (op == TermOp::Exists) {
     assumeExists(condition, outcome);

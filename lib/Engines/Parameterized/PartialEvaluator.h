@@ -31,7 +31,7 @@ public:
 
   llvm::SmallVector<LinearValue, 4> inputs;
   uint64_t evaluations = 0;
-  /// The comparisons that had both outcomes in one configuration, in order of discovery.
+  /// The comparisons that could go either way within one configuration, in order of discovery.
   std::vector<Term> undecidedComparisons;
 
 private:
@@ -49,7 +49,7 @@ private:
   LinearValue compute(Term term);
   bool compare(Term comparison);
 
-  // PartialBinders.cpp
+  // Defined in PartialBinders.cpp.
   LinearValue binder(Term term);
   void assumeExists(Term term, bool outcome);
   LinearValue extreme(Term term);
@@ -64,7 +64,7 @@ private:
   std::vector<Memo> memos; ///< Indexed by term ID.
   llvm::SmallVector<std::pair<Term, LinearValue>, 4> indices;
   bool mayRequest = true;
-  std::map<uint32_t, llvm::SmallVector<Anchor, 2>> anchors; ///< Keyed by binder.
+  std::map<uint32_t, llvm::SmallVector<Anchor, 2>> anchors; ///< The anchors of each binder, by term ID.
   std::set<uint32_t> sumsComparedWithN;                     ///< The sums that are compared with N.
 };
 

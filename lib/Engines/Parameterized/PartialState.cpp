@@ -61,8 +61,9 @@ void PartialState::loadRow(ArrayRef<FieldDifference> differences, ArrayRef<ViewC
   }
 }
 
-/// What the base and the members leave of the counter is the sum of the shares of all others. A zone cannot hold
-/// multiples of N, so it also gets the weaker bounds that have only the shares of one sign.
+/// Assumes a ledger's equation: the counter, minus the base and the present members' shares, is the sum of all other
+/// shares. A zone cannot represent multiples of N, so this also adds weaker bounds that use only the shares of one
+/// sign.
 void PartialState::loadLedger(const Ledger &ledger, const ShareBounds &shares) {
   LinearValue known = valueOf(ledger.base, 0), least, most, losses, gains;
   for (FieldId share : ledger.shares) {

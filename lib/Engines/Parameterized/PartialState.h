@@ -1,7 +1,8 @@
-//===- PartialState.h - What a configuration fixes of a state -------------===//
+//===- PartialState.h - The partial state that a configuration describes --===//
 //
-// A step is taken on a view that is extended by each further member that the step involves. These *guests* are found
-// one by one: a case that needs a missing member ends with a request, and the step is retried on each extension.
+// A step is taken on a *configuration*: a view, extended by each further member that the step involves. These *guests*
+// are found one by one: a case that needs a missing member ends with a request, and the step is retried on each
+// extension.
 //
 // Guests answer the requests in order. That is correct only if the same concrete step makes the same requests each
 // time. So a request may depend on the values in the concrete state, but never on how much is known about them, and
@@ -31,7 +32,7 @@ public:
   /// Loads a configuration, and returns false if no state can have it. A ledger is used only if all its shares have
   /// bounds.
   bool load(const ViewCodes &given, const Guests &invited, const ShareBounds &shares);
-  /// Discards what the last case has encountered.
+  /// Forgets the values and guests that the last case has encountered.
   void beginCase();
 
   unsigned size() const { return codes.families.size(); }

@@ -20,7 +20,7 @@ namespace tenon {
 
 namespace {
 
-/// The codes that some views have for each difference of a row. A dead field may have any value.
+/// The range of codes that some views have for each difference of a row. A dead field counts as having any value.
 class SeenCodes {
 public:
   explicit SeenCodes(ArrayRef<FieldDifference> differences) : differences(differences), codes(differences.size()) {}
@@ -34,12 +34,12 @@ public:
   std::vector<NumberWindow> codes;
 };
 
-/// Puts differences into words.
+/// Describes the codes of differences in English.
 class FactWriter {
 public:
   explicit FactWriter(const FamilySystem &system) : system(system) {}
 
-  /// The facts in which `some` say more than `all`.
+  /// Returns the facts that hold in the views `some`, but not in `all`.
   std::vector<std::string> factsOf(const SeenCodes &some, const SeenCodes &all) const {
     std::vector<std::string> facts;
     std::set<FieldId> settled;
@@ -96,7 +96,7 @@ private:
   const FamilySystem &system;
 };
 
-/// The sentences about one thread of a family.
+/// Builds the sentences that explain a proof for one thread of a family.
 class ThreadGrounds {
 public:
   ThreadGrounds(const ViewProof &proof, FieldId location, const SourceMgr &sources)
@@ -115,7 +115,7 @@ public:
     using Facts = std::vector<std::string>;
     FactWriter writer(proof.system);
     MapVector<std::string, Keys, std::map<std::string, unsigned>> stopsByFact;
-    // It is enough to say where the variables of a member differ from those at its start.
+    // Omit the facts about a member's variables that already hold at its start.
     auto start = stops.find(findKey(program.initial));
     Facts initial = start == stops.end() ? Facts() : writer.factsOf(start->second.own, anywhere.own);
     for (const auto &[key, stop] : stops) {
@@ -145,8 +145,8 @@ public:
   }
 
 private:
-  /// The line and the text of the next step. Equal statements in a line are one stop, as a reader cannot tell them
-  /// apart.
+  /// Identifies a location by the line and text of its next step. Equal statements in one line share a key, since a
+  /// reader cannot tell them apart.
   using Key = std::pair<unsigned, std::string>;
   using Keys = std::set<Key>;
   struct Stop {
@@ -155,7 +155,8 @@ private:
 
   Stop blankStop() const { return {SeenCodes(proof.shape.shared), SeenCodes(proof.shape.ofMember[family])}; }
 
-  /// The line is 0 at the end. A process has no lines, so the names of its states stand there.
+  /// Returns the key of a location. Where there is no source line, as at the end or in an FSP process, the line is 0
+  /// and the text is a description.
   Key findKey(Location at) const {
     ArrayRef<ProgramTransition> next = program.from(at);
     if (next.empty())
@@ -168,7 +169,8 @@ private:
                    proof.system.parametric->programs.labels->path(next.front().action.label).back().text().str() + "`"};
   }
 
-  /// A member of a view may be at its location, or behind any steps that it has put off.
+  /// Returns the keys where a member with this location in a view may really be: there, or after any postponed local
+  /// steps.
   const Keys &keysOf(Location rest) {
     auto [entry, isNew] = keysByLocation.try_emplace(rest);
     SetVector<Location> reached;
@@ -214,7 +216,8 @@ private:
     return sections;
   }
 
-  /// As "in lines 7 to 9, or at `x++` in line 12". A line counts as a whole if all its stops are among the keys.
+  /// Describes a set of locations, as in "in lines 7 to 9, or at `x++` in line 12". A whole line is named if all its
+  /// locations are in the set.
   std::string placeText(const Keys &keys) const {
     std::map<unsigned, bool> isWhole{{0, false}};
     for (const Key &key : make_first_range(stops))
@@ -247,7 +250,7 @@ private:
   std::map<Location, Keys> keysByLocation;
   std::set<std::pair<Location, Location>> notedPairs;
   std::map<Key, Stop> stops;
-  std::set<std::pair<Key, Key>> together; ///< Two members can be at these at once.
+  std::set<std::pair<Key, Key>> together; ///< The pairs of locations that two members can occupy at once.
 };
 
 } // namespace

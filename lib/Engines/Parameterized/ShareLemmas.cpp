@@ -10,14 +10,14 @@ namespace tenon {
 
 namespace {
 
-/// Writes the lemmas that compare a ledger of one family with the totals in one rule.
+/// Builds the lemmas that compare the counter of a single-family ledger with the totals in one rule.
 class LemmaWriter {
 public:
   LemmaWriter(const FamilySystem &system, const Ledger &ledger, const FamilyRule &rule)
       : system(system), terms(system.terms()), ledger(ledger), rule(rule),
         family(system.fields[ledger.shares.front()].family) {}
 
-  /// It is true if the ledger says nothing about this part of a comparison.
+  /// Returns the lemma for one term of a comparison, or the constant true if the ledger says nothing about it.
   Term lemmaFor(Term part, const LinearForm &comparison) const {
     std::optional<Total> total = totalOf(part);
     if (!total)
@@ -27,7 +27,7 @@ public:
       Rational ratio = -counter->second.second / factor;
       return ratio.denominator == 1 ? bothWays(*total, totalOf(ledger, ratio)) : terms.boolean(true);
     }
-    // A lemma costs a guest, and the views themselves show that no two members add to a total.
+    // Skip bounds of at most 2: the views already show whether two members contribute, and a lemma costs a guest.
     if (comparison.parts.size() != 1 || !(integral(2) < -comparison.constant / factor))
       return terms.boolean(true);
     bool countsUp = system.fields[ledger.counter].initial == terms.integer(0);
@@ -36,7 +36,7 @@ public:
   }
 
 private:
-  /// The part is that of the member at FamilySystem::each.
+  /// A total, and the summand (`part`) of the member at FamilySystem::each.
   struct Total {
     Term whole, part;
   };
@@ -47,7 +47,7 @@ private:
             terms.multiply(times, system.element(any.shares.front(), system.each))};
   }
 
-  /// Another counter of the family, or a sum that has as many values as that has members.
+  /// Returns the term as a total if it is another counter of the family, or a sum with one summand per member.
   std::optional<Total> totalOf(Term term) const {
     for (const Ledger &other : system.ledgers)
       if (&other != &ledger && term == system.scalar(other.counter) && other.shares.size() == 1 &&
@@ -68,7 +68,8 @@ private:
                       terms.less(b.part, a.part));
   }
 
-  /// The parts of a mover are known, so it says more to compare what the other members have.
+  /// Returns `a <= b` without the summands of the rule's first participant. These are known, so comparing the rest is
+  /// stronger.
   Term isAtMost(const Total &a, const Total &b) const {
     auto ofOthers = [&](const Total &total) {
       if (rule.movers.empty() || rule.movers.front() != family)
@@ -79,7 +80,8 @@ private:
     return terms.lessEqual(left, ofOthers(b));
   }
 
-  /// The witnesses come first in each case, because a sum takes all guests that are left.
+  /// Returns the lemma for both directions of the comparison. The existential parts come first in each disjunct,
+  /// because a sum uses up all remaining guests.
   Term bothWays(const Total &a, const Total &b) const {
     Term someAbove = exceedsSomewhere(a, b), someBelow = exceedsSomewhere(b, a);
     Term atMost = isAtMost(a, b), atLeast = isAtMost(b, a);
@@ -96,7 +98,8 @@ private:
 
 } // namespace
 
-/// A lemma on a sum stands in front of the guard, to get its guests. The others are needed only where the guard holds.
+/// Returns the guard conjoined with its lemmas. A lemma about a sum precedes the guard, so that guests are left for it.
+/// The others follow, since they matter only where the guard holds.
 static Term guardWithLemmas(const FamilyRule &rule, const FamilySystem &system) {
   std::vector<Term> conditions{rule.guard};
   for (Term comparison : subtermsOf(rule.guard)) {

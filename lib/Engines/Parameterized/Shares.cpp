@@ -30,7 +30,7 @@ public:
   }
 
 private:
-  /// The member whose share a step changes, where `exists` holds.
+  /// The member whose share a step changes. There is one only if `exists` holds.
   struct Shareholder {
     FamilyId family = NoFamily;
     Term position = nullptr, exists = nullptr;
@@ -45,7 +45,8 @@ private:
     return any_of(ledger.shares, [&](FieldId share) { return system.fields[share].family == family; });
   }
 
-  /// A single thread that loops over the members acts for the one at hand, as when it counts each before its `spawn`.
+  /// Returns the member that a step's change is attributed to. A single thread that loops over the members acts for the
+  /// current one, as when it counts each before its `spawn`.
   Shareholder shareholderOf(const FamilyRule &rule) const {
     if (!rule.movers.empty())
       return {rule.movers.front(), system.moverPosition(0), terms.boolean(true)};
@@ -62,7 +63,8 @@ private:
     return {.exists = terms.boolean(false)};
   }
 
-  /// Replaces each arm of a value, by the change that it makes. That is null for a constant.
+  /// Replaces each branch of a conditional value by `replacement(arm, change)`. `change` is the branch minus the
+  /// counter, or null if the branch is constant.
   Term mapArms(Term value, function_ref<Term(Term arm, Term change)> replacement, DenseMap<Term, Term> &done) const {
     if (Term known = done.lookup(value))
       return known;

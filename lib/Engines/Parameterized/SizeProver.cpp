@@ -56,7 +56,7 @@ static bool outgrowsRoom(const ViewOutcome &outcome, const FamilySystem &system)
          *field.high < capacityOfColumn(system.parametric->programs.variables[field.variable]);
 }
 
-/// Fills the result, and says whether its alarm is only that a list may get too long for its fields.
+/// Runs the search and fills in `result`. Returns true if its alarm is only that a list may outgrow its fields.
 static bool searchForProof(const ClassifiedSystem &system, unsigned members, SizeAttempt &result,
                            const Budget &budget) {
   for (const MemberFamily &family : system.system.families)
@@ -66,7 +66,7 @@ static bool searchForProof(const ClassifiedSystem &system, unsigned members, Siz
     if (use.isCounter && field.initial)
       counters.push_back(number);
 
-  // Shares that keep growing say nothing of their counter, so the search begins again without them.
+  // If the shares of a counter keep growing, they are useless, so restart the search without that counter's ledger.
   for (;;) {
     auto proof = std::make_shared<ViewProof>(
         ViewProof{mergeLocalSteps(withLedgers(system, counters)), {}, members, result.leastSize});
@@ -89,7 +89,8 @@ static bool searchForProof(const ClassifiedSystem &system, unsigned members, Siz
   }
 }
 
-/// Views of more members may keep the lists shorter, so each attempt begins with the first room again.
+/// Each attempt starts again from the initial list capacity, since views with more members may bound the lists more
+/// tightly.
 SizeAttempt SizeProver::attempt(unsigned members, int64_t leastSize, const Budget &budget) const {
   assert(members > 0 && "a view has a member");
   const FamilySystem &first = system->system;

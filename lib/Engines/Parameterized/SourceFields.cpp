@@ -8,7 +8,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The leaves that a component stands for, in their order. A first representative has `[i]` in the place of a number.
+/// Returns the leaves of the sized system that a component stands for, in order. The name of a first representative has
+/// `[i]` instead of a number.
 static std::vector<uint32_t> leavesOfComponent(uint32_t component, const ProgramSystem &programs,
                                                const SystemModel &sized) {
   StringRef name = programs.components[component].name;
@@ -20,7 +21,7 @@ static std::vector<uint32_t> leavesOfComponent(uint32_t component, const Program
   };
   std::vector<uint32_t> leaves;
   for (auto [number, leaf] : enumerate(sized.leaves)) {
-    // Namesakes get numbers behind a `#`, which shift as N grows.
+    // Ignore the `#` suffix that distinguishes equal names, because it changes with N.
     StringRef stem = StringRef(leaf.name).split('#').first;
     if (stem == name || isCopy(stem))
       leaves.push_back(number);
@@ -28,13 +29,14 @@ static std::vector<uint32_t> leavesOfComponent(uint32_t component, const Program
   return leaves;
 }
 
-/// An open system counts no sleepers, and gives all members of a family the same handle.
+/// Returns true if the variable has the same values as in the interpreter. A parametric system does not count the
+/// waiters of a condition variable, and gives all members of a family the same thread handle.
 static bool hasValuesOfSource(const ProgramVariable &variable) {
   bool isDeclared = variable.written && variable.range.isValid() && !variable.isScratch && !variable.linksThreads;
   return isDeclared && !variable.written->isCond && variable.item != ir::threadType();
 }
 
-/// The variables of a record or a buffer share their declaration, and are told apart by their order.
+/// Returns the variable's position among those with the same declaration, such as the members of a record or a buffer.
 static uint32_t memberNumberOf(VariableId id, ArrayRef<ProgramVariable> variables) {
   return count_if(variables.take_front(id), [&](const ProgramVariable &earlier) {
     return !earlier.isScratch && earlier.component == variables[id].component &&

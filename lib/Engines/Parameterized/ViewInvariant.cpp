@@ -39,7 +39,7 @@ static std::vector<PlacedDifference> placedDifferencesOf(const ViewShape &shape,
   return placed;
 }
 
-/// The codes that some members of a view have, in the order of placedDifferencesOf().
+/// Returns the codes of a view restricted to some members, in the order of placedDifferencesOf().
 static CodeDiagram::Row rowOfMembers(const ViewCodes &view, ArrayRef<unsigned> members) {
   CodeDiagram::Row row = view.shared;
   for (auto [count, later] : enumerate(members)) {

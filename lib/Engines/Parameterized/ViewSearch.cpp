@@ -1,12 +1,12 @@
 //===- ViewSearch.cpp - The fixpoint of views -----------------------------===//
 //
 // Only views with the same shared codes can extend each other, so the search works on one such *group* at a time. Each
-// view of full size takes the steps of its own threads once. For the steps of other members, and for those that need a
-// guest (PartialState.h), it registers an *invitation*, which is run once on each extension as the group grows.
-// Failures are searched for in the same way, from the view without members.
+// view of full size takes the steps of its own threads once. Other steps need a *guest*, a member from outside the view
+// (PartialState.h). For these, the view registers an *invitation*, which is run once on each extension by a guest as
+// the group grows. Failures are found in the same way, starting from the view without members.
 //
 // There are far more extensions than views, and few of them give a new view. So a move is first over-approximated with
-// less knowledge of its guests. While that *forecast* contains no new view, none of these guests is needed.
+// less knowledge of its guests. As long as that *forecast* contains no new view, these guests are skipped.
 //
 //===----------------------------------------------------------------------===//
 
@@ -23,7 +23,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Whether the new value of a column differs from the old one at most for the first mover.
+/// Returns true if an update of a column changes at most the element of the rule's first participant (its leader).
 static bool changesOnlyLeader(Term value, FieldId column, const FamilySystem &system) {
   if (value == system.unchanged(column))
     return true;
@@ -38,7 +38,8 @@ static bool changesOnlyLeader(Term value, FieldId column, const FamilySystem &sy
   return changesOnlyLeader(value->operand(1), column, system);
 }
 
-/// Whether a rule with a mover leaves all views as they are that lack this member.
+/// Returns true if a rule changes only its leader's own fields, and so affects no view without that member. The rule
+/// must have a leader.
 static bool isPrivateRule(const FamilyRule &rule, const FamilySystem &system) {
   return !rule.fails && all_of(rule.updates, [&](const FamilyRule::Update &update) {
     return system.fields[update.field].family == rule.movers.front() &&
@@ -80,7 +81,7 @@ public:
   }
 
 private:
-  /// It is for one rule, and the guests with one outline at one place.
+  /// The forecast for one rule, shared by all guests with the same outline at the same index.
   struct GuestForecast {
     std::tuple<int32_t, unsigned, const FamilyRule *> key;
     Forecast forecast;
@@ -89,24 +90,25 @@ private:
   struct Invitation {
     Configuration configuration;
     Guests guests = {};
-    /// This move needs a guest of this family. Without a family, any member may come with moves of its own.
+    /// The family from which `move` needs a guest. NoFamily invites any member, with its own moves.
     FamilyId family = NoFamily;
     ViewMove move = {};
-    Forecast forecast = {true};              ///< For any guest.
-    std::vector<GuestForecast> byGuest = {}; ///< They are sorted.
-    ViewId since = 0;                        ///< It has had the extensions that rest on earlier views only.
+    Forecast forecast = {true}; ///< The forecast for an arbitrary guest.
+    std::vector<GuestForecast> byGuest = {}; ///< The forecasts for particular guests, sorted by key.
+    ViewId since = 0; ///< Extensions that use only earlier views have been processed.
   };
 
   struct Group {
     std::vector<ViewId> views;
-    size_t begun = 0; ///< So many of the views have taken their own steps.
+    size_t begun = 0; ///< The number of views that have taken their own steps.
     std::deque<Invitation> invitations;
     ShareBounds shares;
-    std::map<int32_t, unsigned> sharesOfAlike; ///< By the row of a member without one share.
+    std::map<int32_t, unsigned> sharesOfAlike; ///< The share values counted per member row, ignoring that share.
     bool hasNewShares = false, isOnAgenda = false;
   };
 
-  /// The rules that may be possible in a view of at most one member, and that this member or else no member leads.
+  /// The rules that may be enabled in a view of at most one member, and are led by that member (or have none, if the
+  /// view is empty).
   struct Options {
     std::vector<const FamilyRule *> steps, publicSteps, failures;
   };
@@ -126,7 +128,7 @@ private:
     }
   }
 
-  /// Gives the views that steps have added to their groups.
+  /// Assigns the newly added views to their groups, and puts these on the worklist.
   void sortNewViews() {
     if (!meter.budget.allowsStates(store->size()))
       meter.stop(Budget::Limit::Memory);
@@ -162,8 +164,8 @@ private:
     return found;
   }
 
-  /// A share drifts if members that are otherwise alike have ever more values of it, as when one takes what another
-  /// gives back. That shows long before the share leaves its window.
+  /// Returns true if otherwise equal members have too many different values of a share, as when one takes what another
+  /// gives back. That detects an unbounded share long before it leaves its window.
   bool drifts(Group &group, const ViewCodes &view, size_t share) {
     std::vector<ViewCode> rest = view.members.front();
     rest[share] = DeadCode;
@@ -183,7 +185,8 @@ private:
       }
   }
 
-  /// Each family has a member, so no state belongs to a group that lacks one.
+  /// Returns true if the group has bounds for every share. Every family has a member, so a group without them has no
+  /// state yet.
   bool hasAllShares(const Group &group) const {
     return all_of(system.ledgers, [&](const Ledger &ledger) {
       return all_of(ledger.shares, [&](FieldId share) { return group.shares.contains(share); });
@@ -193,7 +196,7 @@ private:
   void work(Group &group) {
     if (!hasAllShares(group))
       return;
-    if (std::exchange(group.hasNewShares, false)) { // The steps so far have relied on narrower bounds.
+    if (std::exchange(group.hasNewShares, false)) { // Start over: the earlier steps assumed narrower bounds.
       group.begun = 0;
       group.invitations.clear();
     }
@@ -275,7 +278,8 @@ private:
       take(group, whole, guests, moves);
   }
 
-  /// Returns false if no state has the configuration.
+  /// Takes the moves in a configuration, and registers invitations for those that need more guests. Returns false if no
+  /// state has the configuration.
   bool take(Group &group, const Configuration &configuration, const Guests &guests, ArrayRef<ViewMove> moves) {
     if (!steps.enter(configuration, guests, group.shares))
       return false;
@@ -300,9 +304,9 @@ private:
   std::shared_ptr<ViewStore> store;
   ViewSteps steps;
   GuestOutlines outlines;
-  BitVector isPrivate;                           ///< By rule.
-  std::map<int32_t, Group> groups;               ///< By the shared row.
-  std::vector<std::unique_ptr<Options>> options; ///< By view.
+  BitVector isPrivate; ///< For each rule, whether it changes only its leader's fields.
+  std::map<int32_t, Group> groups; ///< The groups, keyed by the shared row.
+  std::vector<std::unique_ptr<Options>> options; ///< The candidate rules of each view with at most one member.
   std::deque<Group *> agenda;
   ViewOutcome outcome;
 };

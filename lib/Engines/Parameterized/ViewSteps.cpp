@@ -25,7 +25,7 @@ ViewSteps::ViewSteps(const ViewProof &proof, ViewStore &store, WorkMeter &meter)
     for_each(rows, note);
 }
 
-/// The initial states follow any state by a rule that stores the initial values.
+/// The initial views are the successors of an unconstrained view under a rule that stores the initial values.
 void ViewSteps::addInitialViews(ArrayRef<FamilyId> families) {
   auto blank = [](ArrayRef<FieldDifference> differences) { return std::vector(differences.size(), DeadCode); };
   Configuration any(store.rowOf(blank(proof.shape.shared)));
@@ -113,7 +113,8 @@ bool ViewSteps::mayTake(const ViewMove &move) {
 }
 
 void ViewSteps::forEachResult(const ViewMove &move, function_ref<bool(const Configuration &)> visit) {
-  // Each guest multiplies the work. A failure is looked for without a view, so it can afford those members too.
+  // Limit the guests, since each multiplies the work. A failure rule starts from the empty view, so it may have a
+  // view's worth more.
   constexpr unsigned GuestsOfStep = 2;
   state.maxGuests = GuestsOfStep + (move.rule->fails ? proof.members : 0);
   forEachCase(move, [&] {
@@ -145,7 +146,8 @@ bool ViewSteps::take(const ViewMove &move) {
 }
 
 Forecast ViewSteps::forecast(const ViewMove &move) {
-  // So many results come from an arbitrary number, and real guests will hardly give them all.
+  // Give up beyond this many new views: they come from an unconstrained number, and real guests are unlikely to produce
+  // them all.
   constexpr size_t MostMissing = 32;
   SaveAndRestore rough(state.isForecast, true);
   Forecast result;
@@ -210,7 +212,8 @@ bool ViewSteps::isLiveAfter(FieldId field, unsigned member) {
   return system.fields[field].isLiveAt[location.constant];
 }
 
-/// Computes a row of codes after the changes, and says whether it is a new one of a case that goes on.
+/// Computes into `row` the codes after the step's changes. Returns true if they differ from `before` and the case has
+/// not been dropped.
 bool ViewSteps::recode(ArrayRef<FieldDifference> differences, ArrayRef<ViewCode> before, unsigned earlier,
                        unsigned later) {
   row.assign(before.begin(), before.end());
@@ -228,7 +231,7 @@ bool ViewSteps::recode(ArrayRef<FieldDifference> differences, ArrayRef<ViewCode>
   return !cases.isOver() && before != ArrayRef(row);
 }
 
-/// It means nothing if the case is over.
+/// Returns the view after the step's changes. The result is meaningless if the case has been dropped.
 Configuration ViewSteps::viewAfter() {
   const ViewShape &shape = proof.shape;
   Configuration after = view;

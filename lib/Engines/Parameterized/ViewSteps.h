@@ -10,7 +10,8 @@
 
 namespace tenon {
 
-/// A rule, and the first member that takes part in it, if any. That member belongs to the view, or is the first guest.
+/// A rule, and its *leader*: the first member that takes part in it, if any. The leader belongs to the view, or is the
+/// first guest.
 struct ViewMove {
   const FamilyRule *rule = nullptr;
   unsigned leader = 0;
@@ -53,8 +54,8 @@ public:
   Forecast forecast(const ViewMove &move);
 
   uint64_t steps = 0;
-  /// A field that a step may have taken out of its bounds. No state has such a view, so the runs after it would be
-  /// lost.
+  /// A field that a step may have taken out of its bounds. Views assume these bounds, so the runs after such a step
+  /// would be missed.
   FieldId unboundedField = NoField;
   std::vector<const FamilyRule *> approximatedRules; ///< The rules whose arithmetic was approximated.
   llvm::ArrayRef<Term> undecidedComparisons() const { return evaluator.undecidedComparisons; }

@@ -89,8 +89,9 @@ ViewId ViewStore::add(const Configuration &view) {
   return number;
 }
 
-/// It takes the new member from the completions of a view of the first few members, which are its *anchors*. The views
-/// of two give the pairs with the other members, and then the larger views are looked up.
+/// Enumerates the extensions of a configuration by one member. Candidates come from the known extensions of the view of
+/// its first few members (the *anchors*). Two-member views supply the pairs with the other members, and then the larger
+/// views are looked up.
 class ViewStore::Join {
 public:
   Join(const ViewStore &store, const Configuration &given, ViewId since,
@@ -101,7 +102,7 @@ public:
   }
 
   uint64_t run(function_ref<bool(const Guest &)> isWanted) {
-    // A new extension has a new view of the guest and of some other members.
+    // A new extension needs a new view that contains one of the given members.
     if (given.size() > 0 && store.members > 1 && all_of(alone, [&](ViewId view) { return store.newest[view] < since; }))
       return given.size();
     ViewId anchored = *store.views.find(given.part((uint32_t(1) << anchors) - 1).key());
@@ -173,7 +174,7 @@ private:
   const function_ref<bool(const Guest &, const Configuration &)> visit;
   SmallVector<ViewId, 4> alone;
   Guest guest{};
-  SmallVector<SmallVector<ViewId, 12>, 4> candidates; ///< For each member behind the anchors.
+  SmallVector<SmallVector<ViewId, 12>, 4> candidates; ///< The two-member views for each member after the anchors.
   uint64_t tried = 0;
   bool goesOn = true;
 };

@@ -12,7 +12,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The constants that may give the number of equal parts, with their values. The greatest comes first.
+/// Returns the constants that may give the number of replicated parts, with their values, greatest first.
 static std::vector<Sizes> likelySizesOf(const Task &task, bool isInSchedule) {
   constexpr int32_t ManyParts = 8;
   constexpr size_t MostTried = 4;
@@ -38,7 +38,7 @@ struct PropertyProof {
 static Expected<PropertyProof> proveFromSize(const Task &task, const Sizes &sizes, StringRef property,
                                              const Budget &budget) {
   constexpr unsigned MostMembers = 3;
-  // An engine that takes turns has a small stack, which is not enough to analyze a model.
+  // Use a separate thread, because a scheduled engine's stack is too small for analyzing a model.
   std::variant<SizeProver, SizeObstacle> made = SizeObstacle();
   auto make = [&] {
     made = SizeProver::make(task.lowering->theModel(), task.lowering->theDiagnostics().sourceManager(), sizes.constant,
@@ -52,7 +52,8 @@ static Expected<PropertyProof> proveFromSize(const Task &task, const Sizes &size
   const SizeProver &prover = std::get<SizeProver>(made);
   std::string why = "there are too many views";
   for (unsigned members = 1; members <= MostMembers; ++members) {
-    // A certificate visits all states at the first sizes of the proof.
+    // Start from a small size if a certificate is wanted, since that explores the states at the proof's first two
+    // sizes.
     int64_t leastSize = task.certify ? std::min<int64_t>(sizes.from, members + 1) : sizes.from;
     SizeAttempt attempt = prover.attempt(members, leastSize, budget);
     if (attempt.outcome == SizeAttempt::Outcome::Stopped)
@@ -66,7 +67,7 @@ static Expected<PropertyProof> proveFromSize(const Task &task, const Sizes &size
   return problem(why);
 }
 
-/// Each proof also rules out ERROR.
+/// Proves each property that the task follows from. Each proof also rules out ERROR.
 static Expected<std::vector<PropertyProof>> proveAllFromSize(const Task &task, const Sizes &sizes,
                                                              const Budget &budget) {
   if (!isSameWithOverride(task.lowering->theModel(), sizes.constant))
@@ -109,7 +110,7 @@ public:
 
   StringRef title() const override { return ViewsMethod; }
   bool alsoReadsPrograms() const override { return true; }
-  /// SizeProver::make() reads the source, and declines those of them that it does not handle.
+  /// SizeProver::make() reads the source, and itself declines the features that it does not support.
   FeatureSet features(const Task &) const override { return FeaturesOfSteps; }
 
   std::string obstacle(const Task &task) const override {
@@ -136,7 +137,7 @@ public:
   }
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
-    // Most proofs come at once, so rivals soon get their share back.
+    // Use a low work limit if other engines are running, since most proofs are found quickly.
     constexpr Work Alone = 25'000 * WorkPerMillisecond, AmongRivals = 2000 * WorkPerMillisecond;
     Budget own;
     own.inherit(budget);

@@ -18,7 +18,7 @@ struct EngineAnswer {
   /// The control state of each node with lemmas. The symbolic search may find nodes that the parent process does not
   /// know.
   std::vector<std::vector<Location>> places = {};
-  std::vector<uint32_t> trace = {}; ///< See SymbolicSearch::trace().
+  std::vector<uint32_t> trace = {}; ///< If the verdict is Violated, the result of SymbolicSearch::trace().
   uint64_t sets = 0, depth = 0;
 
   /// Serializes the answer as a parcel (Support/Parcel.h).

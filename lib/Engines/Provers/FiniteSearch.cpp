@@ -30,17 +30,18 @@ FiniteSearch::FiniteSearch(const ProgramSystem &source, Options wanted, const Bu
       room(options.shared ? 0 : FirstListLength) {
   if (!options.wantError && system.monitor)
     options.passes = {};
-  // An eager step is tried behind each successor, so two with many inputs would cost their product in one state.
+  // Disable the reductions if steps have many inputs. An eager step is tried after each successor, so their input
+  // counts would multiply.
   if (!hasFewInputs(system, FewInputsOfStep))
     options.passes = {.dropUnused = options.passes.dropUnused};
   options.passes.narrowFields = true;
-  // A search that is too short for copies is also too short for a proof of symmetry on loops.
+  // A search that is too short to unroll loops is also too short for proving symmetry on loops.
   options.passes.symmetry &= options.mayUnrollLoops || options.shared || !needsExpansion(system);
   if (options.notesBound && system.bound && system.cuts == CutSteps::Vanish && !options.shared)
     withCuts.emplace(system).cuts = CutSteps::Stay;
 
   budget.inherit(limits);
-  // The search also stores the state before the initial ones.
+  // Allow one more state, for the artificial state before the initial ones.
   if (limits.stateLimit() != UINT64_MAX)
     budget.setMaxStates(limits.stateLimit() + 1);
   budget.onProgress = [this, &limits](SearchProgress progress) {
@@ -58,7 +59,8 @@ SafetyOptions FiniteSearch::searchOptions(bool isLarge) const {
           .compress = isLarge};
 }
 
-/// The search reads its budget while it is made.
+/// Sets up `own` to count work in `done`, and to stop once the steps are incomplete. It is called in the initializer
+/// list, because the search reads its budget during construction.
 static const Budget &watchingSteps(Budget &own, const Budget &limits, const CompiledSteps &steps, Work &done) {
   own.inherit(limits);
   own.onProgress = limits.onProgress;
@@ -109,13 +111,15 @@ void FiniteSearch::openPlain() {
   open(plain, systemToSearch(), planSteps(systemToSearch(), {}), searchOptions(/*isLarge=*/false));
 }
 
-/// This is no part of the search's share in planInTurns(), where the planning has a head start for it.
+/// Charges the work of compiling to the budget, but not to `searchWork`. planInTurns() accounts for it by giving the
+/// planning a head start.
 void FiniteSearch::chargeCompilation(Stage &stage) {
   Activity activity("compiling");
   budget.spend(stage.steps.takeWorkOfCompiling());
 }
 
-/// A stage begins again if a list may have outgrown its room, or the proof of symmetry.
+/// Continues a stage, and restarts it if a list may have outgrown its reserved length, or the length for which symmetry
+/// was proved.
 void FiniteSearch::advance(std::optional<Stage> &stage, uint64_t transitions) {
   stage->advance(transitions);
   chargeCompilation(*stage);
@@ -129,7 +133,8 @@ void FiniteSearch::advance(std::optional<Stage> &stage, uint64_t transitions) {
   endOpening();
 }
 
-/// Each stage compiles the steps anew, which takes longer than the opening if they are very large.
+/// Returns true if it is time to apply the reductions. Each stage recompiles the steps, so the opening is skipped if
+/// they are very large.
 bool FiniteSearch::isOpeningOver() const {
   return counts.states > opening || (options.isKnownNotTiny && hasCompoundSteps(system)) ||
          (options.isUserQuestion && hasLargeLoops(system));
@@ -161,19 +166,19 @@ bool FiniteSearch::isSmallForInvariant() const {
   return counts.states <= opening && !isReduced() && (numbers <= FewNumbers || numbers * counts.states <= FewInAll);
 }
 
-/// Searches without the passes that take long, until all stages together have done so much work. It is false if the
-/// planning has become needless. At a limit, the planning goes on alone for a while, since it may keep the search
-/// within that.
+/// Searches without the slow passes until the work of all stages reaches `due`. Returns false if the search has
+/// finished, which makes planning unnecessary. If it only hits a limit, planning continues, since the reductions may
+/// keep the search within that limit.
 bool FiniteSearch::searchInterim(const ProgramSystem &searched, Work due) {
   constexpr uint64_t SmallPortion = 1000;
   Activity activity("searching");
   if (!large && searchWork < due) {
     StepPasses quick = options.passes;
     quick.symmetry = false;
-    // These passes make and look at each step once more.
+    // Skip these passes for large loops, because each builds and scans every step again.
     if (hasLargeLoops(searched))
       quick.persistentSets = quick.mergePrivate = quick.narrowFields = false;
-    // How far several threads get in a portion depends on the machine.
+    // Use one thread, because the progress of several threads per slice depends on the machine.
     SafetyOptions alone = searchOptions(/*isLarge=*/true);
     alone.jobs = 1;
     open(large, searched, planSteps(searched, quick, budget), alone);
@@ -183,10 +188,10 @@ bool FiniteSearch::searchInterim(const ProgramSystem &searched, Work due) {
   return !large || (large->status() != Status::Violated && large->status() != Status::Exhausted);
 }
 
-/// About what a proof of symmetry takes on loops that are too long to be written out.
+/// Estimates the work of proving symmetry on loops that are too long to unroll.
 static Work workOfProof(const ProgramSystem &system) {
   constexpr double WorkOfRound = 150'000, MostWork = 5000 * WorkPerMillisecond;
-  // A circuit has each term once for each member that a container can have.
+  // The proof's circuit has a copy of each term for each slot of a container.
   constexpr unsigned UsualLength = 12;
   uint64_t places = std::clamp(greatestCapacityOf(system), 1U, UsualLength);
   double work = WorkOfRound * countCopies(system, withShortLists(system.variables, places)) +
@@ -194,8 +199,8 @@ static Work workOfProof(const ProgramSystem &system) {
   return static_cast<Work>(std::min(work, MostWork));
 }
 
-/// A limit on states is meant to keep a run short. So the planning may take only as long as the states would that it
-/// could bring within the limit, and a second at most.
+/// Returns the work allowed for planning once the search has hit its state limit, which is meant to keep a run short.
+/// That is the work of searching the states that symmetry could bring within the limit, and at most a second.
 static double workOfPlanningAtLimit(const Budget &budget, double bitsOfSymmetry) {
   constexpr double WorkOfState = 10'000, MostWork = 1000 * WorkPerMillisecond;
   return budget.stateLimit() == UINT64_MAX
@@ -203,7 +208,8 @@ static double workOfPlanningAtLimit(const Budget &budget, double bitsOfSymmetry)
              : std::min(WorkOfState * double(budget.stateLimit()) * std::exp2(bitsOfSymmetry), MostWork);
 }
 
-/// Fits the states and a proof of symmetry to the lengths that lists really get, if their capacity is much greater.
+/// Estimates the lengths that lists really reach, if their capacity is much greater, so that states and the symmetry
+/// proof can be sized for these.
 void FiniteSearch::guessLongestList() {
   if (!room.needsLengthGuess(system))
     return;
@@ -213,8 +219,8 @@ void FiniteSearch::guessLongestList() {
   options.passes.longestList = room.lengthInProofs();
 }
 
-/// The planning gets a share of the search's work that grows with what it can save. There is no plan if the search has
-/// ended first.
+/// Plans the reduction passes, alternating with a search without them. The planning's share of the work grows with its
+/// possible savings. Returns nullopt if the search ends first.
 std::optional<StepPlan> FiniteSearch::planInTurns(const ProgramSystem &searched) {
   constexpr Work LongProof = 300 * WorkPerMillisecond, WorkOfPlace = 2000;
   constexpr double BitsOfEvenShare = 6, LeastShare = 0.2, GreatestShare = 8;
@@ -223,14 +229,14 @@ std::optional<StepPlan> FiniteSearch::planInTurns(const ProgramSystem &searched)
   double share = std::clamp(std::pow(bits / BitsOfEvenShare, 2), mayUnrollLoops && !searched.bound ? 1 : LeastShare,
                             GreatestShare);
 
-  // The search would have to compile the steps for its turns, and again for the plan.
+  // Give the planning a head start, since an interim search would compile the steps one extra time.
   Work headStart = 100 * WorkPerMillisecond + workOfCompiling(searched);
   Work planned = 0, before = searchWork;
-  // A proof that is cut short is all in vain. So one that will be long begins only after as much of the search.
+  // An interrupted symmetry proof is worthless, so start a long one only after the search has had as much work.
   Work expected = bits == 0 || mayUnrollLoops ? 0 : workOfProof(searched);
   if (expected <= LongProof)
     expected = 0;
-  // A proof also looks at each place of a list, whereas the search pays only for those in use.
+  // A proof also examines every slot of a list, whereas the search pays only for those in use.
   if (Work forPlaces = WorkOfPlace * RowLayout(searched.variables).offset(searched.variables.size());
       bits != 0 && forPlaces > workOfCompiling(searched))
     expected += forPlaces;
@@ -262,9 +268,9 @@ std::optional<StepPlan> FiniteSearch::planInTurns(const ProgramSystem &searched)
 
 void FiniteSearch::endOpening() {
   const ProgramSystem &searched = systemToSearch();
-  // Whoever asks for the passes gets them, or hears why not, even if the search would end sooner without them.
+  // If the user has asked for the passes, plan them to the end, even if the search would finish sooner without them.
   bool plansAlone = options.shared || (!options.opens && options.mayUnrollLoops);
-  // The walks need compiled steps, and large ones are not compiled just for that.
+  // Estimating list lengths needs compiled steps, so skip it if large ones would be compiled just for that.
   if (plansAlone || (options.mayUnrollLoops && (plain || !hasLargeLoops(searched))))
     guessLongestList();
   std::optional<StepPlan> plan = plansAlone               ? planWithExpansion(searched, options.passes, budget)
@@ -291,7 +297,7 @@ FiniteSearch::Status FiniteSearch::advance(bool inPortions) {
     advance(large ? large : plain, inPortions || !large ? present().portion() : UINT64_MAX);
   if (present().status() != Status::GivenUp || present().statistics().states > counts.states)
     counts = present().statistics();
-  // The passes may keep the search within a limit on states that the opening has passed.
+  // If the opening has hit the state limit, try the passes, which may keep the search within it.
   if (!large && plain->status() == Status::GivenUp && !isIncomplete() && counts.states >= budget.stateLimit()) {
     endOpening();
     return advance(inPortions);
@@ -304,8 +310,8 @@ FiniteSearch::Status FiniteSearch::advance() {
   return status == Status::Running && !budget.allows(counts.storageBytes) ? Status::GivenUp : status;
 }
 
-/// Threads pay for a level in advance. With many inputs that estimate can be wrong a thousandfold, so
-/// then one thread searches, and pays as it goes.
+/// A parallel search charges the work of a level in advance. With many inputs that estimate can be wrong a
+/// thousandfold, so then a single thread searches, and charges as it goes.
 FiniteSearch::Status FiniteSearch::finish(uint64_t maxStates) {
   bool inPortions = maxStates != 0 || !hasFewInputs(system, FewInputsOfStep);
   if (inPortions)
@@ -323,7 +329,8 @@ bool FiniteSearch::isFaultless() const {
          !present().seen.hasSeenDeadlock;
 }
 
-/// The search for a shortest run has no symmetry. It gets only a short try if that alone may put its end out of reach.
+/// Returns the state limit of the search for a shortest run. That search uses no symmetry, so it gets only a short try
+/// if symmetry has merged very many states.
 uint64_t FiniteSearch::statesForShortestRun() const {
   constexpr uint64_t Usual = uint64_t(1) << 20, Short = Usual / 16;
   double merged = double(counts.states) * (estimateOrbitSize(large->plan) - 1);
@@ -341,7 +348,7 @@ std::optional<ProgramRun> FiniteSearch::run(const Task &task) {
     return runOf(large ? *large : *plain);
   std::optional<ProgramRun> found = runOf(*large);
   isShortening = true;
-  // The verdict is known, so this work earns the other engines no more turns.
+  // The verdict is known, so use a budget whose work gives the other engines no more turns.
   if (task.shorteningBudget && !task.hasRivals) {
     uint64_t limit = budget.stateLimit();
     budget.inherit(*task.shorteningBudget);

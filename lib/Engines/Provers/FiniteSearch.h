@@ -27,13 +27,13 @@ public:
     unsigned jobs = 1;
     StepPasses passes = StepPasses::all();
     bool opens = true;             ///< If false, the opening phase is skipped.
-    DistributedSearch shared = {}; ///< If set, runs the search after the opening.
-    bool mayUnrollLoops = true;    ///< True if the passes may unroll loops, as a shared search always does.
+    DistributedSearch shared = {}; ///< If set, the distributed search that runs after the opening.
+    bool mayUnrollLoops = true; ///< True if the passes may unroll loops. A distributed search always does.
     bool isKnownNotTiny = false;   ///< True if an earlier search has shown that the system is not tiny.
     bool notesBound = false;       ///< True if the caller needs meetsBound().
     bool isUserQuestion =
         false; ///< True for the user's own question. An auxiliary one usually ends within a few states.
-    std::function<void(double)> onSymmetry = {}; ///< As in Task.
+    std::function<void(double)> onSymmetry = {}; ///< Receives the estimated reduction factor of symmetry.
   };
 
   FiniteSearch(const ProgramSystem &system, Options options, const Budget &limits);
@@ -82,7 +82,7 @@ private:
     const ProgramSystem &searched;
     SafetyOptions how;
     StepPlan plan;
-    Budget budget; ///< Runs out as soon as the steps are incomplete.
+    Budget budget; ///< A budget that runs out as soon as the compiled steps omit a step.
     CompiledSteps steps;
     StateSearch search;
     StepsSearch seen;
@@ -105,8 +105,8 @@ private:
 
   const ProgramSystem &system;
   Options options;
-  /// The system including the steps that its `bound` cuts off, if these are to be detected. It is searched until one is
-  /// seen.
+  /// A copy of the system that keeps the steps which its `bound` cuts off, if these are to be detected. It is searched
+  /// until one is seen.
   std::optional<ProgramSystem> withCuts;
   uint64_t opening; ///< The number of states after which the opening ends.
   ListRoom room;

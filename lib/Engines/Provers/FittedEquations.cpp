@@ -19,15 +19,15 @@ constexpr int64_t FittingPrime = 2147483647;
 constexpr size_t MostProducts = 80;
 
 struct Monomial {
-  SmallVector<size_t, 4> factors; ///< Their positions, ascending.
+  SmallVector<size_t, 4> factors; ///< The indices of its factors, in ascending order.
   Term term;
   std::vector<int64_t> values;
 };
 
 class ColumnBasis {
 public:
-  /// Adds the column of the product with this number. If it depends on those before, the result has a coefficient for
-  /// each product with which their sum is 0.
+  /// Adds the column of the monomial with this index. If it is linearly dependent on the earlier ones, returns the
+  /// coefficients of a combination of monomials that is 0.
   std::optional<std::vector<int64_t>> add(std::vector<int64_t> column, size_t number) {
     size_t height = column.size();
     column.resize(height + MostProducts);
@@ -62,7 +62,8 @@ private:
 
 } // namespace
 
-/// The equation with the least multiple of the coefficients in which all are small, or null.
+/// Builds an equation from coefficients modulo the prime, scaled by the least factor that makes all of them small.
+/// Returns null if there is no such factor.
 static Term smallEquation(ArrayRef<int64_t> coefficients, ArrayRef<Monomial> products, TermContext &terms) {
   constexpr int64_t LargestMultiple = 60, LargestCoefficient = 1 << 16;
   for (int64_t multiple = 1; multiple <= LargestMultiple; ++multiple) {

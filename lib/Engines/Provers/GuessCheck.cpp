@@ -53,7 +53,8 @@ Term GuessChecker::after(const GraphStep &step, Term term) const {
   });
 }
 
-/// What each lemma says about the state before a step.
+/// Returns each lemma as a condition on the state before a step. Quantified lemmas are instantiated at the indices that
+/// the step reads.
 std::vector<Term> GuessChecker::premises(ArrayRef<Lemma> lemmas, const GraphStep &step) const {
   SmallVector<Term> roots{step.guard};
   append_range(roots, make_second_range(step.updates));
@@ -77,7 +78,8 @@ std::vector<Term> GuessChecker::premises(ArrayRef<Lemma> lemmas, const GraphStep
   return all;
 }
 
-/// One model refutes many guesses at once. If the solver finds none, it is asked about each.
+/// Drops the guesses at the step's target that the step may violate. One model refutes many guesses at once; if the
+/// solver gives up, each is checked separately.
 void GuessChecker::dropBroken(const GraphStep &step, Term premise) {
   std::vector<Lemma> &open = guesses[step.target];
   DenseMap<Term, Term> claims;
@@ -147,8 +149,8 @@ bool GuessChecker::excludesViolations() {
   return !graph.node(0).violation;
 }
 
-/// Goes back from the violations, and takes the lemmas that the solver has used. Most guesses that hold are beside the
-/// point, and nobody could read them all.
+/// Returns the lemmas that the proof needs, by following unsatisfiable cores backward from the violations. Most valid
+/// guesses are irrelevant, and would make the invariant unreadable.
 NodeLemmas GuessChecker::neededLemmas() {
   NodeLemmas needed(graph.size());
   std::set<uint32_t> pending;

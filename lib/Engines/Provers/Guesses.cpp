@@ -23,7 +23,8 @@ static bool multipliesVariables(Term term) {
   });
 }
 
-/// Such a number is the limit of a machine's type rather than something that the program is about.
+/// Returns true for a constant so large that it is probably the limit of a machine type, and irrelevant to the
+/// program's logic.
 static bool isHugeNumber(Term term) {
   return isConstant(term) && abs(term->constant().numerator) >= INT32_MAX;
 }
@@ -38,7 +39,7 @@ public:
   std::vector<NodeLemmas> run();
 
 private:
-  /// The guesses of a node grow with the square of these numbers.
+  /// Limits on the ingredients of guesses, whose number per node is quadratic in these.
   static constexpr size_t MostNumbers = 10, MostConstants = 6, MostCases = 40;
 
   void collect(const GraphStep &step);
@@ -56,9 +57,9 @@ private:
   std::vector<std::vector<SampledState>> samples;
   Term position = terms.variable(graph.firstFree(), Sort::integer());
   SetVector<Term> constants, remainders;
-  SetVector<Term> cases;      ///< The comparisons of the system, and their negations.
-  SetVector<Term> conditions; ///< Variants of these, and fitted equations.
-  SetVector<Term> properties; ///< What is stored to an element or asked of it, for the element at `position`.
+  SetVector<Term> cases; ///< The comparisons in the system, and their negations.
+  SetVector<Term> conditions; ///< Variants of these comparisons, and fitted equations.
+  SetVector<Term> properties; ///< The stores and tests of array elements, as conditions on index `position`.
 };
 
 } // namespace
@@ -80,7 +81,7 @@ void Guesser::collectComparison(Term comparison) {
   }
   cases.insert(comparison);
   cases.insert(terms.notOf(comparison));
-  // A loop ends just behind the values for which its condition holds.
+  // Also relax each comparison by 1, because a loop ends just past the values that satisfy its condition.
   for (unsigned side : {0U, 1U})
     for (int64_t slack : {0, 1})
       conditions.insert(
@@ -126,7 +127,7 @@ std::vector<Term> Guesser::numbersAt(uint32_t node) const {
   return numbers;
 }
 
-/// The guesses that matter at a node, and that none of its samples refutes.
+/// Returns the guesses whose variables are live at a node, and that its sampled states do not refute.
 std::vector<Term> Guesser::surviving(uint32_t node, std::vector<Term> guesses) const {
   constexpr size_t FewSamples = 48;
   erase_if(guesses, [&](Term guess) { return guess == terms.boolean(true) || !isLiveAt(node, guess); });
@@ -153,7 +154,7 @@ std::vector<Term> Guesser::simpleGuesses(uint32_t node) const {
       if (x == y)
         continue;
       guesses.insert(terms.lessEqual(x, y));
-      // One number grows by at most, or at least, a constant while the other one counts.
+      // Guess that x grows by at most, or at least, a constant for each increment of y.
       for (Term rate : constants) {
         guesses.insert(terms.lessEqual(x, terms.multiply(rate, y)));
         guesses.insert(terms.lessEqual(x, terms.multiply(rate, terms.add(y, one))));
@@ -164,7 +165,7 @@ std::vector<Term> Guesser::simpleGuesses(uint32_t node) const {
   return surviving(node, {guesses.begin(), guesses.end()});
 }
 
-/// Pairs of which one holds, as in a loop that has phases, or that may have had no round yet.
+/// Returns disjunctions of two conditions, as needed for a loop that has phases, or that may not have iterated yet.
 std::vector<Term> Guesser::alternatives(uint32_t node) const {
   SetVector<Term> all = cases;
   for (Term number : numbersAt(node))
@@ -206,7 +207,7 @@ std::vector<NodeLemmas> Guesser::run() {
   for (uint32_t node : nodes)
     for (const GraphStep &step : graph.node(node).steps)
       collect(step);
-  // What fits one node is tried at all, since no sample may have got behind a long loop.
+  // Try the equations of each node at all nodes, since the samples may never get past a long loop.
   for (uint32_t node : nodes) {
     std::vector<Term> factors = numbersAt(node);
     copy_if(remainders, std::back_inserter(factors), [&](Term rest) { return isLiveAt(node, rest); });

@@ -32,7 +32,7 @@ std::optional<ProgramRun> canonicalRun(const ProgramSystem &system, Reachability
     for (const SystemStep &step : stepsFrom(system, place))
       if (!enabled.emplace_back(enabling.of(step)))
         return std::nullopt;
-  // Where nothing is arbitrary, the run is what it is.
+  // Without nondeterministic values, the run needs no solver.
   if (formula.choices().empty())
     if (ProgramRun run = runOf(system, steps, formula, {}); !run.replay.problem)
       return run;
@@ -68,7 +68,7 @@ static void forEachTerm(ProgramAnswer &answer, function_ref<void(Term &)> visit)
       }
 }
 
-/// An engine that takes turns has made its terms in a context of its own.
+/// Copies the terms of an answer into `terms`. A scheduled engine creates them in its own context.
 static void moveTerms(ProgramAnswer &answer, TermContext &terms) {
   std::string bytes;
   raw_string_ostream os(bytes);

@@ -15,7 +15,7 @@ using namespace llvm;
 namespace tenon {
 
 //===----------------------------------------------------------------------===//
-// What suits whom
+// Which engine suits which system
 //===----------------------------------------------------------------------===//
 
 std::string whyNotFinite(const Task &task) {
@@ -26,7 +26,8 @@ std::string whyNotFinite(const Task &task) {
              : "the data is not finite";
 }
 
-/// Whether the programs have numbers of a wide range, and steps that make small terms.
+/// Returns true if the solver-based engines suit the task: its programs have numbers with a wide range, and steps with
+/// small terms.
 static bool suitsSolver(const Task &task) {
   constexpr uint64_t FewValues = 256;
   auto isArray = [](const ProgramVariable &variable) { return variable.sort.kind == SortKind::Array; };
@@ -37,8 +38,8 @@ static bool suitsSolver(const Task &task) {
          }));
 }
 
-/// Whether there are very many instances to write out, or unbounded values are multiplied or divided by variables. A
-/// solver also pays for each place of a list, where single states pay only for its items.
+/// Returns true if the system needs a huge expansion, has wide or unbounded nonlinear arithmetic, or has long lists. A
+/// solver pays for every slot of a list, whereas an explicit search pays only for those in use.
 static bool isHardForSolvers(const ProgramSystem &system) {
   constexpr double ManyInstances = 4096;
   if (hasLongLists(system.variables))
@@ -61,8 +62,8 @@ static bool isHardForSolvers(const ProgramSystem &system) {
   return copies + instances > ManyInstances;
 }
 
-/// Only single states get to the end of a long count in a wide range. And where the solver is slow, integers without
-/// bounds often take few values nevertheless.
+/// Returns true if an explicit search is worth trying. Only that search reaches the end of a long count in a wide
+/// range. And where the solver is slow, unbounded integers often take few values anyway.
 static bool suitsSingleStates(const ProgramSystem &system, const Budget &budget) {
   constexpr size_t ManyPlaces = 1000;
   auto isBounded = [](const ProgramVariable &variable) { return variable.low || smallDomainOf(variable); };
@@ -83,7 +84,7 @@ static bool selects(const ProgramCheckOptions &options, ProgramEngine engine) {
 
 static void proveByStates(ProgramAnswer &answer, const FiniteSearch &search, const ProgramSystem &system,
                           const ProgramCheckOptions &options, const Budget &budget) {
-  // This is paid in advance, because another engine may have a short invariant before a long one is confirmed.
+  // Charge the work in advance, because another engine may find a short invariant before this long one is confirmed.
   constexpr Work WorkOfDescribedState = 5000;
   bool needsInvariant = options.wantInvariant && !options.certifiesStates;
   if (needsInvariant && !hasSolver())
@@ -100,7 +101,8 @@ static void proveByStates(ProgramAnswer &answer, const FiniteSearch &search, con
   answer.isFaultless = search.isFaultless();
 }
 
-/// Takes portions of steps until it has `most` states, and at least one. An integer without small bounds gets 32 bits.
+/// Runs the explicit search until it has `most` states, but for at least one slice. An integer without small bounds is
+/// stored in 32 bits.
 static ProgramAnswer searchSingleStates(const Task &task, const ProgramCheckOptions &options, size_t most,
                                         const Budget &budget) {
   using Status = FiniteSearch::Status;
@@ -109,7 +111,8 @@ static ProgramAnswer searchSingleStates(const Task &task, const ProgramCheckOpti
   if (!selects(options, ProgramEngine::States) || !FiniteStates::canEnumerate(system))
     return answer;
   bool isDeadlock = options.goal == ReachabilityGoal::Deadlock;
-  // A certificate is about all states, so the search shows that they are within reach.
+  // Use no reductions if an invariant is wanted. It covers all states, so the search must show that they can be
+  // enumerated.
   FiniteSearch search(
       system, {!isDeadlock, isDeadlock, options.jobs, options.wantInvariant ? StepPasses() : options.passes}, budget);
   Status status = search.advance();
@@ -139,7 +142,8 @@ static ProgramAnswer searchSingleStates(const Task &task, const ProgramCheckOpti
   return answer;
 }
 
-/// Without the solver there are only single states. Integers without small bounds may take new values for ever.
+/// Runs only the explicit search, for when the solver is unavailable. Limits the states if some integer may keep taking
+/// new values.
 static ProgramAnswer searchWithoutSolver(const Task &task, const ProgramCheckOptions &options,
                                          const std::optional<ExpansionFailure> &obstacle, const Budget &budget) {
   constexpr size_t UnboundedStates = 1'000'000;
@@ -153,8 +157,8 @@ static ProgramAnswer searchWithoutSolver(const Task &task, const ProgramCheckOpt
   return answer;
 }
 
-/// The work of the engine that takes every task about programs. A short look has no rivals and needs no process, so it
-/// calls the engines that can be limited one after the other.
+/// Implements the method `symbolic`, which accepts every task about programs. A quick check (`maxSets`) runs no other
+/// engines and no worker process, so it calls the engines that can be limited in sequence.
 static ProgramAnswer searchAnyData(Task task, const ProgramCheckOptions &options, const Budget &budget) {
   const ProgramSystem &system = *task.programs;
   if (options.maxStates != 0)
@@ -186,7 +190,7 @@ static ProgramAnswer searchAnyData(Task task, const ProgramCheckOptions &options
 }
 
 //===----------------------------------------------------------------------===//
-// The rows
+// The entries of the engine table
 //===----------------------------------------------------------------------===//
 
 namespace {
@@ -215,7 +219,7 @@ protected:
     if (finding.verdict() != Verdict::Unknown)
       return finding;
     finding.limit = answer.limit == Budget::Limit::None ? budget.exceeded() : answer.limit;
-    // A finding without a limit would end the contest.
+    // Report a limit, since a finding without one would stop the other engines too.
     if (task.hasRivals && finding.limit == Budget::Limit::None)
       finding.limit = Budget::Limit::States;
     return finding;
@@ -225,7 +229,7 @@ protected:
   ProverAdapter caller;
 };
 
-/// It begins if the data is finite, and is otherwise a rival.
+/// The explicit search. It runs first if the data is finite, and otherwise alongside the other engines.
 class SingleStatesRow : public ProverRow {
 public:
   explicit SingleStatesRow(ProverAdapter given) : ProverRow(ProgramEngine::States, std::move(given)) {}
@@ -245,8 +249,8 @@ public:
   }
 };
 
-/// The integers of threads mostly take few values, also if they have no bounds. So single states begin there too, but
-/// the solvers get as much work.
+/// The explicit search for systems with threads, whose integers mostly take few values even without bounds. It runs
+/// first, but the solver-based engines get as much work.
 class ThreadStatesRow : public SingleStatesRow {
 public:
   using SingleStatesRow::SingleStatesRow;

@@ -30,7 +30,8 @@ public:
   }
 
 private:
-  /// A value is mostly small. Others are near a constant of the guard, which may admit no small ones.
+  /// Returns a random value, usually a small one. After failed attempts, picks one near a constant of the guard, which
+  /// may admit no small values.
   Term draw(const Sort &sort, Term guard, bool hasFailed) {
     if (sort.kind == SortKind::Array)
       return terms.fill(draw(sort.elementSort(), guard, hasFailed), sort.length);

@@ -99,7 +99,7 @@ void SolverProofs::addRun(ProgramAnswer &answer, ArrayRef<uint32_t> trace) const
     answer.run = translateRun(system, graph->theSystem(), std::move(*run));
     answer.verdict = Verdict::Violated;
   } else if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None) {
-    // The graph may have left out a step, so a deadlock is only real once its run is confirmed.
+    // The graph may omit a step, so a deadlock is only real once its run is confirmed.
     if (options.goal == ReachabilityGoal::Deadlock)
       answer.reason = budget.describe(limit);
     else
@@ -123,7 +123,8 @@ ProgramAnswer SolverProofs::answerOf(ProgramEngine engine, const EngineAnswer &f
     std::optional<ProgramInvariant> invariant;
     if (!found.lemmas.empty())
       invariant = invariantOf(found);
-    // An invariant that is to be checked later has to pass: engines forget, and cannot write all that they know.
+    // If an invariant is wanted, certify it now, because an engine may omit lemmas that its proof used or cannot
+    // express.
     if (!options.wantInvariant ||
         (invariant && certifyInvariant(system, options.goal, *invariant, certificationBudget(task, budget)) == true)) {
       answer.verdict = Verdict::Holds;
@@ -177,7 +178,8 @@ ProgramAnswer SolverProofs::searchSets() {
   return answerOf(ProgramEngine::Search, apart(work));
 }
 
-/// No step leads to the node, by what octagons and congruences say together.
+/// Returns true if the facts (octagons and congruences together) rule out the node's violation, or every step into the
+/// node.
 bool SolverProofs::factsExclude(uint32_t node, const Budget &limits) {
   constexpr uint64_t ProofEffort = 1'000'000;
   SmtSolver solver(smt, ProofEffort);
@@ -210,8 +212,9 @@ ProgramAnswer SolverProofs::analyzeIntervals() {
   return answerOf(ProgramEngine::Intervals, found);
 }
 
-/// Spacer does not tell of its work, and only a worker can be paused. So here it begins again with ever more effort,
-/// which is paid in advance. Z3 does not count all that it does, so a clock ends an attempt that takes far too long.
+/// Runs Spacer in this process, where it can neither be paused nor report its work. So it is restarted with doubling
+/// effort, which is charged in advance. Z3 does not count all its work, so a time limit ends an attempt that takes far
+/// too long.
 static EngineAnswer solveInAttempts(const BlockGraph &blocks, bool quantifiers, const Budget &budget) {
   constexpr double WorkOfSecond = 1000 * WorkPerMillisecond, Tolerance = 10;
   for (Work share = 20 * WorkPerMillisecond; budget.spend(share) == Budget::Limit::None;

@@ -12,8 +12,8 @@
 
 namespace tenon {
 
-/// Returns the budget for certifying a proof. An engine without rivals uses the lowering's, so that the other engines
-/// get no turns meanwhile.
+/// Returns the budget for certifying a proof. An engine that has no competitors uses the lowering's budget, so that no
+/// other engine gets a turn meanwhile.
 inline const Budget &certificationBudget(const Task &task, const Budget &own) {
   return task.lowering && !task.hasRivals ? task.lowering->theBudget() : own;
 }
@@ -33,7 +33,8 @@ public:
   ProgramAnswer searchSets();
   /// Runs the interval analysis. If that gives no proof, askSpacer() and searchBackwards() use its facts.
   ProgramAnswer analyzeIntervals();
-  /// These two may detect a violation, but leave the counterexample to the searches, which find the canonical one.
+  /// askSpacer() and searchBackwards() may detect a violation, but leave it to the forward searches to find the
+  /// canonical counterexample.
   ProgramAnswer askSpacer(bool quantifiers);
   ProgramAnswer searchBackwards();
   /// Runs the method of GuessedProof.h, which also uses the facts of the interval analysis.

@@ -77,7 +77,7 @@ StateChecker::StateChecker(const ProgramSystem &source, ReachabilityGoal asked, 
     now.values.push_back(variable.initial ? evaluate(variable.initial, nullptr) : leastValue(variable));
 }
 
-/// A key has the locations and the numbers of the live variables.
+/// Queues a state if it is new. Its key consists of the locations and the values of the live variables.
 void StateChecker::add(const ConcreteState &state) {
   SmallVector<uint32_t, 64> numbers(state.place.begin(), state.place.end());
   for (auto [id, value] : enumerate(state.values))
@@ -90,7 +90,7 @@ void StateChecker::add(const ConcreteState &state) {
     queue.push_back(entry->getKey());
 }
 
-/// Dead variables keep whatever they had in the state before.
+/// Loads the state with this key into `now`. Dead variables keep their previous values.
 void StateChecker::unpack(StringRef key) {
   auto next = [at = key.data()]() mutable {
     int32_t number = 0;
@@ -124,7 +124,8 @@ void StateChecker::addInitialStates() {
   });
 }
 
-/// Steps that differ only in whether they fail are one move of the interpreter.
+/// Returns the cached steps from a control state. Steps that differ only in whether they fail are merged, since they
+/// are one move of the interpreter.
 ArrayRef<SystemStep> StateChecker::stepsAt(const Place &place) {
   constexpr size_t KeptPlaces = 50'000;
   if (steps.size() == KeptPlaces)
@@ -138,7 +139,7 @@ ArrayRef<SystemStep> StateChecker::stepsAt(const Place &place) {
   return kept;
 }
 
-/// Says whether there is a move.
+/// Adds the successors of the state `now`, and returns true if there are any.
 bool StateChecker::expand() {
   bool canMove = false;
   for (const SystemStep &step : stepsAt(now.place))

@@ -15,7 +15,7 @@ namespace tenon {
 
 namespace {
 
-/// Writes sets of rows as conditions, number by number.
+/// Converts a set of state vectors (rows) to a condition, by splitting on one scalar at a time.
 class RowCondition {
 public:
   RowCondition(const ProgramSystem &system, ArrayRef<VariableId> variables) : terms(*system.terms) {
@@ -29,11 +29,11 @@ public:
     }
   }
 
-  /// Of sorted rows that agree up to `column`.
+  /// Returns the condition for the scalars from `column` on. The rows must be sorted, and agree before that column.
   Term of(ArrayRef<std::vector<int64_t>> rows, size_t column = 0) {
     if (column == numbers.size())
       return terms.boolean(true);
-    // Columns in which all rows agree are joined at once, because a set can have thousands of them.
+    // Handle the columns on which all rows agree without recursion, because there can be thousands.
     std::vector<Term> common;
     for (; column < numbers.size() && rows.front()[column] == rows.back()[column]; ++column)
       common.push_back(within(numbers[column], {rows.front()[column], rows.front()[column]}));

@@ -97,9 +97,9 @@ public:
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
     const auto &aim = std::get<SafetyAim>(task.aim);
-    // A certificate is about all states, so the search shows that they are within reach.
+    // Use no reductions for a certificate. It visits all states, so the search must show that they can be enumerated.
     bool visitsAll = task.certify || (task.wantsCounts && !options.sharedSteps);
-    // Copies would take longer than a short look that nobody has asked for.
+    // Do not unroll loops for a short auxiliary search, since that would take longer than the search.
     bool isGlance = !task.question && task.maxStates != 0 && task.maxStates != UINT64_MAX;
     FiniteSearch search(*task.programs,
                         {aim.wantError, aim.wantDeadlock, task.jobs,
@@ -125,7 +125,8 @@ public:
     if (status == FiniteSearch::Status::Violated && !task.wantsOnlyProof) {
       bool isHeard = task.onViolation && task.onViolation(*task.programs);
       answer.run = search.run(task);
-      // The end of a turn is no reason to do without the run.
+      // A violation may be reported without its run after a real limit, but not merely because this engine's turn has
+      // ended.
       Budget::Limit limit = answer.run ? Budget::Limit::None : budget.exceeded();
       mayLackRun = isHeard && limit != Budget::Limit::None && limit != Budget::Limit::States;
       if (mayLackRun)

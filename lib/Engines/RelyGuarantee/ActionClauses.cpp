@@ -44,7 +44,8 @@ void ActionClauses::addClauses(const Goal &contract) {
       clauses.push_back({isAssumed, number < written->followed, &contract, automaton});
 }
 
-/// A program has its own variables in front of the shared ones, and conditions find them by the columns of its leaf.
+/// Adds a state variable for each clause, after the program's own variables and before the shared ones. The leaf gets
+/// matching columns, since conditions look up variables through these.
 void ActionClauses::addVariables() {
   auto kept = std::make_shared<std::pair<ComponentModel, std::shared_ptr<const void>>>(*leaf.component, leaf.store);
   leaf.component = &kept->first;
@@ -63,7 +64,7 @@ void ActionClauses::addVariables() {
   }
 }
 
-/// The single values that an action passes, in the order in which a label has them.
+/// Returns the scalars that an action passes, in the order in which they appear in its label.
 static std::vector<Term> scalarsPassedBy(const ProgramAction &action, TermContext &terms) {
   std::vector<Term> message, scalars;
   append_range(message, map_range(action.inputs, std::mem_fn(&StepInput::name)));
@@ -117,7 +118,8 @@ ActionClauses::Breaks ActionClauses::addStores(ProgramAction &action) {
   return breaks;
 }
 
-/// Makes an action wait where a condition on its message holds. It then cannot fail behind its communication either.
+/// Blocks an action wherever a condition on its message holds. In that case it cannot fail after its communication
+/// either.
 static void leaveOut(ProgramAction &action, Term condition, TermContext &terms) {
   if (condition == terms.boolean(false))
     return;
@@ -150,7 +152,8 @@ void ActionClauses::instrumentProgram() {
     if (action.label == LabelTable::Tau)
       continue;
     Breaks breaks = addStores(action);
-    // A step is left out only if the stand-in has it, where the broken assumption then shows.
+    // Remove a step only if the part's abstraction has it too, so that the enclosing premise detects the violated
+    // assumption.
     std::vector<Term> excuse{breaks.assumption, terms.notOf(breaks.guarantee)};
     for (auto [type, value] : zip(typesSentBy(action), action.sent))
       excuse.push_back(withinRange(terms, variableOf({}, withRange(type)), value));
@@ -209,7 +212,7 @@ void ActionClauses::addAbstractLocation() {
   program.locations.emplace_back().name = "Contract";
   for (ProgramAction &action : actions) {
     leaveOut(action, addStores(action).guarantee, terms);
-    // By itself, the part gets only what it can store. So any other value may make it fail.
+    // The isolated part only receives values that it can store, so any other value must block or fail here.
     for (const StepInput &input : action.inputs) {
       Term &condition = action.blocksOutOfRange ? action.guardAfter : action.definedAfter;
       condition = terms.andOf({condition ? condition : terms.boolean(true), input.admits(terms, input.name)});

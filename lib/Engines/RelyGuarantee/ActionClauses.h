@@ -1,7 +1,7 @@
 //===- ActionClauses.h - Clauses about actions, as variables --------------===//
 //
 // The state of a clause's automaton becomes a variable of the part, with one extra value that means "violated". The
-// programs here have not been composed yet, so they have their own labels.
+// programs here have not been composed yet, so they still use the labels of their definitions.
 //
 //===----------------------------------------------------------------------===//
 

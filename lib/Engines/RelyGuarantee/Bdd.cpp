@@ -25,7 +25,8 @@ static size_t mixed(uint64_t a, uint64_t b) {
   return hash >> 32;
 }
 
-/// A dead node is often needed again, so a small table keeps all. The tests collect early, to show a missing handle.
+/// Returns the node count below which no garbage is collected, since dead nodes are often needed again. With expensive
+/// checks it is low, to expose missing handles.
 static size_t fewestNodesToCollect() {
   return hasExpensiveChecks() ? 1 << 10 : 3 << 17;
 }
@@ -86,7 +87,7 @@ void BddTable::collectGarbage() {
   for (Result &known : results)
     if (!isLive[known.call.a] || !isLive[known.call.b] || !isLive[known.call.c] || !isLive[known.node])
       known = {};
-  // A collection passes the whole table, so a fixed share of that has to fill up before the next one.
+  // A collection scans the whole table, so wait until a fixed fraction of it has filled up.
   nextCollection = std::max({fewestNodesToCollect(), 2 * nodesInUse(), slots.size() / 8 * 3});
 }
 

@@ -1,8 +1,8 @@
 //===- Bdd.h - Binary decision diagrams -----------------------------------===//
 //
-// Reduced ordered diagrams (Bryant, "Graph-based algorithms for Boolean function manipulation", 1986). A clause relates
-// any two states, so the diagrams of Saturation, which learn their transitions one value at a time, cannot represent
-// it.
+// These are reduced ordered diagrams (Bryant, "Graph-based algorithms for Boolean function manipulation", 1986). The
+// diagrams of Saturation cannot be used instead: they learn transitions one value at a time, whereas a clause relates
+// arbitrary pairs of states.
 //
 //===----------------------------------------------------------------------===//
 

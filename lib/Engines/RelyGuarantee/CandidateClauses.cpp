@@ -13,16 +13,16 @@ namespace tenon::rely {
 
 namespace {
 
-/// Reads the views as the contract of one copy sees them.
+/// Evaluates the literals of one instance's contract on the steps of the view graph.
 class CopyObserver {
 public:
   CopyObserver(const PremisePrograms &alone, uint32_t leaf, const SystemWithViews &system);
 
-  /// Adds the truth of the literals in each step, and in each state as a step that changes nothing.
+  /// Adds to `samples` the truth values of the literals for each step, and for a stuttering step in each state.
   void addSamples(bool isGuarantee, ArrayRef<Literal> literals, std::set<std::vector<bool>> &samples, Context &context);
 
 private:
-  /// The values of the copy's variables, and in a second row the mutexes that it holds.
+  /// A view projected onto the instance: the values of its variables, and a second row for the mutexes that it holds.
   using Sight = std::pair<StateRow, StateRow>;
 
   uint32_t sightOf(uint32_t view);
@@ -34,8 +34,8 @@ private:
   const SystemWithViews &system;
   const ViewGraph &graph = system.graph;
   size_t position = find(graph.threads, leaf) - graph.threads.begin();
-  StateRow blank;                                   ///< It has the values that no view has.
-  std::vector<std::pair<size_t, unsigned>> sources; ///< A place in that row, and the slot that fills it.
+  StateRow blank; ///< The default row, for variables that the views do not have.
+  std::vector<std::pair<size_t, unsigned>> sources; ///< Pairs of an index in the row and its slot in a view.
   std::map<Sight, uint32_t> numbers;
   std::vector<const Sight *> sights;
   DenseMap<uint32_t, uint32_t> sightsOfViews;
@@ -80,7 +80,8 @@ uint32_t CopyObserver::sightOf(uint32_t view) {
   return sightsOfViews[view] = entry->second;
 }
 
-/// A parent may do what it likes before it spawns a thread, and after it has joined it.
+/// Returns true if the contract applies to a step. It does not apply before the thread is spawned, nor to its parent's
+/// steps once it may have been joined.
 bool CopyObserver::isUnderContract(const ViewGraph::Edge &edge) const {
   uint32_t piece = graph.views[edge.from][position];
   if (piece == ViewGraph::Absent)
@@ -94,7 +95,7 @@ bool CopyObserver::isUnderContract(const ViewGraph::Edge &edge) const {
   return at != program.initial && !(mayBeJoined && is_contained(graph.events[edge.event].movers, thread.parent));
 }
 
-/// The rows of Sema/ContractScope.h.
+/// Returns the values before and after a step, laid out as in Sema/ContractScope.h.
 StateRow CopyObserver::rowsOf(uint32_t before, uint32_t after) const {
   StateRow rows;
   append_range(rows, concat<const int64_t>(sights[after]->first, sights[before]->first, sights[after]->second,
@@ -134,8 +135,8 @@ void CopyObserver::addSamples(bool isGuarantee, ArrayRef<Literal> literals, std:
   }
 }
 
-/// Whether the steps that a clause is about can change an atom. Others change neither a thread's own variables nor what
-/// it holds.
+/// Returns true if the steps that a clause describes can change an atom. Other threads change neither a thread's own
+/// variables nor which mutexes it holds.
 static bool mayChange(Term atom, bool isGuarantee, const PremisePrograms &alone) {
   size_t count = alone.programs.variables.size();
   return any_of(variablesOf(atom), [&](VariableId id) {
@@ -152,8 +153,8 @@ namespace {
 struct SampledLiteral {
   Literal literal;
   bool isNamed;
-  bool restricts;         ///< It says something about what the step does.
-  BitVector isFalse = {}; ///< By the sample.
+  bool restricts; ///< True if the literal constrains what the step does.
+  BitVector isFalse = {}; ///< For each sample, whether the literal is false in it.
 };
 
 } // namespace

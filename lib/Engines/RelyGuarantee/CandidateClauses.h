@@ -13,8 +13,8 @@ inline uint32_t atomOf(const LoweredClause &clause) {
   return static_cast<uint32_t>(clause.written - clause.contract->contract->conditions.data());
 }
 
-/// Returns the minimal clauses of up to three literals that hold for all steps in the views: with `isGuarantee` the
-/// steps of the definition's instances, otherwise those that they see others take.
+/// Returns the minimal clauses of up to three literals that hold for all relevant steps in the views. With
+/// `isGuarantee` these are the steps of the definition's instances, and otherwise the steps of all others.
 ///
 /// The definition's contract in `plan` must have the atoms as its clauses. The time is cubic in their number, and is
 /// charged to the context.

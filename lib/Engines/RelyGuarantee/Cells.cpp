@@ -91,8 +91,8 @@ std::pair<DynamicAPInt, DynamicAPInt> Cells::boundsOf(const ProgramVariable &var
 
 constexpr unsigned DigitsOfShort = 4;
 
-/// A condition on each element by itself takes 2^length nodes by digits, and one between two elements takes 2^digits
-/// nodes by elements.
+/// With ByDigits, a condition on each single element takes 2^length nodes. With ByElements, a condition between two
+/// elements takes 2^digits nodes.
 Layout layoutOf(unsigned digits, uint64_t length) {
   if (digits <= DigitsOfShort)
     return length > 1 ? Layout::ByElements : Layout::Short;
@@ -192,7 +192,8 @@ CellList Cells::unshortenedOf(const ProgramVariable &variable) {
   ProgramVariable whole = variable;
   whole.name += " in full";
   whole.written = nullptr;
-  // A length says which members count. Behind them, it would take a node for each subset of the places.
+  // Put the length first, since it determines which elements are in use. After them, it would need a node for each
+  // subset of the slots.
   if (isShortenedLength(variable))
     place(whole, {/*block=*/0, layoutOf(digitsOf(whole), countScalarsOf(whole))});
   else if (std::optional<Placement> placement = placementOf(variable))

@@ -22,8 +22,8 @@ struct Cell {
   unsigned bitCount = 0;
   Word low, high;
   Bdd unchanged;
-  /// True if the cell lacks the values that only a list longer than Cells::room would give it. A spare place has just
-  /// one value left.
+  /// True if the cell omits the values that only occur in lists longer than Cells::room. A cell for spare places has
+  /// just one value.
   bool isShortened = false;
 
   Bdd truth(Row row) const { return value[row][0]; }
@@ -67,7 +67,8 @@ struct Placement {
   static constexpr unsigned BlockBits = 11;
   uint32_t block = 0;
   Layout layout = Layout::Short;
-  uint32_t share = 0, shares = 1; ///< The variable counts as part `share` of an array with `shares` equal parts.
+  /// The variable is ordered as part number `share` of an array with `shares` equal parts.
+  uint32_t share = 0, shares = 1;
 };
 
 /// Allocates the cells of all premises of a proof. Variables with the same name and type get the same cells, so the

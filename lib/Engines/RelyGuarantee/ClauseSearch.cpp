@@ -23,10 +23,10 @@ public:
   bool run(ArrayRef<Question> questions, bool tracks);
 
 private:
-  /// The equal copies of a definition that gets a contract.
+  /// A group of equal instances of a definition that gets a contract.
   struct DraftedPart {
-    size_t number, contract;             ///< Among the parts of a plan, and among the contracts.
-    std::map<uint32_t, Condition> atoms; ///< They have only `steps` and `reads`.
+    size_t number, contract; ///< Its indices in a plan's parts, and in `contracts`.
+    std::map<uint32_t, Condition> atoms; ///< The BDD of each atom. Only `steps` and `reads` are set.
   };
   struct Candidate {
     DraftClause clause;
@@ -35,7 +35,8 @@ private:
     size_t length;
     bool isDropped = false;
   };
-  /// The conjunction of the candidates up to one. It has an assumption and a guarantee for each part.
+  /// The conjunction of the candidates up to `last`, which a proof assumes without checking. It has an assumption and a
+  /// guarantee for each part.
   struct Trust {
     size_t last;
     std::vector<std::array<Condition, 2>> conditions;
@@ -57,12 +58,12 @@ private:
   MutableArrayRef<DraftedContract> contracts;
   const SystemWithViews &system;
   Context &context;
-  std::vector<std::shared_ptr<PremisePlan>> plans; ///< One for each question.
+  std::vector<std::shared_ptr<PremisePlan>> plans; ///< The plan of each question.
   std::vector<DraftedPart> parts;
-  std::vector<Candidate> candidates; ///< The shortest come first.
-  /// Each is stronger than the one before. The first says only what goes without a clause.
+  std::vector<Candidate> candidates; ///< Sorted by length.
+  /// The conjunctions of ever longer prefixes of the candidates. The first has only what holds without any clause.
   std::vector<Trust> trusts;
-  size_t nextCandidate = 0; ///< The trusts have those before it.
+  size_t nextCandidate = 0; ///< The first candidate that `trusts` does not cover yet.
   std::vector<size_t> chosen;
 };
 
@@ -75,7 +76,7 @@ std::optional<size_t> ClauseSearch::contractOf(const PremisePlan &part) const {
   return std::nullopt;
 }
 
-/// The plan lacks the atoms that a proof would decline.
+/// Returns the plan for a subject, without the atoms that would make a proof decline it.
 std::shared_ptr<PremisePlan> ClauseSearch::planOf(Subject subject) const {
   auto plan = std::make_shared<PremisePlan>(std::move(subject), context);
   for (const std::shared_ptr<PremisePlan> &part : plan->parts) {
@@ -127,7 +128,7 @@ void ClauseSearch::addCandidates() {
                            [](const Candidate &one) { return std::pair(one.clause.size(), one.length); });
 }
 
-/// It has the form that a written clause has before a premise asks for its preservation.
+/// Encodes a clause like a written one, at the stage before a premise requires steps to preserve it.
 Condition ClauseSearch::conditionOf(const DraftClause &clause, const DraftedPart &part) const {
   Condition condition;
   Bdd truth;
@@ -146,7 +147,7 @@ Condition ClauseSearch::conditionOf(const DraftClause &clause, const DraftedPart
   return condition;
 }
 
-/// Returns false if the trust implies the candidate already.
+/// Conjoins a candidate to `trust`. Returns false if it was implied already.
 bool ClauseSearch::strengthen(Trust &trust, size_t candidate) const {
   const Candidate &added = candidates[candidate];
   bool isStronger = false;
@@ -195,7 +196,7 @@ bool ClauseSearch::isProved(ArrayRef<size_t> checked, const Trust &trust) {
   return true;
 }
 
-/// The first trust that proves the chosen clauses and the goals.
+/// Returns the index of the weakest entry of `trusts` that proves the chosen clauses and the goals.
 std::optional<size_t> ClauseSearch::leastTrust() {
   constexpr size_t Growth = 4;
   size_t low = 0, high = 0;
@@ -236,7 +237,8 @@ bool ClauseSearch::choose() {
   return false;
 }
 
-/// An assumption and a guarantee may be needed only by each other, so pairs are tried, too.
+/// Drops the chosen clauses that the proof does not need. Also tries pairs, since an assumption and a guarantee may be
+/// needed only by each other.
 void ClauseSearch::dropNeedless() {
   llvm::sort(chosen, std::greater<>());
   auto tryWithout = [&](size_t one, size_t other) {
@@ -254,7 +256,7 @@ void ClauseSearch::dropNeedless() {
         tryWithout(one, other);
 }
 
-/// Looks for a candidate that implies several chosen clauses, and is shorter than these together.
+/// Replaces several chosen clauses by one shorter candidate that implies them all. Returns false if there is none.
 bool ClauseSearch::replaceSeveral() {
   for (size_t number = 0; number < candidates.size() && !context.hasStopped(); ++number) {
     const Candidate &general = candidates[number];
@@ -310,7 +312,7 @@ bool ClauseSearch::run(ArrayRef<Question> questions, bool tracks) {
   return true;
 }
 
-/// An `int` has to be able to go well beyond the values of the views.
+/// Returns the number of bits for an `int`, which must leave room well beyond the values in the views.
 static unsigned digitsFor(const SystemWithViews &system) {
   unsigned digits = Context::InitialIntBits;
   for (VariableId id = 0; id < system.programs.variables.size(); ++id)

@@ -10,7 +10,7 @@ using namespace llvm;
 
 namespace tenon::rely {
 
-/// The tokens of a text outside of all brackets.
+/// Returns the tokens of a text that are outside all brackets.
 static std::vector<StringRef> outerTokensOf(StringRef text) {
   std::vector<StringRef> outer;
   int depth = 0;
@@ -25,7 +25,8 @@ static std::vector<StringRef> outerTokensOf(StringRef text) {
   return outer;
 }
 
-/// `<` is not the opposite of `>=` for sets, so only equations are turned round.
+/// Returns the negation of an atom as text. Only `==` and `!=` are flipped, because `<` is not the opposite of `>=` for
+/// sets.
 static std::string negationOf(StringRef atom) {
   std::vector<StringRef> outer = outerTokensOf(atom);
   auto isEquation = [](StringRef token) { return token == "==" || token == "!="; };
@@ -52,7 +53,8 @@ std::string textOfClauses(ArrayRef<DraftClause> clauses, ArrayRef<Atom> atoms) {
       texts.push_back(first.text);
       continue;
     }
-    // What was before the step comes first, and what the step does comes last.
+    // Put the literals about the old state first, and those about the step last, so that the implication reads in time
+    // order.
     std::ranges::stable_sort(clause, {}, [](Literal literal) { return std::pair(literal.time, literal.isPositive); });
     auto negated = [&](Literal literal) {
       return textOfLiteral({literal.atom, literal.time, !literal.isPositive}, atoms);

@@ -1,8 +1,8 @@
 //===- ClosedChannels.cpp - Channels private to a definition --------------===//
 //
-// The users of a channel are the parts that agree on the name of its input. A channel has up to two more labels, which
-// any user may rename: the output and the clearing of its buffer. A system must leave each label to the users and the
-// buffer that it has in the isolated definition.
+// The users of a channel are the parts that agree on the name of its input. A buffered channel has two more labels,
+// which any user may rename: the buffer's output and its clear action. In a system, each of these labels must have the
+// same users and the same buffer as in the isolated definition.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,10 +20,10 @@ namespace tenon::rely {
 
 namespace {
 
-/// The names that a label of a leaf has before each operation of that leaf, and then in the system.
+/// The successive names of a leaf's label: before each of the leaf's label operators, and finally in the system.
 using Way = std::vector<LabelId>;
 
-/// A component's part in one label.
+/// One component's use of one label.
 struct Use {
   enum class Kind { Reads, Writes, Acts };
   const SystemLeaf *leaf;
@@ -31,13 +31,13 @@ struct Use {
   Way way;
 };
 
-/// A closed channel as one of its users names it.
+/// A channel with both ends inside the definition, as one of its users names it.
 struct ClosedChannel {
   const SystemLeaf *user;
   const ChannelModel *channel;
 };
 
-/// One copy of the definition in a system.
+/// Checks the channels of one instance of the definition in a system.
 class CopyInSystem {
 public:
   using UsesByName = DenseMap<LabelId, std::vector<Use>>;
@@ -46,7 +46,7 @@ public:
       : copy(copy), system(system), uses(uses), lowering(lowering) {}
 
   std::vector<ClosedChannel> closedChannels() const;
-  /// What the system does to the channel that the definition by itself does not, as a clause. It may be empty.
+  /// Describes how the system uses the channel differently from the isolated definition, or returns an empty string.
   Lowered<std::string> changeOf(const ClosedChannel &closed) const;
 
 private:
@@ -83,7 +83,7 @@ static bool isBuffer(const SystemLeaf &leaf) {
   return leaf.component && leaf.component->isBuffer;
 }
 
-/// The reader of a buffer counts both at its output and at its input.
+/// Returns the uses of each name in a system. The reader of a buffer counts as a user of both its output and its input.
 static CopyInSystem::UsesByName usesIn(const SystemModel &system, const Model &model) {
   CopyInSystem::UsesByName uses;
   for (const SystemLeaf &leaf : system.leaves) {
@@ -127,7 +127,8 @@ std::vector<ClosedChannel> CopyInSystem::closedChannels() const {
          {std::pair(&user.component->reads, Use::Kind::Writes), std::pair(&user.component->writes, Use::Kind::Reads)})
       for (uint32_t end : *ends) {
         const ChannelModel &channel = inputOf(model.channels[end], model);
-        // Without a buffer, a thread does not meet itself, so the environment stays the partner of the only user.
+        // Without a buffer, a thread cannot be its own partner, so a single user still communicates with the
+        // environment.
         auto hasPartner = [&, wanted = otherKind](const Way &way) {
           return any_of(usesOf(way.back()), [&](const Use &use) {
             return use.kind == wanted && isOwn(use, way) && (channel.buffer || use.leaf != &user);
@@ -140,7 +141,7 @@ std::vector<ClosedChannel> CopyInSystem::closedChannels() const {
   return closed;
 }
 
-/// Whether members of the copy both write and read a buffer.
+/// Returns true if members of the instance both write and read a buffer.
 bool CopyInSystem::isOwnBuffer(const SystemLeaf &buffer) const {
   LabelId input = model.channels[buffer.component->reads.front()].label;
   return any_of(labelsInSystem(input, buffer, *model.labels), [&](LabelId name) {
@@ -151,7 +152,7 @@ bool CopyInSystem::isOwnBuffer(const SystemLeaf &buffer) const {
   });
 }
 
-/// A process that has the name at the end of this way, but not in the definition by itself. It may be null.
+/// Returns a process that shares this label's final name in the system but not in the isolated definition, or null.
 Lowered<const SystemLeaf *> CopyInSystem::otherProcessOn(const Way &way) const {
   for (const SystemLeaf &leaf : system.leaves) {
     if (leaf.component || leaf.isProperty)
@@ -185,7 +186,7 @@ Lowered<std::string> CopyInSystem::changeOf(const ClosedChannel &closed) const {
       hasSecondBuffer |= buffer && label == labels.front() && !innerInputs.insert(innerName(way)).second;
       bool isClearing = buffer && label == labels.back(), hasOwnUser = false;
       for (const Use &use : usesOf(way.back())) {
-        // An action with the name of a message only follows it.
+        // A plain action with the name of a message only observes it.
         if (use.kind == Use::Kind::Acts && !isClearing)
           continue;
         if (buffer && isBuffer(*use.leaf))
@@ -195,7 +196,7 @@ Lowered<std::string> CopyInSystem::changeOf(const ClosedChannel &closed) const {
         else
           return describeUser(*use.leaf);
       }
-      // A process follows the clearing of a component, but does it alone if there is none.
+      // A process only observes a component's clear action, but clears the buffer itself if no component does.
       Lowered<const SystemLeaf *> process = isClearing && !hasOwnUser ? otherProcessOn(way) : nullptr;
       if (!process)
         return process.failure();

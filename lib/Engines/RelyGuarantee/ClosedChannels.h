@@ -10,10 +10,10 @@ namespace tenon::rely {
 /// Which instances of a definition were checked with their own buffers and threads.
 enum class ClosedCopies { Groups, All };
 
-/// Explains why a contract does not cover a system, as a phrase that can follow "because", or returns an empty string.
-/// An isolated definition has no environment on a channel or operation if its threads have both ends, so its contract
-/// says nothing about a system that adds a further user. The first such system is described. Fails if a process cannot
-/// be lowered.
+/// Explains why a contract does not cover some system of the model, as a phrase that can follow "because", or returns
+/// an empty string. If a definition's threads have both ends of a channel or operation, it is checked without an
+/// environment on that channel. Its contract then says nothing about a system that adds another user. Fails if a
+/// process cannot be lowered.
 Lowered<std::string> whyChannelIsPrivate(llvm::StringRef definition, ClosedCopies copies, Lowering &lowering);
 
 } // namespace tenon::rely

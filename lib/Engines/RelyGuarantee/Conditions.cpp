@@ -13,7 +13,8 @@ Bdd statesOfAll(ArrayRef<Condition> conditions) {
   return all;
 }
 
-/// Declines a condition that reads the variables of a replaced part, unless it `mayReadAbsent`.
+/// Records the variables that a condition reads. Declines it if one is Fixed, or belongs to a replaced part and
+/// `mayReadAbsent` is false.
 static void noteReads(Condition &condition, Term term, bool mayReadAbsent, const SymbolicSystem &scene,
                       Context &context) {
   for (VariableId inRow : variablesOf(term)) {
@@ -45,8 +46,8 @@ static bool mayWriteAny(ArrayRef<VariableId> variables, const PremisePrograms &c
   return !cast.copies.empty();
 }
 
-/// A clause that neither side can make false need only be tested after a step. A diagram that also has the state before
-/// may have the square of that size.
+/// Requires steps to preserve each clause without `old`. A clause that neither side can falsify is tested only after
+/// the step, because a BDD that also has the state before may be quadratically larger.
 static void demandPreservation(Conditions &clauses, const PremisePrograms &cast) {
   std::vector<Bdd> lasting;
   for (const Condition &assumption : clauses.assumptions)

@@ -29,7 +29,7 @@ struct Conditions {
   Conditions(const SymbolicSystem &scene, Context &context, const CandidateConditions *tried = nullptr);
 
   std::vector<Condition> assumptions, guarantees, goals;
-  /// The assumptions of copies about actions, each with the index of its copy.
+  /// The assumptions that copies make about actions, each with the index of its copy.
   std::vector<std::pair<uint32_t, Condition>> awaited;
   bool readOwnVariables = false; ///< True if a clause's condition reads a variable of the subject's own.
 };

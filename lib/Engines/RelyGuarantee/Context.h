@@ -12,7 +12,7 @@ namespace tenon::rely {
 /// The shared state of a proof. Code that cannot continue records why here. The BDD table then stops, so all work ends
 /// soon, with meaningless results.
 struct Context {
-  /// The bits of an `int`: at first, after it has overflowed those, and at most for a constant.
+  /// The bits of an `int`: initially, after it has overflowed those, and at most when a large constant needs more.
   static constexpr unsigned InitialIntBits = 7, WideIntBits = 14, MaxIntBits = 65;
 
   Context(Lowering &lowering, const Budget &budget, unsigned intBits = WideIntBits, unsigned room = 0)
@@ -55,7 +55,7 @@ struct Context {
   bool needsMoreRoom = false;
   /// True if the initial states of a thread or one of its copies may lack `int` values that do not fit the cells.
   bool mayTruncateInts = false;
-  /// True if a host (Hosts.h) may start a copy while an assumption is false, so the contract says nothing about that
+  /// True if a host (Hosts.h) may start a copy while an assumption is false. The contract says nothing about such a
   /// copy.
   bool mayViolateAtStart = false;
   bool distinguishesValues =

@@ -15,7 +15,8 @@ Bdd CopySteps::stepsAmong(const Bdd &steps) const {
   return among;
 }
 
-/// Leaves a crowd the steps that it can take beside another, and the invariants that both have.
+/// Prepares `crowd` for a union with `other`. Restricts its steps to those that need none of the other's mutexes,
+/// records their clashes with its assumptions, and keeps only the common invariants separate.
 static void fitBeside(CopySteps &crowd, const CopySteps &other) {
   crowd.relation &= other.spares;
   crowd.clashes &= other.spares;

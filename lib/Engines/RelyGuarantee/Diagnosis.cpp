@@ -57,7 +57,7 @@ private:
     return true;
   }
 
-  /// The same shared variable has the same name in all premises.
+  /// Records the variables that a clause reads, by name. A shared variable has the same name in all premises.
   void noteReads(const Condition &clause, const Premise &owner) {
     for (VariableId id : clause.reads)
       if (&owner == &premise || owner.cast.roles[id] == VariableRole::Shared)
@@ -78,7 +78,7 @@ private:
     return false;
   }
 
-  /// Whether the last step is among these, and is taken by another than the copy.
+  /// Returns true if the last step is among `steps`, and is not taken by `copy` itself.
   bool isTakenByOther(Bdd steps, uint32_t copy) {
     steps &= last.values;
     if (steps.isFalse() || last.edge.kind != Edge::Kind::Copy)
@@ -164,7 +164,7 @@ private:
   const SymbolicSystem &scene = premise.scene;
   const Path &path = *premise.fault;
   const PathStep &last = path.back();
-  /// A wrong state is explained by the step that has led to it.
+  /// The step to report. For a bad state, that is the step that led to it.
   const PathStep &shown = last.edge.kind == Edge::Kind::Test ? path[path.size() - 2] : last;
   bool isAtStart = shown.edge.kind == Edge::Kind::Start;
   Diagnosis result;

@@ -15,7 +15,7 @@ struct Diagnosis {
     Guarantee,  ///< The subject violates its clause `name`.
     Assumption, ///< The assumption `name` of the copy `relier` is violated.
     Goal,
-    Unseen, ///< The goal reads a copy's variable `name`, about which too little is known.
+    Unseen, ///< The goal reads a copy's variable `name`, which the contracts constrain too little.
   };
   Kind kind = Kind::Error;
   std::string name, relier;

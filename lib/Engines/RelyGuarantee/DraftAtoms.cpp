@@ -39,7 +39,7 @@ public:
   std::vector<Atom> run();
 
 private:
-  /// A variable or a part of one, with its first column among the system's variables.
+  /// A variable, or a member or element of one. `column` is its first program variable in the system.
   struct Part {
     std::string text;
     DataType type;
@@ -63,7 +63,7 @@ private:
   StringRef definition;
   const SystemWithViews &system;
   Lowering &lowering;
-  std::vector<std::string> identities; ///< The parameters that differ between the copies.
+  std::vector<std::string> identities; ///< The parameters that differ between the instances.
   std::vector<Part> numbers;
   std::vector<Atom> atoms;
   StringSet<> known;
@@ -81,7 +81,8 @@ void AtomCollector::findIdentities(const ComponentModel &component) {
           identities.push_back(own.first.str());
 }
 
-/// A clause that names the variables of other threads would need a premise for each copy.
+/// Returns true if a condition mentions a thread's own variables. Such a clause would need a separate premise for each
+/// instance.
 bool AtomCollector::namesOwnVariables(const ir::Expr &condition) const {
   ArrayRef<SystemLeaf> leaves = system.source.leaves;
   return ir::mentions(condition, [&](const ir::Variable &variable) {
@@ -126,8 +127,8 @@ void AtomCollector::addInvariants() {
   }
 }
 
-/// Whether a step computes with the variable, or tells which of two values is greater. The order of mere names, such as
-/// the numbers of threads, would make clauses that are true but hard to understand.
+/// Returns true if a step adds to the variable or orders it. Ordering mere identifiers, such as thread numbers, would
+/// give clauses that are true but hard to understand.
 static bool isQuantity(VariableId id, const ProgramSystem &programs) {
   auto computes = [](Term term) { return term->op() == TermOp::Add; };
   auto uses = [&](Term term) {
@@ -216,7 +217,7 @@ void AtomCollector::addPart(const Part &part) {
 std::vector<Atom> AtomCollector::run() {
   ArrayRef<SystemLeaf> leaves = system.source.leaves;
   const SystemLeaf *own = find_if(leaves, [&](const SystemLeaf &leaf) { return leaf.definition == definition; });
-  add("true"); // A contract needs a clause.
+  add("true"); // A contract needs at least one clause.
   findIdentities(*own->component);
   addInvariants();
   StringSet<> walked;

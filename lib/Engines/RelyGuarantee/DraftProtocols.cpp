@@ -12,13 +12,13 @@ using namespace llvm;
 
 namespace tenon::rely {
 
-/// A protocol calls both ends of a buffer by the name of its channel.
+/// Returns the name that a protocol uses for a channel. Both ends of a buffer go by the name of its input.
 static LabelId protocolNameOf(uint32_t channel, const Model &model) {
   const ChannelModel &own = model.channels[channel];
   return own.buffer ? model.channels[own.buffer->reads.front()].label : own.label;
 }
 
-/// The message of an event, if a component passes it on one of these channels, and else tau.
+/// Returns the message of an event if the component passes it on one of these channels, and otherwise tau.
 static LabelId messageOf(const ViewGraph::Event &event, uint32_t component, ArrayRef<LabelId> channels,
                          const Model &model) {
   LabelTable &labels = *model.labels;
@@ -28,7 +28,8 @@ static LabelId messageOf(const ViewGraph::Event &event, uint32_t component, Arra
   return labels.extended(protocolNameOf(*channel, model), labels.after(event.channel, event.message));
 }
 
-/// What any copy of a definition does on these channels. Their plain names forbid all other messages.
+/// Returns the messages that any instance of a definition passes on these channels, as an LTS. Its alphabet has the
+/// bare channel names, which forbid all other messages.
 static Expected<Lts> protocolOf(StringRef definition, ArrayRef<LabelId> channels, bool keepsOrder,
                                 const SystemWithViews &system, const Model &model, const Budget &budget) {
   const ViewGraph &graph = system.graph;
@@ -52,7 +53,7 @@ static Expected<Lts> protocolOf(StringRef definition, ArrayRef<LabelId> channels
   return minimized(builder.build("Protocol"), Equivalence::Trace, budget);
 }
 
-/// Writes `a -> b -> P` where a state has only one way in and one way out.
+/// Prints a protocol as a property. States with one predecessor and one successor are inlined, as in `a -> b -> P`.
 static std::string protocolSource(const Lts &protocol, const std::string &name) {
   std::vector<unsigned> waysIn(protocol.stateCount());
   std::vector<MapVector<StateId, std::vector<std::string>>> ways(protocol.stateCount());
@@ -103,7 +104,7 @@ std::optional<DraftedProtocols> protocolsOf(const SystemWithViews &system, Proto
                                             const Budget &budget) {
   constexpr StateId MaxStates = 64;
   DraftedProtocols drafted;
-  StringMap<std::string> names; // By the source.
+  StringMap<std::string> names; // The name of each protocol, by its source text.
   StringSet<> taken;
   for (uint32_t thread : system.graph.threads) {
     const SystemLeaf &leaf = system.source.leaves[thread];

@@ -10,9 +10,9 @@ namespace tenon::rely {
 /// How much a protocol says, from less to more.
 enum class ProtocolDetail {
   None,
-  Values, ///< Which messages a channel has.
-  Order,  ///< In which order the messages of a channel come.
-  Joint,  ///< The order across all channels of a thread.
+  Values, ///< A protocol says which messages a channel has.
+  Order, ///< It also gives their order on each channel.
+  Joint, ///< It gives the order across all channels of a thread.
 };
 
 struct DraftedProtocols {

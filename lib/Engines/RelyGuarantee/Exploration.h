@@ -22,8 +22,8 @@ struct Situation {
 /// A set of steps from one Situation to another.
 struct Edge {
   enum class Kind {
-    Start,       ///< Changes nothing, and leads to the initial situation.
-    Test,        ///< Has no steps but faults, which are states that must not be reached.
+    Start, ///< The edge into the initial situation, which changes nothing.
+    Test, ///< A check of a state. It has no steps, and its faults are the forbidden states.
     Program,     ///< A step of the programs.
     Copy,        ///< A copy does what its guarantees allow.
     Environment, ///< The environment does what the subject's assumptions allow.
@@ -89,7 +89,8 @@ private:
   Bdd bitsBefore;
   std::map<Situation, Node> nodes;
   std::deque<Entry *> queue;
-  /// Situations with other running threads. They wait until `queue` is empty, and then get all their states at once.
+  /// Situations that were reached by starting or joining a thread. They wait until `queue` is empty, so that their
+  /// states are processed together.
   std::deque<Entry *> later;
 };
 

@@ -3,10 +3,11 @@
 // A contract holds if it holds for each instance of its thread in each host (a system that starts it), from a superset
 // of the real start states.
 //
-// The start states come from the contracts of the other parts. These may allow spurious ones, and miss those that
-// follow a violation of a contract. If either could affect the verdict, a small host is composed to find the real start
-// states. In a large host, a contract holds after a violation only if it holds for all start states that the code could
-// allow. No contract replaces a thread that spawns others, so such a *group* starts from all of these.
+// The start states come from the contracts of the other parts. These may allow spurious start states, and miss those
+// that follow a violation of a contract. If either could affect the verdict, a small host is composed to find the real
+// ones. If the host is too large, the contract must hold for all start states that the code could produce after a
+// violation. A thread that spawns others (a *group*) is never replaced by its contract, so it is checked from all of
+// these too.
 //
 // Each search of a host tracks an `int` only within a range. If that may have lost a start state, the verdict is
 // unknown.
@@ -31,7 +32,7 @@ using namespace llvm;
 
 namespace tenon::rely {
 
-/// The premises of the copies that have been checked.
+/// The premises of the instances (copies) that have been checked.
 using CheckedCopies = std::vector<std::unique_ptr<Premise>>;
 
 std::vector<const SystemModel *> hostsOf(const Goal &contract, Lowering &lowering) {
@@ -54,13 +55,13 @@ std::vector<const SystemModel *> hostsOf(const Goal &contract, Lowering &lowerin
   };
   std::vector<const SystemModel *> hosts;
   copy_if(systemsOfFile(lowering), std::back_inserter(hosts), isHost);
-  // The names of peers may fit only a part of such a system.
+  // The peers that the clauses name may exist only in a subsystem.
   if (hosts.empty())
     copy_if(make_pointer_range(model.systems), std::back_inserter(hosts), isHost);
   return hosts;
 }
 
-/// Whether a premise that has not failed yet also holds from these starts.
+/// Returns true if a premise that has not failed so far also holds from these start states.
 static bool holdsFrom(std::unique_ptr<Premise> &premise, const Bdd &starts) {
   if (premise->context.hasStopped() || premise->covers(starts))
     return true;
@@ -73,20 +74,21 @@ static void declineForStarts(const Goal &contract, const SystemModel &host, Cont
                   contract.subject.text + "', and this one is broken for some");
 }
 
-/// Whether the host, or a copy within it, has left out a step that breaks a contract.
+/// Returns true if the host, or a copy within it, has skipped a step that violates a contract.
 static bool mayHaveLostStarts(const Premise &host) {
   return host.exploration.hasSkippedViolation() ||
          any_of(host.parts, [](const Part &part) { return part.premise->exploration.hasSkippedViolation(); });
 }
 
-/// Whether the search of a host may have left out a value of an `int`, in its own steps or in those of a copy.
+/// Returns true if the search of a host may have lost a value of an `int`, in its own steps or in those of a copy.
 static bool mayHaveCutInts(const Premise &host) {
   return host.context.cells.hasInts &&
          (!overflowIn(host).empty() || host.scene.receivesAnyInt ||
           any_of(host.parts, [](const Part &part) { return part.premise->scene.receivesAnyInt; }));
 }
 
-/// `distrustful` is the same host, after it has found all starts.
+/// Returns true if the copies of the contract hold from all possible start states. `distrustful` is the same host after
+/// Premise::findAllStarts().
 static bool holdsFromAllStarts(Premise &host, const Premise &distrustful) {
   for (auto [part, wider] : zip(host.parts, distrustful.parts)) {
     bool mayNeverStart = part.starts.isFalse();
@@ -95,8 +97,8 @@ static bool holdsFromAllStarts(Premise &host, const Premise &distrustful) {
       continue;
     if (!holdsFrom(part.premise, part.starts))
       return false;
-    // A copy that never starts is checked with the declared values. These must not hide that all real starts are
-    // vacuous, in which case there is no verdict yet.
+    // A copy that may never start is checked from the declared values too. Skip that if all real starts were vacuous
+    // (there is no verdict yet), so as not to hide the vacuity.
     if (mayNeverStart && part.premise->verdict && !holdsFrom(part.premise, part.starts | part.premise->declaredStart()))
       return false;
   }
@@ -105,7 +107,7 @@ static bool holdsFromAllStarts(Premise &host, const Premise &distrustful) {
   return true;
 }
 
-/// The states of a composed host right after it has spawned the thread of a leaf.
+/// Returns the states of a composed host right after it has spawned the thread of a leaf.
 static Bdd statesAfterSpawn(const Premise &whole, uint32_t leaf) {
   VariableId flag = startFlagOf(whole.cast.programs.components[leaf]);
   Term set = whole.cast.programs.terms->boolean(true);
@@ -118,7 +120,8 @@ static Bdd statesAfterSpawn(const Premise &whole, uint32_t leaf) {
   return states;
 }
 
-/// Decides the copies of the contract anew, unless the host is too large to compose. Returns whether it has.
+/// Composes the host, and rechecks the copies of the contract from their real start states. Returns false if the host
+/// is too large.
 static bool checkFromRealStarts(Premise &host) {
   Subject subject = host.original;
   subject.usesParts = subject.trustsParts = false;
@@ -146,7 +149,8 @@ static bool checkFromRealStarts(Premise &host) {
   return true;
 }
 
-/// Decides the copies of the contract also for the starts that come after a breach. Returns whether it has.
+/// Checks the copies of the contract also from the start states that follow a violation of some contract. Returns true
+/// if that decides them.
 static bool checkAfterBreach(Premise &host) {
   Context &context = host.context;
   Subject subject = host.original;
@@ -155,7 +159,7 @@ static bool checkAfterBreach(Premise &host) {
   Premise distrustful(std::move(subject), context);
   bool lackedRoom = std::exchange(context.needsMoreRoom, false);
   distrustful.findAllStarts();
-  // If all starts take lists of any length, the real ones are cheaper to try first.
+  // If covering all start states would need longer lists, the real start states are cheaper to try first.
   if (std::exchange(context.needsMoreRoom, lackedRoom)) {
     if (checkFromRealStarts(host))
       return true;
@@ -164,7 +168,8 @@ static bool checkAfterBreach(Premise &host) {
   return holdsFromAllStarts(host, distrustful);
 }
 
-/// Whether the host restricts the initial values of a copy's own variables. The premise of the copy starts with all.
+/// Returns true if the host's `initially` restricts a copy's own variables. The copy's premise ignores that, and starts
+/// with all values.
 static bool restrictsOwnStart(const Premise &host, const Part &part) {
   const ProgramSystem &programs = host.cast.programs;
   return programs.initially && any_of(variablesOf(programs.initially), [&](VariableId id) {
@@ -173,7 +178,8 @@ static bool restrictsOwnStart(const Premise &host, const Part &part) {
          });
 }
 
-/// Checks the copies that are single threads. If one fails, it is the only result. There may be none if no copy starts.
+/// Checks the copies that are single threads, and returns their premises. If one fails, returns only that one. The
+/// result may be empty if no copy starts.
 static CheckedCopies checkInHost(Premise &host) {
   host.check(host.declaredStart());
   if (host.context.hasStopped())
@@ -196,7 +202,7 @@ static CheckedCopies checkInHost(Premise &host) {
                          "numbers, but '" + host.subject.system.name + "' rules some out; give them initializers");
   host.context.mayTruncateInts |= mayHaveCutInts(host);
   host.context.mayViolateAtStart |= any_of(host.parts, startsWrongly);
-  // A copy whose assumptions are false at each of its starts has not been checked yet. That check will be vacuous.
+  // Check the copies whose assumptions are false at every start, which were skipped so far. These checks are vacuous.
   for (Part &part : host.parts)
     if (!host.failedPart && part.premise->subject.mayFail() && !part.premise->verdict && !part.starts.isFalse())
       part.premise->check(part.starts);
@@ -206,7 +212,8 @@ static CheckedCopies checkInHost(Premise &host) {
       checked.push_back(std::move(part.premise));
   if (!checked.empty())
     return checked;
-  // The host may have left out the steps that lead to a start. If a list is to blame, the proof begins again.
+  // The host may have skipped the steps that lead to a start, because an `int` or a list overflowed. The proof may then
+  // restart with larger cells.
   if (host.context.mayTruncateInts || host.context.mustRestart()) {
     if (host.context.mayTruncateInts)
       host.context.wantedBits = std::max(host.context.wantedBits, Context::WideIntBits);
@@ -214,7 +221,8 @@ static CheckedCopies checkInHost(Premise &host) {
                          host.subject.focus->subject.text + "' starts");
     return {};
   }
-  // A copy that never starts has the declared values, but only its host can give it peers.
+  // A copy that never starts is checked from the declared values. That happens here if it has peers, which only its
+  // host supplies.
   for (Part &part : host.parts)
     if (checked.empty() && part.premise->subject.mayFail() && part.premise->subject.identity) {
       part.premise->check(part.premise->declaredStart());
@@ -223,8 +231,8 @@ static CheckedCopies checkInHost(Premise &host) {
   return checked;
 }
 
-/// The shared variables of a thread that starts others, as far as the rest of its host stores to them. Each of several
-/// copies is among the rest for the others.
+/// Returns the shared variables of a group (a thread that spawns others) that the rest of its host writes. If there are
+/// several instances, each counts as part of the rest.
 static std::vector<VariableId> storedAroundGroup(const Premise &group, const Goal &contract, const SystemModel &host) {
   Lowered<SystemParts> parts = lowerParts(host, group.context.lowering, {.keepsChoices = true});
   if (!parts) {
@@ -250,7 +258,8 @@ static std::vector<VariableId> storedAroundGroup(const Premise &group, const Goa
   return variables;
 }
 
-/// The values of some cells right after a host has spawned a group. There are none if the host is too large to compose.
+/// Returns the values of `cells` right after the host has spawned a group, or nullopt if the host is too large to
+/// compose.
 static std::optional<Bdd> realStartsOf(const ComponentModel &group, const CellList &cells, const Goal &contract,
                                        const SystemModel &host, Context &context) {
   Premise whole({.system = host, .usesParts = false, .focus = &contract, .trustsParts = false}, context);
@@ -266,7 +275,7 @@ static std::optional<Bdd> realStartsOf(const ComponentModel &group, const CellLi
   return starts.andExists(bitsOf(cellsWithout(whole.scene.all, cells), Before));
 }
 
-/// The copies of a contract's definition that start other threads.
+/// Returns the instances of a contract's definition that spawn other threads.
 static std::vector<const SystemLeaf *> groupsIn(const SystemModel &host, const Goal &contract) {
   std::vector<const SystemLeaf *> groups;
   for (const SystemLeaf &leaf : host.leaves)
@@ -285,7 +294,7 @@ static bool readsOwnVariables(const Restriction &restriction, const SystemModel 
   return reads;
 }
 
-/// The definition by itself, not checked yet. It is null after an error.
+/// Returns the unchecked premise for the isolated definition, or null after an error.
 static std::unique_ptr<Premise> premiseOf(const Goal &contract, const std::vector<Value> &arguments, bool isSpawned,
                                           Context &context) {
   std::optional<Subject> subject =
@@ -294,7 +303,7 @@ static std::unique_ptr<Premise> premiseOf(const Goal &contract, const std::vecto
     context.fail();
     return nullptr;
   }
-  // `initially` speaks of the time before `spawn` passes the arguments.
+  // Drop an `initially` about the thread's own variables, since it describes them before `spawn` passes the arguments.
   if (isSpawned)
     erase_if(subject->system.restrictions, [&](const Restriction &one) {
       return one.written && !one.isBound && readsOwnVariables(one, subject->system);
@@ -308,8 +317,8 @@ static std::unique_ptr<Premise> checkFromDeclaredStart(std::unique_ptr<Premise> 
   return premise;
 }
 
-/// A spawned group is first checked with any values in what the rest of its host stores to. Where that does not settle
-/// it, the host is composed to find the real values.
+/// Checks a spawned group, first with arbitrary values in the variables that the rest of its host writes. If that is
+/// inconclusive, composes the host to find the real values.
 static std::unique_ptr<Premise> checkSpawnedGroup(const Goal &contract, const ComponentModel &group,
                                                   const SystemModel &host, Context &context) {
   auto unchecked = [&] { return premiseOf(contract, group.arguments, /*isSpawned=*/true, context); };
@@ -338,14 +347,14 @@ static std::unique_ptr<Premise> checkSpawnedGroup(const Goal &contract, const Co
     checkOrCompose(premise, starts & *real);
   context.mayTruncateInts |= !real && hasOpenInt;
   context.mayViolateAtStart |= violatingStarts.meets(real.value_or(starts));
-  // The group by itself gets any value for an argument that is only known in the run.
+  // A failure may be spurious, because the isolated group gets arbitrary values for its run-time arguments.
   if (premise && premise->verdict != Verdict::Holds &&
       (!isStarted || hasRuntimeArgument(group.arguments, context.model)))
     declineForStarts(contract, host, context);
   return premise;
 }
 
-/// Adds the premises of the groups, until one fails.
+/// Checks the groups in a host and appends their premises to `checked`, until one fails.
 static void checkGroups(const Goal &contract, const SystemModel &host, Context &context, CheckedCopies &checked) {
   auto goesOn = [&] { return !context.hasStopped() && (checked.empty() || checked.back()->verdict == Verdict::Holds); };
   SmallPtrSet<const ComponentModel *, 4> tried[2];
@@ -358,7 +367,8 @@ static void checkGroups(const Goal &contract, const SystemModel &host, Context &
   }
 }
 
-/// The copy that decides the verdict: one that fails, or overflows, or else has checked something.
+/// Returns the premise that determines the verdict: preferably one that fails, then one that overflows, then one that
+/// is not vacuous.
 static std::unique_ptr<Premise> worstOf(CheckedCopies checked, Context &context) {
   enum class Outcome { Fails, Overflows, Holds, IsVacuous };
   auto outcomeOf = [&](const std::unique_ptr<Premise> &premise) {
@@ -384,14 +394,15 @@ std::unique_ptr<Premise> checkContractGoal(const Goal &contract, const SystemMod
       checked = checkInHost(host);
     checkGroups(contract, *system, context, checked);
   }
-  // A single thread that is checked as a part of its host leaves all buffers to the environment.
+  // A single thread that is checked within its host leaves all buffers to the environment, so only groups can have
+  // private channels.
   ClosedCopies closed = checked.empty() ? ClosedCopies::All : ClosedCopies::Groups;
   if (checked.empty())
     checked.push_back(checkFromDeclaredStart(premiseOf(contract, arguments, /*isSpawned=*/false, context)));
   if (context.hasStopped())
     return nullptr;
   std::unique_ptr<Premise> worst = worstOf(std::move(checked), context);
-  // The channels are the same with any arguments, so the contract's own are enough for them.
+  // The channels do not depend on the arguments, so check them only for the contract's default arguments.
   if (worst->verdict != Verdict::Holds || arguments != isolatedArgumentsOf(*contract.contract))
     return worst;
   Lowered<std::string> why = whyChannelIsPrivate(contract.subject.text, closed, context.lowering);

@@ -15,7 +15,7 @@ namespace tenon::rely {
 enum class Holder {
   Subject,  ///< Any part of the subject. This is what `holds(m)` means.
   Programs, ///< A part without a contract.
-  Mover,    ///< The copy that takes a step. Mover and Relier are not part of a state.
+  Mover, ///< The copy that takes a step. The cells of Mover and Relier are not part of a state.
   Relier,   ///< The copy whose assumptions that step must satisfy.
 };
 

@@ -10,7 +10,7 @@ using namespace llvm;
 
 namespace tenon::rely {
 
-/// The shared values with which each name may overflow.
+/// Maps the name of each value that may overflow to the shared states in which it does.
 static std::map<std::string, Bdd> overflowsOf(const Premise &premise) {
   std::map<std::string, Bdd> all;
   Bdd hidden = bitsOf(cellsWithout(premise.scene.all, premise.scene.shared), Before);
@@ -45,7 +45,7 @@ bool nearsIntLimit(const Premise &premise) {
       append_range(numbers, scene.cellsOf(id));
   for (const Exploration::Node &node : make_second_range(premise.exploration.situations()))
     for (const Cell *cell : numbers) {
-      // A clause may allow only every other value, so the outer half of the values counts as the end.
+      // Treat the outer half of the range as its limit, because a clause may skip values, such as all odd ones.
       const Word &value = cell->value[Before];
       if (node.reached.meets(~value.isWithin(cell->low.shifted(-1), cell->high.shifted(-1))))
         return true;
@@ -53,7 +53,7 @@ bool nearsIntLimit(const Premise &premise) {
   return false;
 }
 
-/// The steps that the assumptions allow the environment, over the rows of Sema/ContractScope.h.
+/// Returns the conditions that the assumptions put on a step of the environment, over the rows of Sema/ContractScope.h.
 static std::vector<Term> assumedSteps(const Premise &premise) {
   const ProgramSystem &programs = premise.scene.programs;
   TermContext &terms = *programs.terms;
@@ -108,7 +108,7 @@ bool isEnvironmentTruncated(const Premise &premise) {
   return premise.scene.receivesAnyInt || nearsIntLimit(premise) || mayJumpBeyondCells(premise);
 }
 
-/// Splits a condition at each `&&`, and at each `forall` over constant bounds.
+/// Splits a condition into conjuncts at each `&&`, and at each `forall` with constant bounds.
 static void addConjuncts(Term term, TermContext &terms, std::vector<Term> &conjuncts) {
   if (term->op() == TermOp::And) {
     for (Term part : term->operands())
@@ -131,7 +131,8 @@ static void addConjuncts(Term term, TermContext &terms, std::vector<Term> &conju
     addConjuncts(terms.instantiate(body, parts.index, terms.number(Sort::integer(), i)), terms, conjuncts);
 }
 
-/// The parts of an assumption. To take those about members one by one, it has to be written out for the whole capacity.
+/// Returns the conjuncts of an assumption. With `withMembers`, it is first unrolled for the full capacity of its lists,
+/// so that each element has its own conjuncts.
 static std::vector<Term> conjunctsOf(const Condition &assumption, bool withMembers, const Premise &premise) {
   const ProgramSystem &programs = premise.scene.programs;
   Lowered<Term> term = assumption.term;
@@ -145,8 +146,8 @@ static std::vector<Term> conjunctsOf(const Condition &assumption, bool withMembe
   return conjuncts;
 }
 
-/// The members need bits for the whole capacity here. So the parts of assumptions that read none come first. If these
-/// bound the lengths, it is cheaper to make more room than to ask the others.
+/// List elements need bits for the full capacity here, which is expensive. So the conjuncts that read no elements are
+/// applied first. If they bound the lengths, restarting with more room is cheaper than applying the others.
 Bdd statesWithLongerLists(const Premise &premise, const Bdd &steps, ArrayRef<VariableId> open,
                           ArrayRef<Condition> assumptions) {
   const SymbolicSystem &scene = premise.scene;
@@ -162,7 +163,7 @@ Bdd statesWithLongerLists(const Premise &premise, const Bdd &steps, ArrayRef<Var
   for (VariableId id : open) {
     if (!isAnyShortened(scene.cellsOf(id)))
       continue;
-    // The length of an inner list that always fits is like a member of the outer one.
+    // Treat the length of an inner list that always fits as an element of the outer list.
     const ProgramVariable &variable = scene.programs.variables[id];
     if (!cells.isShortenedLength(variable)) {
       members.insert(id);
@@ -189,7 +190,7 @@ Bdd statesWithLongerLists(const Premise &premise, const Bdd &steps, ArrayRef<Var
       }
   };
   keepAssumptions(/*withMembers=*/false);
-  // This diagram orders the members of sets, so it is large. Mostly, the lengths have left nothing to combine it with.
+  // Apply `wellFormed` late: it orders the elements of sets, so it is large, and `longer` is usually empty by now.
   longer = longer & scene.wellFormed & allInRange(scene.shared, Before);
   if (longer.meets(full))
     keepAssumptions(/*withMembers=*/true);
@@ -205,9 +206,9 @@ static bool usesShortenedList(const SystemStep &step, const SymbolicSystem &scen
          });
 }
 
-/// Whether the assumptions of a part let it start with one of these lengths beyond its cells.
+/// Returns true if the assumptions of a part allow it to start with one of these lengths too large for its cells.
 static bool mayStartWithLongerList(const Premise &part, ArrayRef<const Cell *> lengths) {
-  // A column that is left out here would have only its padding in the spare places.
+  // Include every variable with spare places, or these would be fixed to their padding.
   auto mayBeLonger = [&](const Cell *cell) {
     return cell->position == Cell::SparePlaces || is_contained(lengths, cell);
   };
@@ -215,7 +216,7 @@ static bool mayStartWithLongerList(const Premise &part, ArrayRef<const Cell *> l
   for (auto [id, role] : enumerate(part.cast.roles))
     if (role == VariableRole::Shared && any_of(part.scene.cellsOf(id), mayBeLonger))
       lists.push_back(id);
-  // The start counts as the end of any step, after which each assumption without `old` is true.
+  // Treat the start as the end of an arbitrary step, after which each assumption without `old` holds.
   std::vector<Condition> atStart;
   for (const LoweredClause &clause : part.cast.clauses)
     if (!clause.written->isGuarantee && !clause.written->isAboutSteps)
@@ -224,7 +225,8 @@ static bool mayStartWithLongerList(const Premise &part, ArrayRef<const Cell *> l
 }
 
 bool startsDependOnLongerLists(const Premise &host, ArrayRef<const Cell *> stored) {
-  // Wherever a copy could have left a longer list, it could also have left one that just fills its cells.
+  // Test for lists that exactly fill their cells: wherever a copy could have stored a longer list, it could have stored
+  // such a one.
   CellList lengths;
   Bdd full;
   for (const Cell *cell : stored)

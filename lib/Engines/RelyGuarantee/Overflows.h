@@ -35,9 +35,9 @@ bool isEnvironmentTruncated(const Premise &premise);
 Bdd statesWithLongerLists(const Premise &premise, const Bdd &steps, llvm::ArrayRef<VariableId> open,
                           llvm::ArrayRef<Condition> assumptions);
 
-/// Returns true if Premise::findAllStarts() may have missed an initial state because its copies stored only short lists
-/// to these cells. That is ruled out if the host's own steps never meet a longer list, and the contract in focus
-/// assumes that there is none.
+/// Returns true if Premise::findAllStarts() may have missed a start state, because its copies stored only short lists
+/// to these cells. That is ruled out if the host's own steps never use a longer list, and the checked contract assumes
+/// that there is none.
 bool startsDependOnLongerLists(const Premise &host, llvm::ArrayRef<const Cell *> stored);
 
 } // namespace tenon::rely

@@ -6,7 +6,7 @@ using namespace llvm;
 
 namespace tenon::rely {
 
-/// The reached states, without the own cells but the `kept` ones.
+/// Returns the reached states of a part, with its own cells quantified away except for the `kept` ones.
 static Bdd reachedBy(const Premise &part, ArrayRef<const Cell *> kept, bool isOnlyAtEnd = false) {
   Bdd states, dropped = bitsOf(cellsWithout(part.scene.own, kept), Before);
   for (const auto &[situation, node] : part.exploration.situations())
@@ -17,7 +17,7 @@ static Bdd reachedBy(const Premise &part, ArrayRef<const Cell *> kept, bool isOn
 }
 
 namespace {
-/// The cells of a copy's tracked variables, in its own premise and in the one around it.
+/// The cells of a copy's tracked variables, in its own premise and in the enclosing one.
 struct TrackedCells {
   TrackedCells(const Premise &around, uint32_t copy) {
     for (auto [leaf, id] : around.subject.tracked)
@@ -30,7 +30,8 @@ struct TrackedCells {
 };
 } // namespace
 
-/// What is known of the held mutexes, and of the own variables that are tracked or that the clauses read.
+/// Returns the possible states of a copy: which mutexes it holds, and the values of its own variables that are tracked
+/// or read by clauses.
 static Bdd possibleStatesOf(const Premise &outer, uint32_t copy) {
   const Premise &part = *outer.partOf(copy).premise;
   const Conditions &clauses = part.conditions;
@@ -53,7 +54,8 @@ static Bdd seenAs(Holder holder, Bdd steps, const Premise &outer, uint32_t copy)
   return renamed(steps, held, inner.mutexes.of(holder)) & outer.scene.mutexes.isPossible(holder);
 }
 
-/// Where the invariants hold, the states of a part mostly say little more.
+/// Returns the steps that a copy's guarantees allow between `possible` states. These states are simplified under the
+/// invariants, to which they usually add little.
 static CopySteps stepsOfCopy(const Premise &outer, uint32_t copy, const Bdd &possible) {
   const Premise &part = *outer.partOf(copy).premise;
   const SymbolicSystem &inner = part.scene, &around = outer.scene;
@@ -77,21 +79,22 @@ static CopySteps stepsOfCopy(const Premise &outer, uint32_t copy, const Bdd &pos
   return crowd;
 }
 
-/// The steps of another mover that may break an assumption, if the copy is in a possible state. They say as little as
-/// they can, so that an invariant is the same diagram for all copies.
+/// Returns the steps of another thread that may violate an assumption while the copy is in a possible state. The result
+/// is kept as general as possible, so that an invariant gives the same BDD for all copies.
 static Bdd stepsAgainst(const Premise &outer, uint32_t copy, const Bdd &possible, const Condition &assumption) {
   const SymbolicSystem &inner = outer.partOf(copy).premise->scene;
   CellList hidden = cellsWithout(cellsWithout(inner.all, inner.shared), TrackedCells(outer, copy).inner);
   Bdd steps = ~assumption.steps;
   if (steps.andExists(bitsOf(hidden)) != steps)
     steps &= allUnchanged(hidden) & possible.restrictTo(possible.andExists(bitsOf(hidden, Before)));
-  // A clause with `old` is only about the steps of others that change something.
+  // A clause with `old` does not apply to steps that change nothing.
   if (assumption.states.isTrue() && possible.meets(steps & allUnchanged(inner.all)))
     steps = steps.without(allUnchanged(inner.shared));
   return seenAs(Holder::Relier, steps, outer, copy).andExists(bitsOf(outer.scene.mutexes.of(Holder::Relier), Before));
 }
 
-/// The mutexes that another mover may hold, by what the shared and the tracked variables say about those of the copy.
+/// Returns the condition on the mutexes that another moving copy may hold, given what the shared and tracked variables
+/// imply about this copy's.
 static Bdd mutexesSparedBy(const Premise &outer, uint32_t copy, const Bdd &possible) {
   const Premise &part = *outer.partOf(copy).premise;
   const Mutexes &mutexes = outer.scene.mutexes;

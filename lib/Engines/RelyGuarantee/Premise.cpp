@@ -97,7 +97,8 @@ Situation Premise::firstSituation() const {
 // Edges
 //===----------------------------------------------------------------------===//
 
-/// Threads mostly start and end in their order, so two situations have most halves of their lists in common.
+/// Returns the combined steps of the running copies. Splits the list at a power of two and caches the halves, which
+/// situations often share because threads mostly start and end in order.
 CopySteps Premise::stepsOfCopies(ArrayRef<uint32_t> running) {
   if (running.empty())
     return {};
@@ -180,7 +181,7 @@ Bdd Premise::statesViolating(const Condition &goal, const Situation &situation) 
   for (VariableId id : goal.reads)
     if (cast.roles[id] == VariableRole::Absent)
       absent[*cast.copyOfLeaf[cast.programs.variables[id].component]].push_back(id);
-  // The cells of the mover collect the mutexes that the copies so far hold, since no two can hold the same.
+  // The Mover cells accumulate the mutexes held by the copies so far, since no two copies can hold the same one.
   Bdd against = scene.mutexes.holdsNone(Holder::Mover).without(goal.states);
   for (const auto &[copy, variables] : absent) {
     CellList cells;
@@ -199,7 +200,8 @@ Bdd Premise::statesViolating(const Condition &goal, const Situation &situation) 
 bool Premise::covers(const Bdd &start) const {
   auto first = exploration.situations().find(firstSituation());
   Bdd starts = start & ownStart & statesOfAll(conditions.assumptions);
-  // The others may lead to a state in which a guarantee is false, but a start in one is a breach that has to be seen.
+  // A state in which a guarantee is false may have been reached through other threads, but starting in it is a
+  // violation that must be reported.
   if (!exploration.hasSkippedViolation() && starts.meets(startEdge().faults))
     return false;
   Bdd states = exploration.after(starts, startEdge());
@@ -221,7 +223,7 @@ void Premise::addStartsOfComposed(const Bdd &start) {
       addStarts(part.copies.front(), start);
 }
 
-/// Whether the real system may lack some steps of an edge.
+/// Returns true if an edge depends on the abstraction of a copy, so that the real system may lack some of its steps.
 static bool restsOnStandIn(const Edge &edge, const PremisePrograms &cast) {
   if (!edge.move)
     return edge.kind == Edge::Kind::Copy && !edge.relation.isFalse();
@@ -230,7 +232,8 @@ static bool restsOnStandIn(const Edge &edge, const PremisePrograms &cast) {
          });
 }
 
-/// Says whether a thread can start in a way that its premise does not cover.
+/// Collects the start states of spawned threads. Returns true if some part's premise does not cover its start states
+/// yet.
 bool Premise::addStartsOfThreads() {
   for (const Exploration::Node &node : make_second_range(exploration.situations()))
     for (const Edge &edge : node.edges) {
@@ -260,7 +263,7 @@ bool Premise::checkParts() {
       }
       singles[copy] = copyStepsOf(*this, copy);
       if (cast.copies[copy].isSpawned) {
-        singles[copy].relation |= nothingChanges; // A thread starts by such a step.
+        singles[copy].relation |= nothingChanges; // Starting a thread is such a step.
         ends[copy] = finalStatesOf(*this, copy);
       }
     }
@@ -273,8 +276,9 @@ bool Premise::checkParts() {
   return !context.hasStopped();
 }
 
-/// How a thread starts depends on what the earlier ones do, and on how they end. All of that only grows, so a fault
-/// stays one. But a thread that has not been checked yet may show an earlier fault.
+/// This iterates to a fixpoint, because a thread's start states depend on what the earlier threads do and how they end.
+/// All these sets only grow, so a fault stays a fault. But a thread that has not been checked yet may reveal an earlier
+/// one.
 void Premise::check(Bdd start, size_t most) {
   verdict.reset();
   if (context.hasStopped())
@@ -290,7 +294,7 @@ void Premise::check(Bdd start, size_t most) {
   verdict = fault ? Verdict::Violated : exploration.isComplete() ? Verdict::Holds : Verdict::Unknown;
 }
 
-/// The shared cells that the code of a part stores to.
+/// Returns the shared cells that the code of a part writes.
 static CellList cellsStoredBy(const Premise &part) {
   CellList stored;
   for (const Program &program : part.cast.programs.components)

@@ -29,7 +29,8 @@ namespace tenon::rely {
 
 class Premise;
 
-/// The most situations (Exploration.h) that parts may have together and still be composed.
+/// The maximum number of situations (Exploration.h) that is explored when parts are composed instead of replaced by
+/// contracts.
 constexpr size_t FewSituations = 4096;
 
 /// The equal copies of a definition, which share one premise.
@@ -52,8 +53,8 @@ public:
   Bdd declaredStart() const;
   /// Decides this premise and those of its parts. The verdict is unknown after more than `most` situations.
   void check(Bdd start, size_t most = SIZE_MAX);
-  /// Replaces check() if the parts' contracts are not trusted. Computes Part::starts, assuming that each copy stores
-  /// arbitrary values to the variables that its code writes.
+  /// Used instead of check() if the parts' contracts are not trusted. Computes Part::starts, assuming that each copy
+  /// stores arbitrary values to the variables that its code writes.
   void findAllStarts();
   /// Returns true if check() has reached all states in which the subject starts with these values.
   bool covers(const Bdd &start) const;
@@ -76,7 +77,7 @@ public:
   std::vector<CopySteps> singles; ///< The steps of each single copy.
   std::vector<Bdd> ends;          ///< The states in which each copy may have ended.
 
-  /// Unset before check(), and if a part has failed.
+  /// The verdict. It is unset before check(), and if a part has failed.
   std::optional<Verdict> verdict;
   const Part *failedPart = nullptr;
   std::optional<Path> fault;

@@ -11,9 +11,9 @@ PremisePlan::PremisePlan(Subject given, Context &context, ArrayRef<ProgramVariab
   StringMap<uint32_t> known;
   for (auto [number, copy] : enumerate(cast.copies)) {
     std::string key = instanceName(copy.definition, copy.arguments, *context.model.labels);
-    if (any_of(copy.contracts, mentionsPeers)) // Such clauses can tell equal copies apart.
+    if (any_of(copy.contracts, mentionsPeers)) // Clauses about peers can distinguish equal copies.
       key += " " + std::to_string(number);
-    else if (copy.isSpawned) // Each thread gets its open arguments in variables of its own.
+    else if (copy.isSpawned) // Each thread has its own variables for run-time arguments.
       key += hasRuntimeArgument(copy.arguments, context.model) ? " " + std::to_string(number) : " spawned";
     auto [entry, isNew] = known.try_emplace(key, parts.size());
     if (isNew) {
@@ -35,7 +35,8 @@ bool PremisePlan::canTrack(uint32_t copy, VariableId own) const {
   return !cast.copies[copy].isGroup && inner.roles[own] == VariableRole::Own && !is_contained(inner.parameters, own);
 }
 
-/// To a part, the variable of a peer is a shared one. So this premise has to see each change of it.
+/// Tracks the variables of peers that the parts' clauses read. A part treats them as shared variables, so this premise
+/// must see each change.
 void PremisePlan::trackVariablesOfPeers(Context &context) {
   StringMap<VariableId> ids;
   for (auto [id, variable] : enumerate(cast.programs.variables))

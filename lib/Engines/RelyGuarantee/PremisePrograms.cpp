@@ -50,13 +50,15 @@ static bool isAboutSteps(const PremisePrograms &cast, const Subject &subject) {
   return watchesSteps(cast.programs);
 }
 
-/// A premise takes a copy's part in a joint step as a step of its own. That is the same only if the parts do not
-/// depend on their order, and if nobody compares the states around the whole step.
+/// Declines synchronized steps that a premise cannot model. It treats a copy's share of such a step as a separate step.
+/// That is equivalent only if the order of the shares does not matter, and no condition compares the states around the
+/// whole step.
 static void checkJointSteps(const PremisePrograms &cast, const Subject &subject, Context &context) {
   struct Uses {
     std::set<uint32_t> programs;
     std::set<ActionKind> kinds;
-    std::set<std::optional<uint32_t>> users, storers; ///< The copies, and nullopt for all other programs.
+    /// The copies that use the label, and that store in it. Nullopt stands for all other programs.
+    std::set<std::optional<uint32_t>> users, storers;
     bool isContested = false;
   };
   const ProgramSystem &programs = cast.programs;
@@ -66,7 +68,7 @@ static void checkJointSteps(const PremisePrograms &cast, const Subject &subject,
   for (auto [number, program, copy] : enumerate(programs.components, cast.copyOfLeaf))
     for (const ProgramTransition &transition : program.transitions) {
       const ProgramAction &action = transition.action;
-      // The environment of a premise would not do its half of that step.
+      // A premise's environment cannot perform its half of a rendezvous.
       if (isRendezvous(action.message.get()))
         return context.decline("a send and a receive on a `Chan` can be one step of two threads");
       Uses &uses = labels[action.label];
@@ -102,7 +104,7 @@ static void keepOnlyStandIn(Program &program) {
   program.isSpawned = false;
 }
 
-/// A wait may always end without a signal. So no state is lost if nobody ever sleeps on a condition variable.
+/// Condition variables are Fixed: a wait may always wake spuriously, so no state is lost if no thread ever sleeps.
 static VariableRole roleOf(const ProgramVariable &variable, const PremisePrograms &cast) {
   if (variable.written && variable.written->isCond)
     return VariableRole::Fixed;
@@ -126,7 +128,8 @@ static void assignRoles(PremisePrograms &cast, const SystemModel &system) {
   }
 }
 
-/// Lowering infers the range of an `int` from the code of its owner, which a peer lacks here.
+/// Copies the ranges of the peers' variables from the enclosing premise. Lowering infers the range of an `int` from its
+/// owner's code, which is missing here for a peer.
 static void restoreRangesOfPeers(ProgramSystem &programs, const Subject &subject, ArrayRef<ProgramVariable> around) {
   StringMap<const ProgramVariable *> originals;
   for (const ProgramVariable &variable : around)
@@ -142,7 +145,8 @@ static void restoreRangesOfPeers(ProgramSystem &programs, const Subject &subject
     }
 }
 
-/// A clause reads a list or a record as a whole, since only all of its columns together are a value.
+/// Makes the peers' variables Shared if a clause reads them, and Absent otherwise. A list or record counts as read as a
+/// whole, since its columns only form a value together.
 static void assignRolesOfPeers(PremisePrograms &cast, const Subject &subject) {
   ArrayRef<ProgramVariable> variables = cast.programs.variables;
   auto firstColumnOf = [&](VariableId id) { return id - (variables[id].written ? variables[id].written->column : 0); };
@@ -158,7 +162,7 @@ static void assignRolesOfPeers(PremisePrograms &cast, const Subject &subject) {
   }
 }
 
-/// Some system has the peers that a clause names, so it is no mistake if this one lacks them.
+/// Resolves the names in a clause. Missing peers are an obstacle rather than an error, because another system has them.
 static ir::ExprRef boundClauseOf(const ContractModel::Condition &clause, const Subject &subject, Context &context) {
   DiagnosticEngine &diagnostics = context.lowering.theDiagnostics();
   if (!namesPeers(clause)) {
@@ -217,7 +221,7 @@ static void lowerInto(PremisePrograms &cast, Subject &subject, ArrayRef<ProgramV
   SystemModel &system = subject.system;
   if (std::string why = whyDeclined(featuresOf(system), FeaturesOfPremises); !why.empty())
     return context.decline(why);
-  // A bound may read variables that no premise has together.
+  // Drop each `bound`, since it may read variables that no single premise has.
   llvm::erase_if(system.restrictions, std::mem_fn(&Restriction::isBound));
   std::vector<const Goal *> inner = contractsWithin(system, context.model);
   for (const Goal *goal : concat<const Goal *>(subject.contracts, inner))
@@ -250,7 +254,8 @@ static bool distinguishesValues(const Program &program) {
   });
 }
 
-/// Nobody receives the arguments of a step, so they matter only to somebody who picks values.
+/// Returns true if some message carries an unbounded integer. The arguments of named steps have no receiver, so they
+/// count only if the goal or a process distinguishes values.
 static bool passesInts(const Context &context) {
   auto hasInts = [](const ChannelModel &channel) { return channel.messageCount() == 0; };
   auto spellsInts = [&](const ChannelModel &step) { return step.message && hasInts(step); };

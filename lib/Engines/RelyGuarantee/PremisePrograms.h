@@ -40,8 +40,9 @@ struct LoweredClause {
   Term withBinders; ///< The unexpanded condition, valid for lists of any length.
 };
 
-/// The subject of a premise, lowered to programs. The leaves of each copy (Subject.h) only perform its actions, in any
-/// way that its guarantees allow. The last program has no steps, and stands for the environment in runs.
+/// The subject of a premise, lowered to programs. Each copy (Subject.h) is replaced by an abstraction that only
+/// performs its actions, in any way that its guarantees allow. The last program has no steps, and stands for the
+/// environment in runs.
 struct PremisePrograms {
   ProgramSystem programs;
   std::vector<LoweredClause> clauses;

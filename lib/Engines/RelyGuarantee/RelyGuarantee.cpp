@@ -36,7 +36,7 @@ public:
                : "it is for invariants, errorfree, and properties and safety formulas over actions";
   }
 
-  /// Acceptance is for the search of a system in which no part has a contract. A premise declines it.
+  /// Acceptance is listed for the search of a system in which no part has a contract. Premises decline it.
   FeatureSet features(const Task &task) const override {
     return isAboutThreads(task) ? FeaturesOfPremises | FeatureSet{Feature::Acceptance} : ofActions->features(task);
   }
@@ -51,7 +51,7 @@ public:
         if (!why->empty())
           return createStringError(*why);
       }
-      // The engine for actions also starts in the states that `initially` rules out.
+      // The engine for actions ignores `initially`, so its violation may be spurious.
       if (finding && finding->verdict() == Verdict::Violated && contractOf(task) &&
           !writtenInitiallyOf(task.question->system, task.lowering->theModel()).empty())
         return checkFromInitialStates(task, budget);
@@ -65,7 +65,7 @@ public:
   }
 
 private:
-  /// The evidence, if the premises were decided.
+  /// Returns the finding's evidence if it has a report on the premises, and otherwise null.
   static RuleEvidence *reportedIn(Expected<Finding> &finding) {
     auto *evidence = finding ? std::get_if<RuleEvidence>(&finding->found) : nullptr;
     return evidence && evidence->contracts ? evidence : nullptr;
@@ -78,7 +78,8 @@ private:
                : nullptr;
   }
 
-  /// The proofs about spawned threads follow an `int` up to a limit, so their contracts are checked like that, too.
+  /// Returns true if the task is the contract of a spawned thread with unbounded integers. Proofs about such threads
+  /// track an `int` up to a limit, so their contracts are checked in the same way.
   static bool isOfThreadWithInts(const Task &task) {
     const Model &model = task.lowering->theModel();
     const SystemModel *alone = contractOf(task) ? model.findSystem(task.question->system) : nullptr;
@@ -94,13 +95,13 @@ private:
     bool hasSuchParts = system && any_of(contractsWithin(*system, model), hasConditions);
     if (const Goal *contract = contractOf(task))
       return hasConditions(contract) || (hasSuchParts && !mentionsActions(contract));
-    // The engine for actions divides only compositions.
+    // The engine for actions can decompose only compositions, not a component that spawns threads.
     bool isParent = system && model.findComponent(question.system) && countActiveLeaves(*system) > 1;
     return system && (hasSuchParts || isParent || !featuresOf(task, input).isSubsetOf(ofActions->features(task)) ||
                       model.findObserver(question.property) || isAboutVariables(question, model));
   }
 
-  /// The premise may be null if the context has stopped.
+  /// Converts a checked premise to a finding. The premise may be null if the context has stopped.
   Expected<Finding> findingOf(const Premise *premise, Context &context, const Budget &budget) const {
     std::optional<RuleEvidence> evidence = context.hasStopped() ? std::nullopt : evidenceOf(*premise);
     if (evidence && evidence->verdict == Verdict::Holds && !premise->subject.contracts.empty())
@@ -118,10 +119,10 @@ private:
     return Finding{std::move(*evidence)};
   }
 
-  /// Checks a premise, and does that again as long as it shows that an `int` needs more digits, or a list more room.
+  /// Checks a premise, and restarts as long as an `int` needs more bits or a list needs more room.
   Expected<Finding> withEnoughCells(const Task &task, const Budget &budget,
                                     function_ref<std::unique_ptr<Premise>(Context &)> check) const {
-    // A diagram may grow exponentially with the places of a list, so it begins with fewer than a search does.
+    // Start with less room than a search does, because a BDD may grow exponentially with the slots of a list.
     ListRoom room(2);
     Work workBefore = 0;
     for (unsigned digits = Context::InitialIntBits;;) {
@@ -139,7 +140,8 @@ private:
     }
   }
 
-  /// Checks the copies in each host, and then those that other systems compose, which begin with the declared values.
+  /// Checks the contract's instances in each host, and then those that other systems compose, which start with the
+  /// declared values.
   Expected<Finding> checkAllCopies(const Task &task, const Budget &budget) const {
     const Goal &contract = *contractOf(task);
     const Model &model = task.lowering->theModel();
@@ -171,7 +173,7 @@ private:
         mayViolateAtStart = context.mayViolateAtStart;
         return premise;
       });
-      // A contract that checks nothing at all stays vacuous.
+      // A start that violates an assumption makes the verdict unknown, unless the whole contract is vacuous.
       if (RuleEvidence *evidence = reportedIn(finding); mayViolateAtStart && evidence &&
                                                         evidence->verdict == Verdict::Holds &&
                                                         (notes.size() > 1 || evidence->contracts->whyVacuous.empty())) {
@@ -188,13 +190,14 @@ private:
     Expected<Finding> finding = checkAllCopies(task, budget);
     auto *evidence = finding && task.certify ? std::get_if<RuleEvidence>(&finding->found) : nullptr;
     if (evidence && evidence->verdict == Verdict::Violated)
-      evidence->certified = true; // Its run has been replayed.
+      evidence->certified = true; // The counterexample has been replayed.
     else if (evidence && evidence->verdict == Verdict::Holds)
       evidence->notes.emplace_back("not certified: the independent check has no environment for conditions");
     return finding;
   }
 
-  /// Clauses about actions cannot say what others do to a shared variable, so a violation that needs them is none.
+  /// Rechecks a contract about actions under `initially`. Such clauses cannot restrict what others write to shared
+  /// variables, so a violation that needs such a write does not count.
   Expected<Finding> checkFromInitialStates(const Task &task, const Budget &budget) const {
     if (countActiveLeaves(*task.lowering->theModel().findSystem(task.question->system)) > 1)
       return createStringError("the contract is broken without `initially`, which it follows only for one component");
@@ -221,8 +224,9 @@ private:
     return proveByParts(std::move(subject), task, budget);
   }
 
-  /// With the copies' own variables, the states grow with the number of copies. So these are tracked only once the
-  /// proof has failed without them. If that takes long, the short search looks for a violation meanwhile.
+  /// Proves the goal from the contracts of the parts. The copies' own variables are tracked only after the proof has
+  /// failed without them, since the states then grow with the number of copies. If that takes long, a brief search
+  /// looks for a violation meanwhile.
   Expected<Finding> proveByParts(Subject subject, const Task &task, const Budget &budget) const {
     constexpr Work WorkBeforeSearch = 500 * WorkPerMillisecond;
     std::optional<ProgramEvidence> searched;
@@ -250,7 +254,8 @@ private:
     return finding;
   }
 
-  /// The subject keeps the variables that had to be tracked.
+  /// Checks a premise, and retries with more tracked variables while the result may be spurious. These are kept in
+  /// `subject`.
   static std::unique_ptr<Premise> checkOrTrack(Subject &subject, Context &context) {
     while (true) {
       auto premise = std::make_unique<Premise>(subject, context);

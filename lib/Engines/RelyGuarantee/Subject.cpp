@@ -60,7 +60,6 @@ std::vector<const Goal *> contractsWithin(const SystemModel &system, const Model
   return all;
 }
 
-/// The copies that begin with a leaf, from the outside in.
 std::vector<ContractCopy> copyCandidatesAt(uint32_t first, const SystemModel &system, const Model &model) {
   const SystemLeaf &leaf = system.leaves[first];
   std::vector<ContractCopy> all;
@@ -132,9 +131,10 @@ std::vector<ContractCopy> copiesIn(const Subject &subject, const Model &model) {
   return copies;
 }
 
-/// A single component with conditions says all that it relies on. A group has variables that only its own parts use,
-/// and a contract without conditions could not protect any. So these face only the variables that are used `beside`
-/// them, or that they assume something about.
+/// Chooses the shared variables that the environment may change. For a single component with conditions that is all of
+/// them, since its assumptions state what it relies on. A group has variables that only its own parts use, and a
+/// contract without conditions cannot protect any. So for these, it is only the variables that are used `beside` them
+/// or that their assumptions mention.
 static void chooseOpenVariables(Subject &subject, function_ref<std::vector<const ComponentModel *>()> beside) {
   if (countActiveLeaves(subject.system) == 1 && any_of(subject.contracts, hasConditions))
     subject.open.reset();
@@ -152,7 +152,8 @@ static void chooseOpenVariables(Subject &subject, function_ref<std::vector<const
         open(condition.shared);
 }
 
-/// The variables of the subject get the names that they have around it, so that all premises have the same cells.
+/// Adds the peers that the clauses name. The subject takes the name that it has in the host, so that its variables get
+/// the same cells in all premises.
 static void addPeers(Subject &subject, const ContractCopy &copy, const SystemModel &host) {
   std::vector<ContractModel::Condition> conditions;
   for (const Goal *goal : subject.contracts)
@@ -193,7 +194,7 @@ std::vector<Restriction> writtenInitiallyOf(StringRef definition, const Model &m
   return written;
 }
 
-/// Whether the variables of a condition about one system have the same places and types in another.
+/// Returns true if the variables of a condition about one system have the same positions and types in another.
 static bool fitsBoth(const ir::Expr &condition, const SystemModel &one, const SystemModel &other) {
   bool fits = true;
   auto compare = [&](const ir::Expr &e) {

@@ -20,7 +20,8 @@ struct Subject {
   /// The names of the shared program variables that the environment may change; nullopt means all.
   std::optional<llvm::StringSet<>> open = llvm::StringSet<>();
   bool usesParts = true; ///< True if the parts are replaced by their contracts.
-  /// If set, the system only determines how the copies of this contract's definition start. Nothing else can fail.
+  /// If set, only the copies of this contract's definition can fail. The rest of the system just determines how they
+  /// start.
   const Goal *focus = nullptr;
   /// If false, the copies are not assumed to satisfy their contracts. See Premise::findAllStarts().
   bool trustsParts = true;
@@ -58,8 +59,8 @@ size_t countActiveLeaves(const SystemModel &system);
 
 /// Returns the definitions whose first leaf in a system is `first`, outermost first. Their contracts are not filled in.
 std::vector<ContractCopy> copyCandidatesAt(uint32_t first, const SystemModel &system, const Model &model);
-/// Returns the outermost copies in a subject. A group that passes messages, or whose contracts mention actions, is
-/// replaced by its parts. A process whose contracts mention actions stands for itself.
+/// Returns the outermost copies in a subject. A group that passes messages, or whose contracts mention actions, is not
+/// a copy, but its parts may be. Neither is a process whose contracts mention actions.
 std::vector<ContractCopy> copiesIn(const Subject &subject, const Model &model);
 
 /// Returns the subject for a copy in isolation, or nullopt after an error.

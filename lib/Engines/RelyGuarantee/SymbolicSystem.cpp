@@ -148,8 +148,8 @@ Bdd SymbolicSystem::initialValuesOf(VariableRole role) const {
   return allOf(std::move(parts));
 }
 
-/// The type of an input, without the values that the guard allows only with longer lists. So the choice of a member has
-/// bits only for the places that there is room for.
+/// Returns the type of an input, without the values that the guard allows only for longer lists. So the choice of a
+/// list element needs bits only for the slots that have cells.
 static ProgramVariable typeWithinRoom(const StepInput &input, Term guard, ArrayRef<ProgramVariable> shortLengths) {
   ProgramVariable type = input.type();
   if (!type.high)
@@ -165,7 +165,8 @@ static ProgramVariable typeWithinRoom(const StepInput &input, Term guard, ArrayR
   return type;
 }
 
-/// The partner of a part sends no `int` that the cells cannot hold, or else it overflows itself.
+/// Returns the cells of an input. They suffice for an `int` from a partner, because a larger value is an overflow in
+/// the partner's own premise.
 CellList SymbolicSystem::cellsOfInput(const SystemStep &step, size_t position) {
   ProgramVariable type = typeWithinRoom(step.inputs[position], step.guard, shortLengths);
   type.name = "input " + std::to_string(position);
@@ -178,7 +179,7 @@ CellList SymbolicSystem::cellsOfInput(const SystemStep &step, size_t position) {
   return context.cells.of(type);
 }
 
-/// When a new value has the padding in each place for which the variable lists no cell.
+/// Returns the condition that a new value has the padding in every slot for which the variable has no cell.
 static Bdd keepsSparePlaces(const Words &value, const Words &variable, uint64_t length) {
   std::vector<Bdd> parts;
   for (const auto &[position, word] : value.listed)
@@ -189,8 +190,8 @@ static Bdd keepsSparePlaces(const Words &value, const Words &variable, uint64_t 
   return allOf(std::move(parts));
 }
 
-/// The words before a step. The bits of a shortened length can spell more than there is room for, but no state does. So
-/// such a number is read as 0, and the step need not be worked out for it.
+/// Returns the value of the cells before a step. The bits of a shortened length can encode values beyond the room,
+/// which no state has. These are read as 0, so that the step need not be computed for them.
 static Words wordsWithinRoom(ArrayRef<const Cell *> cells) {
   Words words = wordsIn(cells, Before);
   for (const Cell *cell : cells)

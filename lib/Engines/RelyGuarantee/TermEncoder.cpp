@@ -49,7 +49,7 @@ Words TermEncoder::computeUnrolled(Term term) {
   return {};
 }
 
-/// The positions in an array that lie from the least value of `first` to the greatest of `last`.
+/// Returns the array's indices from the least value of `first` to the greatest value of `last`.
 static auto positionsBetween(const Word &first, const Word &last, Term array) {
   DynamicAPInt zero(0), length(int64_t(array->sort().length));
   DynamicAPInt begin = std::clamp(first.least(), zero, length);
@@ -92,7 +92,7 @@ Words TermEncoder::computeArray(Term term) {
   }
 }
 
-/// It is 0 outside of the array.
+/// Returns the element of an array at a symbolic index, or 0 if the index is out of range.
 Word TermEncoder::elementAt(Term array, const Word &index) {
   const Words &elements = of(array);
   auto positions = positionsBetween(index, index, array);

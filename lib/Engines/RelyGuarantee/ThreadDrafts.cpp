@@ -58,7 +58,7 @@ private:
 
 } // namespace
 
-/// The characters of a text without its comments and its layout.
+/// Returns the number of characters in a text, excluding comments and white space.
 static size_t lengthOfCode(StringRef text) {
   size_t length = 0;
   for (const TextToken &token : tokenize(text))
@@ -66,7 +66,7 @@ static size_t lengthOfCode(StringRef text) {
   return length;
 }
 
-/// The length of the files in which the components of a system are written.
+/// Returns the total code length of the main file and the files that define the system's components.
 static size_t lengthOfModel(const SystemModel &system, const Model &model, const SourceMgr &sources) {
   std::set<unsigned> files{sources.getMainFileID()};
   for (const SystemLeaf &leaf : system.leaves)
@@ -117,7 +117,8 @@ void ThreadDrafter::tryClauses(std::vector<DraftedContract> contracts, const Dra
     found = std::move(text);
 }
 
-/// The front end decides which atoms a contract can have. Each gets a line, and the contracts lose those with errors.
+/// Searches for clauses, given these protocols. The front end decides which atoms are valid in a contract: each is
+/// printed on its own line, and those with errors are dropped.
 void ThreadDrafter::tryProtocols(std::vector<DraftedContract> &contracts, const DraftedProtocols &protocols,
                                  const SystemWithViews &viewed) {
   for (bool hasLostAtoms = true; std::exchange(hasLostAtoms, false) && !isOver();) {
@@ -157,7 +158,7 @@ void ThreadDrafter::tryDefinitions(ArrayRef<StringRef> definitions, const Progra
     SystemWithViews viewed{system, programs, computeViewFixpoint(programs, threads, size, share)};
     if (viewed.graph.outcome == ViewGraph::Outcome::TooManyValues)
       obstacle = "a variable or a message has too many values to be tried; give it a range";
-    // Small views often count without end, although the system does not.
+    // Only the largest size counts, because small views often have unbounded counters although the system does not.
     wasCutShort |= size == largest && viewed.graph.outcome == ViewGraph::Outcome::OutOfBudget;
     if (viewed.graph.outcome != ViewGraph::Outcome::Closed || viewed.graph.views.empty())
       continue;
@@ -176,7 +177,7 @@ void ThreadDrafter::tryDefinitions(ArrayRef<StringRef> definitions, const Progra
   }
 }
 
-/// The components that could have a contract, and have none.
+/// Returns the components that could have a contract, but have none.
 std::vector<StringRef> ThreadDrafter::openDefinitions() const {
   SetVector<StringRef> open;
   for (const SystemLeaf &leaf : system.leaves)
@@ -231,7 +232,7 @@ Expected<std::string> ThreadDrafter::run() {
     }
 
   tryDefinitions(definitions, *programs);
-  // The threads without a contract stand for themselves.
+  // Next, try a contract for one definition at a time, and keep the other threads as they are.
   for (StringRef definition : definitions)
     if (definitions.size() > 1)
       tryDefinitions(definition, *programs);

@@ -7,7 +7,7 @@ using namespace llvm;
 namespace tenon::rely {
 
 namespace {
-/// The variables of ir::ThreadLinks.
+/// The variables that start a thread and count its end, as in ir::ThreadLinks.
 struct Links {
   VariableId runs = 0;
   std::optional<VariableId> ended;
@@ -18,7 +18,7 @@ VariableId startFlagOf(const Program &thread) {
   return variablesOf(thread.from(thread.initial).front().action.guard).front();
 }
 
-/// The thread must not start any others.
+/// Returns the link variables of a thread, which must not start any others.
 static Links linksOf(const Program &thread, const ProgramSystem &programs) {
   Links links;
   links.runs = startFlagOf(thread);
@@ -30,7 +30,7 @@ static Links linksOf(const Program &thread, const ProgramSystem &programs) {
   return links;
 }
 
-/// A copy counts as ended from its start on, so `joinAll()` waits only for the threads without a contract.
+/// Counts a copy as ended as soon as it is spawned, so that `joinAll()` waits only for the threads without a contract.
 static void countAsEnded(ProgramAction &spawn, VariableId ended, const ProgramSystem &programs) {
   TermContext &terms = *programs.terms;
   auto store = find_if(spawn.stores, [&](const ProgramAction::Store &one) { return one.variable == ended; });
@@ -39,7 +39,7 @@ static void countAsEnded(ProgramAction &spawn, VariableId ended, const ProgramSy
   store->value = terms.add(store->value, terms.integer(1));
 }
 
-/// Whether an action waits for a link on all its paths.
+/// Returns true if an action waits for the link variable on all its paths.
 static bool alwaysAwaits(const ProgramAction &action, VariableId link) {
   auto isLink = [&](Term term) { return term->op() == TermOp::Variable && term->variable() == link; };
   auto isWait = [&](Term term) {
@@ -68,7 +68,7 @@ void linkSpawnedCopies(PremisePrograms &cast, Context &context) {
     for (uint32_t position = 0; !copy && !startedBy.empty() && position < program.transitions.size(); ++position) {
       ProgramAction &action = program.transitions[position].action;
       ThreadChanges &changes = cast.threadChanges[{number, position}];
-      // After a join that is missed here, the thread only seems to run longer.
+      // Missing a join is sound: the thread only seems to run longer.
       for (VariableId id : action.variablesRead())
         if (alwaysAwaits(action, id))
           append_range(changes.joined, joinedBy.lookup(id));

@@ -20,7 +20,7 @@ std::string surveyedStatement(const Move &move, const ProgramSystem &programs) {
   return range.isValid() ? std::string(range.Start.getPointer(), range.End.getPointer()) : "";
 }
 
-/// Reads off a premise that has been explored to its end what its programs do.
+/// Fills in a ThreadSurvey from a fully explored premise.
 class Surveyor {
 public:
   Surveyor(Premise &premise, ThreadSurvey &survey) : premise(premise), survey(survey) {
@@ -79,7 +79,7 @@ private:
     });
   }
 
-  /// Lists the deeds among some steps of a move, and narrows the steps to those that do one.
+  /// Returns the effects of some steps of a move, and narrows `steps` to those that have an effect.
   Link linkOf(const Place &from, const Move &move, Bdd &steps) const {
     Link link{from, &move, {}};
     if (LabelId label = transitionAt(programs, move.step.movers.front()).action.label; label != LabelTable::Tau)
@@ -153,7 +153,7 @@ private:
     return (states & edge.targets).in(After).andExists(bitsAfter, edge.relation);
   }
 
-  /// The reached states from which the environment alone can come to one of these.
+  /// Returns the reached states from which the environment alone can get to one of `states`.
   Bdd withHelp(Bdd states, const Exploration::Node &node) const {
     for (Bdd known; states != known && states != node.reached && !premise.context.hasStopped();) {
       known = states;
@@ -175,7 +175,7 @@ private:
       Bdd steps = node.reached & edge.relation, faults = node.reached & edge.faults;
       for (const Bdd &forbidden : edge.forbidden)
         faults |= steps & forbidden;
-      // Nobody knows what the thread would do after a fault.
+      // The behavior after a fault is unknown, so count the fault as progress.
       if (Bdd failing = faults.andExists(bitsAfter); !failing.isFalse()) {
         working |= failing;
         survey.failing.insert(statement);
@@ -219,10 +219,10 @@ private:
   Bdd bitsAfter = bitsOf(scene.all, After), sharedSteps;
   std::set<VariableId> watched;
   std::vector<Link> takenLinks;
-  std::map<Place, Bdd> hopeful; ///< From these states, some run leads to a deed or a fault.
+  std::map<Place, Bdd> hopeful; ///< The states from which some run leads to an effect or a fault.
 };
 
-/// The premise of a ThreadCase with its start. There is no premise after an error.
+/// The premise of a ThreadCase, and its start states. The premise is null after an error.
 class SurveyedThread {
 public:
   SurveyedThread(const ThreadCase &thread, Context &context) : thread(thread), context(context) {
@@ -269,7 +269,8 @@ private:
     return false;
   }
 
-  /// Each copy gets its arguments in variables of its own, so this fails for all copies but the one that is meant.
+  /// Sets `start` from the given values. Each copy has its own argument variables, so this returns false for all copies
+  /// but the intended one.
   bool takeGivenStart() {
     start = Bdd::of(true);
     for (auto [id, variable, role] : enumerate(premise->cast.programs.variables, premise->cast.roles)) {
@@ -320,7 +321,7 @@ ThreadSurvey surveyThread(const ThreadCase &thread, bool despiteFault, Lowering 
       }
     if (!despiteFault)
       return survey;
-    // Under the focus on another contract, a premise leaves its faulty steps out and goes on.
+    // Set the focus to a dummy contract, so that the premise skips its faulty steps and continues.
     rely::Subject lenient = premise.original;
     lenient.focus = &another;
     alone.premise = std::make_unique<rely::Premise>(std::move(lenient), context);

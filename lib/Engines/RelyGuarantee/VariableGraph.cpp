@@ -6,8 +6,8 @@ using namespace llvm;
 
 namespace tenon::rely {
 
-/// The variables that no chain of steps relates to one that a clause can name. The counter of a loop around `spawn` is
-/// one.
+/// Returns the variables that no chain of steps relates to any variable that a clause can name, such as the counter of
+/// a loop around `spawn`.
 static std::vector<VariableId> aloofVariablesOf(const PremisePrograms &cast) {
   auto named = static_cast<VariableId>(cast.roles.size());
   IntEqClasses related(named + 1);
@@ -34,7 +34,7 @@ static std::vector<VariableId> aloofVariablesOf(const PremisePrograms &cast) {
   return aloof;
 }
 
-/// The observed variables of copies, by definition and name.
+/// Returns the observed variables of copies, grouped by definition and name.
 static std::map<std::string, std::vector<const ProgramVariable *>> familiesOf(const PremisePlan &plan) {
   std::map<std::string, std::vector<const ProgramVariable *>> families;
   for (auto [owner, id] : plan.observedVariables()) {
@@ -60,7 +60,8 @@ public:
     separateLoneElements();
     for (const auto &[link, weight] : links)
       addTies(link, weight);
-    // A loop can relate the elements of two arrays without a step that has both.
+    // Put arrays of equal length in one block, because a loop can relate their elements without any step that uses
+    // both.
     std::map<uint64_t, uint32_t> arrays;
     for (auto [number, vertex] : enumerate(graph.vertices))
       if (vertex.layout == Layout::ByElements)
@@ -70,13 +71,13 @@ public:
   }
 
 private:
-  /// A clause holds in all states, while a step only passes through some.
+  /// A clause weighs more, because it holds in all states whereas a step applies to only some.
   static constexpr uint64_t WeightOfStep = 1 << 12, WeightOfClause = 4 * WeightOfStep;
   using Vertices = SmallVector<uint32_t, 4>;
   using Naming = std::vector<std::optional<uint32_t>>; ///< The vertex of each variable of a premise.
   struct Support {
     Vertices all;
-    Vertices sources; ///< The digits of the term's value come from these.
+    Vertices sources; ///< The vertices whose bits contribute to the term's value.
   };
 
   uint32_t addVertex(VariableGraph::Vertex vertex) {
@@ -114,7 +115,8 @@ private:
     return vertices;
   }
 
-  /// What ties the variables of a part also ties those of its copies in the premise around it.
+  /// Adds the vertices and links of a premise and its parts. The links of a part also apply to the variables of its
+  /// copies in the enclosing premise.
   Naming addPremise(const PremisePlan &plan) {
     Naming outer = addVertices(plan);
     addLinksOf(plan.cast, outer);
@@ -187,7 +189,7 @@ private:
     }
   }
 
-  /// Links the variables of a term, which may be null, and those of each of its parts.
+  /// Links the variables of a term and of each subterm, and returns them. The term may be null.
   Support supportOf(Term term, uint64_t weight) {
     if (!term || !term->hasVariables())
       return {};
@@ -221,7 +223,7 @@ private:
     vertices.erase(llvm::unique(vertices), vertices.end());
   }
 
-  /// Puts those with this layout into one block. The temporaries among them wait for mixTemporaries().
+  /// Puts the vertices that have this layout into one block. Temporaries are deferred to mixTemporaries().
   void mix(Vertices vertices, Layout layout) {
     llvm::erase_if(vertices, [&](uint32_t vertex) { return graph.vertices[vertex].layout != layout; });
     std::optional<uint32_t> leader;
@@ -232,8 +234,8 @@ private:
         leader = graph.blocks.join(vertex, leader.value_or(vertex));
   }
 
-  /// A local number that serves many unrelated ones in turn stays apart, since each number in a block can double the
-  /// size of a diagram.
+  /// Adds each temporary to the block of the numbers that it is used with, unless these are in many different blocks.
+  /// Each number in a block can double the size of a BDD.
   void mixTemporaries() {
     constexpr size_t MostUnrelated = 3;
     IntEqClasses before = graph.blocks;
@@ -248,7 +250,8 @@ private:
     }
   }
 
-  /// An array gains nothing by mixing its digits if its elements meet neither each other nor another long number.
+  /// Stops interleaving the bits of an array whose elements are combined neither with each other nor with another wide
+  /// number.
   void separateLoneElements() {
     std::vector<uint32_t> sizes(graph.vertices.size());
     for (uint32_t number = 0; number < sizes.size(); ++number)
@@ -259,7 +262,8 @@ private:
         vertex.layout = Layout::ByElements;
   }
 
-  /// The variables of copies can correspond only to an array that has an element for each copy.
+  /// Puts linked arrays into one block. The variables of copies can correspond only to an array with an element for
+  /// each copy.
   void mixArrays(ArrayRef<uint32_t> vertices) {
     for (uint32_t a : vertices)
       for (uint32_t b : vertices)
@@ -268,7 +272,7 @@ private:
           mix({a, b}, Layout::ByElements);
   }
 
-  /// The same variables count once, however often they stand together.
+  /// Records that the vertices occur together. The same set counts only once, with its greatest weight.
   void link(Vertices vertices, uint64_t weight) {
     makeSet(vertices);
     if (vertices.size() > 1)
@@ -291,10 +295,10 @@ private:
   Vertices inputs;
   StringMap<uint32_t> vertexOfKey;
   std::map<Vertices, uint64_t> links;
-  std::map<uint32_t, std::set<uint32_t>> temporaries; ///< Each local scalar, with the long numbers that it meets.
-  std::set<uint32_t> meetThemselves;                  ///< A term computes with several elements of these arrays.
+  std::map<uint32_t, std::set<uint32_t>> temporaries; ///< Each local scalar, with the wide numbers it is used with.
+  std::set<uint32_t> meetThemselves; ///< The arrays with several elements in one computation.
   Naming naming;
-  DenseMap<Term, Support> supports; ///< They belong to this naming.
+  DenseMap<Term, Support> supports; ///< A cache, valid for the current `naming`.
 };
 
 } // namespace

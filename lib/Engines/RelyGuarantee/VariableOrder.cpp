@@ -10,15 +10,15 @@ namespace tenon::rely {
 
 namespace {
 
-/// What steers comes before what is steered, as an index comes before its array. Aloof variables stand before all
-/// others, so that states which differ only in these have the rest in common.
+/// The rank of an item in the order. A controlling variable precedes what it controls, as an index precedes its array.
+/// Unrelated variables come first, so that states which differ only in these share the rest of the BDD.
 enum class OrderStage : uint8_t { Aloof, Short, Long, LongArray, Array, Copies };
 
-/// A vertex or a block.
+/// A vertex or a block of vertices that is to be ordered.
 struct OrderItem {
   StringRef name;
   std::map<uint32_t, uint64_t> ties;
-  OrderStage stage = OrderStage::Aloof; ///< It waits for all items of earlier stages that it is tied to.
+  OrderStage stage = OrderStage::Aloof; ///< The item follows all its neighbors of earlier stages.
 };
 
 } // namespace
@@ -81,7 +81,7 @@ static std::vector<OrderItem> itemsOfBlocks(const VariableGraph &graph) {
   return items;
 }
 
-/// The block that an earlier plan has given to a vertex.
+/// Returns the block that an earlier plan has assigned to a vertex, if any.
 static std::optional<uint32_t> knownBlockOf(const VariableGraph::Vertex &vertex, const Cells &cells) {
   if (vertex.variables.empty())
     return cells.blocksOfInputs.contains(vertex.layout) ? std::optional(cells.blocksOfInputs.at(vertex.layout))

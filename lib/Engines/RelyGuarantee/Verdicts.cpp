@@ -51,7 +51,8 @@ static ContractReport::Premise entryOf(const Premise &premise) {
   return entry;
 }
 
-/// Lists the premises that were decided, each behind its parts. Returns the last one, which is the one that fails.
+/// Adds the decided premises to the report, each after its parts. Returns the last one, which is the failing one if any
+/// fails.
 static const Premise *addEntries(const Premise &premise, std::vector<std::string> copies, ContractReport &report) {
   for (const Part &part : premise.parts) {
     if (!part.premise->verdict && &part != premise.failedPart)
@@ -67,7 +68,7 @@ static const Premise *addEntries(const Premise &premise, std::vector<std::string
 }
 
 static void addReliances(const Premise &premise, ContractReport &report) {
-  // One copy of each definition stands for the others, since all pairs of threads would say no more.
+  // Use one copy of each definition as a representative, since listing all pairs of threads would add nothing.
   MapVector<StringRef, SmallVector<uint32_t, 2>> samples;
   for (auto [number, copy] : enumerate(premise.cast.copies))
     if (samples[copy.definition].size() < 2)
@@ -88,14 +89,15 @@ static void addReliances(const Premise &premise, ContractReport &report) {
   }
 }
 
-/// A condition in brackets is too long for a reason, and stands below it anyway.
+/// Names a clause in a reason. A bracketed condition is too long to quote, and is shown below the reason anyway.
 static std::string clauseNamed(StringRef kind, const Diagnosis &found) {
   if (StringRef(found.name).starts_with("["))
     return ("one of its " + kind + "s").str();
   return ("its " + kind + " " + found.name).str();
 }
 
-/// How the reason begins if the parts together fail. What the premise cannot follow may be to blame.
+/// Returns the start of the reason for a failure of the parts together. It mentions anything that the premise cannot
+/// track, which may be the cause.
 static std::string shortcomingOf(const Premise &premise) {
   for (auto [leaf, id] : premise.plan->observedVariables())
     if (!premise.plan->canTrack(*premise.cast.copyOfLeaf[leaf], id))
@@ -106,7 +108,7 @@ static std::string shortcomingOf(const Premise &premise) {
   return "the guarantees are too weak: they do not ";
 }
 
-/// `who` is the subject of the premise.
+/// Returns the reason for a failed premise. `who` names the subject of the premise.
 static std::string reasonFor(const Diagnosis &found, const Premise &premise, const std::string &who) {
   const std::string weak = shortcomingOf(premise);
   bool isAlone = premise.parts.empty();
@@ -133,7 +135,7 @@ static std::string reasonFor(const Diagnosis &found, const Premise &premise, con
   llvm_unreachable("all kinds have a reason");
 }
 
-/// Nothing holds if an `int` may have left its cells, because the premise has left those steps out.
+/// Makes the verdict unknown if an `int` may have overflowed its cells, because the premise has omitted those steps.
 static void mindIntegers(RuleEvidence &evidence, const Premise &premise) {
   Context &context = premise.context;
   std::string name = context.cells.hasInts && !context.mayTruncateInts ? overflowIn(premise) : "";
@@ -145,7 +147,7 @@ static void mindIntegers(RuleEvidence &evidence, const Premise &premise) {
                     " leave " + DataType::range(-size, size - 1).name() + ", and the proof follows an int no further";
   if (context.mayTruncateInts)
     evidence.notes.emplace_back("give the variable a range, or limit it by an assumption");
-  // More digits are costly, and do not contain an environment that jumps.
+  // Retry with more bits, which is costly, unless the environment could jump beyond those too.
   if (!context.mayTruncateInts || !mayJumpBeyondCells(premise))
     context.wantedBits = std::max(context.wantedBits, Context::WideIntBits);
 }

@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace tenon::rely {
 
-/// No part of a value begins with a spare place unless it has only such.
+/// Returns true if a value consists only of spare places. It suffices to test its first scalar.
 static bool isSpare(DataType type, ArrayRef<const Word *> scalars) {
   return type.scalarCount() != 0 && !scalars.front();
 }
@@ -21,7 +21,7 @@ static Bdd isLeast(DataType type, ArrayRef<const Word *> scalars) {
   return allOf(std::move(parts));
 }
 
-/// Whether the value at the front comes before the one that follows it.
+/// Returns the condition that the first value in `scalars` is lexicographically less than the next one.
 static Bdd precedesNext(DataType type, ArrayRef<const Word *> scalars) {
   Bdd less;
   for (size_t size = type.scalarCount(), i = size; i-- > 0;)
@@ -33,7 +33,7 @@ static Bdd precedesNext(DataType type, ArrayRef<const Word *> scalars) {
 static void addSlots(DataType type, ArrayRef<const Word *> scalars, std::vector<Bdd> &parts) {
   if (type.slotCount() == 0)
     return;
-  DynamicAPInt greatest = scalars.front()->greatest(); // A shortened length has few of the values of its type.
+  DynamicAPInt greatest = scalars.front()->greatest(); // A shortened length has few of its type's values.
   for (uint32_t slot = 0; slot < type.slotCount(); ++slot) {
     if (isSpare(type.slot(slot), scalars.drop_front(type.offsetOfSlot(slot))))
       break;

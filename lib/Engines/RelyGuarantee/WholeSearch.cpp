@@ -24,7 +24,7 @@ static ProgramEvidence searchWhole(const Task &task, const Budget &budget) {
     found = std::move(*evidence);
   if (finding.certificate)
     found.certified = finding.certificate(budget);
-  // ERROR of the system violates a property, but leaves a formula open.
+  // Any ERROR of the system violates a property, but leaves a formula undecided.
   if (found.counterexample && lowering.theModel().findAssertion(question.property) &&
       found.counterexample->culprit != programs->monitor->program.name) {
     found = {};
@@ -61,7 +61,7 @@ void addBriefSearch(RuleEvidence &evidence, ProgramEvidence found, const Task &t
                                                         : budget.describe(limit)));
   } else if (found.verdict == Verdict::Violated) {
     evidence.verdict = Verdict::Violated;
-    // No limit or guarantee could help, so the reason must not ask for one.
+    // The goal is really violated, so the reason must not suggest a higher limit or a stronger guarantee.
     if (!evidence.contracts)
       evidence.reason.clear();
     else if (evidence.contracts->premises.back().copies.empty())

@@ -51,7 +51,7 @@ void CellRelations::noteValue(uint32_t level, uint32_t value) {
 // Terms
 //===----------------------------------------------------------------------===//
 
-/// Visits the subterms that are not done, operands first. It does not recurse, because terms can be very deep.
+/// Visits in post-order the subterms for which `isDone` is false. It is iterative, because terms can be very deep.
 template <typename IsDone, typename Visit> static void visitUpward(Term root, IsDone isDone, Visit visit) {
   for (SmallVector<Term, 16> stack{root}; !stack.empty();) {
     Term term = stack.back();
@@ -87,7 +87,8 @@ uint32_t CellRelations::topOf(Term term) {
   return factsOf(term).top;
 }
 
-/// Sums are flat, so one may have the operands of another among its own. This puts the constant in their place.
+/// Replaces the operands of `sum` by `constant`, if all occur among `summands`. Sums are flattened, so `a + b` is no
+/// subterm of `a + b + c`.
 static void replaceSummands(SmallVectorImpl<Term> &summands, Term sum, Term constant) {
   SmallVector<Term, 8> rest(summands.begin(), summands.end());
   for (Term summand : sum->operands()) {
@@ -100,7 +101,8 @@ static void replaceSummands(SmallVectorImpl<Term> &summands, Term sum, Term cons
   summands = std::move(rest);
 }
 
-/// Puts a constant in the place of a part of the terms, and says whether the guard may still hold.
+/// Substitutes `constant` for the subterm `part` in the guard and the required terms. Returns false if the guard
+/// becomes false.
 bool CellRelations::assume(Term part, Term constant, Term &guard, RequiredTerms &needs) {
   uint32_t level = topOf(part);
   factsOf(part) = {level, ++epoch, constant};
@@ -127,8 +129,8 @@ bool CellRelations::assume(Term part, Term constant, Term &guard, RequiredTerms 
   return true;
 }
 
-/// The cell, the count or the condition to guess first for the value of a term. Tests for constants are not guessed one
-/// by one, because most combinations of them would contradict each other.
+/// Returns the cell, count or condition to guess first in order to evaluate a term. For a test like `x == 3` it guesses
+/// x, because most combinations of such tests would be contradictory.
 Term CellRelations::pivotOf(Term term) {
   while (term->op() != TermOp::Variable && (term->sort().kind != SortKind::Bool ||
                                             (term->op() == TermOp::Equal && any_of(term->operands(), isConstant)))) {
@@ -234,7 +236,8 @@ void CellRelations::expand(RelationId id, Rows &rows) {
   meter.spend(200 + 80 * whole.members.size());
 }
 
-/// The level has been read.
+/// Adds the moves of one residue, after the level's current value has been substituted. Guesses the lower-level values
+/// that this level's writes and indices need.
 void CellRelations::addMoves(Term guard, RequiredTerms needs, PendingMoves &lesson) {
   uint32_t level = top(lesson.relation), to = lesson.value;
   auto *open = find_if(needs, [&](const RequiredTerm &need) { return need.level == level && !isConstant(need.term); });
@@ -285,7 +288,8 @@ ArrayRef<Move> CellRelations::movesOf(RelationId id, uint32_t value) {
   sort(lesson.moves);
   std::vector<Move> moves;
   for (ArrayRef<Move> left = lesson.moves; !left.empty();) {
-    // A step that ends here leaves the nodes below as they are, which a merged relation would have to find out.
+    // Keep the moves with the identity below them separate. They leave the lower nodes unchanged, which a merged
+    // relation could only discover by traversing them.
     Move first = left.front();
     std::vector<Residue> nexts;
     for (; !left.empty() && left.front().to == first.to && (left.front().next == Same) == (first.next == Same);

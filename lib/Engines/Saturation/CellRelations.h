@@ -24,8 +24,8 @@ namespace tenon::diagram {
 
 class CellRelations final : public RelationTable {
 public:
-  /// A wide cell with more values than this counts as unbounded, as does one that needs more than 32 bits. The meter is
-  /// then stopped with Limit::States.
+  /// A cell with a wide range counts as unbounded if it takes more values than this, or needs more than 32 bits. The
+  /// meter is then stopped with Limit::States.
   static constexpr size_t MaxWideValues = 1024;
   /// What remains of a command after the values of the upper levels are substituted. Never and Same are residues too.
   using Residue = uint32_t;
@@ -73,7 +73,7 @@ private:
     /// under null.
     llvm::SmallDenseMap<Term, llvm::SmallVector<Residue, 2>, 2> byValue{};
     llvm::DenseMap<uint32_t, llvm::ArrayRef<Move>> moves{};
-    RelationId inverse = Never; ///< Built on demand.
+    RelationId inverse = Never; ///< The inverse relation, built on demand.
     RelationId forward = Never; ///< If set, the union has no members, and is the inverse of this relation.
   };
   struct Level {

@@ -17,18 +17,18 @@ using namespace diagram;
 
 namespace {
 
-/// The sets of states of commands, with a level for each cell.
+/// The symbolic state space of a system of guarded commands, with a diagram level for each cell.
 class CellSpace final : public Saturator {
 public:
   CellSpace(CommandSystem &system, Order given, bool &hasOverflowed, Meter &meter, size_t firstCollection);
 
   Node reachAll() override;
-  /// The states of a set that violate, or have a step to ERROR.
+  /// Returns the states of a set that violate the property, or have a step to ERROR.
   Node failingAmong(Node set) { return forest.subtract(set, lacking(height(), set, relations.unite(failures))); }
   Node deadAmong(Node set);
-  /// A run to one of these reachable states. There is none if the meter stops.
+  /// Returns a run to one of these reachable states, or nullopt if the meter stops.
   std::optional<ProgramRun> runTo(Node targets, bool fails);
-  /// Whether each reachable state has a path of such commands to a state of each target.
+  /// Returns true if each reachable state has a path of `usable` commands to each target.
   bool leadToAll(Node reachable, const BitVector &usable, ArrayRef<std::vector<Command>> targets);
   SearchStatistics statistics(Node set);
   StateDiagram evidence(Node set);
@@ -79,7 +79,8 @@ Node CellSpace::initial() {
   return node;
 }
 
-/// Where ERROR ends saturation, a path is found by doing the same again, which needs the same moves.
+/// If saturation stopped at ERROR, repeats it until no new values appear. A path is found by replaying the computation,
+/// which must see the same moves.
 Node CellSpace::reachAll() {
   for (;;) {
     size_t known = relations.notedCount;
@@ -117,7 +118,7 @@ bool CellSpace::leadToAll(Node reachable, const BitVector &usable, ArrayRef<std:
 }
 
 std::optional<ProgramRun> CellSpace::runTo(Node targets, bool fails) {
-  // The values that were found first are the nearest to the initial ones.
+  // Pick the lowest-numbered values, which were found first and so are nearest to the initial state.
   Point point(height());
   for (uint32_t &value : reverse(point)) {
     value = forest.edges(targets).front().value;
@@ -160,7 +161,8 @@ StateDiagram CellSpace::evidence(Node set) {
   return diagram;
 }
 
-/// What ties the cells together, or else the components. A value is tied to those that it is computed from.
+/// Returns the dependencies between cells, or with `ofComponents` between components, for choosing a variable order. A
+/// written cell depends on the cells that its value is computed from.
 static std::vector<EventVariables> eventsOf(const CommandSystem &system, bool ofComponents, Meter &meter) {
   std::vector<EventVariables> events;
   auto add = [&](EventVariables event) {
@@ -199,7 +201,7 @@ static ReachableIn<CellSpace> exploreCells(CommandSystem &system, bool stopsAtEr
     size_t count = isMerged ? system.cells.back().component + 1 : system.cells.size();
     Order order = orderOf(events[isMerged], count, recipe, meter);
     if (isMerged) {
-      // A location lies above the variables of its component, because it says which of them matter.
+      // Put each component's location above its variables, because it determines which of them are live.
       std::vector<Order> rows(count);
       for (const Cell &cell : reverse(system.cells))
         rows[cell.component].push_back(cell.name->variable());

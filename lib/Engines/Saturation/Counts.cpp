@@ -15,12 +15,12 @@ namespace tenon::diagram {
 
 namespace {
 
-/// Counts the pairs of a state of a set and a state that a relation leads to. Only the levels that the relation spans
-/// are visited for it.
+/// Counts the states of a set, and the transitions that relations have from it. For each relation, it visits only the
+/// levels that the relation spans.
 class Counter {
 public:
-  /// No state has more than 2^stepBits steps. The relations are of Relations::Mode::Distinct if `isDistinct`, and else
-  /// each path through them counts.
+  /// No state may have more than 2^stepBits steps. With `isDistinct`, the relations must be of
+  /// Relations::Mode::Distinct; otherwise each path through a relation counts as a step.
   Counter(Saturator &space, Node set, double stepBits, bool isDistinct);
   Counter(StateSpace &space, Node set);
 
@@ -37,7 +37,7 @@ private:
   bool isDistinct;
   unsigned width;
   std::vector<std::vector<Node>> layers;
-  DenseMap<Node, APInt> ways; ///< The number of paths from the root to a node.
+  DenseMap<Node, APInt> ways; ///< The number of paths from the root to each node.
   DenseMap<std::pair<Node, RelationId>, APInt> known;
 };
 
@@ -120,10 +120,10 @@ APInt Counter::pairs(ArrayRef<RelationId> relations) {
   return sum;
 }
 
-/// The steps to states and those to ERROR. Steps with the same label, source and target count once.
+/// Counts the steps to ordinary states, and those to ERROR. Steps with the same label, source and target count once.
 static std::pair<APInt, APInt> countSteps(StateSpace &space, Counter &counter,
                                           function_ref<LabelId(const Event &)> labelOf) {
-  // No state has both high and low steps, so they are counted apart.
+  // No state has steps of both high and low priority, so they can be counted separately.
   MapVector<std::pair<LabelId, unsigned>, std::array<std::vector<Relations::Choice>, 2>> kinds;
   for (const Event &event : space.encoding->events) {
     auto &[moves, failures] = kinds[{labelOf(event), event.isLow}];

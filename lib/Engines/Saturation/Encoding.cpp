@@ -12,7 +12,7 @@ namespace tenon::diagram {
 PossibleBehavior::PossibleBehavior(const Network &network, Meter &meter) {
   using Place = std::pair<uint32_t, StateId>;
   struct Waiting {
-    size_t missing = 0; ///< So many holders have not offered the label yet.
+    size_t missing = 0; ///< The number of components that have yet to offer the label.
     std::vector<Place> targets;
   };
   DenseMap<LabelId, Waiting> waiting;
@@ -55,7 +55,7 @@ std::vector<Variable> separateVariables(const Network &network) {
   return variables;
 }
 
-/// What one variable does in an event.
+/// The transitions of one variable in one event.
 struct Encoding::Share {
   uint32_t variable;
   Effect moves = {}, enabled = {}, failing = {};
@@ -141,7 +141,7 @@ void Encoding::addEvent(Event event, ArrayRef<Share> shares) {
 
 void Encoding::addRestRule(Meter &meter) {
   RestRule rule = network.restRule();
-  // The condition that none of these components has one of the standings that are given with it.
+  // Appends the condition that no listed component has any of the RestRule::Standing bits listed with it.
   auto addMissing = [&](std::vector<Conjunction> &conditions, ArrayRef<std::pair<uint32_t, unsigned>> members) {
     std::map<uint32_t, Effect> allowed;
     for (const auto &member : members) {

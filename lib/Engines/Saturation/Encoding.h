@@ -44,8 +44,8 @@ struct Event {
   std::vector<Conjunction> failures = {}; ///< The conditions under which the event can step to ERROR.
 };
 
-/// An over-approximation of a network's reachable states and rules, from each component without the labels that never
-/// occur.
+/// An over-approximation of a network's reachable states and rules. It explores each component alone, and allows a
+/// label once all components with that label have offered it.
 struct PossibleBehavior {
   PossibleBehavior(const Network &network, Meter &meter);
 

@@ -27,12 +27,12 @@ size_t Forest::bytes() const {
 }
 
 bool Forest::mayGrow(size_t more) {
-  // Hashes and the numbers of nodes have 32 bits.
+  // Limit a table's size, because hashes and node numbers have only 32 bits.
   constexpr size_t Small = 1 << 20, Huge = std::min<uint64_t>(uint64_t(1) << 34, SIZE_MAX / 2);
   if (more > Small && (more > Huge || !meter.budget.allows(more)))
     meter.stop(Budget::Limit::Memory);
   meter.spend(more / 2);
-  // An access costs more with each of the processor's caches that the tables outgrow.
+  // Accesses get more expensive as the tables outgrow the processor's caches.
   accessCost = 16 + 10 * std::bit_width((bytes() + more) >> 20);
   return meter.limit() == Budget::Limit::None;
 }
@@ -246,7 +246,7 @@ Node Forest::store(ImageEntry key, Node result) {
 }
 
 //===----------------------------------------------------------------------===//
-// Garbage
+// Garbage collection
 //===----------------------------------------------------------------------===//
 
 void Forest::mark(Node root, std::vector<bool> &isAlive) const {
@@ -268,7 +268,7 @@ void Forest::collect(ArrayRef<Node> roots) {
   auto isAboutLiving = [&](const ImageEntry &entry) {
     return isAlive[entry.node] && isAlive[entry.base] && isAlive[entry.within];
   };
-  // A result about a living node is likely to be asked for again, and may have taken very long.
+  // Keep the cached results for live nodes. They are likely to be needed again, and may have been very expensive.
   for (const ImageEntry &entry : stored)
     if (isAboutLiving(entry))
       mark(entry.result, isAlive);
@@ -293,7 +293,7 @@ void Forest::collect(ArrayRef<Node> roots) {
   }
   old.clear();
   fillUnique(unique.size());
-  // The distance grows even if little survives, so that no run keeps losing the results that it needs next.
+  // Raise the threshold even if little survives, so that a search cannot keep losing the results that it needs next.
   nextCollection = std::max(nextCollection + nextCollection / 8, 3 * bytesInUse());
 }
 

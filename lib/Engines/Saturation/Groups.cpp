@@ -1,10 +1,10 @@
 //===- Groups.cpp - Several components as one variable --------------------===//
 //
-// Components that largely determine each other cost less as one level than as many.
+// Components whose states largely determine each other are cheaper as one diagram level than as several.
 //
-// A two-state component is read as a place of a Petri net. A group is a set of places that always hold one token
-// between them: each rule that empties one of them fills another. It is a sequential process that was split into
-// places.
+// A two-state component is treated as a place of a Petri net. A *group* is a set of places that together always hold
+// one token: each rule that empties one of them fills another. It corresponds to a sequential process that was split
+// into places.
 //
 //===----------------------------------------------------------------------===//
 
@@ -26,11 +26,11 @@ class GroupSearch {
 public:
   GroupSearch(const Network &network, const PossibleBehavior &possible, Meter &meter);
 
-  /// Disjoint groups, the largest first.
+  /// Returns disjoint groups, the largest first.
   std::vector<std::vector<uint32_t>> run();
 
 private:
-  /// A rule takes a place out of its initial state (+1), or back into it (-1).
+  /// An arc between a rule and a place. The rule takes the place out of its initial state (+1), or back into it (-1).
   struct Arc {
     uint32_t other;
     int change;
@@ -45,8 +45,9 @@ private:
   Meter &meter;
   std::vector<std::vector<Arc>> rulesOf, placesOf;
   std::vector<bool> isTaken;
-  std::vector<std::pair<uint32_t, int>> members; ///< The first has the token in its initial state, and sign -1.
-  std::vector<std::array<uint8_t, 2>> uses;      ///< For each rule, whether it empties a member, and fills one.
+  /// The places, with signs. The first holds the token initially, and has -1.
+  std::vector<std::pair<uint32_t, int>> members;
+  std::vector<std::array<uint8_t, 2>> uses; ///< For each rule, the numbers of members that it empties and fills.
   size_t triesLeft = 0;
 };
 
@@ -93,7 +94,8 @@ bool GroupSearch::fits(uint32_t place) const {
   return !isTaken[place] && all_of(rulesOf[place], [&](Arc arc) { return uses[arc.other][side(arc.change)] == 0; });
 }
 
-/// Backtracks over the places that could balance a rule, and takes the rule with the fewest of them first.
+/// Completes the group by backtracking over the places that could balance a rule, starting with the rule that has the
+/// fewest candidates. Returns true on success.
 bool GroupSearch::extend() {
   std::optional<SmallVector<uint32_t, 4>> fewest;
   for (auto [member, sign] : reverse(members)) {
@@ -161,12 +163,13 @@ std::vector<std::vector<uint32_t>> GroupSearch::run() {
 
 namespace {
 
-/// The product of some variables without silent steps, if the others allowed every rule that is possible at all.
+/// The product of some variables without silent steps, assuming that the rest of the network allows every possible
+/// rule.
 class LocalProduct {
 public:
   LocalProduct(std::vector<const Variable *> members, const PossibleBehavior &possible, size_t maxStates, Meter &meter);
 
-  /// It is more than `maxStates` if the product is not complete.
+  /// Returns the number of states, which exceeds `maxStates` if the product is incomplete.
   size_t size() const { return tuples.size(); }
   Variable variable(Meter &meter) &&;
 
@@ -261,10 +264,10 @@ std::vector<Variable> groupedVariables(const Network &network, const PossibleBeh
 }
 
 //===----------------------------------------------------------------------===//
-// Variables that follow others
+// Merging correlated variables
 //===----------------------------------------------------------------------===//
 
-/// The rules that change the state.
+/// Returns the possible rules that change the state of the LTS.
 static std::vector<LabelId> changesOf(const Lts &lts, const PossibleBehavior &possible) {
   std::vector<bool> changes(lts.alphabet().size() + 1);
   for (StateId s = 0; s < lts.stateCount(); ++s)
@@ -282,19 +285,19 @@ namespace {
 class Merger {
 public:
   Merger(std::vector<Variable> &variables, const PossibleBehavior &possible, Meter &meter);
-  /// Merges a variable with the neighbor that grows least by it, and says whether there was one.
+  /// Merges a variable with the neighbor whose state count grows least. Returns false if there is no suitable one.
   bool absorb(uint32_t v);
 
 private:
-  /// Larger variables are left alone, because each trial explores them.
+  /// Returns true if a variable may be merged. Large ones are excluded, because each trial explores them.
   bool isSmall(uint32_t v) const { return variables[v].lts->transitionCount() <= 4096 && !variables[v].lts->hasTau(); }
   std::vector<uint32_t> partnersOf(uint32_t v);
 
   std::vector<Variable> &variables;
   const PossibleBehavior &possible;
   Meter &meter;
-  std::vector<size_t> sizes;                 ///< The states that each may take; 0 if it is not to be merged.
-  std::vector<std::vector<LabelId>> changes; ///< The rules that change each.
+  std::vector<size_t> sizes; ///< The number of possible states of each variable; 0 if it is not to be merged.
+  std::vector<std::vector<LabelId>> changes; ///< The rules that change each variable.
   DenseMap<LabelId, std::vector<uint32_t>> changed;
   IntEqClasses merged;
 };
@@ -316,7 +319,7 @@ Merger::Merger(std::vector<Variable> &variables, const PossibleBehavior &possibl
   }
 }
 
-/// The largest of the variables that change with this one, and that are not smaller.
+/// Returns the largest few variables that change together with `v`, and have at least as many states.
 std::vector<uint32_t> Merger::partnersOf(uint32_t v) {
   constexpr size_t MostHolders = 64, MostPartners = 6;
   std::map<uint32_t, size_t> common;

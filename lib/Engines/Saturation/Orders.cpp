@@ -14,7 +14,7 @@ namespace tenon::diagram {
 
 namespace {
 
-/// Variables that should lie close together. There are at least two.
+/// Two or more variables that should be close together in the order.
 struct Link {
   std::vector<uint32_t> variables;
   double weight;
@@ -29,7 +29,8 @@ public:
   double tops(const Order &order) const;
   Order forced(Order order) const;
   Order clustered() const;
-  /// Moves each variable to the best place near it, for the spans plus `topWeight` times the tops.
+  /// Moves each variable to the best position nearby. The cost is the sum of the links' spans, plus `topWeight` times
+  /// the sum of their top levels.
   Order sifted(Order order, double topWeight) const;
 
 private:
@@ -39,17 +40,17 @@ private:
   size_t pins = 0;
 };
 
-/// Rows of variables that are joined end to end.
+/// Clusters of variables. Each is a sequence (row), and two are merged by concatenation.
 struct Clusters {
   explicit Clusters(const std::vector<std::map<uint32_t, double>> &pairs);
   double closeness(uint32_t a, uint32_t b) const { return ties[a].at(b) / (masses[a] * masses[b]); }
-  /// Appends b to a, each turned so that its ties to the other lie at the joint.
+  /// Appends row b to row a. Either may be reversed, so that their related variables end up near the seam.
   void join(uint32_t a, uint32_t b, Meter &meter);
 
-  const std::vector<std::map<uint32_t, double>> &pairs; ///< Between variables.
-  std::vector<std::map<uint32_t, double>> ties;         ///< Between rows.
+  const std::vector<std::map<uint32_t, double>> &pairs; ///< The weight between each pair of variables.
+  std::vector<std::map<uint32_t, double>> ties; ///< The weight between each pair of rows.
   std::vector<Order> rows;
-  std::vector<double> masses; ///< The sum of all ties of the variables of a row.
+  std::vector<double> masses; ///< For each row, the total weight of all pairs with one of its variables.
   std::vector<uint32_t> rowOf, positions;
 };
 
@@ -59,7 +60,8 @@ struct Clusters {
 // Links
 //===----------------------------------------------------------------------===//
 
-/// Variables that change together depend on each other far more than one that is only read.
+/// Returns the weighted links for some events. Variables that change together get far more weight than those that are
+/// only read.
 static std::vector<Link> linksOfEvents(ArrayRef<EventVariables> events, Meter &meter) {
   constexpr double ReadWeight = 0.125;
   std::map<std::vector<uint32_t>, std::pair<double, double>> counts;
@@ -75,7 +77,8 @@ static std::vector<Link> linksOfEvents(ArrayRef<EventVariables> events, Meter &m
   return links;
 }
 
-/// Shares the weight of each link among its pairs. A link of very many, such as a common start, says nothing of pairs.
+/// Distributes the weight of each link over its pairs of variables. Skips very large links, such as a common start,
+/// which say nothing about pairs.
 static std::vector<std::map<uint32_t, double>> pairsOf(ArrayRef<Link> links, size_t variables, int power,
                                                        Meter &meter) {
   constexpr size_t MostVariables = 32;
@@ -93,7 +96,8 @@ static std::vector<std::map<uint32_t, double>> pairsOf(ArrayRef<Link> links, siz
   return pairs;
 }
 
-/// The weight of a pair is the product of the shares that each has in the links of the other.
+/// Returns a link for each related pair. Its weight is the product of the fractions that the pair makes up of each
+/// variable's total weight.
 static std::vector<Link> tiesOf(ArrayRef<Link> links, size_t variables, Meter &meter) {
   std::vector<std::map<uint32_t, double>> pairs = pairsOf(links, variables, 1, meter);
   std::vector<double> totals;
@@ -244,7 +248,8 @@ Order OrderSearch::clustered() const {
     queue.pop();
     if (clusters.rows[a].empty() || clusters.rows[b].empty())
       continue;
-    // A score falls as its rows grow. To correct every small fall would take quadratic time around a shared variable.
+    // A score decreases as its rows grow. Ignore small decreases, since updating them takes quadratic time around a
+    // shared variable.
     if (double now = clusters.closeness(a, b); now < 0.95 * score) {
       queue.emplace(now, a, b);
       continue;
@@ -269,9 +274,9 @@ Order OrderSearch::sifted(Order order, double topWeight) const {
   std::vector<std::pair<uint32_t, uint32_t>> extents;
   for (const Link &link : links)
     extents.push_back(extentOf(link.variables, positions));
-  std::vector<uint32_t> holder(links.size(), UINT32_MAX); // The variable that is being moved, for its links.
+  std::vector<uint32_t> holder(links.size(), UINT32_MAX); // Marks the links of the variable being moved.
   std::vector<bool> isShared(links.size());
-  // Exchanges the variable with its neighbor, and returns the change of the cost.
+  // Swaps the variable with its neighbor, and returns the change in cost.
   auto exchange = [&](uint32_t variable, int direction) {
     uint32_t from = positions[variable], to = from + direction, other = order[to];
     double change = 0;
@@ -337,7 +342,7 @@ Order orderOf(ArrayRef<EventVariables> all, size_t count, OrderRecipe recipe, Me
     order = search.sifted(order, 1);
   if (recipe.isReversed)
     std::reverse(order.begin(), order.end());
-  // At the bottom, a variable that has nothing to do with others costs one node, and no event passes it.
+  // Move independent variables to the bottom, where each costs one node and no event has to traverse it.
   std::stable_partition(order.begin(), order.end(), [&](uint32_t variable) { return events.isAlone(variable); });
   return order;
 }

@@ -22,7 +22,7 @@ struct OrderRecipe {
     Forced,   ///< FORCE, from the declared order (Aloul, Markov and Sakallah, 2003).
     Clustered ///< Repeatedly joins the two most closely related clusters.
   } start;
-  /// The cost that the first order minimizes, and that moving single variables then reduces.
+  /// The cost function, which the initial order minimizes and which sifting (moving single variables) then reduces.
   enum Measure : uint8_t {
     Spans, ///< The sum of the spans of the events.
     Tops,  ///< Spans plus the sum of the events' top levels, which draws shared variables down.

@@ -1,8 +1,8 @@
 //===- Paths.cpp - Single states and the steps between them ---------------===//
 //
-// A breadth-first search would be much slower than saturation, so a path is found backward in saturation's own history.
-// A node is rebuilt from the caches, with a log of the firings that added states. The first firing that contains the
-// wanted state says where it came from, and that firing's result is decomposed in the same way.
+// A breadth-first search would be much slower than saturation, so a path is reconstructed backward from saturation's
+// own history. A node is rebuilt from the caches, with a log of the firings that added states. The first firing that
+// contains the wanted state gives its predecessor, and that firing's result is decomposed in the same way.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,12 +15,13 @@ using namespace llvm;
 namespace tenon::diagram {
 
 struct Saturator::History {
-  Point point;                 ///< It goes back step by step.
-  std::vector<Change> changes; ///< The last step comes first.
+  Point point; ///< The current state, which moves backward step by step.
+  std::vector<Change> changes; ///< The steps found so far, in reverse order.
   std::map<std::tuple<Node, RelationId, Node>, std::vector<Firing>> logs = {};
 };
 
-/// Takes a point that the request adds to its base back into its node. Returns what the relation itself changes.
+/// Traces `history.point`, a state that the request adds to its base, back to a state of the request's node. Records
+/// the steps of saturation in the history, and returns the change made by the request's own relation.
 Saturator::Change Saturator::undo(uint32_t level, const Request &request, History &history) {
   if (level == 0 || request.relation == Same)
     return {};
@@ -37,7 +38,8 @@ Saturator::Change Saturator::undo(uint32_t level, const Request &request, Histor
   }
   uint32_t &value = history.point[level - 1];
   while (meter.spend(300)) {
-    // The children of a value only grow, and the last one has the point.
+    // Binary search for the first firing that contains the point: the child of a value only grows, and the last one
+    // contains it.
     ArrayRef<Firing> own(partition_point(ArrayRef(log), [&](const Firing &other) { return other.move.to < value; }),
                          partition_point(ArrayRef(log), [&](const Firing &other) { return other.move.to <= value; }));
     const Firing *firing = partition_point(own.drop_back(), [&](const Firing &other) {
@@ -85,7 +87,7 @@ static ArrayRef<std::pair<uint32_t, uint32_t>> movesFrom(const Effect &effect, u
 std::vector<Step> StateSpace::path(const Point &from, Point to) {
   std::vector<Change> changes = pathTo(to, forest.singleton(from));
 
-  // A step that a high and a low event could both make is the high one's.
+  // Try high-priority events first, so that they get any step that a low-priority event could also make.
   std::vector<std::vector<const Event *>> eventsAt(frames.size());
   for (bool isLow : {false, true})
     for (const Event &event : encoding->events)
@@ -137,7 +139,7 @@ Step StateSpace::stepOf(const Event &event, const Point &target) const {
   return step;
 }
 
-/// The first of the events that fit, high ones before low ones.
+/// Returns the first event that fits, preferring high-priority ones.
 static const Event &firstEvent(const Encoding &encoding, function_ref<bool(const Event &)> fits) {
   auto high = find_if(encoding.events, [&](const Event &event) { return !event.isLow && fits(event); });
   return high != encoding.events.end() ? *high : *find_if(encoding.events, fits);

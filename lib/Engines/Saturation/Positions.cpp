@@ -14,12 +14,13 @@ namespace tenon::diagram {
 
 using TermSet = SmallSetVector<Term, 8>;
 
-/// The operands that the value of a term is made of. The condition of a case only picks among them.
+/// Returns the operands that contribute to a term's value. That excludes the condition of an IfThenElse, which only
+/// selects among them.
 static ArrayRef<Term> ingredientsOf(Term term) {
   return term->operands().drop_front(term->op() == TermOp::IfThenElse);
 }
 
-/// A term with its ingredients and theirs, each of which comes behind some term that it is one of.
+/// Returns a term and all its transitive ingredients, in breadth-first order.
 static TermSet allIngredientsOf(Term term) {
   TermSet all;
   all.insert(term);
@@ -29,7 +30,7 @@ static TermSet allIngredientsOf(Term term) {
   return all;
 }
 
-/// The numbers that a condition or one of its conjuncts orders against a constant.
+/// Returns the numbers that a condition or one of its conjuncts compares with a constant by `<` or `<=`.
 static TermSet numbersOrderedIn(Term condition) {
   TermSet numbers;
   for (Term test : condition->op() == TermOp::And ? condition->operands() : ArrayRef(condition))
@@ -43,7 +44,7 @@ std::vector<Position> positionsOf(const Command &command, ArrayRef<uint32_t> lev
     TermSet conditions;
     uint32_t level = 0;
   };
-  // The highest write comes first, so a case that several writes share has to be seen only once.
+  // Start with the highest write, so that a conditional which several writes share needs only one visit.
   CellWrites writes = command.writes;
   sort(writes, [&](const auto &a, const auto &b) { return levelOf[a.first] > levelOf[b.first]; });
   SmallMapVector<Term, Uses, 4> uses;
@@ -70,10 +71,11 @@ std::vector<Position> positionsOf(const Command &command, ArrayRef<uint32_t> lev
     auto cells = allIngredientsOf(number).takeVector();
     meter.spend(30 * cells.size());
     erase_if(cells, [](Term part) { return part->op() != TermOp::Variable; });
-    // The guess of a number takes one for each cell that it is made of, and one for its cases.
+    // Guessing a number takes one guess for each of its cells, and one for its conditions. Skip it if that saves
+    // nothing.
     if (cells.size() + 1 >= own.conditions.size())
       continue;
-    // The cells come first. If one is the length of a list, no place behind that has to be guessed.
+    // Guess the cells first. If one is the length of a list, no position beyond that has to be guessed.
     for (Term cell : cells)
       positions.push_back({cell, own.level});
     positions.push_back({number, own.level});
@@ -111,7 +113,7 @@ static NumberSet sumsOf(const NumberSet &left, const NumberSet &right, Meter &me
 }
 
 std::vector<Term> valuesOfCount(Term count, TermContext &terms, Meter &meter) {
-  // A term is made after its operands.
+  // Sorting by ID puts operands before their users.
   auto parts = allIngredientsOf(count).takeVector();
   sort(parts, [](Term a, Term b) { return a->id() < b->id(); });
   DenseMap<Term, NumberSet> known;

@@ -1,8 +1,8 @@
 //===- Positions.h - Numbers that decide many writes of a command ---------===//
 //
 // Shifting a list from some position on gives a condition for each item, and all of them compare that position with a
-// constant. Guessed one by one, the conditions have exponentially many combinations, most of them contradictory. So
-// CellRelations guesses the position instead, as it does an index.
+// constant. CellRelations must guess such conditions. Guessed one by one, they have exponentially many combinations,
+// most of them contradictory. So it guesses the position instead, as it does an index.
 //
 //===----------------------------------------------------------------------===//
 

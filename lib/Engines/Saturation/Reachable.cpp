@@ -19,8 +19,8 @@ Work workLimitOf(const SaturationOptions &options) {
 
 namespace {
 
-/// Orders that seem equally good differ tenfold in their cost, and only running them tells. So they take turns. In each
-/// round two more join, and the one that has found most states gets most of the work.
+/// Runs saturation under several variable orders in turns, because orders that look equally good can differ tenfold in
+/// cost. Two more orders join in each iteration, and the one that has found the most states gets most of the work.
 class OrderRace {
 public:
   OrderRace(SpaceMaker make, bool stopsAtError, const SaturationOptions &options, Meter &meter)
@@ -46,7 +46,7 @@ private:
 
 } // namespace
 
-/// Adds the next order that is not there yet, if there is one.
+/// Adds the next order that differs from all earlier ones. Returns false if there is none.
 bool OrderRace::admit() {
   using enum OrderRecipe::Start;
   using enum OrderRecipe::Measure;
@@ -69,9 +69,9 @@ bool OrderRace::admit() {
   return false;
 }
 
-/// Returns Empty if the runner is not done.
+/// Continues a runner with `share` more work. Returns the reachable states, or Empty if it has not finished.
 Node OrderRace::advance(Runner &runner, Work share) {
-  // To find its place again takes a runner some work, so small shares are saved up.
+  // Resuming has a cost, so accumulate small shares.
   if ((runner.credit += share) < options.firstTurn / 4)
     return Empty;
   meter.allow(std::exchange(runner.credit, 0));
@@ -82,7 +82,7 @@ Node OrderRace::advance(Runner &runner, Work share) {
 }
 
 ReachableIn<Saturator> OrderRace::run() {
-  // Where an order takes long to make, it gets about as long to run.
+  // If computing the first order took long, give it about as long to run.
   Work before = meter.spent();
   admit();
   for (Work share = options.firstTurn * (1 + (meter.spent() - before) / SaturationOptions().firstTurn);

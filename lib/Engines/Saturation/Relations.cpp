@@ -72,7 +72,8 @@ RelationId Relations::relation(Choice choice, Choice unless, Mode mode) {
   return known->second;
 }
 
-/// Takes the terms of a level off a choice. The `next` of their moves are choices.
+/// Removes the alternatives at `level` from a choice, and returns their moves. The `next` of these moves are choices,
+/// not relations.
 std::vector<Move> Relations::split(Choice &choice, uint32_t level) const {
   std::vector<Move> moves;
   for (; terms[choice].level == level; choice = terms[choice].other)
@@ -83,7 +84,7 @@ std::vector<Move> Relations::split(Choice &choice, uint32_t level) const {
   return moves;
 }
 
-/// For each value of the level, what is left of a guard.
+/// Returns, for each value of the level, the condition that remains of the guard `unless`.
 std::vector<Relations::Choice> Relations::guardsBelow(Choice unless, uint32_t level) {
   std::vector<Move> moves = split(unless, level);
   std::vector<Choice> guards(sizes[level], unless);
@@ -119,7 +120,8 @@ void Relations::expand(RelationId id, Rows &rows) {
     uint32_t from = moves[i].from, to = moves[i].to;
     SmallVector<Choice, 8> nexts;
     for (; i < moves.size() && moves[i].from == from && moves[i].to == to; ++i)
-      // A step that ends here leaves the nodes below as they are, which a merged relation would have to find out.
+      // Keep the moves with the identity below them separate. They leave the lower nodes unchanged, which a merged
+      // relation could only discover by traversing them.
       if (moves[i].next == Same && head.mode != Mode::Distinct)
         add(from, to, Same);
       else

@@ -4,8 +4,8 @@
 // below. So events with a common prefix are fired in one pass, and events with a common suffix share cached results. A
 // relation is expanded on first use, so merging costs only what the reachable states need.
 //
-// Priority is a negative guard: the condition that some other event is enabled, which must evaluate to false on the way
-// down.
+// Priority is a negative guard: a low-priority event applies only if the condition that some high-priority event is
+// enabled turns out false while descending the levels.
 //
 //===----------------------------------------------------------------------===//
 
@@ -35,7 +35,7 @@ struct Rows {
   std::vector<Move> moves;
   /// The index in `moves` at which each value's moves start; empty if few values have moves.
   std::vector<uint32_t> starts;
-  /// If set, computes the moves of a value on demand. They stay valid.
+  /// If set, computes the moves of a value on demand. The result stays valid.
   std::function<llvm::ArrayRef<Move>(uint32_t value)> learn;
 
   llvm::ArrayRef<Move> of(uint32_t value) const {
@@ -109,8 +109,8 @@ public:
   RelationId relation(Choice choice, Choice unless = Never, Mode mode = Mode::Forward);
 
 private:
-  /// A list node: either `effect` at `level` and `next` below it, or `other`. The terms of a choice are sorted, the
-  /// highest first.
+  /// A node of the linked list that represents a choice. It is one alternative (`effect` at `level`, then `next`
+  /// below), and `other` holds the rest. The list is sorted by descending level.
   struct Term {
     uint32_t level = 0, number = 0;
     Choice next = Never, other = Never;

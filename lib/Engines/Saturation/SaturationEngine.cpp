@@ -20,7 +20,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The checker asks for each verdict that holds, and one check covers them all.
+/// Wraps a certificate check to cache its result. The checker calls it for each verdict that holds, but one check
+/// covers them all.
 template <typename Check> static auto checkedOnce(Check check) {
   return [check = std::move(check), result = std::optional<bool>()](const Budget &budget) mutable {
     return result ? result : result = check(budget);
@@ -73,7 +74,8 @@ static std::string whyNoCommands(const ProgramSystem &system) {
   return CommandSystem::canList(system) ? "" : "the steps of the system have too many values or partners";
 }
 
-/// The programs of a task without loops and wide arithmetic, or the obstacle to that.
+/// Returns the task's programs with loops and wide arithmetic expanded, or an error that says why saturation cannot
+/// handle them.
 static Expected<std::shared_ptr<const ProgramSystem>> copiesFor(const Task &task, const Budget &budget) {
   constexpr uint64_t MaxCopies = 1 << 17;
   auto copies = std::make_shared<ProgramSystem>(*task.programs);
@@ -92,11 +94,13 @@ static Expected<Finding> faultOfPrograms(const Engine &engine, const Task &task,
   if (Error obstacle = copiesFor(task, budget).moveInto(copies))
     return obstacle;
   bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
-  // The default checks ask only for the nearest deadlocks after ERROR, but this method has no nearer and farther ones.
+  // Ignore the state limit of the default checks. It restricts them to nearby deadlocks after an ERROR, but saturation
+  // has no notion of distance.
   bool isUnlimited = task.question && !task.question->aim;
   StateDiagram set;
   SaturationOptions options{isUnlimited ? 0 : task.maxStates, task.certify ? &set : nullptr, countingWorkOf(task)};
-  // Without ranges there may be no end, and then the other engines must get their chance.
+  // Limit the work if some variable has no small range, since saturation may then never end and other engines must get
+  // a turn.
   bool isOnTrial = !task.hasRivals && options.maxStates == 0 && !all_of(system.variables, smallDomainOf);
   diagram::Meter meter(budget, isOnTrial ? Trial : diagram::workLimitOf(options));
   auto commands = std::make_shared<CommandSystem>(*copies, StepPasses{.dropUnused = !task.wantsCounts}, !isDeadlock,
@@ -142,7 +146,8 @@ public:
   SaturationEngine() : Engine("saturation", "hold all reachable states in a decision diagram", Input::Network) {}
 
   bool alsoReadsPrograms() const override { return true; }
-  /// The first diagram gives each variable its values by itself, and `initially` would tie them together.
+  /// `initially` is unsupported: the initial diagram chooses each variable's value independently, so it cannot relate
+  /// them.
   FeatureSet features(const Task &) const override { return FeaturesOfSteps | FeatureSet{Feature::Acceptance}; }
 
   std::string obstacle(const Task &task) const override {
@@ -173,7 +178,7 @@ public:
       return search.takeError();
     if (search->reachesError)
       return problem("the system can reach ERROR");
-    // The set says nothing of whether the monitor is the formula's.
+    // There is no certificate, because the state set does not show that the monitor matches the formula.
     return Finding{.found = std::move(*search), .limit = finding.limit, .needsShortening = true};
   }
 };
@@ -198,7 +203,7 @@ std::optional<SearchStatistics> saturateThreads(const SystemModel &system, Lower
   if (commands.isOpen || meter.isStopped())
     return std::nullopt;
 
-  // A thread is free where it rests, or has a step with which it acts.
+  // A thread's target is the set of states where it may rest, or has a step in which it acts.
   BitVector passive = passiveComponents(watched, system.leaves, lowering.theModel()), usable;
   std::vector<std::vector<Command>> targets;
   for (uint32_t thread = 0; thread < passive.size(); ++thread)

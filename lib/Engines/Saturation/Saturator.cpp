@@ -1,12 +1,12 @@
 //===- Saturator.cpp - Sets of states under one order of variables --------===//
 //
 // A node is saturated if no event that lies wholly at or below its level leads out of its set. Each node is saturated
-// as it is built, before anybody sees it. Backward, saturation stays within a second node, as in Zhao and Ciardo,
+// as it is built, before it is used. Backward saturation is constrained to a second node, as in Zhao and Ciardo,
 // "Symbolic CTL Model Checking of Asynchronous Systems Using Constrained Saturation", 2009.
 //
-// The published algorithm saturates an image by itself and then unites it with what is known. Here an image is added to
-// the known set on the way down, so that only values with new states are fired from again, and the nodes in between are
-// close to the final ones.
+// The published algorithm saturates an image separately and then unites it with the known states. Here an image is
+// added to the known set during the descent. So events are fired again only from values with new states, and the
+// intermediate nodes stay close to the final ones.
 //
 //===----------------------------------------------------------------------===//
 
@@ -106,7 +106,7 @@ Node Saturator::build(uint32_t level, const Request &request) {
   const Rows *rows = table.top(request.relation) == level ? &table.rows(request.relation) : nullptr;
   size_t count = forest.edges(request.node).size();
   for (size_t i = 0; i < count; ++i) {
-    Edge edge = forest.edges(request.node)[i]; // A collection moves the edges.
+    Edge edge = forest.edges(request.node)[i]; // Look up again, since a collection moves the edges.
     if (!rows || rows->skip != Never)
       apply(level, {edge.value, edge.value, rows ? rows->skip : request.relation}, edge.child, request.within, false);
     for (const Move &move : rows ? rows->of(edge.value) : ArrayRef<Move>())
@@ -127,12 +127,13 @@ Node Saturator::build(uint32_t level, const Request &request) {
   frame.queue.clear();
   frame.former.clear();
   Node result = hasGrown ? forest.finish(start) : request.base;
-  // Each node is a part of the reachable states, whichever the direction.
+  // Every node is part of the reachable states, even in a backward closure, so its size is a lower bound.
   meter.reachable = std::max(meter.reachable, forest.greatestSize());
   return result;
 }
 
-/// The operands of the calls that are under way are parts of those of the first call, or of the frames.
+/// Collects garbage. The operands of the active calls need no roots, since they are reachable from the first call's
+/// operands or from the frames.
 void Saturator::collect() {
   std::vector<Node> roots = kept;
   for (const Frame &frame : frames) {
@@ -179,7 +180,7 @@ bool Saturator::meets(uint32_t level, Node node, RelationId relation) {
   return forest.remember(key, isMet ? Unit : Empty) == Unit;
 }
 
-/// The events that lie lowest come first, because they often leave nothing for the others to look at.
+/// Applies the lowest events first, because they often leave no states for the others to examine.
 Node Saturator::lacking(uint32_t level, Node node, RelationId relation) {
   if (relation == Never || node == Empty)
     return node;

@@ -54,14 +54,14 @@ public:
   std::vector<Node> kept;
 
 protected:
-  /// The table need not be constructed yet.
+  /// Only stores the reference to `table`, which need not be constructed yet.
   Saturator(Order order, RelationTable &table, Meter &meter, size_t firstCollection);
 
   /// The arguments of fire(), which computes the least saturated set that contains `base` and the image of `node`.
   /// `base` is saturated.
   struct Request {
     Node node;
-    RelationId relation; ///< Never means Same here, for a node that may not be saturated yet.
+    RelationId relation; ///< Never stands for the identity on a possibly unsaturated node.
     Node base = Empty;
     Node within = Empty; ///< If not Empty, events fire backward, and states outside this set are left out.
 

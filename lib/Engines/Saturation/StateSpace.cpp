@@ -70,7 +70,8 @@ Node StateSpace::reachBackward(Node targets, Node within) {
 }
 
 Node StateSpace::withoutSteps(Node set, function_ref<bool(const Event &)> isMeant) {
-  // Where a low event must yield, another one is possible.
+  // Priority can be ignored if all high-priority events are selected, since a low one is only blocked where a high one
+  // is enabled.
   bool isGuarded = any_of(encoding->events, [&](const Event &event) { return !event.isLow && !isMeant(event); });
   std::array<std::vector<Relations::Choice>, 2> enabled;
   for (const Event &event : encoding->events)

@@ -35,8 +35,8 @@ public:
   Node withoutFailures(Node set);
   Node without(Node set, llvm::ArrayRef<Conjunction> conditions);
 
-  /// These return some step from a state that has one: failingStep() to ERROR, and anyStep() to a state, which it
-  /// stores in `point`.
+  /// failingStep() returns a step from `point` to ERROR. anyStep() returns a step to an ordinary state, and stores that
+  /// state in `point`. Such a step must exist.
   Step failingStep(const Point &point) const;
   Step anyStep(Point &point) const;
 

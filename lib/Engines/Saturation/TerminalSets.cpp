@@ -24,7 +24,7 @@ public:
   TerminalSearch(const Reachable &reachable, ProgressSearch &result)
       : space(*reachable.space), forest(space.forest), all(reachable.states), result(result) {}
 
-  /// Returns a state of a terminal set, if there is one.
+  /// Checks the requirements, and returns a state of some terminal set, if there is one.
   std::optional<Point> run(ArrayRef<ProgressRequirement> requirements);
 
 private:
@@ -32,7 +32,7 @@ private:
     Point member;
     Node states = Empty;
     DenseSet<LabelId> actions = {};
-    std::optional<uint32_t> number = {}; ///< In the result.
+    std::optional<uint32_t> number = {}; ///< Its index in `result.sets`, once listed.
   };
   Node keep(Node set) { return space.kept.emplace_back(set); }
   Node avoiding(Node closed, Node targets) {
@@ -70,7 +70,8 @@ Node TerminalSearch::enabling(Node set, ArrayRef<LabelId> labels) {
   return set == Empty ? Empty : forest.subtract(set, space.withoutSteps(set, isWanted));
 }
 
-/// A closed set all of whose terminal sets violate the requirement. It is empty only if no terminal set does.
+/// Returns a closed subset of `closed` whose terminal sets all violate the requirement. It is empty only if no terminal
+/// set does.
 Node TerminalSearch::violating(const ProgressRequirement &requirement, Node closed) {
   if (requirement.mayStop)
     closed = avoiding(closed, deadAmong(closed));
@@ -84,8 +85,8 @@ Node TerminalSearch::violating(const ProgressRequirement &requirement, Node clos
   return requirement.conditional ? avoiding(closed, avoiding(closed, enabling(closed, requirement.condition))) : closed;
 }
 
-/// What a state can reach is terminal if all of it leads back. Otherwise the states that do not are a smaller closed
-/// set.
+/// Finds a terminal set within a closed set. The states reachable from a state are terminal if all of them can return
+/// to it. Otherwise those that cannot form a smaller closed set, where the search continues.
 TerminalSearch::Terminal TerminalSearch::terminalIn(Node closed) {
   Terminal terminal;
   if (Node dead = deadAmong(closed); dead != Empty)

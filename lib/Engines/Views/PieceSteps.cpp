@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The start and each input are tried with all their values, if these are no more.
+/// The maximum number of initial states, and of values for a step's inputs, that are enumerated.
 constexpr uint64_t MaxTriedValues = 4096;
 
 PieceSteps::PieceSteps(const ProgramSystem &system, ViewGraph &graph, WorkMeter &meter)
@@ -57,7 +57,7 @@ bool PieceSteps::isKept(VariableId id, ArrayRef<int64_t> row) const {
          is_contained(system.observed, id);
 }
 
-/// The view of a row that has the same threads as another.
+/// Projects a state onto the threads that `like` has, after resetting its dead variables.
 PieceSteps::View PieceSteps::viewOf(StateRow row, const View &like) {
   for (VariableId id = 0; id < system.variables.size(); ++id)
     if (size_t first = system.components.size() + layout.offset(id); !isKept(id, row))
@@ -136,14 +136,15 @@ uint32_t PieceSteps::eventOf(const FlatStep &step) {
   return entry->second;
 }
 
-/// Takes the step that was just found to be enabled.
+/// Executes a step that isEnabled() has just accepted, and appends the resulting move.
 void PieceSteps::addMove(const FlatStep &step, const StateRow &row, const View &view, std::vector<Move> &moves) {
   StateRow next;
   if (step.fails || !steps.follow(step, next)) {
     graph.outcome = step.fails ? ViewGraph::Outcome::Fails : ViewGraph::Outcome::TooManyValues;
     return;
   }
-  // A wait may always end without a signal. So nobody has to sleep, and no view has to count the sleepers.
+  // Drop steps that change the waiters of a condition variable. A wait may always wake spuriously, so views need not
+  // track them.
   if (step.original.isCut || any_of(sleepers, [&](unsigned slot) { return next[slot] != row[slot]; }))
     return;
   for (auto [mutex, holder] : graph.holderSlots)

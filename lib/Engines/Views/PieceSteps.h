@@ -8,8 +8,8 @@
 
 namespace tenon {
 
-/// Splits states into the pieces of a ViewGraph, and computes steps on these. Sets the graph's outcome if it cannot
-/// continue.
+/// Splits states into the pieces of a ViewGraph (one per thread, and one for the common state), and computes steps on
+/// these. Sets the graph's outcome if it cannot continue.
 class PieceSteps {
 public:
   using View = ViewGraph::View;

@@ -46,8 +46,8 @@ private:
   PieceSteps steps;
   const size_t threadCount = graph.threads.size(), size, maxThreadsPerStep = steps.maxThreadsPerStep();
   std::map<View, uint32_t> numbers;
-  uint32_t current = 0; ///< This view is being extended, and those before it have been.
-  /// The pieces of a thread in these views, by the common piece and the thread.
+  uint32_t current = 0; ///< The view being extended. All earlier views are done.
+  /// The pieces of each thread in the views up to `current`, keyed by the common piece and the thread.
   std::map<std::pair<uint32_t, size_t>, std::set<uint32_t>> piecesBeside;
   DenseSet<std::tuple<uint32_t, uint32_t, uint32_t>> edges;
 };
@@ -71,7 +71,7 @@ void ViewFixpoint::addThreads(const View &whole, View &part, size_t first, size_
   }
 }
 
-/// Visits the views that have so many of the threads of another.
+/// Visits each projection of `whole` onto `count` of its threads.
 void ViewFixpoint::forEachPart(const View &whole, size_t count, function_ref<void(const View &)> visit) {
   View part(threadCount, ViewGraph::Absent);
   part.push_back(whole.back());
@@ -85,8 +85,8 @@ uint32_t ViewFixpoint::numberOf(const View &view) {
   return entry->second;
 }
 
-/// A view is changed here only by the steps that involve all the other threads. It has met the others in a smaller
-/// extension.
+/// Applies the steps of an extension to its views. A view takes only the steps that involve all threads of the
+/// extension outside it; it has seen the other steps in a smaller extension.
 void ViewFixpoint::takeSteps(const View &extended, size_t added) {
   auto apply = [&](const PieceSteps::Move &move, const View &before) {
     View after = before;
@@ -110,7 +110,7 @@ void ViewFixpoint::takeSteps(const View &extended, size_t added) {
     });
 }
 
-/// Each extension is met once, from the last of its views.
+/// Recursively extends a view by more threads. Each extension is visited once, from its highest-numbered view.
 void ViewFixpoint::extend(View &view, size_t first, size_t added) {
   takeSteps(view, added);
   for (size_t thread = first; thread < threadCount && added < maxThreadsPerStep && !isOver(); ++thread) {

@@ -16,14 +16,14 @@ constexpr llvm::StringLiteral EndAction = "END", InitialChoiceAction = "(initial
 AssumptionReport describeAssumptionIn(const Network &network, const Lts &assumption, std::string about);
 
 /// Translates between the synchronization rules of a network and the labels in the source text of an assumption. A rule
-/// that has a meaningful name is written by that name. Its numbered label is accepted as input too.
+/// that has a meaningful name is printed by that name. Input may also use the rule's numbered label, such as `lock._1`.
 class ActionNames {
 public:
   /// The network must outlive this object. Takes time linear in the number of its rules.
   ActionNames(const Network &network, Lowering &lowering);
 
-  /// Returns the options with the given assumptions translated from names to rules, and their messages back to names.
-  /// The result refers to this object.
+  /// Returns a copy of the options in which the given assumptions use rules instead of names, and messages print rules
+  /// by their names. The result refers to this object.
   VerifyOptions withRules(VerifyOptions options) const;
   /// Returns true if a given assumption in the options uses one of these names rather than only numbered labels.
   bool areUsedBy(const VerifyOptions &options) const;

@@ -24,8 +24,8 @@ bool resolveSplit(Question &question, Lowering &lowering, const VerifyOptions &o
 /// Returns a copy of `given` that uses the label table `table` and has no transitions to ERROR.
 LtsRef withoutFailures(const Lts &given, const std::shared_ptr<LabelTable> &table);
 
-/// Converts a user's assumption to the labels of another table. It may be a property, which allows what it does not
-/// take to ERROR, or any deterministic process without silent steps.
+/// Converts a user's assumption to the labels of another table. The assumption may be a property, whose transitions to
+/// ERROR are dropped, or any deterministic process without silent steps.
 llvm::Expected<LtsRef> asAssumption(const Lts &given, const std::shared_ptr<LabelTable> &table);
 
 } // namespace tenon

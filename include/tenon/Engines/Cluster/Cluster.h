@@ -23,7 +23,7 @@ struct RankStatistics {
 
 template <typename Search> struct ClusterSearch {
   Search search;
-  std::vector<RankStatistics> shares; ///< Indexed by rank.
+  std::vector<RankStatistics> shares; ///< The statistics of each rank.
 };
 
 /// Searches a network on all ranks; call it on rank 0. The findings and counts equal those of searchSafety(). Each rank
@@ -31,7 +31,8 @@ template <typename Search> struct ClusterSearch {
 /// one state vector; building a trace resends those of the levels before its end.
 ClusterSearch<SafetySearch> searchOnCluster(Ranks &ranks, const Network &network, const SafetyOptions &options,
                                             const Budget &budget);
-/// Searches programs on all ranks, with the results of a DistributedSearch. Each rank compiles the steps that it needs.
+/// Searches programs on all ranks; call it on rank 0. This implements DistributedSearch. Each rank compiles the steps
+/// that it needs.
 ClusterSearch<StepsSearch> searchOnCluster(Ranks &ranks, const ProgramSystem &system, const StepPasses &passes,
                                            const SafetyOptions &options, const Budget &budget);
 

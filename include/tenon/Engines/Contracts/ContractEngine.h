@@ -22,8 +22,8 @@ namespace tenon {
 /// UnsuitableSystem.
 std::unique_ptr<Engine> contractEngine();
 
-/// Makes a guarantee that mentions an action which its definition lacks an error only if the contract would otherwise
-/// hold. Repair needs this, because the missing action may be the very bug to fix.
+/// Delays the error for a guarantee that mentions an action which its definition lacks: it is then reported only if the
+/// contract would otherwise hold. Repair needs this, because the missing action may be the bug to fix.
 void tolerateMissingActions(Lowering &lowering);
 
 /// Returns the contract with this definition and title, or null. A question of the kind Goal::Kind::Contract stores
@@ -34,16 +34,16 @@ const Goal *findContract(const Model &model, llvm::StringRef definition, llvm::S
 /// apply.
 std::vector<Value> isolatedArgumentsOf(const ContractModel &contract);
 
-/// Returns the instances for which to check a contract: first its own arguments, which belong to no system, and then
-/// one of `uses` for each other argument list.
+/// Returns the instances for which to check a contract. The first has the contract's default arguments and belongs to
+/// no system. It is followed by one of `uses` for each other argument list.
 std::vector<DefinitionUse> instancesToCheck(const ContractModel &contract, llvm::ArrayRef<DefinitionUse> uses,
                                             const Model &model);
 /// Returns a note that names a result of instancesToCheck(). The note is empty for the first instance.
 std::string noteOnInstance(const DefinitionUse &instance, llvm::StringRef definition, const Model &model);
 
-/// Calls `check` for each case (one per note) until the contract is violated, and returns the worst finding. Unless
-/// that finding holds, it gets the note of its case. It is vacuous only if all cases are. An error, or a finding
-/// without RuleEvidence, is returned at once. There must be at least one case.
+/// Calls `check` with each index of `notes`, which must not be empty, until the contract is violated. Returns the worst
+/// finding, with the note of its case unless it holds. The result is vacuous only if all cases are. An error, or a
+/// finding without RuleEvidence, is returned at once.
 llvm::Expected<Finding> worstOfCases(llvm::ArrayRef<std::string> notes,
                                      llvm::function_ref<llvm::Expected<Finding>(size_t)> check);
 

@@ -17,15 +17,18 @@ struct DraftedText {
 /// not been parsed or checked.
 std::string draftProtocols(const Question &question, const EngineTable &engines, Lowering &lowering);
 
-/// Returns the source of contracts that prove a question together with the model's own, or empty source if those
-/// suffice. `answer` is any method's answer to the question. `proves` must parse a text together with the model and try
-/// the proof; the result is the last text that it accepted.
+/// Returns the source of contracts that prove a question together with the model's own contracts, or empty source if
+/// those suffice. `answer` is any method's answer to the question. `proves` must parse a text together with the model
+/// and try the proof; the result is the last text that it accepted.
 ///
-/// Protocols are tried first. Next come the assumptions of an assume-guarantee rule, if each describes a copy of a
-/// definition. If they do not, or their text is long, the n-way circular rule (CircularAssumptions.h) looks for
-/// assumptions about the processes and about the operands of the system. If the model has contracts, it considers only
-/// the copies that refute counterexamples of the final premise. Each such search has a fixed work limit. Fails with a
-/// user-visible message if contracts do not apply, or none are found.
+/// Tries these sources of contracts in order, each with a fixed work limit:
+/// - Protocols for the links between parts.
+/// - The assumptions in `answer`, if each describes an instance of a definition.
+/// - If those fail or are long, assumptions that the n-way circular rule (CircularAssumptions.h) finds for the
+///   processes and operands of the system.
+///
+/// If the model has contracts, only the n-way rule is tried, on the instances that refute counterexamples of the final
+/// premise. Fails with a user-visible message if contracts do not apply, or none are found.
 llvm::Expected<DraftedText> draftContracts(const Question &question, const Answer &answer, const EngineTable &engines,
                                            Lowering &lowering, llvm::function_ref<bool(llvm::StringRef)> proves);
 

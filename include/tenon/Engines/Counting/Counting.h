@@ -1,10 +1,10 @@
 //===- tenon/Engines/Counting/Counting.h - Proofs by counting -------------===//
 //
 // The number of times that each action has occurred fixes the value of every counter, and restricts the states of the
-// other leaves (the LTSs of the network). If no solution of these linear state equations has a fault, then no reachable
-// state has one (Corbett and Avrunin, "Using integer programming to verify general safety and liveness properties",
-// 1995). Traps exclude further solutions (Esparza and Melzer, "Verification of safety properties using integer
-// programming: beyond the state equation", 2000).
+// other leaves (the LTSs of the network). If no solution of these linear state equations is a fault (ERROR or
+// deadlock), then no reachable state is one (Corbett and Avrunin, "Using integer programming to verify general safety
+// and liveness properties", 1995). Traps exclude further solutions (Esparza and Melzer, "Verification of safety
+// properties using integer programming: beyond the state equation", 2000).
 //
 //===----------------------------------------------------------------------===//
 

@@ -17,13 +17,14 @@ struct SpawnedThreads {
   const SystemModel *system = nullptr;
   /// The threads, as indices into the system's leaves. All have the same definition.
   std::vector<uint32_t> leaves = {};
-  bool isChosen = false; ///< True if the user has named one thread, or the system.
+  bool isChosen = false; ///< True if the user has named a single thread, or the system.
 
   const SystemLeaf &first() const { return system->leaves[leaves.front()]; }
 };
 
-/// Returns the threads that a name such as `Worker` or `Worker[0]` stands for, if any. If `system` is empty, takes them
-/// from the first goal that has some or, if no goal's system contains the definition, from the largest system.
+/// Returns the threads that a name such as `Worker` or `Worker[0]` stands for, if any. If `system` is empty, uses the
+/// first goal whose system spawns such threads. If no goal's system contains the definition, uses the largest system
+/// that spawns them.
 std::optional<SpawnedThreads> findSpawnedThreads(const Model &model, llvm::StringRef name, llvm::StringRef system = "");
 
 struct ThreadInterface {
@@ -35,11 +36,11 @@ struct ThreadInterface {
 using GivenInterfaces = std::function<LtsRef(llvm::StringRef name)>;
 
 /// Finds an interface for each of the threads, or checks the user's if `given` is set. Equal threads share one. The
-/// question's component is their definition. It is analyzed in isolation (InterfaceGoals.h) if it needs nothing from
-/// the system, or if the threads get no interface; a note then says so.
+/// question's component must be their definition. The definition is analyzed in isolation instead (InterfaceGoals.h) if
+/// it needs nothing from the system, or if the threads have no interface; a note then says so.
 ///
-/// Either kind of interface is compared with the searched runs of the system. It is not reported as safe if it allows a
-/// run in which the thread fails.
+/// In both cases the interface is tested against the explored runs of the system. It is not reported as safe if it
+/// allows a run in which the thread fails.
 ///
 /// Unless the user has chosen the threads, the instances in the file's other systems are checked too. Those for which
 /// the answer does not hold come last in the result.
@@ -50,9 +51,9 @@ std::vector<ThreadInterface> interfacesOfThreads(const SpawnedThreads &threads, 
                                                  const InterfaceQuestion &question, const InterfaceOptions &options,
                                                  const GivenInterfaces &given = {});
 
-/// Merges the interfaces of the threads into the single answer that a goal or a JSON report has for a component: that
-/// of the first thread with the worst verdict, with a note for each thread and the sources of all. `all` must not be
-/// empty.
+/// Merges the interfaces of the threads into the single answer that a goal or a JSON report needs. The result is the
+/// evidence of the first thread with the worst verdict, plus a note and the interface's source for each thread. `all`
+/// must not be empty.
 InterfaceEvidence asOneAnswer(llvm::ArrayRef<ThreadInterface> all);
 
 } // namespace tenon

@@ -21,7 +21,7 @@ struct ViewProof;
 struct SizeAttempt {
   enum class Outcome {
     Proved,
-    Alarm,   ///< The views cover a failing state, which may be unreachable.
+    Alarm, ///< A possibly unreachable failing state is covered by the views.
     Stopped, ///< The budget ran out.
   };
   Outcome outcome = Outcome::Stopped;
@@ -40,9 +40,9 @@ public:
                                                      llvm::StringRef constant, llvm::StringRef system,
                                                      llvm::StringRef property, const Budget &budget);
 
-  /// Tries a proof with views of `members` members, for all N from `leastSize` on, or from the first N with enough
-  /// members. With L local states, there are O(L^members) views for each shared state. The work is charged to the
-  /// budget, and each view counts as a state.
+  /// Tries a proof with `members` replicated threads per view, for all N from `leastSize` on, or from the first N with
+  /// enough members. With L local states, there are O(L^members) views for each shared state. The work is charged to
+  /// the budget, and each view counts as a state.
   SizeAttempt attempt(unsigned members, int64_t leastSize, const Budget &budget) const;
 
   /// Returns the facts that a proof relies on, as sentences in the model's terms.

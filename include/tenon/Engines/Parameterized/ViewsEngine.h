@@ -13,8 +13,8 @@ constexpr llvm::StringLiteral ViewsMethod = "views";
 /// threads or instances. Its cost does not depend on that number. Without a proof it fails with the reason, so that the
 /// other engines get the task.
 ///
-/// The schedule does not run engines for networks on unbounded data, so the engine table has one for each `input`. The
-/// one for networks has the method's name, and also accepts programs if the user asks for it.
+/// The engine table has one such engine for each `input`, because the schedule runs no network engine on unbounded
+/// data. The one for networks carries the method's name, and also accepts programs if the user selects it.
 std::unique_ptr<Engine> viewsEngine(Engine::Input input);
 
 } // namespace tenon

@@ -13,8 +13,8 @@
 
 namespace tenon {
 
-/// Tries to prove that no violation is reachable. The verdict is Holds or Unknown. The answer names an engine only if
-/// the facts of Intervals, on which this builds, suffice. With `certifies`, the verdict is Holds only if
+/// Tries to prove that no violation is reachable. The verdict is Holds or Unknown. The interval analysis runs first,
+/// and the answer names an engine only if that suffices. With `certifies`, the verdict is Holds only if
 /// certifyInvariant() agrees. Suits systems with few control states and variables.
 ProgramAnswer proveByGuessing(const ProgramSystem &system, bool certifies, const Budget &budget);
 

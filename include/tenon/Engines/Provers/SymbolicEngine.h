@@ -12,9 +12,9 @@ namespace tenon {
 std::unique_ptr<Engine> statesEngine(SearchOptions options = {});
 
 /// Adds an engine for each ProgramEngine to the table. The symbolic search is the method `symbolic`, and runs first
-/// where statesEngine() does not apply. Where that engine does apply, all these are a last resort unless the programs
-/// have numbers with a wide range. A task with a limit on states gets only the explicit search, and one with a limit on
-/// sets only the searches.
+/// where statesEngine() does not apply. Elsewhere these engines are a last resort, unless the programs have numbers
+/// with a wide range. A task with a limit on states gets only the explicit search. A task with a limit on sets gets
+/// only the explicit and the symbolic search.
 void addEnginesForData(EngineTable &table, Reductions reductions = {});
 
 } // namespace tenon

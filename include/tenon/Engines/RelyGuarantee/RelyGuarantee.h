@@ -15,8 +15,8 @@ namespace tenon {
 /// diagrams, so the time depends on the sizes of the types and on the parts without a contract. If a premise fails, the
 /// goal is violated if a short search of the whole system confirms that, and unknown otherwise.
 ///
-/// A mistake in a clause is reported as a diagnostic. Real numbers are an obstacle, and so are unbounded integers that
-/// a system starts with or gets from outside.
+/// A mistake in a clause is reported as a diagnostic. The engine declines real numbers, and unbounded integers that a
+/// system starts with or receives from outside.
 std::unique_ptr<Engine> relyGuaranteeEngine(std::unique_ptr<Engine> ofActions);
 
 } // namespace tenon

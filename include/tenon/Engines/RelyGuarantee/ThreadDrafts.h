@@ -9,15 +9,16 @@
 namespace tenon {
 
 /// A callback that compiles a text together with the model. If there is no error, it calls `use` with the lowering of
-/// both. Returns the 1-based numbers of the text's lines that have errors afterwards.
+/// both. Returns the 1-based numbers of the lines of `text` that have errors, including any that `use` reports.
 using DraftReader =
     llvm::function_ref<std::vector<unsigned>(llvm::StringRef text, llvm::function_ref<void(Lowering &)> use)>;
 
 /// Returns true if a system spawns threads, or has components that share variables.
 bool hasThreadsToDraft(llvm::StringRef system, const Model &model);
 
-/// Infers contracts for the components of such a system that have none and start no threads. All questions must be
-/// about that system. Returns the last text that `proves` accepted, which is no longer than the model.
+/// Infers contracts for the components that have none and start no threads, in a system for which hasThreadsToDraft()
+/// is true. All questions must be about that system. Returns the last text that `proves` accepted, which is no longer
+/// than the model.
 ///
 /// The views of the system (Views/ViewFixpoint.h) show what each thread does, and what the others do meanwhile. The
 /// candidates are the short clauses that hold for these steps, and a proof keeps those that it needs. Protocols for

@@ -1,8 +1,8 @@
 //===- tenon/Engines/Saturation/Forest.h - Multi-valued decision diagrams -===//
 //
 // A node of level k stands for a set of vectors of k numbers. For each first number, an edge leads to the node of level
-// k - 1 with the rest of the vectors. The diagrams are quasi-reduced: no edge skips a level, and no two nodes are
-// alike, so equal sets are equal nodes. Edges to the empty set are left out, because a level may have thousands of
+// k - 1 with the rest of the vectors. The diagrams are quasi-reduced: no edge skips a level, and no two nodes have the
+// same edges, so equal sets are equal nodes. Edges to the empty set are left out, because a level may have thousands of
 // values.
 //
 //===----------------------------------------------------------------------===//
@@ -22,7 +22,7 @@ namespace tenon::diagram {
 
 using Node = uint32_t;
 constexpr Node Empty = 0; ///< The empty set, at any level.
-constexpr Node Unit = 1;  ///< The only other node of level 0.
+constexpr Node Unit = 1; ///< The set of the empty vector, which is the only other node of level 0.
 
 struct Edge {
   uint32_t value;
@@ -94,7 +94,7 @@ public:
   }
   Node subtract(Node a, Node b);
 
-  /// The lossy cache for cheap operations. The caller may use the tags from FirstFreeTag on.
+  /// The first tag that callers may use in the lossy cache for cheap operations (lookUpRecent() and remember()).
   static constexpr uint32_t FirstFreeTag = 2;
   bool lookUpRecent(CacheEntry &key) const {
     const CacheEntry &entry = recent[key.hash() & (recent.size() - 1)];
@@ -102,7 +102,7 @@ public:
     return entry.hasKey(key);
   }
   Node remember(CacheEntry key, Node result);
-  /// The cache for expensive operations, which drops only the entries about collected nodes.
+  /// Looks up an expensive operation, and sets `key.result`. This cache drops only entries about collected nodes.
   bool lookUp(ImageEntry &key) const;
   Node store(ImageEntry key, Node result);
 

@@ -1,10 +1,10 @@
 //===- tenon/Engines/Saturation/Saturation.h - Searches on decision diagrams -===//
 //
 // These searches hold all reachable states in one decision diagram, with a level for each component of a network or
-// each cell of a system with data. They compute it by saturation (Ciardo, Lüttgen and Siminiceanu, "Saturation: An
-// Efficient Iteration Strategy for Symbolic State-Space Generation", 2001). Time and memory depend on the size of the
-// diagram and not on the number of states. That size depends on the order of the levels, so several orders take turns
-// until one is done.
+// each cell (a location or scalar variable) of a system with data. They compute it by saturation (Ciardo, Lüttgen and
+// Siminiceanu, "Saturation: An Efficient Iteration Strategy for Symbolic State-Space Generation", 2001). Time and
+// memory depend on the size of the diagram and not on the number of states. That size depends on the order of the
+// levels, so several orders take turns until one is done.
 //
 // Each node counts as a state for the budget's state limit. The number of states known to be reachable is reported as
 // progress. Traces need not be shortest.
@@ -22,17 +22,19 @@
 
 namespace tenon {
 
-/// The maximum number of components. The recursion takes a few hundred bytes of stack for each.
+/// The engine refuses a system with this many components or more. In a system with data, each scalar of a variable
+/// counts as a component too. The recursion takes a few hundred bytes of stack for each.
 constexpr size_t MaxSaturatedComponents = 8000;
 
-/// Options for the searches below, whose network must have no observer, and at most MaxSaturatedComponents components.
+/// Options for the searches below. Their network must have no observer, and fewer than MaxSaturatedComponents
+/// components.
 struct SaturationOptions {
   /// If nonzero, give up with Budget::Limit::States after the work of a direct search of this many states.
   uint64_t maxStates = 0;
   /// If set, receives the reachable states once they are all known.
   StateDiagram *evidence = nullptr;
-  /// The extra work for counting all states after ERROR is found. If it does not suffice, the counts are 0. If it is 0,
-  /// the counts are those of the states found so far.
+  /// The extra work allowed for counting all states after ERROR is found. If that does not suffice, the counts are 0.
+  /// If no extra work is allowed, the counts cover the states found so far.
   Work countingWork = 0;
   /// The size in bytes that triggers the first garbage collection.
   size_t firstCollection = diagram::Forest::DefaultCollectionBytes;
@@ -51,13 +53,13 @@ struct CommandSearch {
   std::optional<ProgramRun> run = {}; ///< The counterexample, if there is one.
   SearchStatistics statistics = {};
   Budget::Limit limit = Budget::Limit::None;
-  /// True if the limit is that a wide cell took over 1,024 values, or a value of more than 32 bits.
+  /// True if the search stopped because a cell with a wide range took over 1,024 values, or one of more than 32 bits.
   bool hasOverflowed = false;
   bool reachesError = false; ///< True if ERROR is reachable. Set only if there is no deadlock.
 };
 
 /// Searches a system of commands for a deadlock if `wantsDeadlock`, and otherwise for a violation. A state consists of
-/// the cells, of which there may be at most MaxSaturatedComponents. Each enabled command counts as a transition.
+/// the cells, of which there must be fewer than MaxSaturatedComponents. Each enabled command counts as a transition.
 CommandSearch saturateCommands(CommandSystem &system, bool wantsDeadlock, diagram::Meter &meter,
                                const SaturationOptions &options = {});
 

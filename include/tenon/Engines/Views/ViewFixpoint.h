@@ -20,9 +20,9 @@ namespace tenon {
 /// The views of a system, and the steps between them.
 struct ViewGraph {
   enum class Outcome {
-    /// The system cannot reach ERROR, and its states, ignoring waiters on condition variables, have only these views.
+    /// The system cannot reach ERROR, and the views cover all its states, ignoring the waiters of condition variables.
     Closed,
-    Fails,         ///< A view has a step to ERROR. Larger views may show that it is spurious.
+    Fails, ///< A view has a possibly spurious step to ERROR.
     TooManyValues, ///< The initial state or an input has too many values, or a number exceeds 64 bits.
     OutOfBudget,
   };
@@ -49,8 +49,8 @@ struct ViewGraph {
   std::vector<Event> events;
   std::vector<Edge> edges;
 
-  std::vector<std::vector<unsigned>> slots; ///< The state slots of each thread, and last the common ones.
-  /// For each list in `slots`, the value combinations that occur, called pieces.
+  std::vector<std::vector<unsigned>> slots; ///< The state slots of each thread, followed by those of the common state.
+  /// For each list in `slots`, the combinations of values that occur, called *pieces*.
   std::vector<std::vector<StateRow>> pieces;
   /// Maps the slot of each mutex to an extra common slot with the component index of its holder, or -1.
   std::map<unsigned, unsigned> holderSlots;
