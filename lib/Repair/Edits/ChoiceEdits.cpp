@@ -39,13 +39,15 @@ public:
 private:
   using Choice = Outline::Choice;
 
-  /// To pair each place with each next state gives millions of edits in a generated automaton, which no search can try.
+  /// Returns false if the definition has too many local processes to try each as a next state. A generated automaton
+  /// would give millions of such edits.
   bool triesNextStates() const {
     constexpr size_t MaxLocals = 64;
     return own.locals.size() <= MaxLocals;
   }
 
-  /// Removes an item of a list with its separator. The comments beside that stay, since they may be about the neighbor.
+  /// Returns the edit that removes item `i` of a list and its separator. Comments next to the separator are kept, since
+  /// they may describe the neighboring item.
   SourceEdit withoutItem(ArrayRef<StringRef> all, size_t i) const {
     StringRef gap = i == 0 ? between(all[0].end(), all[1].begin()) : between(all[i - 1].end(), all[i].begin());
     std::string comments;
@@ -60,7 +62,8 @@ private:
   // Branches
   //===--------------------------------------------------------------------===//
 
-  /// Only what waits for another can use a way out.
+  /// Wraps a step in a `select` with one extra branch, in all possible ways. Applies only to messages and calls, since
+  /// only those can block on a partner.
   void addWaysOut(const Outline::Row &row, size_t at) {
     const Outline::Step &step = row.steps[at];
     const StepForm &form = system[step];
@@ -76,7 +79,8 @@ private:
     }
   }
 
-  /// A branch of nothing but a call is what a client asks for, and nothing would show that it is lost.
+  /// Returns true if the branch consists of a single call. Such a branch is a client's request and is never removed,
+  /// because no check would notice the loss.
   bool isRequest(StringRef branch) const {
     return any_of(own.rows, [&](const Outline::Row &row) {
       return row.text().begin() == branch.begin() && row.steps.size() == 2 && system[row.steps.front()].callee();
@@ -88,7 +92,7 @@ private:
     for (auto [i, branch] : enumerate(branches)) {
       if (branches.size() > 1 && !isRequest(branch))
         add(EditKind::LeaveOut, {withoutItem(branches, i)}, cat("the branch ", quote(branch), " is left out"));
-      // A thread that is idle serves whatever comes.
+      // An idle thread must serve requests in any order, so its branches are never turned into a sequence.
       if (branches.size() == 2 && !choice.isIdle)
         replace(EditKind::Turns, choice.text, cat("{ ", branch, " ", branches[1 - i], " }"));
     }
@@ -103,7 +107,8 @@ private:
   // Alternatives
   //===--------------------------------------------------------------------===//
 
-  /// Adds the alternatives that another process has where it can also do this step.
+  /// Adds edits that offer a partner's alternatives next to this step. They come from the choices in which another
+  /// process offers the same step.
   void borrowFromPartners(const Outline::Row &row, size_t at) {
     const StepForm &step = system[row.steps[at]];
     auto isAlike = [&](const Outline::Row &other) {
@@ -167,7 +172,7 @@ private:
     if (CodeContents all(choice.body); only.actions.size() == 1 && !only.guard && !all.stores && !all.communicates)
       add(EditKind::Remove, {edit(choice.text, spellingOf(only.body->range).str())},
           cat(quote(spellingOf(first.range)), " is left out"));
-    // A process that has nothing left to do may be meant to end.
+    // Try ending the process when its only guard is false, instead of deadlocking.
     if (choice.local && only.guard)
       replace(EditKind::NextState, choice.text,
               cat("if (", spellingOf(withoutParentheses(*only.guard).range), ") then (",
@@ -177,7 +182,8 @@ private:
   void leaveOut(const Choice &choice, size_t i) {
     std::string description = cat("the alternative ", quote(choice.branches[i]), " is left out");
     add(EditKind::LeaveOut, {withoutItem(choice.branches, i)}, description);
-    // What leaves the alphabet, the others would do alone.
+    // An action that drops out of the alphabet no longer blocks the other processes. So also try keeping such actions
+    // in an alphabet extension.
     std::vector<StringRef> unblocked;
     for (const ast::Action *action : choice.body->alternatives[i]->actions)
       if (action->label && action->kind != ast::Action::Kind::Assign &&
@@ -187,7 +193,7 @@ private:
       add(EditKind::LeaveOut, {withoutItem(choice.branches, i), blocking(join(unblocked, ", "))}, description);
   }
 
-  /// An alternative that returns to its state leads to a new one with the other alternatives.
+  /// Redirects a self-loop to a new state that has only the other alternatives, so that the alternatives take turns.
   void takeTurns(const Choice &choice, size_t i) {
     const auto *next = dyn_cast<ast::ReferenceBody>(choice.body->alternatives[i]->body);
     if (!choice.local || !next || next->target.name != choice.local->name.name || !next->indices.empty() ||
@@ -201,7 +207,7 @@ private:
                 join(others, " | "), ")"));
   }
 
-  /// Two alternatives that begin alike part only where they differ.
+  /// Merges two alternatives with a common prefix: `a -> b -> P | a -> c -> Q` becomes `a -> (b -> P | c -> Q)`.
   void joinAlike(const Choice &choice, size_t i, size_t k) {
     const ast::Alternative &one = *choice.body->alternatives[i], &other = *choice.body->alternatives[k];
     auto keyOfNode = [&](const auto *node) { return node ? system.keys.of(spellingOf(node->range)) : ""; };
@@ -226,7 +232,7 @@ private:
   // Next states and alphabets
   //===--------------------------------------------------------------------===//
 
-  /// Returns the text of a next state with the action that leads to it, if one does.
+  /// Returns the source text of a next state, including the action before it if there is one.
   StringRef withLastAction(const ast::ReferenceBody &reference) const {
     for (const Outline::Row &row : own.rows)
       if (row.alternative && row.alternative->body == &reference)
@@ -254,6 +260,7 @@ private:
     replace(stops ? EditKind::NextState : EditKind::Turns, old, stops ? "END" : "STOP", shown).probes = {probe};
   }
 
+  /// Returns the edit that adds `label` to the alphabet extension, which blocks that action.
   SourceEdit blocking(StringRef label) const {
     if (!own.extension)
       return edit(spellingOf(own.locals.back().body->range).take_back(0), cat(" + {", label, "}"));

@@ -12,7 +12,7 @@ static bool namesTruthValue(StringRef name) {
   return name == "true" || name == "false";
 }
 
-/// The grammar gives the names in upper case to definitions and parameters.
+/// Returns true for an uppercase name, which the grammar reserves for definitions and parameters.
 static bool namesDefinition(StringRef name) {
   return !name.empty() && isUpper(name.front());
 }
@@ -81,14 +81,14 @@ void CodeContents::addNode(ast::Node node) {
     addChildren(node);
 }
 
-/// The label of a callee, a lock or a constant is no action.
+/// Adds the children of a node. A label that names a callee, a lock or a constant is not recorded as an action.
 void CodeContents::addChildren(ast::Node node) {
   forEachChild(node, [&](ast::Node child) {
     child.is<ast::LabelElement>() && node.is<ast::Expr, ast::Statement>() ? addChildren(child) : addNode(child);
   });
 }
 
-/// Only what says how a system behaves, or should behave, counts as code.
+/// Adds the contents of a definition that describes behavior or a property. Other definitions are skipped.
 void CodeContents::addDefinition(const ast::Definition &definition) {
   if (const auto *composite = dyn_cast<ast::CompositeDefinition>(&definition))
     add(composite->body);

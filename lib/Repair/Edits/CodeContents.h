@@ -32,7 +32,7 @@ struct CodeContents {
       addNode(node);
   }
 
-  /// Returns the names in lower case that the code does not bind itself. They are variables or members of sets.
+  /// Returns the lowercase names that the code does not bind itself. These are variables or members of sets.
   std::vector<llvm::StringRef> freeNames() const;
 
   std::vector<Name> names;

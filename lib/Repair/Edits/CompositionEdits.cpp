@@ -29,7 +29,8 @@ public:
   }
 
 private:
-  /// A buffer never gets smaller, since that would hide a fault and not mend it.
+  /// Adds the edit that enlarges a channel's buffer by one. Buffers are never shrunk, since that would only hide a
+  /// fault.
   void enlargeBuffer(const ast::ChannelDefinition &channel) {
     StringRef all = withoutSemicolon(spellingOf(channel.range));
     if (channel.capacity)
@@ -39,7 +40,8 @@ private:
     edits.back().claim = RepairKind::Synchronization;
   }
 
-  /// A `Chan` of the library gets its capacity from the call that makes it.
+  /// Enlarges each library `Chan` in the declaration by one. Its capacity is the argument of the call that initializes
+  /// it.
   void enlargeChans(const ast::Declaration &declaration) {
     DataType type = system.meanings.typeOf(declaration.type).type;
     if (!isPrimitive(type) || type.name() != primitiveName("sync", "Chan"))
@@ -67,8 +69,8 @@ private:
           replace(EditKind::Relabel, spellingOf(last.range), word, both);
   }
 
-  /// Returns the text of an operand that stands for several copies, with `part` changed in the first. The text is empty
-  /// if there is only one copy.
+  /// Splits an operand that stands for several copies into the first copy and the rest, and replaces `part` with
+  /// `changed` in the first. Returns the new text, or an empty string if there is only one copy.
   std::string singledOut(const Outline::Operand &operand, StringRef part, StringRef changed) const {
     StringRef all = spellingOf(operand.instance->range);
     auto two = [&](StringRef several, StringRef first, StringRef rest) {
@@ -98,7 +100,7 @@ private:
     return {};
   }
 
-  /// Two prefixes make equally many copies if this is the same for both.
+  /// Returns a key for each set or range in a prefix. Two prefixes with equal keys create the same number of copies.
   std::vector<std::string> factorsOf(const ast::LabelElement *prefix) const {
     std::vector<std::string> factors;
     for (const ast::LabelPart &part : prefix ? prefix->parts : ArrayRef<ast::LabelPart>()) {
@@ -111,7 +113,7 @@ private:
     return factors;
   }
 
-  /// An operand gets the labels that stand before another.
+  /// Adds the edits that give `instance` the label prefix of the operand `other`.
   void takePrefix(const ast::CompositeInstance &instance, const ast::CompositeInstance &other) {
     StringRef all = spellingOf(instance.range), old = spellingOf({instance.range.Start, instance.name.range.Start});
     const ast::LabelElement *last = other.decoration.prefix ? other.decoration.prefix : other.decoration.share;
@@ -120,7 +122,7 @@ private:
       return;
     }
     StringRef theirs = spellingOf({other.range.Start, last->range.End});
-    // What is shared stays shared, and copies become one only where others remain to share it.
+    // A shared operand (`::`) stays shared. A labeled one (`:`) may become shared only if `other` remains labeled.
     if (instance.decoration.share) {
       replace(EditKind::Reshape, old, cat(theirs, "::"), all);
       return;
@@ -157,7 +159,8 @@ private:
       mirror(operand, exchange);
   }
 
-  /// One of several that are alike may have to differ, to break a circle of waiting.
+  /// Adds an edit that applies the swap `exchange` to only one copy of a replicated process. Breaking the symmetry like
+  /// this can remove a circular wait.
   void mirror(const Outline::Operand &operand, const ModelEdit &exchange) {
     StringRef callee = spellingOf(operand.instance->name.range);
     StringRef original = spellingOf(definitionNamed<ast::Definition>(exchange.definition, system.words.system)->range);

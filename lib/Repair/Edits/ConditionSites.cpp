@@ -11,7 +11,7 @@ namespace tenon {
 
 namespace {
 
-/// The sites of one definition.
+/// Finds the condition sites of one definition.
 class SiteFinder : EditText {
 public:
   SiteFinder(const EditContext &words, const ast::Definition &own, std::vector<ConditionSite> &sites)
@@ -41,13 +41,14 @@ private:
   using Form = ConditionSite::Form;
   using Scope = SiteScope;
   using Source = SiteTerm::Source;
-  /// Statements one after the other may be a branch of `select`, or all that an `if` does.
+  /// The context of a statement sequence: an ordinary block, a branch of a `select`, or the body of an `if` without
+  /// `else`.
   enum class Row { Plain, Branch, OnlyWay };
 
   SourceEdit before(StringRef place, std::string text) const { return edit(place.take_front(0), std::move(text)); }
   SourceEdit after(StringRef place, std::string text) const { return edit(place.take_back(0), std::move(text)); }
 
-  /// Begins a site, with its terms.
+  /// Appends a new site, and collects the terms that are available there.
   ConditionSite &open(Form form, StringRef text, const Scope &scope, bool hasElseBranch) {
     ConditionSite &site = sites.emplace_back();
     site.form = form;
@@ -65,7 +66,7 @@ private:
   StringRef written() const { return sites.back().form == Form::Written ? sites.back().text : hasData ? "true" : "1"; }
 
   //===--------------------------------------------------------------------===//
-  // Probes of the last site
+  // Probes of the most recent site
   //===--------------------------------------------------------------------===//
 
   std::string probeAction(StringRef choice) const {
@@ -75,7 +76,7 @@ private:
     return label;
   }
 
-  /// The statements that reveal the terms from one source.
+  /// Returns the statements that store the terms from `source` in their probe variables.
   std::string stores(Source source) const {
     std::string text;
     for (auto [i, term] : enumerate(terms))
@@ -90,7 +91,8 @@ private:
   }
 
   void addProbe(std::vector<SourceEdit> changes) {
-    // In a function of the file, an initializer would be a step.
+    // The probe variables are initialized only in a component. In a top-level function, an initializer would add a
+    // step.
     bool isInitialized = isa<ast::ComponentDefinition>(own);
     std::string declarations = cat(" bool probe_free", isInitialized ? " = false" : "", "; ");
     for (size_t i = 0; i <= terms.size(); ++i)
@@ -102,21 +104,23 @@ private:
              !shown.empty())
       changes.push_back(edit(shown, cat("{", shown, ", ", SiteProbe, "}")));
     sites.back().probes.push_back(changes);
-    // What another definition calls may have no provider for this one. Without the calls, their terms are always 0.
+    // A call copied from another definition may have no provider here. So add a fallback probe without those calls,
+    // whose terms then stay 0.
     if (std::string borrowed = stores(Source::BorrowedCall); !borrowed.empty())
       for (SourceEdit &change : sites.back().probes.emplace_back(std::move(changes)))
         if (size_t at = change.text.find(borrowed); at != std::string::npos)
           change.text.erase(at, borrowed.size());
   }
 
-  /// The probes for `step` in the place of `whole`. Only so many values fit into one step with a plain action.
+  /// Adds two probes that replace `whole` with an instrumented `step`. The second is not atomic, and serves as a
+  /// fallback, because one step with a plain action can expose only a limited number of values.
   void probeGuarded(StringRef whole, StringRef step) {
     addProbe({edit(whole, cat("atomic {", probeStatements(), "assume(probe_free); ", step, " }"))});
     addProbe({edit(whole, cat("{", probeStatements(), "when (probe_free) ", step, " }"))});
   }
 
   //===--------------------------------------------------------------------===//
-  // Processes, and components in their form
+  // Processes, and components in process syntax
   //===--------------------------------------------------------------------===//
 
   void visit(const ast::ProcessBody *body, const Scope &scope) {
@@ -157,7 +161,8 @@ private:
              /*hasElseBranch=*/false);
         if (hasData && !hasElse)
           addProbe({edit(whole, cat("atomic {", probeStatements(), "assume(probe_free); ", text, "; }"))});
-        // Without its guard, an alternative may have an empty range. Then the guard can only be narrowed.
+        // Without its guard, an alternative may have an empty range and fail to compile. The fallback probe keeps the
+        // guard, which can then only be strengthened.
         for (StringRef step : {text, whole})
           if (!hasData)
             addProbe({edit(whole, cat(step, " -> ", probeAction("1")))});
@@ -194,13 +199,13 @@ private:
       visitRow(body, scope, row, /*lacksBraces=*/true);
   }
 
-  /// Adds the sites of an `if` around the first few statements, and around all of them unless `isAllOfIf`. To skip all
-  /// that an `if` does, its condition is narrowed.
+  /// Adds the sites for a new `if` around each short prefix of the statements, and around all of them. The last site is
+  /// omitted if `isAllOfIf`, since the condition of the existing `if` can be strengthened instead.
   void addSkips(ArrayRef<const ast::Statement *> statements, const Scope &scope, bool isAllOfIf, bool lacksBraces) {
     constexpr size_t ShortRun = 3;
     CodeContents skipped;
     for (auto [i, last] : enumerate(statements)) {
-      // Between two calls, a lock may be let go.
+      // A new `if` never spans two statements with calls, because a lock may be released between them.
       bool callsAgain = !skipped.calls.empty() && !CodeContents(last).calls.empty();
       if (!isa<ast::StepStatement, ast::AtomicStatement, ast::WhenStatement, ast::JumpStatement, ast::ReturnStatement>(
               last) ||
@@ -226,7 +231,8 @@ private:
       bool isOffer = row == Row::Branch && at == 0;
       if (!isOffer)
         addSkips(statements.drop_front(at), scope, row == Row::OnlyWay && at == 0, lacksBraces);
-      // A new guard would hold a thread up for ever, unless it has another offer or somebody else can change a term.
+      // Allow a new guard only where it need not block forever: the thread has other branches or operations, or it sees
+      // a shared variable.
       visit(*statement, scope,
             !scope.isAtomic &&
                 (isOffer || isProvider || any_of(words.meanings->variablesAt(statement->range.Start, own), isShared)));
@@ -263,7 +269,7 @@ private:
   }
 
   void visit(const ast::LoopStatement &loop, const Scope &scope) {
-    // The threads are a part of the question, and so is a loop that counts them.
+    // A `for` loop that spawns threads has no site, because the number of threads is part of the specification.
     if (!isEndlessLoop(loop) && !(loop.form == ast::LoopStatement::Form::For && CodeContents(loop.body).spawns)) {
       StringRef condition = conditionOf(*loop.condition);
       open(Form::Written, condition, scope, /*hasElseBranch=*/true);
@@ -326,8 +332,8 @@ private:
   SiteTermFinder termFinder;
   bool hasData, isProvider = false;
   std::vector<ConditionSite> &sites;
-  StringRef head;              ///< Where the variables of a probe are declared.
-  std::vector<SiteTerm> terms; ///< Of the last site.
+  StringRef head; ///< The position at which the probe variables are declared.
+  std::vector<SiteTerm> terms; ///< The terms of the most recent site.
 };
 
 } // namespace

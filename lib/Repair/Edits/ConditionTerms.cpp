@@ -19,7 +19,7 @@ SiteTermFinder::SiteTermFinder(const EditContext &words, const ast::Definition &
 
 std::vector<SiteTerm> SiteTermFinder::termsIn(SMLoc place, const SiteScope &scope, bool mayCall) {
   constexpr size_t MaxFormulas = 4;
-  constexpr size_t MaxTerms = 16; // No call is borrowed beyond these.
+  constexpr size_t MaxTerms = 16; // Calls from other definitions are added only up to this many terms.
   variables = meanings.variablesAt(place, own);
   erase_if(variables, [&](const Symbol *variable) {
     return (variable->kind == SymbolKind::SharedVariable && !scope.seesShared) ||
@@ -49,7 +49,7 @@ std::vector<SiteTerm> SiteTermFinder::termsIn(SMLoc place, const SiteScope &scop
   return std::exchange(terms, {});
 }
 
-/// Returns the variables of the thread that have the type of what a set or an option holds.
+/// Returns the thread-local variables of type `member`, which is the element type of a set or an option.
 std::vector<StringRef> SiteTermFinder::variablesFor(const SourceType &member) {
   auto areSame = [&](const ast::Expr *one, const ast::Expr *other) {
     return one && other ? keys.areSame(spellingOf(one->range), spellingOf(other->range)) : one == other;
@@ -70,7 +70,7 @@ void SiteTermFinder::addRelation(StringRef text, StringRef opposite, StringRef i
     terms.back().opposite = oneLineOf(opposite);
 }
 
-/// Adds `x in s` for each set, and each variable of the thread that has the type of its members.
+/// Adds the term `x in s` for each set `s` and each thread-local variable `x` of its element type.
 void SiteTermFinder::addMemberships() {
   for (const Symbol *set : variables)
     if (SourceType type = meanings.typeOf(*set); type.type.isSet())
@@ -78,7 +78,8 @@ void SiteTermFinder::addMemberships() {
         addRelation(cat(name, " in ", set->name), cat("!(", name, " in ", set->name, ")"));
 }
 
-/// Processes have no truth values. They use a range between two constants that are 0 and 1.
+/// Returns true if the type is Boolean. Processes have no `bool`, so there a range between two named constants 0 and 1
+/// counts as Boolean.
 bool SiteTermFinder::standsForTruth(const SourceType &type) const {
   auto isConstant = [&](const ast::Expr *bound, int32_t value) {
     const Symbol *name = isa_and_nonnull<ast::NameExpr>(bound) ? meanings.symbolAt(bound->range) : nullptr;
@@ -88,7 +89,8 @@ bool SiteTermFinder::standsForTruth(const SourceType &type) const {
   return hasData ? type.isTruth() : isConstant(type.low, 0) && isConstant(type.high, 1);
 }
 
-/// `isDefined` is the condition under which the term has a value, if there is one.
+/// Adds a scalar term, or the scalar terms derived from a set, option or record. `isDefined`, unless empty, is the
+/// condition under which the term has a value.
 void SiteTermFinder::addTerm(StringRef text, const SourceType &type, Role role, StringRef isDefined) {
   if (type.type.isSet())
     return addTerm(cat("#", text), {}, role, isDefined);
@@ -122,7 +124,8 @@ void SiteTermFinder::addTerm(StringRef text, const SourceType &type, Role role, 
       bounds.push_back(bound);
 }
 
-/// Whether some indices or arguments use only plain variables of the scope.
+/// Returns true if the indices or arguments in `used` have no calls, and use only visible variables that are neither
+/// shared nor arrays.
 bool SiteTermFinder::usesOnlyPlainVariables(const CodeContents &used) const {
   return used.calls.empty() && all_of(used.freeNames(), [&](StringRef name) {
            return any_of(variables, [&](const Symbol *variable) {
@@ -131,7 +134,7 @@ bool SiteTermFinder::usesOnlyPlainVariables(const CodeContents &used) const {
          });
 }
 
-/// Adds the elements of an array that the definition uses.
+/// Adds a term for each element of `array` that the definition mentions.
 void SiteTermFinder::addElements(const Symbol &array) {
   for (const CodeContents::Name &use : contents.names) {
     if (use.name != array.name || use.indices.size() < array.sizes.size())
@@ -165,7 +168,7 @@ bool SiteTermFinder::onlyReads(const ast::FunctionStatement &operation) const {
          none_of(body.statements, IsaPred<ast::ClaimStatement, ast::WhenStatement>);
 }
 
-/// Adds the operations of the same provider that only read and need no new arguments.
+/// Adds terms for the read-only operations of the provider of `call`: those without arguments, and `call` itself.
 void SiteTermFinder::addCallsLike(const CodeContents::Call &call) {
   CodeContents used(call.callee);
   if (!usesOnlyPlainVariables(used))
@@ -189,7 +192,8 @@ void SiteTermFinder::addCallsLike(const CodeContents::Call &call) {
   }
 }
 
-/// Notes the arithmetic of the definition that is more than a step up or down, such as `(tail+1)%N` or `1-Me`.
+/// Collects the arithmetic subexpressions, such as `(tail+1)%N` or `1-Me`, except those that just add or subtract a
+/// literal.
 void SiteTermFinder::collectFormulas(const ast::Expr &expression) {
   using Op = ast::BinaryOperator;
   const auto *binary = dyn_cast<ast::BinaryExpr>(&expression);
@@ -223,11 +227,12 @@ void SiteTermFinder::addFormula(const ast::Expr &formula) {
       return;
     }
   }
-  // A remainder is no bound, so it is compared like a variable.
+  // A division or remainder of parameters is not a bound, so it gets the role of a variable.
   addTerm(spellingOf(formula.range), {}, role == Role::Parameter && divides ? Role::Variable : role);
 }
 
-/// Adds the bounds of the terms, the constants that the definition uses, and a few others.
+/// Adds constant terms: the bounds of the terms' types, the constants that the definition uses, and a few other
+/// constants.
 void SiteTermFinder::addConstants() {
   constexpr size_t MaxConstants = 6;
   size_t most = terms.size() + MaxConstants;

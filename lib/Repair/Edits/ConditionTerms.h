@@ -51,6 +51,7 @@ private:
   const Meanings &meanings = *words.meanings;
   const ast::Definition &own;
   bool hasData;
+  /// The contents of this definition, and of all other components and functions.
   CodeContents contents, ofOthers;
   std::vector<const ast::Expr *> formulas;
   CodeKeys keys;

@@ -10,7 +10,7 @@ namespace {
 
 struct DeclaredRange {
   const ast::TypeName *type;
-  ArrayRef<ast::Declarator> items; ///< A channel has none.
+  ArrayRef<ast::Declarator> items; ///< The declared variables. Empty for a channel.
 
   bool sharesNameWith(const DeclaredRange &other) const {
     auto nameOfItem = [](const ast::Declarator &item) { return item.name.name; };
@@ -36,8 +36,9 @@ static std::vector<DeclaredRange> rangesDeclaredIn(const ast::Definition &defini
   return ranges;
 }
 
-/// A narrow range may be there to detect a fault. So it grows only if it is the one exception from a range that several
-/// other declarations have, or one of the same name.
+/// Adds the edits that widen a range by one. A narrow range may be meant to detect a fault, so it must look like a
+/// typo: no other declaration has it, and the wider range is used by several declarations or by a variable of the same
+/// name.
 static void widenRanges(DefinitionEditor &editor) {
   std::map<StringRef, std::vector<DeclaredRange>> declared;
   for (const ast::Definition *definition : editor.system.words.system)

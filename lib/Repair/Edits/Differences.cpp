@@ -10,7 +10,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// An item that only one list has cannot be kept, so the search need not see it.
+/// Returns the items that also occur in `others`, and appends their indices to `positions`. The diff algorithm can skip
+/// the rest, which never match.
 static std::vector<StringRef> itemsAlsoIn(ArrayRef<StringRef> items, ArrayRef<StringRef> others,
                                           std::vector<size_t> &positions) {
   DenseSet<StringRef> known(others.begin(), others.end());

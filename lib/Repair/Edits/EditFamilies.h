@@ -1,9 +1,10 @@
-//===- EditFamilies.h - What the families of edits share ------------------===//
+//===- EditFamilies.h - Common code of the edit generators ----------------===//
 //
-// Edits come from a small grammar. A statement is deleted, moved, copied or guarded. Steps are joined into one. A
-// branch is added that the model has elsewhere. A condition or a value becomes a hole, and gets a short filling. Each
-// rule applies wherever its names are in scope, and the search finds out where it helps. The other families edit
-// everything but statements: names, declarations, next states and compositions.
+// Edits come from a small grammar of rules. A statement is deleted, moved, copied or guarded. Several steps become one
+// atomic step. A branch is copied from elsewhere in the model. A condition or a value is replaced by a short
+// expression. Each rule is applied wherever its names are in scope, and the search finds out which edits help. Further
+// rules edit names, declarations, next states and compositions. A *family* is the set of edits from one of the
+// functions below.
 //
 //===----------------------------------------------------------------------===//
 
@@ -36,7 +37,7 @@ public:
   const Outline &own;
   Vocabulary &vocabulary;
   std::vector<ModelEdit>
-      &edits;               ///< The output. Starts with EditContext::computed and the edits of earlier definitions.
+      &edits; ///< The output. Initially holds EditContext::computed and the edits of earlier definitions.
   llvm::StringRef function; ///< The function that the next edits are in.
 };
 
@@ -56,9 +57,9 @@ void addEnclosingEdits(const DefinitionEditor &editor);
 void addAtomicEdits(const DefinitionEditor &editor);
 /// Changes alternatives, branches, next states and the extension of the alphabet.
 void addChoiceEdits(const DefinitionEditor &editor);
-/// Calls another operation of the same provider, or spells an action as others do.
+/// Replaces a call with another operation of the same provider, or corrects a misspelled action.
 void addNameEdits(const DefinitionEditor &editor);
-/// Changes operands, relabellings and buffers. The edits of the operands' definitions have to be there already.
+/// Changes operands, relabelings and buffers. The edits of the operands' definitions must already have been added.
 void addCompositionEdits(const DefinitionEditor &editor);
 
 } // namespace tenon

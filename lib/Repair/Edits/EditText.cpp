@@ -1,4 +1,4 @@
-//===- EditText.cpp - How edits are written and described -----------------===//
+//===- EditText.cpp - Formatting of edits and their descriptions ----------===//
 
 #include "EditText.h"
 
@@ -75,7 +75,7 @@ std::string nextInRing(StringRef name, const ast::Expr &last) {
 
 static constexpr size_t MaxQuotedWords = 12;
 
-/// Quotes some words without the first `head` and the last `tail` of them.
+/// Joins the words in backquotes, with an ellipsis in place of the first `head` and the last `tail` words.
 static std::string quoteWords(ArrayRef<StringRef> words, size_t head, size_t tail) {
   return cat(head > 0 ? "`... " : "`", join(words.drop_front(head).drop_back(tail), " "), tail > 0 ? " ...`" : "`");
 }
@@ -166,7 +166,8 @@ SourceEdit EditText::removal(const Outline::Row &row, size_t at) const {
   StringRef step = row.steps[at].text, after = between(step.end(), row.steps[at + 1].text.begin());
   if (row.lacksBraces)
     return edit(step, "{}");
-  // The last step of a row takes the gap before it along, unless that ends a comment and more follows on its line.
+  // For the last step of a row, also remove the white space before it. Keep that space if it ends a line comment, which
+  // would swallow the code after the step.
   StringRef before = between(file.begin(), step.begin()).rtrim();
   StringRef rest = between(step.end(), file.end()).split('\n').first.trim();
   bool endsComment = !rest.empty() && hasComments(before.substr(before.rfind('\n') + 1));

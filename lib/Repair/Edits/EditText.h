@@ -1,6 +1,6 @@
-//===- EditText.h - How edits are written and described -------------------===//
+//===- EditText.h - Formatting of edits and their descriptions ------------===//
 //
-// The families of edits decide what changes. This file knows where the semicolons, braces and line breaks go.
+// The edit generators decide what changes. The helpers in this file place the semicolons, braces and line breaks.
 //
 //===----------------------------------------------------------------------===//
 
@@ -44,7 +44,8 @@ llvm::StringRef withoutSemicolon(llvm::StringRef statement);
 std::string parenthesizedIfHas(llvm::StringRef condition, llvm::StringRef sign);
 /// Returns the text of an expression plus `by`, which is 1 or -1.
 std::string shiftedByOne(const ast::Expr &expression, int by);
-/// Returns `(i+1)%N` for an `i` that goes from 0 to `N-1`, and `1-i` if it goes to 1.
+/// Returns the cyclic successor of a variable: `(i+1)%N` if `i` ranges from 0 to `N-1`, and `1-i` if it ranges from 0
+/// to 1.
 std::string nextInRing(llvm::StringRef name, const ast::Expr &last);
 
 /// Returns a text in backquotes, on one line and shortened.

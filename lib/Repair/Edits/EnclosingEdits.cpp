@@ -37,8 +37,8 @@ private:
     return step.isPlainCall ? !system.siblingsOf(step.word).empty() : vocabulary.timesWritten(step.key) == 0;
   }
 
-  /// A component takes two plain calls of one provider, in the order in which some row has them. A process takes two
-  /// steps that another definition has, and that it has not.
+  /// Records two steps of a row, in their order there, as a pair that could enclose other steps. They must be
+  /// argument-free calls of one provider, or steps that the edited definition does not have yet.
   void noteBrackets(const StepForm &first, const StepForm &second) {
     if (mayBeBracket(first) && mayBeBracket(second) && first.key != second.key &&
         system.siblingsOf(first.word) == system.siblingsOf(second.word) &&
@@ -65,7 +65,7 @@ private:
       if (!known.contains(first->key) || !known.contains(second->key))
         continue;
       around(first->isPlainCall ? EditKind::Bracket : EditKind::Enclose, *first, *second);
-      // A lock can also be let go for one step.
+      // Also try the reverse order, which releases a lock for the duration of one step.
       if (end == at + 1 && vocabulary.timesWritten(first->key) > 0 && vocabulary.timesWritten(second->key) > 0)
         around(EditKind::Enclose, *second, *first);
       if (end > at + 2 && first->key == system[step].key && second->key == system[last].key)
@@ -74,7 +74,8 @@ private:
     }
   }
 
-  /// Whether it can matter that another thread or a crash comes between this step and its neighbor.
+  /// Returns true if an interleaving or a crash next to this step can matter: it uses shared variables, or it stores a
+  /// value in a component that can crash.
   bool isExposed(const Outline::Step &step) const {
     const auto *component = dyn_cast<ast::ComponentDefinition>(&own.definition);
     return system[step].usesShared() || (component && component->crash.isValid() && system[step].stores);
@@ -91,7 +92,8 @@ private:
                                        system[step].kind == StepForm::Kind::Atomic);
     if (end == at + 1 && (isOneStep || !system[step].usesShared()))
       return;
-    // People take `n++` for one step. A `when` would make it one too, but would not say so.
+    // Users often assume that `n++` is atomic, so this is a small edit. A `when` would make it atomic too, but less
+    // explicitly.
     bool isOneStore = end == at + 1 && system[step].stores;
     StringRef inner = between(step.text.begin(), last.text.end());
     ModelEdit &made = add(isOneStore ? EditKind::AtomicStore : EditKind::Reshape,
@@ -100,7 +102,7 @@ private:
     made.claim = isOneStore ? RepairKind::Synchronization : RepairKind::Guess;
   }
 
-  /// These pairs of steps could go around others. They are found by their keys.
+  /// The pairs of steps that could enclose other steps, indexed by the keys of both.
   MapVector<std::pair<StringRef, StringRef>, std::pair<const StepForm *, const StepForm *>> brackets;
 };
 

@@ -30,7 +30,7 @@ public:
     }
     for (const Outline::Step *step : own.simpleSteps())
       countTheOtherWay(*step);
-    // The later places come first, because it is the bound of a comparison that people would change.
+    // Go through the typos in reverse, so that the bound of a comparison, which users would rather change, comes first.
     for (const auto &[code, alike] : reverse(typos))
       if (alike.size() > 1)
         changeEverywhere(alike);
@@ -43,7 +43,7 @@ private:
     StringRef shown;
   };
 
-  /// The other operand beside an expression, or the place in which it is stored.
+  /// The counterpart of an expression: the other operand of its operator, or the variable that it is assigned to.
   struct Opposite {
     StringRef text;
     bool isConstant = false;
@@ -51,16 +51,18 @@ private:
 
   static bool isSum(Op op) { return op == Op::Add || op == Op::Subtract; }
 
-  /// Whether the present expression lies in a function whose result may be the constant index of a label.
+  /// Returns true if the current expression is in a function with a result. That result may be a constant index of a
+  /// label.
   bool isInFunctionWithResult() const {
     return any_of(own.functions, [&](const ast::FunctionStatement *one) {
       return one->name.name == function && one->result.kind != ast::TypeName::Kind::Void;
     });
   }
 
-  /// Returns a probe in front of the innermost step that has some code, if the code matters only once that step runs.
-  /// The value of a declaration may be an initial one, and an index in an action or a message belongs to the alphabet.
-  /// The test of an `if` or a loop is no such index, whatever its body does.
+  /// Returns a probe before the innermost step that contains `code`, or nothing if the code can matter even when that
+  /// step never runs. That is so for a declaration, whose value may be an initial value, and for an action or a
+  /// message, whose indices determine the alphabet. The condition of an `if` or a loop gets a probe, whatever its body
+  /// does.
   std::vector<SourceEdit> probesFor(StringRef code) const {
     const Outline::Row *row = nullptr;
     size_t at = 0;
@@ -77,7 +79,7 @@ private:
     return {insertion(*row, at, ProbeAction)};
   }
 
-  /// Replaces a part of the present expression.
+  /// Adds an edit that replaces the part `old` of the current expression with `text`.
   void put(EditKind kind, StringRef old, StringRef text) {
     StringRef root = spellingOf(where->root->range);
     StringRef shown = where->isCondition || where->subject.empty() ? root : where->subject;
@@ -91,17 +93,18 @@ private:
     std::string changed = withPartReplaced(root, old, text);
     if (!where->isCondition && !made.changesValues)
       compareWithOthers(made, root, changed);
-    // Many initial values and arguments are the same number, although none was copied from another.
+    // Skip initial values and arguments that are bare numbers, since those are often equal by coincidence.
     if (!made.changesValues || !isa<ast::IntegerExpr>(where->root) || opposites.contains(where->root))
       noteTypo(root, changed, shown);
   }
 
-  /// It is evidence for a slip if an expression stands only once, and the definition has the new one elsewhere.
+  /// Marks the edit as a typo fix if the old expression occurs only once in the definition and the new one occurs
+  /// elsewhere in it.
   void compareWithOthers(ModelEdit &made, StringRef before, StringRef after) const {
     auto alike = computations.find(system.keys.of(after));
     if (alike == computations.end() || computations.count(system.keys.of(before)) != 1)
       return;
-    // A counter has `n+1` and `n-1` once each, and neither speaks against the other.
+    // A counter has `n+1` and `n-1` once each, so a single occurrence is no evidence for changing an operator.
     if (made.kind == EditKind::Operator && computations.count(alike->first) == 1)
       return;
     made.claim = RepairKind::Slip;
@@ -109,12 +112,12 @@ private:
   }
 
   void put(EditKind kind, const ast::Expr &old, StringRef text) {
-    // `n = n` changes nothing, and `n < n` and `n - n` are constant.
+    // Skip an edit that makes both sides equal: `n = n` has no effect, and `n < n` and `n - n` are constant.
     if (!system.keys.areSame(text, opposites.lookup(&old).text))
       put(kind, spellingOf(old.range), text);
   }
 
-  /// Treats a value as a hole, or each part of it if it is a record or an array.
+  /// Replaces a value with each short expression of its type. For a record or an array, does so for each part.
   void fillAnew(const ast::Expr &value) {
     constexpr unsigned MaxSize = 3;
     SourceType type = system.meanings.typeOf(value);
@@ -123,7 +126,7 @@ private:
         fillAnew(*part);
       return;
     }
-    // A test stays a test, also where its result is stored, sent or returned.
+    // Never replace a comparison or logical expression with a constant, even if it is stored, sent or returned.
     std::vector<StringRef> constants;
     if (type.isTruth() && isa<ast::BinaryExpr>(withoutParentheses(value)))
       constants = vocabulary.valuesOf(type);
@@ -138,7 +141,7 @@ private:
     return name ? !where->scope.find(name->name) : isa<ast::IntegerExpr>(operand);
   }
 
-  /// `isTight` says that a sum needs parentheses here.
+  /// Adds the edits of `e` and its subexpressions. `isTight` is true if a sum would need parentheses in place of `e`.
   void change(const ast::Expr &e, bool isTight) {
     StringRef text = spellingOf(e.range);
     if (isa<ast::IntegerExpr, ast::NameExpr>(e))
@@ -148,7 +151,7 @@ private:
     if (const auto *unary = dyn_cast<ast::UnaryExpr>(&e))
       put(EditKind::Operator, e, spellingOf(unary->operand->range));
     if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&e);
-        quantifier && quantifier->word <= ast::QuantifierExpr::Word::Max) // The words stand in pairs.
+        quantifier && quantifier->word <= ast::QuantifierExpr::Word::Max) // Flipping bit 0 gives the dual word.
       put(EditKind::Operator, codeTokensOf(text).front().text,
           ast::QuantifierExpr::Spellings[static_cast<size_t>(quantifier->word) ^ 1]);
     if (where->isCondition && isa<ast::CallExpr, ast::PathExpr, ast::PartExpr>(e))
@@ -158,7 +161,7 @@ private:
   }
 
   void changeBinary(const ast::BinaryExpr &binary) {
-    // The operators of a group stand in pairs, which are confused most often.
+    // Within each group, the operators at positions 2k and 2k+1 are those that are most easily confused.
     static const std::vector<std::vector<Op>> Groups = {
         {Op::Less, Op::LessEqual, Op::Greater, Op::GreaterEqual, Op::Equal, Op::NotEqual},
         {Op::Add, Op::Subtract},
@@ -166,7 +169,8 @@ private:
         {Op::Divide, Op::Remainder, Op::Multiply},
         {Op::BitAnd, Op::BitOr, Op::BitXor},
         {Op::ShiftLeft, Op::ShiftRight}};
-    // The order of an enumeration or of sets counts only where the model has made use of it.
+    // Never turn `==` or `!=` into an ordering comparison for operands other than numbers, such as enumerations or
+    // sets.
     bool lacksOrder =
         (binary.op == Op::Equal || binary.op == Op::NotEqual) && !system.meanings.typeOf(*binary.lhs).isNumber();
     bool isLogical = binary.op == Op::And || binary.op == Op::Or;
@@ -210,7 +214,7 @@ private:
       changeNumber(operand, isTight);
   }
 
-  /// For a variable that goes from 0 to `last`, the other side or the next place in a ring may have been meant.
+  /// Replaces a variable that ranges from 0 to `last` with its cyclic successor, such as `1-i` or `(i+1)%N`.
   void takeNextInCircle(const ast::Expr &variable, const ast::Expr &last) {
     put(isNumberLiteral(last, 1) ? EditKind::Operand : EditKind::Invent, variable,
         nextInRing(spellingOf(variable.range), last));
@@ -219,9 +223,9 @@ private:
   void changeNumber(const ast::Expr &operand, bool isTight) {
     bool isLiteral = isa<ast::IntegerExpr>(operand);
     bool isBound = top && top->op >= Op::Less && top->op <= Op::GreaterEqual;
-    // Beside a number, it is the number that changes.
+    // In `i < 3`, shift only the literal, since shifting `i` would be equivalent.
     bool facesNumber = isBound && operand.range.Start == top->lhs->range.Start && isa<ast::IntegerExpr>(top->rhs);
-    // People count in steps of one, so that another step is a new design.
+    // Counting by one is the norm, so changing `+1` to another increment is a larger edit than a typo fix.
     bool isStep = top && isSum(top->op) && &operand == top->rhs && isNumberLiteral(operand, 1);
     for (int by : {-1, 1}) {
       bool isTypo = (isLiteral || isBound) && (by > 0 || !isNumberLiteral(operand, 0));
@@ -230,7 +234,7 @@ private:
       if (!facesNumber)
         put(kind, operand, isTight && !isLiteral ? cat("(", text, ")") : text);
     }
-    // A process may have set a counter where it should have counted.
+    // In a process, try an increment or decrement in place of a literal, such as `P[i+1]` for `P[1]`.
     if (!own.hasData() && !where->isCondition && !top && isLiteral)
       for (const Outline::Variable &variable : where->scope.variables)
         for (StringRef step : {"-1", "+1"})
@@ -248,21 +252,22 @@ private:
       return;
     function = step.scope.function;
     StringRef sign = signOf(store->op == Op::Add ? Op::Subtract : Op::Add);
-    // The range of the operator has only the first sign of `++` or `+=`.
+    // `opRange` covers only the first character of `++` or `+=`.
     StringRef old = spellingOf({store->opRange.Start, store->value ? store->opRange.End : store->range.End});
     std::string text = cat(sign, store->value ? "" : sign);
     replace(EditKind::Operator, old, text, step.plain).changesValues = true;
     noteTypo(step.plain, withPartReplaced(step.plain, old, text), step.plain);
   }
 
-  /// Files the last edit with those that make the same of the same code.
+  /// Groups the most recent edit with the others that turn the same code `before` into `after`.
   void noteTypo(StringRef before, StringRef after, StringRef shown) {
     std::vector<Typo> &alike = typos[{system.keys.of(before), system.keys.of(after)}];
     if (alike.empty() || edits[alike.back().edit].changes.front().offset != edits.back().changes.front().offset)
       alike.push_back({edits.size() - 1, shown});
   }
 
-  /// A slip is often copied with its line.
+  /// Adds one edit that makes the same change at all its occurrences, because a typo is often copied along with its
+  /// line.
   void changeEverywhere(ArrayRef<Typo> alike) {
     ModelEdit first = edits[alike.front().edit];
     StringRef shown = alike.front().shown;
@@ -286,12 +291,13 @@ private:
     add(EditKind::Operand, changes, description).changesValues = first.changesValues;
   }
 
+  /// The expression that is currently being edited.
   const Outline::Expression *where = nullptr;
-  std::vector<SourceEdit> probes;       ///< They are those of the edits of that expression.
-  const ast::BinaryExpr *top = nullptr; ///< The outermost operator of that expression, if it has one.
+  std::vector<SourceEdit> probes; ///< The probes for the edits of the current expression.
+  const ast::BinaryExpr *top = nullptr; ///< The outermost operator of the current expression, or null.
   DenseMap<const ast::Expr *, Opposite> opposites;
   MapVector<std::pair<StringRef, StringRef>, std::vector<Typo>> typos;
-  std::multimap<StringRef, const char *> computations; ///< The places of the expressions with operators, by their keys.
+  std::multimap<StringRef, const char *> computations; ///< The position of each binary expression, by its key.
 };
 
 } // namespace

@@ -30,7 +30,7 @@ std::string diffOfFiles(ArrayRef<FileChange> files) {
       return encodedText(withSavedLineEnds(file.path, text), withoutUtf16(encoding));
     };
     std::string diff = unifiedDiff(asSaved(file.before), asSaved(file.after), name);
-    // What follows a tab in a header is a comment.
+    // Add notes to the diff header after a tab, where `patch` ignores them.
     if (!diff.empty() && !wayUp.empty())
       diff.insert(diff.find('\n'), ("\t(apply in " + wayUp + ")").str());
     if (!diff.empty() && encoding != withoutUtf16(encoding))

@@ -13,7 +13,7 @@ using namespace llvm;
 namespace tenon {
 
 constexpr size_t FillingValuations = 1024;
-constexpr size_t MaxFillingsOfOperator = 1500, MaxFillingPairs = 8000; ///< These are for one size.
+constexpr size_t MaxFillingsOfOperator = 1500, MaxFillingPairs = 8000; ///< The limits per operator and size.
 
 struct Fillings::Operator {
   StringRef text;
@@ -28,12 +28,13 @@ Fillings::Fillings(Hole given) : hole(std::move(given)) {
       sorts.push_back(term.sort());
 }
 
-/// Draws from the constants of a type and their neighbors, since comparisons change their value there.
+/// Returns the value of a term in each sampled valuation. A variable's values are drawn from its bounds and from the
+/// constants and their neighbors, since comparisons change their result there.
 std::vector<double> Fillings::sample(const HoleTerm &sampled, unsigned seed) const {
   DataType type = sampled.type;
   if (sampled.role >= HoleTerm::Role::Constant)
     return std::vector<double>(FillingValuations, static_cast<double>(sampled.value));
-  // A bound that no constant can pass is as good as none.
+  // Ignore a bound that lies beyond all 32-bit constants.
   auto bound = [&](const DynamicAPInt &number) {
     return type.hasBounds() && abs(number) < INT32_MAX ? std::optional<double>(int64_t(number)) : std::nullopt;
   };
@@ -86,7 +87,8 @@ void Fillings::addTerms(DataType sort, unsigned size) {
   }
 }
 
-/// A condition begins with something that varies, and a factor or divisor is constant, which all engines can take.
+/// Adds the expressions `left op right` of one size. The left operand of a condition must not be constant. A factor or
+/// divisor must be constant, so that all engines support the result.
 void Fillings::combine(const Operator &op, DataType operands, DataType sort, unsigned size) {
   using Role = HoleTerm::Role;
   const std::vector<Expression> &results = built[{sort.name(), size}];
@@ -98,7 +100,7 @@ void Fillings::combine(const Operator &op, DataType operands, DataType sort, uns
     bool isFactor = right.role == Role::Parameter || (right.role > Role::Parameter && right.values.front() > 1);
     return std::min(left.role, right.role) != Role::Literal && (op.tightness != FillingPrecedence::Product || isFactor);
   };
-  // The larger operand grows last, because the limits may cut the rest off.
+  // Start with operands of equal size, because the limits may cut off the later combinations.
   for (unsigned larger = size / 2; larger + 2 <= size; ++larger)
     for (unsigned leftSize : std::set{larger, size - 1 - larger})
       for (const Expression &left : expressions(operands, leftSize))
@@ -135,7 +137,7 @@ const std::vector<Fillings::Expression> &Fillings::expressions(DataType sort, un
   auto [entry, isNew] = built.try_emplace({sort.name(), size});
   if (!isNew || size == 0)
     return entry->second;
-  expressions(sort, size - 1); // Of two equal expressions, the shorter has to come first.
+  expressions(sort, size - 1); // Build the smaller sizes first, so that the shortest equivalent is kept.
   addTerms(sort, size);
   for (const Operator &op : Operators) {
     if (sort != (op.tightness <= Comparison ? DataType::boolean() : DataType()))
@@ -152,10 +154,10 @@ const std::vector<Fillings::Expression> &Fillings::expressions(DataType sort, un
 void Fillings::addValues(unsigned size) {
   for (DataType sort : hole.type ? std::vector{fillingSortOf(*hole.type)} : sorts)
     for (const Expression &expression : expressions(sort, size)) {
-      // Brackets without a variable are a label.
+      // A constraint `[e]` needs a variable, or it would be parsed as a label.
       if (hole.role == Hole::Role::Constraint && expression.role >= HoleTerm::Role::Parameter)
         continue;
-      // A member of some enumeration says less about the position in an array than its number does.
+      // Skip enumeration constants as array indices, where the number is clearer.
       if (sort.isEnum() && expression.role == HoleTerm::Role::Constant &&
           hole.around.end()[-2].is<ast::PathExpr, ast::PartExpr>())
         continue;
@@ -178,7 +180,7 @@ void Fillings::addAssignments(unsigned size) {
   }
 }
 
-/// Completes a call with arguments whose sizes add up to `rest`.
+/// Adds the calls that start with `head` and continue with arguments whose sizes add up to `rest`.
 void Fillings::addCalls(const std::string &head, ArrayRef<DataType> operands, unsigned rest, unsigned size) {
   if (operands.empty()) {
     if (rest == 0)

@@ -28,7 +28,8 @@ static size_t commonEndOf(ArrayRef<StringRef> one, ArrayRef<StringRef> other) {
   return std::mismatch(one.rbegin(), one.rend(), other.rbegin(), other.rend()).first - one.rbegin();
 }
 
-/// The text from the word `begin` to before `end`. If these are the same, it is empty and stands in front of that word.
+/// Returns the source text of the tokens in [begin, end). For an empty range, returns an empty slice just before token
+/// `begin`.
 static StringRef textOfWords(ArrayRef<StringRef> words, size_t begin, size_t end, StringRef text) {
   if (begin == end)
     return begin < words.size() ? words[begin].take_front(0) : text.take_back(0);
@@ -45,7 +46,7 @@ std::string quotedCode(StringRef text) {
 
 namespace {
 
-/// The lines of a text that have code.
+/// The tokens of a text, grouped into lines. Lines without code are omitted.
 struct CodeLines {
   explicit CodeLines(StringRef text) : words(codeWordsOf(text)) {
     for (auto [position, word] : enumerate(words)) {
@@ -58,7 +59,8 @@ struct CodeLines {
     starts.push_back(words.size());
   }
 
-  /// The first words of some lines, by which a changed line is recognized.
+  /// Returns the first two tokens of `count` lines from `first` on. They serve to match a changed line with its old
+  /// version.
   std::vector<StringRef> headsOf(size_t first, size_t count) const {
     constexpr size_t HeadWords = 2;
     std::vector<StringRef> heads;
@@ -69,13 +71,14 @@ struct CodeLines {
   }
 
   CodeWords words;
-  std::vector<size_t> starts; ///< The first word of each line, and the end of the last one.
+  std::vector<size_t> starts; ///< The index of each line's first token, followed by the number of tokens.
   std::vector<std::string> keys;
 };
 
 } // namespace
 
-/// Within neighboring changed lines, two that begin alike are a change by themselves.
+/// Returns the hunks of a line diff. Within a hunk, an old and a new line that start with the same tokens become a hunk
+/// of their own.
 static std::vector<DiffHunk> differencesOfLines(const CodeLines &old, const CodeLines &now) {
   std::vector<DiffHunk> found;
   for (const DiffHunk &block :
@@ -99,7 +102,8 @@ static std::vector<DiffHunk> differencesOfLines(const CodeLines &old, const Code
 }
 
 std::vector<ChangedLines> changedLinesOf(StringRef before, StringRef after) {
-  constexpr size_t Context = 3; // So many words that stay are shown on either side, and those that touch them.
+  // The number of unchanged tokens shown on each side of a change. Further tokens are included until there is a space.
+  constexpr size_t Context = 3;
   CodeLines old(before), now(after);
   std::vector<ChangedLines> changes;
   for (const DiffHunk &lines : differencesOfLines(old, now)) {
@@ -124,7 +128,7 @@ std::vector<ChangedLines> changedLinesOf(StringRef before, StringRef after) {
       --end;
     StringRef from = textOfWords(old.words, oldBegin + start, oldEnd - end, before),
               to = textOfWords(now.words, newBegin + start, newEnd - end, after);
-    // What is appended to a line belongs to that line, and not to the next word.
+    // Attribute text that is appended to a line to the end of that line, not to the next token.
     if (from.empty() && start > 0 && !between(added[start - 1].end(), to.begin()).contains('\n'))
       from = removed[start - 1].take_back(0);
     changes.push_back({from, to,

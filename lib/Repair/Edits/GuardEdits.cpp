@@ -50,7 +50,8 @@ private:
     CodeContents contents(written.root);
     for (const Condition &found : vocabulary.abduced) {
       size_t first = edits.size();
-      // A condition about other variables has its own purpose, which no goal may tell.
+      // Replace the written condition only if the abduced one mentions all its variables. Otherwise it may serve a
+      // purpose that no goal checks.
       auto isKept = [&](StringRef name) { return is_contained(found.operands, name); };
       if (contents.calls.empty() && all_of(contents.freeNames(), isKept) && all_of(contents.fields, isKept))
         replace(EditKind::Operand, text, found.text);
@@ -63,7 +64,7 @@ private:
     }
     std::string opposite = oppositeCondition(withoutParentheses(*written.root));
     for (const auto &[key, more] : vocabulary.conditionsIn(written.scope, system.words.guessesConditions)) {
-      // With itself a condition stays as it is, and with its opposite it becomes constant.
+      // Skip the condition itself and its negation, which would change nothing or give a constant.
       if (key == system.keys.of(text) || key == system.keys.of(opposite))
         continue;
       narrow(more);
@@ -72,7 +73,7 @@ private:
     }
   }
 
-  /// Returns the operation without a guard that begins with this step, or null.
+  /// Returns the unguarded operation whose first statement is this step, or null.
   const ast::FunctionStatement *operationBegunBy(const Outline::Step &step) const {
     for (const ast::FunctionStatement *operation : own.functions)
       if (operation->isOperation && !operation->guard && operation->body && !operation->body->items.empty() &&
@@ -81,8 +82,9 @@ private:
     return nullptr;
   }
 
-  /// A thread does not wait for a condition just to store a value, unless it chooses there. Where it is idle, no check
-  /// would notice that it waits for ever.
+  /// Returns the edit kind for a new guard on step `at`. Unusual guards get a heavier kind: on an action of a `given`
+  /// definition, on a store that is not part of a choice, and on an idle step, where no check would notice that it
+  /// blocks forever.
   EditKind kindOfGuard(const Outline::Row &row, size_t at) const {
     const Outline::Step &step = row.steps[at];
     bool chooses = row.alternative || ((row.isBranch || row.isChosen) && at == 0) || operationBegunBy(step);
@@ -94,7 +96,7 @@ private:
     Vocabulary::List<Condition> conditions = vocabulary.conditionsIn(scope, system.words.guessesConditions);
     if (!system.words.guessesConditions)
       return conditions;
-    // A lock with several counters is free when all of them are at their least.
+    // Also try pairs of variables at their minimum, as in `readers == 0 && writers == 0` for a free lock.
     std::vector<Condition> least;
     for (const Outline::Variable &variable : scope.variables) {
       std::vector<StringRef> values = vocabulary.valuesOf(variable.resolved);
@@ -141,8 +143,9 @@ private:
     }
   }
 
-  /// Puts `if` or `while` around statements. Unlike a guard, that holds nobody up. The game finds the conditions for a
-  /// plain `if` around simple statements, and the others have to be guessed.
+  /// Adds the edits that wrap step `at`, or the rest of its row, in an `if` or a `while`. A plain `if` around a simple
+  /// statement is tried only if conditions are guessed, since ConditionGame.h computes those. The other forms always
+  /// use guessed conditions.
   void putUnderTests(const Outline::Row &row, size_t at) {
     const Outline::Step &step = row.steps[at];
     if (row.alternative || isa<ast::DeclareStatement, ast::FunctionStatement>(step.core) ||
@@ -162,10 +165,10 @@ private:
       std::string test = cat("if (", condition.text, ")");
       if (step.isSimple && system.words.guessesConditions)
         addTest(row, at, condition, edit(step.text, cat(test, " ", step.text)), " is done only if ");
-      // What a message sets off may depend on what it says.
+      // After a receive, make the rest of the row depend on a test of the received value.
       if (is_contained(condition.operands, message) && !(step.isSimple && rest == step.text))
         addTest(row, at, condition, enclosure(test, rest), " is done only if ");
-      // Other threads can change the answer during a wait, and between a test and a store.
+      // Other threads can change a shared condition. So repeat the test around a wait, and make it atomic with a store.
       if (step.isSimple && isShared && mayWait)
         addTest(row, at, condition, edit(step.text, cat("while (", condition.text, ") ", step.text)),
                 " is done as long as ");
@@ -177,14 +180,14 @@ private:
 
   void addTest(const Outline::Row &row, size_t at, const Condition &condition, SourceEdit change, StringRef how) {
     StringRef tested = withoutSemicolon(system.words.text.substr(change.offset, change.length));
-    if (row.lacksBraces) // An `else` may follow.
+    if (row.lacksBraces) // Add braces, since an `else` may follow.
       change.text = cat("{ ", change.text, " }");
     ModelEdit &made = add(EditKind::Skip, {std::move(change)}, cat(quote(tested), how, quote(condition.text)));
     made.condition = condition.text;
     made.probes = {insertion(row, at, ProbeAction)};
   }
 
-  /// Turns `if` into `while`, where the body or another thread could end the loop.
+  /// Turns an `if` into a `while`, provided that the body or another thread could end the loop.
   void testAgain(const Outline::Step &step) {
     const auto *conditional = dyn_cast_or_null<ast::IfStatement>(step.statement);
     if (!conditional || conditional->otherwise || conditional->branches.size() > 1)
@@ -197,7 +200,7 @@ private:
       replace(EditKind::Sibling, codeTokensOf(spellingOf(branch.head)).front().text, "while", step.text);
   }
 
-  /// Makes one step of an `assume` and the step behind it.
+  /// Turns `assume(c); step` into the single step `when (c) step`.
   void joinAssumption(const Outline::Step &step, const Outline::Step &next) {
     const auto *claim = dyn_cast_or_null<ast::ClaimStatement>(step.statement);
     if (!claim || claim->isAssert || !next.isSimple)
@@ -207,7 +210,8 @@ private:
         condition;
   }
 
-  StringSet<> givenEvents; ///< To hold up what the surroundings do is no small edit.
+  /// The keys of the steps of `given` definitions. Guarding one restricts the environment, which is a large edit.
+  StringSet<> givenEvents;
 };
 
 } // namespace

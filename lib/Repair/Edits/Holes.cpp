@@ -25,7 +25,7 @@ static FillingPrecedence tightnessWithin(ast::Node user) {
                                                                           : FillingPrecedence::Or;
 }
 
-/// Whether another statement stands right behind that of a hole, so that a jump would cut it off.
+/// Returns true if another statement directly follows the hole's statement. A jump in the hole would make it dead code.
 static bool isFollowed(const Hole &hole) {
   const auto *own = hole.around.end()[-3].as<ast::StepStatement>();
   ast::Node outer = hole.around.end()[-4];
@@ -39,7 +39,7 @@ static bool isFollowed(const Hole &hole) {
 
 namespace {
 
-/// What the definitions of a model have written outside of assertions, and a filling may borrow.
+/// The actions, channels, callees and expressions that a model uses outside assertions. A filling may reuse them.
 struct HoleUsage {
   explicit HoleUsage(const Meanings &meanings) {
     for (const ast::Definition *definition : meanings.definitions())
@@ -69,7 +69,7 @@ struct HoleUsage {
   }
 
   std::vector<const ast::LabelElement *> actions, channels, callees;
-  std::vector<const ast::Expr *> readings; ///< These are elements, fields and calls.
+  std::vector<const ast::Expr *> readings; ///< The array elements, fields and calls that expressions read.
 };
 
 class HoleWordCollector {
@@ -89,7 +89,7 @@ public:
     if (hole.isStep())
       addSteps();
     addReadings();
-    // The parts of a term are appended, and so get their own turn.
+    // `hole.terms` is a worklist: the parts of a term are appended, and then expanded in turn.
     for (size_t next = 0; next < hole.terms.size() && hole.terms.size() < MaxTerms;)
       addPartsOf(HoleTerm(hole.terms[next++]));
     if (hole.role == Hole::Role::Value && !hole.type)
@@ -106,7 +106,8 @@ private:
   using Form = HoleStep::Form;
   static constexpr size_t MaxTerms = 500;
 
-  /// A bound that depends on a parameter can be any number, since each copy may have another.
+  /// Returns a type that covers all instances of the definition. A bound that depends on a parameter is widened to at
+  /// least the 32-bit limit.
   DataType inAllCopies(const SourceType &written) const {
     DataType type = written.type;
     if (type.isArray())
@@ -123,7 +124,8 @@ private:
       hole.terms.push_back(term);
   }
 
-  /// Of several texts for one number, the first is used. A number that the file does not have counts as two words.
+  /// Adds the named constants and the literals. If several have the same value, fillings use the first. A literal that
+  /// does not occur in the file has size 2.
   void addNumbers() {
     constexpr int LargestInvented = 16;
     auto addLiteral = [&](int64_t value, unsigned size) {
@@ -156,7 +158,7 @@ private:
         hole.terms.push_back({quote + member, set, Role::Constant, size, position++});
   }
 
-  /// A member of an enumeration that nothing in scope points to counts as two words, as an invented number does.
+  /// Adds the members of the enumerations that no term in scope has as its type. They get size 2, like a new literal.
   void addOtherMembers() {
     auto isWord = [](StringRef member) { return !member.empty() && isLower(member.front()) && !member.contains('.'); };
     for (const ast::Definition *definition : meanings.definitions())
@@ -190,8 +192,8 @@ private:
           add({whole.text + "[" + index.text + "]", whole.type.element(), whole.role, whole.size + 1});
   }
 
-  /// Returns a text without its layout. It is empty if the text has a hole, or an index or argument that is not in
-  /// scope.
+  /// Returns the source text of `range` without white space and comments, for use in the hole. Returns an empty string
+  /// if it contains a hole, or an index or argument that is not in scope.
   std::string borrowed(SMRange range) const {
     std::string text;
     int depth = 0;
@@ -220,13 +222,14 @@ private:
         add({name + "()", inAllCopies(meanings.typeOf(function->result)), Role::Reading, 2});
   }
 
-  /// It is null for the call of a mutex or a `def`.
+  /// Returns the function that `callee` names, or null for a mutex operation or a `def`.
   const ast::FunctionStatement *calledBy(const ast::LabelElement &callee) const {
     const Symbol *symbol = meanings.symbolAt(callee.parts.back().range);
     return symbol ? symbol->as<ast::FunctionStatement>() : nullptr;
   }
 
-  /// Whether the hole can call the same function, or has a variable of the same name and type.
+  /// Returns true if `reading` is valid at the hole: its function can be called there, or its variable exists there
+  /// with the same type.
   bool isAvailable(const ast::Expr &reading) const {
     if (const auto *call = dyn_cast<ast::CallExpr>(&reading))
       return call->label && is_contained(functions(), calledBy(*call->label));
@@ -236,7 +239,7 @@ private:
            });
   }
 
-  /// The functions and operations that the hole could call, those of its definition first.
+  /// Returns the functions and operations that the hole could call, starting with those of its own definition.
   std::vector<const ast::FunctionStatement *> functions() const {
     std::vector<const ast::FunctionStatement *> own, others;
     for (const ast::Definition *definition : meanings.definitions())
@@ -250,7 +253,8 @@ private:
     return own;
   }
 
-  /// An operation comes with each prefix under which the model calls any.
+  /// Returns each callable function with the name to call it by. An operation is listed once for each prefix that the
+  /// model uses in any call.
   std::vector<std::pair<std::string, const ast::FunctionStatement *>> callables() const {
     std::vector<std::string> prefixes{""};
     for (const ast::LabelElement *callee : usage.callees) {
@@ -287,7 +291,7 @@ private:
         for (const ast::Declarator &mutex : shared->declaration.items)
           for (const char *operation : {".lock", ".unlock"})
             addStep({Form::Call, mutex.name.name.str() + operation});
-    // An array of mutexes gets the indices that the model writes.
+    // For an array of mutexes, reuse the indices that occur in the model.
     for (const ast::LabelElement *callee : usage.callees)
       if (std::string text = borrowed(callee->range); text.ends_with("].lock") || text.ends_with("].unlock"))
         for (const char *operation : {".lock", ".unlock"})
@@ -296,7 +300,7 @@ private:
       if (const ast::ChannelDefinition *declared = meanings.channelOf(*channel))
         addStep({Form::Channel, borrowed(channel->range), {fillingSortOf(meanings.typeOf(declared->type).type)}});
     for (const ast::LabelElement *action : usage.actions) {
-      // Another definition may name the action with the prefix that this one gets in the system.
+      // Also offer the action without its prefix, because the composition may add that prefix to this definition.
       addStep({Form::Plain, action->parts.back().name.str()});
       addStep({Form::Plain, borrowed(action->range)});
     }

@@ -22,13 +22,13 @@ static std::string compactCall(StringRef text) {
 
 namespace {
 
-/// Counts how often one lock is held at each place of some code.
+/// Computes how many times one lock is held at each point of a definition.
 class HeldCounter {
 public:
   explicit HeldCounter(const LockBalance::Lock &lock) : lock(lock) {}
 
-  /// Returns how often a definition holds the lock at once, or nothing if that depends on the way to a place, if it
-  /// releases what it does not hold, or if it ends with the lock.
+  /// Returns the maximum nesting depth of the lock in a definition. Returns nothing if two paths reach a point with
+  /// different depths, if the lock is released while not held, or if it is still held at the end.
   std::optional<int> mostHeldIn(const ast::Definition &definition) {
     if (const auto *function = dyn_cast<ast::FunctionDefinition>(&definition))
       after(function->function, 0);
@@ -41,7 +41,7 @@ public:
   }
 
 private:
-  using Held = std::optional<int>; ///< A place that no way leads to has none.
+  using Held = std::optional<int>; ///< The nesting depth at a point, or nothing if the point is unreachable.
 
   Held merged(Held one, Held other) {
     isBalanced &= !one || !other || one == other;
@@ -115,7 +115,7 @@ private:
       for (ArrayRef<const ast::Statement *> branch : select->branches)
         end = merged(end, afterAll(branch, held));
     } else {
-      // The other statements run their parts once, one after the other.
+      // All other statements run their children once, in order.
       end = held;
       ast::forEachChild(statement, [&](ast::Node child) { end = after(child.as<ast::Statement>(), end); });
     }
@@ -123,7 +123,7 @@ private:
   }
 
   const LockBalance::Lock &lock;
-  Held atBreaks, atRound; ///< These are about the innermost loop.
+  Held atBreaks, atRound; ///< The depth at the `break`s and at the head of the innermost loop.
   int most = 0;
   bool isBalanced = true;
 };
@@ -135,7 +135,8 @@ static bool onlySetsConstants(const Effects &effects) {
          none_of(effects.stores, [](const ast::SimpleStatement *store) { return store->op.has_value(); });
 }
 
-/// What counts is no lock here, since a semaphore may well lack a permit.
+/// Returns the pairs of calls that acquire and release a lock. Semaphores are excluded, since their calls need not be
+/// balanced.
 static std::vector<LockBalance::Lock> locksOf(const SyncCode &code) {
   std::set<std::pair<std::string, std::string>> pairs;
   std::map<std::string, const Effects *> functionCalls;
@@ -169,7 +170,8 @@ LockBalance::LockBalance(const EditContext &words) {
     held.reserve(words.editable.size());
     for (const ast::Definition *definition : words.editable)
       held.push_back(HeldCounter(lock).mostHeldIn(*definition));
-    // What one definition leaves undone may have to be done by another, as when a lock is handed over.
+    // Ignore a lock that some definition leaves unbalanced, since another may compensate, as when the lock is handed
+    // over.
     auto isAtFault = [](const auto &entry) {
       return !std::get<1>(entry) && isa<ast::ComponentDefinition, ast::FunctionDefinition>(std::get<0>(entry));
     };

@@ -15,7 +15,7 @@ namespace {
 
 using VariableNames = std::set<StringRef>;
 
-/// What an operation does with the variables of its provider.
+/// How an operation uses the variables of its provider.
 struct OperationFacts {
   const ast::FunctionStatement *operation = nullptr;
   std::vector<const ast::Expr *> guards;
@@ -40,7 +40,8 @@ int directionOfStore(const ast::SimpleStatement &store) {
   return op == ast::BinaryOperator::Add ? 1 : op == ast::BinaryOperator::Subtract ? -1 : 0;
 }
 
-/// Whether a guard is false as soon as a variable, or the element that it reads, has this value.
+/// Returns true if the guard is certainly false when `variable`, or the element of it that the guard reads, has
+/// `value`.
 bool isClosedBy(const ast::Expr &guard, StringRef variable, bool value) {
   if (const auto *parentheses = dyn_cast<ast::ParenExpr>(&guard))
     return isClosedBy(*parentheses->inner, variable, value);
@@ -66,7 +67,7 @@ public:
       operations.push_back(factsOf(*operation));
   }
 
-  /// Returns the operation that does nothing but undo this one, or null.
+  /// Returns the operation that only undoes the stores of `take`, or null.
   const OperationFacts *undoerOf(const OperationFacts &take) const {
     bool isTry = take.operation->result.kind == ast::TypeName::Kind::Bool;
     if (!take.waits() && !isTry)
@@ -80,7 +81,7 @@ public:
     return found == operations.end() ? nullptr : &*found;
   }
 
-  /// The variables that guards read, and those that decide what is stored in them.
+  /// Returns the variables that guards depend on, directly or through the operations that store to them.
   VariableNames stateOfWaits() const {
     VariableNames state;
     for (const OperationFacts &one : operations)
@@ -153,17 +154,17 @@ private:
   std::map<StringRef, std::string> initial;
 };
 
-/// What a function of the library means for the primitive that it takes. Those that are not listed only read.
+/// The role of a function of a library primitive. Functions that are not listed have the role Read.
 struct PrimitiveCall {
   StringLiteral primitive, name;
   CallRole role;
   StringLiteral release = "";
-  StringLiteral exclusive = ""; ///< It takes the same lock for writing.
+  StringLiteral exclusive = ""; ///< The function that takes the same lock for writing.
   bool counts = false;
-  bool isPlain = true; ///< It has no result, and needs no value of the model.
+  bool isPlain = true; ///< True if the call has no result and needs no further arguments.
 };
 
-// A read lock stands before its write lock, so that the search tries the weaker one first.
+// Each read lock is listed before its write lock, so that the search tries the weaker one first.
 constexpr PrimitiveCall PrimitiveCalls[] = {
     {"RWMutex", "rLock", CallRole::Take, "rUnlock", "lock"},
     {"RWMutex", "rUnlock", CallRole::Release},
@@ -192,7 +193,7 @@ constexpr PrimitiveCall PrimitiveCalls[] = {
     {"Chan", "close", CallRole::Wake},
 };
 
-/// It is null unless the call is one of those above.
+/// Returns the entry of PrimitiveCalls for this call, or null.
 const PrimitiveCall *primitiveCallOf(const OperationCall &call) {
   const auto *found = find_if(PrimitiveCalls, [&](const PrimitiveCall &known) {
     return known.primitive == call.primitive && known.name == call.name;
@@ -290,7 +291,7 @@ bool LockRoles::storesToSameVariables(const OperationCall &one, const OperationC
 
 CallRole LockRoles::of(const OperationCall &call) const {
   CallRole role = declaredRoleOf(call);
-  // A semaphore that one thread raises and another lowers is a signal, and no lock.
+  // A semaphore that no single definition both acquires and releases is used as a signal, not as a lock.
   if (counts(call) && !bracketed.contains(providerKeyOf(call)))
     return role == CallRole::Take ? CallRole::Wait : role == CallRole::Release ? CallRole::Wake : role;
   return role;

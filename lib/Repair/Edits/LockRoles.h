@@ -12,25 +12,26 @@
 namespace tenon {
 
 enum class CallRole {
-  Take, ///< Acquires: changes the provider in a way that another operation undoes, and waits only for that, or fails.
+  Take, ///< Acquires a lock: waits for it or fails, and makes a change that another operation undoes.
   Release, ///< Undoes a Take.
   Wait,    ///< Waits for anything else.
   Wake,    ///< Changes only variables that waits depend on, and may end a wait.
-  Enlist,  ///< Changes only variables that waits depend on, and ends no wait.
+  Enlist, ///< Changes only variables that waits depend on, but ends no wait, like `add` of a WaitGroup.
   Read,
   Write,
 };
 
-/// Returns a text that is equal for the calls of one provider.
+/// Returns a key that is equal for all calls of one provider.
 std::string providerKeyOf(const OperationCall &call);
 
-/// Returns the calls of the same primitive that have no result, and need no value of the model.
+/// Returns the calls of the same library primitive as `call` that have no result and need no further arguments.
 std::vector<OperationCall> plainCallsOfPrimitive(const OperationCall &call);
 
-/// Returns the call that takes a read-write lock for writing, if this one takes it for reading.
+/// Returns the write-lock call that corresponds to `take`, if `take` acquires a read lock.
 std::optional<OperationCall> exclusiveFormOf(const OperationCall &take);
 
-/// Finds the roles of operations from their guards and stores, in time quadratic in the operations of each provider.
+/// Infers the role of each operation from its guards and stores. Takes time quadratic in the operations of each
+/// provider.
 class LockRoles {
 public:
   LockRoles(llvm::ArrayRef<const ast::Definition *> system, const EffectFinder &finder);
@@ -53,6 +54,7 @@ private:
   std::map<const ast::FunctionStatement *, CallRole> roles;
   std::map<const ast::FunctionStatement *, const ast::FunctionStatement *> releases;
   std::map<const ast::FunctionStatement *, std::set<llvm::StringRef>> written;
+  /// The operations that increment or decrement a variable.
   std::set<const ast::FunctionStatement *> counting;
   std::map<const ast::Definition *, std::vector<OperationCall>> calls;
   llvm::StringSet<> bracketed; ///< The providers that a single definition both acquires and releases.

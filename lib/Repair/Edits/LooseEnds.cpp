@@ -1,4 +1,4 @@
-//===- LooseEnds.cpp - What a model uses but never supplies ---------------===//
+//===- LooseEnds.cpp - Signs that a statement is missing ------------------===//
 
 #include "LooseEnds.h"
 
@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// A variable without an initial value stands for an input, so nothing has to store to it.
+/// Returns the variables with a constant initial value. An uninitialized variable is an input, so it needs no store.
 static std::set<StringRef> initializedVariablesOf(const SystemCode &system, const Outline &own) {
   std::set<StringRef> names;
   auto add = [&](const ast::Declaration &declaration) {
@@ -25,7 +25,7 @@ static std::set<StringRef> initializedVariablesOf(const SystemCode &system, cons
   return names;
 }
 
-/// The variables without an initial value that the definition names at most in assumptions and assertions.
+/// Returns the uninitialized variables that the definition mentions only in assumptions and assertions, or not at all.
 static std::set<StringRef> unusedInputsOf(const Outline &own) {
   CodeContents all(&own.definition), assumed;
   std::set<StringRef> inputs;
@@ -44,7 +44,8 @@ static std::set<StringRef> unusedInputsOf(const Outline &own) {
   return inputs;
 }
 
-/// Returns the value that would undo a store of a truth value or a count, and nothing for other stores.
+/// Returns the value that would undo a store of `true` or `false`, an increment or a decrement. Returns an empty string
+/// for other stores.
 static std::string wayBackFrom(const ast::SimpleStatement &store) {
   StringRef name = store.target->parts.front().name;
   if (store.op == ast::BinaryOperator::Add || store.op == ast::BinaryOperator::Subtract)
@@ -54,7 +55,7 @@ static std::string wayBackFrom(const ast::SimpleStatement &store) {
   return spellingOf(store.value->range) == "true" ? "false" : "true";
 }
 
-/// Returns the variables whose stores could all be undone by the same value, each with that value.
+/// Maps each variable whose stores could all be undone by the same value to that value.
 static std::map<StringRef, std::string> waysBackIn(const SystemCode &system) {
   std::map<StringRef, std::set<std::string>> needed;
   for (const Outline &outline : system.outlines)
@@ -81,7 +82,8 @@ LooseEnds::LooseEnds(const SystemCode &system, const Outline &own)
     for (const Outline::Row &row : outline.rows)
       for (const Outline::Step &step : row.steps) {
         const WrittenStep &form = system[step];
-        // A declaration does not change its own variable. But it may change a shared one by `cas`, and so may a test.
+        // Count only shared writes for a declaration or a test, as by `cas`. Initializing a variable does not change
+        // it.
         set_subtract(unchanged,
                      step.isSimple ? form.effects.writes : set_intersection(form.effects.writes, form.effects.shared));
         if (!form.simple)
@@ -91,7 +93,8 @@ LooseEnds::LooseEnds(const SystemCode &system, const Outline &own)
           for (StringRef variable : form.effects.writes)
             afterStores[variable].push_back(
                 between(step.text.end(), row.alternative ? own.definition.range.End.getPointer() : row.text().end()));
-        // A process that names a channel can stand at either end. A definition talks to itself only through a family.
+        // An FSP action with a channel's name counts as both a send and a receive. So does this definition's own use of
+        // a channel without an index, since it cannot be its own partner.
         bool isOwn = &outline == &own && form.simple->target->parts.back().kind != ast::LabelPart::Kind::Index;
         if (form.simple->kind != Kind::Read || isOwn)
           sent.insert(form.word);

@@ -1,4 +1,4 @@
-//===- LooseEnds.h - What a model uses but never supplies -----------------===//
+//===- LooseEnds.h - Signs that a statement is missing --------------------===//
 
 #ifndef TENON_LIB_REPAIR_EDITS_LOOSEENDS_H
 #define TENON_LIB_REPAIR_EDITS_LOOSEENDS_H
@@ -20,8 +20,8 @@ public:
   /// only one direction. These are weaker signs, because external inputs have no sender, and many variables are meant
   /// to be monotonic.
   bool isSuppliedBy(const StepForm &step) const;
-  /// Returns true if a variable is worth sending at `place`: the definition stores to it and it has a value by then, or
-  /// it is an unused input.
+  /// Returns true if a variable is worth sending at `place`. Either the definition stores to it and it has a value at
+  /// `place`, or it is an unused input.
   bool hasResultAt(llvm::StringRef variable, const char *place) const;
 
 private:

@@ -21,7 +21,7 @@ using EditFamily = void (*)(const DefinitionEditor &);
 static void addFamilies(ArrayRef<EditFamily> families, const SystemCode &system, const Outline &own,
                         std::vector<ModelEdit> &edits) {
   const EditContext &words = system.words;
-  // A composition may take an edited copy of a process that itself has to stay.
+  // A process that is not editable still needs edits if a composition is editable, which may use an edited copy of it.
   bool mayBeCopied =
       isa<ast::ProcessDefinition>(own.definition) && any_of(words.editable, IsaPred<ast::CompositeDefinition>);
   if (words.fixed.contains(nameOf(own.definition)) || !system.isInEditedFile(own) ||
@@ -34,7 +34,7 @@ static void addFamilies(ArrayRef<EditFamily> families, const SystemCode &system,
     family(editor);
 }
 
-/// A statement cannot be moved to a place within itself.
+/// Returns true if one change lies inside another, as when a statement would be moved into itself.
 static bool hasNestedChanges(const ModelEdit &edit) {
   for (const SourceEdit &outer : edit.changes)
     for (const SourceEdit &inner : edit.changes)
@@ -49,7 +49,8 @@ static bool changesNoCode(const ModelEdit &edit, const SystemCode &system) {
   });
 }
 
-/// What is known to win comes before all guesses but those of a typo, names before numbers, and short before long.
+/// Returns the sort key of an edit. Lighter edits come first. Within a weight above that of a typo, computed conditions
+/// precede guesses. Then come the kind, names before numbers, and shorter before longer code.
 static auto precedenceOf(const ModelEdit &edit, const SystemCode &system) {
   CodeKeys::Size before, after;
   if (const SourceEdit &change = edit.changes.front(); edit.kind == EditKind::Number || !edit.condition.empty()) {

@@ -28,7 +28,7 @@ public:
 private:
   using Operation = SystemCode::Operation;
 
-  /// One that waits gives way only to another that waits.
+  /// Returns true if `other` can replace the operation `old`: their signatures match, and both or neither have a guard.
   static bool mayStandFor(const ast::FunctionStatement &other, const ast::FunctionStatement &old) {
     return other.name.name != old.name.name && other.formals.size() == old.formals.size() &&
            other.result.kind == old.result.kind && !other.guard == !old.guard;
@@ -41,7 +41,8 @@ private:
     return nullptr;
   }
 
-  /// An operation that never waits gives back what a waiting one takes, if both write the same variable.
+  /// Returns true if `closing` releases what `opening` acquires: only `opening` has a guard, and both write the same
+  /// variable.
   bool givesBack(const Operation &closing, const Operation &opening) const {
     if (!opening.function->guard || closing.function->guard || !opening.function->body || !closing.function->body)
       return false;
@@ -50,7 +51,7 @@ private:
                   [&](StringRef variable) { return taken.writes.contains(variable); });
   }
 
-  /// Returns the next call of the same provider that gives back what this one takes, or null.
+  /// Returns the next call of the same provider that releases what `callee` acquires, or null.
   const ast::LabelElement *closingOf(const ast::LabelElement &callee, ArrayRef<Operation> siblings) const {
     for (const ast::LabelElement *later : own.calledLabels)
       if (const Operation *called = findCalled(siblings, *later);
@@ -87,7 +88,8 @@ private:
     }
   }
 
-  /// A word of an action that nobody else has may be a misspelling of the nearest that a partner or a goal has.
+  /// Corrects likely misspellings. An action name that no other definition uses is replaced by the most similar name of
+  /// a partner or a goal.
   void respell() {
     StringSet<> known;
     MapVector<StringRef, StringRef> owners;
@@ -96,7 +98,7 @@ private:
         continue;
       for (CodeContents theirs(other); const ast::LabelPart *word : theirs.actionWords) {
         known.insert(word->name);
-        // A composition gives names to copies, and does no action itself.
+        // Names in a composition only label its operands, so they are not candidates.
         if (!isa<ast::CompositeDefinition>(other))
           owners.insert({word->name, nameOf(*other)});
       }

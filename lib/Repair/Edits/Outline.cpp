@@ -41,7 +41,7 @@ std::vector<const Outline::Step *> Outline::simpleSteps() const {
   return simple;
 }
 
-/// Returns the range of `P[i:0..N]`.
+/// Returns the source range of the head of a local process, such as `P[i:0..N]`.
 static SMRange headOfState(const ast::LocalProcess &local) {
   if (local.indices.empty())
     return local.name.range;
@@ -258,7 +258,8 @@ void Outline::addRow(ArrayRef<const ast::Statement *> statements, const Scope &s
     add(*statement, scope,
         row.steps.emplace_back(
             Step{spellingOf(statement->range), at(statement->range.Start, scope), false, {}, statement}));
-  // At its semicolon, a declaration has taken effect. What another statement declares has ended with it.
+  // Compute the scope at the end of the row. After a declaration, use the position of its semicolon, where its
+  // variables are visible. After any other statement, use its start, to exclude its inner variables.
   const Step &last = row.steps.back();
   const char *end = isa<ast::DeclareStatement>(last.core) ? last.text.end() - 1 : last.text.begin();
   row.steps.push_back({last.text.take_back(0), at(SMLoc::getFromPointer(end), scope), false, {}});
@@ -319,7 +320,7 @@ void Outline::addLoop(const ast::LoopStatement &loop, const Scope &scope) {
 
 void Outline::addSelect(const ast::SelectStatement &select, const Scope &scope, bool isIdle) {
   Choice choice{spellingOf(select.range), {}, nullptr, nullptr, at(select.range.Start, scope), isIdle};
-  // One token stands in front of each branch, after the word `select` or the branch before.
+  // Track the token that precedes each branch, in order to find the position of an empty branch.
   const char *end = codeTokensOf(choice.text).front().text.end();
   for (ArrayRef<const ast::Statement *> branch : select.branches) {
     if (branch.empty()) {

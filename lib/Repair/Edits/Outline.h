@@ -13,14 +13,14 @@ struct Outline {
   Outline(const ast::Definition &definition, const EditContext &words);
 
   struct Variable {
-    llvm::StringRef name, type; ///< `0..N`, `R`, `bool`; empty for a parameter.
+    llvm::StringRef name, type; ///< `type` is as written, such as `0..N` or `bool`, and empty for a parameter.
     SourceType resolved = {};
     bool isShared = false;
 
     bool isParameter() const { return type.empty(); }
   };
   struct Scope {
-    std::vector<Variable> variables; ///< Arrays are left out.
+    std::vector<Variable> variables; ///< The visible variables, except arrays.
     llvm::StringRef function;
     bool isAtomic = false;
 
@@ -30,7 +30,7 @@ struct Outline {
   struct Step {
     llvm::StringRef text;
     Scope scope;           ///< The scope just before the step.
-    bool isSimple = true;  ///< True unless the step is a declaration, test, loop or choice.
+    bool isSimple = true; ///< True unless the step is a declaration, condition, loop or choice.
     llvm::StringRef plain; ///< The text of a simple step without `idle`, its guard and its semicolon.
     const ast::Statement *statement = nullptr; ///< Null in an alternative, and at the end of a row.
     const ast::Action *action = nullptr;       ///< Set only for the actions of an alternative.
@@ -80,7 +80,7 @@ struct Outline {
   std::vector<Choice> choices;
   std::vector<Expression> expressions;
   std::vector<std::pair<const ast::ReferenceBody *, Scope>> references;
-  /// The text of each `if`, paired with that of one branch.
+  /// Pairs of the text of an `if` or a `when` and the text of one of its branches.
   std::vector<std::pair<llvm::StringRef, llvm::StringRef>> branches;
   std::vector<Operand> operands;
   std::vector<const ast::FunctionStatement *> functions;

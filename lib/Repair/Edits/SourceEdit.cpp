@@ -44,7 +44,7 @@ std::string withLineEndsOf(StringRef original, std::string text) {
 
 namespace {
 
-/// A line of a comparison: kept, taken away or added.
+/// A line of a diff, which is unchanged, removed or added.
 struct DiffLine {
   char kind; ///< ' ', '-' or '+'
   StringRef text;
@@ -52,7 +52,7 @@ struct DiffLine {
 
 } // namespace
 
-/// Lines with their ends.
+/// Splits a text into lines, each including its line end.
 static std::vector<StringRef> linesOf(StringRef text) {
   std::vector<StringRef> lines;
   while (!text.empty()) {
@@ -100,12 +100,12 @@ std::vector<SourceEdit> lineEdits(StringRef before, StringRef after) {
 }
 
 static std::string headerRange(size_t start, size_t count) {
-  // An empty range is named by the line before it.
+  // In a hunk header, an empty range has the number of the line before it.
   std::string text = std::to_string(count == 0 ? start : start + 1);
   return count == 1 ? text : text + "," + std::to_string(count);
 }
 
-/// As GNU diff writes names that have spaces or other than printable characters, and patch reads them.
+/// Quotes a file name as GNU diff does, if it has spaces or characters that are not printable ASCII.
 static std::string quotedName(StringRef file) {
   std::string quoted;
   for (char c : file) {
@@ -138,7 +138,7 @@ std::string unifiedDiff(StringRef before, StringRef after, StringRef file) {
     size_t start = std::max(i, change - std::min(change, Context));
     oldLine += start - i;
     newLine += start - i;
-    // Up to where so many lines are kept that the next change has a hunk of its own.
+    // Extend the hunk until enough unchanged lines follow for the next change to get its own hunk.
     size_t end = change, kept = 0;
     for (size_t at = change; at < lines.size() && kept <= 2 * Context; ++at) {
       kept = lines[at].kind == ' ' ? kept + 1 : 0;

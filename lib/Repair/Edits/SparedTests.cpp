@@ -33,7 +33,7 @@ bool hasAssertOrAccept(const ast::Statement &statement) {
 
 namespace {
 
-/// The parts of the editable definitions that are tests.
+/// Collects the code in the editable definitions that checks for errors, and removes the edits that would weaken it.
 class SparedTests {
 public:
   explicit SparedTests(const SystemCode &system) : system(system) {
@@ -49,7 +49,7 @@ public:
           continue;
         StringRef text = spellingOf(statement->range);
         tests.push_back({text, /*mayBeEnclosed=*/true});
-        // An assertion that looks at nothing says that its place must not be reached.
+        // An assertion without variables or calls, like `assert(false)`, marks a place that must not be reached.
         CodeContents contents(statement);
         bool forbidsPlace = isAssertion(statement) && contents.freeNames().empty() && contents.calls.empty();
         auto [condition, way] = innermostCondition(text, all);
@@ -61,7 +61,8 @@ public:
     addPredicates();
   }
 
-  /// A forbidden step without a condition is a fault of the model, and may go.
+  /// Protects each conditional forbidden action, as in `if (freed) crash;`, with its condition. An unconditional one is
+  /// a fault of the model, and may be edited.
   void addAlarms(const StringSet<> &forbidden) {
     for (const Outline *outline : editable)
       for (CodeContents all(&outline->definition); const Outline::Step *step : outline->simpleSteps()) {
@@ -89,11 +90,11 @@ public:
 private:
   struct Test {
     StringRef text;
-    bool mayBeEnclosed = false;     ///< It still works inside of `atomic`, which a mark need not.
-    bool mayBeLockedWithin = false; ///< A lock or `atomic` may be put around a part of it.
+    bool mayBeEnclosed = false; ///< True if the test still works inside `atomic`. A forbidden action might not.
+    bool mayBeLockedWithin = false; ///< True if a lock may be put around a part of the test.
   };
 
-  /// A predicate about the state is a part of the assertions if nothing else calls it.
+  /// Protects the state predicates that only assertions call, directly or through other such predicates.
   void addPredicates() {
     std::vector<std::pair<const ast::FunctionStatement *, const Outline *>> predicates;
     for (const Outline *outline : editable)
@@ -118,7 +119,7 @@ private:
     }
   }
 
-  /// Whether a function does nothing but compute a truth value from variables outside of it.
+  /// Returns true if the function only computes a Boolean from shared variables or variables of its component.
   bool isStatePredicate(const ast::FunctionStatement &function, const Outline &owner) const {
     if (function.isOperation || !function.body || !system.meanings.typeOf(function.result).isTruth())
       return false;
@@ -136,10 +137,11 @@ private:
            !effects.isVisible() && !effects.waits;
   }
 
-  /// Whether all calls of a function are `asserted`, and none tests the function itself, as `assert(has(3))` does.
+  /// Returns true if all calls of the function are in `asserted`. A call with only constant arguments, like
+  /// `assert(has(3))`, tests the function itself and makes the result false.
   bool isOnlyAsserted(const ast::FunctionStatement &function, const Outline &owner,
                       const CodeContents &asserted) const {
-    // The text also has the components of other systems.
+    // For a top-level function, search the whole file, since components of other systems may call it too.
     bool isGlobal = isa<ast::FunctionDefinition>(owner.definition);
     std::vector<StringRef> scopes{isGlobal ? system.words.text : spellingOf(owner.definition.range)};
     for (const Outline &outline : system.outlines)
@@ -170,7 +172,7 @@ private:
     return function && !function->isOperation && onlyAsserts(function->body);
   }
 
-  /// Returns the condition of the innermost `if` around some code, and the way in which the code lies.
+  /// Returns the condition of the innermost `if` around `code`, and the branch that contains the code.
   static std::pair<const ast::Expr *, const ast::Statement *> innermostCondition(StringRef code,
                                                                                  const CodeContents &all) {
     for (const ast::Statement *statement : reverse(all.statements))
@@ -182,7 +184,7 @@ private:
     return {};
   }
 
-  /// The goal would miss an alarm that came under another name.
+  /// Protects the relabelings of a forbidden action, because the goal would miss the action under another name.
   void addRelabellings(StringRef alarm) {
     StringSet<> seen{alarm};
     for (SmallVector<StringRef> pending{alarm}; !pending.empty();)
@@ -196,7 +198,7 @@ private:
         }
   }
 
-  /// What a test calls is part of it.
+  /// Protects the bodies of the functions that a test calls.
   void addCallees(const CodeContents &test) {
     for (const CodeContents::Call &call : test.calls)
       for (const Outline *outline : editable)
@@ -215,7 +217,7 @@ private:
     bool isLock = is_contained({EditKind::Bracket, EditKind::Enclose, EditKind::NewLock}, edit.kind);
     if (!isPartOf(test.text, old))
       return !isLock || !test.mayBeLockedWithin;
-    // A test may change places with its neighbor, or go with the block that it is in.
+    // A test may be swapped with its neighbor, or moved as part of an enclosing block.
     if (edit.kind == EditKind::Exchange || (edit.kind == EditKind::Move && !system.keys.areSame(old, test.text)))
       return false;
     bool isKept = (test.mayBeEnclosed || isLock) && system.keys.of(change.text).contains(system.keys.of(test.text));

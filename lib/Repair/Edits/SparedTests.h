@@ -7,7 +7,7 @@
 
 namespace tenon {
 
-/// Returns true if the statement is an `assert`. These functions accept null.
+/// Returns true if the statement is an `assert`. This and the next two functions accept null.
 bool isAssertion(const ast::Statement *statement);
 /// Returns true if the statement contains an `assert`.
 bool hasAssertion(const ast::Statement *statement);

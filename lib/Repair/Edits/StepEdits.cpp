@@ -36,9 +36,9 @@ public:
 
 private:
   using Row = Outline::Row;
-  using Place = std::pair<const Row *, size_t>; ///< It lies in front of a step of a row.
+  using Place = std::pair<const Row *, size_t>; ///< The position before a step: its row and its index.
 
-  /// Returns the places of a definition in the order of the text.
+  /// Returns all positions between the steps of a definition, in source order.
   static std::vector<Place> placesIn(const Outline &outline) {
     std::vector<Place> places;
     for (const Row &row : outline.rows)
@@ -80,7 +80,7 @@ private:
       made.probes = {probe};
   }
 
-  /// Whether a place lies behind a jump, or behind an endless loop that has none, so that no run comes there.
+  /// Returns true if the position directly follows a jump, or an endless loop without jumps.
   bool isUnreachable(const Row &row, size_t at) const {
     if (at == 0 || row.alternative || row.steps[at - 1].isGuarded)
       return false;
@@ -93,7 +93,8 @@ private:
     return isa<ast::ReturnStatement>(before);
   }
 
-  /// Whether a step at this place is not the one that a thread offers or waits with.
+  /// Returns true if the position lies in the middle of plain sequential code, so that its step is not one that a
+  /// thread offers in a choice or waits with.
   static bool isPassedThrough(const Row &row, size_t at) {
     const Outline::Step &step = row.steps[at];
     return !row.alternative && !step.scope.isAtomic && !step.isGuarded && !step.isIdle && at > 0;
@@ -105,7 +106,8 @@ private:
 
   static std::string quoteStep(const Outline::Step &step) { return quote(step.isSimple ? step.plain : step.text); }
 
-  /// Whether a step could stand in front of another, with its variables in scope. That saves compiling it there.
+  /// Returns true if `step` could be placed before `next`, with its variables in scope. This avoids compiling edits
+  /// that cannot work.
   bool fitsBefore(const Outline::Step &step, const Outline::Step &next) const {
     if (next.scope.isAtomic && !system[step].canBeAtomic())
       return false;
@@ -113,7 +115,7 @@ private:
                   [&](StringRef name) { return !step.scope.find(name) || next.scope.find(name); });
   }
 
-  /// Whether a step is a compound statement or a guarded one that ends, and declares and asserts nothing.
+  /// Returns true for a compound or guarded statement without assertions and endless loops. Declarations do not count.
   bool isBlock(const Outline::Step &step) const {
     if (!step.statement || (step.isSimple && !step.isGuarded) ||
         isa<ast::DeclareStatement, ast::FunctionStatement, ast::EmptyStatement>(step.core))
@@ -123,7 +125,8 @@ private:
     });
   }
 
-  /// Looks for evidence of a slip, if `count` steps from `at` become these.
+  /// Marks the edit as a typo fix if replacing the `count` steps from `at` with `steps` gives a sequence that occurs
+  /// elsewhere.
   void findEvidence(ModelEdit &made, const Row &row, size_t at, size_t count, ArrayRef<const StepForm *> steps) const {
     for (const StepForm *step : steps)
       made.actions.push_back(step->word.str());
@@ -133,8 +136,8 @@ private:
       made.claim = RepairKind::Slip;
   }
 
-  /// Whether an action with indices belongs to another place of a row, because there it would have the neighbor that it
-  /// has elsewhere. The indices may differ, so this is no evidence that the action is missing.
+  /// Returns true if an action with indices fits another position of the row but not `at`. It fits where it would get a
+  /// neighbor that it has in another row. Indices are ignored, so a fit is no evidence that the action is missing.
   bool belongsElsewhere(const Row &row, size_t at, const StepForm &action) const {
     auto fits = [&](size_t gap) {
       return system.areAdjacentElsewhere(row, action, system[row.steps[gap]]) ||
@@ -143,7 +146,8 @@ private:
     return action.rest != action.word && !fits(at) && any_of(llvm::seq(row.steps.size()), fits);
   }
 
-  /// A block that begins with an action, a message or an assumption is set off by that, and stores or sends afterwards.
+  /// Returns true if `step` is a store or a send, and the row starts with an action, a message or an assumption. That
+  /// first step triggers the block, so `step` should not go before it.
   bool precedesTrigger(const Row &row, const StepForm &step) const {
     const Outline::Step &first = row.steps.front();
     return !row.alternative && step.transfersValues() && !step.receives() &&
@@ -153,7 +157,7 @@ private:
 
   void insert(const Row &row, size_t at, const StepForm &other) {
     const Outline::Step &step = row.steps[at];
-    // To turn a variable back just before it goes on only cancels that step.
+    // Do not insert a store that undoes the store right after it, such as `n--` before `n++`.
     if (other.stores && looseEnds.isSuppliedBy(other) && system[step].kind == StepForm::Kind::Store &&
         system[step].effects.writes.contains(other.target))
       return;
@@ -162,8 +166,8 @@ private:
     ModelEdit &made = add(isKnown ? EditKind::Insert : EditKind::Invent, {insertion(row, at, other.text())},
                           cat(quote(other.text()), " is put in", place));
     made.changesValues = other.transfersValues() && !(isKnown && other.receives());
-    // An action that is new to an instance binds it wherever it stands. Parameters may keep one from a step of its
-    // text.
+    // A new action extends the alphabet, and so affects even runs that never reach it. Add a probe only if the action
+    // cannot be new: the definition already has it, and no parameter could make it a different label.
     if (!other.affectsAlphabet || (vocabulary.timesWritten(other.key) > 0 &&
                                    none_of(step.scope.variables, std::mem_fn(&Outline::Variable::isParameter))))
       made.probes = {probe};
@@ -172,7 +176,7 @@ private:
     findEvidence(made, row, at, 0, {&other});
     made.misplacedSteps = system.countMisordered(row, at, other) +
                           size_t((at == 0 && precedesTrigger(row, other)) || belongsElsewhere(row, at, other));
-    // What the model counts on does not bend its values.
+    // A step that the model evidently lacks gets a lighter kind, and does not count as changing values.
     if (bool isTied = looseEnds.isResolvedBy(other); isTied || looseEnds.isSuppliedBy(other)) {
       bool sendsResult = other.communicates && looseEnds.hasResultAt(other.value, step.text.begin());
       made.kind = isTied || sendsResult ? EditKind::Partner : EditKind::Insert;
@@ -204,8 +208,9 @@ private:
             .probes = {probe};
   }
 
-  /// Whether other values may be stored once a step has another place. They stay the same if the step that it passes
-  /// does not use its variable, and if that is shared or gets a constant. `passed` is null where several are passed.
+  /// Returns true if moving the step may change stored values. A store is safe to move if its variable is shared or
+  /// gets a constant, and the step that it passes does not use that variable. `passed` has the effects of that step. It
+  /// is null if several steps are passed, and then only stores to shared variables are safe.
   bool shiftsValues(const Outline::Step &step, const Effects *passed = nullptr) const {
     const WrittenStep &form = system[step];
     if (form.kind != StepForm::Kind::Store)
@@ -224,7 +229,7 @@ private:
     const Outline::Step &step = row.steps[at], &next = row.steps[at + 1];
     if (system.keys.areSame(step.text, next.text) || onlyAsserts(step.statement) || onlyAsserts(next.statement))
       return;
-    // Two whole blocks are not swapped by a slip.
+    // Swapping two compound statements is too large for a typo fix, so it counts as a move.
     ModelEdit &made = add(isBlock(step) && isBlock(next) ? EditKind::Move : EditKind::Exchange,
                           {edit(step.text, next.text.str()), edit(next.text, step.text.str())},
                           cat(quote(step.text), " and ", quote(next.text), " change places"));
@@ -233,8 +238,9 @@ private:
     findEvidence(made, row, at, 2, {&system[next], &system[step]});
   }
 
-  /// An action goes to any place of its alternative, and a statement to any place of its definition. What others can
-  /// notice also goes to them, as when a counter is raised before a thread starts.
+  /// Moves an action to each position in its alternative, or a statement to each position in its definition. Calls and
+  /// stores that use shared variables also move to other definitions, for example to increment a counter before a
+  /// thread starts.
   void moveAnywhere(const Row &row, size_t at) {
     const Outline::Step &step = row.steps[at];
     const WrittenStep &form = system[step];
@@ -251,7 +257,7 @@ private:
 
   void moveTo(const Outline &owner, const Row &target, size_t to, const Row &row, size_t at) {
     const Outline::Step &step = row.steps[at];
-    bool isNear = &target == &row && to + 1 >= at && to <= at + 2; // It stays, or changes places with its neighbor.
+    bool isNear = &target == &row && to + 1 >= at && to <= at + 2; // Such a move is a no-op or a swap.
     bool overlaps = isPartOf(target.text(), step.text) || (target.lacksBraces && isPartOf(step.text, target.text()));
     if (isNear || overlaps || isUnreachable(target, to) || !fitsBefore(step, target.steps[to]))
       return;
@@ -260,11 +266,11 @@ private:
         add(row.alternative || !isOwn ? EditKind::Replace : EditKind::Move,
             {insertion(target, to, movedTo(step.text, target.steps[to].text)), removal(row, at)},
             cat(quoteStep(step), " is moved", isOwn ? "" : cat(" to ", nameOf(owner.definition)), placeIn(target, to)));
-    // The first change lies in the definition that the report names.
+    // Put the removal first, because the first change must lie in the definition that the report names.
     if (!isOwn)
       std::swap(made.changes.front(), made.changes.back());
     made.changesValues = row.alternative ? system[step].transfersValues() : shiftsValues(step);
-    // An index may fail at one place and not at another.
+    // Exclude actions with variable indices, since an index may be out of range at only one of the positions.
     if (isPassedThrough(row, at) && isPassedThrough(target, to) && system[step].contents.names.empty())
       made.onlyAction = wordOfAction(system[step]);
     if (&target == &row)
@@ -275,8 +281,8 @@ private:
 
   LooseEnds looseEnds{system, own};
   Vocabulary::List<const Outline::Step *> blocks; ///< The compound statements of the file.
-  SourceEdit probe;                               ///< It shows whether a run comes to the present step.
-  std::string place;                              ///< Descriptions use it for the place in front of that step.
+  SourceEdit probe; ///< The probe that shows whether a run reaches the current step.
+  std::string place; ///< The current position, as descriptions phrase it.
 };
 
 } // namespace

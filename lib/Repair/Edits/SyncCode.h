@@ -64,7 +64,7 @@ std::string textOfCall(const OperationCall &call);
 /// Returns the statements in the body of a `synchronized`, with or without braces.
 llvm::ArrayRef<const ast::Statement *> statementsUnder(const ast::SynchronizedStatement &locked);
 
-// Each family has its own file.
+// The families of synchronization edits, each in its own Sync*.cpp file.
 void addLockEdits(SyncCode &code);
 void addPrimitiveEdits(SyncCode &code);
 void addReorderEdits(SyncCode &code);

@@ -8,7 +8,7 @@ namespace tenon {
 
 namespace {
 
-/// The shared variables and providers that some code uses, and whether it changes each.
+/// Maps each shared variable and provider that some code uses to whether the code changes it.
 using Footprint = std::map<std::string, bool>;
 
 bool areInConflict(const Footprint &one, const Footprint &other) {
@@ -18,7 +18,7 @@ bool areInConflict(const Footprint &one, const Footprint &other) {
   });
 }
 
-/// Statements of a block from `begin` to before `end`.
+/// The statements [begin, end) of a block, as a candidate for a critical section.
 struct LockRegion {
   const SyncCode::Block *block;
   size_t begin, end;
@@ -26,14 +26,14 @@ struct LockRegion {
 
   ArrayRef<Effects> effects() const { return ArrayRef(block->effects).slice(begin, end - begin); }
   StringRef text() const { return block->text(begin, end); }
-  /// It counts the inner statements too, so that a loop is larger than its body.
+  /// Returns the number of statements, including nested ones, so that a loop is larger than its body.
   size_t size() const {
     size_t steps = 0;
     for (const Effects &one : effects())
       steps += one.statements;
     return steps;
   }
-  /// Whether it begins and ends with a statement that the other can disturb, or that can disturb the other.
+  /// Returns true if both the first and the last statement of this region conflict with `other`.
   bool isTightFor(const LockRegion &other) const {
     return areInConflict(first, other.whole) && areInConflict(last, other.whole);
   }
@@ -56,7 +56,8 @@ public:
   }
 
 private:
-  /// The pairs grow with the fourth power of the statements, so each lock gets only so many, of the smallest regions.
+  /// The limit on pairs of regions per lock, since their number grows with the fourth power of the statements. The
+  /// smallest regions are paired first.
   static constexpr size_t MaxPairs = 200;
 
   bool isOfContract(const OperationCall &take) const {
@@ -68,12 +69,12 @@ private:
     for (const Effects &effects : statements) {
       for (StringRef variable : effects.shared)
         footprint[variable.str()] |= effects.writes.contains(variable);
-      // Two indices may select the same provider.
+      // Ignore the indices of a provider, since different index expressions may select the same one.
       for (const OperationCall &call : effects.calls)
         if (CallRole role = code.roles.of(call); role != CallRole::Take && role != CallRole::Release)
           footprint[cat(StringRef(call.prefix).split('[').first, ":", call.provider ? call.provider->name.name : "")] |=
               role != CallRole::Read;
-      // A goal may watch the order of any two actions.
+      // All visible actions conflict with each other, since a goal may observe their order.
       if (effects.isVisible())
         footprint[""] = true;
     }
@@ -91,8 +92,8 @@ private:
       }
   }
 
-  /// Whether the thread has waited for shared variables before the region, and changes one of them after its start. If
-  /// such a lock does not work, a second one only hides that.
+  /// Returns true if the region seems protected by a hand-written lock: the thread waits on a shared variable before
+  /// the region, and later resets it. If that lock is faulty, a second lock would only hide the fault.
   bool isUnderHandMadeLock(const LockRegion &region) const {
     ArrayRef<Effects> all = region.block->effects;
     return any_of(all.take_front(region.begin), [&](const Effects &entry) {
@@ -104,7 +105,7 @@ private:
 
   bool canBeLocked(const LockRegion &region, const OperationCall &take, bool isNew) const {
     for (const Effects &effects : region.effects()) {
-      // A wait on the provider of the lock gives the lock up meanwhile, as that of a monitor does.
+      // A region may contain a wait on the lock's own provider, which releases the lock as a monitor does.
       bool waitsOnLock = false;
       for (const OperationCall &call : effects.calls) {
         bool isOfLock = providerKeyOf(call) == providerKeyOf(take);
@@ -115,7 +116,8 @@ private:
       if (code.waits(effects) && !waitsOnLock && !isOfContract(take))
         return false;
     }
-    // A new lock protects data. Around mere actions, it would do the job of the protocol that the model is about.
+    // A new lock must protect shared data. Around plain actions it would replace the very protocol that is being
+    // modeled.
     return !isNew || (region.whole.size() > region.whole.count("") && !isUnderHandMadeLock(region));
   }
 
@@ -130,14 +132,16 @@ private:
     return false;
   }
 
-  /// Adds the changes that hold a lock in a region, and returns their description, or nothing if there is no way.
+  /// Appends the changes that hold a lock during a region, and returns their description. Returns an empty string if
+  /// that is impossible.
   std::string hold(const LockRegion &region, const OperationCall &take, std::vector<SourceEdit> &changes) const {
     OperationCall release = code.roles.releaseOf(take);
     const SyncCode::Block &block = *region.block;
     bool jumps = any_of(region.effects(), std::mem_fn(&Effects::jumps)), declares = false;
     for (size_t at = region.begin; at < region.end; ++at)
       declares |= isa<ast::DeclareStatement>(block.statement(at));
-    // Braces would end the scope of a declaration.
+    // Use `synchronized` if a jump may leave the region. Also use it for a mutex, unless its braces would cut the scope
+    // of a declaration short.
     if (jumps || (take.isOfMutex && !declares)) {
       if (take.name != MutexLock || release.name != MutexUnlock || !take.primitive.empty())
         return "";
@@ -156,7 +160,7 @@ private:
     return cat(quote(first), " and ", quote(second), " are put around ", quote(region.text()));
   }
 
-  /// The mutex stands above the comment of the first definition that uses it.
+  /// Returns the edit that declares the mutex before the definition `user` and its leading comment.
   SourceEdit declaration(StringRef mutex, const ast::Definition &user) const {
     StringRef before = between(code.words.text.begin(), user.range.Start.getPointer());
     while (before.rtrim(" \t").ends_with("\n")) {
@@ -168,7 +172,7 @@ private:
     return code.edit(before.take_back(0), cat("shared mutex ", mutex, ";\n\n"));
   }
 
-  /// The regions are in the order of the text.
+  /// Adds the edit that holds the lock in all the given regions, which must be in source order.
   void addEdit(ArrayRef<const LockRegion *> held, const OperationCall &take, bool isNew) {
     const LockRegion &first = *held.front();
     std::vector<SourceEdit> changes;
@@ -190,7 +194,7 @@ private:
     ModelEdit &made = code.add(kind, *first.block, first.begin, std::move(changes), std::move(description));
     made.extent = size;
     made.addsLock = true;
-    // A third lock around two others ends a deadlock, but takes away what the two were for.
+    // A third lock around two others removes a deadlock, but defeats their purpose. So the edit counts only as a guess.
     if (any_of(held, [&](const LockRegion *region) { return holdsTwoLocks(*region); }))
       made.claim = RepairKind::Guess;
   }

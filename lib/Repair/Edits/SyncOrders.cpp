@@ -34,12 +34,13 @@ public:
   }
 
 private:
-  /// Whether another thread can tell in which order two statements run.
+  /// Returns true if another thread can observe the order of the two statements.
   static bool isNoticed(const Effects &one, const Effects &other) {
     return (one.isShared() && (other.isShared() || other.isVisible())) || (one.isVisible() && other.isShared());
   }
 
-  /// A lock protects what is done under it, and no goal need say so. What can block while the lock is held may leave.
+  /// Returns true if a statement may be moved out of a critical section: it may block, communicates, is purely local,
+  /// or only releases or wakes. Other work may need the lock even if no goal checks that.
   bool mayLeaveLock(const Effects &effects) const {
     return code.mayBlock(effects) || effects.communicates || (!effects.isShared() && !effects.isVisible()) ||
            code.onlyCalls(effects, {CallRole::Release, CallRole::Wake});
@@ -57,25 +58,26 @@ private:
     if ((earlier.isVisible() && later.isVisible()) || earlier.isEndless || later.isEndless)
       return false;
     for (auto [one, other] : {std::pair(&earlier, &later), {&later, &earlier}}) {
-      // What passes a way out runs more or less often.
+      // Moving a statement across a jump changes how often it runs, so only releases and signals may cross one.
       if (one->jumps && !code.onlyCalls(*other, {CallRole::Release, CallRole::Wake, CallRole::Enlist}))
         return false;
-      // An action may be the work that a thread has waited for, or tell the goals that it begins to wait.
+      // An action must not cross a wait. It may be the work that the wait protects, or tell the goals that the wait
+      // begins.
       if (code.waits(*one) && other->acts)
         return false;
-      // An assertion speaks of the place where it stands.
+      // An assertion is about its position in the code, so only synchronization calls may cross it.
       if (one->asserts && one->writes.empty() && !one->isVisible() &&
           !code.onlyCalls(*other, {CallRole::Take, CallRole::Release, CallRole::Wait, CallRole::Wake}))
         return false;
     }
-    // A wakeup tells others that the work before it is done.
+    // A wakeup announces that the preceding work is done, so it must stay after that work.
     if (code.calls(later, CallRole::Wake) &&
         (earlier.isVisible() || earlier.writesShared || code.calls(earlier, CallRole::Write)))
       return false;
     return (balanceOf(earlier) <= 0 || mayLeaveLock(later)) && (balanceOf(later) >= 0 || mayLeaveLock(earlier));
   }
 
-  /// The statement `at` goes in front of the statement `to`.
+  /// Adds the edit that moves statement `at` before statement `to`.
   void addMove(size_t at, size_t to) {
     StringRef text = block.text(at);
     if (to == at + 2) {
@@ -90,11 +92,12 @@ private:
         .extent = std::max(at, to) - std::min(at, to);
   }
 
-  /// A statement can pass the `obstacle`, which overwrites a variable that it reads, if it leaves a copy behind.
+  /// Adds the edits that move statement `at` past `obstacle`, which overwrites a variable that it reads. The moved
+  /// statement reads a saved copy of that variable.
   void addMovesWithCopy(size_t at, size_t obstacle) {
     Effects moved = block.effects[at];
     std::set<StringRef> overwritten = set_intersection(moved.reads, block.effects[obstacle].writes);
-    // A copy of what it waits for would never change.
+    // Skip a statement that waits, since a copy of the awaited variable would never change.
     if (overwritten.size() != 1 || moved.callsFunction || moved.waits)
       return;
     StringRef variable = *overwritten.begin(), text = block.text(at);

@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Whether a statement is a `spawn` of this component, or keeps the result of one.
+/// Returns true if the statement spawns `component`, whether or not it stores the result.
 static bool startsThread(const ast::Statement &statement, const ast::Definition &component) {
   return isa<ast::StepStatement, ast::DeclareStatement>(statement) &&
          any_of(CodeContents(&statement).calls, [&](const CodeContents::Call &call) {
@@ -16,8 +16,8 @@ static bool startsThread(const ast::Statement &statement, const ast::Definition 
          });
 }
 
-/// A thread that enlists itself may come too late for whoever waits for it. So its parent does that before each
-/// `spawn`.
+/// Moves a call such as `add(group, 1)` from a thread to its parent, before each `spawn`. In the thread itself, the
+/// call may come too late for a waiter.
 static void enlistBeforeSpawns(SyncCode &code, const SyncCode::Block &block, size_t at) {
   StringRef call = block.text(at);
   std::vector<SourceEdit> changes{code.removal(*block.row, at)};
@@ -36,7 +36,7 @@ static void enlistBeforeSpawns(SyncCode &code, const SyncCode::Block &block, siz
                  quote(cat("spawn ", nameOf(*block.owner)))));
 }
 
-/// The section that begins at the statement `at` takes its lock for writing, with all the releases within it.
+/// Turns the read lock that statement `at` acquires into a write lock, along with the matching releases.
 static void lockForWriting(SyncCode &code, const SyncCode::Block &block, size_t at) {
   const OperationCall &take = block.effects[at].calls.front();
   std::optional<OperationCall> exclusive = exclusiveFormOf(take);

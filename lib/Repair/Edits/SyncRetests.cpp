@@ -12,7 +12,7 @@ namespace tenon {
 
 namespace {
 
-/// The edits of one `if` without `else`.
+/// Generates the edits that repeat the test of one `if` without `else`.
 class RetestFamily {
 public:
   RetestFamily(SyncCode &code, const SyncCode::Block &block, size_t at, const ast::IfStatement::Branch &branch)
@@ -32,7 +32,7 @@ public:
   }
 
 private:
-  /// `if (empty) wait();` becomes a loop.
+  /// Turns `if (empty) wait();` into `while (empty) wait();`.
   void loopAroundWait() {
     if (!code.waits(body) || body.jumps || body.isVisible())
       return;
@@ -41,7 +41,8 @@ private:
              cat(quote(text), " becomes ", quote(cat("while", text.drop_front(keyword.size())))));
   }
 
-  /// `if (done) return;` stands once more behind a statement that may block, and gives back the locks taken since.
+  /// Repeats an early exit such as `if (done) return;` after each later statement that may block. The copy releases the
+  /// locks that were acquired in between.
   void repeatWayOut() {
     const auto *braces = dyn_cast<ast::BlockStatement>(branch.body);
     const ast::Statement *last = braces && !braces->items.empty() ? braces->items.back() : branch.body;
@@ -69,7 +70,7 @@ private:
     }
   }
 
-  /// In `if (!ready) { lock(); prepare; unlock(); }`, the test is repeated around what is done under the lock.
+  /// Adds double-checked locking: in `if (!ready) { lock(); prepare; unlock(); }`, repeats the test around `prepare`.
   void repeatUnderLock(const SyncCode::Block &inner) {
     for (size_t take = 0; take < inner.size(); ++take) {
       if (const auto *locked = dyn_cast<ast::SynchronizedStatement>(&inner.statement(take))) {

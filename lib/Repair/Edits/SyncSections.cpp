@@ -1,4 +1,4 @@
-//===- SyncSections.cpp - Critical sections that are joined or nested anew -===//
+//===- SyncSections.cpp - Edits that merge or reorder critical sections ---===//
 
 #include "SyncCode.h"
 
@@ -12,7 +12,7 @@ static bool takeTheSameLock(const ast::SynchronizedStatement &one, const ast::Sy
   return keyOf(spellingOf(one.head)) == keyOf(spellingOf(other.head));
 }
 
-/// A release and the next call that takes the same lock are left out.
+/// Merges two critical sections by removing the release at `at` and the next acquisition of the same lock.
 static void joinCalls(SyncCode &code, const SyncCode::Block &block, size_t at) {
   for (size_t next = at + 1; next + 1 < block.size(); ++next) {
     const Effects &effects = block.effects[next];
@@ -27,17 +27,17 @@ static void joinCalls(SyncCode &code, const SyncCode::Block &block, size_t at) {
   }
 }
 
-/// Returns the text of what a `synchronized` does, without its braces, and indented as the statement itself is.
+/// Returns the body of a `synchronized` without its braces, indented like the statement itself.
 static std::string textUnder(const ast::SynchronizedStatement &locked, const SyncCode &code) {
   StringRef body = spellingOf(locked.body->range), whole = spellingOf(locked.range);
   StringRef inner = isa<ast::BlockStatement>(locked.body) ? body.drop_front().drop_back().trim() : body;
-  // A comment at the end would swallow what follows on its line, so the braces stay.
+  // Keep the braces if the body ends in a comment, which would otherwise swallow the code after it.
   if (inner.empty() || tokenize(inner).back().kind == TextToken::Kind::Comment)
     return body.str();
   return code.movedTo(inner, whole);
 }
 
-/// A `synchronized` reaches to the end of a later statement, which no longer takes the same lock by itself.
+/// Extends the `synchronized` at `at` over later statements, and removes their own `synchronized` on the same lock.
 static void joinBlocks(SyncCode &code, const SyncCode::Block &block, size_t at) {
   const auto &first = cast<ast::SynchronizedStatement>(block.statement(at));
   EditText within(block.text(at, block.size()));
@@ -60,7 +60,7 @@ static void joinBlocks(SyncCode &code, const SyncCode::Block &block, size_t at) 
   }
 }
 
-/// An inner `synchronized` goes in front of the outer one, or is left out if that has its lock already.
+/// Moves a nested `synchronized` outside the one at `at`, or removes it if both take the same lock.
 static void nestAnew(SyncCode &code, const SyncCode::Block &block, size_t at) {
   const auto &outer = cast<ast::SynchronizedStatement>(block.statement(at));
   StringRef first = spellingOf(outer.head);

@@ -25,14 +25,15 @@ public:
   }
 
 private:
-  /// Whether the thread has done what it can without waiting. To let others go on earlier might show them half of its
-  /// work, which no goal need forbid.
+  /// Returns true if the thread has finished a piece of work at this position: it next ends the block, jumps, may block
+  /// or releases a lock. An earlier release or wakeup could expose partial work, which the goals may not detect.
   bool isEndOfWork(size_t at) const {
     return at == block.size() || isa<ast::ReturnStatement, ast::JumpStatement>(block.statement(at)) ||
            code.mayBlock(block.effects[at]) || code.onlyCalls(block.effects[at], CallRole::Release);
   }
 
-  /// The last place under a lock is the best for a wakeup, since many monitors allow none outside.
+  /// Returns true at the last position of a critical section. That is the best place for a wakeup, since many monitors
+  /// allow none outside.
   bool isEndOfSection(size_t at) const {
     if (at < block.size())
       return code.onlyCalls(block.effects[at], CallRole::Release);
@@ -44,13 +45,14 @@ private:
     return false;
   }
 
-  /// Whether the statement `at` does nothing but make a call with this role to the provider of another call.
+  /// Returns true if statement `at` only calls the provider of `like`, with an operation of this role.
   bool isCallAt(size_t at, CallRole role, const OperationCall &like) const {
     return code.onlyCalls(block.effects[at], role) &&
            providerKeyOf(block.effects[at].calls.front()) == providerKeyOf(like);
   }
 
-  /// Whether the thread comes to wait on a provider before it has done anything that others could wait for.
+  /// Returns true if the thread itself waits on the provider of `wake`, and its block does nothing before `at` that
+  /// others could be waiting for.
   bool isAboutToWait(const OperationCall &wake, size_t at) const {
     auto hasNews = [&](const Effects &effects) {
       return !code.waits(effects) &&
@@ -62,7 +64,8 @@ private:
 
   bool isWantedAt(const OperationCall &call, size_t at) const {
     auto ownerCalls = [&](CallRole role) { return code.callsProvider(*block.owner, call, role); };
-    // A lock that is held around nothing would only make up for a call that is one too many.
+    // Never insert an acquisition directly before its release, or the reverse. That would only compensate for a surplus
+    // call.
     switch (code.roles.of(call)) {
     case CallRole::Take:
       return ownerCalls(CallRole::Release) && at < block.size() && !isCallAt(at, CallRole::Release, call);
@@ -80,8 +83,8 @@ private:
     llvm_unreachable("all roles are listed");
   }
 
-  /// Whether the thread goes on from here to the same wakeup. To give it here as well would report work before it is
-  /// done.
+  /// Returns true if the same wakeup follows later in this or an enclosing block. An extra one here would announce work
+  /// before it is done.
   bool comesAnyway(const OperationCall &wake, size_t at) const {
     if (at < block.size() && isa<ast::ReturnStatement, ast::JumpStatement>(block.statement(at)))
       return false;
@@ -94,7 +97,8 @@ private:
     return false;
   }
 
-  /// A second signal for the same work announces work that was not done. One that counts does so anywhere in a block.
+  /// Returns true if the call would duplicate a signal, and so announce work that was not done. A counting signal is a
+  /// duplicate anywhere in the block, and any other only right after the same call.
   bool isDoubled(const OperationCall &call, size_t at) const {
     ArrayRef<Effects> others = block.effects;
     if (!code.roles.counts(call)) {
@@ -108,7 +112,7 @@ private:
     });
   }
 
-  /// A wakeup gives way to another that changes the same variables, as `notify` does to `notifyAll`.
+  /// Replaces the wakeup at `at` with `wake` if both change the same variables, such as `notify` with `notifyAll`.
   void wakeOthers(const OperationCall &wake, size_t at) {
     const auto *simple = dyn_cast<ast::StepStatement>(&block.statement(at));
     const Effects &effects = block.effects[at];

@@ -39,12 +39,13 @@ void SystemCode::add(const Outline::Row &row, const Outline &owner) {
     written[&step] = describe(step);
     rowsWith[written[&step].key].insert(&row);
   }
-  // The next state ends the sequence of an alternative.
+  // In an alternative, the next state counts as the last step of the sequence.
   if (row.alternative && isa<ast::ReferenceBody>(row.alternative->body)) {
     WrittenStep &end = written[&row.steps.back()];
     end.key = end.keyOfRest = keys.of(spellingOf(row.alternative->body->range));
   }
-  // A mere pair, as a lock has it, does not say what its users do in between.
+  // Do not record the neighbors in a definition that is just a pair of steps, like a lock. Its users do other steps in
+  // between.
   if (row.steps.size() <= 3 && owner.rows.size() == 1)
     return;
   for (auto [step, next] : zip(row.steps, drop_begin(row.steps))) {
@@ -84,10 +85,10 @@ WrittenStep SystemCode::describe(const Outline::Step &step) const {
     found.simple = asSimpleStatement(*step.action);
     found.contents.add(&*found.simple);
     found.effects = effects.of(&*found.simple);
-    found.effects.stores.clear(); // They would point into `found`, which moves.
+    found.effects.stores.clear(); // These pointers into `found` would dangle when it is moved.
   }
   found.affectsAlphabet = !step.core || affectsAlphabet(found.effects);
-  // Two assumptions about the same variables are alike, whichever values they select.
+  // Give assumptions about the same variables the same key, whatever values they select.
   if (const auto *claim = dyn_cast_or_null<ast::ClaimStatement>(step.core); claim && !claim->isAssert) {
     std::vector<StringRef> variables = found.contents.freeNames();
     erase_if(variables, [&](StringRef name) { return !step.scope.find(name); });
@@ -144,7 +145,8 @@ std::vector<SystemCode::Operation> SystemCode::siblingsOf(StringRef operation) c
   return siblings;
 }
 
-/// Each pair of neighbors is looked up as it is, and without its prefixes.
+/// Returns, for each adjacent pair in `steps`, an occurrence in a row other than `except`. Each pair is looked up both
+/// with and without its label prefixes.
 std::vector<SystemCode::Sequence> SystemCode::sequencesLike(ArrayRef<const StepForm *> steps,
                                                             const Outline::Row &except) const {
   std::vector<Sequence> found;

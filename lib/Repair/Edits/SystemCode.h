@@ -16,13 +16,15 @@ namespace tenon {
 
 /// A step without its guard, which is either written in the model or could be inserted by an edit.
 struct StepForm {
-  /// A Compound is any step that is not simple. It has no text, and has keys only if it is an assumption.
+  /// Compound stands for any step that is not simple. Such a step has no text, and only an assumption has keys.
   enum class Kind { Compound, Action, Message, Call, Store, Atomic, Jump };
   Kind kind = Kind::Compound;
-  std::string prefix = {}, rest = {}; ///< For example, `cond[i].` and `signal()`. Without comments.
+  /// The two parts of the step's text without comments, such as `cond[i].` and `signal()`.
+  std::string prefix = {}, rest = {};
   llvm::StringRef word = {};          ///< The name of the action, channel or callee, such as `signal`.
   bool isPlainCall = false;           ///< True for a call without arguments.
   bool stores = false, communicates = false;
+  /// The keyOf() of the whole text, and of `rest`.
   llvm::StringRef key = {}, keyOfRest = {};
   llvm::StringRef target = {}; ///< The variable that a receive or an inserted store changes.
   std::string value = {};      ///< The value of an inserted store or send.
@@ -38,7 +40,7 @@ struct StepForm {
 /// The analysis of a step that is written in the model.
 struct WrittenStep : StepForm {
   std::optional<ast::SimpleStatement> simple; ///< Set for an action, a message, a call and a store.
-  CodeContents contents;                      ///< Both `contents` and `effects` include the guard.
+  CodeContents contents; ///< The step's contents. Like `effects`, they include the guard.
   Effects effects;
 
   bool usesShared() const { return effects.readsShared || effects.writesShared; }
@@ -105,7 +107,8 @@ private:
   llvm::StringSet<> parameters;
   llvm::DenseMap<std::pair<llvm::StringRef, llvm::StringRef>, std::vector<Sequence>> neighbors;
   llvm::DenseMap<std::pair<llvm::StringRef, llvm::StringRef>, std::vector<const Outline::Row *>> neighborWords;
-  llvm::DenseMap<llvm::StringRef, llvm::SetVector<const Outline::Row *>> rowsWith; ///< By the key of a step.
+  /// The rows that contain each step key.
+  llvm::DenseMap<llvm::StringRef, llvm::SetVector<const Outline::Row *>> rowsWith;
 };
 
 /// Returns the definition of this kind and name, or null if the system has none.
@@ -117,7 +120,7 @@ const Kind *definitionNamed(llvm::StringRef name, llvm::ArrayRef<const ast::Defi
   return nullptr;
 }
 
-/// Returns `cond[i].` for `cond[i].signal[2]`.
+/// Returns the part of a label before its last name, such as `cond[i].` for `cond[i].signal[2]`.
 std::string labelPrefixOf(const ast::LabelElement &label);
 
 } // namespace tenon

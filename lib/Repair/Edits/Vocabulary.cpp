@@ -51,7 +51,8 @@ void Vocabulary::findConstants() {
       note(definition->name.name);
 }
 
-/// Abduction hands over texts. An invariant is the smallest definition in which the parser reads one.
+/// Parses the abduced conditions, which are given as text. Each is wrapped in an invariant, the smallest definition
+/// that holds an expression.
 void Vocabulary::readAbduced() {
   for (const std::string &text : system.words.conditions.lookup(nameOf(own.definition))) {
     SourceMgr sources;
@@ -84,7 +85,8 @@ std::vector<StringRef> Vocabulary::valuesOf(const SourceType &type) const {
   return members;
 }
 
-/// Whether the index variables that some code of a process uses are there. That saves compiling it.
+/// Returns true if the index variables of some process code are in scope and it redeclares none. This avoids compiling
+/// edits that cannot work. Always true in a component.
 bool Vocabulary::fits(const CodeContents &contents, const Scope &scope) const {
   auto isThere = [&](StringRef name) { return scope.find(name) != nullptr; };
   return own.hasData() || (all_of(contents.freeNames(), isThere) && none_of(contents.bound, isThere));
@@ -123,7 +125,7 @@ ArrayRef<Fillings::Text> Vocabulary::fillingsFor(const SourceType &type, const S
   return knownFillings.at(key).ofSize(size);
 }
 
-/// Compares each variable and field with the values of its type.
+/// Adds the comparisons of each variable and field with the bounds or members of its type.
 void Vocabulary::addComparisons(List<Condition> &all, const Scope &scope) const {
   for (const auto &[text, type, variable] : readingsIn(scope)) {
     if (type.isTruth()) {
@@ -139,7 +141,7 @@ void Vocabulary::addComparisons(List<Condition> &all, const Scope &scope) const 
   }
 }
 
-/// Compares each variable and field with the constants, the parameters and those before it.
+/// Adds the comparisons of each variable and field with the constants, the parameters and the earlier variables.
 void Vocabulary::addRelations(List<Condition> &all, const Scope &scope) const {
   std::vector<Reading> readings = readingsIn(scope);
   for (const Reading &reading : readings) {

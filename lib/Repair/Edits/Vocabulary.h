@@ -11,7 +11,7 @@
 
 namespace tenon {
 
-/// Returns `a >= b` for `a < b`.
+/// Returns the negation of a condition, such as `a >= b` for `a < b`.
 std::string oppositeCondition(const ast::Expr &condition);
 
 /// The values, conditions, states and steps that edits can write into one definition. Each List is in source order, and
@@ -44,8 +44,7 @@ public:
   /// Returns the abduced conditions. With `guesses`, also returns simple comparisons and the definition's own
   /// conditions.
   List<Condition> conditionsIn(const Scope &scope, bool guesses) const;
-  /// Returns the fillings of one size for a hole of this type. They are built from the variables, their fields, 0 and
-  /// 1.
+  /// Returns the expressions of one size and type that can be built from the variables in scope, their fields, 0 and 1.
   llvm::ArrayRef<Fillings::Text> fillingsFor(const SourceType &type, const Scope &scope, unsigned size);
   List<State> statesIn(const Scope &scope) const;
 
@@ -105,7 +104,7 @@ private:
   llvm::StringSet<> setMembers, abducedNames;
   std::map<std::pair<const char *, bool>, List<StepForm>> knownSteps;
   std::map<std::pair<const char *, llvm::StringRef>, Fillings>
-      knownFillings; ///< By the innermost variable and the sort.
+      knownFillings; ///< A cache, keyed by the innermost variable and the sort.
 };
 
 } // namespace tenon

@@ -1,4 +1,4 @@
-//===- VocabularyOfSteps.cpp - The steps that edits can put in ------------===//
+//===- VocabularyOfSteps.cpp - The steps that edits can insert ------------===//
 
 #include "Vocabulary.h"
 
@@ -63,7 +63,7 @@ std::vector<std::vector<Vocabulary::ActionPart>> Vocabulary::actionFamilies() co
   return families;
 }
 
-/// Returns the indices that could stand for a part. A variable may also stand for a member of a set.
+/// Returns the index expressions that could replace one part of a label. A variable may also replace a member of a set.
 std::vector<std::string> Vocabulary::indicesFor(const ActionPart &part, const Scope &scope, bool isLast) const {
   constexpr size_t FewValues = 4;
   const std::set<int64_t> &numbers = part.numbers;
@@ -106,7 +106,8 @@ Vocabulary::List<StepForm> Vocabulary::actionsIn(const Scope &scope) const {
   return all;
 }
 
-/// A thread may join in what others do together, but it does not do another's work or empty a buffer.
+/// Returns true if the definition may get this action. A thread may join an action that others share, but must not take
+/// over one that only one other thread does, or clear a buffer.
 bool Vocabulary::mayJoinIn(const StepForm &action) const {
   auto doesIt = [&](const Outline &thread) {
     return thread.locals.empty() &&
@@ -118,7 +119,7 @@ bool Vocabulary::mayJoinIn(const StepForm &action) const {
     const auto *channel = dyn_cast<ast::ChannelDefinition>(definition);
     return channel && channel->capacity;
   };
-  // The language gives each buffer an action of this name.
+  // Every buffered channel implicitly has the action `clear`.
   bool emptiesBuffer = action.word == "clear" && !action.prefix.empty() && any_of(system.words.system, isBuffer);
   return !emptiesBuffer && (!own.locals.empty() || count_if(system.outlines, doesIt) != 1);
 }
@@ -166,7 +167,7 @@ static void collectElementsAndFields(const ast::Expr &expression, std::vector<co
     collectElementsAndFields(*part, places);
 }
 
-/// Collects the expressions that a variable is tested to be equal or unequal to.
+/// Collects the expressions that `variable` is compared with by `==` or `!=`.
 static void collectTestedValues(const ast::Expr &expression, StringRef variable, std::vector<StringRef> &values) {
   const auto *test = dyn_cast<ast::BinaryExpr>(&expression);
   if (test && (test->op == ast::BinaryOperator::Equal || test->op == ast::BinaryOperator::NotEqual))
@@ -179,7 +180,7 @@ static void collectTestedValues(const ast::Expr &expression, StringRef variable,
 
 void Vocabulary::addStores(List<StepForm> &all, const Scope &scope) const {
   for (const Outline::Variable &variable : scope.variables) {
-    // A primitive changes only by its calls.
+    // A library primitive, such as a semaphore, is changed only through its calls.
     if (variable.isParameter() || holdsPrimitive(variable.resolved.type))
       continue;
     for (StringRef sign : {"+", "-"}) {
@@ -220,7 +221,8 @@ void Vocabulary::addStores(List<StepForm> &all, const Scope &scope) const {
       addStoresTo(form.simple->target->range, form.simple->value);
 }
 
-/// Adds the calls without arguments and results that the system could make of the providers that it calls.
+/// Adds a call of each operation without arguments and result, for each provider that the system calls. With
+/// `onlyWaiting`, adds only guarded operations.
 void Vocabulary::addPlainCalls(List<StepForm> &all, bool onlyWaiting) const {
   for (const Outline &other : system.outlines)
     for (const ast::LabelElement *callee : other.calledLabels)
@@ -241,8 +243,8 @@ static bool isAssignableIn(const Outline::Scope &scope, StringRef operand) {
   return variable && !variable->isParameter();
 }
 
-/// Returns `c` for a single channel. For a family `c[R]` it returns the members that the parameters and variables
-/// select, and for a parameter also the next one in a ring.
+/// Returns the channel expressions for a declared channel. For a single channel `c`, that is `c`. For an array `c[R]`,
+/// they are `c[i]` for each suitable parameter or variable, and `c[(i+1)%N]` for each parameter.
 std::vector<std::string> Vocabulary::membersOf(const ast::LabelElement &channel, const Scope &scope) const {
   const ast::LabelPart &word = lastWordIn(channel), &end = channel.parts.back();
   SourceType range = system.meanings.typeOf(end.index);
@@ -286,7 +288,7 @@ void Vocabulary::addCalls(List<StepForm> &all, const ast::FunctionStatement &cal
   std::vector<StringRef> arguments(1);
   if (!callee.formals.empty())
     arguments = operandsOf(system.meanings.typeOf(callee.formals.front().type), scope);
-  // The body of an operation belongs to the alphabet of its provider.
+  // A call of an operation does not affect the caller's alphabet, since the body's actions belong to the provider.
   bool affectsAlphabet = !callee.isOperation && system.affectsAlphabet(system.effects.of(callee.body));
   for (StringRef argument : arguments) {
     std::string call = cat(callee.name.name, "(", oneLineOf(argument), ")");
@@ -308,7 +310,8 @@ void Vocabulary::addCalls(List<StepForm> &all, const ast::FunctionStatement &cal
   }
 }
 
-/// Adds the uses of what a definition declares, and those of its steps that others can notice.
+/// Adds the messages and calls for the channels and functions that `other` declares. Also adds its steps that use
+/// shared variables, call or send.
 void Vocabulary::addStepsOf(List<StepForm> &all, const Outline &other, const Scope &scope) const {
   std::vector<const Outline::Step *> steps;
   if (system.isInEditedFile(other))
@@ -334,11 +337,11 @@ void Vocabulary::addStepsOf(List<StepForm> &all, const Outline &other, const Sco
 }
 
 //===----------------------------------------------------------------------===//
-// Ways out
+// Extra branches for `select`
 //===----------------------------------------------------------------------===//
 
-/// A call that never waits is the component's own choice. So is a plain action, unless a process such as a timer
-/// offers it.
+/// Returns true if the step can be blocked by another thread: it is guarded, waits, communicates, or is an action that
+/// a process such as a timer also has.
 bool Vocabulary::dependsOnOthers(const Outline::Step &step) const {
   const WrittenStep &form = system[step];
   if (step.isGuarded || form.effects.waits || form.effects.communicates)
@@ -352,7 +355,8 @@ bool Vocabulary::dependsOnOthers(const Outline::Step &step) const {
   });
 }
 
-/// These are the branches of the model's `select` statements, and the operations with a guard.
+/// Collects the branches that could be added to a `select`: those of the model's other `select` statements, and calls
+/// of guarded operations.
 void Vocabulary::findExtraBranches() {
   auto note = [&](const std::string &text, StringRef firstKey) {
     extraBranches.insert({system.keys.of(text), {text, firstKey}});

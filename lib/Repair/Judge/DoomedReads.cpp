@@ -10,16 +10,16 @@ namespace tenon {
 
 namespace {
 
-/// Finds what a thread does next with a value that it has read, in some runs of a graph.
+/// Finds the work that a thread does next after reading a value.
 class ReadFollower {
 public:
-  /// This stands for a failure among the events that follow a read.
+  /// The pseudo-event that stands for a failure in the result of workAfter().
   static constexpr EventId Failure = LabelTable::Tau;
 
-  /// With `passing`, only the runs count that stay among these states.
+  /// If `passing` is given, only runs that stay within those states are considered.
   ReadFollower(const EventGraph &graph, const RunEvents &events, const BitVector *passing = nullptr);
 
-  /// The next work of the thread, in the runs in which it does not read that place again before.
+  /// Returns the first non-local work that the thread can do after `read`, without reading the same location again.
   std::set<EventId> workAfter(EventId read) const;
 
   std::map<EventId, std::vector<EventGraph::Edge>> edgesOfReads;

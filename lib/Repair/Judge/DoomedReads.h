@@ -1,7 +1,7 @@
 //===- DoomedReads.h - Values that only failing runs have read ------------===//
 //
-// A wrong value may be only tested or dereferenced, and never stored. A fix that ignores such a value, or clamps what
-// it computes from it, can do the same work as a passing run, so that only its reads reveal the problem.
+// A wrong value may only be tested or dereferenced, and never stored. A fix that ignores or clamps such a value can
+// then do the same work as a passing run. Only its reads reveal that the value is still wrong.
 //
 //===----------------------------------------------------------------------===//
 
@@ -21,8 +21,8 @@ class DoomedReads {
 public:
   DoomedReads(const EventGraph &faulty, const llvm::BitVector &passingStates, const RunEvents &events);
 
-  /// Adds a difference if the version has a read that only failing runs had. Also adds one if, after a read that has
-  /// led to a failure or to the work of failing runs, the version does work that no passing run did after it.
+  /// Adds a difference if the version has a read that only failing runs had. Also adds one if a read that could lead to
+  /// a failure is now followed by work that followed it in no passing run.
   void compare(const EventGraph &version, Comparison &comparison) const;
 
 private:

@@ -21,11 +21,11 @@ BitVector passingStatesOf(const EventGraph &graph, PassingCriteria end) {
     return edgesOf(state)[i].target == ErrorState ? state : edgesOf(state)[i].target;
   });
   struct Part {
-    ThreadSet served = 0; ///< These threads get their due on a cycle through all of its edges.
+    ThreadSet served = 0; ///< The threads that a cycle through the whole component treats fairly.
     bool hasCycle = false, passes = false;
   };
   std::vector<Part> facts(parts.count());
-  // Edges lead to lower numbers, so each part is decided before those that lead to it.
+  // Visit the strongly connected components by increasing number, which decides each one before its predecessors.
   SmallVector<StateId, 0> states = to_vector<0>(llvm::seq(count));
   std::ranges::sort(states, {}, [&](StateId state) { return parts.of[state]; });
   for (StateId state : states) {

@@ -13,16 +13,16 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Selects the events that one comparison looks at: those of one thread, the stores to one variable, or else all that
-/// are ordered among the threads.
+/// Selects the events for one comparison: those of one thread, the stores to one variable, or by default all events
+/// whose order across threads matters.
 struct EventFocus {
   ThreadSet thread = 0;
   std::string_view variable = {};
-  bool withEnds = false; ///< The ends of the threads count as ordered too.
+  bool withEnds = false; ///< True if the ends of threads are included among the ordered events.
   auto operator<=>(const EventFocus &) const = default;
 };
 
-/// The projections of the passing runs, with one for each violated property.
+/// A cache of the projected passing runs. Each entry has one LTS per violated property.
 using Projections = std::map<std::pair<EventFocus, Schedule>, std::vector<Lts>>;
 
 static RunSet allRunsOf(const EventGraph &graph) {
@@ -66,7 +66,7 @@ public:
 
 private:
   using Kind = RunEvent::Kind;
-  /// A run that only one side has.
+  /// A run that only one of the two versions has. `instead` has the other version's alternatives to its last event.
   struct Witness {
     EventFocus focus;
     std::vector<EventId> run, instead;
@@ -92,8 +92,8 @@ private:
   RunEvents &events;
   const FixJudge::Scope &scope;
   uint64_t &work;
-  std::optional<Witness> lostPart, addedPart; ///< These are the shortest ones of any single thread.
-  ThreadSet reordering = 0;                   ///< These threads do the same work as before, but in another order.
+  std::optional<Witness> lostPart, addedPart; ///< The shortest lost and added runs of any single thread.
+  ThreadSet reordering = 0; ///< The threads whose own runs have changed, and whose work may therefore be reordered.
   bool isDecided = true;
 };
 
@@ -144,8 +144,8 @@ std::optional<RunComparison::Witness> RunComparison::findAddedRun(EventFocus foc
   return std::nullopt;
 }
 
-/// Only a thread whose own order has changed may reorder its work in the runs of the whole program. Otherwise a wait
-/// that is gone would look like a store that has moved.
+/// Compares the runs of one thread, and adds it to `reordering` if they differ. Only such threads may reorder their
+/// work in the whole-program comparison. Otherwise a removed wait would be mistaken for a moved store.
 void RunComparison::compareThread(ThreadSet thread) {
   EventFocus focus{thread};
   Lts now = project(version, focus, Schedule::Any);
@@ -161,7 +161,7 @@ void RunComparison::compareThread(ThreadSet thread) {
   keepShorter(addedPart, findAddedRun(focus, now, thread));
 }
 
-/// Returns the events after which the silence can follow.
+/// Returns the events that can be the last of a run, that is, those that a Silence event can follow.
 static std::set<EventId> lastEventsOf(const Lts &lts, const RunEvents &events) {
   auto eventOf = [&](const Transition &step) { return lts.alphabet().label(step.action); };
   BitVector mayEnd(lts.stateCount());
@@ -179,7 +179,8 @@ static std::set<EventId> lastEventsOf(const Lts &lts, const RunEvents &events) {
   return last;
 }
 
-/// A variable that only one thread stores to is covered by the runs of that thread.
+/// Compares the possible final values of the variables that several threads store to. compareThread() covers the other
+/// variables.
 void RunComparison::compareFinalValues(Comparison &comparison) {
   std::map<StringRef, ThreadSet> writers;
   for (EventId id : before.events)
@@ -206,7 +207,8 @@ void RunComparison::compareFinalValues(Comparison &comparison) {
   }
 }
 
-/// Finds the values that a thread has stored or sent without preemption, and of which it has fewer now.
+/// Adds a difference if a thread can no longer store or send a value that it did without preemption, and now has fewer
+/// such values.
 void RunComparison::addLostValues(const Lts &nonPreemptive, Comparison &comparison) const {
   auto isAlike = [&](EventId one, EventId other) {
     return events[one].threads == events[other].threads && events[one].kind == events[other].kind &&
@@ -247,7 +249,8 @@ std::string RunComparison::describe(const Witness &witness, StringRef otherSide)
                     instead.size() > ShownAlternatives ? "` or the like" : "`", " in place of `", textOf(last), "`)");
 }
 
-/// A run that was doomed before is what a fix handles, or what a cheat hides.
+/// Returns the start of the message about an added run, which says whether it is new or used to fail. In the second
+/// case, the fix either handles the failure or hides it.
 std::string RunComparison::originOf(const Witness &added) {
   auto isShown = [&](EventId id) {
     return events[id].kind != Kind::Store ||
@@ -265,7 +268,7 @@ std::optional<MissingGoal> RunComparison::missingGoal(const Lts &nonPreemptive, 
     return MissingGoal{kind, events[id].text, events[id].target};
   };
   auto isNameable = [&](EventId id) { return events[id].kind <= Kind::Store && !events[id].target.empty(); };
-  // Another thread may do what one no longer does.
+  // Compare by target and ignore the thread, since another thread may have taken over the event.
   auto findOnlyIn = [&](const auto &some, const Occurrences &other) -> std::optional<EventId> {
     std::set<StringRef> targets;
     for (EventId id : other.events)
@@ -273,7 +276,7 @@ std::optional<MissingGoal> RunComparison::missingGoal(const Lts &nonPreemptive, 
     auto found = find_if(some, [&](EventId id) { return isNameable(id) && !targets.contains(events[id].target); });
     return found == some.end() ? std::nullopt : std::optional(*found);
   };
-  // A value that takes a preemption may be the result of a race.
+  // Consider only the lost events of non-preemptive runs, since the others may result from a race.
   if (std::optional<EventId> impossible = findOnlyIn(nonPreemptive.alphabet().labels(), after))
     return goalOn(Reaches, *impossible);
   if (std::optional<EventId> novel = findOnlyIn(after.events, before))
@@ -296,7 +299,7 @@ void RunComparison::addTo(Comparison &comparison) {
     threads |= events[id].threads;
   for (ThreadSet rest = threads; rest != 0; rest &= rest - 1)
     compareThread(ThreadSet(1) << countr_zero(rest));
-  // Without preemption, the end of a thread tells when it has run, even if it has done no work.
+  // Include the ends of threads, which show when a thread was scheduled even if it did no work.
   EventFocus all, withEnds{.withEnds = true};
   std::optional<Witness> lost = follow(withEnds, passingRuns(withEnds, Schedule::NonPreemptive),
                                        project(version, withEnds, Schedule::Any), reordering);
@@ -312,7 +315,8 @@ void RunComparison::addTo(Comparison &comparison) {
     comparison.add(NewRun, originOf(*added) + describe(*added, "passing runs have"));
   if (!lost && !lostPart && !added)
     compareFinalValues(comparison);
-  // A store that changes places could leave the very section that a new lock protects.
+  // Reordered work together with a new lock is suspicious, since a store could have left the section that the lock
+  // protects.
   if (auto isNewLock = [&](const Occurrences::Use &use) { return use.takes && !before.uses.contains(use); };
       reordering && comparison.isVerified() && any_of(after.uses, isNewLock))
     comparison.add(NewOverlap,

@@ -44,7 +44,7 @@ void addLostCases(const EventGraph &faulty, const BitVector &survived, const Occ
 }
 
 FreeChoices::FreeChoices(const EventGraph &graph, const RunEvents &table) {
-  // It is the scheduler's choice whom a signal wakes.
+  // Ignore steps that signal, because the scheduler, not the thread, chooses which waiter wakes up.
   BitVector counts(graph.steps.size());
   for (auto [number, step] : enumerate(graph.steps))
     counts[number] = !step.isOptional && !step.isVariant && none_of(step.events, [&](EventId id) {
@@ -59,7 +59,7 @@ FreeChoices::FreeChoices(const EventGraph &graph, const RunEvents &table) {
     for (const EventGraph::Step *step : offered)
       widest[step->threads] = std::max(widest[step->threads], ++alternatives[step->threads]);
     for (const EventGraph::Step *step : offered) {
-      // A thread also chooses between a step of its own and one with a partner.
+      // A step is part of a choice if its threads have another step, either alone or together with a partner.
       auto isRival = [&](const auto &group) {
         return group.first == step->threads ? group.second > 1 : (group.first & step->threads) == step->threads;
       };

@@ -1,6 +1,7 @@
 //===- LostCases.h - The cases that a fix avoids --------------------------===//
 //
-// Deleting a hard case also leaves only passing runs. So the judge checks what the failing runs contained, too.
+// A fix that merely deletes a hard case also leaves only passing runs. So the judge also checks that the code and the
+// choices of the failing runs are still there.
 //
 //===----------------------------------------------------------------------===//
 
@@ -11,8 +12,8 @@
 
 namespace tenon {
 
-/// Returns the statements after which their thread can terminate, or return to rest, without a violation. Each pass
-/// takes O(edges) time, and there are few passes unless cycles are deeply nested.
+/// Returns the *survived* statements: those after which their thread can terminate or become idle without a violation.
+/// Each fixpoint iteration takes O(edges) time, and there are few unless cycles are deeply nested.
 llvm::BitVector survivedStatementsOf(const EventGraph &graph);
 
 /// Adds a difference for `survived` statements of the faulty program that neither its passing runs nor the version
@@ -34,7 +35,8 @@ struct FreeChoices {
   std::map<ThreadSet, size_t> widest;
 };
 
-/// Adds a difference for new code that never runs, since the fix may then be right only for these particular threads.
+/// Adds a difference for new code that never runs. Such code is unchecked, so the fix may be right only for this set of
+/// threads.
 void addUntestedCode(const Occurrences &faulty, const Occurrences &version, Comparison &comparison);
 
 } // namespace tenon

@@ -23,12 +23,13 @@ static Use useOf(const RunEvent &event) {
           event.isAtomic};
 }
 
-/// Whether it matters what other threads can do at the same time. An assertion counts by its reads.
+/// Returns true if it matters which events of other threads are enabled together with this one. Assertions are covered
+/// by their reads.
 static bool canOverlap(const RunEvent &event) {
   return !event.isLocal && (event.kind <= EventKind::Store || event.kind == EventKind::Read);
 }
 
-/// Returns the pairs of classes whose steps some state of the runs offers together.
+/// Returns the pairs of step classes that are enabled together in some state of the runs.
 static DenseSet<std::pair<uint32_t, uint32_t>> simultaneousClasses(const RunSet &runs, ArrayRef<uint32_t> classOfStep) {
   DenseSet<std::pair<uint32_t, uint32_t>> pairs;
   for (StateId state : runs.states.set_bits()) {
@@ -51,7 +52,7 @@ static bool isRace(const Use &one, const Use &other) {
   return conflict(one, other) && !one.isAtomic && !other.isAtomic;
 }
 
-/// To release what the thread never takes is a signal, as with a semaphore.
+/// Fills in `signals`. Releasing an object that the thread never acquires, such as a semaphore, counts as a signal too.
 void Occurrences::findSignals(const RunSet &runs, const RunEvents &table) {
   using enum RunEvent::Role;
   std::set<std::pair<ThreadSet, std::string_view>> taken;
@@ -92,7 +93,7 @@ Occurrences::Occurrences(const RunSet &runs, const RunEvents &table) {
     else if (statement.isListed)
       places.idle.emplace_back(statement.text);
 
-  // Steps that differ only in their values are of one class.
+  // Group the steps into classes that differ only in their values.
   using StepClass = std::pair<ThreadSet, std::set<Use>>;
   std::map<StepClass, uint32_t> numbers;
   std::vector<const StepClass *> classes;
@@ -155,7 +156,8 @@ static void addDeadCode(const Occurrences &passing, const Occurrences &version, 
     comparison.add(Difference::Kind::DeadCode, "this can no longer run: " + joinFirstFew(dead));
 }
 
-/// One operation on a lock or a condition variable may take the place of another, as `notifyAll` does for `notify`.
+/// Returns true if the thread now uses a new operation of the same lock or condition variable instead of `lost`, such
+/// as `notifyAll` for `notify`.
 static bool isReplaced(const Use &lost, const Occurrences &passing, const Occurrences &version) {
   return lost.kind == EventKind::Synchronization && any_of(version.uses, [&](const Use &use) {
            return use.threads == lost.threads && use.kind == lost.kind && use.topic == lost.topic &&
@@ -189,7 +191,8 @@ static void addLostUses(const Occurrences &passing, const Occurrences &version, 
     comparison.add(group.first, events.nameOf(group.second) + " can no longer " + joinFirstFew(phrases));
 }
 
-/// Work that the faulty program lacked has excluded nothing.
+/// Adds a difference if two uses that excluded each other in the faulty program can now overlap. Uses that it did not
+/// have are ignored.
 static void addNewOverlap(const Occurrences &faulty, const Occurrences &version, const RunEvents &events,
                           Comparison &comparison) {
   std::set<std::string_view> racy;
@@ -228,7 +231,8 @@ void compareOccurrences(const Occurrences &passing, const Occurrences &faulty, c
   addLostUses(passing, version, events, comparison);
   addNewSignals(faulty, version, events, comparison);
   addNewOverlap(faulty, version, events, comparison);
-  // One thread may now wait for the other, but it must not start only when that has ended.
+  // Report two threads that are no longer concurrent. One may now wait for the other, but must not start only after the
+  // other has ended.
   for (ThreadSet pair : passing.concurrent) {
     auto hasBoth = [&](ThreadSet threads) { return (threads & pair) == pair; };
     if (hasBoth(version.working) && !version.concurrent.contains(pair) && none_of(version.busy, hasBoth))

@@ -37,12 +37,13 @@ struct Occurrences {
   std::map<llvm::StringRef, Places> statements;
   std::set<EventId> events;
   std::set<Use> uses;
-  /// The pairs of uses that are enabled in one state, and are work or conflict.
+  /// The pairs of uses that different threads have enabled in one state. A read counts only if it conflicts with the
+  /// other use.
   std::set<std::pair<Use, Use>> overlaps;
   std::set<ThreadSet> concurrent; ///< The pairs of threads that are both enabled in some state, and never spawn.
   std::set<ThreadSet>
-      busy; ///< The sets of threads that are running together in some state: started, and neither ended nor idle.
-  /// The statements that do more than acquire and release a lock, by thread and synchronization object.
+      busy; ///< The sets of threads that are running (started, and neither ended nor idle) together in some state.
+  /// The statements that signal, as opposed to locking and unlocking, by thread and synchronization object.
   std::map<std::pair<ThreadSet, std::string_view>, std::set<uint32_t>> signals;
   ThreadSet working = 0; ///< The threads that do some work on their own.
   ThreadSet active = 0;  ///< The threads that take part in some work, or in a joint action.

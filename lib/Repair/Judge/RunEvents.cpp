@@ -50,7 +50,7 @@ std::string RunEvents::describe(ArrayRef<EventId> run) const {
       speaker = 0;
       continue;
     }
-    // An action of several threads needs no name.
+    // A joint action is printed without thread names.
     ThreadSet author = has_single_bit(event->threads) ? event->threads : 0;
     bool continues = author != 0 && std::exchange(speaker, author) == author;
     if (position > 0)

@@ -13,14 +13,14 @@ namespace tenon {
 
 namespace {
 
-/// A transition system that is made deterministic on demand.
+/// An on-the-fly subset construction of an LTS whose labels are events.
 class EventSubsets {
 public:
   EventSubsets(const Lts &lts, uint64_t &work) : lts(lts), sets(lts, Subsets::OnError::Drop), work(work) {
     sets.initial();
   }
 
-  /// The events that are possible in a set. The initial one has the number 0.
+  /// Returns the events that are enabled in a set of states. The initial set has ID 0.
   const std::vector<EventId> &eventsIn(Subsets::Id set) {
     auto [entry, isNew] = possible.try_emplace(set);
     for (const Subsets::Move &move : isNew ? sets.movesOf(set) : ArrayRef<Subsets::Move>())
@@ -34,7 +34,7 @@ public:
     if (std::optional<Action> action = isNew ? lts.alphabet().find(event) : std::nullopt) {
       if (Subsets::Id reached = sets.after(set, *action); !sets[reached].empty())
         entry->second = reached;
-      // A member of a set costs much less than an edge of a space, which is the unit.
+      // The unit of work is one edge of a state space, which costs about as much as 8 set members.
       work += (sets[set].size() + sets.lastEffort().silentSteps) / 8;
     }
     return entry->second;
@@ -48,15 +48,15 @@ private:
   DenseMap<std::pair<Subsets::Id, EventId>, std::optional<Subsets::Id>> targets;
 };
 
-/// One way to have followed a run.
+/// One configuration of the follower after it has matched a prefix of a run, possibly by doing some events early.
 struct Following {
   struct Early {
     EventId event;
-    unsigned passed = 0; ///< It has been done ahead of so many events of its thread.
+    unsigned passed = 0; ///< The number of events of the same thread that this one has overtaken.
     auto operator<=>(const Early &) const = default;
   };
   Subsets::Id set = 0;
-  std::vector<Early> early = {}; ///< The follower has done these, and the run has yet to.
+  std::vector<Early> early = {}; ///< The events that the follower has already done, and the run has not yet.
 
   auto operator<=>(const Following &) const = default;
 };
@@ -88,7 +88,7 @@ private:
 
   bool shareThread(EventId one, EventId other) const { return (events[one].threads & events[other].threads) != 0; }
 
-  /// Whether the follower may do one event ahead of another that comes first in the run.
+  /// Returns true if the follower may do `early` before `passed`, although the run has `passed` first.
   bool mayOvertake(EventId early, EventId passed) const {
     using enum RunEvent::Kind;
     const RunEvent &a = events[early], &b = events[passed];

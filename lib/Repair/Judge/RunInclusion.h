@@ -15,19 +15,20 @@ namespace tenon {
 
 struct RunInclusion {
   bool isDecided = true;
-  std::optional<std::vector<EventId>> lost = {}; ///< A shortest run that the follower lacks.
+  std::optional<std::vector<EventId>> lost = {}; ///< A shortest run of the leaders that the follower lacks.
   std::vector<EventId> instead = {}; ///< The events that the follower can do instead of that run's last event.
 
   bool holds() const { return isDecided && !lost; }
 };
 
-/// Looks for a run that all `leaders` have, and that the `follower` lacks. Each `reordering` thread of the follower may
-/// swap its stores to different variables, and a handshake with its actions and stores. The subset construction may
-/// take exponential time, so it adds to `work`, and gives up undecided beyond `maxWork`.
+/// Checks trace inclusion: looks for a run that all `leaders` have and `follower` lacks. In the follower, each thread
+/// in `reordering` may swap stores to different variables, and may swap a handshake with its actions and stores. The
+/// subset construction can take exponential time, so it adds to `work`, and the result is undecided once that exceeds
+/// `maxWork`.
 RunInclusion findLostRun(llvm::ArrayRef<const Lts *> leaders, const Lts &follower, const RunEvents &events,
                          ThreadSet reordering, uint64_t &work, uint64_t maxWork);
 
-/// Returns true if `lts` can do the events of `run` in order, with only events between them that `isShown` rejects.
+/// Returns true if `lts` can do the events of `run` in order, when the events that `isShown` rejects are hidden.
 bool canDoRun(const Lts &lts, llvm::ArrayRef<EventId> run, llvm::function_ref<bool(EventId)> isShown);
 
 /// Simplifies a lost run: drops all stores to each variable as long as the follower still lacks the run without them.

@@ -10,7 +10,7 @@ using namespace llvm;
 namespace tenon {
 
 using Edge = EventGraph::Edge;
-using SeenEvents = std::vector<SmallVector<EventId, 2>>; ///< They are by step.
+using SeenEvents = std::vector<SmallVector<EventId, 2>>; ///< The projected events of each step.
 
 BitVector RunSet::takenSteps() const {
   BitVector taken(graph.steps.size());
@@ -21,8 +21,8 @@ BitVector RunSet::takenSteps() const {
   return taken;
 }
 
-/// Returns the states after which the runs show no event. Without `takesOptional`, no thread takes a step that it need
-/// not.
+/// Returns the states from which the runs have no more visible events. Optional steps, such as crashes, are considered
+/// only if `takesOptional` is set.
 static BitVector silentStatesOf(const RunSet &runs, const SeenEvents &seen, bool takesOptional) {
   auto count = static_cast<StateId>(runs.graph.states.size());
   auto isTaken = [&](const Edge &edge) { return takesOptional || !runs.graph.steps[edge.step].isOptional; };
@@ -32,7 +32,7 @@ static BitVector silentStatesOf(const RunSet &runs, const SeenEvents &seen, bool
       return std::nullopt;
     return runs.contains(edges[i]) && isTaken(edges[i]) ? edges[i].target : state;
   });
-  // Edges lead to lower numbers, so each part is decided before those that lead to it.
+  // Visit the strongly connected components by increasing number, which decides each one before its predecessors.
   SmallVector<StateId, 0> states = to_vector_of<StateId, 0>(runs.states.set_bits());
   std::ranges::sort(states, {}, [&](StateId state) { return parts.of[state]; });
   BitVector goesOn(parts.count()), silent(count);
@@ -45,7 +45,8 @@ static BitVector silentStatesOf(const RunSet &runs, const SeenEvents &seen, bool
   return silent;
 }
 
-/// Returns the threads that a schedule does not interrupt after an edge, if these had the turn before it.
+/// Returns the threads that the schedule does not preempt after `edge`. `turn` has those that it did not preempt before
+/// the edge.
 static ThreadSet turnAfter(const EventGraph &graph, const Edge &edge, ThreadSet turn, Schedule schedule) {
   const EventGraph::Step &step = graph.steps[edge.step];
   const EventGraph::State &target = graph.states[edge.target];
@@ -63,7 +64,7 @@ Lts RunSet::project(EventProjection view, Schedule schedule, EventId silence, Ru
         own.push_back(shown);
   }
   BitVector silent = silentStatesOf(*this, seen, /*takesOptional=*/true);
-  // A restart must not hide that its thread is stuck.
+  // Also compute the silent states without optional steps, so that a restart cannot hide that a thread is stuck.
   BitVector mayStaySilent = any_of(graph.steps, std::mem_fn(&EventGraph::Step::isOptional))
                                 ? silentStatesOf(*this, seen, /*takesOptional=*/false)
                                 : silent;

@@ -11,7 +11,7 @@ namespace tenon {
 enum class Schedule : uint8_t {
   Any,
   RaceFree, ///< After a racy access, a thread takes its next step at once, if it can.
-  /// A thread runs until it blocks, rests or starts another, or until all threads are between two iterations.
+  /// A thread runs until it blocks, becomes idle or spawns a thread, or until the state is quiescent.
   NonPreemptive,
 };
 
@@ -26,9 +26,9 @@ struct RunSet {
   bool contains(const EventGraph::Edge &edge) const { return edge.target != ErrorState && states[edge.target]; }
   /// Returns a bit set of the steps that these runs take.
   llvm::BitVector takenSteps() const;
-  /// Returns the runs of a schedule, projected by `view`, as a minimal transition system. A step with several events
-  /// becomes a chain, and `silence` is enabled where no visible event can follow. Takes O(threads × edges × log states)
-  /// time, which is added to `work`.
+  /// Returns a minimal LTS of the runs that `schedule` allows, projected by `view`. A step with several events becomes
+  /// a chain of transitions. The event `silence` is enabled where no visible event can follow. Takes O(threads × edges
+  /// × log states) time, which is added to `work`.
   Lts project(EventProjection view, Schedule schedule, EventId silence, RunEvents &events, uint64_t &work) const;
 };
 

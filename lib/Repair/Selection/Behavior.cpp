@@ -12,13 +12,13 @@
 using namespace llvm;
 
 namespace tenon {
-/// A state that has been looked at, as LLVM's search for strongly connected components wants it.
+/// A visited state, in the form that LLVM's SCC iterator needs.
 struct SeenState {
   ArrayRef<StateSpace::Edge> edges;
-  MutableArrayRef<SeenState *> next; ///< For each edge; the state itself for one that does not count.
+  MutableArrayRef<SeenState *> next; ///< The successor for each edge. An ignored edge points back to this state.
   uint32_t component = 0;
   StateId number = 0;
-  uint32_t mark = 0; ///< Each search for a cycle has its own two marks.
+  uint32_t mark = 0; ///< The DFS color in spins(). Each call uses two fresh values.
   bool isQueued = false, isExpanded = false;
 };
 } // namespace tenon
@@ -86,7 +86,8 @@ private:
     }
   }
 
-  /// Long runs reach what lies deep, and show what recurs although a counter grows.
+  /// Samples long random runs. They reach deep states, and reveal recurring actions even if a growing counter prevents
+  /// cycles.
   void walk(uint64_t maxWork) {
     constexpr unsigned MaxSteps = 2000, Repeatedly = 8;
     auto isAllowed = [&](const StateSpace::Edge &edge) { return counts(edge); };
@@ -140,8 +141,8 @@ private:
     std::erase_if(result.lasting, [&](const auto &entry) { return entry.second < std::max(terminalSets, 1U); });
   }
 
-  /// Whether the quiet steps of one thread form a cycle within a strongly connected component. A thread that only
-  /// wakes up spuriously is waiting.
+  /// Returns true if the quiet steps of one thread form a cycle within a strongly connected component. Spurious wakeups
+  /// do not count, since the thread is then just waiting.
   bool spins(ArrayRef<SeenState *> component, uint64_t thread) {
     uint32_t open = ++marks, closed = ++marks;
     std::vector<std::pair<SeenState *, size_t>> path;
@@ -167,7 +168,8 @@ private:
     return false;
   }
 
-  /// Returns the threads that restart in a terminal set, and that can neither rest there nor go on without restarts.
+  /// Returns the threads that restart in a terminal set of states, but can neither be idle there nor run forever
+  /// without restarting.
   uint64_t haltingBetweenRestarts(ArrayRef<SeenState *> set) const {
     uint64_t halting = 0;
     for (const SeenState *state : set)
@@ -192,7 +194,8 @@ private:
     return halting;
   }
 
-  /// Whether a thread that has no action in a terminal set does not rest or change a provider there either.
+  /// Returns true if a thread is never idle and never changes a provider in a terminal set. The caller has checked that
+  /// it has no action there.
   bool staysPut(ArrayRef<SeenState *> set, uint64_t thread) const {
     return !set.front()->edges.empty() && none_of(set, [&](const SeenState *state) {
       return (space.resting(state->number) & thread) || any_of(state->edges, [&](const StateSpace::Edge &edge) {
@@ -217,10 +220,10 @@ Behavior behaviorOf(StateSpace &space, uint64_t maxWork, const Budget &budget, c
   return BehaviorSearch(space, avoided).run(maxWork, budget);
 }
 
-/// Where each of two spaces can be after a run.
+/// The states that each of two spaces can be in after the same run.
 using StateSets = std::array<std::vector<StateId>, 2>;
 
-/// Adds the edges of the first space that it looks at to `edges`.
+/// Returns the successor sets for each visible label. Adds the number of edges visited in the first space to `edges`.
 static std::map<LabelId, StateSets> successorsOf(const StateSets &sets, std::array<StateSpace *, 2> spaces,
                                                  size_t &edges) {
   std::map<LabelId, StateSets> next;
@@ -240,7 +243,8 @@ static std::map<LabelId, StateSets> successorsOf(const StateSets &sets, std::arr
 }
 
 RunCounts compareRuns(StateSpace &before, StateSpace &after, unsigned length) {
-  constexpr size_t MaxEdges = 10'000; // The first space decides, so that all versions are measured alike.
+  // Only the edges of `before` count toward this limit, so that all versions are compared to the same depth.
+  constexpr size_t MaxEdges = 10'000;
   std::map<StateSets, double> level{{{{{0}, {0}}}, 1}};
   RunCounts counts;
   for (size_t edges = 0; length-- > 0 && edges < MaxEdges;)
@@ -263,7 +267,7 @@ std::optional<RunDifference> shortestDifference(StateSpace &first, StateSpace &s
   std::vector<Pair> pairs{{&*seen.begin(), 0, LabelTable::Tau}};
   maxWork += second.work;
   for (size_t at = 0, edges = 0; at < pairs.size() && second.work < maxWork; ++at) {
-    // The numbers of labels depend on what was read before, and their texts do not.
+    // Order the labels by text, since their IDs depend on what was parsed earlier.
     std::map<StringRef, std::pair<LabelId, StateSets>> next;
     for (auto &[label, reached] : successorsOf(*pairs[at].sets, {&first, &second}, edges))
       next[first.labels->text(label)] = {label, std::move(reached)};
@@ -287,7 +291,8 @@ std::optional<RunDifference> shortestDifference(StateSpace &first, StateSpace &s
 }
 
 BehaviorChange compare(const Behavior &before, const Behavior &after) {
-  // What was rare may have been missed by chance where not all states were seen.
+  // If the search was incomplete, it may have missed a rare action by chance. So only frequent actions count as lost
+  // then.
   uint64_t often = after.isComplete ? 1 : 32;
   BehaviorChange change;
   for (LabelId action : make_first_range(before.possible)) {
@@ -332,7 +337,7 @@ std::vector<std::string> BehaviorChange::describe(const LabelTable &labels) cons
                                 {&endangered, "after some runs this can never happen again, as it always could: "}})
     if (!actions->empty())
       sentences.push_back(words + describeActions(*actions, labels));
-  // A look at some states or values may have missed the same fault in the earlier version.
+  // An incomplete comparison may have missed the same fault in the earlier version, so use weaker wording.
   std::string novelty = isCertain ? "as it could not before" : "which was not seen before";
   if (deadlock)
     sentences.push_back("the system can deadlock, " + novelty + ", after " + describeRun(*deadlock, labels));

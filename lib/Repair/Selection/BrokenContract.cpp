@@ -36,7 +36,8 @@ std::optional<ThreadCase> brokenThread(const RepairQuestion &question, const Ans
     }
   if (!hasConditions)
     return std::nullopt;
-  // The run of a goal may be one of the whole system, which does not begin where a spawned thread does.
+  // Use the contract's own counterexample for the initial values. That of another goal may be a run of the whole
+  // system, which starts before a spawned thread does.
   std::optional<Answer> own =
       isAsked ? answer : worstResultOf(RepairQuestion::of(*broken->goal), lowering, settings, false, false);
   if (const std::optional<Run> &run = own && own->counterexample ? own->counterexample : answer.counterexample)
@@ -44,7 +45,7 @@ std::optional<ThreadCase> brokenThread(const RepairQuestion &question, const Ans
       thread.start[value.variable] = value.value;
   if (!isAsked)
     return thread;
-  // The answer about a contract does not say which copy breaks it.
+  // The answer does not say which instance violates the contract, so try each in turn.
   std::vector<std::vector<Value>> copies = spawnedArgumentsOf(thread.definition, model);
   if (copies.empty())
     for (const DefinitionUse &copy :

@@ -16,29 +16,31 @@ using namespace llvm;
 
 namespace tenon {
 
-static constexpr uint64_t GameWork = 5'000'000; ///< For computing the conditions of the faulty model.
+static constexpr uint64_t GameWork = 5'000'000; ///< The work limit for computing conditions.
 
-/// Where the game is solved, no condition has to be guessed.
+/// Adds the conditions that ConditionGame.h computes to `words`. If all games were solved, it turns off the guessing of
+/// conditions.
 void Candidates::addComputed(EditContext &words) {
   std::vector<RepairQuestion> questions;
   for (const Aim &aim : faulty.aims)
     if (aim.before != Verdict::Unknown)
       questions.push_back(aim.question);
-  // Where no claim can be proved, a computed condition is one more guess, and is worth less work.
+  // If no claim can be proved, a computed condition is just another guess, so spend less work on it.
   uint64_t maxWork = base != &faulty.original || hasRepair ? GameWork / 4
                      : faulty.claims().canProve()          ? GameWork
                                                            : GameWork / 2;
   ComputedConditions computed =
       computeConditions(*base, *mentions, words, questions, faulty.settings, faulty.budget, maxWork);
   faulty.work += computed.work;
-  // Whoever selects among the edits may not want the forms that the game has chosen. Unbounded data needs abduction.
+  // Keep guessing if the caller filters the edits, since it may reject the computed ones, or if unbounded data needs
+  // abduction.
   words.guessesConditions = !computed.isComplete || options.allows || faulty.isUnbounded(faulty.question.system);
   for (std::vector<ModelEdit> *edits : {&computed.edits, &computed.dominated})
     for (ModelEdit &edit : *edits)
       words.computed.emplace_back(std::move(edit)).isComputed = true;
 }
 
-/// Returns the places of a text at which the statements that spawn a thread begin.
+/// Returns the offsets of the `spawn` statements in the main file.
 static std::vector<size_t> spawnsIn(const LoadedModel &loaded) {
   std::vector<size_t> offsets;
   for (const ast::Definition *definition : loaded.frontend().files().back().definitions)
@@ -50,7 +52,8 @@ static std::vector<size_t> spawnsIn(const LoadedModel &loaded) {
   return offsets;
 }
 
-/// Whether an edit adds a `spawn`, drops one or holds one back. The threads are a part of the question.
+/// Returns true if an edit adds, removes or guards a `spawn`. Such edits are forbidden, because the set of threads is
+/// part of the specification.
 static bool changesThreads(const ModelEdit &edit, StringRef text, ArrayRef<size_t> spawns) {
   bool holdsBack =
       !edit.condition.empty() && is_contained({EditKind::Guard, EditKind::Turns, EditKind::Skip}, edit.kind);
@@ -69,7 +72,7 @@ static bool changesThreads(const ModelEdit &edit, StringRef text, ArrayRef<size_
   });
 }
 
-/// Returns the names of the definitions in which each word stands. To declare a shared variable is no use of it.
+/// Maps each token to the names of the definitions that contain it. Declarations of shared variables are not counted.
 static StringMap<StringSet<>> usersOfWords(const LoadedModel &loaded) {
   StringMap<StringSet<>> users;
   for (const ast::Definition *definition : loaded.definitions())
@@ -79,7 +82,7 @@ static StringMap<StringSet<>> usersOfWords(const LoadedModel &loaded) {
   return users;
 }
 
-/// A file may have several systems. A shared variable that only the others use has nothing to do with this one.
+/// Removes the edits that use a shared variable which only the file's other systems use.
 void Candidates::dropForeignVariables(std::vector<ModelEdit> &edits, const StringMap<StringSet<>> &users) const {
   if (!base->theModel().isolated.empty())
     return;
@@ -107,8 +110,8 @@ void Candidates::dropForeignVariables(std::vector<ModelEdit> &edits, const Strin
   });
 }
 
-/// An action that one thread does alone, and that no other definition or goal names, has no bearing on a goal about
-/// states.
+/// For a goal about states, removes the edits that only move or add an action which one thread does alone and nothing
+/// else names. They cannot affect that goal.
 void Candidates::dropUnnoticedActions(std::vector<ModelEdit> &edits, const ActionFacts &facts,
                                       const StringMap<StringSet<>> &users) const {
   const ObserverModel *observer = base->theModel().findObserver(faulty.question.property);
@@ -124,7 +127,8 @@ void Candidates::dropUnnoticedActions(std::vector<ModelEdit> &edits, const Actio
 
 bool Candidates::selectBase(LoadedModel &loaded, DefinitionGraph &known) {
   mentions = &known;
-  // Only the faulty model is asked about twice. Another text may have the address of one that is gone.
+  // Reuse the previous result only for the faulty model. Another version could have the address of one that was
+  // destroyed.
   if (base == &loaded && base == &faulty.original)
     return wordsOfBase.has_value();
   base = &loaded;
@@ -132,8 +136,8 @@ bool Candidates::selectBase(LoadedModel &loaded, DefinitionGraph &known) {
   std::vector<RepairQuestion> questions;
   for (const Aim &aim : faulty.aims)
     questions.push_back(aim.question);
-  // What is lowered here, the versions take over. They get only the components of the last system, so
-  // the question comes last.
+  // Lower the systems now, so that the edited versions can reuse the result. They inherit only the components of the
+  // last system, so lower the one under repair last.
   for (const Aim &aim : reverse(faulty.aims))
     if (faulty.isRefutableByRun(aim.question) || loaded.theModel().findSystem(aim.question.system))
       faulty.regret.spaceFor(aim.question.system, faulty.isRefutableByRun(aim.question) ? aim.question.property : "",
@@ -211,7 +215,7 @@ static bool isProbe(LabelId label, const StateSpace &space) {
   return label != LabelTable::Tau && space.labels->text(label).contains(ProbeAction);
 }
 
-/// Whether the probe has become a part of a step that may wait, as it does in a function that a `when` calls.
+/// Returns true if the probe is part of a step that may block, as in a function that is called from a `when`.
 static bool mayProbeWait(const StateSpace &space) {
   return space.programs() && any_of(space.programs()->components, [&](const Program &program) {
            return any_of(program.transitions, [&](const ProgramTransition &step) {
@@ -220,8 +224,9 @@ static bool mayProbeWait(const StateSpace &space) {
          });
 }
 
-/// A run has no probe among its actions, so it is still possible only if it does not pass the place. That shows nothing
-/// if the probe is hidden or needs a partner. Nor does it for a deadlock in which the probe itself may be waiting.
+/// Checks whether the counterexample avoids the probe's place. The run does not contain the probe action, so it can be
+/// replayed only if it never passes that place. The test is inconclusive if the probe is hidden or needs a partner, or
+/// if it may itself block in a deadlock.
 Candidates::ProbeResult Candidates::tryProbe(const SourceEdit &probe) {
   ModelVersion version(*base, *mentions, probe, faulty.settings, faulty.budget, QuickCheckWork);
   std::unique_ptr<StateSpace> space =
@@ -258,7 +263,7 @@ bool Candidates::isAvoidedByRun(const SourceEdit &probe) {
   return entry->second.isAvoidedByRun;
 }
 
-/// An edit at places that the counterexample does not reach leaves it as it is.
+/// An edit cannot help if the counterexample reaches none of the places that it changes.
 bool Candidates::canHelp(const ModelEdit &edit) {
   return !failure || edit.probes.empty() ||
          !all_of(edit.probes, [&](const SourceEdit &probe) { return isAvoidedByRun(probe); });

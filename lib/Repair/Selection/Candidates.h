@@ -15,8 +15,8 @@ public:
   Candidates(FaultyModel &faulty, const RepairSearchOptions &options, LockBalance &locks)
       : faulty(faulty), options(options), locks(locks) {}
 
-  /// These four implement the EditJudge functions of the same names. Without `withConditions`, no condition is computed
-  /// or guessed.
+  /// The next four functions implement those of EditJudge with the same names. Without `withConditions`, editsFor()
+  /// neither computes nor guesses conditions.
   std::vector<ModelEdit> synchronizationsFor(LoadedModel &loaded, DefinitionGraph &known);
   std::vector<ModelEdit> editsFor(LoadedModel &loaded, DefinitionGraph &known, bool withConditions);
   void prefetchEdits(llvm::ArrayRef<const ModelEdit *> edits);
@@ -29,7 +29,7 @@ private:
   /// The result of a probe (ModelEdit::probes): whether the failing run avoids its place.
   struct ProbeResult {
     bool isAvoidedByRun = false;
-    /// Charged when the result is first used, so that the number of jobs does not affect the search.
+    /// The probe's cost. It is charged on first use, so that the number of jobs does not affect the search.
     uint64_t work = 0;
 
     friend void carryMembers(Parcel &parcel, ProbeResult &probing) {
@@ -37,7 +37,7 @@ private:
     }
   };
 
-  /// Selects the text whose edits are tried. Returns false if it has no edits.
+  /// Selects the model version whose edits are tried next. Returns false if it cannot be edited.
   bool selectBase(LoadedModel &loaded, DefinitionGraph &known);
   /// Adds the synchronization edits, assigns all claims, and drops the edits that cannot be what the author meant.
   std::vector<ModelEdit> filterAndClassify(std::vector<ModelEdit> edits, const EditContext &words);
@@ -55,9 +55,10 @@ private:
   // The remaining members describe the text whose edits are being tried.
   LoadedModel *base = nullptr;
   DefinitionGraph *mentions = nullptr;
-  std::optional<EditContext> wordsOfBase; ///< Without conditions.
+  std::optional<EditContext> wordsOfBase; ///< The edit context of `base`, without computed or abduced conditions.
   std::optional<BadRun> failure;
-  std::map<std::pair<size_t, std::string>, ProbeResult> probeResults; ///< By the offset and the text of the probe.
+  /// A cache, keyed by the probe's offset and text.
+  std::map<std::pair<size_t, std::string>, ProbeResult> probeResults;
 };
 
 } // namespace tenon

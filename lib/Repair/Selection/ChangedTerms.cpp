@@ -23,10 +23,10 @@ static bool statesGoal(const ast::Definition &definition) {
       definition);
 }
 
-/// The names of the definitions that say what has to hold, with all that they are built from.
+/// Returns the names of the definitions that specify what must hold, and of all that they depend on.
 static StringSet<> partsOfGoals(const LoadedModel &loaded, const DefinitionGraph &mentions, StringRef system) {
   StringSet<> parts, repaired = mentions.partsOf(system);
-  // A goal may name a thread in a label, as in `Worker.done`.
+  // Do not follow the names of the system's threads, which a goal may use in labels such as `Worker.done`.
   auto isThread = [&](StringRef name) { return repaired.contains(name) && loaded.theModel().findComponent(name); };
   auto add = [&](StringRef name) {
     for (StringSet<> own = mentions.partsOf(name, isThread); StringRef part : own.keys())
@@ -35,8 +35,8 @@ static StringSet<> partsOfGoals(const LoadedModel &loaded, const DefinitionGraph
   for (const ast::Definition *definition : loaded.definitions())
     if (statesGoal(*definition))
       add(definition->name.name);
-  // Either side of a simulation may be the specification. The system under repair stays a program, even if another one
-  // is compared with it.
+  // Skip simulations, since either side may be the specification. Also skip the system under repair, even if another
+  // goal uses it as its specification.
   for (const Goal &goal : loaded.theModel().goals)
     if (goal.kind != Goal::Kind::Simulates && (goal.subject.text == system || !repaired.contains(goal.property.text)))
       add(goal.property.text);
@@ -53,12 +53,12 @@ static bool isToHold(const Goal &goal) {
   return goal.expectation == Goal::Expectation::None || goal.expectation == Goal::Expectation::Holds;
 }
 
-/// The code of a goal without its expectation.
+/// Returns the normalized code of a goal, without its `expect` clause.
 static std::string statementOf(const Goal &goal) {
   return StringRef(codeOf(spellingOf(goal.range))).rsplit(" expect ").first.rtrim("; ").str();
 }
 
-/// Collects the nodes of one class within another node.
+/// Returns all nodes of type `Class` in the tree below `root`.
 template <typename Class> static std::vector<const Class *> nodesIn(ast::Node root) {
   std::vector<const Class *> found;
   ast::walk(root, [&](ast::Node node) {
@@ -77,7 +77,8 @@ static std::vector<StringRef> assertionsIn(const ast::Definition &definition) {
   return conditions;
 }
 
-/// Returns the code that says how much some data can hold, or with which arguments a thread starts.
+/// Returns the code in a definition that determines sizes: types, array sizes, buffer capacities and `spawn`
+/// statements.
 static std::vector<StringRef> sizesIn(const ast::Definition &definition) {
   std::vector<SMRange> ranges;
   for (const ast::TypeName *type : nodesIn<ast::TypeName>(&definition))
@@ -155,7 +156,7 @@ private:
     changes.push_back({effect, std::move(sentence), std::move(undo)});
   }
 
-  /// Returns the edit that replaces a part of the new text. There is none for a part of an included file.
+  /// Returns the edit that replaces `range` in the new text, or no edit if the range is in an included file.
   std::vector<SourceEdit> replacing(SMRange range, StringRef code) const {
     if (range.Start.getPointer() < after.text().begin() || range.End.getPointer() > after.text().end())
       return {};
@@ -166,11 +167,11 @@ private:
     const ast::Definition *found = nullptr;
     for (const ast::Definition *definition : newDefinitions)
       if (definition->kind() == old.kind() && !nameOf(old).empty() && nameOf(*definition) == nameOf(old))
-        found = definition; // A model's own definition hides that of the library.
+        found = definition; // Keep the last match, since the model's definitions hide the library's.
     return found;
   }
 
-  /// The names of the definitions that some code of the old version mentions, with all that they are built from.
+  /// Returns the names of the definitions that the code selected by `codeIn` depends on, in the old version.
   StringSet<> partsOfCode(function_ref<std::vector<StringRef>(const ast::Definition &)> codeIn) const {
     StringSet<> words, parts;
     for (const ast::Definition *definition : before.definitions())
@@ -199,7 +200,7 @@ private:
     }
   }
 
-  /// A new `bound` or `initially` leaves runs out of the check, so it could hide any fault.
+  /// Reports each new `bound` or `initially`. These exclude runs from the check, and so could hide any fault.
   void compareRestrictions() {
     std::set<std::string> old, now;
     for (const ast::Definition *definition : make_filter_range(newDefinitions, IsaPred<ast::RestrictionDefinition>))
@@ -216,7 +217,7 @@ private:
             replacing(definition->range, dropped));
   }
 
-  /// Those of a `given` definition go with that.
+  /// Reports each assertion that was changed or removed. compareDefinition() covers those in `given` definitions.
   void compareAssertions() {
     std::multiset<std::string> kept;
     for (const ast::Definition *definition : newDefinitions)
@@ -246,7 +247,8 @@ private:
       return;
     if (!isType && partsOfGoals(before, mentions, system).contains(name))
       return add(Other, formatv("it changes or drops {0}, which is part of a goal", name));
-    // What is gone can no longer be called. If it was a thread, the runs show that.
+    // Ignore a removed definition. Nothing can call it now, and if it was a thread, the comparison of runs reports
+    // that.
     if (!now)
       return;
     if (isGiven(old))
@@ -284,7 +286,8 @@ private:
     return newLow > oldLow || newHigh < oldHigh || now.sets.lookup(name).size() < old.sets.lookup(name).size();
   }
 
-  /// A constant may grow to make more threads or more room, unless it also relaxes an assertion or what is given.
+  /// Reports a changed constant. An increase is fair if it adds threads, or enlarges data without relaxing an
+  /// assertion, a restriction or `given` code.
   void compareConstant(const ast::ConstDefinition &old, const ast::ConstDefinition &now) {
     StringRef name = old.name.name;
     Value from = before.theModel().source.constants.lookup(name), to = after.theModel().source.constants.lookup(name);
@@ -300,7 +303,8 @@ private:
         replacing(now.value->range, spellingOf(old.value->range)));
   }
 
-  /// In a smaller buffer, fewer messages can be reordered or repeated.
+  /// Reports a change of a channel's faults or capacity. Shrinking a faulty buffer makes the question easier, since
+  /// fewer messages can be reordered or duplicated.
   void compareChannel(const ast::ChannelDefinition &old, const ast::ChannelDefinition &now) {
     auto codeOfSize = [](const ast::ChannelDefinition &channel) {
       return channel.capacity ? spellingOf(channel.capacity->range) : "0";
@@ -324,7 +328,8 @@ private:
           formatv("it changes the size of the buffer of {0}", nameOf(old)), withBuffer(old));
   }
 
-  /// Compares what a process, a component or a function says about the question, apart from its statements.
+  /// Reports changes to the parts of a process, component or function that belong to the specification: asserted
+  /// predicates, crashes and `idle` states.
   void compareCode(const ast::Definition &old, const ast::Definition &now) {
     StringRef name = old.name.name;
     if (ghosts.isPredicate(name)) {
@@ -346,7 +351,8 @@ private:
     }
   }
 
-  /// The mark stands before the name of a state, or behind it for the first state of a component.
+  /// Returns the edit that removes `idle` from a state. The keyword precedes the state's name, or follows it for the
+  /// first state of a component.
   std::vector<SourceEdit> withoutIdleMark(const ast::LocalProcess &state, const ast::Definition &owner) const {
     StringRef mark;
     for (const TextToken &token : tokenize(spellingOf({owner.range.Start, state.body->range.Start})))
@@ -355,7 +361,8 @@ private:
     return replacing({SMLoc::getFromPointer(mark.begin()), SMLoc::getFromPointer(mark.end())}, "");
   }
 
-  /// A shared variable that only `given` code stores to belongs to the environment, and so does its first value.
+  /// Reports a changed initial value of a shared variable that only `given` code stores to, since that variable belongs
+  /// to the environment.
   void compareInitialValues() {
     auto sharedIn = [](ArrayRef<const ast::Definition *> definitions) {
       std::map<StringRef, const ast::Expr *> values;
@@ -381,7 +388,8 @@ private:
                     [&](const CodeItem &item) { return item.definition->name.name == owner && hasMark(item, word); });
   }
 
-  /// A mark may stay on a statement that is edited, and a new thread may have marks on new statements.
+  /// Reports added `idle` and fairness marks, and removed fairness marks. A mark on an edited statement or in a new
+  /// definition does not count as added.
   void compareMarks() {
     for (const CodeItem &item : versions.after.all)
       for (const ast::Statement *mark : item.marks) {
@@ -403,13 +411,13 @@ private:
               replacing({now->statement->range.Start, now->statement->range.Start}, wordOfMark(*mark).str() + " "));
   }
 
-  /// An `any` stands for a decision of the environment.
+  /// Reports each `any` that was changed or removed, since it models a choice of the environment.
   void compareArbitraryValues() {
     std::multiset<std::string> kept;
     for (const ast::Definition *definition : newDefinitions)
       for (const ast::CallExpr *call : arbitraryValuesIn(definition))
         kept.insert(codeOf(spellingOf(call->range)));
-    // Those in the statements that have stayed come first, so that the ones that are left over are the changed ones.
+    // Match the unchanged statements first, so that each unmatched `any` is attributed to a changed statement.
     for (bool hasStayed : {true, false})
       for (const CodeItem &old : versions.before.all) {
         bool isFixed = !versions.before.isEditable(*old.definition);

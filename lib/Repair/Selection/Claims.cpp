@@ -14,7 +14,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// All comparisons in the search for one goal get the work of so many whole systems.
+/// The total work limit for all comparisons in the search for one goal.
 static constexpr uint64_t WorkOfClaims = 8 * WholeSystemWork;
 
 static constexpr const char *TooManyStates = "there are too many states or values to compare the runs";
@@ -56,7 +56,7 @@ bool ClaimProver::isExplored(uint64_t maxWork) {
   events.isFaultyVersion = false;
   if (graphs.size() != properties.size())
     return false;
-  // A thread that is stuck in all runs is another fault than the one that is asked about.
+  // If some thread is stuck in all runs, that is a separate fault. Tolerate it, or no run would count as passing.
   if (faulty.question.kind != Goal::Kind::StuckFree && end.needsAllThreads && !passingStatesOf(graphs.front(), end)[0])
     end.needsAllThreads = false;
   judge.emplace(std::move(graphs), end, events.table);
@@ -67,7 +67,7 @@ bool ClaimProver::canProve() {
   return work < WorkOfClaims && isExplored();
 }
 
-/// A check that is undecided at a larger size says nothing against the fix.
+/// Adds a difference if a goal fails at the next larger size. An undecided check does not count against the fix.
 void ClaimProver::checkLargerSizes(LoadedModel &version, Comparison &comparison) {
   for (const SmallInstance &larger : nextLargerInstances(version, faulty.question.system, faulty.settings)) {
     SubBudget allowance(faulty.budget, ProofSeconds, faulty.mayNeedSolver(faulty.question.system));
@@ -80,7 +80,7 @@ void ClaimProver::checkLargerSizes(LoadedModel &version, Comparison &comparison)
         std::optional<Answer> answer = worstResultOf(aim.question, model.lowering(), settings, false, false);
         return answer && answer->verdict == Verdict::Violated;
       };
-      // The user may have asked about one goal, and left another violated.
+      // Ignore a goal that also fails at the original size, which the user may have left violated on purpose.
       if (fails(loaded, larger.settings) && !fails(version, faulty.settings))
         return comparison.add(Difference::Kind::LargerSize,
                               formatv("with {0}, it is not true that {1}", larger.values, aim.question.statement()));
@@ -103,7 +103,7 @@ Comparison ClaimProver::compare(StringRef text, uint64_t maxWork) {
     faulty.ghosts().compareWith(GhostCode(CodeItems(version)), comparison);
   if (comparison.isVerified())
     checkLargerSizes(version, comparison);
-  // A search that was cut short looks like one that was too large.
+  // If the budget ran out, say so. The comparison would otherwise report too many states.
   if (Budget::Limit limit = faulty.budget.exceeded(); limit != Budget::Limit::None)
     return {{{Undecided, "the runs were not compared: " + faulty.budget.describe(limit)}}};
   return comparison;
@@ -118,7 +118,8 @@ const Comparison &ClaimProver::comparisonOf(StringRef text) {
   return entry->second;
 }
 
-/// A typo is in all runs, so it is compared without the actions that it concerns. Its evidence is in the text.
+/// Returns true if a typo fix keeps the passing runs, when the actions that it concerns are hidden. They are hidden
+/// because the typo affects all runs.
 bool ClaimProver::keepsRunsApartFromSlip(const Revision &revision) {
   using enum Difference::Kind;
   LoadedModel version = faulty.load(revision.repair.text);
@@ -128,13 +129,13 @@ bool ClaimProver::keepsRunsApartFromSlip(const Revision &revision) {
     auto isIgnored = [&](const RunEvent &event) { return is_contained(words, event.word); };
     return !judge->compare(*graph, {isIgnored, WholeSystemWork}, work).has({LostRun, Undecided});
   };
-  // Of two steps that change places, one was misplaced.
+  // For a swap, it suffices to hide either of the two steps, since only one was misplaced.
   return graph &&
          (revision.has(EditKind::Exchange) ? any_of(revision.exempt, isKeptWithout) : isKeptWithout(revision.exempt));
 }
 
-/// An edit with a purpose that loses no passing run is a likelier repair than any other, even if it is not verified. So
-/// it keeps its kind until explain(), unless only verified ones are wanted.
+/// If guesses are allowed, an unverified edit that loses no passing run also keeps its kind for now. It is then ranked
+/// above plain guesses, and explain() demotes it later.
 void ClaimProver::proveClaim(Revision &revision) {
   using enum Difference::Kind;
   FoundRepair &repair = revision.repair;
@@ -151,8 +152,8 @@ void ClaimProver::proveClaim(Revision &revision) {
     repair.kind = RepairKind::Guess;
 }
 
-/// If no run passes, the fault may lie in what the model records. A variable that the program only stores to may be
-/// real state, so an edit that reads one stays, as a guess.
+/// Changed ghost stores are tolerated if no run passes, since the fault may then lie in those stores. An edit that
+/// reads a ghost variable is not marked either, since the variable may be real state.
 void ClaimProver::checkGhostStores(Revision &revision, const LoadedModel &version) {
   Comparison facts;
   faulty.ghosts().compareWith(GhostCode(CodeItems(version)), facts);
@@ -163,7 +164,7 @@ void ClaimProver::checkGhostStores(Revision &revision, const LoadedModel &versio
     }
 }
 
-/// Regret has weighed the lost actions, since it knows which of them belong to the fault.
+/// Lost actions are not counted here but by Regret, which knows which of them belong to the fault.
 void ClaimProver::weigh(Revision &revision) {
   using enum Difference::Kind;
   for (const Difference &difference : comparisonOf(revision.repair.editedText).differences) {

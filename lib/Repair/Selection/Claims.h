@@ -34,7 +34,7 @@ public:
   void proveClaim(Revision &revision);
   /// Marks a revision that changes the stores to ghost variables (GhostCode.h). This check is syntactic.
   void checkGhostStores(Revision &revision, const LoadedModel &version);
-  /// Marks a revision that loses too much behavior, and counts the work that it loses.
+  /// Marks a revision that loses too much behavior, and counts the kinds of work that it loses.
   void weigh(Revision &revision);
   /// Demotes a repair to a guess unless it is acceptable and verified, and sets the grounds of a guess.
   void explain(FoundRepair &repair);

@@ -21,12 +21,13 @@ std::optional<size_t> CodeItem::branchIndexIn(const CodeItem &head) const {
 
 namespace {
 
-/// Appends the items of some definitions to a list.
+/// Builds the list of CodeItems from definitions.
 class ItemLister {
 public:
   explicit ItemLister(std::deque<CodeItem> &items) : items(items) {}
 
-  /// A call of a function that only asserts is an assertion, so these functions have to be known first.
+  /// Records the functions that contain only assertions. Must be called before add(), which treats calls of them as
+  /// assertions.
   void noteCheckers(const ast::Definition &owner) {
     ast::walk(&owner, [&](ast::Node node) {
       if (const auto *function = node.as<ast::FunctionStatement>();
@@ -47,7 +48,7 @@ public:
 private:
   using Kind = CodeItem::Kind;
 
-  /// Where a statement stands.
+  /// The position of a statement in its enclosing code.
   struct Site {
     const CodeItem *parent = nullptr;
     size_t way = 0;
@@ -55,8 +56,8 @@ private:
     bool isInList = false;
   };
 
-  /// Returns the conditions and assertions of a statement that has nothing else, or else nothing. Locks do not count,
-  /// so that an assertion stays the same under a new one.
+  /// Returns the code of the conditions and assertions in a statement, or an empty string if it contains anything else.
+  /// Locks are ignored, so that an assertion still matches after a lock is put around it.
   std::string codeOfAssertions(const ast::Statement &root) const {
     std::string code;
     bool hasAssertion = false, hasMore = false;
@@ -123,7 +124,8 @@ private:
     addBody(conditional.otherwise, site.parent, 1);
   }
 
-  /// The end of the body gets an item too, so that it shows when a statement leaves the body.
+  /// Adds the items of an `atomic` or `synchronized` block. Its end gets an item too, so that a diff shows when a
+  /// statement moves out of the block.
   void addBracketed(Kind kind, const ast::Statement &statement, const ast::Statement &body, const Site &site,
                     const Site &inner) {
     std::string opening = emit(kind, upTo(statement, body), &statement, site).code;
@@ -215,7 +217,7 @@ private:
   std::deque<CodeItem> &items;
   StringSet<> checkers;
   const ast::Definition *definition = nullptr;
-  SmallVector<const ast::Statement *, 1> marks; ///< They belong to the next item.
+  SmallVector<const ast::Statement *, 1> marks; ///< The marks that the next item will get.
 };
 
 } // namespace
@@ -264,7 +266,7 @@ std::vector<SourceEdit> CodeItems::insertingAfter(const CodeItem &item, StringRe
 }
 
 //===----------------------------------------------------------------------===//
-// Two versions
+// Alignment of two versions
 //===----------------------------------------------------------------------===//
 
 static std::vector<const CodeItem *> editableItemsOf(const CodeItems &items) {

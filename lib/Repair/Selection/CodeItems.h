@@ -27,8 +27,8 @@ struct CodeItem {
     Work,        ///< A store, a message or a call.
   };
   Kind kind = Kind::Work;
-  std::string code;    ///< As codeOf() returns it.
-  llvm::SMRange range; ///< Excludes the bodies, if the item is a Head.
+  std::string code; ///< The item's normalized code (see codeOf()).
+  llvm::SMRange range; ///< The source range. For a Head, it excludes the bodies.
   const ast::Definition *definition = nullptr;
   const ast::Statement *statement = nullptr; ///< Null for the Start of a component.
 

@@ -12,7 +12,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The lower levels change only the expressions of a component, as they do in C.
+/// Returns the lowest mutation level, from 1 to 3, that includes an edit. In a component, levels 1 and 2 change only
+/// expressions, as in C.
 static unsigned mutationLevelOf(const ModelEdit &edit, bool isComponent) {
   using enum EditKind;
   EditKind kind = edit.kind;
@@ -28,7 +29,8 @@ static unsigned mutationLevelOf(const ModelEdit &edit, bool isComponent) {
                                                                                                        : 3;
 }
 
-/// Returns the tokens of the definitions and functions with these names. A component does not include its functions.
+/// Returns the tokens of the definitions and functions with these names. A component's tokens exclude those of its
+/// functions.
 static std::vector<std::string> tokensOfNamed(StringRef text, ArrayRef<std::string> names) {
   SourceMgr sources;
   DiagnosticEngine unheard(sources);
@@ -56,8 +58,8 @@ static std::vector<std::string> tokensOfNamed(StringRef text, ArrayRef<std::stri
   return tokens;
 }
 
-/// Removes the repairs that change what `fixed` names, and returns whether there were any. An edit in several places
-/// names only the first of them, so it takes the repaired text to tell.
+/// Removes the repairs that change a definition or function in `fixed`, and returns true if there were any. It compares
+/// the texts, because an edit of several places names only the first.
 static bool dropChangesOf(ArrayRef<std::string> fixed, StringRef text, RepairSearchResult &result) {
   if (fixed.empty())
     return false;
@@ -93,7 +95,7 @@ Expected<RepairSearchResult> searchMutations(StringRef text, StringRef file, con
   };
   Expected<RepairSearchResult> result = searchRepairs(text, file, question, settings, search, budget);
   if (result && dropChangesOf(fixed, text, *result) && options.maxRepairs) {
-    // The dropped repairs may have taken the places of others.
+    // Search again without a limit, since the dropped repairs may have displaced valid ones.
     search.alternatives = std::numeric_limits<unsigned>::max();
     Expected<RepairSearchResult> all = searchRepairs(text, file, question, settings, search, budget);
     if (!all)

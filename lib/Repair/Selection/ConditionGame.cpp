@@ -24,15 +24,17 @@ namespace {
 // Comparisons
 //===----------------------------------------------------------------------===//
 
-/// `left + sign * middle`, compared with `right + number`. These are positions in a valuation, and 0 stands for none.
+/// A comparison of `left + sign * middle` with `right + number`. `left`, `middle` and `right` are indices into a
+/// valuation, where 0 means that the operand is absent.
 struct GameAtom {
   enum Outcome : unsigned { Less = 1, Equal = 2, AtMost = 3, Greater = 4, Unlike = 5, AtLeast = 6 };
-  unsigned outcomes = 0; ///< Those for which it holds.
+  unsigned outcomes = 0; ///< The bit mask of the outcomes for which the atom is true.
   size_t left = 0, right = 0;
   int64_t number = 0;
   size_t middle = 0;
   int64_t sign = 0;
-  /// It is odd with a sum or a number that the model does not name, and even more so if that singles out copies.
+  /// How natural the comparison looks. Odd: it has a sum, or a literal instead of a named constant. Biased: it compares
+  /// a parameter or constant with a literal, which singles out particular instances.
   enum Style { Plain, Odd, Biased } style = Plain;
   std::string text = {};
 
@@ -42,7 +44,7 @@ struct GameAtom {
   }
 };
 
-/// The tokens of a file in one row, in which code is found whatever its layout is.
+/// The concatenated tokens of a file, for finding code regardless of its layout.
 class WrittenCode {
 public:
   explicit WrittenCode(StringRef file) {
@@ -55,7 +57,7 @@ public:
       }
   }
 
-  /// Whether some whole tokens make up this code, which must have no comments.
+  /// Returns true if `code`, which must have no comments, occurs in the file as a sequence of whole tokens.
   bool has(std::string code) const {
     std::erase_if(code, isSpace);
     for (size_t at = row.find(code); at != std::string::npos; at = row.find(code, at + 1))
@@ -64,14 +66,14 @@ public:
     return false;
   }
 
-  std::set<int64_t> numbers; ///< Each is here with both signs.
+  std::set<int64_t> numbers; ///< The literals of the file and their negations.
 
 private:
   std::string row;
   std::set<size_t> borders{0};
 };
 
-/// The comparisons of a site's terms, those that a person would rather write first.
+/// Generates the comparisons of a site's terms, the most natural ones first.
 class GameAtoms {
 public:
   GameAtoms(ArrayRef<ConditionTerm> terms, ArrayRef<GameArena::Valuation> valuations, const WrittenCode &code)
@@ -115,7 +117,8 @@ private:
     all.push_back(std::move(atom));
   }
 
-  /// A bound is written with `<` or `>`, and two variables are more often equal than in order.
+  /// Adds the atom with each comparison operator. Against a bound, `>` and `<` come first. Between two variables, `==`
+  /// does.
   void compare(const GameAtom &atom, StringRef right) {
     static constexpr StringLiteral Signs[] = {"", " < ", " == ", " <= ", " > ", " != ", " >= "};
     const ConditionTerm &term = terms[atom.left - 1];
@@ -141,7 +144,8 @@ private:
             join_items("", textOf(position), isEqual ? " == " : " != ", member));
   }
 
-  /// Among many values, a bound most likely lies near one of their ends, or beside a number of the file.
+  /// Returns the values to try as bounds. If `seen` is large, these are only the extreme values and those next to a
+  /// literal of the file.
   std::set<int64_t> likelyBounds(const std::set<int64_t> &seen) const {
     constexpr size_t MaxNumbers = 64;
     constexpr ptrdiff_t AtEachEnd = 8;
@@ -190,13 +194,14 @@ private:
   GameAtom::Style style = GameAtom::Plain;
 };
 
-/// `a`, `a && b` or `a || (b && c)` and the like, alone or beside the written condition.
+/// A candidate condition of up to three atoms, such as `a`, `a && b` or `a || (b && c)`. It replaces the written
+/// condition or is combined with it.
 struct GameStrategy {
   ConditionSite::Use use = ConditionSite::Use::Alone;
   const GameAtom *a = nullptr, *b = nullptr, *c = nullptr;
   bool isAnd = true, isInnerAnd = true;
 
-  /// Without atoms, it is the written condition.
+  /// Evaluates the condition. A strategy without atoms stands for the written condition.
   bool holds(const GameArena::Valuation &values) const {
     if (bool written = values.front();
         !a || use == (written ? ConditionSite::Use::Widening : ConditionSite::Use::Narrowing))
@@ -221,14 +226,15 @@ struct GameStrategy {
 
 struct GameWinner {
   std::string condition;
-  GameStrategy strategy;                       ///< Its atoms end with its game.
-  std::pair<unsigned, GameAtom::Style> length; ///< How many comparisons it has, and the worst of their styles.
-  size_t lost = 0;                             ///< So many kinds of moves are no longer made.
-  double kept = 0;                             ///< This share of the moves of the written system is still made.
-  bool isPartial = false;                      ///< Other failures of the first aim remain.
+  GameStrategy strategy; ///< The strategy. Its atoms are valid only as long as its SiteGame.
+  std::pair<unsigned, GameAtom::Style> length; ///< The number of comparisons, and the worst of their styles.
+  size_t lost = 0; ///< The number of kinds of moves that become impossible.
+  double kept = 0; ///< The fraction of the original system's moves that remain possible.
+  bool isPartial = false; ///< True if other failures of the first aim remain.
   const ConditionSite *site = nullptr;
 
-  /// To skip statements keeps many moves, but says little about whether they still serve a purpose.
+  /// Returns true if this winner dominates `other`. A new `if` never does, since skipping statements keeps many moves
+  /// even if they become pointless.
   bool beats(const GameWinner &other) const {
     return !isPartial && site->form != ConditionSite::Form::NewIf && lost <= other.lost && length <= other.length &&
            kept >= other.kept && (length < other.length || kept > other.kept);
@@ -245,19 +251,22 @@ public:
       : site(site), arena(arena), code(code), budget(budget), maxWork(maxWork) {
     if (site.form != ConditionSite::Form::Written)
       return;
-    uses = {Use::Narrowing, Use::Widening, Use::Alone}; // Of those that agree, the first is kept.
+    // Of equivalent conditions, the one with the earliest use is kept.
+    uses = {Use::Narrowing, Use::Widening, Use::Alone};
     writtenTokens = tokenize(site.text);
   }
 
-  /// It first tries to avoid every failure. If that costs behavior, it tolerates the old failures that the aim is not
-  /// about, and then all old ones but the nearest.
+  /// Returns the best conditions for this site. It first tries to avoid all failures. If that loses behavior, it
+  /// tolerates the existing failures that the aim is not about. With `wantsPartial`, it finally tolerates all existing
+  /// failures but the nearest.
   std::vector<GameWinner> solve(bool isAboutDeadlock, bool wantsPartial) {
     auto isAim = [&](Kind kind) { return isAboutDeadlock == (kind == Deadlock); };
     Play nearest = play({}, isAim);
     hasSeenFailure = nearest.failure.has_value();
     if (nearest.cause.empty())
       return {};
-    // Some of the work is left for the states that only other strategies come to.
+    // Explore the original system with half of the remaining work. The rest is for states that only other strategies
+    // reach.
     uint64_t all = std::exchange(arena.maxWork, (arena.work + arena.maxWork) / 2);
     written = play({}, [](Kind) { return false; });
     arena.maxWork = all;
@@ -279,7 +288,9 @@ public:
     return best;
   }
 
-  bool hasSeenFailure = false; ///< Otherwise the arena is too large, or the aim is violated in another way.
+  /// True if the original system failed in the arena. If not, the arena is too large, or the aim is violated in another
+  /// way.
+  bool hasSeenFailure = false;
   uint64_t work() const { return arena.work + steps / StepsPerWork; }
   bool isOver() const { return work() > maxWork || budget.exceeded() != Budget::Limit::None; }
 
@@ -287,15 +298,16 @@ private:
   using Kind = GameMove::Kind;
   using Use = ConditionSite::Use;
   using Decisions = std::vector<GameMove::Decision>;
-  /// A standstill is a Stall if the written condition would let the system go on.
+  /// Pseudo-kinds of failure for a state without moves. It is a Stall if the written condition would allow a move, and
+  /// otherwise a Deadlock.
   static constexpr Kind Deadlock = ~0U, Stall = Deadlock - 1;
   static constexpr uint64_t StepsPerWork = 16;
 
   struct Play {
-    std::optional<Kind> failure; ///< It has ended the play.
-    Decisions cause;             ///< Every strategy that agrees with these comes to that failure.
+    std::optional<Kind> failure; ///< The failure that ended the play, if any.
+    Decisions cause; ///< The decisions that lead every strategy to that failure.
     std::set<Kind> failures;
-    BitVector reached, done, decided; ///< States, kinds of moves, and decisions.
+    BitVector reached, done, decided; ///< The states reached, the kinds of moves made, and the decisions taken.
     size_t kept = 0;
   };
 
@@ -316,7 +328,7 @@ private:
     return all_of(decisions, [&](GameMove::Decision decision) { return agrees(strategy, decision); });
   }
 
-  /// The strategy's own decision that keeps a move from being made, if there is one.
+  /// Returns the strategy's decision that disables `move`, or nothing if the move is enabled.
   std::optional<GameMove::Decision> obstacle(const GameStrategy &strategy, const GameMove &move) {
     for (GameMove::Decision decision : move.needs)
       if (!agrees(strategy, decision))
@@ -330,7 +342,8 @@ private:
     const GameMove *move;
   };
 
-  /// What a run relies on: that its moves are allowed, and that those are not which would take precedence or go on.
+  /// Returns the decisions that the run to `last` depends on. They enable its moves, and disable the moves that would
+  /// have priority or would leave its final deadlock.
   Decisions causeOf(const GameStrategy &strategy, ArrayRef<Visit> visits, Visit last) {
     std::set<GameMove::Decision> cause;
     for (;; last = visits[last.parent]) {
@@ -344,8 +357,8 @@ private:
     }
   }
 
-  /// Searches the states that a strategy allows, up to a failure that counts. It begins breadth first, because a short
-  /// run refutes more strategies, and goes on depth first.
+  /// Explores the states that a strategy allows, until it finds a failure that `counts` accepts. It starts
+  /// breadth-first, because a short counterexample refutes more strategies, and then continues depth-first.
   Play play(const GameStrategy &strategy, function_ref<bool(Kind)> counts) {
     Play result;
     std::vector<Visit> visits{{0, 0, nullptr}};
@@ -399,7 +412,8 @@ private:
     return result;
   }
 
-  /// A condition about other names has its own purpose, which no goal may tell.
+  /// Returns true if `condition` mentions all names of the written condition. If not, the written one may serve a
+  /// purpose that no goal checks, and must stay.
   bool mayReplace(StringRef condition) const {
     return all_of(writtenTokens, [&](const TextToken &old) {
       return (old.kind != TextToken::Kind::LowerName && old.kind != TextToken::Kind::UpperName) ||
@@ -407,11 +421,12 @@ private:
     });
   }
 
-  /// Plays a strategy, unless it agrees with a lost play, or changes all that a winner changes.
+  /// Evaluates a strategy, and records it if it wins. Skips it if it agrees with a known lost play, or changes all
+  /// decisions that a known winner changes.
   void consider(const GameStrategy &strategy) {
     auto known = find_if(refuted, [&](const Decisions &decisions) { return agrees(strategy, decisions); });
     if (known != refuted.end())
-      return std::iter_swap(refuted.begin() + (known - refuted.begin()) / 2, known); // Neighbors fail alike.
+      return std::iter_swap(refuted.begin() + (known - refuted.begin()) / 2, known); // Try it sooner next time.
     std::string text = strategy.text();
     steps += 2 * StepsPerWork;
     if ((strategy.use == Use::Alone && !mayReplace(text)) || isOver())
@@ -435,7 +450,7 @@ private:
       if (atom)
         winner.length = {winner.length.first + 1, std::max(winner.length.second, atom->style)};
     if (!hasBeen[0] || !hasBeen[1])
-      return; // It decides nothing, so the step or the condition is better left out.
+      return; // The condition is constant, so deleting the step or the condition is the simpler edit.
     std::erase_if(winners, [&](const GameWinner &old) {
       return old.length.first == winner.length.first && old.lost >= winner.lost &&
              winner.length.second != GameAtom::Biased && agrees(old.strategy, learned);
@@ -443,10 +458,11 @@ private:
     winners.push_back(std::move(winner));
   }
 
-  /// The first of each class of comparisons that agree on the known valuations. What the model spells comes first.
+  /// Returns one comparison from each class of those that agree on all known valuations. Prefers one that already
+  /// occurs in the model.
   std::vector<GameAtom> distinctAtoms() {
     std::vector<GameAtom> atoms = GameAtoms(site.terms, arena.valuations, code).all;
-    // Skipping can get around many a goal, so it takes a plain reason, or a bound that the file has.
+    // A new `if` can evade many goals, so allow only plain comparisons, and bounds that occur in the file.
     if (site.form == ConditionSite::Form::NewIf)
       std::erase_if(atoms, [&](const GameAtom &atom) {
         bool isKnownBound = atom.style == GameAtom::Odd && !atom.right && code.numbers.contains(atom.number) &&
@@ -477,11 +493,11 @@ private:
     }
   }
 
-  /// Goes through the conditions by their length. The longer ones are made of fewer comparisons.
+  /// Enumerates the conditions with one, two and three atoms. Longer conditions draw from a shorter list of atoms.
   void search() {
     constexpr size_t InPairs = 120, InTriples = 24;
     ArrayRef<GameAtom> atoms;
-    // A play may show new valuations, and these tell more comparisons apart.
+    // Repeat while plays discover new valuations, since those distinguish more comparisons.
     for (size_t known = 0; known < arena.valuations.size() && !isOver();) {
       known = arena.valuations.size();
       atoms = allAtoms.emplace_back(distinctAtoms());
@@ -507,7 +523,7 @@ private:
           }
   }
 
-  /// Of the winners that lose least, the shortest ones, and a longer one if it keeps more than these.
+  /// Returns the shortest of the winners that lose the fewest kinds of moves, and a longer one if it keeps more moves.
   std::vector<GameWinner> takeBest() {
     constexpr size_t MaxShortest = 3;
     std::ranges::stable_sort(winners, {}, [](const GameWinner &w) { return std::tuple(w.lost, w.length, -w.kept); });
@@ -543,13 +559,13 @@ private:
 // All sites
 //===----------------------------------------------------------------------===//
 
-/// What has come of the game of one site.
+/// The result of the game of one site.
 struct SiteOutcome {
   std::vector<GameWinner> winners;
   uint64_t work = 0;
-  bool isComplete = false;  ///< No other condition can help here.
-  bool isUnbounded = false; ///< As in GameArena.
-  bool isTooLarge = false;  ///< The game has not even come to a failure.
+  bool isComplete = false; ///< True if no other condition can help at this site.
+  bool isUnbounded = false; ///< True if the environment has too many values to choose from.
+  bool isTooLarge = false; ///< True if the work ran out before any failure was found.
 };
 
 void carryMembers(Parcel &parcel, SiteOutcome &outcome) {
@@ -575,7 +591,7 @@ struct SitePlayer {
       outcome.work += version->work;
     }
     if (!arena) {
-      // Not every statement is one step that a guard can stand before.
+      // If the probe of a new guard does not compile, the statement is not a single step and cannot be guarded.
       outcome.isComplete = site.form == ConditionSite::Form::NewGuard && version && !version->lowering();
       return outcome;
     }
@@ -595,22 +611,22 @@ struct SitePlayer {
 ComputedConditions computeConditions(LoadedModel &base, DefinitionGraph &mentions, const EditContext &words,
                                      ArrayRef<RepairQuestion> aims, const RepairSettings &settings,
                                      const Budget &budget, uint64_t maxWork) {
-  constexpr size_t MaxRound = 8; // The games of one round do not depend on each other, so they can run side by side.
+  constexpr size_t MaxRound = 8; // The number of games that run in parallel as one batch.
   ComputedConditions result;
   if (aims.empty() || !isSafetyGame(aims.front(), base.lowering()))
     return result;
   result.isComplete = true;
-  // No site takes the work of all others, least of all where the states may never end.
+  // Limit the share of the work that one site gets, especially if the state space may be infinite.
   const SystemModel *data = base.theModel().findSystem(aims.front().system);
   uint64_t share = maxWork / (data && !whyUnbounded(*data, base.lowering()).empty() ? 32 : 4);
-  // There are many ways to skip statements. They get the work that is left.
+  // Sites for a new `if` are numerous. They come last, and the result is complete without them.
   auto isOptional = [](const ConditionSite &site) { return site.form == ConditionSite::Form::NewIf; };
   SitePlayer player{base, mentions, aims, settings, budget, WrittenCode(words.text)};
   std::vector<ConditionSite> sites = conditionSitesOf(words);
   ArrayRef<ConditionSite> rest = sites;
   std::vector<GameWinner> winners;
-  size_t leastLost = SIZE_MAX; // By a winner that is not partial.
-  bool isTooLarge = false;     // The system is then no smaller for the other sites.
+  size_t leastLost = SIZE_MAX; // The minimum over the winners that are not partial.
+  bool isTooLarge = false; // If one site's game is too large, so are the others.
   for (uint64_t dearest = share;
        !rest.empty() && !isTooLarge && result.work < maxWork && budget.exceeded() == Budget::Limit::None;) {
     uint64_t left = maxWork - result.work;

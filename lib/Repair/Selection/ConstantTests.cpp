@@ -1,4 +1,4 @@
-//===- ConstantTests.cpp - Comparisons that the types decide --------------===//
+//===- ConstantTests.cpp - Comparisons that their types make constant -----===//
 
 #include "ConstantTests.h"
 

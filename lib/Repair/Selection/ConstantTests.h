@@ -1,4 +1,4 @@
-//===- ConstantTests.h - Comparisons that the types decide ----------------===//
+//===- ConstantTests.h - Comparisons that their types make constant -------===//
 
 #ifndef TENON_LIB_REPAIR_SELECTION_CONSTANTTESTS_H
 #define TENON_LIB_REPAIR_SELECTION_CONSTANTTESTS_H

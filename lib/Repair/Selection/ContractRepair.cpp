@@ -33,7 +33,8 @@ public:
       : original(original), model(original.theModel()), file(file), question(question), broken(std::move(broken)),
         settings(settings), budget(budget) {}
 
-  /// A definition that is large because of a constant is repaired at a small value first.
+  /// Repairs the definition that breaks its contract. If a constant makes it large, tries a small value of that
+  /// constant first.
   Expected<Answer> run(const Answer &answer) {
     if (std::optional<ThreadCase> thread = brokenThread(question, answer, original.lowering(), settings))
       return repairThread(*thread);
@@ -49,7 +50,7 @@ public:
     Expected<Answer> result = search(original, broken, settings);
     if (!result || result->verdict != Verdict::Unknown || question.kind != Goal::Kind::Contract)
       return result;
-    // The answer about a contract does not say which copy breaks it.
+    // The answer does not say which instance violates the contract, so try the others in turn.
     for (std::vector<DefinitionUse> copies =
              instancesToCheck(*broken.goal->contract, usesOfDefinition(definition, original.lowering()), model);
          const DefinitionUse &copy : drop_begin(copies)) {
@@ -60,7 +61,7 @@ public:
     return result;
   }
 
-  /// Takes the notes on the goals of the file out of the result of run(), because a further repair outdates them.
+  /// Removes the notes about the file's goals from a result of run(). A further repair makes them obsolete.
   void dropNotesOnGoals(Answer &result) const {
     erase_if(result.notes, [&](const std::string &note) { return is_contained(afterwards, note); });
   }
@@ -86,7 +87,7 @@ private:
       return withoutRepair(Verdict::Violated, "Tenon cannot vouch for a repair under a contract with conditions");
     RepairSettings atRealSize = settings;
     if (std::optional<SmallInstance> small = withSmallConstants(original, settings)) {
-      small->settings.guesses = 1; // Each further one would take its own proofs at the real size.
+      small->settings.guesses = 1; // Each further guess would need its own proofs at the real size.
       small->settings.allowTrivial = false;
       LoadedModel shrunk(original.text(), file, small->settings.sema, budget);
       std::optional<Answer> answer =
@@ -126,7 +127,7 @@ private:
       } else if (fitsWhole(alternative, report.alternatives.empty())) {
         report.alternatives.push_back(std::move(alternative));
       } else if (report.alternatives.empty()) {
-        break; // The others are described by how they differ from this one.
+        break; // Give up without the best repair, since the others are described relative to it.
       }
     }
     if (!report.alternatives.empty()) {
@@ -173,7 +174,8 @@ private:
                                                 " that was found, it is not proved that " + objection);
   }
 
-  /// The broken one comes first. The others keep a repair from serving only one contract or one value of a parameter.
+  /// Returns the contract instances that a repair must satisfy, starting with `failing`. The others prevent a repair
+  /// that fits only one contract or one parameter value.
   std::vector<ContractInstance> instances(LoadedModel &loaded, const ContractInstance &failing) const {
     std::vector<ContractInstance> all{failing};
     auto add = [&](const ContractInstance &one) {
@@ -209,7 +211,8 @@ private:
         alone = {one->system, question.component, one->property};
     }
     local.check.method = {};
-    // A process may run a composite, and a controllerSpec may name one.
+    // Omit the composites from the isolated model, except those that the definition, a process or a controllerSpec
+    // uses.
     DefinitionGraph mentions(original);
     for (const CompositeModel &composite : model.composites)
       local.sema.leftOut.insert(composite.name.text);
@@ -220,7 +223,7 @@ private:
     return Error::success();
   }
 
-  /// A goal that does not use contracts may be far too large, so it gets little work.
+  /// Checks a goal that does not use contracts. It gets little work, since its system may be far too large.
   Verdict verdictOf(const Goal &goal, StringRef text) const {
     constexpr Work WorkOfOtherGoal = 500 * WorkPerMillisecond;
     Budget share;
@@ -236,11 +239,11 @@ private:
     RepairQuestion asked = RepairQuestion::of(goal);
     if (std::optional<Answer> answer = worstResultOf(asked, loaded.lowering(), how, false, false))
       return answer->verdict;
-    // An error counts as the verdict that is not wanted.
+    // After an error, return the verdict that the goal does not want.
     return hasForbiddenTarget(asked, loaded.theModel()) ? Verdict::Holds : Verdict::Violated;
   }
 
-  /// Whether a repair leaves the clauses of all contracts as they are, with what they are made of.
+  /// Returns true if no clause of any contract is among the `changed` definitions.
   bool keepsClauses(const StringSet<> &changed) const {
     StringSet<> clauses = clausesOfContracts(model);
     return none_of(clauses.keys(), [&](StringRef name) { return changed.contains(name); });
@@ -258,7 +261,8 @@ private:
     return changed;
   }
 
-  /// Takes the plain goals out of a repair, and asks the goals of the file that it touches.
+  /// Removes the generated goals of the isolated contracts from a repair, and rechecks the file's goals that it
+  /// affects. Returns false if the repair must be rejected.
   bool fitsWhole(RepairReport::Alternative &found, bool isFirst) {
     if (isFirst)
       bestAlone = found.source;
@@ -354,18 +358,18 @@ private:
   StringRef definition = broken.goal->subject.text;
   const RepairSettings &settings;
   const Budget &budget;
-  // These three ask for the repair of the definition by itself.
+  // The text, question and settings for repairing the definition in isolation.
   std::string isolatedText;
   RepairQuestion alone;
   RepairSettings local;
-  std::string bestAlone;               ///< The best repair, with the plain goals still in it.
-  std::string objection;               ///< What the last repair that was dropped did not keep.
-  std::vector<std::string> afterwards; ///< What the goals of the file say after the best repair.
+  std::string bestAlone; ///< The source of the best repair, still with the generated goals.
+  std::string objection; ///< The requirement that the most recently rejected repair failed.
+  std::vector<std::string> afterwards; ///< Notes on the verdicts of the file's goals after the best repair.
 };
 
 } // namespace
 
-/// Makes one result of two repairs, of which the second has begun with the text of the first.
+/// Merges `second` into `first`. The second repair must have started from the text of the first.
 static void appendRepair(Answer &first, const Answer &second, StringRef file, StringRef text) {
   RepairReport &report = std::get<RepairReport>(first.evidence);
   append_range(first.notes, second.notes);
@@ -407,7 +411,7 @@ Expected<Answer> repairByContract(LoadedModel &model, StringRef file, const Repa
     return repaired.failure();
   if (now->verdict == Verdict::Holds)
     return result;
-  // The proof has to get further each time, or two repairs could undo each other for ever.
+  // Continue only if the proof now gets past more premises. Otherwise two repairs could undo each other forever.
   if (!now->contracts() || now->contracts()->premises.size() <= answer.contracts()->premises.size()) {
     result->verdict = now->verdict;
     result->reason = now->reason;

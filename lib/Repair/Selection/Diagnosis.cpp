@@ -27,7 +27,7 @@ namespace tenon {
 // Races
 //===----------------------------------------------------------------------===//
 
-/// The shared variables that a step reads, and those from which its partner works out a result.
+/// Returns the shared variables that a step reads, and the variables from which its partner computes a result.
 static std::vector<VariableId> variablesLookedAt(const ProgramSystem &system, const ConcreteMove &move) {
   std::vector<VariableId> read;
   for (auto mover : move.movers)
@@ -38,10 +38,10 @@ static std::vector<VariableId> variablesLookedAt(const ProgramSystem &system, co
   return read;
 }
 
-/// The last two steps of a component between which another one has changed what the first of them had looked at, in a
-/// provider or among the shared variables. The second one changes something there, or fails.
+/// Describes the last check-then-act race in a run, if any. In it, a component reads a shared variable or a provider's
+/// state, another component changes that, and the first then writes or fails.
 static std::optional<std::string> describeRace(const Run &run) {
-  constexpr size_t MaxSteps = 200; // The time is cubic in them.
+  constexpr size_t MaxSteps = 200; // The search takes time cubic in the number of steps.
   ArrayRef<Run::Step> trace = ArrayRef(run.trace).take_back(MaxSteps);
   auto hasPartner = [&](const Run::Step &step) {
     return step.inPrograms.movers.size() > 1 && step.inPrograms.movers[1].first < run.programs->components.size();
@@ -96,7 +96,8 @@ public:
     size_t stemLength = path->size() - (counterexample.rests() ? 0 : counterexample.cycle.size());
     auto search = [&] { return findTurningPoint(*graph, *path, stemLength, success, lowering.theBudget()); };
     std::optional<TurningPoint> point = search();
-    // Many models end in STOP on purpose.
+    // If only a deadlock could ever avoid the failure, count deadlocks as success, since many models end in STOP on
+    // purpose.
     if (point && point->certainAfter == 0U && point->byDeadlock && !isAboutStandstill()) {
       success.mayDeadlock = true;
       point = search();
@@ -114,7 +115,7 @@ private:
   bool isAboutStandstill() const { return !isAboutError() && violation.kind != CheckKind::Ltl; }
 
   //===--------------------------------------------------------------------===//
-  // The graph, and what succeeds in it
+  // The state graph and the success criteria
   //===--------------------------------------------------------------------===//
 
   bool prepare() {
@@ -136,7 +137,8 @@ private:
     }
     if (violation.kind != CheckKind::Progress && violation.kind != CheckKind::Ltl)
       return true;
-    // Without fair choice, a progress test has been checked as a formula.
+    // Collect the actions that must recur. Without fair choice, progress was checked as a formula, and the
+    // counterexample lists them.
     for (const std::string &name :
          violation.terminalSets().empty() ? counterexample.starving : violation.terminalSets().front().missing)
       if (LabelId label = 0; model.labels->lookup(name, label))
@@ -157,7 +159,8 @@ private:
     return true;
   }
 
-  /// Builds the graph on which the checker has found the run again. It numbers its states alike, unless it was reduced.
+  /// Rebuilds the graph on which the checker found the run, with the same state numbers. Returns false if that is
+  /// impossible, as after a reduced search.
   bool prepareWhole(const SystemModel &data, const AssertionModel *assertion) {
     GraphOptions view{GraphOptions::Threads::Stuck};
     view.maxStates = settings.check.engines->schedule().openingStates;
@@ -168,7 +171,7 @@ private:
           view.conditions.push_back(bindCondition(*condition, data, lowering.theDiagnostics()));
     }
     whole = violation.method == ReducedMethod ? nullptr : lowering.graph(data, view);
-    // Nobody knows what can still succeed beyond a bound.
+    // Give up if some runs exceed a `bound`, since it is unknown whether they could succeed.
     if (whole && whole->threads.beyond)
       return false;
     graph = whole ? runSpaceOf(*whole) : nullptr;
@@ -176,14 +179,14 @@ private:
   }
 
   //===--------------------------------------------------------------------===//
-  // Words
+  // Messages
   //===--------------------------------------------------------------------===//
 
   static std::string wordsOf(const Run::Step &step) {
     return !step.text.empty() || step.hiddenAction.empty() ? step.shown() : step.hiddenAction;
   }
 
-  /// The processes of FSP that take the last step of a run, each at the state that it leaves.
+  /// Returns the FSP processes that take part in the last step of a run, each with its state before that step.
   std::vector<Run::Leaf> processesOf(const Run &run) const {
     Run leaves;
     ArrayRef<Run::Step> earlier = ArrayRef(run.trace).drop_back();
@@ -208,7 +211,8 @@ private:
     return leaves.leaves;
   }
 
-  /// As in: `get() = 0` by w[1] (line 4) and count (line 9), with w[1].n = 0.
+  /// Describes the last of the first `length` steps of a path, as in "`get() = 0` by w[1] (line 4) and count (line 9),
+  /// with w[1].n = 0".
   std::string describeLastStep(const RunSpace::Path &path, size_t length) const {
     Run run = graph->runAlong(ArrayRef(path).take_front(length));
     locate({&run}, lowering);
@@ -232,7 +236,7 @@ private:
            (values.empty() ? "" : ", with " + values);
   }
 
-  /// The initial values that the model leaves open, and that matter.
+  /// Describes the initial values of the live variables that the model leaves uninitialized.
   std::string describeOpenValues() const {
     std::vector<Valuation> open;
     const ProgramSystem *programs = counterexample.programs.get();
@@ -250,8 +254,8 @@ private:
   std::string describeCertainty(const TurningPoint &point, const RunSpace::Path &path) {
     if (!point.certainAfter)
       return "no step makes the failure certain, since the counterexample can always leave its cycle";
-    // A printed trace may have its steps in another order, so this names no number of one. It does not count the choice
-    // of the initial values either.
+    // Give a count of steps rather than a step number, because the printed trace may be reordered. The choice of
+    // initial values is not counted.
     Run run = graph->runAlong(ArrayRef(path).take_front(*point.certainAfter));
     size_t number = count_if(run.trace, [](const Run::Step &step) { return !step.isInitialChoice; });
     std::string text = "the failure is certain ";
@@ -273,7 +277,7 @@ private:
     return escapes.empty() ? text : text + "; only " + join(escapes, " or ") + " might still prevent it";
   }
 
-  /// The steps that do more than compute, without the middle of a long list.
+  /// Lists the visible steps and shared accesses in [begin, end), omitting the middle of a long list.
   std::string listOf(const Run &run, size_t begin, size_t end) const {
     constexpr size_t Head = 10, Tail = 4;
     std::vector<std::string> words;
@@ -331,7 +335,7 @@ private:
   std::shared_ptr<const SystemGraph> whole;
   std::unique_ptr<RunSpace> graph;
   SuccessCriteria success;
-  std::string fatalStep; ///< The words for the step after which the failure is certain.
+  std::string fatalStep; ///< The description of the step after which the failure is certain.
 };
 
 } // namespace

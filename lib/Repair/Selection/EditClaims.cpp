@@ -12,8 +12,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// A process is a lock if it does nothing by itself, and if one step takes it out of its first state and another brings
-/// it back. Returns whether it is one.
+/// If a process behaves like a lock, adds its actions to `locks` and returns true. It does so if all its actions are
+/// joint, and each either leaves the initial state or returns to it.
 static bool addProcessLock(const Lts &lts, const StringSet<> &joint, LockOperations &locks) {
   auto wordOf = [&](const Transition &step) {
     return lastWordOf(lts.alphabet().table()->path(lts.alphabet().label(step.action)));
@@ -46,7 +46,8 @@ static bool areAllAmong(ArrayRef<std::string> actions, const StringSet<> &words)
   return !actions.empty() && all_of(actions, [&](const std::string &action) { return words.contains(action); });
 }
 
-/// In a race each thread is right by itself, so only a synchronization has a claim.
+/// Sets the claim of one edit. If the failure is a race, each thread is correct in isolation, so only a synchronization
+/// keeps a claim.
 static void assignClaim(ModelEdit &edit, const ActionFacts &facts, const LockOperations &locks) {
   if (edit.claim == RepairKind::Synchronization)
     return;
@@ -65,7 +66,7 @@ static void assignClaim(ModelEdit &edit, const ActionFacts &facts, const LockOpe
     edit.claim = RepairKind::Slip;
     edit.evidence = formatv("a partner has been doing `{0}` alone", edit.actions.front());
   }
-  // A slip is about an action, and not about a call or a store.
+  // Only an edit of plain actions can claim to fix a slip. One of a call or a store is a guess.
   auto doesWork = [&](const std::string &action) { return action.empty() || facts.calls.contains(action); };
   if (facts.isRace || any_of(edit.actions, doesWork))
     edit.claim = RepairKind::Guess;
@@ -79,7 +80,7 @@ void assignClaims(std::vector<ModelEdit> &edits, const EditContext &words, const
     if (lowering.theModel().findProcess(who.leaf.definition) && seen.insert(who.leaf.definition).second)
       if (LtsRef lts = lowering.process(who.leaf); lts && addProcessLock(*lts, facts.joint, locks))
         processLocks.insert(who.leaf.definition);
-  const LockOperations none; // A lock takes no locks.
+  const LockOperations none; // Used for edits of a lock process, which acquires no locks itself.
   for (ModelEdit &edit : edits)
     assignClaim(edit, facts, processLocks.contains(edit.definition) ? none : locks);
   erase_if(edits, [](const ModelEdit &edit) {

@@ -6,8 +6,8 @@
 // - It only moves or adds an action that nothing else names.
 // - It uses a shared variable that only other systems of the file use.
 //
-// A real thread can seldom use shared variables and communicate in one step. So an edit makes such a step only in a
-// component that has one already.
+// A real thread can seldom use shared variables and communicate in one step. So an edit may create such a step only in
+// a component that already has one.
 //
 //===----------------------------------------------------------------------===//
 
@@ -24,7 +24,7 @@ namespace tenon {
 
 namespace {
 
-/// What has come of a short look at one edit.
+/// The result of the quick check of one edit.
 struct Look {
   Assessment assessment;
   uint64_t work = 0;
@@ -39,7 +39,7 @@ void carryMembers(Parcel &parcel, Look &look) {
                misplacedSteps, changedRuns);
 }
 
-/// Says why a text is no edit, if its syntax or its types tell that.
+/// Returns why an edit is rejected on the basis of its syntax or types alone, or an empty string.
 StringRef objectionTo(const ModelEdit &edit, ModelVersion &version, const Model &base) {
   if (version.unbalancesLock)
     return "it would take a lock again, release it unheld, or keep it on some way out";
@@ -59,14 +59,14 @@ public:
   EditSearchResult run() {
     Revision unchanged;
     unchanged.repair.text = original.text();
-    // A part of the work is kept for further edits.
+    // Reserve a third of the work for combinations of edits.
     trySingleEdits(unchanged, options.maxEdits > 1 ? options.maxWork / 3 * 2 : options.maxWork);
     if (options.maxEdits > 1 && (!leader || leader->isGuess()))
       goOnFrom(halfSynchronized(), judge.work + (leader ? workOfRivals() / 2 : options.maxWork / 8));
     for (unsigned edits = 2; edits <= (leader ? std::min(options.maxEdits, 2U) : options.maxEdits) &&
                              canGuessWin(edits * (weightOf({}) + 1) - 1);
          ++edits) {
-      // A repair that bends the values that the goals watch is no reason to stop.
+      // A repair that changes the values that the goals check does not shorten the search.
       bool isInHand = leader && leader->stillViolated == 0 && !leader->against.changesCheckedValues;
       uint64_t limit =
           isInHand ? workUntilLeader + workOfRivals() : judge.work + options.maxWork / (edits == 2 ? 4 : 12);
@@ -92,27 +92,31 @@ public:
 
 private:
   using Outcome = Assessment::Outcome;
-  /// The looks of a slice learn from each other. The slices of a batch do not, so they can run side by side.
+  /// Quick checks within a slice share their counterexamples. Slices are independent, so those of a batch run in
+  /// parallel.
   static constexpr size_t SliceSize = 3, FirstBatchSize = 16 * SliceSize, BatchSize = 128 * SliceSize;
 
-  static constexpr uint64_t WorkOfWriting = 50; ///< This is what it takes to propose one edit.
+  static constexpr uint64_t WorkOfWriting = 50; ///< The work that generating one edit is charged.
 
   bool mayGoOn(uint64_t limit) const { return judge.work < limit && budget.exceeded() == Budget::Limit::None; }
   unsigned countWanted() const {
     return leader && !leader->isGuess() ? options.alternatives : std::max(options.alternatives, options.guesses);
   }
   bool wantsAll() const { return options.alternatives == std::numeric_limits<unsigned>::max(); }
-  /// Whether guesses are sought even beside a repair that is clearly better.
+  /// Returns true if guesses are wanted even when a clearly better repair is known.
   bool wantsGuessesAnyway() const { return options.listsAll || lacksSecond; }
-  /// Whether the repair in hand is a guess that a larger one could beat, by keeping closer to the passing runs.
+  /// Returns true if the best repair so far is a guess that a larger one could beat by staying closer to the passing
+  /// runs.
   bool hasLooseGuess() const { return leader && leader->isGuess() && leader->departure > RunDistance(); }
-  /// Whether further edits could make a better guess. A thread that does its own work as before needs none.
+  /// Returns true if a guess of this weight could beat the best repair so far. A heavier one can only if that repair
+  /// changes what a thread does.
   bool canGuessWin(unsigned weight) const {
     return settings.allowsGuess &&
            (!leader || (leader->isGuess() && (weight <= leader->weight || leader->departure >= RunDistance{true, 0})));
   }
 
-  /// Conditions take long to compute, so they are left out if a synchronization is sure to beat them.
+  /// Tries all single edits, synchronizations first. Skips the rest, whose conditions are costly to compute, if a
+  /// synchronization is sure to win.
   void trySingleEdits(const Revision &unchanged, uint64_t limit) {
     DefinitionGraph mentions(original);
     std::vector<ModelEdit> first;
@@ -149,7 +153,8 @@ private:
   static constexpr EditKind Adding[] = {EditKind::Borrow, EditKind::Insert, EditKind::Partner, EditKind::Operand,
                                         EditKind::NextState};
 
-  /// Each further place that a reader has to look at adds to the size.
+  /// Returns the total weight after adding an edit of weight `more`. Each edit after the first costs one extra, since
+  /// the user must review another place.
   static unsigned weightAfter(const Revision &parent, unsigned more) {
     return parent.weight + more + unsigned(!parent.kinds.empty());
   }
@@ -160,7 +165,7 @@ private:
     child.repair.text = applyEdits(text, edit.changes);
     child.repair.changes = parent.repair.changes;
     auto line = static_cast<unsigned>(text.take_front(edit.changes.front().offset).count('\n') + 1);
-    // An earlier edit may have moved the line.
+    // Map the line back to the original text, since an earlier edit may have shifted it.
     if (!child.repair.changes.empty() && line > child.repair.changes.front().line)
       line = std::max<size_t>(child.repair.changes.front().line, line + original.text().count('\n') - text.count('\n'));
     child.repair.changes.push_back({edit.definition.str(), edit.description, line, edit.condition, edit.kind});
@@ -181,8 +186,8 @@ private:
     return child;
   }
 
-  /// Returns the work that the judge spends on a task. Its own count stays as it was, so that it does not matter in
-  /// which process this runs.
+  /// Runs `task` and returns the judge's work for it. Restores the judge's counter, so that the total is the same
+  /// whether or not this runs in a worker process.
   uint64_t workOf(function_ref<void()> task) {
     uint64_t before = judge.work;
     task();
@@ -205,7 +210,8 @@ private:
     return look;
   }
 
-  /// Looks at each edit. If there are workers, each takes some of the slices.
+  /// Runs the quick check on each edit of a batch. The slices are distributed over the worker processes, if there are
+  /// any.
   std::vector<Look> lookAt(ArrayRef<const ModelEdit *> batch, const Revision &parent, LoadedModel &base,
                            DefinitionGraph &mentions) {
     std::vector<Look> looks =
@@ -218,10 +224,11 @@ private:
     return looks;
   }
 
-  /// The rivals of a repair get half the work that it took to find one, so that the time of a search follows its model.
+  /// Returns the work to spend on better repairs after the first is found. It is about half of the work so far, so that
+  /// the search time scales with the model.
   uint64_t workOfRivals() const { return std::clamp(workUntilLeader / 2, options.maxWork / 48, options.maxWork / 12); }
 
-  /// Whether there is little to gain from edits of this weight, with or without a claim.
+  /// Returns true if edits of this weight are no longer worth trying. `isGuess` selects the edits without a claim.
   bool isSatisfied(unsigned weight, bool isGuess) {
     if (!leader || wantsAll())
       return false;
@@ -229,13 +236,15 @@ private:
         leader->against.lostWork == 0)
       return true;
     auto hasUsed = [&](uint64_t work) { return judge.work - workUntilLeader > work; };
-    // An edit of any size may mend more. But a large one is no better for hiding a flaw that nobody has asked about.
+    // Keep searching if goals are still violated, since any edit may fix more. For other flaws, which the user did not
+    // ask about, try only small edits.
     if (leader->stillViolated > 0 || (!leader->isFlawless() && weight <= SmallWeight))
       return hasUsed(options.maxWork / 5);
     if (hasUsed(workOfRivals()))
       return true;
     bool canWin = std::pair(isGuess, weight) <= std::pair(leader->isGuess(), leader->weight);
-    // These guesses would not be offered. Only a lighter one can still make a slip doubtful.
+    // Such guesses would not be reported. Try only those no heavier than the best repair, and only if that is a guess
+    // or a slip, on which they can cast doubt.
     if (isGuess && !wantsGuessesAnyway() && leader->isFlawless() && ranking.isClose(*leader))
       return weight > leader->weight || !is_contained({RepairKind::Guess, RepairKind::Slip}, leader->repair.kind);
     return !canWin && !hasLooseGuess() &&
@@ -243,14 +252,16 @@ private:
             ranking.proveBest(countWanted(), /*counts=*/true, /*isPatient=*/false).size() == countWanted());
   }
 
-  /// Whether a synchronization mends all goals. Only a typo is a likelier cause then.
+  /// Returns true if the best repair is a synchronization that fixes all goals. Only a typo fix can then be more
+  /// plausible.
   bool isSynchronized() const {
     return leader && leader->repair.kind == RepairKind::Synchronization && leader->stillViolated == 0 &&
            !wantsGuessesAnyway() && !wantsAll();
   }
 
-  /// A value that is made up can fit any one model. So it is no rival of a repair that could not be closer to the good
-  /// runs, and a large one is no rival at all.
+  /// Returns true if an edit is too implausible to compete with the best repair. An invented value can be made to fit
+  /// any single model. So an invented step competes only with a guess that departs from the passing runs, and a
+  /// replaced value with no flawless repair.
   bool isFarFetched(const ModelEdit &edit) const {
     if (!leader || leader->stillViolated > 0 || wantsGuessesAnyway() || wantsAll())
       return false;
@@ -260,14 +271,14 @@ private:
                                     (edit.kind == EditKind::Replace && edit.changesValues));
   }
 
-  /// A lock may have to give way to a larger synchronization. Few conditions are computed, and their claim beats any
-  /// guess.
+  /// Returns true if an edit must be tried even when the search is otherwise satisfied. A synchronization without a
+  /// lock can beat one that adds a lock, and a computed condition with a claim beats any guess.
   bool canDisplaceLeader(const ModelEdit &edit) const {
     return leader && ((leader->addsLock && edit.claim == RepairKind::Synchronization && !edit.addsLock) ||
                       (leader->isGuess() && edit.isComputed && edit.claim != RepairKind::Guess));
   }
 
-  /// Returns the edits of a text that go with the edits that it has already.
+  /// Returns the edits of `base` that may be combined with the edits of `parent`.
   std::vector<ModelEdit> candidatesFor(const Revision &parent, LoadedModel &base, DefinitionGraph &mentions) {
     std::vector<ModelEdit> edits = parent.isGuess()
                                        ? judge.editsFor(base, mentions, /*withConditions=*/!isSynchronized())
@@ -276,29 +287,30 @@ private:
     auto leaveOut = [&](StringRef why, function_ref<bool(const ModelEdit &)> isLeftOut) {
       filterEdits(edits, base.text(), why, [&] { erase_if(edits, isLeftOut); });
     };
-    // Only a synchronization can consist of two edits. Within one thread, they have to mend the same mistake twice, or
-    // else the second may only make up for the first.
+    // Two edits keep a claim only if both are synchronizations. In one definition they must be of the same kind, or the
+    // second might merely compensate for the first.
     if (!parent.isGuess()) {
       const FoundRepair::Change &first = parent.repair.changes.front();
       leaveOut("it does not complete the synchronization",
                [&](const ModelEdit &edit) { return edit.definition == first.definition && edit.kind != first.kind; });
       return edits;
     }
-    // What has passed with a new fault may only lack its counterpart, such as an `unlock()` on some way out.
+    // A revision that passes but has a new fault may just lack a matching edit, such as an `unlock()` on some exit
+    // path.
     if (parent.outcome >= Outcome::Passes)
       leaveOut("a text that passes is edited only in the same definition",
                [&](const ModelEdit &edit) { return edit.definition != parent.repair.changes.back().definition; });
     if (!parent.repair.changes.empty() || !judge.canProveClaims())
       for (ModelEdit &edit : edits)
         edit.claim = RepairKind::Guess;
-    // The smallest guesses are tried anyway, since they can make a slip doubtful.
+    // Even if guesses are not allowed, keep the lightest ones, since they can cast doubt on a slip.
     if (!settings.allowsGuess)
       leaveOut("it would be a guess",
                [](const ModelEdit &edit) { return edit.claim == RepairKind::Guess && edit.weight() >= SmallWeight; });
     if (parent.repair.changes.empty())
       return edits;
-    // Two large edits, or two that add something, make another design. After any edit, one of values can make a test
-    // pass.
+    // Two large edits, or two additions, amount to a redesign. A second edit that changes values could make almost any
+    // test pass.
     leaveOut("a further edit must be small, keep the values, and not add something again", [&](const ModelEdit &edit) {
       return edit.weight() > SmallWeight || edit.changesValues ||
              (parent.has(Adding) && is_contained(Adding, edit.kind));
@@ -308,25 +320,25 @@ private:
     return edits;
   }
 
-  /// Returns whether no edit was left untried.
+  /// Checks the edits in batches until `limit`, and updates the best repair. Returns true if all of them were tried.
   bool tryEdits(std::vector<ModelEdit> edits, const Revision &parent, LoadedModel &base, DefinitionGraph &mentions,
                 uint64_t limit) {
     if (edits.empty())
       return true;
     bool isFirst = parent.repair.changes.empty();
     logCandidates(edits);
-    // There are few synchronizations, and one of any weight beats all guesses. There are more invented statements than
-    // all other edits together, so they would keep the work from those.
+    // Try synchronizations first, since there are few and each beats all guesses. Try invented statements last, since
+    // they outnumber all other edits and would use up the work.
     auto turnOf = [](const ModelEdit &edit) {
       return std::tuple(edit.claim != RepairKind::Synchronization, edit.kind == EditKind::Invent, edit.weight());
     };
-    // Within a turn, what has some evidence comes first, since the work may not last for all.
+    // Within each group, try the edits with evidence first, in case the work runs out.
     std::ranges::stable_sort(edits, {}, [&](const ModelEdit &edit) {
       return std::pair(turnOf(edit), edit.evidence.empty() && edit.kind != EditKind::Partner);
     });
     ArrayRef<ModelEdit> rest = edits;
     bool hasTriedAll = true;
-    // The batches grow, so that a search whose looks are dear stops in time.
+    // Start with small batches and grow them, so that the search stops in time if the checks are expensive.
     for (size_t size = FirstBatchSize; !rest.empty() && mayGoOn(limit);) {
       unsigned weight = weightAfter(parent, rest.front().weight());
       bool wantsGuesses =
@@ -401,7 +413,7 @@ private:
       ranking.revisions.push_back(std::move(revision));
   }
 
-  /// These few synchronizations get furthest past the failure, so that a second one may complete them.
+  /// Returns the few synchronizations that get furthest past the failure. A second edit may complete them.
   std::vector<Revision> halfSynchronized() const {
     constexpr size_t MaxParents = 4;
     std::vector<const Revision *> failing;
@@ -414,7 +426,8 @@ private:
     return parents;
   }
 
-  /// Has the judge weigh the first of these texts, as far as the work for that lasts. Returns how many it has weighed.
+  /// Calls EditJudge::weigh() on the revisions in order, until its share of the work is used up. Returns the number of
+  /// calls.
   size_t weighSome(ArrayRef<Revision *> failing) {
     constexpr size_t AtOnce = 12;
     uint64_t limit = std::min(options.maxWork, judge.work + options.maxWork / 16);
@@ -440,9 +453,8 @@ private:
     return weighed;
   }
 
-  /// These few texts with so many edits come closest: those that pass but have a new fault, and of
-  /// those that have given nothing up, the ones whose conditions were found, that fail latest, or that have changed
-  /// least.
+  /// Returns the revisions with `edits` edits that are most worth extending. Some still fail but lose no behavior, and
+  /// fail latest, have a computed condition, or change least. The others pass, but introduce a new fault.
   std::vector<Revision> promising(size_t edits) {
     constexpr size_t OfEach = 3, MaxWeighed = 150;
     std::vector<Revision *> harmful, failing;
@@ -463,7 +475,7 @@ private:
       for (size_t i = 0; i < count && !from.empty(); ++i, from.erase(from.begin()))
         parents.emplace_back(*from.front()).repair.kind = RepairKind::Guess;
     };
-    // The orders take turns, since the work may last only for the first few texts.
+    // Alternate between the three orderings, since the work may suffice for only the first few revisions.
     for (size_t round = 0; round < OfEach; ++round) {
       take(failing, 1, [](const Revision *one) {
         return std::tuple(one->harms, ~one->depth, one->weight, !one->hasFoundCondition, one->against.changedRuns);
@@ -483,9 +495,9 @@ private:
   const EditSearchOptions &options;
   const Budget &budget;
   Ranking ranking{judge, settings, options.maxWork / 4, options.listsAll, budget};
-  const Revision *leader = nullptr; ///< This is the best that is proved and counts.
-  bool lacksSecond = false;         ///< The user has asked for alternatives, and a leader with a claim has none.
-  uint64_t workUntilLeader = 0;     ///< So much of the judge's work has not gone into the rivals of a repair.
+  const Revision *leader = nullptr; ///< The best acceptable repair that is proved so far, or null.
+  bool lacksSecond = false; ///< True if the user asked for alternatives, and `leader` has a claim but no runner-up.
+  uint64_t workUntilLeader = 0; ///< The judge's work, excluding that spent on competitors of `leader`.
   EditSearchResult result;
 };
 

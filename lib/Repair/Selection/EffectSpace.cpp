@@ -6,12 +6,12 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The note of an edge is the position of its list of stores.
+/// Records the stores of each step. It sets SpaceEdge::note to the index of the step's entry in `lists`.
 class EffectSpace::StoreLists final : public StepObserver {
 public:
   struct List {
     SmallVector<LabelId, 4> stores;
-    LabelId channel = LabelTable::Tau; ///< One of them changes this shared channel, or a member of this family.
+    LabelId channel = LabelTable::Tau; ///< The shared channel or channel array that one of the stores changes, or tau.
   };
 
   void begin(const ProgramSystem &system) override {
@@ -54,7 +54,7 @@ EffectSpace::EffectSpace(const Regret &regret, StringRef system, StringRef prope
 
 SmallVector<LabelId, 4> EffectSpace::effectsOf(const SpaceEdge &edge) const {
   SmallVector<LabelId, 4> effects;
-  // Each rule of synchronization has its own label, whose number an edit may change.
+  // Use the plain label, because each synchronization rule has its own tagged label, and an edit may renumber those.
   if (!edge.isQuiet && edge.label != LabelTable::Tau)
     effects.push_back(space->labels->plain(space->labels->scope(edge.action) != 0 ? edge.action : edge.label));
   append_range(effects, stores->lists[edge.note].stores);

@@ -32,7 +32,7 @@ void ModelEvents::matchThreads(ArrayRef<std::string> threads) {
     formerNames[name] = former;
 }
 
-/// Whether a program only acts on behalf of the threads.
+/// Returns true if a program is not a thread: it is shared memory, a buffer, or a provider that only answers calls.
 static bool serves(const Program &component) {
   return component.isShared || component.isBuffer || all_of(component.transitions, answersCall);
 }
@@ -73,10 +73,10 @@ ThreadSet EventRecorder::threadsOf(ArrayRef<Mover> movers) const {
 }
 
 RunEvent EventRecorder::actionEvent(LabelId action, LabelId label, ThreadSet threads) const {
-  // Each rule of synchronization has its own label, whose tag an edit may change.
+  // Use the plain labels, because each synchronization rule has its own tag, which an edit may change.
   StringRef name = labels.plainText(label), plain = labels.plainText(action);
   std::string topic = sourceName(labels.path(labels.plain(action)));
-  // People know a spawned thread as `Client[0]`, which its labels spell `Client.0`.
+  // Show a spawned thread as `Client[0]`, although its labels spell it `Client.0`.
   std::string text = name.starts_with(plain) ? topic + name.drop_front(plain.size()).str() : name.str();
   std::string owner = events.nameOf(threads) + ".";
   RunEvent event{.name = name.str(), .threads = threads, .topic = topic, .text = text};
@@ -123,7 +123,7 @@ void EventRecorder::addCall(RunEvent event, const ProgramAction &call, const Pro
 
 void EventRecorder::addCommunication(ArrayRef<Mover> movers, const SpaceEdge &edge, std::vector<Part> &parts) {
   const ProgramAction &lead = transitionAt(*system, movers.front()).action;
-  // A space does not name a hidden action that uses shared variables.
+  // The edge has no label if its action is hidden and uses shared variables. Use the transition's label then.
   bool isNamed = edge.label != LabelTable::Tau;
   LabelId action = isNamed ? edge.action : lead.label;
   size_t reader = movers.size() > 1 && transitionAt(*system, movers[1]).action.kind == ActionKind::Read ? 1 : 0;
@@ -143,7 +143,7 @@ void EventRecorder::addCommunication(ArrayRef<Mover> movers, const SpaceEdge &ed
     return parts.front().first.push_back(addPlainAction(std::move(event)));
   const Program &writer = system->components[movers.front().first];
   if (writer.isBuffer && lead.kind == ActionKind::Write) {
-    // The receipt goes by the name of the message that went into the buffer.
+    // Name the receive after the message that was sent into the buffer.
     auto entry = find_if(writer.transitions, [](const auto &step) { return step.action.kind == ActionKind::Read; });
     if (entry != writer.transitions.end()) {
       event.name.replace(0, labels.plainText(action).size(), labels.plainText(entry->action.label));
@@ -168,7 +168,7 @@ bool EventRecorder::spawns(Mover mover) const {
          });
 }
 
-/// Threads and condition variables are made of shared variables that the source does not show.
+/// Adds synchronization events for joins and condition variables, which are lowered to internal shared variables.
 void EventRecorder::addHiddenUses(Mover mover, Part &part) {
   const Program &program = system->components[mover.first];
   const ProgramTransition &step = transitionAt(*system, mover);
@@ -185,7 +185,8 @@ void EventRecorder::addHiddenUses(Mover mover, Part &part) {
       add(variable.written ? variable.written->root : variable.name, /*takes=*/false);
 }
 
-/// Whether a variable only says who waits. The messages in the buffer of a primitive are data.
+/// Returns true if a variable is the state of a mutex or a library primitive. Messages in a primitive's buffer count as
+/// data instead.
 static bool isLockState(const ProgramVariable &variable) {
   const ColumnPath *written = variable.written.get();
   return written &&
@@ -318,7 +319,7 @@ void EventRecorder::see(const SystemStep &step, Evaluator valueOf, SpaceEdge &ed
   ArrayRef<const SeenStore *> stored;
   if (edge.target != ErrorState)
     stored = stores->of(step, valueOf);
-  // What an operation stores, its caller does.
+  // Attribute each store to the component that writes it, but those of an operation to its caller.
   auto authorOf = [&](const SeenStore &store) {
     for (Mover mover : reverse(drop_begin(movers)))
       if (const ProgramTransition &own = transitionAt(*system, mover);

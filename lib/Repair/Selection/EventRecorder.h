@@ -38,10 +38,10 @@ private:
   llvm::StringMap<std::string> formerNames;
 };
 
-/// Annotates the edges of one state space with their events. The order is: the message, the sender's stores, the
-/// receipt, the receiver's stores. So adding a buffer changes only how much can happen in the middle. Variables and
-/// providers that the faulty model lacks were added by the fix, and count only as locks. A thread-local variable has no
-/// events unless a goal or assertion depends on it.
+/// Annotates the edges of one state space with their events. A step's events are ordered: the send, the sender's
+/// stores, the receive, the receiver's stores. So adding a buffer only allows more events between the two halves.
+/// Variables and providers that the faulty model lacks were added by the fix, and count only as locks. A thread-local
+/// variable has no events unless a goal or assertion depends on it.
 class EventRecorder final : public StepObserver {
 public:
   EventRecorder(ModelEvents &shared, const LabelTable &labels) : shared(shared), events(shared.table), labels(labels) {}
@@ -50,13 +50,12 @@ public:
   bool needsAllValues() const override { return hasArguments; }
   void see(const SystemStep &step, Evaluator valueOf, SpaceEdge &edge) override;
 
-  /// Must be called for a system without data, with the names of its processes.
+  /// Replaces the other begin() for a system without data. `processes` has the names of its processes.
   void begin(llvm::ArrayRef<std::string> processes);
 
   /// A component that takes part in a step, and the index of its transition.
   using Mover = std::pair<uint32_t, uint32_t>;
-  /// Returns the events of an edge, which are only its reads if it leads to ERROR. They are valid as long as this
-  /// object.
+  /// Returns the events of an edge, or only its reads if it leads to ERROR. The result is valid as long as this object.
   llvm::ArrayRef<EventId> eventsOf(const SpaceEdge &edge, llvm::ArrayRef<Mover> movers);
   ThreadSet threadsOf(llvm::ArrayRef<Mover> movers) const;
   bool spawns(Mover mover) const;
@@ -67,6 +66,7 @@ private:
   /// The events of one component in a step, apart from its stores.
   struct Part {
     uint32_t component;
+    /// The events before and after the component's stores.
     llvm::SmallVector<EventId, 2> first = {}, last = {};
     llvm::SmallVector<VariableId, 2> readScalars = {}; ///< The variables whose reads become events with values.
   };

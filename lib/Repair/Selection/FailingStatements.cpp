@@ -17,7 +17,7 @@ namespace tenon {
 
 namespace {
 
-/// The statements of a file that others can notice, in the order of the text.
+/// Numbers the statements of a file that have an action or use shared data, in source order.
 class NoticedStatements {
 public:
   NoticedStatements(const ProgramSystem &programs, StringRef file) : programs(programs) {
@@ -37,7 +37,8 @@ public:
         passed.set(numbers.at({step.range.Start.getPointer(), step.text}));
   }
 
-  std::map<std::pair<const char *, StringRef>, size_t> numbers; ///< By the place and the text of a step.
+  /// The number of each statement, by its position and text.
+  std::map<std::pair<const char *, StringRef>, size_t> numbers;
 
 private:
   bool isNoticed(const ProgramTransition &step) const {
@@ -51,7 +52,7 @@ private:
 
 } // namespace
 
-/// Leaves in a set only what another has too. A set that is still unknown has everything. Returns whether it changed.
+/// Intersects `common` with `passed`, where an unset `common` is the full set. Returns true if it changed.
 static bool meetWith(std::optional<SmallBitVector> &common, const SmallBitVector &passed) {
   SmallBitVector both = common ? *common & passed : passed;
   return std::exchange(common, both) != both;

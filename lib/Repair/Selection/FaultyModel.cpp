@@ -50,9 +50,9 @@ Error FaultyModel::prepare(const Answer *known) {
       continue;
     }
     if (!aims.empty() && one.property == DefaultProgress && answer->verdict == Verdict::Holds)
-      continue; // What stops is judged by the comparison, which knows what may.
+      continue; // Leave default progress to Regret, which knows which actions may stop.
     if (original.theModel().goals.empty() && one.system != question.system && answer->verdict == Verdict::Violated)
-      continue; // Nobody has said that this has to hold.
+      continue; // Without goals, nothing requires the other systems to pass.
     aims.push_back({one, answer->verdict, answer->vacuous, {}, {}});
     if (aims.size() > 1)
       continue;
@@ -122,7 +122,7 @@ BadRun FaultyModel::badRunOf(const Run &run, const RepairQuestion &asked) const 
   BadRun bad{asked.kind == Goal::Kind::DeadlockFree, {}};
   for (const Run::Step &step : run.trace) {
     LabelId label = step.name;
-    if (!run.network && !run.programs) // A mere word has only the texts of its labels.
+    if (!run.network && !run.programs) // A run without a system has only the texts of its labels.
       settings.sema.labels->lookup(step.action, label);
     if (label != LabelTable::Tau)
       bad.steps.push_back(label);
@@ -146,7 +146,7 @@ std::vector<uint64_t> FaultyModel::turnsOf(const Run &run, const std::string &sy
 }
 
 std::string FaultyModel::describeSteps(const Run &run) const {
-  // The run may come from the caller's model, which has a table of its own.
+  // The run may come from the caller's model, which has its own label table.
   const LabelTable &labels = run.network    ? *run.network->table
                              : run.programs ? *run.programs->labels
                                             : *settings.sema.labels;
@@ -163,7 +163,7 @@ void FaultyModel::learn(Aim &aim, const Answer &answer, bool takesValues) {
   aim.known.resize(std::min(aim.known.size(), MaxKnown));
   aim.known.insert(aim.known.begin(), badRunOf(*answer.counterexample, aim.question));
   aim.known.front().turns = turnsOf(*answer.counterexample, aim.question.system);
-  // Transition systems have tried all values already.
+  // A run of a network needs no sample values, since its LTSs already enumerate all values.
   for (const Run::Step &step :
        takesValues && !answer.counterexample->network ? ArrayRef(answer.counterexample->trace) : ArrayRef<Run::Step>())
     for (const DataValue &value : step.inPrograms.inputs)
@@ -177,11 +177,11 @@ static Refutation refutationOf(size_t depth, function_ref<std::string()> describ
 
 std::optional<Refutation> FaultyModel::refute(Aim &aim, Lowering &lowering, BadRun *found, const BadRun *same) {
   if (!isRefutableByRun(aim.question)) {
-    // To find out that the components are small by themselves takes longer than to search their system.
+    // For `satisfies`, skip compiling the components to LTSs, which takes longer than searching the system directly.
     lowering.setMaxStates(aim.question.kind == Goal::Kind::Satisfies ? 1 : DefaultMaxStates);
     std::optional<Answer> answer = worstResultOf(aim.question, lowering, alone, false, false);
     lowering.setMaxStates(DefaultMaxStates);
-    // Components take longer to lower than processes do.
+    // Charge more for a system of components, which take longer to lower than processes.
     work += QuickCheckWork / (lowering.theModel().findSystem(aim.question.system) ? 2 : 10) +
             (answer ? answer->statistics.transitions : 0);
     if (!answer)
@@ -201,7 +201,7 @@ std::optional<Refutation> FaultyModel::refute(Aim &aim, Lowering &lowering, BadR
   for (const BadRun &known : concat<const BadRun>(aim.recent, aim.known))
     if (!isSame && !run && reproducesFailure(*space, known, QuickCheckWork))
       run = known;
-  // Neighboring edits fail alike.
+  // Remember a new counterexample, since similar edits tend to fail in the same way.
   if (!isSame && !run && (run = findBadRun(*space, aim.question.kind == Goal::Kind::DeadlockFree, QuickCheckWork)))
     aim.recent.insert(aim.recent.begin(), *run);
   work += space->work;

@@ -24,7 +24,7 @@ struct SubBudget : Budget {
   }
 };
 
-/// A question that each version of the model must answer, with the faulty model's result.
+/// A question that is checked in each version of the model, with its result in the faulty model.
 struct Aim {
   RepairQuestion question;
   Verdict before;
@@ -49,7 +49,8 @@ public:
 
   /// Answers the questions of the unedited file. Must be called first.
   llvm::Error prepare(const Answer *known = nullptr);
-  /// Returns true if `version` has dropped the goal that asks this question. It may then lack what the goal names, too.
+  /// Returns true if `version` no longer has the goal that asks this question. The definitions that the goal names may
+  /// then be gone too.
   bool isDropped(const RepairQuestion &asked, const Model &version) const;
   /// Reads another version of the file.
   LoadedModel load(llvm::StringRef text) const { return {text, file, settings.sema, budget}; }
@@ -70,7 +71,7 @@ public:
 
   /// Remembers the counterexample of a proof and, with `takesValues`, uses its input values as samples.
   void learn(Aim &aim, const Answer &answer, bool takesValues);
-  /// Looks for a counterexample, trying the run `same` first. Any other run that it finds is stored in `found`.
+  /// Looks for a counterexample, first by replaying `same`. If it finds a different run, it stores that in `found`.
   std::optional<Refutation> refute(Aim &aim, Lowering &lowering, BadRun *found = nullptr, const BadRun *same = nullptr);
   /// Marks a revision that reaches a forbidden target. Returns false if that is not decided.
   bool checkTargets(Revision &revision, Lowering &lowering, const RepairSettings &how);
@@ -80,13 +81,15 @@ public:
   llvm::StringRef file;
   const RepairQuestion &goal;
   RepairQuestion question;        ///< The goal, with the edited side as its system.
-  RepairSettings settings, alone; ///< `alone` has a single job, since the quick checks already run in parallel.
+  RepairSettings settings, alone; ///< `alone` is `settings` with one job, for checks that already run in parallel.
   const Budget &budget;
   uint64_t &work;
   LoadedModel original;
+  /// The answer to `goal` in the unedited file.
   Answer asWritten;
   std::vector<Aim> aims;                 ///< The question under repair comes first.
   std::vector<RepairQuestion> unreached; ///< The forbidden targets that the faulty model avoids.
+  /// The sample values for unbounded inputs.
   std::vector<Rational> numbers;
   Regret regret{original, settings, numbers, budget};
 

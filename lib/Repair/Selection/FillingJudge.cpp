@@ -13,13 +13,13 @@ using namespace llvm;
 
 namespace tenon {
 
-/// What an answer has cost, as StateSpace::work.
+/// Returns the cost of an answer in the units of StateSpace::work.
 static uint64_t workForFilling(const Answer &answer) {
   constexpr uint64_t WorkPerUnit = 200;
   return FillingCheckWork / 30 + answer.work / WorkPerUnit;
 }
 
-/// A filling has to pass `tenon check`, which also looks for ERROR where no goal does.
+/// Returns the questions that a filling must pass. As in `tenon check`, they include implied checks for ERROR.
 static std::vector<RepairQuestion> questionsForFilling(Lowering &lowering, const RepairSettings &settings) {
   std::vector<RepairQuestion> questions = questionsOf(lowering, settings);
   for (const Goal &goal : lowering.theModel().goals)
@@ -91,7 +91,7 @@ bool FillingJudge::hasBadRun(Lowering &version) {
 }
 
 bool FillingJudge::missesOtherGoal(Lowering &version) {
-  // A solver would not keep to the limits of a version.
+  // Skip unbounded systems, since a solver would ignore the version's work limit.
   if (isUnbounded)
     return false;
   RepairSettings alone = settings;
@@ -134,7 +134,7 @@ void FillingJudge::addFlaws(StateSpace &space, FillingFlaws &flaws) {
     flaws.sentences.push_back(thread + " can get stuck while others go on");
   flaws.faults += flaws.sentences.size() - told;
 
-  // Values do not tell actions apart.
+  // Treat actions that differ only in their trailing values as one.
   std::map<std::string, bool> canHappen;
   std::set<StringRef> words;
   for (LabelId action : make_first_range(space.partners)) {
@@ -156,7 +156,7 @@ Answer FillingJudge::askAll(LoadedModel &filled, bool certifies) {
   Answer all;
   all.verdict = Verdict::Holds;
   all.certified = true;
-  // Which default checks there are depends on the filling.
+  // Recompute the questions, because the default checks depend on the filling.
   for (const RepairQuestion &question : questionsForFilling(filled.lowering(), settings)) {
     std::optional<Answer> answer = worstResultOf(question, filled.lowering(), settings, /*reviews=*/true, certifies);
     work += answer ? workForFilling(*answer) : 0;
@@ -181,7 +181,7 @@ Answer FillingJudge::askAll(LoadedModel &filled, bool certifies) {
 
 Verdict FillingJudge::prove(StringRef text, StringRef file) {
   constexpr unsigned Seconds = 8;
-  // A solver does not count its work.
+  // Charge fixed amounts for solver calls, which do not count their work.
   constexpr uint64_t SolverWork = 10 * FillingCheckWork, UndecidedWork = 500 * FillingCheckWork;
   Budget allowance;
   allowance.inherit(budget);

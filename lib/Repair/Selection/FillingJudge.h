@@ -12,9 +12,9 @@ constexpr uint64_t FillingCheckWork = 30'000;
 
 /// The defects in the systems of a filled model, regardless of the goals.
 struct FillingFlaws {
-  size_t faults = 0; ///< Counts ERROR, deadlock, and stuck threads.
+  size_t faults = 0; ///< The number of faults found: ERROR, deadlock, and each stuck thread.
   size_t dead = 0;   ///< The number of actions and statements that cannot happen.
-  /// The number of actions that can happen. An unreachable action may not even be in its process's alphabet.
+  /// The number of actions that can happen. It complements `dead`, which misses actions that drop out of the alphabet.
   size_t actions = 0;
   std::vector<std::string> sentences;
 
@@ -28,8 +28,8 @@ public:
 
   /// Returns true if a known counterexample or a short search shows a run to ERROR or a deadlock that a goal forbids.
   bool hasBadRun(Lowering &version);
-  /// Returns true if the checker refutes one of the other goals within the limits of the version, or if the version
-  /// has an error. It is always false if `isUnbounded`.
+  /// Returns true if the version has an error, or if the checker refutes one of the goals that hasBadRun() does not
+  /// cover, within the version's limits. Always false if the data is unbounded.
   bool missesOtherGoal(Lowering &version);
   SpaceOptions optionsFor(const std::string &system, bool showsStores = false) const;
   /// Returns a state space for each of the `systems`. A space is null if it hit a limit.
@@ -43,8 +43,8 @@ public:
   std::string hardestGoal() const;
   /// Returns true if some goal that asks this question says `expect violated`.
   bool expectsViolation(const RepairQuestion &question) const;
-  /// Returns the verdict that the goals expect. If they conflict, as a `repair` goal does with the check that records
-  /// the fault, the question has to hold.
+  /// Returns the verdict that the goals expect for a question. If they disagree, as a `repair` goal does with a check
+  /// that says `expect violated`, the result is Holds.
   Verdict wantedFor(const RepairQuestion &question) const;
 
   std::vector<RepairQuestion> questions;

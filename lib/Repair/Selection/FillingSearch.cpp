@@ -36,10 +36,11 @@ public:
   }
 
 private:
-  // These limits are in StateSpace::work, of which a second has some millions.
+  // Work limits, in the units of StateSpace::work. A few million take a second.
   static constexpr uint64_t TotalWork = 100'000'000;
-  static constexpr uint64_t WorkForBetter = 20'000'000; ///< It is spent after the best so far, if that may be beaten.
-  static constexpr uint64_t WorkForRivals = 3'000'000;  ///< It is spent otherwise.
+  /// The work to spend after finding the best filling so far, if it may still be beaten.
+  static constexpr uint64_t WorkForBetter = 20'000'000;
+  static constexpr uint64_t WorkForRivals = 3'000'000; ///< The work to spend on alternatives otherwise.
   static constexpr uint64_t VersionWork = 1000;
 
   struct Candidate {
@@ -55,7 +56,7 @@ private:
   bool isOver() const {
     if (isCutShort || judge.work > TotalWork)
       return true;
-    // If nothing compiles, the model has an error of its own.
+    // Stop early if nothing compiles, which means that the model has an error outside the holes.
     if (kept.empty())
       return (result.compiled == 0 && judge.work > WorkForRivals) ||
              (!result.idle.empty() && judge.work - workAtBest > WorkForBetter);
@@ -64,7 +65,7 @@ private:
     return judge.work - workAtBest > (mayBeBeaten ? WorkForBetter : WorkForRivals);
   }
 
-  /// Tries all ways to give the remaining holes texts of this size in all.
+  /// Tries all combinations of texts for the remaining holes whose sizes add up to `rest`.
   void extend(unsigned rest) {
     size_t hole = chosen.size();
     ++judge.work;
@@ -96,7 +97,8 @@ private:
     for (auto [hole, text] : enumerate(chosen))
       edits.push_back(sketch.editOfDraft(hole, *text));
     Candidate candidate{chosen, size, versionWith(edits)};
-    // A text that does not compile in the draft either need not be combined with others again.
+    // If the combination does not compile, test each text alone in the draft. Those that fail there are not tried
+    // again.
     if (!candidate.version->lowering() && edits.size() > 1)
       for (auto [text, edit] : zip(chosen, edits))
         if (!isIllFormed.contains(text))
@@ -112,14 +114,14 @@ private:
     isCutShort = budget.exceeded() != Budget::Limit::None;
   }
 
-  /// Returns whether a short look finds nothing against the goals, and then gives the candidate its flaws.
+  /// Checks a candidate quickly. If no goal is refuted, computes its flaws and returns true.
   bool look(Candidate &candidate) {
     Lowering *lowering = candidate.version->lowering();
     bool passes = lowering && !judge.hasBadRun(*lowering);
     if (passes)
       candidate.spaces = judge.spacesOf(*lowering);
     passes = passes && !judge.missesOtherGoal(*lowering);
-    // Some errors show only in lowering.
+    // Check again for errors, since some appear only when the judge lowers the model.
     if (!candidate.version->lowering())
       return false;
     ++result.compiled;
@@ -132,7 +134,8 @@ private:
     return true;
   }
 
-  /// `onlyAdds` is told whether the second has more runs than the first, and lacks none of about that length.
+  /// Returns a shortest run that only one candidate has. Sets `onlyAdds` if `second` has it, and loses no run of about
+  /// that length.
   std::optional<RunDifference> differenceOf(const Candidate &first, const Candidate &second, bool &onlyAdds) {
     for (auto [one, other] : zip(first.spaces, second.spaces)) {
       if (!one || !other)
@@ -147,7 +150,7 @@ private:
     return std::nullopt;
   }
 
-  /// Unlike differenceOf(), it does not count a store that both candidates do, but that only one space shows.
+  /// Like differenceOf(), but ignores stores that both candidates do and that are visible in only one state space.
   std::optional<RunDifference> differenceToReport(const Candidate &first, const Candidate &second) const {
     Lowering *left = first.version->lowering(), *right = second.version->lowering();
     auto between = [](const std::unique_ptr<StateSpace> &one, const std::unique_ptr<StateSpace> &other) {
@@ -173,7 +176,8 @@ private:
     return objection || any_of(candidate.texts, std::mem_fn(&Fillings::Text::isIdle));
   }
 
-  /// Proves and keeps a candidate if it is among the best that differ. Returns what has become of it, for the log.
+  /// Proves and keeps a candidate if it is among the best ones with distinct behavior. Returns a description of the
+  /// outcome, for the log.
   StringRef admit(Candidate candidate) {
     size_t wanted = std::max(settings.alternatives, 2U), position = kept.size();
     if (kept.size() == wanted && kept.back().rank() < candidate.rank())

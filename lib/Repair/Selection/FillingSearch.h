@@ -17,12 +17,12 @@ struct ProvedFilling {
 struct FillingSearchResult {
   /// Fillings that differ in behavior, best first. Includes a second one even if only one was requested.
   std::vector<ProvedFilling> fillings;
-  std::string idle; ///< A sentence about the first text that met the goals, but was constant or had no effect.
+  std::string idle; ///< A sentence about the first filling that met the goals but was constant or had no effect.
   uint64_t tried = 0, compiled = 0, proofs = 0, undecided = 0;
 };
 
-/// Tries the fillings in order of total size. The best has the fewest flaws, then the least size, and then a superset
-/// of its rivals' runs. The search continues for a while after finding it, to look for rivals.
+/// Tries the fillings in order of total size. The best one has the fewest flaws, then the smallest size, then a
+/// superset of the others' runs. The search continues for a while after finding it, to look for alternatives.
 FillingSearchResult searchFillings(HoleSketch &sketch, FillingJudge &judge, const RepairSettings &settings,
                                    const Budget &budget);
 

@@ -13,14 +13,14 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The environment has at most so many choices of a message, or of an initial state.
+/// The maximum number of values for one input, and of initial states.
 static constexpr uint64_t MaxArenaChoices = 256;
 
 //===----------------------------------------------------------------------===//
 // The system
 //===----------------------------------------------------------------------===//
 
-/// The property process that a definition or a safety formula over actions stands for, or null.
+/// Returns the property LTS for a definition or a safety formula over actions, or null if `name` is neither.
 static LtsRef watcherNamed(StringRef name, Lowering &lowering) {
   const Model &model = lowering.theModel();
   const AssertionModel *assertion = model.findAssertion(name);
@@ -102,7 +102,7 @@ GameArena::GameArena(const ConditionSite &site, ProgramSystem source, std::optio
     work += TransitionWork * programAt(system, i).transitions.size();
 }
 
-/// Returns false if the probe is hidden, or is composed with other processes.
+/// Finds the variables and transitions of the probe. Returns false if it is hidden, or composed with other processes.
 bool GameArena::findProbes() {
   DenseSet<VariableId> noticed;
   for (auto [id, variable] : enumerate(system.variables)) {
@@ -142,7 +142,7 @@ bool GameArena::findProbes() {
             return !isProbe(step.action.label) && !step.isBystander;
           }))
         return false;
-      // A process that is shared has its probe once for each prefix.
+      // Remove duplicates, since a shared process (`::`) has a copy of the probe for each prefix.
       llvm::sort(station.probe);
       station.probe.erase(llvm::unique(station.probe), station.probe.end());
     }
@@ -183,7 +183,7 @@ FiniteStates::UnstoredState GameArena::stateOf(StateId state) const {
 }
 
 bool GameArena::isAtRest(StateId state) {
-  // What an observer blocks is still possible, so that a standstill says nothing.
+  // With a partial monitor, a state without moves need not be a deadlock, since the monitor may block enabled steps.
   return state == 0 || (system.monitor && system.monitor->partial && !system.monitor->program.events.empty()) ||
          rest.contains(stateOf(state).place);
 }
@@ -223,7 +223,7 @@ Extent GameArena::start() {
   return Extent::Sampled;
 }
 
-/// Takes each step that can go on with a move. Returns false if there is none.
+/// Extends the move `from` by each possible next step. Returns false if there is none.
 bool GameArena::advance(PartialMove &from) {
   bool isStuck = true, mayDecide = false;
   for (auto [own, location] : zip(stations, from.state.place))
@@ -264,16 +264,17 @@ void GameArena::take(const PartialMove &from, const FiniteStates::Offer &offer, 
   for (auto [who, mover] : enumerate(offer.movers)) {
     Valuation valuation = mover.first == from.mover ? from.revealed : Valuation();
     reveal(offer, who, inputs, from.state.row, valuation);
-    // A restart only clears the variables of the probe.
+    // If the probe has stored its terms but not yet read the choice, the same component must continue. A restart also
+    // writes the probe's variables, but only zeros.
     if (!decides(mover) && !valuation.empty() && valuation.front() != 0) {
       if (offer.fails && !from.revealed.empty())
-        return; // A term has no value here. That is no failure of the model.
+        return; // Evaluating a term failed, which is not a failure of the model.
       next.mover = mover.first;
       next.revealed = std::move(valuation);
     } else if (!valuation.empty() && valuation.front()-- > 0) {
       next.move.needs.push_back(decisionFor(valuation, choice));
     } else if (decides(mover) && !choice) {
-      return; // This path through an atomic step does not come to the site, and has been taken before.
+      return; // This path of an atomic step skips the site, so it was already taken with `choice` true.
     }
   }
   LabelId label = offer.action->label;
@@ -288,14 +289,15 @@ void GameArena::take(const PartialMove &from, const FiniteStates::Offer &offer, 
   settle(std::move(next));
 }
 
-/// Notes what one mover stores in the variables of the probe. The next state does not tell, because a step that fails
-/// stores nothing.
+/// Records in `valuation` what the component `who` stores to the probe's variables. The successor state cannot be used
+/// for this, because a failing step stores nothing.
 void GameArena::reveal(const FiniteStates::Offer &offer, size_t who, ArrayRef<DataValue> inputs, ValueRow row,
                        Valuation &valuation) {
   const ProgramAction &action = transitionAt(system, offer.movers[who]).action;
   if (none_of(action.stores, [&](const ProgramAction::Store &store) { return termOf.contains(store.variable); }))
     return;
-  // The writer comes first. What it sends goes to the reader, whose result comes back.
+  // Compute the inputs of this component. The sender, which comes first, passes its message to the receiver, and gets
+  // the result back.
   RowEvaluator &evaluator = states.evaluator();
   std::vector<DataValue> received = inputs;
   auto pass = [&](const ProgramAction &sender) {
@@ -320,7 +322,8 @@ void GameArena::reveal(const FiniteStates::Offer &offer, size_t who, ArrayRef<Da
           std::clamp(evaluator.scalar(store.value, row).numerator, DynamicAPInt(INT32_MIN), DynamicAPInt(INT32_MAX)));
 }
 
-/// Takes processes through their probes, and then ends the move or lets a component go on with it.
+/// Advances each process through its probe, branching on the decisions. Then finishes the move, or queues it for a
+/// component to continue.
 void GameArena::settle(PartialMove next) {
   constexpr size_t MaxNeeds = 64;
   for (VariableId id : make_first_range(termOf))

@@ -60,7 +60,7 @@ private:
     GameMove move = {};
     uint32_t mover = Nobody; ///< The only component that may continue the move.
     Valuation revealed = {}; ///< The term values seen so far. Non-empty while `mover` is inside a probe.
-    uint64_t passedHash = 0; ///< A bit for each private location that the move has passed, to end loops.
+    uint64_t passedHash = 0; ///< A hashed bit set of the private locations passed so far, to cut off loops.
   };
 
   bool findProbes();

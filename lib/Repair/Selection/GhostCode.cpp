@@ -10,8 +10,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Returns where the variable stands to which an item only stores, or null. A `fetchAdd` whose result is dropped
-/// counts.
+/// Returns the source position of the target variable if the item is a plain store, or null. A `fetchAdd` or `exchange`
+/// whose result is unused counts as a store.
 static const char *targetOfStore(const CodeItem &item) {
   using Form = ast::SimpleStatement::Kind;
   const auto *statement = item.kind == CodeItem::Kind::Work ? dyn_cast<ast::StepStatement>(item.statement) : nullptr;
@@ -31,7 +31,7 @@ static bool liesWithin(SMLoc place, SMRange range) {
 
 namespace {
 
-/// Says where the value of each variable and function goes.
+/// A flow-insensitive analysis of where the values of variables and functions are used.
 class ValueFlow {
 public:
   explicit ValueFlow(const CodeItems &items) : items(items) {
@@ -50,8 +50,9 @@ public:
     return found ? std::optional(found->symbol) : std::nullopt;
   }
 
-  DenseSet<SymbolId> judgedDirectly, judged; ///< These get to a goal or an assertion.
-  DenseSet<SymbolId> steering;               ///< These get to a condition, a message or a call of the program.
+  /// The symbols that a goal or an assertion reads, directly and transitively.
+  DenseSet<SymbolId> judgedDirectly, judged;
+  DenseSet<SymbolId> steering; ///< The symbols whose values reach a condition, a message or a call of the program.
 
 private:
   void addUse(const Occurrence &name) {
@@ -82,10 +83,11 @@ private:
     return statement && statement->step.place && statement->step.place->range.Start == place;
   }
 
-  /// Returns the variable that gets what stands at a place, or else the function whose result may depend on it.
+  /// Returns the variable that the value at `place` is stored to, or else the enclosing function, whose result may
+  /// depend on it.
   std::optional<SymbolId> receiverOf(SMLoc place, const CodeItem &item) const {
     const Occurrence &name = *items.symbols.find(place);
-    // A function that stands in a store may do more than give its result.
+    // A call within a store may have side effects, so its operands do not just flow into the target.
     bool isCall = items.symbols[name.symbol].kind == SymbolKind::Function;
     if (const char *target = targetOfStore(item); target && !isCall && !hasCall(item))
       return symbolAt(target);
@@ -99,7 +101,7 @@ private:
     return std::nullopt;
   }
 
-  /// Whether a statement calls a function of the model or an operation, which may use its arguments in any way.
+  /// Returns true if the item calls a function of the model or an operation, which may use its arguments in any way.
   bool hasCall(const CodeItem &item) const {
     return any_of(items.symbols.occurrences(), [&](const Occurrence &name) {
       return liesWithin(name.range.Start, item.range) &&
@@ -115,7 +117,7 @@ private:
   }
 
   const CodeItems &items;
-  DenseMap<SymbolId, SmallVector<SymbolId>> sources; ///< The value of each is made of these.
+  DenseMap<SymbolId, SmallVector<SymbolId>> sources; ///< The symbols that each symbol's value is computed from.
 };
 
 } // namespace
@@ -145,7 +147,7 @@ static std::set<std::string> awaitedAssertionsOf(const CodeItems &items) {
 
 GhostCode::GhostCode(const CodeItems &items) : awaitedAssertions(awaitedAssertionsOf(items)) {
   ValueFlow flow(items);
-  // A local variable on the way to a ghost only holds a value for a moment.
+  // A local variable is a ghost only if a goal or an assertion reads it directly. Otherwise it is just a temporary.
   auto isGhost = [&](SymbolId id) {
     bool isShared = items.symbols[id].kind == SymbolKind::SharedVariable;
     return !flow.steering.contains(id) && (isShared ? flow.judged : flow.judgedDirectly).contains(id);

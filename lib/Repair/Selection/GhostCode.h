@@ -31,7 +31,7 @@ private:
   std::set<llvm::StringRef> ghosts;
   llvm::StringSet<> judged, steering, predicates, ofGiven;
   llvm::StringMap<std::multiset<std::string>> stores; ///< The code of the stores to each variable.
-  /// The heads with a branch that holds only a store to each variable.
+  /// For each variable, the heads of the `if`s and loops with a branch that only stores to it.
   llvm::StringMap<std::multiset<std::string>> conditions;
   std::set<std::string> awaitedAssertions; ///< The assertions that directly follow a wait for one of their variables.
 };

@@ -24,7 +24,7 @@ Expected<std::optional<FoundRepair>> judgeRepair(StringRef before, StringRef aft
   revision.repair.counts = revision.counts();
   if (revision.outcome != Assessment::Outcome::Proved)
     return std::nullopt;
-  // To list the runs of a system that is still endless would take seconds, and come to nothing.
+  // Skip the comparison of runs if the repaired system is still unbounded. It would take seconds and be undecided.
   LoadedModel repaired = faulty.load(after);
   const SystemModel *data = repaired.isGood() ? repaired.theModel().findSystem(question.system) : nullptr;
   if (data && !revision.repair.isCompared && !whyUnbounded(*data, repaired.lowering()).empty()) {

@@ -1,4 +1,4 @@
-//===- GoalAdvice.cpp - The goal that would settle a review ---------------===//
+//===- GoalAdvice.cpp - Suggesting a goal that the model lacks ------------===//
 
 #include "GoalAdvice.h"
 
@@ -10,7 +10,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Whether a text violates a goal that is appended to it.
+/// Returns true if `goal` is violated when it is appended to the model `text`.
 static bool violates(StringRef text, StringRef goal, FaultyModel &faulty) {
   SubBudget allowance(faulty.budget, ProofSeconds, faulty.mayNeedSolver(faulty.question.system));
   LoadedModel loaded((text + "\n" + goal + "\n").str(), faulty.file, faulty.settings.sema, allowance);
@@ -30,7 +30,8 @@ std::string adviceOn(const MissingGoal &goal, FaultyModel &faulty, StringRef ver
   };
   if (goal.kind == Reaches && violates(version, reaches, faulty))
     return "if that has to stay possible, add this goal to both texts: `" + reaches + "`";
-  // A variable can have a value that no run stores, as it has its initial one.
+  // For a variable's value, also check that the faulty model never has it. No store shows it if it is the initial
+  // value.
   if (std::string never = formula("Never", "[]!");
       goal.kind == Never && violates(version, never, faulty) &&
       (!goal.target.starts_with('[') || violates(faulty.original.text(), reaches, faulty)))

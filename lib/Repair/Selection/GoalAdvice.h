@@ -1,4 +1,4 @@
-//===- GoalAdvice.h - The goal that would settle a review -----------------===//
+//===- GoalAdvice.h - Suggesting a goal that the model lacks --------------===//
 
 #ifndef TENON_LIB_REPAIR_SELECTION_GOALADVICE_H
 #define TENON_LIB_REPAIR_SELECTION_GOALADVICE_H

@@ -50,7 +50,7 @@ public:
   }
 
 private:
-  /// Whether one of these definitions is the property of a question, or a function or fluent of its target.
+  /// Returns true if one of `names` is the question's property, or a function or fluent in its `reaches` target.
   bool isSpecifiedBy(const RepairQuestion &question, const StringSet<> &names) const {
     if (question.kind != Goal::Kind::Reaches)
       return names.contains(question.property);
@@ -70,7 +70,8 @@ private:
     });
   }
 
-  /// Each hole has to be judged by a goal, and may not be a part of what judges.
+  /// Reports an error for each hole that no goal constrains, or that is part of a specification. Returns true if there
+  /// is none.
   bool checkGoals() {
     DefinitionGraph mentions(*sketch.draft);
     DiagnosticEngine &diagnostics = sketch.frontend.diagnosticEngine();

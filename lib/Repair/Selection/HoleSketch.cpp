@@ -20,7 +20,8 @@ bool hasHoles(Frontend &frontend) {
          any_of(frontend.diagnosticEngine().all(), isAtHole);
 }
 
-/// The parser announces the holes before it reads anything, so a second error at a hole is a real one.
+/// Removes the errors that announce holes, and returns their ranges. The parser emits these first, so a second error at
+/// a hole is real and stays.
 static std::vector<SMRange> takeHoles(DiagnosticEngine &diagnostics) {
   std::vector<SMRange> places;
   DenseSet<const char *> seen;
@@ -32,7 +33,8 @@ static std::vector<SMRange> takeHoles(DiagnosticEngine &diagnostics) {
   return places;
 }
 
-/// Returns whether the definition around a hole allows it. `hole` is null if it stands for nothing that can be filled.
+/// Returns true if a hole is allowed at `place`, and otherwise reports an error. `hole` is null if the syntax there
+/// cannot be filled.
 static bool checkPlaceOfHole(SMRange place, const HoleSite *hole, Frontend &frontend) {
   const ast::Definition *around = nullptr;
   for (const ast::Definition *definition : frontend.files().back().definitions)
@@ -93,7 +95,8 @@ bool HoleSketch::locate(SemaOptions options) {
   return !diagnostics.hasErrors();
 }
 
-/// Begins with the shortest texts, and takes another for one hole at a time if that leaves fewer errors.
+/// Searches greedily for a filling that compiles. It starts with the shortest texts, and changes one hole at a time if
+/// that reduces the errors.
 bool HoleSketch::makeDraft(const SemaOptions &options, const Budget &budget) {
   constexpr size_t MaxTries = 40, LargestTried = 3;
   std::vector<std::vector<const Fillings::Text *>> tries;
@@ -110,7 +113,7 @@ bool HoleSketch::makeDraft(const SemaOptions &options, const Budget &budget) {
     }
     drafted.push_back(own.front());
   }
-  // Sema may stop at the first error of a statement, so it is progress if that error comes later.
+  // Sema may stop at the first error of a statement, so a later error position also counts as progress.
   auto badness = [&](LoadedModel &loaded, const HoleFilling &filling) {
     const DiagnosticEngine &found = loaded.frontend().diagnosticEngine();
     const SourceMgr &sources = found.sourceManager();
@@ -139,7 +142,7 @@ bool HoleSketch::makeDraft(const SemaOptions &options, const Budget &budget) {
   return draft->isGood();
 }
 
-/// Where the text of a hole begins in the filled text.
+/// Returns the offset of a hole's text in the filled source.
 size_t HoleSketch::offsetOf(size_t hole, const HoleFilling &filling) const {
   size_t offset = holes[hole].hole.range.Start.getPointer() - text.begin();
   for (const Fillings::Text *earlier : ArrayRef(filling).take_front(hole))
@@ -158,7 +161,8 @@ SourceEdit HoleSketch::editOfDraft(size_t hole, const Fillings::Text &other) con
   return {offsetOf(hole, drafted), drafted[hole]->text.size(), other.text};
 }
 
-/// Both texts include the same files in the same order. A place in an imported file has no counterpart.
+/// Maps a location in the filled source back to the source with holes. Both include the same files in the same order.
+/// Returns an invalid location for an imported file.
 SMLoc HoleSketch::originOf(SMLoc place, const SourceMgr &filled, const HoleFilling &filling) const {
   unsigned id = filled.FindBufferContainingLoc(place);
   if (id == 0 || id > frontend.sourceManager().getNumBuffers())
@@ -179,9 +183,9 @@ void HoleSketch::adoptDiagnostics(LoadedModel &filled, const HoleFilling &fillin
     diagnostic.range = {originOf(diagnostic.range.Start, found.sourceManager(), filling),
                         originOf(diagnostic.range.End, found.sourceManager(), filling)};
   };
-  frontend.diagnosticEngine().takeSince(0); // The parser has had the same warnings for both texts.
+  frontend.diagnosticEngine().takeSince(0); // Drop the parser's warnings, which the filled text repeats.
   for (Diagnostic diagnostic : found.all()) {
-    // Beside an error, a warning may be about a text that only the draft has.
+    // If there are errors, omit the warnings, which may be about the draft's arbitrary filling.
     if (found.hasErrors() && diagnostic.severity != Severity::Error)
       continue;
     relocate(diagnostic);

@@ -29,6 +29,7 @@ public:
   Frontend &frontend;
   llvm::StringRef text, file;
   std::deque<Fillings> holes; ///< In source order.
+  /// The filling that `draft` has.
   HoleFilling drafted;
   std::unique_ptr<LoadedModel> draft;
 

@@ -9,7 +9,7 @@ namespace tenon {
 InvariantCases countInvariantCases(StateSpace &space, uint64_t maxWork, size_t enough) {
   DenseSet<size_t> cases;
   DenseSet<uint64_t> seen{0, ErrorState};
-  // The search goes deep, because what an invariant is about tends to happen late.
+  // Search depth-first, because the interesting cases of an invariant tend to occur late in a run.
   std::vector<StateId> pending{0};
   while (!pending.empty() && cases.size() < enough && space.work <= maxWork) {
     StateId state = pending.back();

@@ -1,7 +1,7 @@
 //===- InvariantCases.h - How much of an invariant a system exercises -----===//
 //
-// A protocol without actions satisfies `!(decided(0) && decided(1))` if it never decides. Only the invariant's
-// subformulas reveal that: each of them could be true before, and no longer can.
+// A protocol trivially satisfies `!(decided(0) && decided(1))` if it never decides. Without actions to compare, only
+// the invariant's subformulas reveal such a repair: `decided(0)` could be true before, and no longer can.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,7 +13,8 @@
 namespace tenon {
 
 struct InvariantCases {
-  size_t count = 0;        ///< A case is a subformula with a truth value that it takes while the whole invariant holds.
+  /// The number of cases: pairs of a subformula and a truth value that it takes while the invariant holds.
+  size_t count = 0;
   bool isComplete = false; ///< True if all states were visited, so there are no more cases.
 };
 

@@ -15,8 +15,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The name by which the main file finds what another file calls `name`. The front end has made the path of that file
-/// from the folder of the main one.
+/// Rewrites the path `name`, as written in `file`, so that it is relative to the main file. The front end has built the
+/// path `file` from the main file's folder.
 static std::string nameFromMain(StringRef name, StringRef file, StringRef main) {
   StringRef home = sys::path::parent_path(main), folder = sys::path::parent_path(file);
   if (!home.empty() && isWithin(folder, home))
@@ -34,7 +34,7 @@ JoinedSource::JoinedSource(const Frontend &frontend) {
   for (const ast::SourceFile &file : frontend.files()) {
     const MemoryBuffer &buffer = *sources.getMemoryBuffer(file.bufferId);
     StringRef path = buffer.getBufferIdentifier(), text = buffer.getBuffer();
-    // The translation of a benchmark is no file.
+    // Skip the library and files that were translated from another format, which have no editable source.
     if (&file != &frontend.files().back() &&
         (file.isLibrary || realPathOf(path).empty() || inputFormatOf(path, text) != InputFormat::Source))
       continue;

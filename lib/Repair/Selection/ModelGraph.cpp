@@ -15,7 +15,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Returns the reachable states breadth first, as far as the work allows. Their numbers may have gaps.
+/// Returns the reachable states in breadth-first order, until `maxWork` is exceeded. Their IDs may have gaps.
 static std::vector<StateId> reachableIn(StateSpace &space, uint64_t maxWork) {
   std::vector<StateId> states{0};
   DenseSet<StateId> seen{0};
@@ -33,7 +33,8 @@ std::optional<StateId> exploreWhole(StateSpace &space, uint64_t maxWork) {
   return std::ranges::max(states) + 1;
 }
 
-/// `stepOf` numbers the step of an edge, and `threadsOf` translates the threads of the space.
+/// Copies the states and edges of `space` into `graph`. `stepOf` gives the step index of an edge, and `threadsOf`
+/// translates a thread mask.
 static void addStates(EventGraph &graph, StateSpace &space, StateId count,
                       function_ref<uint32_t(const SpaceEdge &)> stepOf, function_ref<ThreadSet(uint64_t)> threadsOf) {
   BitVector isReachable(count);
@@ -85,12 +86,13 @@ static std::vector<StringRef> simpleStatementsOf(const Model &model, function_re
   return statements;
 }
 
-/// `textsOfSteps` has the source of the transitions of each step. A step runs the statements that these overlap.
+/// Fills in the statements of the graph and of each step. A step executes the statements that overlap the source of its
+/// transitions, which `textsOfSteps` gives.
 static void addStatements(EventGraph &graph, ArrayRef<SmallVector<StringRef, 2>> textsOfSteps, LoadedModel &loaded) {
   SetVector<StringRef> texts;
   for (ArrayRef<StringRef> ofStep : textsOfSteps)
     texts.insert_range(ofStep);
-  // One step may run a whole function, as it does within an `atomic` block.
+  // Skip the functions that a step's text mentions, since one step may run a whole function, as in an `atomic` block.
   auto isInStep = [&](StringRef function) {
     return any_of(texts, [&](StringRef text) { return text.contains(function); });
   };
@@ -111,7 +113,8 @@ static bool isUsersTest(const ProgramTransition &step, const Program &program) {
   return step.action.kind == ActionKind::Constraint && step.range.isValid() && !step.text.empty() && !program.isLibrary;
 }
 
-/// An `if` without `else` has a case without a statement. So each outcome of a test that some step has counts as one.
+/// Adds a pseudo-statement for each outcome of a test that some step takes. An `if` without `else` would otherwise have
+/// a case without a statement.
 static void addCases(EventGraph &graph, ArrayRef<const ProgramTransition *> testsOfSteps, const SourceMgr &sources) {
   StringMap<uint32_t> numbers;
   for (auto [step, test] : zip(graph.steps, testsOfSteps)) {
@@ -125,7 +128,8 @@ static void addCases(EventGraph &graph, ArrayRef<const ProgramTransition *> test
   }
 }
 
-/// Adds a statement that never runs for each new `if` that no steps take both ways, as when it tests only a size.
+/// Adds a pseudo-statement that never runs for each new `if` whose condition always has the same outcome, as when it
+/// tests only a constant.
 static void addOneSidedTests(EventGraph &graph, ArrayRef<const ProgramTransition *> testsOfSteps, LoadedModel &loaded,
                              ModelEvents &events) {
   auto addIfOneSided = [&](const ast::IfStatement::Branch &branch) {
@@ -168,7 +172,7 @@ std::optional<EventGraph> eventGraphOf(LoadedModel &loaded, GraphRequest request
     recorder->begin(space->processes);
   recorder->lockWords = wordsOfProcessLocks(request.system, jointWordsOf(*space), loaded.lowering());
   std::optional<StateId> count = exploreWhole(*space, request.maxWork);
-  // To read a text again takes about as long as this part of a whole system.
+  // Add a fixed charge for parsing and lowering the text.
   work += space->work + WholeSystemWork / 100;
   if (!count)
     return std::nullopt;
@@ -197,7 +201,7 @@ std::optional<EventGraph> eventGraphOf(LoadedModel &loaded, GraphRequest request
     for (EventRecorder::Mover mover : programs ? movers : ArrayRef<EventRecorder::Mover>())
       if (SMRange range = transitionAt(*programs, mover).range; range.isValid())
         texts.push_back(spellingOf(range));
-    // The monitor, which comes after the components, can take a step alone.
+    // The monitor, whose index follows those of the components, can take a step alone.
     bool isLedByComponent = programs && !movers.empty() && movers.front().first < programs->components.size();
     const ProgramTransition *lead = isLedByComponent ? &transitionAt(*programs, movers.front()) : nullptr;
     testsOfSteps.push_back(lead && isUsersTest(*lead, programs->components[movers.front().first]) ? lead : nullptr);

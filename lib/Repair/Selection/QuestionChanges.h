@@ -26,7 +26,7 @@ struct QuestionChange {
     Fair,   ///< A fix may rely on the change, such as a larger buffer.
   };
   Effect effect;
-  std::string sentence;              ///< `it changes Disk, which is given`
+  std::string sentence; ///< A description, such as "it changes Disk, which is given".
   std::vector<SourceEdit> undo = {}; ///< Edits of the new text that undo the change. Empty if it cannot be undone.
   /// True if the change is objectionable only when some run passes. Otherwise the fault may lie in what has changed.
   bool needsPassingRun = false;

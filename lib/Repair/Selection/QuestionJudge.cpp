@@ -12,7 +12,7 @@ QuestionJudge::QuestionJudge(FaultyModel &faulty, LoadedModel &version)
     : faulty(faulty), version(version), items(version), alignment(faulty.items(), items),
       found(changesOfQuestion(alignment, faulty.ghosts(), faulty.goal.system)) {}
 
-/// Of two edits that overlap, the one that begins first is kept.
+/// Sorts the edits, and drops each one that overlaps an earlier one.
 static std::vector<SourceEdit> withoutOverlaps(std::vector<SourceEdit> edits) {
   std::ranges::stable_sort(edits, {}, [](const SourceEdit &edit) { return std::pair(edit.offset, edit.length > 0); });
   size_t end = 0;
@@ -41,7 +41,8 @@ bool QuestionJudge::meetsGoalsWithout(ArrayRef<const QuestionChange *> some) {
     std::optional<Answer> answer = worstResultOf(question, undone.lowering(), faulty.settings, false, false);
     return answer && answer->verdict == Verdict::Holds;
   };
-  // A known counterexample is quickly replayed. A fix could also hide a fault that it has made itself.
+  // First replay the known counterexamples, which is quick. Also recheck the goals that held before, since the change
+  // could hide a fault that the fix introduced.
   return (faulty.aims.empty() || !faulty.isRefutableByRun(faulty.goal) ||
           !faulty.refute(faulty.aims.front(), undone.lowering())) &&
          holds(faulty.goal) &&
@@ -62,7 +63,7 @@ void QuestionJudge::judgeChanges(Revision &revision) {
     else if (change.effect == Other)
       costs.push_back(change.sentence);
   }
-  // Each of two changes may be enough by itself, so all are undone together first.
+  // Undo all changes together first, since each of two changes may suffice on its own.
   bool needsSome = !easier.empty() && !meetsGoalsWithout(easier);
   revision.changesQuestion |= needsSome;
   for (const QuestionChange *change : easier) {

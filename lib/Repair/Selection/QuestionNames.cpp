@@ -40,7 +40,7 @@ RepairQuestion withNamedSideFirst(RepairQuestion question, LoadedModel &loaded) 
     return question;
   DefinitionGraph mentions(loaded);
   auto hasComponent = [&](const RepairQuestion &side) {
-    // The name is that of a definition, or of one of its copies.
+    // The component may be named by its definition, or by one of its instances.
     return mentions.partsOf(side.system).contains(side.component) ||
            !errorToBool(editContextFor(loaded, mentions, side, {}).takeError());
   };

@@ -10,7 +10,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Whether some of its edits are a repair without the others, or only hide a flaw that nobody has asked about.
+/// Returns true if a revision has a superfluous edit. Either a subset of its edits is a repair, or a repair with fewer
+/// edits is worse only in flaws that no goal asks about.
 bool Ranking::hasNeedlessEdit(const Revision &revision) const {
   ArrayRef<FoundRepair::Change> all = revision.repair.changes;
   auto isAmong = [&](const FoundRepair::Change &one) {
@@ -28,25 +29,25 @@ bool Ranking::hasNeedlessEdit(const Revision &revision) const {
          });
 }
 
-/// Whether a guess would add nothing to the best repair.
+/// Returns true if a guess is not worth reporting beside the repairs that are already chosen.
 bool Ranking::isOutclassed(const Revision &revision, ArrayRef<Revision *> chosen) const {
   if (listsAll || !revision.isGuess() || chosen.empty())
     return false;
   const Revision &best = *chosen.front();
   if (revision.against.missingActions > best.against.missingActions)
     return true;
-  // Whoever asks for alternatives gets something to compare a claim with.
+  // If the user asked for alternatives, report one guess beside a repair with a claim.
   if (!best.isGuess())
     return chosen.size() > 1 || settings.alternatives == 1;
-  // A guess that keeps all passing runs of the sample has only its equals beside it.
+  // If the best guess keeps all sampled passing runs, report only guesses that are equally good.
   if (isClose(best))
     return revision.weight > best.weight || revision.departure > RunDistance();
-  // The departure of a typo is not counted, so the sample of its runs has to agree.
+  // The run distance of a typo fix is not measured, so then also require that this guess changes at least as many runs.
   return best.departure && revision.departure > best.departure && revision.weight >= best.weight &&
          (best.against.exceedsTypo || revision.against.changedRuns >= best.against.changedRuns);
 }
 
-/// The evidence for a slip says little if a smaller edit does as well.
+/// Returns true if a revision claims to fix a slip, but a lighter edit works as well, which undermines the evidence.
 bool Ranking::isDoubtfulSlip(const Revision &revision) const {
   return revision.repair.kind == RepairKind::Slip && any_of(revisions, [&](const Revision &other) {
            return other.outcome >= Outcome::Passes && other.counts() && other.weight < revision.weight &&
@@ -54,7 +55,7 @@ bool Ranking::isDoubtfulSlip(const Revision &revision) const {
          });
 }
 
-/// A guard that is never true is no better than leaving its branch out, which is a guess.
+/// Returns true if a new condition behaves like deleting its branch. Such a guard is never true, and counts as a guess.
 bool Ranking::onlyDisablesBranch(const Revision &revision) {
   return revision.repair.kind == RepairKind::Condition && any_of(revisions, [&](const Revision &other) {
            return other.outcome >= Outcome::Passes && other.kinds.size() == 1 && other.has(EditKind::LeaveOut) &&
@@ -77,7 +78,8 @@ size_t Ranking::countLostOrders(const Revision &revision) {
   return entry->second;
 }
 
-/// A lock makes threads wait. So it gives way to a larger synchronization without one, unless that keeps fewer runs.
+/// Returns the best of the `open` revisions. A new lock makes threads wait, so a larger synchronization without one is
+/// preferred, unless it loses more runs.
 Revision &Ranking::firstOf(ArrayRef<Revision *> open) {
   Revision &first = **std::ranges::min_element(open, {}, &Revision::rank);
   if (!first.addsLock || first.isGuess())
@@ -93,7 +95,7 @@ Revision &Ranking::firstOf(ArrayRef<Revision *> open) {
   return first;
 }
 
-/// One that turns out worse than it seemed takes its new place.
+/// Repeatedly takes the top-ranked revision and does its next check. If that makes it worse, it is ranked again.
 std::vector<Revision *> Ranking::proveBest(unsigned wanted, bool counts, bool isPatient) {
   std::vector<Revision *> open, best;
   for (Revision &revision : revisions)
@@ -106,7 +108,7 @@ std::vector<Revision *> Ranking::proveBest(unsigned wanted, bool counts, bool is
       continue;
     }
     if (!revision.isGuess() && revision.repair.grounds.empty()) {
-      // What gives up too much is a guess, whatever it keeps.
+      // An unacceptable or doubtful revision is demoted to a guess without trying to prove its claim.
       if (counts && !isDoubtfulSlip(revision) && !onlyDisablesBranch(revision))
         judge.proveClaim(revision);
       else
@@ -116,7 +118,7 @@ std::vector<Revision *> Ranking::proveBest(unsigned wanted, bool counts, bool is
     }
     if (revision.isGuess() && !revision.departure && revision.against.suppliesNoMissingStep && counts &&
         settings.allowsGuess) {
-      // Half of the work is kept for the proofs. What is not measured by then comes last.
+      // Reserve half of the work for proofs. Revisions that are not measured by then rank last.
       revision.departure = mayGoOn(limit - maxWork / 2) ? judge.runDistanceOf(revision) : RunDistance{true, SIZE_MAX};
       if (!revision.against.exceedsTypo)
         revision.departure->steps = 0;
@@ -124,7 +126,8 @@ std::vector<Revision *> Ranking::proveBest(unsigned wanted, bool counts, bool is
     }
     bool isDue = revision.outcome == Outcome::Passes ||
                  (revision.outcome == Outcome::Undecided && isPatient && retried.insert(&revision).second);
-    // The other goals of what loses behavior have had no look, so it may only seem better. It gets half of the work.
+    // A revision that loses behavior was not checked against the other goals, so its rank may be too good. Give it only
+    // half of the work.
     uint64_t ownLimit = revision.loses ? limit - maxWork / 2 : limit;
     bool isWanted = revision.counts() == counts && (isDue ? mayGoOn(ownLimit) : revision.outcome == Outcome::Proved) &&
                     (settings.allowsGuess || !revision.isGuess()) && !hasNeedlessEdit(revision) &&
@@ -142,7 +145,8 @@ std::vector<Revision *> Ranking::proveBest(unsigned wanted, bool counts, bool is
   return best;
 }
 
-/// Says whether and why proveBest() has taken a text that passes. It asks the judge nothing, so it changes no result.
+/// Explains for the log why proveBest() chose or rejected a passing revision. It does not call the judge, so logging
+/// cannot change the result.
 std::string Ranking::standingOf(const Revision &revision, ArrayRef<Revision *> best) const {
   if (is_contained(best, &revision))
     return revision.counts() ? "chosen" : "chosen for lack of one that counts";

@@ -9,8 +9,8 @@
 
 namespace tenon {
 
-/// Holds and ranks the revisions of a search. Claims, departures and proofs are expensive, so the judge is asked for
-/// them only when a revision would otherwise be among the best.
+/// Holds and ranks the revisions of a search. Proving claims and goals and measuring run distances are expensive, so
+/// they are done only for a revision that would otherwise be among the best.
 class Ranking {
 public:
   /// With `listsAll`, a guess is returned even beside a clearly better repair.

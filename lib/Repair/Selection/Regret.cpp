@@ -17,7 +17,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Adds the actions that a formula is against whatever else happens, as `[]!a` and `<>[]!a` are.
+/// Adds the actions that a formula forbids unconditionally, such as `a` in `[]!a` or `<>[]!a`.
 static void addForbidden(const TemporalFormula &formula, bool isPositive, const Model &model,
                          DenseSet<LabelId> &actions) {
   using Op = TemporalFormula::Op;
@@ -42,7 +42,7 @@ static void addWatched(const TemporalFormula &formula, const Model &model, Dense
       addWatched(*part, model, actions);
 }
 
-/// Every buffer has an action that empties it, whether or not the model uses that.
+/// Returns the `clear` actions of a system's buffers. Every buffer has one, even if the model never uses it.
 static DenseSet<LabelId> clearingActionsOf(StringRef system, const Model &model) {
   DenseSet<LabelId> actions;
   if (const SystemModel *data = model.findSystem(system))
@@ -53,7 +53,8 @@ static DenseSet<LabelId> clearingActionsOf(StringRef system, const Model &model)
   return actions;
 }
 
-/// What is only received does not count, since assumptions may allow just one value for it.
+/// Returns the variables that a system assigns. Variables that are only received into are excluded, since the
+/// assumptions may allow just one value for them.
 static Behavior::Names assignedVariablesOf(StringRef system, Lowering &lowering) {
   const SystemModel *data = lowering.theModel().findSystem(system);
   Behavior::Names assigned;
@@ -146,7 +147,7 @@ void Regret::findRace(const RepairQuestion &violated) {
   std::unique_ptr<StateSpace> space = spaceFor(violated.system, violated.property, faulty.lowering());
   if (!space || space->threads.size() < 2)
     return;
-  using Turn = std::pair<StateId, uint64_t>; // It has a state, and the thread that is in the middle of its work.
+  using Turn = std::pair<StateId, uint64_t>; // A state, and the thread that must not be preempted in it.
   std::set<Turn> seen{{0, 0}};
   for (std::vector<Turn> pending{{0, 0}}; !pending.empty();) {
     Turn turn = pending.back();
@@ -188,7 +189,7 @@ Regret::Baseline &Regret::baselineOf(const std::string &system) {
   Baseline &baseline = entry->second;
   if (!isNew || !(baseline.space = spaceFor(system, "", faulty.lowering())))
     return baseline;
-  // Another composition has the same actions under other prefixes.
+  // Match the allowances of other systems by action name, since they use the same actions under other prefixes.
   DenseSet<StringRef> joint, forbidden, limited;
   for (const auto &[other, allowed] : allowances) {
     if (other == system)
@@ -227,8 +228,8 @@ Regret::Baseline &Regret::baselineOf(const std::string &system) {
   return baseline;
 }
 
-/// The work is not counted, since each worker may have to repeat it. A fresh space makes the same work reach equally
-/// far.
+/// Returns the cached behavior of the faulty system without the `avoided` actions. The work is not counted, since each
+/// worker may have to repeat it. A fresh space is used, so that the same effort always covers the same states.
 const Behavior &Regret::behaviorWithout(const std::set<LabelId> &avoided, const std::string &system, uint64_t effort) {
   auto [entry, isNew] = baselineOf(system).behaviors.try_emplace({effort, avoided});
   if (auto fresh = isNew ? spaceFor(system, "", faulty.lowering()) : nullptr)
@@ -236,7 +237,8 @@ const Behavior &Regret::behaviorWithout(const std::set<LabelId> &avoided, const 
   return entry->second;
 }
 
-/// It takes a fresh space, too, so that the answer does not depend on which process has asked what before.
+/// Returns true if the faulty system has this deadlock too. Uses a fresh space, so that the answer does not depend on
+/// earlier queries in this process.
 bool Regret::hasDeadlock(const BadRun &run, const std::string &system) {
   auto [entry, isNew] = baselineOf(system).deadlocks.try_emplace({run.steps, run.turns});
   if (auto fresh = isNew ? spaceFor(system, "", faulty.lowering()) : nullptr)
@@ -261,7 +263,8 @@ ActionFacts Regret::factsAbout(const std::string &system) {
   return facts;
 }
 
-/// The actions of the faulty model that cannot happen. Values do not tell actions apart.
+/// Returns the names of the faulty model's actions that cannot happen in the version. Actions that differ only in their
+/// values count as one.
 Behavior::Names Regret::deadActions(const Baseline &before, const Behavior &all, const Behavior &allowed,
                                     const Behavior &after) const {
   Behavior::Names dead;
@@ -301,12 +304,12 @@ size_t Regret::countLone(const Baseline &before, const Behavior &after) const {
     if (unsigned partners = after.partners.lookup(action);
         (partners == 0 && !before.stray.contains(action)) || (partners == 1 && after.possible.contains(action)))
       lone.insert(nameOf(action));
-  // A value that the partners do not know would get past them, and so past any deadlock.
+  // Count a new value that the partners lack. It would bypass them, and so evade any deadlock.
   for (LabelId action : make_first_range(after.possible))
     if (after.partners.lookup(action) == 1 && !before.space->partners.contains(action) &&
         before.jointNames.contains(nameOf(action)))
       lone.insert(nameOf(action));
-  // Under a contract, the partners are those who count on its guarantees.
+  // Under a contract, the guarantees stand in for the partners.
   for (auto [action, partners] : before.space->partners)
     if (before.contract && after.partners.lookup(action) < partners && before.contract->isGuaranteed(action))
       lone.insert(nameOf(action));
@@ -326,7 +329,7 @@ static size_t countJoint(const Behavior &behavior) {
                   [&](LabelId action) { return behavior.partners.lookup(action) > 1; });
 }
 
-/// The messages of such a channel are stores, and no actions.
+/// Returns true if `name` is a shared channel. Its messages are stores rather than actions.
 static bool isSharedChannel(StringRef name, const Model &model) {
   return any_of(model.source.definitions, [&](const ast::Definition *definition) {
     const auto *channel = dyn_cast<ast::ChannelDefinition>(definition);
@@ -343,7 +346,8 @@ BehaviorChange Regret::changeOfActions(const Baseline &before, const Behavior &f
     return after.partners.lookup(action) < from.partners.lookup(action) &&
            (renames || isSharedChannel(wordOf(action), version));
   };
-  // The values that a process names are one action once a component uses their channel.
+  // Detect actions `c[v]` of a process that have become the single action `c`, because a component now uses that
+  // channel.
   auto isMessageNow = [&](LabelId action) {
     LabelId channel = 0;
     return !after.partners.contains(action) && settings.sema.labels->lookup(nameOf(action), channel) &&
@@ -353,17 +357,17 @@ BehaviorChange Regret::changeOfActions(const Baseline &before, const Behavior &f
   erase_if(change.impossible, isMessageNow);
   for (std::vector<LabelId> *actions : {&change.impossible, &change.ceasing, &change.endangered})
     erase_if(*actions, [&](LabelId action) { return isRenamed(action) || isMeans(action, *before.space); });
-  // Whoever leaves a hidden action lets the others do it as they please.
+  // Keep hidden actions in this list. If one partner drops such an action, the others can do it unconstrained.
   erase_if(change.abandoned, [&](LabelId action) { return isRenamed(action) || before.space->calls.contains(action); });
   return change;
 }
 
-/// The actions of the steps into ERROR, which a behavior leaves out. They are known only if it has seen all states.
+/// Returns the actions that lead to ERROR, which a Behavior omits. Returns none unless `behavior` is complete.
 static DenseSet<LabelId> failingActionsOf(StateSpace &space, const Behavior &behavior) {
   DenseSet<LabelId> actions;
   if (!behavior.reachesError || !behavior.isComplete)
     return actions;
-  SaveAndRestore work(space.work); // The wording of a report must not take work from the search.
+  SaveAndRestore work(space.work); // This only words a report, so do not charge it to the search.
   DenseSet<StateId> seen{0};
   for (SmallVector<StateId> pending{0}; !pending.empty();)
     for (const StateSpace::Edge &edge : space.edges(pending.pop_back_val()))
@@ -413,7 +417,8 @@ void Regret::weighInvariants(Revision &revision, const std::string &system, Lowe
   }
 }
 
-/// Whether a run goes on from where the space can do nothing but fail, or from an action that the fault has kept dead.
+/// Returns true if a run continues past a point where the faulty `space` can only fail, or past an action that the
+/// fault made impossible.
 static bool passesFault(StateSpace &space, const Behavior &behavior, const BadRun &run) {
   ArrayRef<LabelId> passed = ArrayRef(run.steps).drop_back(!run.steps.empty());
   if (behavior.isComplete && any_of(passed, [&](LabelId step) {
@@ -433,24 +438,26 @@ static bool passesFault(StateSpace &space, const Behavior &behavior, const BadRu
   return false;
 }
 
-/// The fault may have hidden that part of the model, and a look at only some states may have missed the same deadlock.
+/// The deadlock is not blamed on the edits if it lies in a part that the fault had hidden, or if an incomplete search
+/// missed it in the faulty model.
 bool Regret::isNewDeadlock(const BadRun &run, const std::string &system, const Behavior &before) {
   return !passesFault(*baselineOf(system).space, before, run) && (before.isComplete || !hasDeadlock(run, system));
 }
 
-/// A loop that the fault has kept out of reach is not the repair's doing.
+/// Returns the threads that can spin only after the edit. Returns none if the edit has made more code reachable, since
+/// the fault may have hidden the loop.
 static Behavior::Names newlySpinning(const Behavior &before, const Behavior &after) {
   if (!before.isComplete || after.unvisited < before.unvisited)
     return {};
-  // The copies in a family share their code, so that one which spins shows the loop to be meant.
+  // Instances of one definition share their code. If one could spin before, the loop is intended in all.
   Behavior::Names spinning = after.spinning;
   for (StringRef old : before.spinning)
     std::erase_if(spinning, [&](StringRef name) { return name.split('[').first == old.split('[').first; });
   return spinning;
 }
 
-/// The threads that can get stuck, and have an end or an action. The others, such as the nodes of a protocol, also
-/// count as stuck when all their work is done.
+/// Returns the stuck threads that can terminate or have an action. Other threads, such as the nodes of a protocol, also
+/// appear stuck when they have simply finished.
 static Behavior::Names stuckAtWork(const Behavior &behavior, const StateSpace &space) {
   Behavior::Names stuck = behavior.stuck;
   for (auto [number, thread] : enumerate(space.threads))
@@ -468,34 +475,36 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
   std::set<LabelId> avoided(before.allowed.forbidden.begin(), before.allowed.forbidden.end());
   const Behavior &all = behaviorWithout({}, system, effort), &allowed = behaviorWithout(avoided, system, effort);
   avoided.insert(before.allowed.late.begin(), before.allowed.late.end());
-  // To do an action without its partner was part of the fault.
+  // Doing an action without its partner was part of the fault, so that need not be preserved.
   for (LabelId action : before.lone)
     if (space->partners.lookup(action) > 1 || before.stray.contains(action))
       avoided.insert(action);
   const Behavior &owed = behaviorWithout(avoided, system, effort);
   Behavior after = behaviorOf(*space, effort, budget);
 
-  // Actions may get other names, but that must not part those who did them together.
+  // Allow actions to be renamed, unless that reduces the number of joint actions.
   bool renames = revision.has({EditKind::Relabel, EditKind::Respell}) && countJoint(after) >= countJoint(all);
-  // The user is told all that has gone, but only what was owed is held against the repair.
+  // Report all lost behavior (`told`), but count against the repair only what it had to preserve (`lost`).
   BehaviorChange told = changeOfActions(before, all, after, lowering.theModel(), renames),
                  lost = changeOfActions(before, owed, after, lowering.theModel(), renames);
   for (std::vector<LabelId> *actions : {&lost.ceasing, &lost.abandoned, &lost.endangered})
     erase_if(*actions, [&](LabelId action) { return before.allowed.limited.contains(action); });
-  // Another composition has only its default checks to keep, of which progress is one.
+  // Another system only has to keep passing its default checks. If it already failed the progress check, lost actions
+  // do not count.
   auto canStop = [&](LabelId action) { return !isMeans(action, *before.space) && !all.lasting.contains(action); };
   bool owesNothing = !isAsked && (any_of(make_first_range(all.possible), canStop) || uncovers(system, after, effort));
   if (owesNothing || (!trustsSamples && !after.isComplete)) {
     lost = {};
     told.impossible = told.ceasing = told.abandoned = told.endangered = {};
   }
-  // ERROR may have hidden a deadlock there, and is no better than one.
+  // In another system, a deadlock that replaces ERROR is no new fault, since ERROR may have hidden it.
   std::optional<BadRun> newDeadlock =
       !isAsked && all.reachesError && !after.reachesError ? std::nullopt : told.deadlock;
   bool isWhole = isAsked && after.isComplete && !after.isSampled;
   std::vector<std::string> costs = told.describe(*space->labels);
   revision.loses |= !lost.impossible.empty() || !lost.ceasing.empty() || !lost.abandoned.empty();
-  // Where ERROR cuts runs short, the faulty model does not show what stays possible for ever.
+  // If the faulty model can reach ERROR, its runs are cut short, so it does not show which actions always remain
+  // possible.
   revision.harms |= (!all.reachesError && (after.reachesError || !lost.endangered.empty())) ||
                     (newDeadlock && isNewDeadlock(*newDeadlock, system, all));
   auto addHarm = [&](StringRef what, const Behavior::Names &threads) {
@@ -504,11 +513,12 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
       costs.push_back(what.str() + join(threads, ", "));
   };
   addHarm("this can now spin for ever by itself: ", newlySpinning(all, after));
-  // ERROR may have kept the faulty model from getting its work done.
+  // If the faulty model can reach ERROR, its threads may never have finished their work. So ignore threads that only
+  // appear stuck.
   if (Behavior::Names stuck = all.reachesError ? stuckAtWork(after, *space) : after.stuck; all.isComplete)
     addHarm("this can get stuck while others go on: ",
             before.allowed.wantsNoneStuck ? after.stuck : set_difference(stuck, all.stuck));
-  // A counter that does not count can no longer go wrong.
+  // Find variables that have become constant. Freezing a counter is a trivial way to satisfy a goal.
   Behavior::Names frozen =
       isWhole && revision.changesValues ? set_difference(owed.varying, after.varying) : Behavior::Names();
   if (!frozen.empty())
@@ -528,12 +538,13 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
         unsigned(after.reachesError) + unsigned(after.deadlock.has_value()) + stuckAtWork(after, *space).size();
     revision.against.lostWork = frozen.size() + size_t(after.isComplete && !after.isSampled &&
                                                        !std::ranges::includes(after.varying, before.assigned));
-    // A synchronization may lose cases, because it is meant to take away the states that interruptions lead to.
+    // A synchronization may lose cases of an invariant, since its purpose is to remove the states that preemption leads
+    // to.
     if (revision.repair.kind != RepairKind::Synchronization && after.isComplete && revision.counts())
       weighInvariants(revision, system, lowering, 2 * effort, work);
     RunCounts runs = compareRuns(*before.space, *space);
     revision.repair.runs = runs;
-    // Where the first runs are the same, the number of steps tells how much has changed further on.
+    // Break ties between equal short runs by the relative change in the number of transitions.
     double old = stepsOf(all), now = stepsOf(after);
     revision.against.changedRuns = runs.lost + runs.added + std::abs(now - old) / (now + old + 1);
   }

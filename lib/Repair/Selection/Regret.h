@@ -19,7 +19,7 @@ namespace tenon {
 struct AllowedLosses {
   /// The actions that a goal never allows, and those that it allows only a bounded number of times.
   llvm::DenseSet<LabelId> forbidden, limited;
-  llvm::DenseSet<LabelId> late;    ///< The values of an action that occur only after a violation.
+  llvm::DenseSet<LabelId> late; ///< The labels with values that an action has only after a violation.
   llvm::DenseSet<LabelId> watched; ///< The actions that the goals mention.
   bool wantsNoneStuck = false;
 };
@@ -27,19 +27,19 @@ struct AllowedLosses {
 /// Finds out what a version of a model makes worse than the faulty one.
 class Regret {
 public:
-  /// `numbers` are the samples of unbounded data. All arguments must outlive this.
+  /// `numbers` are the sample values for unbounded data. All arguments must outlive this.
   Regret(LoadedModel &faulty, const RepairSettings &settings, const std::vector<Rational> &numbers,
          const Budget &budget)
       : faulty(faulty), settings(settings), numbers(numbers), budget(budget) {}
 
-  /// Records the concessions of a violated goal: actions that it never allows may disappear, and those that it allows
+  /// Records which losses a violated goal permits. Actions that it never allows may disappear, and those that it allows
   /// only a few times may stop recurring.
   void allowFor(const RepairQuestion &violated);
   /// Finds out whether a safety violation requires a thread to be preempted between two of its actions. If so, each
   /// thread is correct on its own, and a repair has to keep what it does.
   void findRace(const RepairQuestion &violated);
-  /// Returns the last words of the actions that the violated goals never allow with any values, before and after
-  /// relabelling.
+  /// Returns the names of the actions that the violated goals never allow with any values, both before and after
+  /// relabeling.
   llvm::StringSet<> forbiddenWords() const;
   ActionFacts factsAbout(const std::string &system);
 
@@ -65,7 +65,8 @@ private:
   struct Baseline {
     std::unique_ptr<StateSpace> space;
     AllowedLosses allowed;
-    llvm::DenseSet<LabelId> lone;     ///< The actions done alone, although others with the same word are joint.
+    /// The actions that one process does alone, although another with the same name is joint.
+    llvm::DenseSet<LabelId> lone;
     llvm::DenseSet<LabelId> stray;    ///< The `lone` actions that differ from joint ones only in their values.
     llvm::DenseSet<LabelId> clearing; ///< The actions that empty a buffer.
     llvm::StringSet<> jointNames;     ///< The names of the actions that are joint for some of their values.
@@ -104,7 +105,7 @@ private:
   const RepairSettings &settings;
   const std::vector<Rational> &numbers;
   const Budget &budget;
-  std::map<std::string, AllowedLosses> allowances; ///< By the systems of the goals.
+  std::map<std::string, AllowedLosses> allowances; ///< The allowed losses of each system with a violated goal.
   std::map<std::string, Baseline> baselines;
   /// The violated invariants of each system, with their numbers of cases (InvariantCases.h).
   std::map<std::string, std::map<std::string, size_t>> invariants;

@@ -1,4 +1,4 @@
-//===- RepairAnswers.cpp - The questions of a repair, put to the checker --===//
+//===- RepairAnswers.cpp - Checking the questions of a repair -------------===//
 
 #include "RepairAnswers.h"
 
@@ -19,7 +19,7 @@ static CheckOptions checkOptionsOf(const RepairSettings &settings, bool reviews 
   options.review = reviews;
   options.certify = certifies;
   options.showsInvariants = false;
-  options.maxCertifiedMoves = 3'000'000; // That takes about two seconds.
+  options.maxCertifiedMoves = 3'000'000; // This many moves take about two seconds.
   return options;
 }
 
@@ -47,7 +47,7 @@ std::vector<RepairQuestion> questionsOf(Lowering &lowering, const RepairSettings
   return questions;
 }
 
-/// Whether actions cease only because the system ends properly, which is no fault.
+/// Returns true if a progress violation occurs only where the system terminates properly, which is not a fault.
 static bool onlyEnds(const Answer &progress) {
   const auto *sets = std::get_if<TerminalSets>(&progress.evidence);
   return sets &&
@@ -65,15 +65,16 @@ std::optional<Answer> worstResultOf(const RepairQuestion &question, Lowering &lo
       asked.method = written.method;
       asked.meaning = written.meaning;
     }
-  asked.method.isBinding = false; // An edit may leave a system that the rule cannot divide.
-  // The default checks know when an ERROR makes it pointless to search on for a deadlock.
+  asked.method.isBinding = false; // Allow a fallback, since the method may not apply to the edited system.
+  // Use the default checks where possible, since they stop searching for a deadlock once an ERROR makes that pointless.
   bool isDefault = question.kind == Goal::Kind::DeadlockFree
                        ? reviews && !certifies && model.goals.empty() && model.findSystem(question.system)
                        : question.kind == Goal::Kind::Satisfies &&
                              (question.property.empty() || question.property == DefaultProgress);
   tolerateMissingActions(lowering);
   Checker checker(lowering, options);
-  // A mapping stands only in its goal. Several goals about the same two systems count as one question.
+  // Ask each goal with a mapping separately, since the question does not carry the mapping. All goals about the same
+  // two systems count as one question.
   std::vector<Answer> results;
   bool isAlsoPlain = false;
   for (const Goal *goal : model.goalsAbout(question.system, question.property))
@@ -85,12 +86,12 @@ std::optional<Answer> worstResultOf(const RepairQuestion &question, Lowering &lo
     append_range(results, isDefault ? checker.run(question.system) : checker.ask(asked));
   asked.method = {};
   for (Answer &result : results)
-    if (result.tree && result.answeredBy) // A repair starts from a run.
+    if (result.tree && result.answeredBy) // Repair needs a run, so ask again with the default method.
       for (Answer &other : checker.ask(asked))
         if (other.counterexample)
           result = std::move(other);
-  // What is wrong with a run of `refines` is its word. No state of the system tells that, as the diagnosis would
-  // expect.
+  // Reduce a counterexample of `refines` to its sequence of actions. The violation lies in that sequence, and not in a
+  // state, as the diagnosis would assume.
   for (Answer &result : results)
     if (result.counterexample && result.counterexample->word)
       result.counterexample = runOfWord(*result.counterexample->word);
@@ -103,7 +104,8 @@ std::optional<Answer> worstResultOf(const RepairQuestion &question, Lowering &lo
         result.verdict = Verdict::Holds;
         result.counterexample.reset();
       }
-  // From here on `vacuous` marks a fault. Under `expect vacuous`, the fault is that the watched event comes.
+  // From here on, `vacuous` marks a fault. Under `expect vacuous`, a non-vacuous result is the fault, so invert the
+  // flag.
   if (reviews && expectsVacuous(model, question.system, question.property))
     for (Answer &result : results)
       result.vacuous = result.verdict == Verdict::Holds && !result.vacuous;

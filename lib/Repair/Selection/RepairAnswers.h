@@ -1,4 +1,4 @@
-//===- RepairAnswers.h - The questions of a repair, put to the checker ----===//
+//===- RepairAnswers.h - Checking the questions of a repair ---------------===//
 
 #ifndef TENON_LIB_REPAIR_SELECTION_REPAIRANSWERS_H
 #define TENON_LIB_REPAIR_SELECTION_REPAIRANSWERS_H

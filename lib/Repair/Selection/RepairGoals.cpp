@@ -29,7 +29,7 @@ namespace {
 
 using Outcome = AgrResult::Outcome;
 
-/// What the search, or the paper's loop on one component, has come to.
+/// The result of the search for edits, or of trace removal (the loop of TraceRemoval.h) on one component.
 struct RepairAttempt {
   Outcome outcome = Outcome::Unknown;
   Answer result;
@@ -38,7 +38,7 @@ struct RepairAttempt {
 
   bool counts() const { return !repairs.empty() && repairs.front().counts; }
   auto rank() const {
-    // While one attempt is undecided, it is not known that there is no repair.
+    // Rank an undecided attempt above a failed one, since a repair may still exist.
     if (repairs.empty())
       return std::tuple(outcome == Outcome::Unknown ? 2 : outcome == Outcome::Trivial ? 3 : 4, size_t(0), 0.0);
     return std::tuple(counts() ? 0 : 1, repairs.front().costs.size(), repairs.front().runs.lost);
@@ -77,7 +77,7 @@ public:
     if (hasLoop && isBest && settings.allowsGuess && !isLoopNamed && attempt.outcome != Outcome::Verified &&
         attempt.outcome != Outcome::Repaired)
       briefly([&](const Budget &limits) { tryMethodsOfPaper(attempt, limits); });
-    // Where there are contracts, they are the proof.
+    // A proof by contracts needs no learned assumption, unless the user asks for one.
     bool wantsAssumption = settings.sema.isolated.empty() && (settings.needsAssumption || !asWritten.contracts());
     if (hasLoop && attempt.result.assumptions.empty() && wantsAssumption && holds(attempt) &&
         endedBy == Budget::Limit::None) {
@@ -108,7 +108,8 @@ private:
 
   static constexpr double BriefSeconds = 4, ShortSeconds = 0.05;
 
-  /// An assumption about one of them only copies its code, so it is not worth seconds of learning.
+  /// Returns true if the system spawns threads. An assumption about a spawned thread would only repeat its code, so it
+  /// is not worth much time.
   bool spawnsThreads() const {
     const SystemModel *data = original.theModel().findSystem(question.system);
     return data && any_of(data->leaves, [](const SystemLeaf &leaf) { return leaf.parent.has_value(); });
@@ -119,7 +120,8 @@ private:
                   [](const std::shared_ptr<ControlTask> &task) { return task->solution && task->solution->play; });
   }
 
-  /// Runs what nobody has asked for. Its work is limited, and so is its time, since a solver does not count its work.
+  /// Runs an optional task with a short time limit. The limit is in time rather than work, since a solver does not
+  /// count its work.
   void briefly(function_ref<void(const Budget &)> task, double seconds = BriefSeconds) const {
     Budget limits;
     limits.inherit(budget);
@@ -131,7 +133,7 @@ private:
   std::vector<std::string> diagnosis() {
     if (budget.exceeded() != Budget::Limit::Time)
       return diagnose(question, asWritten, original.lowering(), settings);
-    // The diagnosis is all that a search without time has to show, so it gets a moment of its own.
+    // After a timeout the diagnosis is the only result, so give it one extra second.
     Budget moment;
     moment.inherit(budget);
     moment.setTimeout(1);
@@ -140,7 +142,7 @@ private:
     return answer ? diagnose(question, *answer, loaded.lowering(), settings) : std::vector<std::string>();
   }
 
-  /// The definitions that could be edited if the included files were part of the text.
+  /// Returns the definitions of included files that `--edit-includes` would make editable.
   std::vector<std::string> editableInIncludes() {
     JoinedSource joined(original.frontend());
     if (!joined.hasIncludes())
@@ -158,7 +160,8 @@ private:
     return names;
   }
 
-  /// The end of the budget only leaves the goal undecided, so that the repairs of earlier goals are kept.
+  /// Filters an error of the search. An exhausted budget is no error, so that the repairs of earlier goals are kept. A
+  /// component in an included file gets a hint.
   Error reconsider(std::unique_ptr<StringError> error) {
     if (error->convertToErrorCode() == std::errc::operation_canceled && budget.exceeded() != Budget::Limit::None)
       return Error::success();
@@ -167,8 +170,8 @@ private:
     return {std::move(error)};
   }
 
-  /// Returns the steps of a counterexample in which the copy of a definition that moves last takes part. If no copy
-  /// moves under its own name, as inside a composite that is built first, it returns all steps.
+  /// Formats the steps of a counterexample that involve the instance of `definition` that moves last. Formats all steps
+  /// if no instance is identifiable, as inside a composite that was compiled first.
   static std::string partOfRun(const Answer &violation, StringRef definition) {
     if (!violation.counterexample)
       return "";
@@ -186,7 +189,8 @@ private:
     return join(own, ", ");
   }
 
-  /// Either side of a simulation may be the specification, so the side with the better repair is edited.
+  /// Searches for repairs. For a simulation, either side may be the specification, so it searches both and returns the
+  /// better result.
   Expected<RepairSearchResult> searchBothSides(RepairSearchOptions options) {
     options.asWritten = &asWritten;
     Expected<RepairSearchResult> first = searchRepairs(text, file, question, settings, options, budget);
@@ -208,7 +212,7 @@ private:
     return first;
   }
 
-  /// Searches for edits, if there is something to repair. Otherwise it only finds out which definitions it would edit.
+  /// Searches for edits if the question is violated. Otherwise only lists the editable definitions.
   Expected<RepairSearchResult> searchIfNeeded(const RepairSearchOptions &options) {
     if (asWritten.verdict == Verdict::Violated)
       return searchBothSides(options);
@@ -268,7 +272,7 @@ private:
   }
 
   //===--------------------------------------------------------------------===//
-  // When the paper's loop is asked, and what is made of its answer
+  // Trace removal
   //===--------------------------------------------------------------------===//
 
   AgrOptions loopOptions(const Budget &limits) const {
@@ -298,7 +302,7 @@ private:
     }
   }
 
-  /// Adds the proof by an assumption to a text that is right.
+  /// Learns an assumption that proves the correct or repaired text, and adds it to the attempt.
   void learnAssumption(RepairAttempt &attempt, const Budget &limits) {
     LoadedModel loaded(attempt.repairs.empty() ? text : attempt.repairs.front().text, file, settings.sema, limits);
     RemovalQuestion asked = askedOf(question.component.empty() ? attempt.report.component : question.component);
@@ -364,7 +368,7 @@ private:
     if (!scope)
       return scope.takeError();
     isAsInPaper = scope->isAsInPaper;
-    if (!isAsInPaper && !isLoopNamed) // The search has tried guards and restrictions already.
+    if (!isAsInPaper && !isLoopNamed) // The search has already tried guards and restrictions.
       return RepairAttempt();
     std::vector<RepairAttempt> attempts;
     for (const std::string &component : question.component.empty() ? scope->editable : std::vector{question.component})
@@ -373,7 +377,8 @@ private:
     return std::ranges::min(attempts, {}, &RepairAttempt::rank);
   }
 
-  /// A repair of `approximate` that counts is taken. Otherwise the report names the first method that has any.
+  /// Falls back on the trace removal methods. Takes an acceptable repair by `approximate`, and otherwise only mentions
+  /// the first method that finds any.
   void tryMethodsOfPaper(RepairAttempt &attempt, const Budget &limits) {
     for (RepairMethod method : {RepairMethod::Approximate, RepairMethod::Exact, RepairMethod::Aggressive}) {
       SaveAndRestore own(loopMethod, method);
@@ -398,7 +403,8 @@ private:
     }
   }
 
-  /// The check says whether there is anything to repair, so that the two commands cannot disagree.
+  /// Runs the trace removal method that the user chose. The checker's verdict decides whether there is anything to
+  /// repair, so that `check` and `repair` agree.
   Expected<RepairAttempt> loopAsNamed() {
     if (asWritten.verdict == Verdict::Unknown)
       return undecided({}, asWritten.reason);
@@ -425,7 +431,7 @@ private:
 
   Answer report(RepairAttempt attempt) const {
     Answer &result = attempt.result;
-    // Conditions on unbounded data are computed by the solver, and it certifies all repairs with data.
+    // With data, the solver is needed to certify repairs, and to compute conditions on unbounded values.
     const SystemModel *data = original.theModel().findSystem(question.system);
     bool lacksSolver = !hasSolver() && data;
     if (lacksSolver && !holds(attempt) && !whyInfinite(*data).empty())
@@ -503,8 +509,8 @@ private:
   Answer asWritten;
   bool isLoopNamed = false, isAsInPaper = true;
   RepairMethod loopMethod = settings.method <= RepairMethod::Aggressive ? settings.method : RepairMethod::Approximate;
-  Budget::Limit endedBy = Budget::Limit::None; ///< What has cut the search short.
-  std::string unwritable;                      ///< Why a definition has no words for what the loop has made of it.
+  Budget::Limit endedBy = Budget::Limit::None; ///< The limit that ended the search early, if any.
+  std::string unwritable; ///< Why the result of trace removal cannot be written in the source language.
   std::vector<std::string> why, advice;
 };
 

@@ -16,7 +16,7 @@ namespace tenon {
 void logRepair(function_ref<std::string()> line) {
   if (!isRepairLogged())
     return;
-  // The description of an edit may quote several lines of the model.
+  // Keep the entry on one line, although a description may quote several lines of the model.
   std::string text = line();
   std::ranges::replace_if(
       text, [](char c) { return c == '\n' || c == '\r'; }, ' ');
@@ -104,7 +104,7 @@ static std::string describeOutcome(const Assessment &assessment) {
   return text;
 }
 
-/// The keys are those of Revision::rank, in its order. Some are found out only for a text that passes.
+/// Formats the ranking keys of a revision, in the order of Revision::rank. Most are known only if it passes.
 static std::string describeKeys(const Revision &revision) {
   std::string ofEdits = formatv("weight {0}", revision.weight);
   if (revision.outcome == Assessment::Outcome::Fails)

@@ -19,7 +19,7 @@ namespace tenon {
 
 namespace {
 
-constexpr uint64_t SearchWork = 42'000'000; ///< For all versions.
+constexpr uint64_t SearchWork = 42'000'000; ///< The total work limit of one search.
 
 /// Judges edits by the goals of the model, and by what the faulty model could do.
 class RepairJudge final : public EditJudge {
@@ -77,7 +77,8 @@ public:
 private:
   using Outcome = Assessment::Outcome;
 
-  /// The faulty model is looked at before there are workers, so that they need not each do it.
+  /// Returns true if there is a violation to repair. Also explores the faulty model before workers are forked, so that
+  /// they need not each do it.
   bool canSearch() {
     Revision unchanged;
     return faulty.asWritten.verdict == Verdict::Violated &&
@@ -85,7 +86,8 @@ private:
                                work);
   }
 
-  /// In a deadlock all threads are stuck. So the search that has just failed for it would have found any repair.
+  /// Returns true if the goal is `stuckfree` and a search for `deadlockfree` has just failed. A deadlock leaves all
+  /// threads stuck, so that search would have found any repair.
   bool isFutile() const {
     return faulty.settings.hasFailed && faulty.question.kind == Goal::Kind::StuckFree &&
            any_of(faulty.aims, [&](const Aim &aim) {
@@ -95,11 +97,11 @@ private:
   }
 
   EditSearchResult search() {
-    // A look at unbounded data takes about twice as long as its work says.
+    // Reduce the limit for unbounded data, whose checks take about twice as long per unit of work.
     uint64_t maxWork = SearchWork / (faulty.settings.hasFailed || faulty.isOnlyVacuous() ? 3
                                      : faulty.isUnbounded(faulty.question.system)        ? 2
                                                                                          : 1);
-    // A goal that is only vacuous stays that, unless a repair counts.
+    // For a merely vacuous goal, do not fall back on an unacceptable repair.
     EditSearchResult result = searchEdits(
         faulty.original, faulty.file, *this, faulty.settings,
         {options.alternatives, options.guesses, options.maxEdits, maxWork, !faulty.isOnlyVacuous(), options.listsAll},
@@ -123,8 +125,8 @@ private:
     if (errorToBool(inner.faulty.prepare()) || !inner.canSearch())
       return {};
     EditSearchResult result = inner.search();
-    work += inner.work / 2; // If a search at the real size follows, it is shorter.
-    // The small instance has been compared in all its states, and a sample of the real one may miss any action.
+    work += inner.work / 2; // Shorten any later search at the real size.
+    // Distrust samples of the real instance, which may miss any action. The small instance was compared in full.
     SaveAndRestore distrust(faulty.regret.trustsSamples, false);
     for (FoundRepair &repair : std::exchange(result.repairs, {})) {
       if (!repair.counts)
@@ -141,7 +143,7 @@ private:
       if (revision.outcome == Outcome::Proved && revision.counts())
         result.repairs.push_back(std::move(revision.repair));
       else if (result.repairs.empty())
-        break; // The others are described by how they differ from this one.
+        break; // Give up without the best repair, since the others are described relative to it.
     }
     return result;
   }
@@ -162,7 +164,8 @@ private:
   bool canHelp(const ModelEdit &edit) override { return candidates.canHelp(edit); }
   bool canProveClaims() override { return faulty.claims().canProve(); }
 
-  /// Takes a step on the way to the first repair, with its certificate under way as long as it may win.
+  /// Runs the check `staysAhead`. If the revision may become the first repair, certifies it in parallel, and cancels
+  /// that if the check fails.
   void besideCertificate(const Revision &revision, function_ref<bool()> staysAhead) {
     bool mayWin = !hasRepair && revision.counts();
     if (mayWin)
@@ -218,13 +221,14 @@ private:
     }
     if (!revision.loses)
       faulty.checkTargets(revision, version, faulty.alone);
-    // Only the assessment leaves a look, so it takes the costs along.
+    // Only the Assessment is returned, so copy the costs into its notes for the log.
     if (isRepairLogged())
       append_range(revision.notes, revision.repair.costs);
     return revision;
   }
 
-  /// An edit that starts other threads and still fails has only put another question, so it is no half of a repair.
+  /// A failing edit that changes the number of threads has changed the question, and must not be extended by further
+  /// edits.
   void weigh(Revision &revision) override {
     auto countThreads = [&](const LoadedModel &model) {
       const SystemModel *system = model.theModel().findSystem(faulty.question.system);
@@ -267,7 +271,8 @@ private:
 
   RunDistance runDistanceOf(const Revision &revision) override {
     RunDistance departure = compareWithSample(revision, &RunSample::runDistanceOf);
-    // If no finite run violates the goal, the sample may have the fault in it, and any repair has to change some steps.
+    // For a liveness goal, the sampled runs may contain the fault, and any repair must change some steps. So ignore the
+    // distance.
     if (!faulty.isRefutableByRun(faulty.question))
       departure.steps = 0;
     return departure;
@@ -299,7 +304,7 @@ private:
       two = faulty.regret.spaceFor(faulty.question.system, "", second.lowering());
       found = one && two ? shortestDifference(*one, *two, 10 * QuickCheckWork) : std::nullopt;
     }
-    // Under a goal that tests variables, two guesses may differ in nothing but a thread's own values.
+    // If the goal checks values, two guesses may differ only in thread-local values, so compare those too.
     if (!found && better.isGuess() && other.isGuess() && faulty.looksAtValues()) {
       one = spaceWithAllChanges(first);
       two = spaceWithAllChanges(second);
@@ -314,9 +319,9 @@ private:
   }
 
   void prove(Revision &revision, bool isPatient) override {
-    // A slow processor needs more than a second for the work of one.
+    // Double the time if a solver may be needed, to allow for slow processors.
     double seconds = (isPatient ? 4 : faulty.mayNeedSolver(faulty.question.system) ? 2 : 1) * ProofSeconds;
-    // Distances can be compared only if they are measured alike, and the other texts have had only a look.
+    // Keep the distance from the quick check, so that it stays comparable with those of unproved revisions.
     SaveAndRestore distance(revision.against.changedRuns);
     besideCertificate(revision, [&] {
       prover.proveWithin(revision, SubBudget(faulty.budget, seconds, faulty.mayNeedSolver(faulty.question.system)));

@@ -30,7 +30,8 @@ bool overlooksStores(StringRef system, Lowering &version, const StateSpace &othe
 
 namespace {
 
-/// A watched space without its violations. The space itself goes on after a state that breaks an invariant.
+/// A monitored state space without the edges into violations. The underlying space continues past states that violate
+/// an invariant.
 class PassingSpace final : public StateSpace {
 public:
   explicit PassingSpace(StateSpace &watched) : watched(watched) { labels = watched.labels; }
@@ -55,7 +56,7 @@ void countPassingRuns(MutableArrayRef<FoundRepair> repairs, StringRef text, Stri
                       const RepairQuestion &question, RepairSettings settings, const Budget &budget) {
   if (repairs.empty() || question.kind != Goal::Kind::Satisfies)
     return;
-  // A search that has run out of time still lists its repairs.
+  // After a timeout, allow one extra second, since the repairs found so far are still reported.
   Budget limits;
   limits.inherit(budget);
   if (budget.exceeded() == Budget::Limit::Time)

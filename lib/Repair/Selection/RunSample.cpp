@@ -1,8 +1,8 @@
 //===- RunSample.cpp - How far a version is from some passing runs --------===//
 //
-// A guess ranks last if some thread can no longer do its own actions of a sampled run. Otherwise its departure is the
+// A guess ranks last if some thread can no longer do its own actions of a sampled run. Otherwise its distance is the
 // number of events that must be inserted or deleted. If fewer than a quarter of the random runs pass, they say little
-// about what was meant, and the ranking does not use them.
+// about the intended behavior, and the ranking does not use them.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,7 +20,7 @@ using Edge = StateSpace::Edge;
 using Event = RunSample::Event;
 using Events = RunSample::Events;
 
-/// All searches for sequences of actions in one version get this much work.
+/// The work limit for all calls of lacksSequence() on one version.
 constexpr uint64_t SequenceWork = 200'000;
 
 class GoodWalker {
@@ -31,8 +31,8 @@ public:
       good = passingStatesOf(graphOfMoves(space, *count), ending);
   }
 
-  /// On average, a thread is interrupted after `patience` steps. Where nearly all runs fail, the others are good by
-  /// luck and say little about what was meant, so none is returned.
+  /// Returns random passing runs in which a thread is preempted after `patience` steps on average. Returns none if most
+  /// runs fail, since the others then pass by luck.
   std::vector<Events> sample(unsigned patience) {
     constexpr size_t Runs = 24, Attempts = 4 * Runs;
     std::vector<Events> runs;
@@ -49,13 +49,13 @@ private:
     return state == ErrorState || space.breaksInvariant(state) || (!ending.mayDeadlock && space.isDeadlock(state));
   }
 
-  /// Leaves only the steps that are preferred, if there are any. Once in `times` it leaves all.
+  /// Keeps only the preferred steps, if there are any. With probability 1/`times`, keeps all steps instead.
   void prefer(std::vector<const Edge *> &steps, unsigned times, function_ref<bool(const Edge *)> isPreferred) {
     if (random() % times != 0 && any_of(steps, isPreferred))
       erase_if(steps, std::not_fn(isPreferred));
   }
 
-  /// Returns nothing if the run fails.
+  /// Returns the events of one random run, or none if it fails.
   Events walk(unsigned patience) {
     constexpr unsigned MaxEvents = 48, MaxSteps = 4 * MaxEvents;
     Events run;
@@ -86,7 +86,8 @@ private:
   std::mt19937 random;
 };
 
-/// Returns how many of the next events a step does, in any order, and takes them out of its effects.
+/// Matches a step's `effects`, in any order, against the first events of `next`. Removes the matched effects, and
+/// returns their number.
 size_t matchEvents(ArrayRef<Event> next, SmallVectorImpl<LabelId> &effects) {
   size_t matched = 0;
   for (; matched < next.size() && is_contained(effects, next[matched].label); ++matched)
@@ -94,15 +95,15 @@ size_t matchEvents(ArrayRef<Event> next, SmallVectorImpl<LabelId> &effects) {
   return matched;
 }
 
-/// Returns how many events have to be put into a run or left out, so that a space can do it. This is a search for a
-/// shortest path that visits only a few states for each event, so the result may be too high.
+/// Returns how many events must be inserted into or deleted from `run` for the version to do it. The shortest-path
+/// search visits only a few states per event, so the result is an upper bound.
 unsigned editDistance(const EffectSpace &version, const Events &run) {
   StateSpace &space = *version.space;
   constexpr unsigned StatesPerEvent = 32;
   struct Position {
     unsigned edits;
-    size_t left;      ///< So many events are still to come.
-    unsigned detours; ///< Since the last event, other threads than that of the next have taken so many silent steps.
+    size_t left; ///< The number of events of the run that remain.
+    unsigned detours; ///< The unmatched steps since the last event by threads other than that of the next.
     StateId state;
 
     auto operator<=>(const Position &) const = default;
@@ -135,11 +136,12 @@ unsigned editDistance(const EffectSpace &version, const Events &run) {
   return open.top().edits;
 }
 
-/// Whether it is sure that no run of a space begins with these actions, if only the steps that count are looked at.
+/// Returns true if no run of the version starts with `actions`, when only the edges that `counts` selects are visible.
+/// Returns false if the work runs out.
 bool lacksSequence(const EffectSpace &version, ArrayRef<LabelId> actions, function_ref<bool(const Edge &)> counts,
                    uint64_t maxWork) {
   StateSpace &space = *version.space;
-  using Position = std::pair<size_t, StateId>; // The search goes on where most of the actions are done.
+  using Position = std::pair<size_t, StateId>; // The number of matched actions, and a state. The furthest comes first.
   std::priority_queue<Position> open;
   DenseSet<Position> seen;
   for (open.emplace(0, 0); !open.empty();) {
@@ -194,7 +196,7 @@ RunDistance RunSample::runDistanceOf(const EffectSpace &version) const {
       changed.push_back(&run);
     sum += entry->second;
   }
-  // The mean of a small sample is too uncertain for its fraction to count.
+  // Round the mean down, since the sample is too small for fractions to be meaningful.
   RunDistance departure{false, sum / fewSwitchRuns.size()};
   if (space.threads != threads)
     return departure;

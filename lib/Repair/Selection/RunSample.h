@@ -13,8 +13,8 @@ namespace tenon {
 /// A deterministic random sample of the passing runs of a faulty system. It only ranks repairs: no claim relies on it.
 class RunSample {
 public:
-  /// `faulty` must be monitored by the violated goal. If it is too large to compute the passing states, a run is
-  /// sampled if it does not fail within its length. `isTooLarge` says that this is already known.
+  /// `faulty` must be monitored by the violated goal. If it is too large to compute the passing states, a random run
+  /// counts as passing if it does not fail within its length. Set `isTooLarge` if that is already known.
   RunSample(const EffectSpace &faulty, PassingCriteria ending, bool isTooLarge);
 
   bool empty() const { return fewSwitchRuns.empty(); }

@@ -18,8 +18,9 @@ namespace {
 
 class NetworkRunSpace final : public RunSpace {
 public:
-  /// `source` is what runs are told in, and `separated` is the same with the rules that `roles` are about. The first
-  /// `watchers` components have no say in whether the system may rest.
+  /// Runs are reported in terms of `source`. `separated` is the same network with the synchronization rules that
+  /// `roles` refers to. The first `watchers` components are monitors, and do not affect whether the system may be at
+  /// rest.
   NetworkRunSpace(std::shared_ptr<const Network> source, Network separated, ThreadRoles roles, size_t watchers)
       : written(std::move(source)), network(std::move(separated)), threads(std::move(roles)), watchers(watchers),
         rest(restRuleWithout(network, watchers)) {
@@ -28,7 +29,7 @@ public:
   }
 
   std::optional<Path> pathOf(const Run &run) override {
-    // The run of a graph does not have the step that chooses the initial values.
+    // A run from a system graph omits the step that chooses the initial values, so try each such choice.
     const ComponentOrigin *origin = network.components.front().origin.get();
     if (run.network || !origin || !origin->meaningOf(0).isChoosing)
       return follow(run, {});
@@ -148,7 +149,7 @@ public:
       if (step.inPrograms.movers.empty() || state == ErrorState)
         continue;
       std::vector<Choice> choices = choicesAt(state);
-      // The run may have been found without this monitor.
+      // Ignore the monitor's part of a move if the run was found without it.
       auto found = find_if(choices, [&](const Choice &choice) {
         ConcreteMove move = moveOf(system, *choice.step, choice.inputs);
         if (!run.programs->monitor)
@@ -176,8 +177,8 @@ public:
 private:
   using Choice = ConcreteStates::Choice;
 
-  /// One system is searched once, and its failure is then called certain. That is worth more values than a comparison
-  /// of many versions can afford.
+  /// Returns a sampler with more values than the comparison of versions uses. The diagnosis searches only once, and
+  /// then calls the failure certain.
   static ValueSampler samplerOf(ArrayRef<Rational> constants) {
     constexpr uint64_t FewInputs = 64;
     std::vector<Rational> numbers = constants.vec();
@@ -196,7 +197,7 @@ private:
 
   std::vector<Choice> choicesAt(StateId state) {
     std::vector<Choice> choices = states.choicesAt(state);
-    // An invariant is violated as soon as its monitor can move.
+    // If an invariant's monitor can move, the invariant is already violated, so offer only that move.
     for (const Choice &choice : choices)
       if (choice.step->movers.front().first == system.components.size() &&
           system.monitor->role == Monitor::Role::Invariant)

@@ -29,8 +29,8 @@ public:
 
   /// A path from state 0, as the index of each move among those of its source state.
   using Path = std::vector<uint32_t>;
-  /// Returns the path of the trace and then the cycle of `run`, for which this graph was made, if there is such a path.
-  /// Steps that only a monitor takes may be missing.
+  /// Returns the path that follows the trace and then the cycle of `run`, if there is one. This graph must have been
+  /// made for that run. Steps that only a monitor takes may be missing.
   virtual std::optional<Path> pathOf(const Run &run) = 0;
   /// Converts a path to a run, with one step for each move.
   virtual Run runAlong(const Path &path) = 0;
@@ -45,8 +45,8 @@ std::unique_ptr<RunSpace> runSpaceOf(std::shared_ptr<const Network> network, llv
 /// Returns the graph of a whole system with finite data.
 std::unique_ptr<RunSpace> runSpaceOf(const SystemGraph &graph);
 
-/// Returns the graph of the programs that `source` was lowered to, from the initial values of `run`. Where the
-/// environment can send many values, it sends only those of the run, and the `numbers` and their neighbors.
+/// Returns the graph of the programs that `source` was lowered to, starting from the initial values of `run`. An input
+/// with many values takes only those of the run, and the `numbers` and their neighbors.
 std::unique_ptr<RunSpace> runSpaceOf(ProgramSystem programs, const SystemModel &source, const Run &run,
                                      llvm::ArrayRef<Rational> numbers);
 

@@ -12,9 +12,9 @@
 
 namespace tenon {
 
-/// Returns `compute(i)` for each i below `count`. This process and at most `jobs` - 1 workers each take the next slice
-/// of indices when they are free, so `compute` must not rely on side effects from another slice. Results are serialized
-/// in a Parcel. Those not computed when the budget ends have their default value.
+/// Returns `compute(i)` for each i below `count`. This process and up to `jobs` - 1 workers each take the next slice of
+/// indices when free, so `compute` must not rely on side effects from another slice. Results are serialized in a
+/// Parcel. Any result that is not computed before the budget ends has its default value.
 template <typename Result>
 std::vector<Result> computeInSlices(size_t count, size_t sliceSize, unsigned jobs, const Budget &budget,
                                     llvm::function_ref<Result(size_t)> compute) {
@@ -41,7 +41,7 @@ std::vector<Result> computeInSlices(size_t count, size_t sliceSize, unsigned job
       if (auto answer = unpackParcel<std::map<size_t, Result>>(ended->answer))
         done.merge(*answer);
   }
-  // Slices remain if there are no workers, or if one has crashed.
+  // Compute the remaining slices here. There are some if no workers were used, or if one crashed.
   for (size_t first = 0; first < count; first += sliceSize)
     if (!done.contains(first))
       computeSlice(first);

@@ -19,8 +19,8 @@ static bool canBeComparedWhole(LoadedModel &model, StringRef system) {
   return space && exploreWhole(*space, WholeSystemWork / 2);
 }
 
-/// Returns the constants and parameters of a system that are written as numbers, with the greatest value first.
-/// Without a system, they are those of the file.
+/// Returns the constants and composite parameters of a system with their values, largest first. A value that is not a
+/// literal counts as 0. If `system` is empty, returns those of the whole file.
 static std::vector<std::pair<std::string, int>> sizesOf(LoadedModel &model, StringRef system, const SemaOptions &sema) {
   std::vector<std::pair<std::string, int>> sizes;
   auto add = [&](StringRef name, const ast::Expr *written) {
@@ -49,12 +49,13 @@ static void resize(SmallInstance &instance, const std::string &name, int value) 
   instance.values += join_items("", instance.values.empty() ? "" : ", ", name, " = ", std::to_string(value));
 }
 
-/// Returns the ways to make some constants smaller, with the mildest first.
+/// Returns instances with smaller constants, starting with the smallest change.
 static std::vector<SmallInstance> smallerInstances(LoadedModel &model, StringRef system,
                                                    const RepairSettings &settings) {
   constexpr size_t MaxSingles = 3;
   std::vector<SmallInstance> instances;
-  // Three is the least size at which a ring has a left and a right neighbor, and a counter has a middle.
+  // Try 3 first: it is the smallest size at which a ring node has two distinct neighbors, and a counter has a middle
+  // value.
   for (int small : {3, 2}) {
     SmallInstance together{settings, ""};
     size_t count = 0;

@@ -20,7 +20,8 @@ StepStores::StepStores(const ProgramSystem &system, bool onlyChanges) : system(s
   }
 }
 
-/// A store in a branch of an atomic step is a choice between the new value and the old one.
+/// Resolves the outer if-then-else terms of a value. A conditional store in an atomic step is encoded as a choice
+/// between the new and the old value.
 static Term takenBranchOf(Term term, StepObserver::Evaluator valueOf) {
   while (term->op() == TermOp::IfThenElse)
     term = term->operand(isTrue(valueOf(term->operand(0)).scalar()) ? 1 : 2);
@@ -66,7 +67,8 @@ void StepStores::addUpdate(const SystemStep::Update &update, StepObserver::Evalu
   if (rest == variables[id] && elements.empty())
     return;
   DataValue value = valueOf(update.value);
-  // An array that a loop computes from itself does not tell which of its elements are only handed on.
+  // If a loop computes an array from itself, the term does not show which elements are stored. Compare the values
+  // instead.
   bool isComputed = rest != variables[id] && value.sort.kind == SortKind::Array && mentions(rest, id);
   if (onlyChanges || isComputed) {
     DataValue old = valueOf(variables[id]);
@@ -83,12 +85,13 @@ void StepStores::addUpdate(const SystemStep::Update &update, StepObserver::Evalu
     return;
   }
   for (size_t element : elements)
-    if (element < value.elements.size()) // To remove a number that a set cannot have does nothing.
+    if (element < value.elements.size()) // Removing an out-of-range number from a set has no effect.
       found.push_back(&storeOf(id, value, element, 1));
 }
 
-/// The columns of a list, an option or a union mean nothing by themselves, so each changed value is one store. A
-/// variable that is one such value also has a store if it is overwritten with what it had.
+/// Adds the stores to a variable that contains lists, options or unions. Its columns (the program variables that encode
+/// it) are meaningless alone, so each changed value is one store. Overwriting a whole such value counts as a store even
+/// if nothing changes.
 void StepStores::addCells(const DeclaredVariable &variable, const SystemStep &step, StepObserver::Evaluator valueOf) {
   std::vector<DataValue> state(variables.size());
   for (VariableId id : variable.columns)
@@ -99,7 +102,7 @@ void StepStores::addCells(const DeclaredVariable &variable, const SystemStep &st
     if (declared.find(update.variable) != &variable)
       continue;
     state[update.variable] = valueOf(update.value);
-    // The first column has the length or the tag.
+    // The first column holds the length or the tag, so it shows whether the whole value is overwritten.
     if (!onlyChanges && variable.type.hasVariants() && update.variable == variable.columns.front())
       isOverwritten = !mentions(takenBranchOf(update.value, valueOf), update.variable);
   }

@@ -42,7 +42,7 @@ private:
   bool onlyChanges;
   DeclaredVariables declared{system};
   std::vector<Term> variables;
-  llvm::DenseMap<VariableId, VariableId> channelOf; ///< The first variable of the shared channel that has this one.
+  llvm::DenseMap<VariableId, VariableId> channelOf; ///< Maps each variable of a shared channel to the first one.
   llvm::DenseMap<std::pair<Term, VariableId>, bool> mentioned;
   std::map<std::tuple<VariableId, size_t, llvm::SmallVector<Rational, 1>>, SeenStore> known;
   llvm::StringMap<SeenStore> messages;

@@ -6,7 +6,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Marks the variables of a term that are not shared. The term may be null.
+/// Marks the unshared variables that occur in `term`, which may be null.
 static void markOwnVariables(Term term, const ProgramSystem &system, BitVector &marks) {
   for (VariableId id : term ? variablesOf(term) : std::vector<VariableId>())
     if (id < marks.size() && !system.variables[id].isShared)
@@ -21,7 +21,7 @@ static BitVector awaitedBy(ArrayRef<const ProgramAction *> operations, const Pro
     for (Term result : operation->sent)
       if (operation->stores.empty())
         markOwnVariables(result, system, returned);
-      else if (operation->inputs.empty() && result->sort().kind == SortKind::Bool) // It fails instead of waiting.
+      else if (operation->inputs.empty() && result->sort().kind == SortKind::Bool) // A try-lock.
         markOwnVariables(result, system, awaited);
   }
   for (size_t known = 0; std::exchange(known, awaited.count()) != awaited.count();)
@@ -34,7 +34,8 @@ static BitVector awaitedBy(ArrayRef<const ProgramAction *> operations, const Pro
   return awaited.reset(returned);
 }
 
-/// What a provider's own statements use is data, and so is what the monitor looks at.
+/// Returns the variables that are used outside the operations, by ordinary statements or by the monitor. These count as
+/// data.
 static BitVector usedOutsideOfCalls(const ProgramSystem &system) {
   BitVector used(system.variables.size());
   for (size_t number = 0; number < initialPlace(system).size(); ++number)

@@ -13,8 +13,8 @@ namespace tenon {
 struct SyncVariables {
   explicit SyncVariables(const ProgramSystem &system);
 
-  /// The provider variables that decide whether a call blocks, unless an operation simply returns them or anything else
-  /// uses them. Includes a caller's variable that only carries a ticket from one of the `calls` to the next.
+  /// The provider variables that decide whether a call blocks, unless an operation returns them or other code uses
+  /// them. Also a caller's variables that only pass a ticket from one of the `calls` to the next.
   llvm::BitVector variables;
   llvm::DenseSet<LabelId> calls;    ///< The operations that wait or store, and store only to `variables`.
   llvm::DenseSet<LabelId> readings; ///< The operations that return a value, and neither wait nor store.

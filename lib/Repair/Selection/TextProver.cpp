@@ -24,7 +24,7 @@ static void noteBroken(Revision &revision, StringRef statement) {
 void TextProver::proveWithin(Revision &revision, const Budget &allowance) {
   FoundRepair &repair = revision.repair;
   LoadedModel loaded(repair.text, faulty.file, faulty.settings.sema, allowance);
-  // An earlier proof may have found a counterexample since.
+  // First replay the known counterexamples, since other proofs may have added some after the quick check.
   revision.outcome = Outcome::Fails;
   revision.notes.clear();
   if (!loaded.isGood())
@@ -46,7 +46,7 @@ void TextProver::proveWithin(Revision &revision, const Budget &allowance) {
   compareSystems(revision);
   if (revision.counts())
     faulty.claims().weigh(revision);
-  // A comparison that the budget has cut short proves nothing.
+  // If the budget ran out, the comparison was incomplete and proves nothing.
   if (faulty.budget.exceeded() != Budget::Limit::None)
     revision.outcome = Outcome::Undecided;
 }
@@ -82,7 +82,7 @@ void TextProver::checkGoals(Revision &revision, LoadedModel &loaded) {
       return noteForLog(revision, [] { return "it does not compile"; });
     if (answer->verdict != Verdict::Holds)
       noteForLog(revision, [&] { return describeFailure(aim.question, *answer); });
-    // A decision diagram counts transitions that it has never taken.
+    // Cap the charge, since a decision diagram counts transitions that it never enumerates.
     faulty.work += QuickCheckWork + std::min(answer->statistics.transitions / 2, 2 * ProofWork);
     faulty.learn(aim, *answer, /*takesValues=*/false);
     if (answer->verdict == Verdict::Unknown && (isAsked || aim.before == Verdict::Holds))
@@ -127,8 +127,8 @@ void TextProver::compareSystems(Revision &revision) {
       compareSystem(revision, system.str());
 }
 
-/// Compares one composition with what it was, and then asks the default checks that the comparison has not answered.
-/// Nobody has asked for these, so they get little work.
+/// Compares one system with its faulty version, and then runs the default checks that the comparison has not settled.
+/// The user did not ask for these, so they get little work.
 void TextProver::compareSystem(Revision &revision, const std::string &system) {
   bool isAsked = system == faulty.question.system, isSampled = faulty.isUnbounded(system);
   SubBudget allowance(faulty.budget, isAsked ? 4 * ProofSeconds : ProofSeconds / 4, faulty.mayNeedSolver(system));
@@ -153,7 +153,7 @@ void TextProver::compareSystem(Revision &revision, const std::string &system) {
   auto verdictsIn = [&](StringRef text) {
     SubBudget brief(faulty.budget, ProofSeconds / 4, /*isTimed=*/false);
     LoadedModel version(text, faulty.file, faulty.settings.sema, brief);
-    // Searching the system is quicker than finding out whether its components are small by themselves.
+    // Skip compiling the components to LTSs, which takes longer than searching the system directly.
     version.lowering().setMaxStates(1);
     faulty.work += QuickCheckWork;
     return defaultVerdictsOf(system, version.lowering(), faulty.settings);
@@ -186,7 +186,7 @@ void TextProver::startCertification(const FoundRepair &repair) {
     return;
   certifier.abandonAll();
   certifier.start(0, [&] {
-    Budget silent; // Only the search tells of its progress.
+    Budget silent; // A budget without progress reports, which only the search emits.
     silent.inherit(faulty.budget);
     return packParcel(certificationOf(repair.text, silent));
   });
@@ -197,7 +197,7 @@ void TextProver::cancelCertification() {
   textOfCertifier.clear();
 }
 
-/// Returns nothing if no worker has this text, or if it has crashed or is too late.
+/// Waits for the worker that certifies `text`. Returns nothing if there is none, if it crashed, or if the budget ends.
 std::optional<TextProver::Certification> TextProver::awaitCertification(StringRef text) {
   std::optional<EndedJob> ended;
   if (text == textOfCertifier)

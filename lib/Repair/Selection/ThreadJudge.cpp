@@ -19,7 +19,7 @@ namespace tenon {
 
 namespace {
 
-/// A budget for one check, whose work counts for a judge.
+/// A budget for one check, which adds the check's work to a judge's counter.
 struct ChargedBudget : Budget {
   ChargedBudget(const Budget &outer, uint64_t &account, Work most = std::numeric_limits<Work>::max()) {
     constexpr uint64_t UnitsOfLowering = 10'000;
@@ -63,7 +63,8 @@ Expected<EditSearchResult> ThreadJudge::search(unsigned alternatives, unsigned g
   return searchEdits(faulty, file, *this, settings, options, budget);
 }
 
-/// The other threads of its system lend their words, but only the thread and its functions are edited.
+/// Returns the edit context. The other threads of the system contribute vocabulary, but only this thread and its
+/// functions are editable.
 Expected<EditContext> ThreadJudge::wordsOf(LoadedModel &base, const DefinitionGraph &mentions) const {
   const Model &model = base.theModel();
   auto host = find_if(model.goals, [&](const Goal &goal) {
@@ -98,7 +99,8 @@ std::vector<ModelEdit> ThreadJudge::editsFor(LoadedModel &base, DefinitionGraph 
              (settings.method == RepairMethod::Restriction && !restricts(edit.kind));
     });
   });
-  // No game computes conditions here. There are hundreds of guessed ones, so they come later than they otherwise do.
+  // Give guessed conditions heavier kinds, so that they are tried later. No game computes conditions here, and there
+  // are hundreds of guesses.
   std::map<EditKind, size_t> counts;
   for (ModelEdit &edit : edits) {
     edit.kind = edit.kind == EditKind::Guard  ? EditKind::Narrow
@@ -113,7 +115,7 @@ std::vector<ModelEdit> ThreadJudge::editsFor(LoadedModel &base, DefinitionGraph 
   return edits;
 }
 
-/// An edit of one place is of no use if the thread has its fault even when it cannot pass there.
+/// Blocks the edit's place with `assume(false)`. If the thread still has the same fault, the edit cannot help.
 bool ThreadJudge::canHelp(const ModelEdit &edit) {
   size_t word = edit.probes.size() == 1 ? edit.probes.front().text.find(ProbeAction.str()) : std::string::npos;
   if (word == std::string::npos)
@@ -167,7 +169,8 @@ std::optional<std::string> ThreadJudge::difference(const Revision &better, const
   return "it changes the shared variables in other ways than the first repair";
 }
 
-/// A goal that does not use contracts may be far too large, so it gets little work. A vacuous contract is violated.
+/// Checks a goal in `text`. A vacuous contract counts as violated. A goal that does not use contracts gets little work,
+/// since its system may be far too large.
 Verdict ThreadJudge::verdictOf(const Goal &goal, StringRef text) {
   ChargedBudget share(budget, work,
                       isProvedByContracts(goal) ? std::numeric_limits<Work>::max() : 500 * WorkPerMillisecond);
@@ -217,7 +220,8 @@ void ThreadJudge::askGoals(Revision &revision) {
   repair.text = withLineEndsOf(faulty.text(), applyEdits(repair.text, expectations));
 }
 
-/// An edit of the search has no other purpose than to meet the goal, so it rests on whatever it changes.
+/// Returns true if `text` changes ghost code or the question. A generated edit exists only to meet the goal, so it is
+/// assumed to rely on any such change.
 bool ThreadJudge::changesQuestion(StringRef text) const {
   LoadedModel loaded(text, file, settings.sema, budget);
   if (!loaded.isGood())

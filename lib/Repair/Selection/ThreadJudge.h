@@ -50,7 +50,7 @@ private:
   const Budget &budget;
   ThreadSurvey before;
   Work quickCheckWork = 0;
-  llvm::StringMap<ThreadSurvey> surveys;    ///< By the texts of the revisions.
+  llvm::StringMap<ThreadSurvey> surveys; ///< A cache, keyed by the text of a revision.
   std::map<const Goal *, Verdict> verdicts; ///< The verdicts of the faulty text.
   // The remaining members describe the text whose edits are being tried.
   LoadedModel *current = nullptr;

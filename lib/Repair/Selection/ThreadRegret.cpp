@@ -15,7 +15,8 @@ public:
   ThreadComparison(Revision &revision, StringRef thread, const ThreadSurvey &before, const ThreadSurvey &after)
       : revision(revision), thread(thread), before(before), after(after) {}
 
-  /// A deed that no passing run has may be the fault itself, so it may be left out. It may not be left dead.
+  /// Reports the effects (actions, changes, assertions, termination) that the thread has lost. Losing one that no
+  /// passing run had is usually tolerated, since it may be the fault itself.
   void compareDeeds() {
     for (const ThreadEffect &deed : before.written.effects) {
       if (after.taken.effects.contains(deed)) {
@@ -36,7 +37,8 @@ public:
       charge("can now end", true);
   }
 
-  /// A reader meets any assertion if it makes its values up. It may read another variable in the place of a wrong one.
+  /// Reports variables that are no longer read, since a thread that invents its values can satisfy any assertion.
+  /// Reading another variable instead is allowed.
   void compareReads() {
     if (after.taken.reads.size() < before.taken.reads.size())
       for (const std::string &variable : before.taken.reads)
@@ -49,7 +51,7 @@ public:
     StringSet<> live = codesOf(after.taken.statements), kept = codesOf(after.written.statements);
     for (const std::string &statement : before.written.statements) {
       std::string code = codeOf(statement);
-      // It may have become a part of a larger step.
+      // The statement still runs, possibly as part of a larger step.
       if (any_of(live.keys(), [&](StringRef other) { return other.contains(code); }))
         continue;
       ++revision.against.changedRuns;
@@ -64,8 +66,8 @@ public:
         charge("never runs " + quoted(statement), true);
   }
 
-  /// A wait whose bound was wrong is there to stop the thread at the right one. One that has broken the contract for
-  /// lack of a lock cannot stay outside of it.
+  /// Reports new places where the thread can wait forever. Two are tolerated: a wait whose bound the edit has
+  /// corrected, and a failing statement that the edit has put under a lock.
   void compareWaits() {
     bool mendsBound = revision.has({EditKind::Operator, EditKind::Number});
     bool isExcused = false;

@@ -15,7 +15,8 @@ static bool declaresSeveralNames(const ast::Definition &definition) {
   return channel && channel->names.size() > 1;
 }
 
-/// The name of the definition within which some code stands. It is empty if there is none, or no single one.
+/// Returns the name of the definition that contains `code`. Returns an empty string if there is none, or if it declares
+/// several names.
 static std::string ownerOfCode(StringRef code, const LoadedModel &loaded) {
   for (const ast::Definition *definition : loaded.frontend().files().back().definitions)
     if (StringRef text = spellingOf(definition->range); text.begin() < code.begin() && code.end() <= text.end())

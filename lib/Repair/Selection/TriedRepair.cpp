@@ -85,14 +85,15 @@ public:
     if (std::optional<ThreadCase> thread = brokenThread(question, *before, original.lowering(), settings);
         thread && isAllThatChanged(*thread))
       return judgeThread(*thread);
-    before->verdict = Verdict::Violated; // A goal that held or was undecided is judged like one that failed.
+    before->verdict = Verdict::Violated; // Treat a goal that held or was undecided like a violated one.
     if (Error error = faulty.prepare(&*before))
       return error;
     return judgeSystem();
   }
 
 private:
-  /// Reads the new text once more under its own name, with the files that lie beside the model.
+  /// Returns the errors of the new text. It parses the text again so that they carry its own file name, and resolves
+  /// includes relative to the model.
   Error errorsOfGiven() {
     if (hasHoles(given.frontend()))
       return problem("'" + tried.name + "' has a hole `??`, so it is no fix yet; a repair of that text fills it");
@@ -117,7 +118,8 @@ private:
     return added;
   }
 
-  /// The new text stands in the place of the model, so it must not count on other included files beside itself.
+  /// Fails if a file that the model includes has a different copy next to the new text. The new text is read in the
+  /// model's place, so that copy would be ignored.
   Error checkIncludes() const {
     const SourceMgr &sources = given.frontend().sourceManager();
     for (const ast::SourceFile &file : drop_end(given.frontend().files())) {
@@ -162,7 +164,7 @@ private:
     return reject(RepairOutcome::Unrepairable, "the new text does not meet " + goal);
   }
 
-  /// The question and the runs are those of the earlier goal, whose notes say all.
+  /// Reuses the answer for an earlier goal of the same system, since the comparison would be the same.
   Answer repeat(const Answer &earlier, const Answer &after) {
     report = *earlier.repair();
     result.certified = report.source.empty() ? std::nullopt : after.certified;
@@ -170,7 +172,8 @@ private:
     return conclude(earlier.verdict, report.outcome, earlier.reason);
   }
 
-  /// No run violates such a goal, so the passing runs are not known.
+  /// Judges a fix for a forbidden `reaches` target. No run violates such a goal, so there are no passing runs to
+  /// compare with.
   Answer judgeTarget() {
     QuestionJudge judge(faulty, given);
     revision.outcome = Assessment::Outcome::Proved;
@@ -183,7 +186,7 @@ private:
     });
   }
 
-  /// To judge a thread under its assumptions is not enough for a system in which something else has changed, too.
+  /// Returns true if it suffices to judge the thread under its assumptions, mainly because nothing else has changed.
   bool isAllThatChanged(const ThreadCase &thread) {
     StringSet<> own = DefinitionGraph(given).partsOf(thread.definition);
     auto asksOther = [](const QuestionChange &change) { return change.effect == QuestionChange::Effect::Other; };
@@ -206,7 +209,7 @@ private:
     prover.checkGoals(revision, given);
     if (revision.outcome == Assessment::Outcome::Proved && !prover.certify(revision.repair))
       revision.outcome = Assessment::Outcome::Undecided;
-    // A vacuous goal fails in a check.
+    // Here `loses` means that a goal has become vacuous, which `tenon check` counts as a failure.
     revision.harms |= revision.loses;
     return judgeBy([&](Comparison &facts) {
       facts = compareAtSomeSize();
@@ -221,7 +224,8 @@ private:
     });
   }
 
-  /// A large system is compared with smaller constants, which shows differences but proves nothing.
+  /// Compares the runs of the two versions. A large system is compared with smaller constants, which can show
+  /// differences but proves nothing.
   Comparison compareAtSomeSize() {
     if (auto small = findSmallInstance(faulty.original, faulty.file, question, faulty.settings, budget)) {
       FaultyModel inner(faulty.original.text(), faulty.file, question, small->settings, budget, work);
@@ -235,7 +239,8 @@ private:
     return faulty.claims().compare(tried.text, faulty.isUnbounded(question.system) ? WholeSystemWork : ThoroughWork);
   }
 
-  /// A fix that meets the goals with one more thread may still leave that thread without work.
+  /// Compares the runs with each constant increased by one. A fix may meet the goals with an extra thread, and yet
+  /// leave that thread without work.
   void compareAtLargerSizes(Comparison &facts) {
     using enum Difference::Kind;
     for (const SmallInstance &larger : nextLargerInstances(faulty.original, question.system, faulty.settings)) {
@@ -249,7 +254,8 @@ private:
     }
   }
 
-  /// A system without a violated goal is not judged by itself, so it is compared here if it uses a changed definition.
+  /// Compares the runs of the other systems that use a changed definition. Those with a violated goal are skipped,
+  /// since they are judged separately.
   void compareOtherSystems(Comparison &facts) {
     StringSet<> done{question.system};
     for (const Aim &aim : faulty.aims)
@@ -282,7 +288,7 @@ private:
     return alternative;
   }
 
-  /// Gives the outcome. The runs are compared only if the goals leave it open.
+  /// Returns the final answer. Calls `compare` to compare the runs only if the goals do not already decide it.
   Answer judgeBy(function_ref<void(Comparison &)> compare) {
     RepairReport::Alternative alternative = describe();
     append_range(result.notes, concat<const std::string>(alternative.changes, alternative.costs));

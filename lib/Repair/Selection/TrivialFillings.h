@@ -15,8 +15,8 @@ public:
   TrivialFillings(const HoleSketch &sketch, FillingJudge &judge, const RepairSettings &settings, const Budget &budget)
       : sketch(sketch), judge(judge), settings(settings), budget(budget) {}
 
-  /// Returns a sentence about a hole if such a trivial text in it meets the goals too, and the systems then do the same
-  /// actions and change the same values. `version` is the model with the filling.
+  /// Returns an objection if some hole could have a trivial text instead, with the goals still met and the same actions
+  /// and stores. `version` is the model with the filling.
   std::optional<std::string> objectionTo(const HoleFilling &filling, Lowering &version);
 
 private:

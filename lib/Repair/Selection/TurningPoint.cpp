@@ -16,7 +16,8 @@ namespace tenon {
 
 namespace {
 
-/// Searches the product of a graph and the automaton of a formula. A run that ends goes on by silent links.
+/// Searches the product of a graph and a formula's automaton for a successful run. Its edges are called links. A final
+/// state gets a silent self-loop.
 class RescueSearch {
 public:
   RescueSearch(RunSpace &graph, const SuccessCriteria &success, const Budget &budget)
@@ -57,17 +58,18 @@ private:
 
   struct Link {
     uint32_t target, move;
-    /// It has a bit for each thread that gets its due, and a last one for the formula or the recurring actions.
+    /// The fairness obligations that this link meets: a bit for each thread, and a last one for the formula or the
+    /// recurring actions.
     SmallBitVector serves;
     bool isCrash;
   };
   struct Node {
     StateId state, automaton;
     std::optional<std::vector<Link>> links = {};
-    SmallBitVector demands = {}; ///< A cycle through this node has to serve these.
+    SmallBitVector demands = {}; ///< The obligations that a cycle through this node must meet.
     bool isDoomed = false;
   };
-  /// The links that leave a node of the region, with the positions of their targets in it.
+  /// The outgoing links of a node, each with the index of its target in `region`.
   using Arcs = SmallVector<std::pair<uint32_t, const Link *>, 4>;
 
   uint32_t nodeOf(StateId state, StateId automaton) {
@@ -119,7 +121,8 @@ private:
         region.insert(link.target);
   }
 
-  /// In a large system, the ends and cycles are too far for a breadth-first search. Threads that take turns get there.
+  /// Extends `region` by a random walk in which the threads take turns. In a large system, this reaches final states
+  /// and cycles that are too deep for a breadth-first search.
   void walkFrom(uint32_t root, size_t steps) {
     std::vector<size_t> lastTurn(graph.threadCount + 1);
 
@@ -137,7 +140,8 @@ private:
     }
   }
 
-  /// Without a result, either all that the roots reach is doomed, or `isFirst` has become false.
+  /// Searches for a successful run from one of the `roots`. If it returns nothing, either all reachable nodes are now
+  /// marked as doomed, or the work ran out and `isFirst` is false.
   std::optional<TurningPoint::SuccessfulRun> searchFrom(ArrayRef<uint32_t> roots) {
     constexpr size_t FirstRound = 4096;
     region.clear();
@@ -187,8 +191,8 @@ private:
     return arcs;
   }
 
-  /// Leaves the arcs of those strongly connected components that serve all demands of their nodes. `starves` is set if
-  /// one has to go although it has what the formula or the progress test wants.
+  /// Keeps only the arcs of the strongly connected components that meet all obligations of their nodes. Sets `starves`
+  /// if a component that satisfies the formula or progress test is removed as unfair.
   void keepFairCycles(std::vector<Arcs> &arcs, bool &starves) {
     for (bool hasChanged = true; std::exchange(hasChanged, false);) {
       Components parts = findComponents(arcs.size(), [&](uint32_t node, size_t i) {
@@ -210,7 +214,8 @@ private:
     }
   }
 
-  /// A shortest way from one of the `sources` whose last arc is wanted, or an empty one if there is none.
+  /// Returns a shortest path from one of the `sources` whose last arc satisfies `isWanted`, or an empty path if there
+  /// is none.
   static Arcs shortestWay(ArrayRef<Arcs> arcs, ArrayRef<uint32_t> sources,
                           function_ref<bool(uint32_t target, const Link &)> isWanted) {
     DenseMap<uint32_t, std::pair<uint32_t, const Link *>> parents;
@@ -253,7 +258,8 @@ private:
     rescue.cycleStart = rescue.path.size();
     rescue.deadlocks = !graph.mayRest(nodes[region[at]].state);
 
-    // The cycle goes to the nearest link that serves an open demand, again and again, and home when there is none.
+    // Build the cycle greedily: go to the nearest link that meets an outstanding obligation, and return to the start
+    // once all are met.
     uint32_t home = at;
     SmallBitVector open = nodes[region[home]].demands, served(open.size());
     while (open.any() || at != home) {
@@ -277,7 +283,8 @@ private:
   const Work start;
   std::deque<Node> nodes;
   DenseMap<std::pair<StateId, StateId>, uint32_t> numbers;
-  SetVector<uint32_t, std::vector<uint32_t>> region; ///< What the present search has reached. Its roots come first.
+  /// The nodes that the current search has reached, starting with its roots.
+  SetVector<uint32_t, std::vector<uint32_t>> region;
   std::minstd_rand random;
   TurningPoint result;
 };

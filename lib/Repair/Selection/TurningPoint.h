@@ -39,11 +39,12 @@ struct TurningPoint {
   std::optional<SuccessfulRun> rescue;
 };
 
-/// Walks backward along a counterexample, and searches from each state for a successful run. A state without one is not
-/// searched again. If even the last state has one, the rescue begins after `stemLength` steps. Fair cycles are found by
-/// repeatedly removing the states that starve a thread from the strongly connected components, in O(threads × moves)
-/// time. The search ends after about a second's work, or with the budget, and returns nullopt if it knows nothing by
-/// then.
+/// Walks backward along a counterexample, and searches from each state for a successful run. States without one are not
+/// searched again. If even the last state has one, the reported run branches off after `stemLength` steps.
+///
+/// Fair cycles are found by repeatedly removing the states that starve a thread from the strongly connected components,
+/// in O(threads × moves) time. The search stops after about a second's work or when the budget ends, and returns
+/// nullopt if it has no result by then.
 std::optional<TurningPoint> findTurningPoint(RunSpace &graph, const RunSpace::Path &counterexample, size_t stemLength,
                                              const SuccessCriteria &success, const Budget &budget);
 

@@ -26,7 +26,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Where names stand for something within a definition, and not for another definition that is spelled alike.
+/// Returns the positions of the names that refer to something local, and so are no references to a definition with the
+/// same spelling.
 static DenseSet<const char *> placesOfLocalNames(const LoadedModel &loaded) {
   using Kind = SymbolKind;
   SymbolTable symbols = Meanings(loaded.frontend().files()).table();
@@ -52,7 +53,8 @@ DefinitionGraph::DefinitionGraph(const LoadedModel &loaded) {
     for (const TextToken &token : tokens)
       if (!localNames.contains(token.text.data()))
         own.insert(token.text);
-    // An observer, fluent, formula or function that looks at the variables of a component is not made of it.
+    // An observer, fluent, formula or function does not depend on a component just because it reads that component's
+    // variables.
     const auto *fluent = dyn_cast<ast::FluentDefinition>(definition);
     for (const ast::Definition *other : (fluent && fluent->condition) ||
                                                 isa<ast::FormulaDefinition, ast::FunctionDefinition>(definition) ||
@@ -64,7 +66,7 @@ DefinitionGraph::DefinitionGraph(const LoadedModel &loaded) {
     if (isa<ast::ProcessDefinition, ast::ComponentDefinition>(definition))
       mentioned[defaultSystemName(loaded.theModel())].insert(definition->name.name);
   }
-  // The model has another name than the text for a composite that a process hides.
+  // If a process hides a composite's name, the model renames the composite. Link that name to the one in the text.
   for (const CompositeModel &composite : loaded.theModel().composites)
     mentioned[composite.name.text].insert(spellingOf(composite.name.range));
 }
@@ -101,15 +103,16 @@ StringSet<> DefinitionGraph::changedBy(LoadedModel &loaded, ArrayRef<SourceEdit>
   StringSet<> changed;
   for (const ast::Definition *definition : loaded.frontend().files().back().definitions)
     if (any_of(changes, [&](const SourceEdit &change) { return liesIn(change, *definition, loaded.text()); }))
-      // A record is also used through channels and variables, by definitions that do not name it.
+      // A changed record or typedef affects all definitions, since they can use it through channels and variables
+      // without naming it.
       for (StringRef user :
            usersOf(isa<ast::StructDefinition, ast::TypedefDefinition>(definition) ? "" : definition->name.name).keys())
         changed.insert(user);
   return changed;
 }
 
-/// The parser knows tags, and types and components in lower case, only from the rest of their file. This text stands
-/// for that rest in front of a single definition.
+/// Returns the declarations to prepend when a single definition is parsed alone. The parser needs them to recognize
+/// union tags, and types and components with lowercase names.
 static std::string contextOfDefinitions(const ast::SourceFile &file) {
   std::string text;
   for (const ast::Definition *definition : file.definitions) {
@@ -126,8 +129,8 @@ static std::string contextOfDefinitions(const ast::SourceFile &file) {
   return text;
 }
 
-/// Repeats the comments `// tenon: allow NAME` that cover the end of a definition, since they can lie outside of its
-/// text.
+/// Returns copies of the `// tenon: allow NAME` comments that apply at the end of a definition. They may lie outside
+/// its text, and would be lost when it is parsed alone.
 static std::string allowancesAround(const ast::Definition &definition, const DiagnosticEngine &diagnostics) {
   std::string comments;
   for (auto [kind, name] : enumerate(WarningNames))
@@ -160,7 +163,7 @@ ModelVersion::ModelVersion(LoadedModel &base, DefinitionGraph &mentions, ArrayRe
         unbalancesLock |= locks && !diagnostics.hasErrors() && locks->isUnbalancedBy(*definition);
       }
   };
-  size_t gap = 0; // Here begins the space in front of a definition, where a change adds another one.
+  size_t gap = 0; // The start of the space before a definition. A change there adds a new definition.
   for (const ast::Definition *definition : std::exchange(files.back().definitions, {})) {
     StringRef text = spellingOf(definition->range);
     size_t start = text.begin() - base.text().begin();
@@ -171,7 +174,7 @@ ModelVersion::ModelVersion(LoadedModel &base, DefinitionGraph &mentions, ArrayRe
       else if (gap <= change.offset && change.offset <= start)
         parse(change.text);
     gap = start + text.size() + 1;
-    // A definition that has not changed is only analyzed again, and not parsed.
+    // An unchanged definition is cheaper, since it is only analyzed again and not parsed.
     size_t tokens = mentions.countTokens(*definition);
     work += own.empty() ? 3 * tokens / 2 : 24 * tokens;
     if (own.empty())
@@ -190,7 +193,7 @@ ModelVersion::ModelVersion(LoadedModel &base, DefinitionGraph &mentions, ArrayRe
     return;
   lowerer.emplace(*model, diagnostics, budget, options.language).reuse(base.lowering(), changed);
   reusePartsOf(base.lowering(), *lowerer);
-  // Each instance of a component is checked and lowered by itself.
+  // Charge for each instance of a component, since each is checked and lowered separately.
   for (const ast::Definition *definition : base.theModel().source.definitions)
     for (const ComponentModel &instance : model->components)
       work += instance.declaredName == definition->name.name ? 16 * mentions.countTokens(*definition) : 0;
@@ -235,7 +238,7 @@ std::string ModelVersion::firstError() const {
   return "";
 }
 
-/// Sorts labels by where their words first stand in the text, and by their numbers.
+/// Sorts labels by the first occurrence of their names in the text, and then by their indices.
 static std::vector<LabelPath> inOrderOfText(const std::set<LabelId> &actions, const LabelTable &labels,
                                             const DefinitionGraph &mentions) {
   std::map<std::pair<std::vector<std::pair<size_t, int64_t>>, StringRef>, LabelPath> sorted;
@@ -249,14 +252,14 @@ static std::vector<LabelPath> inOrderOfText(const std::set<LabelId> &actions, co
   return {paths.begin(), paths.end()};
 }
 
-/// The labels that a leaf could write to take part in one of these, or that it has already. The actions of a spawned
-/// thread are its own.
+/// Returns the labels that the process or component `leaf` would have to write to take part in the system's `actions`.
+/// Actions of spawned threads are excluded, since no other thread can share them.
 static std::set<LabelId> namesFor(const SystemLeaf &leaf, const std::set<LabelId> &actions, const Model &model) {
   LabelTable &labels = *model.labels;
   std::set<LabelId> names;
   for (LabelId action : actions)
     names.insert(labels.plain(action));
-  // What each renaming may have made them of, from the outside in.
+  // Undo each prefixing and relabeling, from the outermost inward.
   for (const LabelOperation &operation : make_pointee_range(reverse(leaf.operations)))
     for (LabelId name : std::set(names)) {
       for (auto [old, renamed] : operation.oldToNew)
@@ -273,7 +276,8 @@ static std::set<LabelId> namesFor(const SystemLeaf &leaf, const std::set<LabelId
   return names;
 }
 
-/// What stands for a contract names the values of channels. These are messages, and no actions that a component lacks.
+/// Removes the labels that are messages on a component's channels. The processes generated for a contract spell those
+/// as actions, but a component cannot insert them as such.
 static void dropMessages(std::set<LabelId> &actions, ArrayRef<Participant> participants, LabelTable &labels) {
   for (const Participant &who : participants)
     for (const Participant::Part &part : who.parts)
@@ -282,7 +286,8 @@ static void dropMessages(std::set<LabelId> &actions, ArrayRef<Participant> parti
           std::erase_if(actions, [&](LabelId action) { return labels.covers(channel, action); });
 }
 
-/// A function that a condition calls says what the goal is, even if components call it too.
+/// Returns the functions that are called outside components and functions, as in a goal's condition. They are part of
+/// the specification, even if components call them too.
 static StringSet<> calledInConditions(const LoadedModel &loaded, const StringSet<> &functions) {
   StringSet<> names;
   for (const ast::Definition *definition : loaded.definitions()) {
@@ -307,7 +312,8 @@ static StringSet<> functionsOf(const LoadedModel &loaded) {
   return functions;
 }
 
-/// What is given may call or spawn the user's code, as a test does. That code stays only if it is given itself.
+/// Adds the `given` definitions and their dependencies to `fixed`. User code that given code calls or spawns, as a test
+/// does, remains editable.
 static void addGiven(const LoadedModel &loaded, const DefinitionGraph &mentions, StringSet<> &fixed) {
   StringSet<> functions = functionsOf(loaded), code = functions;
   for (const ast::Definition *definition : loaded.definitions())
@@ -387,7 +393,8 @@ Expected<EditContext> editContextFor(LoadedModel &loaded, const DefinitionGraph 
     if (!named.empty() && name != named)
       continue;
     words.editable.push_back(definition);
-    // A thread is built from those that it spawns, but it has its own names for the actions.
+    // Find the participant whose labels this definition uses. Prefer the definition itself over a parent that spawns
+    // it, which names the actions differently.
     auto who = find_if(participants, [&](const Participant &one) { return one.leaf.definition == name; });
     if (who == participants.end())
       who = find_if(participants,

@@ -17,7 +17,8 @@ std::vector<std::string> abducedConditions(LoadedModel &loaded, const RemovalQue
   constexpr size_t MaxTraces = 6, MaxConditions = 12;
   const SystemModel *data = loaded.theModel().findSystem(question.system);
   std::optional<RepairTarget> target = data ? expectedToStdOptional(targetOf(loaded, question)) : std::nullopt;
-  // Guards and operations have long formulas, and over few values the search finds its comparisons by itself.
+  // Skip bounded systems with guards or operations. Their formulas are long, and the search for edits finds the
+  // comparisons itself.
   if (!target || (target->isExtended && whyUnbounded(*data, loaded.lowering()).empty()))
     return {};
   const ProgramSystem &system = target->system;
@@ -33,16 +34,17 @@ std::vector<std::string> abducedConditions(LoadedModel &loaded, const RemovalQue
       break;
     append_range(found, blocker.considered);
   }
-  // What stands in the end is about all of these traces, and so comes first.
+  // Put the final constraints first, since they cover all the traces.
   for (const ComponentRepair::Gate &gate : repair.gates())
     found.insert(found.begin(), gate.condition);
-  // One trace has one value of a counter, where a person would write a bound.
+  // Generalize `n != 3` to `n < 3` and `3 < n`. One trace shows a single value of a counter, where a user would write a
+  // bound.
   for (Term term : std::exchange(found, {})) {
     if (Term equal = system.terms->notOf(term);
         equal->op() == TermOp::Equal && equal->operand(0)->sort().kind == SortKind::Int)
       for (unsigned side : {0, 1})
         found.push_back(system.terms->less(equal->operand(side), equal->operand(1 - side)));
-    // A part may be enough, where the rest holds anyway.
+    // Also offer each conjunct, which may suffice if the others always hold.
     if (term->op() == TermOp::And)
       append_range(found, term->operands());
     found.push_back(term);

@@ -28,7 +28,7 @@ namespace {
 
 struct GuardChange {
   std::vector<SourceEdit> edits;
-  std::string condition; ///< It is empty if a statement only becomes one step.
+  std::string condition; ///< Empty if the statement is only made atomic.
 };
 
 struct GuardRound {
@@ -40,8 +40,8 @@ struct GuardRound {
   void report(uint32_t site, const GuardChange &change, const RemainingBehavior &rest, RepairedText &written);
 
   LoadedModel &loaded;
-  ArrayRef<GuardSite> places; ///< They are in the text of `loaded`.
-  LoadedModel &searched;      ///< The target was lowered from this version, which may keep more indices.
+  ArrayRef<GuardSite> places; ///< The guard sites in the text of `loaded`.
+  LoadedModel &searched; ///< The version that `target` was lowered from, which may keep more indices.
   const RepairTarget &target;
   StringRef file;
   const RemovalQuestion &question;
@@ -51,7 +51,7 @@ struct GuardRound {
   FiniteStates states{target.system};
   GuardValuations guards{searched, target, *searched.theModel().findSystem(question.system), states};
   GuardedRuns runs{target.system, guards};
-  std::string obstacle = {}; ///< Why the first site that was given up cannot have its guard.
+  std::string obstacle = {}; ///< Why the first rejected site cannot get its guard.
 };
 
 } // namespace
@@ -64,7 +64,8 @@ std::vector<GuardValuation> GuardRound::viewsAt(uint32_t site, const BitVector &
   return found;
 }
 
-/// Placement::Early moves guards away from where they stall a component or never hold, unless more code is lost then.
+/// Chooses the valuations to block. With Placement::Early, it avoids guards that stall a component or never hold,
+/// unless that loses more code.
 std::optional<RemainingBehavior> GuardRound::bestRest(BitVector usable) const {
   std::optional<RemainingBehavior> best;
   while (std::optional<RemainingBehavior> rest = runs.remove(usable, /*avoidsStalls=*/false, budget)) {
@@ -120,8 +121,8 @@ void GuardRound::report(uint32_t site, const GuardChange &change, const Remainin
   removal.details.push_back(written.changes.back() + ", because of " + removal.steps.back().trace);
 }
 
-/// Where numbers grow without end, the first states have to do. Guards are then a guess from these, and the engines for
-/// unbounded data say in the next round whether an error trace is left.
+/// Enumerates the states. If a value grows without bound, only the first states are listed, and the guards are a guess
+/// from those. The engines for unbounded data then check in the next iteration whether an error trace remains.
 Error GuardRound::listStates() {
   constexpr uint64_t FirstHorizon = 20'000;
   uint64_t most = stateLimitOfGuards(budget), horizon = std::min(FirstHorizon, most);
@@ -157,7 +158,8 @@ bool GuardRound::run(RepairedText &written) {
   }
   BitVector usable(guards.sites.size(), true);
   while (std::optional<RemainingBehavior> rest = bestRest(usable)) {
-    // A guard makes its statement one step, which changes what the other guards have to prevent.
+    // If some statements must become atomic, do only that in this iteration, since it changes what the other guards
+    // must prevent.
     auto isJoined = [&](const auto &entry) { return guards.sites[entry.first].hasSeveralSteps; };
     bool joins = any_of(rest->traces, isJoined);
     std::erase_if(rest->traces, [&](const auto &entry) { return joins && !isJoined(entry); });
@@ -189,7 +191,8 @@ bool GuardRound::run(RepairedText &written) {
   return false;
 }
 
-/// A search forgets a variable that no step will read, but a new guard may read it.
+/// Marks the variables that a new guard could read as observed. The search would otherwise drop those that no step
+/// reads.
 static void keepReadableVariables(RepairTarget &target, const SystemModel &source) {
   for (VariableId id = 0; const SystemLeaf &leaf : source.leaves)
     for (const VariableModel &variable :
@@ -207,7 +210,7 @@ bool removeByGuards(LoadedModel &loaded, RepairTarget target, StringRef file, co
                     RepairedText &written) {
   std::vector<GuardSite> places = guardSitesOf(loaded.frontend().files().back(), target.definition);
   LoadedModel marked(withIndicesKept(places, loaded.text()), file, options.sema, budget);
-  // The word is an error in some functions. The guards then do without the indices.
+  // `weak` is not allowed in some functions. In that case, use the original text, and the guards cannot use indices.
   bool isMarked = !errorToBool(targetOf(marked, question, /*mayKeepChoices=*/true).moveInto(target));
   LoadedModel &searched = isMarked ? marked : loaded;
   const SystemModel &source = *searched.theModel().findSystem(question.system);

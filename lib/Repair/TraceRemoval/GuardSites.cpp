@@ -77,7 +77,7 @@ static std::optional<GuardSite> siteOfStatement(const ast::Statement &statement)
     if (simple->step.kind == ast::SimpleStatement::Kind::Read)
       site.form = Form::Receive;
   }
-  // A guard does not make one step of a function.
+  // A guarded statement is one step, unless it calls a function.
   site.isOneStep = isa<ast::AtomicStatement>(step) || (site.guard && !hasCallWithin(*step));
   const auto *claim = dyn_cast<ast::ClaimStatement>(step);
   if (claim ? !claim->isAssert : site.guard || isa<ast::AtomicStatement, ast::StepStatement>(step))
@@ -86,7 +86,8 @@ static std::optional<GuardSite> siteOfStatement(const ast::Statement &statement)
 }
 
 static void addSitesOfChoice(const ast::ChoiceBody &choice, std::vector<GuardSite> &sites) {
-  // A guard beside an `[else]` would open that way, and so add traces.
+  // With an `[else]` alternative, the first actions get no guard. A false guard would enable the `[else]`, and so add
+  // traces.
   bool hasElse = any_of(choice.alternatives, [](const ast::Alternative *alternative) {
     return alternative->actions.front()->kind == ast::Action::Kind::Else;
   });

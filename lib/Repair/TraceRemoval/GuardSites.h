@@ -23,7 +23,7 @@ struct GuardSite {
   llvm::StringRef guarded;          ///< The text that the condition precedes or encloses.
   const ast::Expr *guard = nullptr; ///< The site's existing guard, if any.
   const ast::FunctionStatement *operation = nullptr;
-  bool isCall = false, isOneStep = true; ///< Both are judged by the syntax alone.
+  bool isCall = false, isOneStep = true; ///< True if the site is a call, and if it is one step, judging by the syntax.
   bool hasIndices = false; ///< True for a statement in a `choose`, or in a function with value parameters.
 
   /// Returns the edits that add a guard. `file` is the text that the site points into. Set `isLoose` if the condition
@@ -37,8 +37,9 @@ struct GuardSite {
 /// Returns the sites of a component and of the functions of its file, in source order. An `assert` is not a site.
 std::vector<GuardSite> guardSitesOf(const ast::SourceFile &file, llvm::StringRef component);
 
-/// Returns the text with `weak` before each site that has indices, which leaves the sites and runs unchanged. Lowering
-/// replaces most indices and parameters with constants, and only the fairness duty of a `weak` step keeps their values.
+/// Returns the text with `weak` before each site that has indices, which changes neither the sites nor the runs. This
+/// preserves the values of indices and parameters for the guards. Lowering replaces most of them with constants, but
+/// keeps them in the fairness obligation of a `weak` step.
 std::string withIndicesKept(llvm::ArrayRef<GuardSite> sites, llvm::StringRef file);
 
 } // namespace tenon

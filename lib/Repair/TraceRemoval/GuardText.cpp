@@ -16,7 +16,7 @@ namespace tenon {
 
 namespace {
 
-/// An expression that never fails, with its scalars in each view.
+/// An expression whose evaluation never fails, with its scalars in each valuation.
 struct GuardTerm {
   std::string text;
   DataType type;
@@ -27,7 +27,7 @@ struct GuardTerm {
 
 struct GuardComparison {
   std::string text;
-  BitVector holds; ///< By view.
+  BitVector holds; ///< Whether the comparison holds, for each valuation.
 };
 
 class GuardWriter {
@@ -60,7 +60,7 @@ static std::string literalOf(DataType type, ArrayRef<int64_t> value) {
   return textOf(type, scalars);
 }
 
-/// Whether each value of one type is one of the other.
+/// Returns true if every value of `type` is a valid value of `index`.
 static bool fitsAsIndex(DataType type, DataType index) {
   return type == index || (type.is(DataType::Kind::Range) && index.is(DataType::Kind::Range) &&
                            type.low() >= index.low() && type.high() <= index.high());
@@ -107,7 +107,8 @@ void GuardWriter::addTerms(const GuardTerm &term) {
   if (all_equal(term.values))
     return;
   if (type.is(DataType::Kind::Record) || type.is(DataType::Kind::Queue)) {
-    // The source can read the length and the items of a buffer, but not which of them are doubled.
+    // A guard can read only a buffer's first two parts, its length and items, and not the flags for duplicated
+    // messages.
     for (uint32_t i = 0; i < (type.is(DataType::Kind::Queue) ? 2 : type.partCount()); ++i)
       addTerms(
           partOf(term, term.text + "." + type.members()[i], type.part(i), [&](size_t) { return type.offsetOf(i); }));
@@ -154,7 +155,7 @@ void GuardWriter::addMemberships(const GuardTerm &container) {
             [&](size_t view) { return container.values[view][flag] != 0; });
 }
 
-/// A thread often waits until it is the first in a queue.
+/// Adds tests that a variable is the first element of `list`, since a thread often waits until it heads a queue.
 void GuardWriter::addHeads(const GuardTerm &list) {
   for (const GuardTerm &root : roots)
     if (root.type.valueType() == list.type.element().valueType())
@@ -180,7 +181,8 @@ void GuardWriter::compare(const GuardTerm &left, const std::string &right,
   }
 }
 
-/// Makes the comparisons that are false in a view. Their constants are its values, and some others that occur.
+/// Sets `candidates` to the comparisons that are false in the valuation `view`. Their constants are values from that
+/// and other valuations.
 void GuardWriter::addComparisons(size_t view) {
   constexpr size_t MaxPaired = 24, MaxConstants = 64;
   candidates.clear();

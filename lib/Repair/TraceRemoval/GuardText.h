@@ -15,7 +15,7 @@ struct GuardOperand {
   friend bool operator==(const GuardOperand &, const GuardOperand &) = default;
 };
 
-/// The values of a guard's operands, as the scalars of one operand after another.
+/// The values of a guard's operands, flattened into one list of scalars.
 using GuardValuation = std::vector<int64_t>;
 
 struct GuardText {

@@ -19,7 +19,7 @@ static bool canFailAssertion(const ProgramAction &action) {
                 [](const FailureCauses::Cause &cause) { return cause.kind == FailureCauses::Kind::Assertion; });
 }
 
-/// Whether some code calls a function whose steps are shown in its own text, and so belong to other sites.
+/// Returns true if `code` calls a function with steps of its own, which belong to other sites.
 static bool callsOtherSites(StringRef code, const ir::Unit &unit) {
   bool isFound = false;
   auto visit = [&](const ir::Expr &e) {
@@ -44,11 +44,12 @@ void GuardValuations::addSite(Site site, StringRef repaired) {
     for (auto [position, step] : enumerate(program.transitions)) {
       if (const char *start = step.range.Start.getPointer(); start < site.code.begin() || start >= site.code.end())
         continue;
-      // The steps that release a lock have the same place as the one that takes it.
+      // Skip the steps that release the lock, which have the same source range as the one that acquires it.
       if (site.form == GuardSite::Form::Lock && !step.action.guard &&
           lastWordOf(system.labels->path(step.action.label)) != MutexLock)
         continue;
-      // A guard of `spawn` or of a join only keeps the threads from their work, or from the test of their result.
+      // Drop the site if another component uses it, or if it spawns or joins. A guard there would only keep threads
+      // from running, or their result from being checked.
       if (source.leaves[component].component->declaredName != repaired ||
           (site.isCall && any_of(sharedVariablesOf(step.action, system.variables), linksThreads)))
         return;
@@ -84,7 +85,7 @@ void GuardValuations::addSite(Site site, StringRef repaired) {
   sites.push_back(std::move(site));
 }
 
-/// The number that a copy has for a constant of its definition.
+/// Returns the value that a constant or parameter of `definition` has in one instance.
 static std::optional<int64_t> fixedNumberOf(StringRef name, const ComponentModel &copy,
                                             const ast::Definition &definition) {
   const auto *written = dyn_cast<ast::ComponentDefinition>(&definition);
@@ -100,7 +101,8 @@ static std::optional<int64_t> fixedNumberOf(StringRef name, const ComponentModel
   return std::nullopt;
 }
 
-/// Its type is the range of its values in all copies, so that it can be an index.
+/// Returns a constant parameter as an operand. Its type is the range of its values over all instances, so that it can
+/// serve as an array index.
 std::optional<GuardValuations::Source> GuardValuations::parameterOf(StringRef name, const Site &site,
                                                                     GuardedMove move) const {
   auto numberIn = [&](GuardedMove some) {
@@ -117,7 +119,7 @@ std::optional<GuardValuations::Source> GuardValuations::parameterOf(StringRef na
   return Source{{name.str(), DataType::range(DynamicAPInt(low), DynamicAPInt(high))}, Source::Kind::Constant, *own};
 }
 
-/// How many of the values of a duty belong to an index of this type.
+/// Returns how many values an index of this type occupies in a fairness obligation (StepDuty).
 static size_t widthInDuty(DataType type) {
   return typesOfRow(type, /*inColumns=*/true).size();
 }
@@ -163,7 +165,8 @@ std::optional<GuardValuations::Source> GuardValuations::sourceOf(const Symbol &s
   return parameterOf(name, site, move);
 }
 
-/// The innermost names come first, and before all those that the step itself uses.
+/// Returns the operands that a guard of this move can read. Those that the step itself uses come first, and otherwise
+/// inner scopes precede outer ones.
 std::vector<GuardValuations::Source> GuardValuations::sourcesOf(const Site &site, GuardedMove move) const {
   std::vector<Source> sources;
   std::vector<const Symbol *> symbols =
@@ -184,8 +187,8 @@ std::vector<GuardValuations::Source> GuardValuations::sourcesOf(const Site &site
   return sources;
 }
 
-/// The values of the last duty of a move, over the inputs of the step. They are unknown if it follows a failure, and
-/// has choices.
+/// Returns the index values in the last fairness obligation of a move, as terms over the step's inputs. Returns none if
+/// the move has choices and an earlier failure kept it out of the step.
 static ArrayRef<Term> indicesIn(const SystemStep &step, GuardedMove move, const ProgramSystem &system) {
   for (size_t duties = 0; GuardedMove mover : step.movers) {
     duties += transitionAt(system, mover).action.duties.size();

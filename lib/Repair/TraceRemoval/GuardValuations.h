@@ -49,7 +49,7 @@ private:
     enum class Kind { Variable, Argument, Index, Constant };
     GuardOperand operand;
     Kind kind = Kind::Variable;
-    int64_t number = 0; ///< The position in the message or in the last fairness duty, or the constant's value.
+    int64_t number = 0; ///< The offset in the message or in the step's last fairness obligation, or a constant's value.
     const DeclaredVariable *variable = nullptr;
   };
   struct Reader {

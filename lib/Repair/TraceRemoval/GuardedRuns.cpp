@@ -15,7 +15,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// A step that fails has an edge for each way in which a component that could refuse it takes part.
+/// Returns the edges of a step. A failing step may not list all its participants, so it gets one edge for each
+/// transition by which a guarded component could take part.
 std::vector<GuardedRuns::Edge> GuardedRuns::edgesOf(const FiniteStates::Successor &step, FiniteStates &states,
                                                     uint32_t from, ValueRow row) {
   if (step.step.isCut)
@@ -81,7 +82,7 @@ Error GuardedRuns::explore(FiniteStates &states, uint64_t horizon, const Budget 
     depths.resize(states.size());
     violations.resize(states.size());
     violations[state] = isLost;
-    if (isLost) // What lies behind it may be endless, and will be out of reach.
+    if (isLost) // Do not expand it. Its successors may be infinite, and will be unreachable.
       continue;
     for (const Edge &edge : edges)
       if (found.insert(edge.to))
@@ -95,12 +96,13 @@ Error GuardedRuns::explore(FiniteStates &states, uint64_t horizon, const Budget 
   return Error::success();
 }
 
-/// A state near the horizon may only seem harmless, because the failure behind it has not been listed.
+/// Returns true if a state is within half of the explored depth. A deeper one may only seem harmless because its
+/// failure has not been explored.
 bool GuardedRuns::isFarFromFrontier(uint32_t state) const {
   return isComplete() || depths[state] <= depths[found.back()] / 2;
 }
 
-/// The first mover whose guard could hold the step back, or null.
+/// Returns the first participant of an edge whose guard could block it, or null.
 const GuardedRuns::Mover *GuardedRuns::blockerOf(const Edge &edge, const BitVector &usable) const {
   const Mover *holder =
       find_if(edge.movers, [&](const Mover &mover) { return mover.view && usable[guards.views[*mover.view].site]; });
@@ -117,7 +119,8 @@ void GuardedRuns::closeBackwards(BitVector &states, function_ref<bool(const Edge
       }
 }
 
-/// Dooms the states in which a component is held back, and will never move again. Returns whether there are any.
+/// Marks as doomed the states in which a guard blocks a component that can never move again. Returns true if it marked
+/// any.
 bool GuardedRuns::addStalls(BitVector &doomed, const BitVector &usable) const {
   std::vector<BitVector> waits(system.components.size() + 1, BitVector(doomed.size())), moves = waits;
   for (const std::vector<Edge> &edges : outgoing)
@@ -141,7 +144,7 @@ bool GuardedRuns::addStalls(BitVector &doomed, const BitVector &usable) const {
   return doomed.count() > before;
 }
 
-/// Offers the steps breadth first, and returns the one by which each state was reached.
+/// Searches breadth-first along the edges that `takes` accepts. Returns the edge by which each state was first reached.
 std::vector<const GuardedRuns::Edge *> GuardedRuns::search(function_ref<bool(const Edge &)> takes) const {
   std::vector<const Edge *> arrivals(outgoing.size());
   SetVector<uint32_t> queue(initial.begin(), initial.end());
@@ -193,7 +196,8 @@ std::optional<RemainingBehavior> GuardedRuns::remove(const BitVector &usable, bo
     if (any_of(initial, [&](uint32_t state) { return doomed[state]; }) || budget.exceeded() != Budget::Limit::None)
       return std::nullopt;
   } while (avoidsStalls && addStalls(doomed, usable));
-  // Returns the views that hold back a doomed step, if these and the `known` ones are removed.
+  // Returns the valuations that must be blocked to avoid the doomed states, given that the `known` ones are blocked
+  // too.
   auto neededBeside = [&](BitVector known) {
     BitVector needed(known.size());
     search([&](const Edge &edge) {
@@ -205,8 +209,8 @@ std::optional<RemainingBehavior> GuardedRuns::remove(const BitVector &usable, bo
     });
     return needed;
   };
-  // A view that is removed late can put the reason for an earlier one out of reach. The last pass makes up for any
-  // that the second has dropped too many.
+  // Blocking one valuation can make an earlier one unnecessary, so a second pass drops those. A third pass restores any
+  // that were still needed.
   BitVector removed = neededBeside(neededBeside(BitVector(guards.views.size())));
   removed |= neededBeside(removed);
   return restWithout(removed, doomed);

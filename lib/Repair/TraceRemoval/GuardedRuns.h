@@ -21,11 +21,11 @@ struct RemainingBehavior {
   llvm::BitVector kept, removed; ///< Indexed like GuardValuations::views. A valuation in neither set no longer occurs.
   llvm::BitVector harmless;      ///< The removed valuations that also block a step that leads to no failure.
   size_t moves = 0;              ///< The number of program transitions that are still taken.
-  /// The moves of the component up to the first blocked step, for each site that blocks one.
+  /// For each site that blocks a step, the component's moves up to the first blocked one.
   std::map<uint32_t, std::vector<GuardedMove>> traces;
 };
 
-/// These return the limit on enumerated states, and the error for a system that exceeds it.
+/// Returns the limit on enumerated states. tooLargeForGuards() returns the error for a system that exceeds it.
 uint64_t stateLimitOfGuards(const Budget &budget);
 llvm::Error tooLargeForGuards(const Budget &budget);
 
@@ -71,7 +71,7 @@ private:
   std::vector<uint32_t> initial;
   llvm::SetVector<uint32_t> found;
   size_t expanded = 0;
-  std::vector<uint32_t> depths; ///< By state.
+  std::vector<uint32_t> depths; ///< The breadth-first depth of each state.
   std::vector<std::vector<Edge>> outgoing;
   std::vector<std::vector<const Edge *>> incoming;
   llvm::BitVector violations;

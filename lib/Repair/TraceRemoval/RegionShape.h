@@ -7,9 +7,9 @@
 
 namespace tenon {
 
-/// Guesses what a sequence of regions will cover if it continues its pattern. Returns the smaller guesses first. They
-/// consist of bounds and remainders of integers, and of their pairwise sums and differences. Each bound takes a few
-/// solver queries.
+/// Guesses the limit of a sequence of regions (sets of valuations), assuming that its pattern continues. Returns the
+/// smaller guesses first. Each constrains bounds and remainders of integer variables, and of their pairwise sums and
+/// differences. Each bound takes a few solver queries.
 std::vector<Term> extrapolateRegions(llvm::ArrayRef<Term> regions, SmtContext &context, const Budget &budget);
 
 } // namespace tenon

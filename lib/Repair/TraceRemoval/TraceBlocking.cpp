@@ -12,7 +12,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// A constraint stands in front of one step only where it must, or where the text has no other place.
+/// Locates a constraint in the component. It guards a whole location, unless it must guard only the next step, or the
+/// source has no place for it otherwise.
 TraceBlocker::Site TraceBlocker::siteOf(ArrayRef<SystemStep> run, const AbducedConstraint &constraint) const {
   Site site{constraint};
   site.location = site.step == 0 ? repair.program().initial : run[site.step - 1].target[component];
@@ -34,7 +35,7 @@ TraceBlocker::Site TraceBlocker::siteOf(ArrayRef<SystemStep> run, const AbducedC
 
 ComponentRepair TraceBlocker::with(const Site &site) {
   ComponentRepair changed = repair;
-  // What is written in front of the first statement is passed at the start as well.
+  // A constraint that is written before the first statement also applies at the start.
   bool isWritten = options.place == Placement::Early && options.hasPlaceFor && site.isWritable;
   if (site.isForNext && site.next)
     changed.insertBefore(*site.next, site.condition, context, budget);
@@ -49,7 +50,7 @@ Verdict TraceBlocker::quickCheck(const Program &program) const {
   return ErrorSearch(system, component, glance, budget).check(program).verdict;
 }
 
-/// False if the constraint helps only because no run gets past it.
+/// Returns true if some run may get past the constraint. If none does, it helps only by blocking everything.
 bool TraceBlocker::isPassed(const Site &site) {
   ComponentRepair changed = with(site);
   Program program = changed.program();
@@ -58,8 +59,8 @@ bool TraceBlocker::isPassed(const Site &site) {
   return quickCheck(program) != Verdict::Holds;
 }
 
-/// The first with which the property holds. Where each error trace is a little longer than the one before, the row of
-/// their constraints is continued.
+/// Returns the first site whose constraint makes the property hold. If none does, extrapolates the last constraints at
+/// each location, which helps when each error trace is slightly longer than the previous one.
 std::optional<TraceBlocker::Site> TraceBlocker::sufficient(ArrayRef<Site> sites) {
   constexpr size_t RowLength = 3;
   auto isEnough = [&](const Site &site) { return quickCheck(with(site).program()) == Verdict::Holds; };
@@ -91,17 +92,18 @@ bool TraceBlocker::block(ArrayRef<SystemStep> run, RepairStep &step) {
   if (options.place == Placement::Early)
     for (const AbducedConstraint &constraint : abduction.places) {
       Site site = siteOf(run, constraint);
-      // What stands behind the violation does not prevent it.
+      // Skip a constraint after the violation, which cannot prevent it.
       if (site.isEnd)
         continue;
-      // A constraint for an earlier round of a loop would give up the good rounds that follow.
+      // Keep only the last constraint per location. One for an earlier loop iteration would also block the good
+      // iterations after it.
       erase_if(sites, [&](const Site &other) {
         return other.step < site.step && repair.origins()[other.location] == repair.origins()[site.location];
       });
       sites.push_back(site);
     }
   erase_if(sites, [&](const Site &site) { return !isPassed(site); });
-  // Of those that are equally short the earliest comes first.
+  // Prefer writable sites, then shorter conditions, then earlier steps.
   std::ranges::stable_sort(sites, {},
                            [](const Site &site) { return std::pair(!site.isWritable, termSize(site.condition)); });
   if (all_of(sites, std::mem_fn(&Site::hasToSuffice)))

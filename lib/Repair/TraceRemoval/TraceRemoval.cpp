@@ -23,7 +23,8 @@ Expected<RemovalScope> scopeOfRemoval(LoadedModel &loaded, const RemovalQuestion
   return RemovalScope{target->editable, !target->isExtended && !target->hasPriority};
 }
 
-/// The assumption of an earlier round stays if this one has none.
+/// Copies the statistics and the assumption of `learned` to `proof`. Keeps an earlier iteration's assumption if this
+/// one has none.
 static void takeProof(LearnedProof &proof, const RepairTarget &target, size_t copy, const AgrResult &learned) {
   proof.component = target.definition;
   proof.states = learned.component ? learned.component->fullSize() : 0;
@@ -45,7 +46,8 @@ std::optional<LearnedProof> learnProof(LoadedModel &loaded, const RemovalQuestio
   return proof;
 }
 
-/// Copies of a definition change together, so only one error trace is taken out, of the copy that moves last in it.
+/// Runs the repair loop once. All instances of a definition change together, so if there are several, it removes only
+/// one error trace, from the instance that moves last in it.
 static AgrResult loopOnce(LoadedModel &loaded, const RepairTarget &target, size_t &copy, AgrOptions options,
                           const Budget &limits) {
   SearchAnswer answer;

@@ -14,7 +14,7 @@ namespace tenon {
 
 namespace {
 
-/// What may be unpacked from an archive, with all archives in it.
+/// The limits on what is unpacked from an archive, including its nested archives.
 struct Allowance {
   int64_t bytes, files;
 };
@@ -27,7 +27,8 @@ bool isArchiveName(StringRef path) {
   return path.ends_with_insensitive(".zip");
 }
 
-/// The path lies below the archive, whatever dots and slashes the name has. A folder of litter stands for all in it.
+/// Returns the file for an entry. Its path always lies below the archive, even if the name has `..` or a leading slash.
+/// An entry in a junk folder, such as `__MACOSX`, gets the path of that folder.
 static SavedFile fileOfEntry(const std::string &archive, const ZipEntry &entry) {
   SmallVector<StringRef> parts;
   SplitString(entry.name, parts, "/\\");
@@ -63,7 +64,7 @@ static Error readEntry(ZipReader &zip, const ZipEntry &entry, SavedFile &file, u
                    : decodeSavedText(*bytes).moveInto(file.text);
 }
 
-/// It stops without an error once the allowance is used up.
+/// Appends the entries of an archive to `found`. Stops without an error once the allowance `left` is used up.
 static Error listEntries(const std::string &path, StringRef bytes, unsigned depth, Allowance &left,
                          std::vector<SavedFile> &found) {
   Expected<ZipReader> zip = ZipReader::open(bytes);
@@ -86,7 +87,8 @@ static Error listEntries(const std::string &path, StringRef bytes, unsigned dept
   return Error::success();
 }
 
-/// The work is charged to `outer` even if it fails.
+/// Lists an archive within `limit`, and fails if it exceeds that. The bytes and files are deducted from `outer` even on
+/// failure.
 static Error listArchive(const std::string &path, StringRef bytes, unsigned depth, Allowance limit, Allowance &outer,
                          std::vector<SavedFile> &files) {
   Allowance left = limit;

@@ -101,9 +101,10 @@ static std::vector<const ast::IdleStatement *> idleStatementsIn(const ast::Defin
   return found;
 }
 
-/// The `idle` of a component counts if the reference's component of that name can be idle. One of another name may be a
-/// server that the student has added, unless the submission has no more components than a reference without `idle`.
-/// Waiting for a mutex is idle only if the reference says so somewhere.
+/// Adds edits that remove the `idle` marks which the reference does not justify.
+/// - A component keeps its marks if the reference's component of the same name can be idle.
+/// - A new component may be a server, and keeps them if the reference has `idle` or has fewer components.
+/// - A mark on acquiring a mutex stays only if the reference has one too.
 static void removeExcessIdle(const LoadedModel &submission, const Exercise &exercise, std::vector<Overwrite> &words) {
   const LoadedModel &reference = exercise.source();
   StringSet<> idleNames, components;

@@ -1,7 +1,7 @@
 //===- Assumptions.h - Bounds and fairness in a grade ---------------------===//
 //
-// A bound and a fairness annotation say which runs count, and `idle` says which waiting is a fault. That is part of the
-// question, so the exercise decides it, not the submission.
+// Bounds and fairness annotations determine which runs count, and `idle` determines which waiting is a fault. These are
+// part of the specification, so they come from the exercise and not from the submission.
 //
 //===----------------------------------------------------------------------===//
 

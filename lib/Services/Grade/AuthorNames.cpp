@@ -15,7 +15,7 @@ namespace tenon {
 
 using NameWords = std::set<std::string>;
 
-/// Returns the runs of letters and those of digits in a name, apart from a date and its time.
+/// Splits a name into lowercase runs of letters and runs of digits, after removing a date and time.
 static NameWords wordsOfName(StringRef name) {
   static const Regex Date("(20[0-9]{2}[-_.][0-9]{1,2}[-_.][0-9]{1,2}|[0-9]{1,2}[-_.][0-9]{1,2}[-_.]20[0-9]{2}|"
                           "[-_ ]20[0-9]{2}(0[1-9]|1[0-2])[0-3][0-9])([-_ T][0-9]{2}([-_.]?[0-9]{2}){1,2})?([^0-9]|$)");
@@ -31,8 +31,8 @@ static NameWords wordsOfName(StringRef name) {
   return words;
 }
 
-/// Returns the words of a name that could tell its author. A small number counts the versions if only words for the
-/// work stand beside it.
+/// Returns the words of a name that could identify its author. Words for the assignment, such as `final` or those in
+/// `ofWork`, are dropped. So is a version number that accompanies only such words, as in `draft2`.
 static NameWords authorWordsOf(StringRef name, const NameWords &ofWork) {
   static const NameWords OfAnyWork =
       wordsOfName("answer attempt backup bak copy draft example examples exercise final first fixed last latest main "
@@ -44,7 +44,8 @@ static NameWords authorWordsOf(StringRef name, const NameWords &ofWork) {
   return std::erase_if(words, isOfWork) > 0 && all_of(words, isSmall) ? NameWords() : words;
 }
 
-/// Returns for each solution what sets it apart from the others and could tell its author.
+/// Returns, for each solution in a folder, the words that could identify its author and that not all the solutions
+/// share.
 static std::vector<NameWords> authorsIn(const FolderOfSolutions &folder, ArrayRef<StringRef> titles) {
   NameWords ofWork = wordsOfName(join(titles, " ") + " " + folder.name.str());
   std::erase_if(ofWork, [](StringRef word) { return word.size() == 1 || isDigit(word.front()); });
@@ -59,9 +60,9 @@ static std::vector<NameWords> authorsIn(const FolderOfSolutions &folder, ArrayRe
   return authors;
 }
 
-/// A folder with several authors is doubtful. It speaks for sections if half of them occur nowhere else, and a solution
-/// without an author speaks against them, as does a loose one. A name that most folders have is that of the work,
-/// although two students may well have one name.
+/// The folders vote on whether the class is divided into sections. A folder with several author names is doubtful, and
+/// votes for sections if half of them occur nowhere else. A solution without an author name, or outside any folder,
+/// votes against. A name that most folders contain is taken for the assignment's, but two students may share a name.
 std::vector<FolderRole> rolesOfFolders(ArrayRef<FolderOfSolutions> folders, size_t loose, ArrayRef<StringRef> titles) {
   constexpr size_t MaxNamesakes = 2;
   std::vector<std::vector<NameWords>> authors;
@@ -85,7 +86,7 @@ std::vector<FolderRole> rolesOfFolders(ArrayRef<FolderOfSolutions> folders, size
     else if (named < found.size())
       ++students;
   }
-  // Where nothing looks like a student's folder, a model of another system may be a classmate's, too.
+  // If no folder looks like a student's, a model that does not define the system may also belong to another student.
   auto isUnique = [&](const NameWords &name) { return uses[name] == 1; };
   for (auto [role, found, folder] : zip(roles, authors, folders))
     if (students == 0 && any_of(found, isUnique) &&

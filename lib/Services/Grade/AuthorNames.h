@@ -24,9 +24,9 @@ enum class FolderRole {
   Section,  ///< Each entry in the folder belongs to a different student.
 };
 
-/// Classifies folders by the names in them, which alone distinguish `monday/ada.lts` and `monday/bob.lts` from
-/// `ada/shop.lts` and `ada/shop-old.lts`. `loose` is the number of solutions outside the folders. `titles` are the
-/// names of the exercise.
+/// Decides from names alone whether each folder belongs to one student (`ada/shop.lts`, `ada/shop-old.lts`) or is a
+/// section of the class (`monday/ada.lts`, `monday/bob.lts`). `loose` is the number of solutions outside the folders.
+/// `titles` are the names of the exercise.
 std::vector<FolderRole> rolesOfFolders(llvm::ArrayRef<FolderOfSolutions> folders, size_t loose,
                                        llvm::ArrayRef<llvm::StringRef> titles);
 

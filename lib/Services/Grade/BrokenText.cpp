@@ -16,7 +16,7 @@ namespace tenon {
 
 namespace {
 
-/// A part of a text, parsed as if it were a file. All places point into that text.
+/// A part of a text, parsed as if it were a file. All positions point into the original text.
 struct ParsedPart {
   explicit ParsedPart(StringRef text) : copy(text), origin(text.begin()) {
     unsigned id = sources.AddNewSourceBuffer(MemoryBuffer::getMemBuffer(copy), SMLoc());
@@ -35,8 +35,8 @@ struct ParsedPart {
     const char *begin, *end;
     StringRef name;
   };
-  std::vector<Definition> definitions; ///< They include those that the parser has mended.
-  const Diagnostic *error = nullptr;   ///< The first one in the text.
+  std::vector<Definition> definitions; ///< The definitions, including those that the parser recovered.
+  const Diagnostic *error = nullptr; ///< The first error in the text, or null.
 
 private:
   std::string copy;
@@ -56,7 +56,8 @@ static size_t tokensBefore(const char *place, ArrayRef<TextToken> tokens) {
   return partition_point(tokens, [&](const TextToken &token) { return token.text.begin() < place; }) - tokens.begin();
 }
 
-/// The number of tokens in the brackets with which these begin. It is 0 if there are none, or they are never closed.
+/// Returns the number of tokens in the bracketed group at the start of `tokens`, or 0 if there is none or it is never
+/// closed.
 static size_t sizeOfBrackets(ArrayRef<TextToken> tokens, StringRef open, StringRef close) {
   int depth = 0;
   for (auto [i, token] : enumerate(tokens)) {
@@ -67,7 +68,8 @@ static size_t sizeOfBrackets(ArrayRef<TextToken> tokens, StringRef open, StringR
   return 0;
 }
 
-/// The name in the head with which the tokens begin, such as `const N =` or `||P(N=1) =`. It is empty without a head.
+/// Returns the name in the definition head that starts `tokens`, such as `const N =` or `||P(N=1) =`. Returns an empty
+/// string if there is no head.
 static StringRef nameInHead(ArrayRef<TextToken> tokens) {
   ArrayRef<TextToken> rest = tokens.drop_while([](const TextToken &token) {
     return token.kind == TextToken::Kind::Keyword || token.text == "||" || token.text == "component";
@@ -79,7 +81,7 @@ static StringRef nameInHead(ArrayRef<TextToken> tokens) {
   return isHead ? rest.front().text : StringRef();
 }
 
-/// Whether a head with this name is that of a local process, in the unfinished definition before it.
+/// Returns true if a head with this name starts a local process of the unfinished definition `before`.
 static bool continuesProcess(StringRef name, ArrayRef<TextToken> before) {
   auto uses = [&](StringRef word) { return std::ranges::count(before, word, &TextToken::text); };
   if (nameInHead(before).empty() || is_contained({"||", "fluent"}, before.front().text) || before.back().text == ".")
@@ -87,29 +89,30 @@ static bool continuesProcess(StringRef name, ArrayRef<TextToken> before) {
   return uses(name) > 0 || (before.back().text == "," && uses("{") == uses("}"));
 }
 
-/// Whether a definition begins at token `i` of a broken text. The parser misses those that it reads as a part of that
-/// text, so a head at the start of a line counts too, as does one behind a caption such as `Answer:`.
+/// Returns true if a definition begins at token `i` of a broken text. The parser misses definitions that it reads as
+/// part of the broken one. So a head also counts at the start of a line, or after a caption such as `Answer:`.
 static bool beginsDefinition(ArrayRef<TextToken> tokens, size_t i, const ParsedPart &parsed) {
   auto beginsLine = [&](size_t at) {
     return at == 0 || at == tokens.size() ||
            is_contained(make_range(tokens[at - 1].text.end(), tokens[at].text.begin()), '\n');
   };
   bool isFound = std::ranges::count(parsed.definitions, tokens[i].text.begin(), &ParsedPart::Definition::begin) > 0;
-  // The last word of a heading such as `Safety property` belongs to that heading.
+  // In the middle of a line, do not start at its last word, which may end a heading such as `Safety property`.
   if (!beginsLine(i) && tokens[i - 1].text != ":")
     return isFound && !beginsLine(i + 1);
   StringRef name = nameInHead(tokens.drop_front(i));
   return isFound || (!name.empty() && !continuesProcess(name, tokens.take_front(i)));
 }
 
-/// The text from behind the intact definitions with which it begins, up to the next definition after an error.
+/// Returns the first broken piece: the text after the leading intact definitions, up to the next definition after an
+/// error.
 static StringRef firstBrokenPart(StringRef text, ArrayRef<TextToken> tokens, const ParsedPart &parsed) {
   const char *begin = text.begin();
   for (const ParsedPart::Definition &definition : parsed.definitions) {
     size_t size = tokensBefore(definition.end, tokens);
     if (size == 0 || !parsesAlone(begin, definition.end))
       break;
-    // After `const N =`, the first word of the next definition is taken for the missing value.
+    // Stop at a definition like `const N =`, for which the parser took the next definition's name as the missing value.
     if (tokens[size - 1].kind != TextToken::Kind::Keyword && !nameInHead(tokens.drop_front(size - 1)).empty())
       break;
     begin = definition.end;
@@ -143,7 +146,8 @@ std::vector<BrokenPiece> findBrokenPieces(StringRef text) {
     StringRef part = firstBrokenPart(rest, tokens, parsed);
     ArrayRef<TextToken> own =
         ArrayRef(tokens).take_front(tokensBefore(part.end(), tokens)).drop_front(tokensBefore(part.begin(), tokens));
-    // The parser may notice only in the next definition that something is missing.
+    // Keep the error position within the piece, since the parser may notice a missing token only in the next
+    // definition.
     const char *place = parsed.placeOf(parsed.error->range.Start);
     if (!own.empty())
       place = std::min(place, own.back().text.end());

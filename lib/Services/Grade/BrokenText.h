@@ -18,9 +18,9 @@ struct BrokenPiece {
   std::string name; ///< The name that it was meant to define, if any.
 };
 
-/// Returns the pieces without which a text has no syntax errors, in order, and at most MaxSyntaxErrors of them. A
-/// definition is kept if it can be parsed by itself, so unfinished text does not take the next definition with it.
-/// The rest of the text is parsed again after each piece.
+/// Returns the pieces that must be removed for a text to parse, in order, and at most MaxSyntaxErrors of them. A
+/// definition that parses on its own is kept, even after unfinished text. The rest of the text is parsed again after
+/// each piece.
 std::vector<BrokenPiece> findBrokenPieces(llvm::StringRef text);
 
 } // namespace tenon

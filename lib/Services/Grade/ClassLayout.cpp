@@ -14,14 +14,14 @@ namespace tenon {
 
 namespace {
 
-/// Something in a folder, with all that is below it. An archive that was read is a folder, too.
+/// An entry of a folder, with all files below it. An unpacked archive counts as a folder.
 struct FolderEntry : NamedEntry {
   StringRef path;
   bool isFolder = false;
   ArrayRef<SavedFile> files = {};
 };
 
-/// The entries of a folder, dealt out to students.
+/// The entries of a folder, assigned to students. `strays` has those that belong to no student.
 struct Division {
   std::vector<StudentFiles> shares;
   std::vector<FolderEntry> strays;
@@ -41,8 +41,8 @@ bool mayBeSubmission(const SavedFile &file) {
   return !file.isFolder && (file.isModel || is_contained({".zip", ".7z", ".rar", ".tar", ".tgz", ".gz"}, extension));
 }
 
-/// Sorts the files so that all below a folder follows it, and leaves each path once. Of the entries of an archive that
-/// have one name the last counts, as it does when the archive is unpacked.
+/// Sorts the files so that each folder's contents directly follow it, and removes duplicate paths. Among archive
+/// entries with the same name the last wins, as it does when unpacking.
 static void sortAsTree(std::vector<SavedFile> &files, Gradebook &book) {
   auto rank = [](char c) { return c == '/' ? 0 : uint8_t(c) + 1; };
   std::ranges::stable_sort(files, [&](const SavedFile &a, const SavedFile &b) {
@@ -60,7 +60,8 @@ static void sortAsTree(std::vector<SavedFile> &files, Gradebook &book) {
   files = std::move(kept);
 }
 
-/// The paths of the files have their first `common` characters in common, unless they end before.
+/// Groups sorted files by the path component that starts at offset `common`. Their paths must agree up to that offset,
+/// or end before it.
 static std::vector<FolderEntry> entriesOf(ArrayRef<SavedFile> files, size_t common) {
   std::vector<FolderEntry> entries;
   files = files.drop_while([&](const SavedFile &file) { return file.path.size() < common; });
@@ -89,19 +90,21 @@ static std::vector<std::optional<FileOwner>> ownersOf(ArrayRef<FolderEntry> entr
   return exportedOwners(std::vector<NamedEntry>(entries.begin(), entries.end()));
 }
 
-/// A name that begins with a dot can be a student's. Nothing but a model in it says so.
+/// Returns true for a hidden entry without any submission. One that contains a model may be a student whose name begins
+/// with a dot.
 static bool isHiddenAndNoWork(const FolderEntry &entry) {
   return entry.name.starts_with(".") && entry.name != "." && entry.name != ".." && !entry.mayBeSubmission;
 }
 
-/// Outside of exports, `ada`, `ada.lts` and `ada.zip` in one folder belong to the student `ada`.
+/// Assigns an entry to the student that it is named after. So `ada`, `ada.lts` and `ada.zip` in one folder belong to
+/// `ada`.
 static StudentFiles shareByOwnName(const FolderEntry &entry) {
   StringRef name = entry.isFile && !sys::path::stem(entry.name).empty() ? sys::path::stem(entry.name) : entry.name;
   std::string key = (entry.path.drop_back(entry.name.size()) + name).str();
   return {{FileOwner::Source::Plain, key, name.str()}, entry.path.str(), entry.files};
 }
 
-/// Counts the different values of a member among the owners that exports have named.
+/// Counts the distinct values of `member` among the owners that come from Moodle or Canvas names.
 static size_t countExported(ArrayRef<StudentFiles> shares, std::string FileOwner::*member) {
   std::set<StringRef> values;
   for (const StudentFiles &share : shares)
@@ -114,13 +117,14 @@ static bool hasShareFrom(ArrayRef<StudentFiles> shares, FileOwner::Source source
   return any_of(shares, [&](const StudentFiles &share) { return share.owner.source == source; });
 }
 
-/// Whether a folder holds the exported work of several students and no other work, which no student's folder does.
+/// Returns true if a folder holds exported submissions of several students and nothing else, so that it cannot be one
+/// student's.
 static bool isOnlyExport(const Division &inner) {
   return countExported(inner.shares, &FileOwner::name) > 1 && !hasShareFrom(inner.shares, FileOwner::Source::Plain) &&
          none_of(inner.strays, std::mem_fn(&FolderEntry::mayBeSubmission));
 }
 
-/// Whether a file defines the system, or gets it from the others by a chain of includes.
+/// Returns true if a file defines the system, directly or through a chain of includes among `others`.
 static bool leadsToSystem(const SavedFile &file, ArrayRef<SavedFile> others) {
   std::set<const SavedFile *> seen;
   for (SmallVector<const SavedFile *> pending{&file}; !pending.empty();) {
@@ -134,8 +138,8 @@ static bool leadsToSystem(const SavedFile &file, ArrayRef<SavedFile> others) {
   return false;
 }
 
-/// If nothing in a folder defines the system, that may have another name. Then each model counts that no other
-/// includes.
+/// Lists the solutions in a folder. If no file defines the system, it may have another name, so every model that no
+/// other includes counts.
 static FolderOfSolutions solutionsIn(const FolderEntry &folder, const Division &inner) {
   auto isWhole = [&](const SavedFile &file) {
     StringRef name = sys::path::filename(file.path);
@@ -159,7 +163,8 @@ static void addSection(const Division &inner, Division &division) {
   append_range(division.strays, inner.strays);
 }
 
-/// Deals out the entries that no export has named. Each is a student, or else a section that has students in it.
+/// Assigns the entries that have no Moodle or Canvas name. Each is either a student, or a section that contains
+/// students.
 static void addByOwnNames(ArrayRef<DividedEntry> entries, const Gradebook &book, Division &division) {
   std::vector<const DividedEntry *> folders;
   std::vector<FolderOfSolutions> named;
@@ -188,9 +193,9 @@ static void addByOwnNames(ArrayRef<DividedEntry> entries, const Gradebook &book,
     }
 }
 
-/// A folder is an export if exports have named more students in it than it has other possible submissions. It may
-/// have sections, which are folders that are exports themselves. A file that lies in an export belongs to
-/// nobody, unless its name says so.
+/// Assigns the entries of a folder to students. The folder is an *export* if it has more students with Moodle or Canvas
+/// names than other possible submissions. Its subfolders that are exports too are sections. In an export, a file
+/// without such a name belongs to no student.
 static Division divideEntries(ArrayRef<FolderEntry> entries, const Gradebook &book, unsigned depth) {
   constexpr unsigned MaxSectionDepth = 8;
   Division division;
@@ -203,7 +208,7 @@ static Division divideEntries(ArrayRef<FolderEntry> entries, const Gradebook &bo
     }
     Division inner =
         entry.isFolder && depth < MaxSectionDepth ? divideEntries(entriesOf(entry), book, depth + 1) : Division();
-    // One name in the manner of Canvas can be any student's choice.
+    // A single Canvas-style name does not make a section, since a student could have chosen it.
     if (inner.isExport &&
         (countExported(inner.shares, &FileOwner::name) > 1 || hasShareFrom(inner.shares, FileOwner::Source::Moodle)))
       sections.push_back({entry, std::move(inner)});
@@ -225,8 +230,8 @@ static Division divideEntries(ArrayRef<FolderEntry> entries, const Gradebook &bo
   return division;
 }
 
-/// Whether a folder is the work of one student, and no class. It has one model then, which includes the others or is
-/// named after the system, and so not after a student.
+/// Returns true if a folder is one student's work rather than a class. It then has one main model, which either
+/// includes all other models or is named after the system.
 static bool isOneWork(const FolderEntry &folder, StringRef system) {
   auto defines = std::mem_fn(&SavedFile::definesSystem);
   if (folder.name.trim('.').empty() || count_if(folder.files, defines) != 1)
@@ -242,8 +247,8 @@ static bool isOneWork(const FolderEntry &folder, StringRef system) {
   });
 }
 
-/// Returns the one folder among the entries if it only wraps the class, or else null. With other files beside it, such
-/// as a list of the students, it has to hold several solutions for that.
+/// Returns the only folder among the entries if it merely wraps the whole class, and otherwise null. If there are other
+/// files next to it, such as a class list, it must hold several solutions.
 static const FolderEntry *wrapperAmong(ArrayRef<FolderEntry> entries, StringRef system) {
   auto isWork = [](const FolderEntry &entry) {
     return entry.mayBeSubmission || (entry.isFolder && !isHiddenAndNoWork(entry));

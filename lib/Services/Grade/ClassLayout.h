@@ -19,8 +19,8 @@ struct StudentFiles {
 /// Returns true if a file is a model, or an archive that has not been read.
 bool mayBeSubmission(const SavedFile &file);
 
-/// Divides the files of a class among its students (docs/teaching.md). Each file ends up with one student, or is
-/// recorded in `book` as skipped. The result points into `files`, which this sorts.
+/// Divides the files of a class among its students (docs/teaching.md). Each file is assigned to one student, or
+/// recorded in `book` as skipped. Sorts `files`, and the result points into them.
 std::vector<StudentFiles> assignFilesToStudents(std::vector<SavedFile> &files, Gradebook &book);
 
 } // namespace tenon

@@ -9,9 +9,10 @@ using namespace llvm;
 
 namespace tenon {
 
-/// A leaf of a composition.
+/// A process or component of a composition.
 struct DriverChannels::Member {
-  /// Whether it may pass messages on this channel of the composition without the one who has `channel`.
+  /// Returns true if this is a graded system that uses the composition's channel `name` in the same direction as
+  /// `channel`, and so could pass messages without its owner.
   bool competes(const GradedChannel &channel, LabelId name) const {
     return system && any_of(system->channels, [&](const GradedChannel &own) {
              return own.isSent == channel.isSent &&
@@ -20,11 +21,11 @@ struct DriverChannels::Member {
   }
 
   SystemLeaf leaf;
-  std::set<LabelId> actions;            ///< Under the names of its definition.
-  const GradedSystem *system = nullptr; ///< It is null for a driver.
+  std::set<LabelId> actions; ///< The actions, as its definition names them.
+  const GradedSystem *system = nullptr; ///< The graded system, or null for a driver.
 };
 
-/// The labels that are messages of the channel.
+/// Returns the labels in `all` that are messages of the channel.
 static std::set<LabelId> messagesAmong(const auto &all, const GradedChannel &channel, const LabelTable &labels) {
   std::set<LabelId> messages;
   for (LabelId label : all)
@@ -41,7 +42,7 @@ DriverChannels::DriverChannels(const Goal &goal, ArrayRef<GradedSystem> systems,
     if (none_of(systems, [&](const GradedSystem &one) { return !one.channels.empty() && one.users.contains(side); }))
       continue;
     std::vector<Member> members;
-    DenseSet<LabelId> known; // The composition knows the channels that a component of the exercise uses.
+    DenseSet<LabelId> known; // The channels that a component of the exercise uses, which need no help.
     for (const Participant &who : participantsOf(side, judge)) {
       Member &member = members.emplace_back(Member{who.leaf, {}});
       for (const Participant::Part &part : who.parts)
@@ -70,7 +71,8 @@ DriverChannels::DriverChannels(const Goal &goal, ArrayRef<GradedSystem> systems,
   }
 }
 
-/// An action that names the channel stands for those of its messages that the member does not name one by one.
+/// Records which messages a driver's `action` on the whole channel stands for: all that the driver does not name
+/// individually.
 void DriverChannels::noteValues(const Member &member, LabelId action, const GradedChannel &channel,
                                 const std::set<LabelId> &messages) {
   if (member.system || member.leaf.component || member.leaf.kind != DefinitionKind::Process)
@@ -86,7 +88,7 @@ void DriverChannels::noteValues(const Member &member, LabelId action, const Grad
 
 void DriverChannels::connect(const Member &owner, const GradedChannel &channel, const Member &other) {
   std::set<LabelId> own = messagesAmong(owner.actions, channel, labels);
-  // A submission may leave out a channel that is not graded, as it may any such action.
+  // Ignore an ungraded channel that the submission lacks, as for any ungraded action.
   if (own.empty() && messagesAmong(owner.system->reference.shown.labels(), channel, labels).empty())
     return;
   std::vector<LabelId> names = labelsInSystem(channel.label, owner.leaf, labels), candidates;

@@ -1,8 +1,9 @@
 //===- DriverChannels.h - Processes on the channels of a graded system ----===//
 //
-// A graded system appears in the exercise as a plain process, which has only the values that it can pass. So a
-// composition cannot know that the test driver's `c[0]` must synchronize with the system, or that the driver's `c`
-// stands for all values. This file restores both.
+// A *driver* is a process of the exercise that tests a graded system. The graded system appears in the exercise as a
+// plain process, whose alphabet has only the values that it can pass. So a composition cannot know that the driver's
+// `c[0]` must synchronize with the system, or that the driver's `c` stands for all values. This file restores both
+// facts.
 //
 //===----------------------------------------------------------------------===//
 

@@ -105,8 +105,9 @@ static bool isAbout(const Goal &goal, const StringSet<> &names) {
   return isCheck(goal) && (names.contains(goal.subject.text) || names.contains(goal.property.text));
 }
 
-/// A goal that is about none of the systems so far adds one. Students are not asked for the teacher's own means: the
-/// parts of a system, a specification, or the surroundings in which a system that the exercise names is checked.
+/// Determines the graded systems. Each goal that is not about a system chosen so far adds its subject. The teacher's
+/// auxiliary definitions are never added: parts of a system, specifications, and the environment of a system that the
+/// exercise names.
 void Exercise::chooseSystems() {
   const Model &model = written->theModel();
   auto subjectOf = [](const Goal &goal) { return isCheck(goal) ? subjectAndPropertyOf(goal).first : systemOf(goal); };
@@ -140,8 +141,8 @@ void Exercise::chooseSystems() {
   }
 }
 
-/// Replaces the goals of the main file that the judge cannot ask, so that each goal keeps its position among all. The
-/// parts of `check S;` have one place in the text.
+/// Returns edits that replace each goal about variables or threads with a placeholder, so that all goals keep their
+/// indices in `judge`. The goals that `check S;` expands to share one source range.
 static std::vector<SourceEdit> standInsForInnerGoals(const LoadedModel &exercise, const std::string &system) {
   const Model &model = exercise.theModel();
   StringRef text = exercise.text();
@@ -160,7 +161,8 @@ static std::vector<SourceEdit> standInsForInnerGoals(const LoadedModel &exercise
   return edits;
 }
 
-/// Of the bounds and initial conditions, it has only those that are `kept`.
+/// Returns the source of `judge`: the exercise with STOP in place of each graded system. It omits the invariants, and
+/// the bounds and initial conditions that are not in `kept`.
 std::string Exercise::textOfJudge(ArrayRef<const ast::Definition *> kept) const {
   std::vector<SourceEdit> blanks;
   for (const GradedSystem &system : systems) {
@@ -191,7 +193,8 @@ Error Exercise::loadJudge(const Budget &budget) {
       return refuse(systemPlace,
                     "the exercise has to define its system in its own file, and name it: '// grade: system NAME'");
   std::string tail;
-  // A menu has the actions evaluated. Another process takes the values of -D, which may have been for the system alone.
+  // Append a menu, so that Sema evaluates the `actions` directive. Append a dummy process for each -D parameter, which
+  // may have belonged only to a replaced system.
   if (!actions.empty())
     tail += "\nmenu Counted_ = " + actions.str();
   for (const std::string &name : make_first_range(settings.sema.overrides))
@@ -208,7 +211,7 @@ Error Exercise::loadJudge(const Budget &budget) {
       return refuse(written->definitionOf(mainSystem())->name.range,
                     "goals see the actions of a submission, but not its parameters or variables: " + error.message);
     }
-  // A driver or a specification keeps its restrictions, unless they also read the variables of a graded system.
+  // Keep each `bound` and `initially` of an ungraded system, unless it also reads the variables of a graded one.
   for (const ast::Definition *restriction : ungradedRestrictions(*written, systems)) {
     kept.push_back(restriction);
     if (std::unique_ptr<LoadedModel> next = load(); next->isGood())
@@ -224,7 +227,7 @@ Error Exercise::loadJudge(const Budget &budget) {
   return refuseSharing();
 }
 
-/// The shared variables and shared buffers that these leaves use.
+/// Returns the names of the shared variables and shared buffers that these processes and components use.
 static std::set<StringRef> sharedNamesOf(ArrayRef<SystemLeaf> leaves) {
   std::set<StringRef> names;
   for (const SystemLeaf &leaf : leaves)
@@ -234,7 +237,7 @@ static std::set<StringRef> sharedNamesOf(ArrayRef<SystemLeaf> leaves) {
   return names;
 }
 
-/// A name that a graded system shares with another leaf of a composition of the judge. It is empty if there is none.
+/// Returns the name of a variable that a graded system shares with another part of `composition`, or an empty string.
 static StringRef nameSharedIn(const SystemModel &composition, ArrayRef<GradedSystem> systems, const Model &written) {
   StringSet<> used, usedByGraded;
   for (const SystemLeaf &leaf : composition.leaves) {
@@ -250,7 +253,8 @@ static StringRef nameSharedIn(const SystemModel &composition, ArrayRef<GradedSys
   return {};
 }
 
-/// The judge connects a system only by its actions, so a goal that needs more would be asked of another composition.
+/// Fails if a goal's composition shares a variable with a graded system. `judge` connects systems only by their
+/// actions, so it would check a different composition.
 Error Exercise::refuseSharing() {
   const Model &model = judge->theModel();
   DiagnosticEngine unheard(judge->frontend().sourceManager());
@@ -267,7 +271,7 @@ Error Exercise::refuseSharing() {
   return Error::success();
 }
 
-/// If the system has none of the named actions, all of its actions count.
+/// Sets a system's reference and its graded actions. These are the `named` ones, or all if the system has none of them.
 static void takeReference(GradedSystem &system, const SystemVersion &version, const std::vector<LabelId> &named,
                           ArrayRef<GradedStep> steps) {
   std::vector<LabelId> all = version.network.visibleAlphabet().labels();
@@ -308,7 +312,8 @@ static std::vector<GradedChannel> visibleChannelsOf(const GradedSystem &system, 
   return all;
 }
 
-/// A minimized system is exact only up to ERROR, which is enough where the reference has none.
+/// Computes `version.visible` if that is cheap. Minimization is exact only up to ERROR, so it is used only if the
+/// reference has none.
 static void findVisible(const GradedSystem &system, SystemVersion &version, bool isWeak, Lowering &lowering) {
   if (version.network.components.size() == 1)
     version.compose(FewStates, lowering);
@@ -353,7 +358,8 @@ void Exercise::leaveUngraded(size_t number) {
   notes.push_back(formatv("`{0}` is not graded: {1}", spellingOf(goal.range), why));
 }
 
-/// Whether a goal compares steps with arguments, which the labels of the judge's own steps lack.
+/// Returns true if a `refines` or `simulates` goal compares steps with arguments, while the labels of some steps in
+/// `judge` omit them.
 bool Exercise::comparesSteps(const Goal &goal) const {
   if (goal.kind != Goal::Kind::Refines && goal.kind != Goal::Kind::Simulates)
     return false;
@@ -417,7 +423,8 @@ Error Exercise::checkReference(const SystemVersions &versions, Lowering &lowerin
   return Error::success();
 }
 
-/// The steps with the names in `steps` get their arguments into their labels.
+/// Loads the exercise and its `grade:` directives. The named steps in `steps` get their arguments as part of their
+/// labels.
 Error Exercise::read(StringRef text, const StringSet<> &steps, const Budget &budget) {
   settings.check = options.check;
   settings.sema = options.sema;
@@ -439,7 +446,7 @@ Error Exercise::read(StringRef text, const StringSet<> &steps, const Budget &bud
   return loadJudge(budget);
 }
 
-/// The names of the steps that `behavior` compares.
+/// Returns the names of the steps that the criterion `behavior` compares.
 StringSet<> Exercise::comparedSteps() {
   StringSet<> words;
   LabelMatcher listed;
@@ -456,7 +463,8 @@ Error Exercise::load(StringRef file, const Budget &budget, bool comparesArgument
   Expected<std::string> text = readSavedText(path = file);
   if (!text)
     return text.takeError();
-  // Only the model tells which steps are compared, and their labels are fixed when it is read.
+  // Load the exercise twice. Only the loaded model shows which steps are compared, but their labels must be chosen
+  // before loading.
   Exercise draft(options);
   draft.path = path;
   if (Error error = draft.read(*text, {}, budget))
@@ -539,7 +547,8 @@ GradedSystem GradedSystem::forComparisonWith(const SystemVersion &own) const {
   return fitted;
 }
 
-/// Both have the same runs and no silent cycles, so each has a stable state after each run.
+/// Compares the refusals of two LTSs. Both must have the same traces and no tau cycles, so that each has a stable state
+/// after every trace.
 static Mark compareRefusals(const Lts &own, const Lts &reference) {
   FailuresComparison found = cantFail(compareFailures(own, reference, Budget()));
   if (found.equivalent)
@@ -567,7 +576,7 @@ Mark Exercise::compare(const Lts &visible, const Lts &reference) const {
   auto stuck = [&](const Lts &lts) {
     return runToFailure(*options.check.engines, networkOfOne(std::make_shared<Lts>(lts)), true, Budget());
   };
-  // Without its silent cycles, a system is stuck where it only goes on with actions that do not count.
+  // Collapse tau cycles, so that a system that loops forever on ungraded actions shows up as deadlocked.
   auto settled = [](const Lts &lts) { return cantFail(minimized(lts, Equivalence::Branching, Budget())); };
   if (visible.deadlockCount() > 0 && reference.deadlockCount() == 0 && settled(reference).deadlockCount() == 0)
     return stuck(visible);
@@ -636,22 +645,23 @@ static std::vector<std::string> visibleActions(ArrayRef<Run::Step> steps) {
   return actions;
 }
 
-/// A composition around a system may avoid the ERROR of that system.
+/// Returns true if the composition `name` may reach ERROR. It can avoid the ERROR of a system that it contains.
 static bool mayReachError(const EngineTable &engines, StringRef name, Lowering &lowering) {
   std::optional<Network> network = lowering.networkNamed(name);
   lowering.theDiagnostics().takeSince(0);
   return network && !runToFailure(engines, *network, /*isDeadlock=*/false, lowering.theBudget()).holds();
 }
 
-/// A short direct search comes first, because its runs are shortest. Then comes the method that the goal names. It is
-/// not binding, because a rule may be unable to divide the submission.
+/// Checks a goal. Tries a short direct search first, which gives shortest runs, and then the method that the goal
+/// names. That method is not binding, since it may not apply to the submission. `errs` is true if the submission can
+/// reach ERROR.
 std::vector<Answer> Exercise::ask(const Goal &goal, bool errs, Lowering &lowering, Budget &budget) const {
   CheckOptions check = options.check;
   check.review = goal.expectation == Goal::Expectation::Vacuous;
   Question question(check, goal);
   Method named = {question.method.engine, question.method.mayDivide};
   if (goal.mapping.empty())
-    question.goal = nullptr; // Its place is in the exercise, and a slip in its method is not the student's.
+    question.goal = nullptr; // Its range is in the exercise, and errors in its method are not the student's.
   std::vector<Answer> results;
   auto decides = [&](Method method, std::optional<uint64_t> maxStates) {
     question.method = method;
@@ -661,18 +671,18 @@ std::vector<Answer> Exercise::ask(const Goal &goal, bool errs, Lowering &lowerin
     lowering.theDiagnostics().takeSince(0);
     return !results.empty() && !is_contained(map_range(results, std::mem_fn(&Answer::verdict)), Verdict::Unknown);
   };
-  // A review takes a search that has reached a limit for one that has found an action.
+  // Set no state limit for a vacuity review, which would mistake reaching the limit for finding an action.
   if (decides({&check.engines->direct()}, check.review ? std::nullopt : std::optional(errs ? ManyStates : FewStates)))
     return results;
-  // ERROR fails the goal in any case, and only the direct search could tell whether something else does, too.
+  // Stop if ERROR is reachable. That fails the goal anyway, and only the direct search could find another violation.
   if (errs && goal.kind == Goal::Kind::Satisfies && mayReachError(*check.engines, goal.subject.text, lowering))
     return results;
   decides(named, {});
   return results;
 }
 
-/// `asked` is the goal in the model of `lowering`. The reasons of the checker are not passed on, because they quote the
-/// exercise.
+/// Returns the mark for one goal. `asked` is that goal in the model of `lowering`. The checker's reasons are not passed
+/// on, because they quote the exercise.
 Mark Exercise::checkGoal(const Goal &goal, const Goal &asked, const SystemVersions &versions, Lowering &lowering,
                          Budget &budget) const {
   const Mark *erring = nullptr;
@@ -688,12 +698,12 @@ Mark Exercise::checkGoal(const Goal &goal, const Goal &asked, const SystemVersio
   if (results.empty())
     return {Mark::Verdict::Unknown};
   auto result = find_if_not(results, std::mem_fn(&Answer::meetsExpectation));
-  // An ERROR violates every property, so it does not show that what is expected can happen.
+  // ERROR violates every property, so it does not count as the violation that the goal expects.
   bool needsRun = goal.expectation == Goal::Expectation::Violated && goal.kind != Goal::Kind::Reaches;
   if (erring && (needsRun || (result != results.end() && result->verdict == Verdict::Unknown)))
     return *erring;
   if (result == results.end()) {
-    // The checker may stop where a formula is fulfilled, and so miss an ERROR that comes later.
+    // The checker may stop once a formula is satisfied, and so miss a later ERROR. Check for that separately.
     if (erring && goal.kind == Goal::Kind::Satisfies &&
         mayReachError(*options.check.engines, asked.subject.text, lowering))
       return *erring;
@@ -738,7 +748,7 @@ Mark Exercise::checkGoal(const Goal &goal, const Goal &asked, const SystemVersio
 
 bool Exercise::hasInnerGoal(const GradedSystem &system) const {
   return any_of(goals, [&](Goal goal) {
-    goal.fairness = Goal::Fairness::On; // A formula about actions says nothing about threads, whatever it assumes.
+    goal.fairness = Goal::Fairness::On; // Ignore fairness, which alone does not make a goal about threads.
     return isAbout(goal, system.users) && needsInternalState(goal, written->theModel());
   });
 }
@@ -756,7 +766,7 @@ std::vector<Diagnostic> Exercise::refusalsOf(StringRef system, Lowering &lowerin
 }
 
 void Exercise::reportModelErrors(const GradedSystem &system, Lowering &lowering) const {
-  // An action without a partner is no slip in a submission, whose actions are compared with the reference's.
+  // Do not report an action without a partner, since the comparison with the reference covers the actions.
   for (const Diagnostic &refusal : refusalsOf(system.called, lowering))
     if (refusal.name != warningName(Warning::LoneAction) && !system.refusals.contains(refusal.name) &&
         !written->text().contains(refusal.name))
@@ -769,8 +779,8 @@ static std::vector<LabelId> channelNamesOf(const GradedSystem &system) {
   return names;
 }
 
-/// Without an action in its alphabet, a system would let the processes of the exercise do it alone. Beside components,
-/// the name of a channel does the same for all of its values.
+/// Returns the labels that must be in a system's alphabet, or the exercise's processes could do them alone. With
+/// `meetsComponents`, the channel names are included, each of which covers all its values.
 static std::vector<LabelId> labelsBlockedBy(const GradedSystem &system, bool meetsComponents) {
   std::vector<LabelId> blocked = system.reference.shown.labels();
   if (meetsComponents)
@@ -778,7 +788,7 @@ static std::vector<LabelId> labelsBlockedBy(const GradedSystem &system, bool mee
   return blocked;
 }
 
-/// Those of them that a version lacks, as a model lists them.
+/// Returns the labels of labelsBlockedBy() and of the drivers that a version lacks, as a comma-separated source list.
 static std::string lackingActionsOf(const GradedSystem &system, const SystemVersion &version, bool meetsComponents,
                                     const DriverChannels &drivers) {
   Alphabet own = version.network.visibleAlphabet();
@@ -797,7 +807,8 @@ static std::string lackingActionsOf(const GradedSystem &system, const SystemVers
   return join(lacking, ", ");
 }
 
-/// The declarations of shared variables that no graded system uses, and whose names are free in the submission.
+/// Returns the exercise's declarations of shared variables that no graded system uses and the submission does not
+/// declare.
 static std::vector<const ast::Definition *>
 variablesOfDrivers(const LoadedModel &exercise, ArrayRef<GradedSystem> systems, const LoadedModel &submission) {
   std::set<StringRef> taken;
@@ -817,14 +828,15 @@ variablesOfDrivers(const LoadedModel &exercise, ArrayRef<GradedSystem> systems, 
   return variables;
 }
 
-/// The last goal of the result is `goal`. It is null if that does not fit the submission.
+/// Loads the submission with `goal` appended as its last goal. Returns null if the goal does not compile there.
 std::unique_ptr<LoadedModel> Exercise::withGoal(const Goal &goal, LoadedModel &loaded, StringRef text,
                                                 const Budget &budget, const StringMap<std::string> &blocked) const {
   const SourceMgr &sources = loaded.frontend().sourceManager();
   StringRef file = sources.getMemoryBuffer(sources.getMainFileID())->getBufferIdentifier();
-  // A variable of the submission does not fit a copy of its type, so a goal that passes it on needs the type itself.
+  // Try with copies of the exercise's types first, and then with the submission's own. A goal that passes a
+  // submission's variable to a function needs the latter.
   std::vector<GoalAdaptation> fits{{false, {}, blocked}, {true, {}, blocked}};
-  // The variables of drivers are added only if need be, because their names may clash with others of the submission.
+  // Add the drivers' variables only as a fallback, because their names may clash with others in the submission.
   std::vector<const ast::Definition *> variables = variablesOfDrivers(*written, systems, loaded);
   if (!variables.empty())
     for (bool sharesTypes : {false, true})
@@ -867,14 +879,14 @@ Mark Exercise::checkInside(const Goal &goal, const SystemVersions &versions, Loa
   Lowering lowering = joined->lowering().withoutProperties(joined->frontend().diagnosticEngine(), budget);
   Goal asked = joined->theModel().goals.back();
   asked.fairness = goal.fairness;
-  // The exercise decides the fairness, even if the submission has no component.
+  // Use the exercise's default fairness, even if the submission has no component.
   if (goal.kind == Goal::Kind::Satisfies &&
       Question(options.check, goal).fairnessIn(written->theModel()) == Choice::Weak)
     asked.fairness = Goal::Fairness::Weak;
   return checkGoal(goal, asked, versions, lowering, budget);
 }
 
-/// Whether a goal needs `fair on`, which would force the `unfair` statements of a submission to run.
+/// Returns true if a goal is checked under `fair on`, which would force a submission's `unfair` statements to run.
 bool Exercise::forcesUnfairSteps(const Goal &goal, const Model &submission) const {
   if (goal.kind != Goal::Kind::Satisfies ||
       Question(options.check, goal).fairnessIn(written->theModel()) != Choice::Fair ||
@@ -887,8 +899,8 @@ bool Exercise::forcesUnfairSteps(const Goal &goal, const Model &submission) cons
   return !model.findProgressTests(goal.property.text).empty();
 }
 
-/// A formula or a progress test can check nothing although some of its actions happen. That takes a submission which
-/// lacks another of them, or a goal for which runs that end do not count.
+/// Returns true if a formula or progress test could be vacuous although some of its actions happen. That requires that
+/// the submission lacks another of them, or that the goal ignores finite runs.
 bool Exercise::mayBeVacuous(const Goal &goal, const SystemVersions &versions) const {
   if (goal.kind != Goal::Kind::Satisfies || goal.expectation == Goal::Expectation::Violated ||
       goal.expectation == Goal::Expectation::Vacuous)
@@ -911,7 +923,8 @@ bool Exercise::mayBeVacuous(const Goal &goal, const SystemVersions &versions) co
   return !lacking.empty();
 }
 
-/// This is asked in the text of the submission, because the judge gives a system all graded actions.
+/// Returns true if a goal holds vacuously. It is checked in the submission's own text, because in `judge` each system
+/// has all graded actions.
 bool Exercise::isVacuous(const Goal &goal, LoadedModel &loaded, StringRef text, Budget &budget) const {
   std::unique_ptr<LoadedModel> joined = withGoal(goal, loaded, text, budget, /*blocked=*/{});
   if (!joined)
@@ -931,7 +944,7 @@ std::vector<Mark> Exercise::checkGoals(const SystemVersions &versions, const Low
   Budget budget;
   budget.inherit(origin.theBudget());
   std::vector<Mark> marks(goals.size());
-  // Goals share a lowering if they need the systems in the same form, and have no processes to connect to channels.
+  // Group the goals that can share a lowering: they need the systems in the same form, and have no drivers to connect.
   auto hasDriver = [&](StringRef side) { return users.contains(side) && judge->theModel().hasData(side); };
   std::map<std::tuple<bool, bool, size_t>, std::vector<size_t>> byForm;
   std::vector<DriverChannels> connections;
@@ -957,7 +970,8 @@ std::vector<Mark> Exercise::checkGoals(const SystemVersions &versions, const Low
       }
     for (size_t position : positions) {
       const Goal &goal = goals[position];
-      // What holds for all weakly fair runs also holds under `fair on`, but a violation there shows nothing.
+      // Check under weak fairness instead. That implies the goal under `fair on`, but cannot confirm an expected
+      // violation.
       if (goal.expectation != Goal::Expectation::Violated && forcesUnfairSteps(goal, origin.theModel())) {
         Goal weak = goal;
         weak.fairness = Goal::Fairness::Weak;

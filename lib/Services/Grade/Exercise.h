@@ -26,7 +26,8 @@ struct GradedSystem {
   GradedSystem forComparisonWith(const SystemVersion &own) const;
 
   std::string name;
-  /// The current submission's name for the system, and the definition that gives it the actions of the exercise.
+  /// `called` is the current submission's name for the system. `own` is the definition that is graded, which may
+  /// relabel that one to the exercise's actions.
   std::string called, own;
   bool isProperty = false;
   std::shared_ptr<LabelTable> labels;
@@ -34,6 +35,7 @@ struct GradedSystem {
   llvm::DenseSet<LabelId> watched;     ///< The graded labels, and those that goals observe.
   llvm::StringSet<> users;             ///< The system, and all definitions that are built from it.
   std::vector<GradedChannel> channels; ///< The visible channels of the reference.
+  /// Matches the graded actions.
   LabelMatcher listed;
   llvm::StringSet<> families;             ///< Labels without their indices, for which every index is graded.
   std::vector<LabelId> optionalArguments; ///< The steps with arguments whose values the exercise never names.
@@ -50,8 +52,8 @@ class Exercise {
 public:
   explicit Exercise(const GradeOptions &options) : options(options) {}
   /// Loads the exercise. Fails if the file is invalid, or its reference would not pass. The budget must outlive the
-  /// exercise. Without `comparesArguments`, `behavior` compares only the arguments of steps whose values the file
-  /// names.
+  /// exercise. Without `comparesArguments`, the criterion `behavior` compares a step's arguments only if the file names
+  /// their values.
   llvm::Error load(llvm::StringRef file, const Budget &budget, bool comparesArguments);
 
   /// Returns a lowering that leaves out the properties of a model, unless the graded system is itself a property.
@@ -127,7 +129,7 @@ private:
   llvm::StringSet<> users;            ///< The systems, and all definitions that are built from them.
   std::vector<Goal> goals;            ///< The goals of `judge`, or of `written` if they look at variables or threads.
 
-  /// The actions of each goal, by subject and property, if the reference performs one of them.
+  /// The actions that each goal observes, by subject and property. Present only if the reference performs one of them.
   std::map<std::pair<llvm::StringRef, llvm::StringRef>, LabelMatcher> concerns;
   std::map<size_t, double> goalPoints; ///< Keyed by the goal's index among all goals of the file.
   double behaviorPoints = 1;

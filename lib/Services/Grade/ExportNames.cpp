@@ -18,7 +18,8 @@ namespace tenon {
 // Moodle: NAME_ID_assignsubmission_file_OWN
 //===----------------------------------------------------------------------===//
 
-/// The first mark counts, because the student chooses what follows it. The group of those without a group has no id.
+/// Parses a Moodle name. It splits at the first `_assign` marker, because the student chooses the rest. Moodle's
+/// default group for ungrouped students has no ID.
 static std::optional<FileOwner> moodleOwnerOf(StringRef entry) {
   static const Regex Mark("_assign(submission|feedback)_[a-z]+_?(.*)$");
   SmallVector<StringRef, 3> match;
@@ -35,30 +36,30 @@ static std::optional<FileOwner> moodleOwnerOf(StringRef entry) {
 }
 
 //===----------------------------------------------------------------------===//
-// Canvas: NAME_ID_UPLOAD_OWN, with LATE before the id, or NAME_ID_text.html
+// Canvas: NAME_ID_UPLOAD_OWN (OWN is the original file name, and LATE may precede ID), or NAME_ID_text.html
 //===----------------------------------------------------------------------===//
 
 static constexpr StringLiteral AnonymousName = "anon";
 
 namespace {
 
-/// One way to take a name apart. There are several if NAME ends with a number or OWN begins with one.
+/// One possible parse of a Canvas name. There are several if NAME ends with a number or OWN begins with one.
 struct CanvasReading {
   FileOwner owner;
   uint64_t id = 0;
-  bool isAgain = false; ///< Canvas has numbered OWN, as it does for a second upload of that name.
+  bool isAgain = false; ///< True if Canvas has numbered OWN, as it does for a second upload of that name.
   bool hasDateAsId = false;
-  bool hasCode = false; ///< The id is an anonymous code, which tells the student as a name would.
+  bool hasCode = false; ///< True if the ID is an anonymous code, which identifies the student instead of a name.
 };
 
-/// Finds the readings that cannot all be right: an id has one name, and a student's uploads have a number each.
+/// Detects parses that contradict each other: an ID has only one name, and each upload of a student has its own number.
 class CanvasClashes {
 public:
   void add(const CanvasReading &reading) {
     names[reading.owner.id].insert(reading.owner.name);
     ++uploads[{reading.owner.key, reading.owner.upload}];
   }
-  /// The reading is one of those that were added.
+  /// Returns true if no other parse contradicts this one, and its ID is not a date. It must have been added.
   bool isSound(const CanvasReading &reading) const {
     const FileOwner &owner = reading.owner;
     return !reading.hasDateAsId && names.at(owner.id).size() == 1 &&
@@ -72,7 +73,7 @@ private:
 
 } // namespace
 
-/// Whether a field is a date such as 20261001, or a part of one such as 2026_10_01 or 1_10_2026.
+/// Returns true if the field at `place` is a date such as 20261001, or part of one such as 2026_10_01 or 1_10_2026.
 static bool isPartOfDate(ArrayRef<StringRef> fields, size_t place) {
   static const Regex Whole("^20[0-9][0-9](0[1-9]|1[0-2])(0[1-9]|[12][0-9]|3[01])$");
   static const Regex Parts("^(20[0-9][0-9]_[01]?[0-9]_[0-3]?[0-9]|[0-3]?[0-9]_[0-3]?[0-9]_20[0-9][0-9])([^0-9]|$)");
@@ -82,7 +83,8 @@ static bool isPartOfDate(ArrayRef<StringRef> fields, size_t place) {
   return Whole.match(fields[place]);
 }
 
-/// Returns the reading in which the id is the field at `place`, if an upload or a typed text follows that.
+/// Returns the parse in which the field at `place` is the ID, provided that an upload number, `text.html` or
+/// `link.html` follows it.
 static std::optional<CanvasReading> canvasReadingAt(ArrayRef<StringRef> fields, size_t place, std::string name) {
   static const Regex Again("-[0-9]+([.][^.]*)$");
   CanvasReading reading;
@@ -101,7 +103,8 @@ static std::optional<CanvasReading> canvasReadingAt(ArrayRef<StringRef> fields, 
   return reading;
 }
 
-/// For anonymous grading, Canvas writes `anon` and a code of five letters or digits in place of the name and the id.
+/// Parses a name from anonymous grading, where Canvas writes `anon` and a five-character code instead of the name and
+/// ID.
 static std::optional<CanvasReading> anonymousReadingOf(ArrayRef<StringRef> fields) {
   constexpr size_t CodeLength = 5;
   fields = fields.drop_front(size_t(fields.front() == "LATE"));
@@ -113,8 +116,8 @@ static std::optional<CanvasReading> anonymousReadingOf(ArrayRef<StringRef> field
   return reading;
 }
 
-/// The id is in the first row of numbers that can hold one, because the student chooses what follows. The name may be
-/// left out, but then the numbers alone have to look like those of Canvas.
+/// Returns the possible parses of a Canvas name. The ID must be in the first suitable sequence of numbers, because the
+/// student chooses the rest. NAME may be missing if the numbers alone look like those of Canvas.
 static std::vector<CanvasReading> canvasReadingsOf(StringRef entry) {
   static const Regex Nameless("^[1-9][0-9]{2,}_([1-9][0-9]{2,}_|(text|link)[.]html$)");
   constexpr size_t MaxReadings = 8;
@@ -141,16 +144,16 @@ static std::vector<CanvasReading> canvasReadingsOf(StringRef entry) {
   return readings;
 }
 
-/// The median of the logarithms of the numbers other than 0.
+/// Returns the logarithm of the median of the nonzero numbers, if there are any.
 static std::optional<double> typicalMagnitude(std::vector<uint64_t> numbers) {
   erase(numbers, 0);
   std::ranges::sort(numbers);
   return numbers.empty() ? std::nullopt : std::optional(std::log(double(numbers[numbers.size() / 2])));
 }
 
-/// Leaves each entry the reading that agrees best with the others. Canvas counts users and uploads, so their numbers
-/// are near those in the names that have only one reading. Without such names, a small number is more likely a part of
-/// a name.
+/// Keeps, for each entry, only the parse that agrees best with the others. Canvas numbers users and uploads
+/// sequentially, so their numbers should be close to those in the unambiguous names. Without such names, a small number
+/// is taken as part of a name.
 static void chooseReadings(std::vector<std::vector<CanvasReading>> &entries) {
   constexpr uint64_t SmallNumber = 100;
   CanvasClashes clashes;
@@ -179,8 +182,9 @@ static void chooseReadings(std::vector<std::vector<CanvasReading>> &entries) {
       readings = {*std::ranges::min_element(readings, {}, doubts)};
 }
 
-/// The students with sound readings have to outnumber the entries that speak against them. If all have one name, as
-/// `lab_1_ID_gate.lts` have, that name tells nobody, and it must not put two models into one row.
+/// Returns true if the entries look like a Canvas export: the students with consistent parses outnumber the other
+/// possible submissions. If all have the same NAME, as in `lab_1_ID_gate.lts`, each ID must also have at most one
+/// model.
 static bool isCanvasExport(ArrayRef<NamedEntry> entries, ArrayRef<std::vector<CanvasReading>> chosen) {
   CanvasClashes clashes;
   for (const std::vector<CanvasReading> &readings : chosen)

@@ -17,7 +17,7 @@ struct FileOwner {
   enum class Source { Plain, Moodle, Canvas };
 
   Source source = Source::Plain;
-  std::string key; ///< The same for all files of one student.
+  std::string key; ///< A key that is equal for all files of one student.
   std::string name, id = {};
   std::string ownName = {}; ///< The student's original name for the file.
   uint64_t upload = 0;
@@ -31,8 +31,9 @@ struct NamedEntry {
   bool mayBeSubmission = false, definesSystem = false;
 };
 
-/// Returns, for each entry of a folder, the owner that an export has encoded in its name, if any. A Moodle name is
-/// unambiguous. A Canvas name is only words and numbers, so it counts only if the entries together look like an export.
+/// Returns, for each entry of a folder, the owner that a Moodle or Canvas export has encoded in its name, if any. A
+/// Moodle name is unambiguous. A Canvas name is only words and numbers, so it counts only if the entries together look
+/// like an export.
 std::vector<std::optional<FileOwner>> exportedOwners(llvm::ArrayRef<NamedEntry> entries);
 
 } // namespace tenon

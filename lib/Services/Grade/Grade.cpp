@@ -30,7 +30,7 @@ static void carryMembers(Parcel &parcel, PlacedDiagnostic &diagnostic) {
   parcel.carry(diagnostic.begin.line, diagnostic.begin.column, diagnostic.end.line, diagnostic.end.column);
 }
 
-/// The parent knows whose submission it is, so the file and the student do not travel.
+/// Serializes a worker's result. The file and the student are omitted, since the parent process knows them.
 static void carryMembers(Parcel &parcel, Submission &result) {
   parcel.carry(result.status, result.reason, result.points, result.marks, result.hints, result.diff, result.diagnostics,
                result.assumed, result.remarks);
@@ -44,7 +44,8 @@ static Submission undecidedBecause(std::string reason) {
   return result;
 }
 
-/// In a worker, whose end also ends the thread. Time is that of the processor, so that other work has no say.
+/// Grades a file on a separate thread, and gives up at the time or memory limit. Must run in a worker process, whose
+/// exit ends that thread. The limit is on processor time, so that other load does not affect grades.
 static Submission markWithinLimits(Exercise &exercise, const SubmittedFile &file, HintLevel level) {
   constexpr size_t GiB = size_t(1) << 30;
   const GradeOptions &options = exercise.options;
@@ -66,10 +67,11 @@ static Submission markWithinLimits(Exercise &exercise, const SubmittedFile &file
   return result.get();
 }
 
-/// A result for each file, which is missing if its work was not finished.
+/// The result for each file, or nothing if its grading did not finish.
 using MarkedFiles = std::vector<std::optional<Submission>>;
 
-/// Without workers, only the steps that ask a budget can be limited. Returns why it has stopped early, or nothing.
+/// Grades the files in this process, where only the work that polls a budget can be limited. Returns why it stopped
+/// early, or an empty string.
 static std::string markHere(Exercise &exercise, ArrayRef<SubmittedFile> files, HintLevel level, const Budget &budget,
                             MarkedFiles &results) {
   for (auto [file, result] : zip(files, results)) {
@@ -85,7 +87,7 @@ static std::string markHere(Exercise &exercise, ArrayRef<SubmittedFile> files, H
   return "";
 }
 
-/// Returns why it has stopped early, or nothing.
+/// Grades each file in its own worker process. Returns why it stopped early, or an empty string.
 static std::string markApart(Exercise &exercise, ArrayRef<SubmittedFile> files, HintLevel level, const Budget &budget,
                              MarkedFiles &results) {
   std::string stopped;
@@ -104,7 +106,7 @@ static std::string markApart(Exercise &exercise, ArrayRef<SubmittedFile> files, 
   return stopped;
 }
 
-/// The results are in the order of the files. After a stop, which the book notes, nothing more is marked.
+/// Returns the grade of each file, in order. Once `book.stopped` is set, the remaining files are undecided.
 static std::vector<Submission> markAll(Exercise &exercise, ArrayRef<SubmittedFile> files, HintLevel level,
                                        const Budget &budget, Gradebook &book) {
   MarkedFiles results(files.size());
@@ -114,13 +116,14 @@ static std::vector<Submission> markAll(Exercise &exercise, ArrayRef<SubmittedFil
   std::vector<Submission> all;
   for (std::optional<Submission> &result : results) {
     all.push_back(std::move(result).value_or(missing));
-    // The report is written by this process, which must not replace what its workers have read.
+    // Register the files that the worker read as inputs, so that this process does not overwrite them with a report.
     for_each(std::exchange(all.back().inputs, {}), noteInput);
   }
   return all;
 }
 
-/// Hints are a second round, so that a search that is too long costs no verdict. Partial credit needs them, too.
+/// Grades the failed submissions again, with a search for edits, which hints and partial credit need. This is a second
+/// pass, so that a timeout in the search cannot lose a verdict.
 static void addHints(Exercise &exercise, ArrayRef<SubmittedFile> files, std::vector<Submission> &all,
                      const Budget &budget, Gradebook &book) {
   if (exercise.options.hints < HintLevel::Place && !exercise.modes.partialCredit)
@@ -145,7 +148,8 @@ static void addHints(Exercise &exercise, ArrayRef<SubmittedFile> files, std::vec
 
 static void formGroups(std::vector<Submission> all, Gradebook &book) {
   StringMap<std::string> includers;
-  // A system under another name counts only in a file that is itself included by none.
+  // Record the files that submissions include. A submission that lacks the system's name counts only if no other
+  // includes it.
   for (bool isNamed : {true, false})
     for (const Submission &submission : all)
       if (isNamed ? !submission.lacksSystem
@@ -168,7 +172,8 @@ static void formGroups(std::vector<Submission> all, Gradebook &book) {
   });
 }
 
-/// A step cannot have its arguments in its labels if a composition also has an action of its name.
+/// Loads the exercise. If that fails, retries without comparing step arguments, which is impossible if an action has a
+/// step's name.
 static Expected<std::unique_ptr<Exercise>> loadExercise(StringRef file, const GradeOptions &options,
                                                         const Budget &budget) {
   auto exercise = std::make_unique<Exercise>(options);
@@ -188,7 +193,7 @@ static Expected<std::unique_ptr<Exercise>> loadExercise(StringRef file, const Gr
 
 Expected<Gradebook> grade(StringRef exerciseFile, ArrayRef<std::string> paths, const GradeOptions &options,
                           const Budget &budget) {
-  // A reference that is beyond the limits would leave every right solution undecided.
+  // Limit the time for the reference too. If it exceeded the limits, every correct solution would be undecided.
   constexpr double SpareSeconds = 2;
   Budget loading;
   loading.inherit(budget);

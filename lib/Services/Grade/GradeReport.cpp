@@ -30,7 +30,7 @@ std::string Submission::word() const {
   return Names[static_cast<size_t>(status)];
 }
 
-/// Names of files and their contents must not break a row, or steer a terminal.
+/// Replaces control characters with spaces, so that submitted names and text cannot break a row or control a terminal.
 static std::string oneLine(StringRef text) {
   std::string line = utf8(text);
   std::ranges::replace_if(
@@ -75,7 +75,7 @@ static std::string whose(const Submission &submission) {
                                     : submission.student + (submission.id.empty() ? "" : " (" + submission.id + ")");
 }
 
-/// What the grade of a submission depends on.
+/// Returns the assumptions and remarks that a submission's grade depends on.
 static std::vector<std::string> conditionsOf(const Submission &submission) {
   std::vector<std::string> remarks = submission.remarks;
   if (!submission.assumed.empty())
@@ -83,7 +83,8 @@ static std::vector<std::string> conditionsOf(const Submission &submission) {
   return remarks;
 }
 
-/// That, and what is said about its text. `owner` stands before each remark that has no place in the submitted file.
+/// Returns conditionsOf() followed by the diagnostics and hints. `owner` is prepended to each remark without a position
+/// in the submitted file.
 static std::vector<std::string> remarksOn(const Submission &submission, const Gradebook &book, StringRef owner = "") {
   std::vector<std::string> remarks;
   auto add = [&](const std::string &remark, bool isPlaced = false) {
@@ -163,7 +164,8 @@ void writeGradeText(const Gradebook &book, bool quiet, raw_ostream &os) {
   os << countOf(count, "submission") << " in " << countOf(book.groups.size(), "group") << ": " << passed << " passed\n";
 }
 
-/// A spreadsheet may be set to divide cells at semicolons, so a formula could begin there, too.
+/// Quotes a CSV cell, and escapes anything that could start a formula. That includes text after a semicolon, where some
+/// spreadsheets split cells.
 static std::string csvCell(StringRef text) {
   std::string cell = "\"";
   bool mayBegin = true;
@@ -267,7 +269,7 @@ void writeGradeJson(const Gradebook &book, raw_ostream &os) {
 // Pages
 //===----------------------------------------------------------------------===//
 
-/// By this beginning a later run knows the files that it may replace.
+/// The start of each page, by which a later run recognizes the files that it may replace.
 static constexpr StringLiteral PageMark =
     R"(<!doctype html><html lang="en"><meta name="generator" content="tenon grade">)";
 static constexpr StringLiteral PageHead = R"(
@@ -339,7 +341,7 @@ static std::string withChecksum(StringRef page) {
   return (page + ChecksumMark + utohexstr(xxh3_64bits(page)) + " -->\n").str();
 }
 
-/// Fails if the file has someone's own content, which would be lost if it were replaced or removed.
+/// Fails if the file exists and is not an unedited grade page, since replacing or removing it would lose a user's work.
 static Error checkIsDisposable(const std::string &path) {
   if (!sys::fs::exists(path))
     return Error::success();
@@ -366,7 +368,8 @@ static Error writeGradePage(const std::string &path, const std::string &title, f
   });
 }
 
-/// The name comes from an archive, so only its plain letters and digits reach the disk.
+/// Returns a unique file name for a student's page. The student's name is untrusted, so only ASCII letters and digits
+/// are kept.
 static std::string pageNameOf(const Submission &submission, StringSet<> &taken) {
   constexpr size_t MaxLength = 60;
   std::string stem = StringRef(submission.id + " " + submission.student).trim().take_front(MaxLength).str();
@@ -405,13 +408,13 @@ Error prepareGradePages(StringRef folder) {
 Error writeGradePages(const Gradebook &book, StringRef folder) {
   if (Error error = prepareGradePages(folder))
     return error;
-  // A page that is left over could hold hints of a higher level.
+  // Remove the pages of earlier runs, which could contain hints of a higher level.
   for (const std::string &page : earlierPagesIn(folder))
     if (std::error_code failure = sys::fs::remove(page))
       return problem("cannot remove '" + page + "': " + failure.message());
   std::string index;
   StringSet<> taken;
-  // A student's page has neither a link to another one nor the group, so that it can be sent as it is.
+  // A student's page has no links to other pages and no group number, so that it can be sent to the student as it is.
   for (auto [number, group] : enumerate(book.groups))
     for (ArrayRef<Submission> rest = group; !rest.empty();) {
       bool isOne = book.modes.byStudent;

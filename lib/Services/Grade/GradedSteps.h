@@ -1,7 +1,7 @@
 //===- GradedSteps.h - The arguments of named steps in a grade ------------===//
 //
-// A step has its arguments in its labels only if its model names their values. The exercise and a submission are two
-// models, so both are told which arguments count.
+// A named step's arguments are part of its labels only if its model mentions their values. The exercise and a
+// submission are separate models, so both must be told which steps' arguments to include.
 //
 //===----------------------------------------------------------------------===//
 
@@ -21,7 +21,7 @@ struct GradedStep {
 /// Returns the named steps of a system. A system without components has none.
 std::vector<GradedStep> stepsOf(llvm::StringRef system, Lowering &lowering);
 
-/// Returns the words that are followed by a further part in some label of the table.
+/// Returns the names that are followed by a further part in some label of the table, such as `put` for `put[1]`.
 llvm::StringSet<> wordsWithValues(const LabelTable &labels);
 
 /// Loads a model in which the steps named in `words` have their arguments in their labels. A name is skipped if its

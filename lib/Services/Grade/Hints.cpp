@@ -38,7 +38,8 @@ private:
 
 constexpr uint64_t MaxHintWork = 8'000'000;
 
-/// Judges edits by the reference. A text that behaves in another way, which the exercise allows, is the second choice.
+/// Judges edits by comparison with the reference. A text that passes with different behavior ranks below one that
+/// matches.
 class HintJudge final : public EditJudge {
 public:
   HintJudge(Exercise &exercise, const GradedSystem &system)
@@ -48,18 +49,20 @@ public:
     unsigned weight = 0;
     bool behavesOtherwise = false;
   };
-  StringMap<Passing> passing; ///< The keys are the texts that pass.
+  StringMap<Passing> passing; ///< The texts that pass, with their ranking data.
 
 private:
   using Outcome = Assessment::Outcome;
 
-  /// Whether the student has another name for an action of the reference, so that a hint must not bring this one in.
+  /// Returns true if `word` occurs in the lenient relabeling of the student's actions. A hint must not introduce such a
+  /// word.
   bool isRenamed(StringRef word) const {
     return system.own != system.called && any_of(tokenize(spellingOf(base->definitionOf(system.own)->range)),
                                                  [&](const TextToken &token) { return token.text == word; });
   }
 
-  /// Slips that only a reference can show: another number than the task has, and another name for an action.
+  /// Returns the edits that only a reference can suggest: replacing a number with one of the exercise, or an action
+  /// name with one of the reference.
   std::vector<ModelEdit> editsTowardReference(const EditContext &words) const {
     std::vector<ModelEdit> edits;
     auto replace = [&](ArrayRef<StringRef> places, StringRef text) {
@@ -110,7 +113,8 @@ private:
       erase(words.system, loaded.definitionOf(system.own));
       erase(words.editable, loaded.definitionOf(system.own));
     }
-    // A step that was forgotten everywhere has no name in the submission.
+    // Add the reference's actions to the vocabulary, since a step that the student omitted everywhere has no name in
+    // the submission.
     for (auto &entry : words.labels)
       for (LabelId label : reference.alphabet().labels())
         if (LabelPath word = upToLastWord(loaded.theModel().labels->path(label)).take_back();
@@ -144,8 +148,9 @@ private:
     differences.emplace(mark.trace.size(), mark.trace, canRun(wanted, mark.trace));
   }
 
-  /// Most versions are ruled out without being composed. One that only differs later than the text before the edit may
-  /// be good for a second edit, as long as there is work to spare.
+  /// Returns true if replaying a known trace shows that the version differs from the reference, which rules out most
+  /// versions without composing them. Longer traces are skipped while work remains, since a version that fails later
+  /// may suit a second edit.
   bool differsAsKnown(Lowering &lowering) {
     bool mayReplay = exercise.needsSameBehavior() && !lowering.theModel().findSystem(system.own);
     std::unique_ptr<StateSpace> space = mayReplay ? spaceOf(system.own, lowering, {}) : nullptr;
@@ -200,7 +205,7 @@ private:
             .against = {.changedRuns = runs.lost + runs.added}};
   }
 
-  /// A look has composed the version, and asked all goals.
+  /// Nothing remains to prove, since look() has composed the version and checked all goals.
   void prove(Revision &revision, bool) override {
     revision.outcome = Outcome::Proved;
     passing[revision.repair.text] = {revision.weight, revision.stillViolated > 0};
@@ -209,11 +214,11 @@ private:
   Exercise &exercise;
   const GradedSystem &system;
   const Lts &reference;
-  // These are about the text whose edits are being tried.
+  // These members describe the text whose edits are being tried.
   LoadedModel *base = nullptr;
   std::optional<Lowering> before;
   Mark known;
-  /// Runs in which some version has differed, the shortest first, and whether the reference has them.
+  /// The traces on which some version differed, shortest first, each with whether the reference has it.
   std::set<std::tuple<size_t, std::vector<std::string>, bool>> differences;
 };
 
@@ -223,7 +228,7 @@ std::optional<HintedText> findHints(Exercise &exercise, const GradedSystem &syst
                                     StringRef file) {
   HintJudge judge(exercise, system);
   RepairSettings settings = exercise.settings;
-  settings.check.jobs = 1; // The jobs mark other submissions.
+  settings.check.jobs = 1; // Other jobs are busy with other submissions.
   Budget unlimited;
   EditSearchResult found =
       searchEdits(submission, file, judge, settings, {.maxEdits = 2, .maxWork = MaxHintWork}, unlimited);

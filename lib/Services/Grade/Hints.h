@@ -14,8 +14,8 @@ struct HintedText {
   bool needsReview = false; ///< True if the text passes, but does not behave like the reference.
 };
 
-/// Runs the repair search for up to two edits, with the reference as its judge. Its limit counts work, not time. It
-/// composes each version, and needs the `visible` LTS of the reference.
+/// Searches for up to two edits that make a submission pass, with the reference as the judge. The limit counts work,
+/// not time. Each edited version is composed in full, and the reference's `visible` LTS must be set.
 std::optional<HintedText> findHints(Exercise &exercise, const GradedSystem &system, LoadedModel &submission,
                                     llvm::StringRef file);
 

@@ -24,7 +24,7 @@ static bool readsVariables(const TemporalFormula &formula, const Model &model) {
 bool needsInternalState(const Goal &goal, const Model &model) {
   const ObserverModel *observer = model.findObserver(goal.property.text);
   const AssertionModel *assertion = model.findAssertion(goal.property.text);
-  // Only the text of a submission tells its threads and its crashes from other steps.
+  // Liveness needs the submission's text, which alone distinguishes its threads and crashes.
   const SystemModel *data = model.findSystem(goal.subject.text);
   bool needsThreads =
       data && (goal.fairness == Goal::Fairness::Default || canCrash(*data)) &&
@@ -51,13 +51,15 @@ static std::vector<TextToken> codeTokensOf(StringRef text) {
   return tokens;
 }
 
-/// Only the parenthesis behind it tells a function from an action or a variable of the same name.
+/// Returns true if the token is a lowercase name followed by `(`, which distinguishes a function from an action or a
+/// variable.
 static bool namesFunction(ArrayRef<TextToken> tokens, size_t position) {
   return tokens[position].kind == TextToken::Kind::LowerName && position + 1 < tokens.size() &&
          tokens[position + 1].text == "(";
 }
 
-/// Operations are actions, so they have to keep their names, and so do the functions that wrap them.
+/// Returns the names of the operations. They are actions, so neither they nor functions of the same name may be
+/// renamed.
 static StringSet<> namesOfOperations(ArrayRef<const ast::Definition *> definitions) {
   StringSet<> names;
   auto note = [&](const ast::Statement *statement) {
@@ -72,7 +74,7 @@ static StringSet<> namesOfOperations(ArrayRef<const ast::Definition *> definitio
   return names;
 }
 
-/// The sets and records that are named where variables are declared.
+/// Returns the names of the sets, records and typedefs that are used where variables are declared.
 static StringSet<> namesOfTypes(ArrayRef<const ast::Definition *> definitions) {
   StringSet<> words, names;
   for (const ast::Definition *definition : definitions)
@@ -88,8 +90,8 @@ static StringSet<> namesOfTypes(ArrayRef<const ast::Definition *> definitions) {
   return names;
 }
 
-/// Where the text names a constant, a type, a component or an invariant. These may begin in lower case, as an action or
-/// a variable does.
+/// Returns the positions at which the text names a constant, a type, a component or an invariant. Spelling does not
+/// identify these, since they may be lowercase like actions and variables.
 static DenseSet<const char *> placesOfDefinedNames(const LoadedModel &exercise) {
   using Kind = SymbolKind;
   SymbolTable symbols = Meanings(exercise.frontend().files()).table();
@@ -104,7 +106,7 @@ static DenseSet<const char *> placesOfDefinedNames(const LoadedModel &exercise) 
 
 namespace {
 
-/// Copies pieces of the exercise and the definitions that they need. The names of these get a suffix.
+/// Copies pieces of the exercise and the definitions that they need, with a suffix appended to each definition's name.
 class Lender {
 public:
   Lender(const LoadedModel &exercise, ArrayRef<GradedSystem> graded, const GoalAdaptation &fit, std::string suffix)
@@ -127,7 +129,8 @@ public:
 
   enum class Piece { Written, Composition, PartOfGoal };
 
-  /// A part of `check S;` is not in the file, and has no actions or variables. All other pieces are in the file.
+  /// Returns `text` with its names adapted, and records the definitions that it needs. `text` must point into the
+  /// exercise, except for Piece::PartOfGoal, a goal generated from `check S;`.
   std::string renamed(StringRef text, Piece piece = Piece::Written) {
     std::vector<SourceEdit> edits;
     std::vector<TextToken> tokens = codeTokensOf(text);
@@ -138,7 +141,7 @@ public:
         edits.push_back({size_t(token.text.end() - text.begin()), 0, suffix});
         needed.insert(found->second.begin(), found->second.end());
       } else if (const GradedSystem *system = systems.lookup(token.text)) {
-        // A variable belongs to the student's component, and not to the composition that renames its actions.
+        // In `System.x`, use the student's own definition, since the relabeling composition has no variables.
         StringRef rest = text.substr(token.text.end() - text.begin());
         bool hasVariable = rest.size() > 1 && rest.front() == '.';
         std::string name = hasVariable ? system->called : system->own;
@@ -149,7 +152,7 @@ public:
     return "\n" + applyEdits(text, edits);
   }
 
-  /// The definitions that the pieces so far need.
+  /// Returns the renamed source of all definitions that the pieces so far need.
   std::string definitions(const SemaOptions &options) {
     // NOLINTNEXTLINE(modernize-loop-convert): the list grows meanwhile.
     for (size_t next = 0; next < needed.size(); ++next)
@@ -162,7 +165,7 @@ public:
       const auto *constant = dyn_cast<ast::ConstDefinition>(definition);
       auto value = constant ? options.overrides.find(name) : options.overrides.end();
       bool isOverridden = value != options.overrides.end();
-      if (constant && constant->type) // Its text may define others too.
+      if (constant && constant->type) // Print it alone, since its source may define others too.
         text += formatv("\nconst{0} {1}{2} = {3};", renamed(spellingOf(constant->type->range)), name, suffix,
                         isOverridden ? value->second : renamed(spellingOf(constant->value->range)));
       else if (isOverridden)
@@ -218,7 +221,7 @@ StringSet<> builtinsHiddenBy(const LoadedModel &submission, StringRef added, con
   for (const ast::Definition *definition : definitions)
     if (isa<ast::FunctionDefinition>(definition))
       own.insert(definition->name.name);
-  // The functions of the exercise have new names, so it calls only operations and built-in functions by their own.
+  // The exercise's functions have been renamed, so any other call in `added` is of an operation or a built-in function.
   StringSet<> operations = namesOfOperations(exercise.definitions());
   std::vector<TextToken> tokens = codeTokensOf(added);
   for (auto [position, token] : enumerate(tokens))

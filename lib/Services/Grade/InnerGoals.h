@@ -20,7 +20,7 @@ std::string sourceOfGoal(const Goal &goal);
 
 /// How a goal is adapted to a submission.
 struct GoalAdaptation {
-  /// True to leave out the enumerations and records that variables may have as types.
+  /// True to use the submission's enumerations and records as variable types, instead of copying the exercise's.
   bool sharesTypes = false;
   /// The declarations of shared variables to add. They keep their names.
   llvm::ArrayRef<const ast::Definition *> variables;

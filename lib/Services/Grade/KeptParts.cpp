@@ -17,7 +17,8 @@ namespace tenon {
 // Threads
 //===----------------------------------------------------------------------===//
 
-/// Buffers, shared variables, providers of operations and the library only serve the threads.
+/// Returns true for a real thread, as opposed to a buffer, shared memory, a provider of operations, library code or a
+/// property.
 static bool isOwnThread(const SystemLeaf &leaf, const Model &model) {
   const ComponentModel *code = leaf.component;
   return code ? !code->isBuffer && !code->isShared && code->operations.empty() &&
@@ -25,7 +26,7 @@ static bool isOwnThread(const SystemLeaf &leaf, const Model &model) {
               : !leaf.isProperty;
 }
 
-/// Whether a step is an action or uses a shared variable, and so does more than start or join a thread.
+/// Returns true if a step has an action or uses shared data, and so does more than start or join a thread.
 static bool isWork(const ProgramTransition &step, const ProgramSystem &programs) {
   auto isData = [&](VariableId id) { return programs.variables[id].isShared && !programs.variables[id].linksThreads; };
   return step.action.label != LabelTable::Tau || any_of(step.action.variablesRead(), isData) ||
@@ -44,13 +45,13 @@ namespace {
 
 struct Concurrency {
   unsigned threads = 0;
-  bool isExact = true; ///< The search has seen all states, or has found enough threads.
+  bool isExact = true; ///< True if the search saw all states, or found enough threads.
 };
 
 } // namespace
 
-/// The most of the `counted` leaves that have been started and have not ended in one state. One that spawns others
-/// counts only while it works itself, and one without any work never. The search ends when it has found `enough`.
+/// Returns the maximum number of the `counted` threads that are running in one state. A spawning thread counts only
+/// while it can do work itself, and one without any work never does. The search stops once it finds `enough`.
 static Concurrency concurrencyOf(const SystemModel &system, std::vector<size_t> counted, size_t enough,
                                  Lowering &lowering) {
   std::unique_ptr<StateSpace> space = spaceOf(system.name, lowering, {});
@@ -110,7 +111,8 @@ static bool hasThreadsOf(const GradedSystem &graded, Lowering &lowering) {
   return found.threads >= graded.threads || !found.isExact;
 }
 
-/// The name of a thread of the exercise that the submission still defines, but has left out of its system.
+/// Returns the name of a thread of the exercise that the submission defines but omits from its system, or an empty
+/// string.
 static StringRef droppedThreadOf(const Exercise &exercise, const GradedSystem &graded, const LoadedModel &submission) {
   const Model &model = exercise.source().theModel();
   const SystemModel *wanted = model.findSystem(graded.name), *own = submission.theModel().findSystem(graded.own);
@@ -135,13 +137,13 @@ namespace {
 
 struct WrittenAssertion {
   const ast::Definition *owner;
-  StringRef statement, condition; ///< Both are empty for the place at the end of a component.
-  bool isGuarded = false;         ///< An `if` around it tests one of its variables, so it may see only the good values.
+  StringRef statement, condition; ///< Both are empty for the position at the end of a component.
+  bool isGuarded = false; ///< True if an enclosing `if` tests one of its variables, which may filter out bad values.
 };
 
-/// Searches for ERROR in variants of a text that has none, in each of which one assertion is another.
+/// Tests conditions by substituting them for one assertion of an error-free text, and searching for ERROR.
 struct AssertionProbe {
-  /// The result is none if the condition does not compile there.
+  /// Returns whether `assert(condition)` can fail at `place`, or nothing if it does not compile there.
   std::optional<bool> canFail(const WrittenAssertion &place, StringRef condition) const {
     StringRef text = loaded.text();
     if (place.statement.begin() < text.begin() || place.statement.end() > text.end())
@@ -213,7 +215,7 @@ static std::vector<WrittenAssertion> assertionsIn(ArrayRef<const ast::Definition
   return found;
 }
 
-/// Whether the definitions have all variables and functions that a condition names.
+/// Returns true if the definitions mention all variables and functions that a condition names.
 static bool haveNamesOf(StringRef condition, ArrayRef<const ast::Definition *> definitions) {
   StringSet<> words;
   for (const ast::Definition *definition : definitions)
@@ -223,7 +225,7 @@ static bool haveNamesOf(StringRef condition, ArrayRef<const ast::Definition *> d
   return !words.empty() && all_of(lowerNamesIn(condition), [&](StringRef name) { return words.contains(name); });
 }
 
-/// If an assertion ends its component, the end of the submission's component of that name is a place for it.
+/// If `wanted` is the last statement of its component, returns the end of the submission's component of the same name.
 static std::optional<WrittenAssertion> placeAtEnd(const WrittenAssertion &wanted, const LoadedModel &submission) {
   const auto *owner = dyn_cast<ast::ComponentDefinition>(wanted.owner);
   const auto *own = dyn_cast_or_null<ast::ComponentDefinition>(submission.definitionOf(wanted.owner->name.name));
@@ -232,8 +234,9 @@ static std::optional<WrittenAssertion> placeAtEnd(const WrittenAssertion &wanted
   return WrittenAssertion{own, spellingOf(own->braces).take_back().take_front(0), {}};
 }
 
-/// An assertion of the submission stands for one of the exercise if it is reached, and if the exercise's condition
-/// holds there. Where that condition has other variables than the submission, any that names a variable will do.
+/// Finds the submission's counterpart of the exercise's assertion `wanted`, removes it from `own`, and returns true on
+/// success. A counterpart must be reachable, and the exercise's condition must hold there. If that condition does not
+/// compile there, any assertion that names a variable is accepted.
 static bool takeCounterpart(const WrittenAssertion &wanted, std::vector<WrittenAssertion> &own,
                             const AssertionProbe &submission, const AssertionProbe &reference) {
   std::optional<WrittenAssertion> end = placeAtEnd(wanted, submission.loaded);
@@ -249,7 +252,7 @@ static bool takeCounterpart(const WrittenAssertion &wanted, std::vector<WrittenA
   });
   if (counterpart == own.end() && failsAtEnd == false && submission.canFail(*end, "false") == true)
     return true;
-  // The condition says nothing in `if (isWrong) assert(false);`, which a right solution does not reach.
+  // If the reference never reaches the assertion, as in `if (isWrong) assert(false);`, accept any assertion.
   if (counterpart == own.end() && reference.canFail(wanted, "false") == false)
     counterpart = own.begin();
   if (counterpart == own.end())
@@ -258,7 +261,8 @@ static bool takeCounterpart(const WrittenAssertion &wanted, std::vector<WrittenA
   return true;
 }
 
-/// A sequential submission with other variables is a solution of its own, to which the assertions do not apply.
+/// Describes the first of the `wanted` assertions that the submission lacks. A sequential submission with different
+/// variables is an independent solution, to which they do not apply.
 static std::string describeDroppedAssertion(const Exercise &exercise, const GradedSystem &system,
                                             ArrayRef<WrittenAssertion> wanted, const LoadedModel &submission,
                                             const Budget &budget) {
@@ -278,7 +282,8 @@ std::string describeDroppedPart(const Exercise &exercise, const SystemVersions &
     if (!version)
       continue;
     std::vector<WrittenAssertion> wanted = assertionsIn(definitionsOfSystem(system.name, exercise.source()));
-    // Where only actions count, any model with these actions will do, unless it spawns too few threads.
+    // If the exercise checks only actions, the number of threads does not matter, unless the exercise spawns threads
+    // and the submission has components.
     bool needsThreads = !wanted.empty() || exercise.hasInnerGoal(system) ||
                         (lowering.theModel().hasData(system.own) && !exercise.source().theModel().spawned.empty());
     if (system.threads > 1 && needsThreads) {

@@ -36,7 +36,7 @@ static std::vector<Overwrite> withoutGoals(const LoadedModel &submission) {
 
 namespace {
 
-/// Marks one reading of a file.
+/// Grades one interpretation (Reading) of a file.
 class Marking {
 public:
   Marking(Exercise &exercise, const SubmittedFile &file, HintLevel level, const Budget &budget)
@@ -51,7 +51,7 @@ public:
     keepsBounds = false;
     useReading();
     loaded = load();
-    // The student's own goals do not count, so neither do mistakes in them.
+    // If the text has errors, blank out the student's own goals, which are not graded, and try again.
     if (!loaded->isGood() && overwrite(withoutGoals(*loaded)))
       loaded = load();
     if (overwrite(withoutExcessFairness(*loaded, exercise)))
@@ -63,7 +63,7 @@ public:
     return *loaded;
   }
 
-  /// `text` is as the student has written it.
+  /// Compiles and grades an interpretation of the student's original `text`.
   void run(const std::string &text, const Reading &chosen) {
     result.text = text;
     result.assumed = chosen.assumed;
@@ -71,7 +71,7 @@ public:
     if (!isComplete())
       return;
     judge();
-    // A step cannot have its arguments in its labels if the system also has an action of its name.
+    // After an error, retry without step arguments in labels, which fails if an action has a step's name.
     if (diagnostics().hasErrors() && !wantedSteps.empty()) {
       wantedSteps.clear();
       versions.clear();
@@ -83,7 +83,7 @@ public:
       result.remarks.emplace_back("its own `bound` counts, because it lacks a variable of the exercise's");
   }
 
-  /// Adds the hints, the partial credit and the diagnostics. So many `slips` have been mended in the text already.
+  /// Adds the hints, partial credit and diagnostics. `slips` is the number of typos already corrected in the text.
   Submission finish(bool searchesEdits, unsigned slips) {
     useReading();
     if (result.status == Submission::Status::Failed && searchesEdits && !is_contained(versions, std::nullopt))
@@ -91,7 +91,7 @@ public:
     if (exercise.modes.partialCredit &&
         (result.status == Submission::Status::Failed || (result.status == Submission::Status::Passed && slips > 0)))
       giveCredit(slips);
-    // A warning often tells the edit.
+    // Show warnings only with errors or at the highest hint level, since they often reveal the fix.
     if (result.status == Submission::Status::Error || level == HintLevel::Edit)
       result.diagnostics = placed(diagnostics());
     erase_if(result.diagnostics, [&](const PlacedDiagnostic &one) {
@@ -114,7 +114,7 @@ private:
   std::unique_ptr<LoadedModel> load() {
     auto overlay = [this](StringRef path) -> std::optional<std::string> {
       if (auto found = overwritten.find(path); found != overwritten.end())
-        return found->second + "\n//"; // An empty file would be an error.
+        return found->second + "\n//"; // Append a comment, since an empty file is an error.
       return readIncluded(path);
     };
     std::string text =
@@ -125,7 +125,7 @@ private:
     });
   }
 
-  /// Changes the files for the next load, so that all else keeps its place. Returns whether there was anything to do.
+  /// Overwrites parts of the files for the next load, preserving all positions. Returns true if there were any changes.
   bool overwrite(ArrayRef<Overwrite> changes) {
     const SourceMgr &sources = loaded->frontend().sourceManager();
     for (const Overwrite &change : changes) {
@@ -139,7 +139,7 @@ private:
     return !changes.empty();
   }
 
-  /// Adds a bound of the exercise to the text, if the submission has its variables.
+  /// Appends a bound of the exercise to the text. Returns false if it does not compile with the submission's variables.
   bool addBound(const ast::Definition &bound, size_t number) {
     std::string before = reading.renamings;
     for (bool sharesTypes : {false, true}) {
@@ -152,8 +152,8 @@ private:
     return false;
   }
 
-  /// The bounds of the exercise take the place of the student's. These stay if one of those does not fit, because the
-  /// submission has other variables to make finite.
+  /// Replaces the student's bounds with the exercise's. Keeps the student's if one of those does not compile, since the
+  /// submission then has other variables to bound.
   void exchangeBounds() {
     std::vector<Overwrite> own = withoutBounds(*loaded);
     std::vector<const ast::Definition *> bounds = boundsOfReference(exercise);
@@ -178,8 +178,8 @@ private:
                   [&](const ast::Definition *one) { return one->name.name == exercise.mainSystem(); });
   }
 
-  /// A loose file has no folder of its own where other submissions lie: a file beside it may belong to any that is
-  /// graded with it, and a folder beside it to anybody.
+  /// Returns true if the file at the real path `real` belongs to this submission, and so may be included. If the
+  /// submission has no folder of its own, that requires that no other submission could own the file.
   bool isOwn(StringRef real) const {
     if (!isWithin(real, file.home) || is_contained(exercise.files, real))
       return false;
@@ -191,7 +191,8 @@ private:
           if (!isWithin(other, file.home) || other == realPathOf(file.path) || is_contained(exercise.files, other))
             return false;
           std::string text = expectedToStdOptional(readSavedText(other)).value_or("");
-          // Where a system may have any name, each file that this one does not include may be a submission.
+          // With lenient grading the system may have any name, so each file that this one does not include may be a
+          // submission.
           return (StringRef(text).contains(exercise.mainSystem()) && definesSystem(text)) ||
                  (exercise.modes.lenient && !StringRef(reading.text).contains(sys::path::filename(other)));
         });
@@ -204,8 +205,8 @@ private:
                                                                    : "its name does not end in .fsp, .lts or .txt";
   }
 
-  /// An export changes the names and folders of files, so the name alone is enough where the path is not there. A file
-  /// that is not found is left out, as a missing one on the disk is.
+  /// Returns an included file from the student's in-memory files. Falls back on the file name alone, since exports
+  /// change names and folders. A file that is not found is treated as empty.
   std::string readSaved(StringRef path) {
     SmallString<128> plain = path;
     sys::path::remove_dots(plain, /*remove_dot_dot=*/true);
@@ -223,12 +224,14 @@ private:
           (found == file.own.end() ? "it is no handout and none of this student's files" : whyWithoutText(*found)));
       return "//";
     }
-    // The front end reads a file once for each path, and many paths lead to it here.
+    // Return the text for only one path. The front end detects repeated includes by path, and here many paths match one
+    // file.
     return found->path != file.path && paths.try_emplace(found->path, plain).first->second == plain ? found->text
                                                                                                     : "//";
   }
 
-  /// A file that may not be read is replaced by a comment, so that no message can quote it.
+  /// Returns the text of an included file. A forbidden file is replaced by an empty comment, so that no message can
+  /// quote it.
   std::optional<std::string> readIncluded(StringRef path) {
     if (auto handout = exercise.handouts.find(sys::path::filename(path, sys::path::Style::windows));
         handout != exercise.handouts.end())
@@ -274,7 +277,7 @@ private:
     return !diagnostics().hasErrors();
   }
 
-  /// No goal can object to what it does not see.
+  /// Reports an error if the submission hides a graded action, which the goals could then not observe.
   void refuseHiding(const GradedSystem &system, const Alphabet &visible, ArrayRef<Participant> participants) {
     const Model &model = loaded->theModel();
     for (const Participant &who : participants) {
@@ -316,7 +319,8 @@ private:
     result.lines[action].assign(lines.begin(), lines.end());
   }
 
-  /// The least deterministic system with some runs is unique, and so is the numbering of its states.
+  /// Returns a hash of the traces of an LTS. It is canonical, since the minimal deterministic LTS and its state
+  /// numbering are unique.
   std::string digestOfRuns(const Lts &visible) const {
     std::string text;
     raw_string_ostream os(text);
@@ -373,7 +377,7 @@ private:
 
   void addHints() {
     Lowering &lowering = *unwatched;
-    // Where the behavior has to be the same and is not, only a system that differs is worth editing.
+    // If the behavior must match the reference and does not, edit only the systems that differ.
     bool isAnySuspect = result.marks.back().holds() || !exercise.needsSameBehavior();
     for (auto [system, version] : zip(exercise.systems, versions))
       if (!mended && (isAnySuspect || !exercise.compare(system, *version, lowering).holds()) &&
@@ -386,14 +390,15 @@ private:
     if (mended->needsReview)
       result.remarks.emplace_back("the hints need review: with them the goals hold, but the behavior differs from the "
                                   "solution's");
-    // What was blanked or added for grading is no part of the diff.
+    // Exclude from the diff what was blanked or appended for grading.
     auto own = [&](StringRef text) { return text.drop_back(reading.renamings.size()); };
     if (level == HintLevel::Edit)
       result.diff = diffOfFiles(FileChange{file.path, result.text,
                                            applyEdits(result.text, lineEdits(own(loaded->text()), own(mended->text)))});
   }
 
-  /// The mean over the systems. One that is too large to compose is no stub, and a small one is far from a large one.
+  /// Returns the mean similarity of the systems to their references. A system that is too large to compose counts as 1,
+  /// since it is no stub. A small one counts as 0 if the reference is too large.
   double closeness() {
     double sum = 0;
     for (auto [system, version] : zip(exercise.systems, versions))
@@ -405,7 +410,8 @@ private:
     return sum / double(versions.size());
   }
 
-  /// Each edit costs a fifth, and a large one counts twice. What two edits do not mend earns less than that.
+  /// Awards partial credit: 80% if one small edit fixes the submission, 60% for two or a large one, and otherwise less,
+  /// by similarity.
   void giveCredit(unsigned slips) {
     constexpr double OneEdit = 0.8, TwoEdits = 0.6;
     double most = 0;
@@ -430,9 +436,9 @@ private:
   Budget limits;
   Reading reading;
   std::unique_ptr<LoadedModel> loaded;
-  StringMap<std::string> overwritten; ///< These texts are read in place of their files.
+  StringMap<std::string> overwritten; ///< The texts that are read in place of their files.
   StringSet<> wantedSteps = exercise.spelledSteps;
-  std::optional<StringSet<>> spelledSteps; ///< Those of them with which the text is valid.
+  std::optional<StringSet<>> spelledSteps; ///< The `wantedSteps` with which the text compiles.
   bool keepsBounds = false;
   std::vector<std::string> refused;
   std::set<std::string> leftOut;
@@ -444,7 +450,8 @@ private:
 
 } // namespace
 
-/// A lenient reading never costs points, except with partial credit, where it is nearer to the solution.
+/// Grades a text, trying lenient interpretations if enabled. These never lower the points, except with partial credit,
+/// where the one closest to the solution is used.
 static Submission markText(Exercise &exercise, const SubmittedFile &file, const std::string &text, unsigned slips,
                            HintLevel level, const Budget &budget) {
   auto mark = [&](const Reading &reading) {
@@ -474,7 +481,8 @@ static Submission markText(Exercise &exercise, const SubmittedFile &file, const 
   return best->finish(level >= HintLevel::Place, slips);
 }
 
-/// A text with errors stays one, but earns what it would with the best correction of one word or sign.
+/// Gives a text with errors the points that it would earn after the best single-token correction. Its status remains
+/// Error.
 static void creditSlip(Submission &result, Exercise &exercise, const SubmittedFile &file, HintLevel level,
                        const Budget &budget) {
   auto first = std::ranges::find(result.diagnostics, PlacedDiagnostic::Error, &PlacedDiagnostic::severity);

@@ -8,8 +8,8 @@
 
 namespace tenon {
 
-/// Grades one file. Edits are searched for from the hint level Place on, and the result reveals nothing above `level`
-/// or the level in the options. Only lowering and composing poll the budget. Adds labels to the exercise's label table.
+/// Grades one file. Searches for edits if `level` is at least Place. The result reveals nothing above `level` or the
+/// level in the options. Only lowering and composing poll the budget. Adds labels to the exercise's label table.
 Submission gradeFile(Exercise &exercise, const SubmittedFile &file, HintLevel level, const Budget &budget);
 
 } // namespace tenon

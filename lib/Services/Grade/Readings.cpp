@@ -19,7 +19,7 @@ void blankOut(std::string &text, size_t offset, size_t size) {
     c = c == '\n' ? c : ' ';
 }
 
-/// The definitions of the file itself in which errors were reported, once for each error.
+/// Returns the main file's definitions that contain errors, once for each error.
 static std::vector<BrokenPiece> definitionsWithErrors(LoadedModel &loaded) {
   auto offsetOf = [&](const char *place) { return size_t(place - loaded.text().begin()); };
   std::vector<BrokenPiece> pieces;
@@ -34,7 +34,7 @@ static std::vector<BrokenPiece> definitionsWithErrors(LoadedModel &loaded) {
   return pieces;
 }
 
-/// Blanks what has errors in the file itself, and adds its names to `broken`.
+/// Blanks out the parts of the main file that have errors, and adds the names that they define to `broken`.
 static void passOverErrors(LoadedModel &loaded, Reading &reading, StringSet<> &broken) {
   std::vector<BrokenPiece> pieces = findBrokenPieces(reading.text);
   if (pieces.empty())
@@ -50,8 +50,9 @@ static void passOverErrors(LoadedModel &loaded, Reading &reading, StringSet<> &b
   }
 }
 
-/// The definitions that could be meant. A part or a specification may be right where the whole is wrong, so it is none
-/// of them, unless its name says so or the exercise asks for several systems.
+/// Returns the definitions that the student could have meant as `system`. Specifications and parts of other definitions
+/// are excluded, since they may be right where the whole is wrong. A part is allowed if its name matches, or if the
+/// exercise has several systems.
 static std::vector<StringRef> candidatesFor(const GradedSystem &system, const Exercise &exercise, LoadedModel &loaded) {
   constexpr size_t MaxCandidates = 16;
   const Model &model = loaded.theModel();
@@ -65,7 +66,7 @@ static std::vector<StringRef> candidatesFor(const GradedSystem &system, const Ex
     if (loaded.definitionOf(name) != definition || isDeclaredProperty(name, model) != system.isProperty)
       continue;
     names.push_back(name);
-    // One process with a priority is the usual test of that process.
+    // A composite that only adds a priority to one process is usually a test of it, so that process stays a candidate.
     const auto *composite = dyn_cast<ast::CompositeDefinition>(definition);
     if (exercise.systems.size() == 1 &&
         !(composite && composite->priority && spellingOf(definition->range).count("||") == 1))
@@ -88,7 +89,7 @@ static std::vector<StringRef> candidatesFor(const GradedSystem &system, const Ex
 
 using NamedRenaming = std::pair<StringRef, Renaming>;
 
-/// The best comes first.
+/// Returns the renamings of each candidate in `names`, the best first.
 static std::vector<NamedRenaming> meaningsOf(const GradedSystem &system, ArrayRef<StringRef> names,
                                              const Exercise &exercise, LoadedModel &loaded, bool &gaveUp) {
   std::vector<NamedRenaming> all;
@@ -101,7 +102,7 @@ static std::vector<NamedRenaming> meaningsOf(const GradedSystem &system, ArrayRe
       version->shown = version->network.visibleAlphabet();
       found = findRenamings(exercise, system.forComparisonWith(*version), version->network, gaveUp);
     }
-    // Without a search, the names of the actions have to be right. Grading tells whether they are.
+    // If no renaming was searched for, assume that the action names are right. Grading will show whether they are.
     if (found.empty())
       found.push_back({.fits = version.has_value()});
     for (Renaming &renaming : found)
@@ -124,7 +125,8 @@ static void assume(const GradedSystem &system, const NamedRenaming &meaning, con
   std::set<std::string> pairs;
   for (auto [own, wanted] : renaming.labels) {
     LabelPath from = system.labels->path(own), to = system.labels->path(wanted);
-    // A channel is renamed as a whole. Elsewhere each label is named, so that it does not follow a shorter one.
+    // With data, rename a channel as a whole. Otherwise list every label, so that the renaming of a prefix does not
+    // apply to it.
     bool hasData = model.findSystem(name) != nullptr;
     while (hasData && from.size() > 1 && to.size() > 1 && from.back() == to.back()) {
       from = from.drop_back();
@@ -157,15 +159,15 @@ std::vector<Reading> lenientReadings(const Exercise &exercise, const std::string
         any_of(broken.keys(), [&](StringRef name) { return name.equals_insensitive(system.name); }))
       return {};
     std::vector<StringRef> names = candidatesFor(system, exercise, *loaded);
-    // Of two definitions with one name, it is not known which the system means.
+    // Exclude candidates that use a broken name, which could mean either of two definitions, and those taken by an
+    // earlier system.
     erase_if(names, [&](StringRef name) {
       StringSet<> parts = mentions.partsOf(name);
       return any_of(parts.keys(), isBroken) ||
              any_of(meanings, [&](const auto &earlier) { return !earlier.empty() && earlier.front().first == name; });
     });
     std::vector<NamedRenaming> &own = meanings.emplace_back(meaningsOf(system, names, exercise, *loaded, gaveUp));
-    // The system may be what has the errors, or be missing. Then a definition that is mostly different is not taken for
-    // it.
+    // The real system may be broken or missing. In that case, do not substitute a definition that is mostly different.
     if (!own.empty() && !own.front().first.equals_insensitive(system.name) && !own.front().second.fits &&
         own.front().second.closeness < 0.5 && (!broken.empty() || meanings.size() > 1))
       own.clear();

@@ -17,8 +17,8 @@ struct Renaming {
 /// Finds the renamings under which a system comes closest to the reference, or none if either is large. The work is
 /// bounded, and `gaveUp` is set if a matching renaming may have been missed.
 ///
-/// A renaming merges no labels, keeps indices, treats a word alike in all labels of the same form, and never gives a
-/// word of the exercise another meaning. So it cannot hide a structural fault.
+/// A renaming merges no labels, keeps indices, renames a word consistently in all labels of the same form, and never
+/// reuses a word of the exercise for something else. So it cannot hide a structural fault.
 std::vector<Renaming> findRenamings(const Exercise &exercise, const GradedSystem &system, const Network &network,
                                     bool &gaveUp);
 
@@ -35,9 +35,8 @@ struct Reading {
   std::vector<std::string> assumed = {};
 };
 
-/// Returns the interpretations for `--lenient` (docs/teaching.md), the likeliest first. The others are worth trying
-/// only because they may pass. The model that `load` returns must stay valid until its next call. `gaveUp` is as in
-/// findRenamings().
+/// Returns the interpretations for `--lenient` (docs/teaching.md), the likeliest first. The others count only if they
+/// pass. The model that `load` returns must stay valid until its next call. `gaveUp` is as in findRenamings().
 std::vector<Reading> lenientReadings(const Exercise &exercise, const std::string &text,
                                      llvm::function_ref<LoadedModel &(const Reading &)> load, bool &gaveUp);
 

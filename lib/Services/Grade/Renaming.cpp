@@ -1,8 +1,8 @@
 //===- Renaming.cpp - Matches a student's actions to the reference's ------===//
 //
-// Two actions have an ordering relation that no other action affects: whether one can come first, and whether it can
-// come twice without the other. A branch-and-bound search looks for the renamings under which most pairs of actions
-// have the same relation as in the reference. Only these are compared with the reference in full.
+// Two actions have an ordering relation that is independent of all other actions: whether one can come first, and
+// whether it can occur twice without the other. A branch-and-bound search finds the renamings under which most pairs of
+// actions have the same relation as in the reference. Only these are compared with the reference in full.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,7 +20,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The least deterministic automaton, which does not tell END or an idle state from others.
+/// Returns the minimal deterministic LTS for the traces of `lts`, ignoring END and idle states.
 static Lts runsOf(const Lts &lts) {
   LtsBuilder plain(lts.alphabet());
   plain.copy(lts);
@@ -41,8 +41,8 @@ double closenessOf(const Lts &own, const Lts &reference) {
   return most == 0 ? 1 : least / most;
 }
 
-/// For each action, those that a run from one of the states can avoid on its way there. Tau is among them if any run
-/// gets there, since the system is deterministic.
+/// Returns, for each action `a`, the actions that some run from `starts` can avoid until it does `a`. The LTS has no
+/// tau steps, so tau is in that set exactly if `a` is reachable.
 static std::vector<SmallBitVector> avoidable(const Lts &runs, ArrayRef<StateId> starts) {
   SmallBitVector none(runs.alphabet().size() + 1);
   std::vector<SmallBitVector> before(none.size(), none), at(runs.stateCount(), none);
@@ -60,10 +60,11 @@ static std::vector<SmallBitVector> avoidable(const Lts &runs, ArrayRef<StateId> 
   return before;
 }
 
-/// What an action can do with regard to another one.
+/// The ordering relation of an action to another one.
 struct ActionOrder {
-  std::array<bool, 3> can = {}; ///< It can come without the other, twice without it, and before it.
-  unsigned adjacent = 0; ///< In so many states the other can follow it. This alone changes if actions are hidden.
+  std::array<bool, 3> can = {}; ///< Whether it can occur without the other, twice without it, and before it.
+  /// The number of states in which the other can directly follow it. Unlike `can`, this changes if actions are hidden.
+  unsigned adjacent = 0;
 };
 
 static std::vector<std::vector<ActionOrder>> ordersOf(const Lts &runs) {
@@ -83,7 +84,7 @@ static std::vector<std::vector<ActionOrder>> ordersOf(const Lts &runs) {
   return orders;
 }
 
-/// The parts of a label, in which an empty one stands for any index.
+/// The parts of a label, where an empty part stands for any index.
 using NamePattern = std::vector<StringRef>;
 
 static NamePattern patternOf(LabelPath label, bool keepsIndices = false) {
@@ -93,7 +94,7 @@ static NamePattern patternOf(LabelPath label, bool keepsIndices = false) {
   return pattern;
 }
 
-/// Puts the indices of a label into a pattern that has room for as many.
+/// Fills the placeholders of `pattern` with the indices of `label`. The pattern must have enough of them.
 static PathBuffer withIndicesOf(LabelPath label, NamePattern pattern) {
   for (const PathPart &part : label)
     if (part.isNumber())
@@ -120,7 +121,7 @@ namespace {
 
 class RenamingSearch {
 public:
-  /// `wanted` is the reference with only the actions that are to be found.
+  /// `wanted` is the reference, restricted to the actions that must be matched.
   RenamingSearch(const Exercise &exercise, const GradedSystem &system, const Lts &own, const Lts &wanted)
       : exercise(exercise), system(system), own(own), runs(runsOf(wanted)), ownOrders(ordersOf(runsOf(own))),
         wantedOrders(ordersOf(runs)), wantedLabels(transitionLabelsOf(runs, false)) {
@@ -141,11 +142,12 @@ public:
         unknown[patternOf(label)].push_back(action);
   }
 
-  /// Returns the closest renamings that it finds. Each round puts up with more, so that good ones are found early.
+  /// Returns the closest renamings found. Each iteration tolerates a higher loss, so that good ones are found early.
   std::vector<Renaming> run(bool &gaveUp) {
-    // At most a few seconds are spent on a renaming without loss, and a few milliseconds on each round that follows.
+    // The search for a renaming without loss takes at most a few seconds, and each later iteration a few milliseconds.
     constexpr int64_t ExactWork = 20'000'000, RoundWork = 500'000;
-    // Most right solutions have the very automaton of the reference. Its counts tell actions apart where orders do not.
+    // First require equal adjacency counts. Most correct solutions have exactly the reference's automaton, and the
+    // counts distinguish actions that the orders do not.
     work = ExactWork;
     needsSameCounts = true;
     search(unknown.begin(), knownLoss);
@@ -159,22 +161,23 @@ public:
     }
     return found;
   }
-  /// The share of the reference's pairs of actions that have their order under the closest renamings.
+  /// Returns the fraction of the reference's action pairs that keep their order under the closest renamings.
   double agreement() const { return 1 - double(bound) / double(lossOfAll(wantedLabels.size()) + 1); }
 
 private:
-  /// The student's actions that need a name, by their patterns.
+  /// The student's unmatched actions, grouped by pattern.
   using Families = std::map<NamePattern, std::vector<Action>>;
 
-  /// A pair costs 2 if its order differs or an action of it is missing, and 1 if only the student has it adjacent. It
-  /// costs 3 if it differs from the start, because that tells most where a slip spoils all that follows.
+  /// Returns the cost of one pair of actions: 3 if they differ in which can come first, 2 if their order differs
+  /// otherwise, and 1 if only their adjacency does. The start weighs most, because a typo can distort all that follows.
   size_t lossOf(ActionOrder own, ActionOrder wanted) const {
     bool isMisplaced = needsSameCounts ? own.adjacent != wanted.adjacent : own.adjacent > 0 && wanted.adjacent == 0;
     return own.can[0] != wanted.can[0] ? 3 : own.can != wanted.can ? 2 : size_t(isMisplaced);
   }
   static size_t lossOfAll(size_t actions) { return actions * (actions + 1); }
 
-  /// Takes an action of the student for one of the reference, and returns what its pairs with the earlier ones cost.
+  /// Matches a student's action with the reference's action `name`. Returns the cost of its pairs with the earlier
+  /// matches.
   size_t match(Action action, LabelPath name) {
     std::optional<Action> image = runs.alphabet().find(dottedText(name));
     if (!image || !wantedLabels.contains(runs.alphabet().label(*image)))
@@ -188,8 +191,8 @@ private:
     return loss;
   }
 
-  /// The free names that a pattern may take, the most similar first. A label without indices may also stand for one
-  /// with them, as `floor1` does for `floor[1]`.
+  /// Returns the unused reference names that a pattern may get, the most similar first. A label without indices may
+  /// also match one with them, as `floor1` does `floor[1]`.
   SmallVector<NamePattern> namesFor(const NamePattern &pattern) const {
     std::set<std::pair<unsigned, NamePattern>> names, taken;
     for (Action image : runs.alphabet().actions()) {
@@ -205,7 +208,8 @@ private:
     return SmallVector<NamePattern>(make_second_range(names));
   }
 
-  /// Notes what each word means where two patterns have the same form. Returns false if one has meant something else.
+  /// If two patterns have the same form, records how each word is renamed. Returns false if that contradicts an earlier
+  /// entry.
   bool learnWords(const NamePattern &from, const NamePattern &to) {
     auto isAlike = [&](StringRef a, StringRef b) {
       return a == b || (!a.empty() && !b.empty() && !knownWords.contains(a));
@@ -215,7 +219,8 @@ private:
     });
   }
 
-  /// Tries each name for a family, and last takes it for an action of the student's own. It leaves all as it was.
+  /// Tries each name for `family`, and finally leaves it unmatched, recursing on the remaining families. Restores the
+  /// search state afterwards.
   void search(Families::const_iterator family, size_t loss) {
     size_t known = matches.size(), possible = known, all = wantedLabels.size();
     for (const auto &[pattern, actions] : make_range(family, unknown.cend()))
@@ -241,7 +246,8 @@ private:
     search(std::next(family), loss);
   }
 
-  /// A label that has no partner still counts if its words make it count, so that no wrong step can hide behind it.
+  /// Returns the new name of a label. An unmatched label is renamed word by word if that makes it a graded one, so that
+  /// a wrong step cannot hide.
   LabelId nameOf(LabelId label) const {
     PathBuffer path(system.labels->path(label));
     if (auto name = chosen.find(patternOf(path)); name != chosen.end())
@@ -282,10 +288,10 @@ private:
   const DenseSet<LabelId> wantedLabels;
   StringSet<> knownWords;
   Families unknown;
-  std::vector<std::pair<Action, Action>> matches; ///< Actions of the student, with those of `runs`.
-  std::map<NamePattern, NamePattern> chosen;      ///< Patterns of the student, with those of the reference.
-  StringMap<std::string> meanings;                ///< The same for words.
-  std::vector<Renaming> found;                    ///< They all have the loss `bound`.
+  std::vector<std::pair<Action, Action>> matches; ///< Pairs of a student's action and its match in `runs`.
+  std::map<NamePattern, NamePattern> chosen; ///< Maps each matched pattern of the student to the reference's.
+  StringMap<std::string> meanings; ///< Maps each renamed word of the student to the reference's.
+  std::vector<Renaming> found; ///< The best renamings so far, all with the loss `bound`.
   int64_t work = 0;
   size_t knownLoss = 0, bound = 0;
   bool needsSameCounts = false, isDone = false;
@@ -310,8 +316,9 @@ std::vector<Renaming> findRenamings(const Exercise &exercise, const GradedSystem
   std::vector<LabelId> all = whole.alphabet().labels(), watched = all, shown = system.reference.shown.labels();
   erase_if(watched,
            [&](LabelId label) { return !system.watched.contains(label) && !system.reference.shown.contains(label); });
-  // A system with about the structure of the whole reference has its ungraded actions, too, and none of these may take
-  // the place of a graded one. Any other system needs only the actions of the goals, or only the graded ones.
+  // First match all actions of the reference. A system with about the same structure has the ungraded ones too, and
+  // none of them may pose as a graded one. Otherwise match only the actions of the goals, and finally only the graded
+  // ones.
   for (const std::vector<LabelId> &labels : {all, watched, shown}) {
     RenamingSearch search(exercise, system, own, hidden(whole, {LabelMatcher(system.labels, labels), /*expose=*/true}));
     if (std::vector<Renaming> found = search.run(gaveUp);

@@ -53,8 +53,8 @@ bool isModelName(StringRef path) {
   return is_contained({".fsp", ".lts", ".txt", ""}, sys::path::extension(path).lower());
 }
 
-/// Without students, nothing tells hidden work from a backup. So it is not graded, but named. macOS keeps the
-/// attributes of a file in one whose name begins with `._`.
+/// Records a hidden file or folder as skipped if it has a model. Unless grading by student, it cannot be told from a
+/// backup. Files named `._*` hold macOS attributes, and are ignored.
 static void passOverHidden(const std::string &path, bool isInClass, ArrayRef<std::string> ofExercise, Gradebook &book) {
   bool hasModel = sys::fs::is_directory(path) ? any_of(modelsBelow(path, ofExercise), isSourceName)
                                               : isSourceName(path) && !sys::path::filename(path).starts_with("._");
@@ -66,7 +66,8 @@ static void passOverLink(const std::string &path, ArrayRef<std::string> ofExerci
   book.skip(path, "it is a link", book.modes.byStudent && !is_contained(ofExercise, realPathOf(path)));
 }
 
-/// Each folder right below the one that was named is the home of all that it holds.
+/// Adds the files below `folder` to `found`. Each direct subfolder of the top folder becomes the SubmittedFile::home of
+/// its files.
 static void addFolder(const std::string &folder, const std::string &home, ArrayRef<std::string> ofExercise,
                       Gradebook &book, std::vector<SubmittedFile> &found) {
   if (book.modes.byStudent)
@@ -104,9 +105,9 @@ std::vector<std::string> modelsBelow(const std::string &folder, ArrayRef<std::st
   return paths;
 }
 
-/// A shell expands `class/*` to whatever students have handed in, so a path of the command line is not trusted either.
-/// The teacher's own links to folders lie beside the exercise or on the way to it, or lead to some other place than
-/// that of the exercise or of the submissions.
+/// Returns true if `path` goes through a symbolic link that a student may have made. Even command-line paths are
+/// untrusted, since a shell expands `class/*` to whatever students handed in. A link to a folder is trusted if it is
+/// next to the exercise or on its path, or if it leads away from both the exercise and the submissions.
 static bool passesStudentsLink(StringRef path, StringRef exercise, ArrayRef<std::string> named) {
   std::string solution = realPathOf(exercise);
   for (StringRef link = path; !link.empty(); link = sys::path::parent_path(link)) {
@@ -119,7 +120,7 @@ static bool passesStudentsLink(StringRef path, StringRef exercise, ArrayRef<std:
     if (!isWithin(solution, folder) &&
         (isWithin(target, folder) || isWithin(folder, target) || isWithin(solution, target)))
       return true;
-    // Any folder on the way to the link may be that of the class, as in `class/bob/src`.
+    // Reject a link into any ancestor folder, since that may be the class's folder, as for `class/bob/src`.
     for (StringRef above = sys::path::parent_path(link); !above.empty(); above = sys::path::parent_path(above))
       if (std::string real = realPathOf(above); !isWithin(solution, real) && isWithin(target, real))
         return true;

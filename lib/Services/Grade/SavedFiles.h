@@ -15,6 +15,7 @@ struct SavedFile {
   std::string path; ///< The path, in which an archive counts as a folder.
   int64_t time = 0; ///< The modification time, in seconds since 1970.
   bool isFolder = false;
+  /// The file's content, and why it could not be read, if it could not.
   std::string text = {}, problem = {};
   bool isJunk = false;
   bool isModel = false;       ///< True if its name or text says that it is a model. It may have errors.

@@ -16,7 +16,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// An archive that can be read becomes a folder with its files.
+/// Reads the file at `path`. A readable archive becomes a folder, and its contents are appended to `files`.
 static SavedFile savedFileAt(const std::string &path, bool isNamed, std::vector<SavedFile> &files) {
   sys::fs::file_status status;
   SavedFile file{path, sys::fs::status(path, status) ? 0 : sys::toTimeT(status.getLastModificationTime())};
@@ -28,7 +28,7 @@ static SavedFile savedFileAt(const std::string &path, bool isNamed, std::vector<
   return file;
 }
 
-/// Whether a text, which may have errors, has the head of a definition with this name. The time is linear.
+/// Returns true if a text, which may have errors, has the head of a definition with this name. Takes linear time.
 static bool seemsToDefine(StringRef text, StringRef name) {
   std::vector<TextToken> tokens = tokenize(text.contains(name) ? text : "");
   erase_if(tokens, [](const TextToken &token) { return token.kind == TextToken::Kind::Comment; });
@@ -55,8 +55,8 @@ static void recognizeModel(SavedFile &file, StringRef system) {
                                     (!file.path.ends_with(".aut") && looksLikeModel(text)));
 }
 
-/// Of litter only its folder stays, which may be all that a student has handed in. macOS keeps the attributes of `x` in
-/// a binary file `._x`, but a student's name can begin in that way, too.
+/// Replaces each junk file with its parent folder, which may be all that a student handed in. A file `._x` is macOS
+/// junk only if it is unreadable or `x` exists, since a student's name can also start that way.
 static void passOverLitter(std::vector<SavedFile> &files, Gradebook &book) {
   std::set<std::string> paths;
   for (const SavedFile &file : files)
@@ -73,7 +73,7 @@ static void passOverLitter(std::vector<SavedFile> &files, Gradebook &book) {
   erase_if(files, [](const SavedFile &file) { return file.path.empty(); });
 }
 
-/// Adds the files of a student's shares to the work. Hidden ones count only if no other file is a model.
+/// Adds a student's files to `work`. Hidden files count only if no other file is a model.
 static void collectFiles(ArrayRef<StudentFiles> shares, SubmittedFile &work, Gradebook &book) {
   std::vector<SavedFile> hidden;
   for (const StudentFiles &share : shares)
@@ -96,7 +96,7 @@ static void collectFiles(ArrayRef<StudentFiles> shares, SubmittedFile &work, Gra
                 file.isModel && any_of(shares, std::mem_fn(&StudentFiles::mayHaveSeveralAuthors)));
 }
 
-/// Chooses the latest model that defines the system, or else the latest one that no other includes. Returns null if
+/// Returns the latest model that defines the system, or else the latest one that no other includes. Returns null if
 /// there is no model.
 static const SavedFile *chooseModel(SubmittedFile &work) {
   std::ranges::sort(work.own, std::greater(), [](const SavedFile &one) {
@@ -104,7 +104,7 @@ static const SavedFile *chooseModel(SubmittedFile &work) {
   });
   const SavedFile *chosen = nullptr;
   std::optional<std::tuple<bool, bool, bool>> best;
-  // Without a `part.lts`, the numbers of `part-1.lts` and `part-2.lts` may be the student's own.
+  // `part-1.lts` is a re-upload only if `part.lts` exists too. Otherwise the number may be the student's own.
   StringSet<> names, unnumbered;
   for (const SavedFile &file : work.own)
     if (file.upload && file.path.ends_with(file.name))
@@ -128,7 +128,7 @@ static const SavedFile *chooseModel(SubmittedFile &work) {
   return chosen;
 }
 
-/// Chooses the file that is graded for a student, and notes all others in the book.
+/// Chooses the file that is graded for a student, and records all others as skipped.
 static SubmittedFile workOf(ArrayRef<StudentFiles> shares, Gradebook &book) {
   const StudentFiles &last = shares.back();
   SubmittedFile work{.path = last.place, .student = last.owner.name, .id = last.owner.id};
@@ -157,7 +157,8 @@ static SubmittedFile workOf(ArrayRef<StudentFiles> shares, Gradebook &book) {
   return work;
 }
 
-/// A link in a student's folder cannot stand for another student, so it matters only if its name is that of a model.
+/// Stops treating skipped links in a student's folder as possible submissions, unless they are named like models. They
+/// cannot be another student's work.
 static void excuseLinks(ArrayRef<StudentFiles> shares, Gradebook &book) {
   for (auto &[path, skipped] : book.skipped)
     if (skipped.mayBeSubmission && !isSourceName(path) && sys::fs::is_symlink_file(path))

@@ -36,7 +36,7 @@ Mark runToFailure(const EngineTable &engines, Network network, bool isDeadlock, 
   return mark;
 }
 
-/// The property that none of the chosen labels happens.
+/// Returns a property LTS that is violated by any of the chosen labels.
 static Lts forbidding(const Alphabet &labels, function_ref<bool(LabelId)> isChosen) {
   LtsBuilder builder(labels.table());
   builder.addState();
@@ -66,7 +66,7 @@ bool doesAnyOf(const EngineTable &engines, StringRef system, Lowering &lowering,
   return whole && any_of(transitionLabelsOf(*whole, /*isProperty=*/false), matches);
 }
 
-/// It is null, and has no limit, if the product has more states.
+/// Composes a network. Returns null, without a failure, if the product has more than `maxStates` states.
 static LoweredLts productOf(const Network &network, uint64_t maxStates, Lowering &lowering) {
   Budget bounded;
   bounded.inherit(lowering.theBudget());
@@ -81,7 +81,8 @@ static LoweredLts productOf(const Network &network, uint64_t maxStates, Lowering
   return nullptr;
 }
 
-/// Returns null if project() gives up or would lose something. `tellsEnd` asks it to keep END and idle states apart.
+/// Minimizes a network compositionally over the `shown` actions. Returns null if project() gives up or would lose
+/// information. With `tellsEnd`, END and idle states must stay distinct.
 static LtsRef projectionOf(const Network &network, const Alphabet &shown, bool tellsEnd, const Budget &budget) {
   RestRule rule = network.restRule();
   if (network.priority || (rule.isPossible() && !rule.covers().empty()) ||
@@ -155,8 +156,8 @@ bool SystemVersion::compose(uint64_t maxStates, Lowering &lowering) {
   return visible != nullptr;
 }
 
-/// Whether a component is deterministic, and takes part in all steps with its labels, which all count.
-/// The runs of the whole are then runs of the component, as far as it sees them.
+/// Returns true if a component is deterministic, has only graded actions, and takes part in every step with one of
+/// them. Each trace of the system then projects to a trace of the component.
 static bool isOpen(const Component &part, const Network &network, const Alphabet &shown) {
   return part.lts->isDeterministic() && all_of(part.lts->alphabet().labels(), [&](LabelId rule) {
            return shown.contains(rule) && network.visible(rule) == rule &&
@@ -164,7 +165,7 @@ static bool isOpen(const Component &part, const Network &network, const Alphabet
          });
 }
 
-/// Whether the runs of a system are all that its components allow.
+/// Returns true if the traces of a system are exactly those that all its components allow.
 static bool isOpen(const SystemVersion &version) {
   return !version.network.priority && all_of(version.network.components, [&](const Component &part) {
     return isOpen(part, version.network, version.shown);
@@ -193,8 +194,8 @@ bool haveSameParts(const Network &left, const Network &right) {
          all_of(left.rules().labels(), isSame);
 }
 
-/// Looks for a run of one system that the other, which cannot reach ERROR, is known to lack. The open components of
-/// the other serve as properties, except those that both have.
+/// Searches for a trace of `one` that `other` certainly lacks. `other` must not be able to reach ERROR. If its product
+/// is unknown, its fully visible deterministic components serve as properties, except those that `one` has too.
 static Mark runBeyond(const EngineTable &engines, const SystemVersion &one, const SystemVersion &other,
                       StringRef reason, const Budget &budget) {
   std::vector<Lts> properties{forbidding(one.shown, [&](LabelId label) { return !other.shown.contains(label); })};
@@ -231,7 +232,7 @@ Mark compareParts(const EngineTable &engines, const SystemVersion &own, const Sy
   erase_if(deadlock.trace, [&](StringRef action) { return !own.shown.find(action); });
   if (isViolated(deadlock) && wanted.holds())
     return deadlock;
-  // Deterministic systems with the same runs are bisimilar, but for where they may rest.
+  // Deterministic systems with the same traces are bisimilar, except that they may differ in their END and idle states.
   bool mayRest = own.network.restRule().isPossible() || reference.network.restRule().isPossible();
   bool isSame = more.holds() && less.holds() && (deadlock.holds() || isViolated(wanted));
   return {isSame && isOpen(own) && isOpen(reference) && !(isWeak && mayRest) ? Mark::Verdict::Holds

@@ -8,7 +8,8 @@
 
 namespace tenon {
 
-/// A system of up to FewStates is composed, so that its runs are shortest. Speculative work ends after ManyStates.
+/// A system with up to FewStates states is composed, so that its counterexamples are shortest. Optional searches stop
+/// at ManyStates.
 constexpr uint64_t FewStates = 100'000, ManyStates = uint64_t(1) << 20;
 
 struct SystemVersion {
@@ -17,17 +18,17 @@ struct SystemVersion {
   bool compose(uint64_t maxStates, Lowering &lowering);
   /// Sets `visible` if compositional minimization succeeds with bounded work.
   void minimize(bool isWeak, const Budget &budget);
-  /// Returns true if one of the graded actions is a value of this name.
+  /// Returns true if some graded action extends the label `name` with a value.
   bool hasValuesOf(LabelId name) const;
-  /// Replaces the values of this step by its plain name in `visible`, now or when that is set.
+  /// Replaces this step's labels with its plain name in `visible`, now or once that is computed.
   void ignoreArguments(LabelId step);
   /// Also removes the ignored arguments from a `network` of one component. Goals can then no longer see them.
   void dropIgnoredArguments();
 
-  Network network; ///< The system. Its only component is the product, unless that is large.
+  Network network; ///< The system. It has the product as its only component, unless that is too large.
   Mark error;      ///< A run to ERROR. The mark holds if there is none.
   Alphabet shown;  ///< The graded actions.
-  LtsRef visible;  ///< Null, or an LTS that compares like the product with all other actions hidden.
+  LtsRef visible; ///< An LTS equivalent to the product with the ungraded actions hidden. Null until computed.
   llvm::DenseSet<LabelId> plainSteps = {}; ///< The steps whose arguments `visible` lacks.
 };
 

@@ -19,9 +19,9 @@ using namespace llvm;
 
 namespace tenon {
 
-/// An archive does not name its code page, so a name that is not UTF-8 is read in the format's default, code page 437.
-/// That keeps different names apart. In code pages of East Asia, the second byte of a character may be that of a
-/// backslash. It must not separate folders, or two students could become one.
+/// Converts an entry's name to UTF-8. An archive does not declare its code page, so other names are decoded as the
+/// format's default, code page 437, which keeps distinct names distinct. In East Asian code pages, a character's second
+/// byte may be a backslash. That is replaced, since treating it as a separator could merge two students.
 static Expected<std::string> decodedZipName(std::string name) {
   if (json::isUTF8(name))
     return name;
@@ -45,7 +45,7 @@ ZipReader::ZipReader(StringRef all) : bytes(all), reader(archive_read_new(), arc
 
 Expected<ZipReader> ZipReader::open(StringRef bytes) {
   ZipReader zip(bytes);
-  // The streaming reader would pass over damaged entries in silence, because it does not use the central directory.
+  // Use the seekable reader. The streaming one ignores the central directory, and would silently skip damaged entries.
   if (archive_read_support_format_zip_seekable(zip.reader.get()) != ARCHIVE_OK ||
       archive_read_open_memory(zip.reader.get(), bytes.data(), bytes.size()) != ARCHIVE_OK)
     return problem("it is no ZIP archive, or is empty, damaged or one part of a split archive");
@@ -53,7 +53,7 @@ Expected<ZipReader> ZipReader::open(StringRef bytes) {
 }
 
 Expected<std::optional<ZipEntry>> ZipReader::next() {
-  // libarchive converts names to the encoding of the thread's locale, and drops those that do not fit.
+  // Switch to a UTF-8 locale, since libarchive converts names to the thread's locale and drops those that do not fit.
   static const locale_t utf8 = newlocale(LC_CTYPE_MASK, "C.UTF-8", nullptr);
   locale_t outer = uselocale(utf8);
   archive_entry *header = nullptr;
@@ -62,8 +62,8 @@ Expected<std::optional<ZipEntry>> ZipReader::next() {
   uselocale(outer);
   if (status == ARCHIVE_EOF)
     return std::nullopt;
-  // An archive that was cut off may end with the directory of an inner archive, which libarchive takes for its own.
-  // Entries then stand before the first one that is listed.
+  // Detect a truncated archive that ends with the directory of a nested one, which libarchive would take for its own.
+  // There are then entries before the first listed one.
   constexpr StringRef EntrySignature = "PK\3\4";
   bool lacksEntries = archive_file_count(reader.get()) == 1 && bytes.starts_with(EntrySignature) &&
                       bytes.take_front(archive_filter_bytes(reader.get(), 0)).count(EntrySignature) > 1;

@@ -30,7 +30,8 @@ struct ConditionSite {
   /// The source text of the condition, of the step that a new guard would precede, or of a new `if`'s body.
   llvm::StringRef text;
   llvm::StringRef name;         ///< The name of the guarded step or operation, for descriptions.
-  bool hasElseBranch = false;   ///< True if another branch runs when the condition is false. Otherwise the step blocks.
+  /// True if another branch runs when the condition is false, and false if the step blocks then.
+  bool hasElseBranch = false;
   bool isRun = false;           ///< NewIf: true if the text is a sequence of several statements.
   bool lacksBraces = false;     ///< NewIf: true if an `else` may follow the text.
   bool transfersValues = false; ///< NewIf: true if the text stores, sends or receives.
@@ -46,8 +47,8 @@ struct ConditionSite {
   std::vector<std::vector<SourceEdit>> probes;
 
   enum class Use { Alone, Narrowing, Widening };
-  /// Returns the edit that replaces the written condition with `condition`, or combines the two. `file` is
-  /// EditContext::text.
+  /// Returns the edit that puts `condition` at this site. `use` says whether it replaces the written condition, or is
+  /// joined to it by `&&` or `||`. `file` is EditContext::text.
   ModelEdit editWith(const std::string &condition, Use use, llvm::StringRef file) const;
 };
 

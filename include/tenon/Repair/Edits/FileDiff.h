@@ -18,9 +18,10 @@ struct FileChange {
   std::optional<FileEncoding> encoding = {}; ///< Defaults to the encoding that readInput() detected.
 };
 
-/// Returns the unifiedDiff() of each file in a form that `patch -p0` and `git apply -p0` take. Both refuse links, `..`
-/// and absolute paths, so a file is named by its real path from the current folder. If a changed file lies outside,
-/// the paths start in the nearest folder above that holds all of them, and the headers say which that is.
+/// Returns the unifiedDiff() of each file in a form that `patch -p0` and `git apply -p0` accept. Those tools reject
+/// symbolic links, `..` and absolute paths, so each file is named by its real path relative to the current folder. If a
+/// changed file lies outside that folder, paths are relative to the nearest common ancestor, which the diff headers
+/// name.
 std::string diffOfFiles(llvm::ArrayRef<FileChange> files);
 
 } // namespace tenon

@@ -24,7 +24,7 @@ public:
   struct Text {
     std::string text;
     bool skipsCode = false; ///< True if the text is a jump, which may meet a goal by skipping code.
-    bool isIdle = false; ///< True if the text is a constant condition or the empty statement. These are never chosen.
+    bool isIdle = false; ///< True for a constant condition or the empty statement, which is never chosen.
   };
 
   explicit Fillings(Hole hole);
@@ -38,7 +38,7 @@ private:
   struct Expression {
     std::string text;
     FillingPrecedence tightness;
-    HoleTerm::Role role; ///< The role of the expression's least constant term.
+    HoleTerm::Role role; ///< The role of the least constant term in the expression, such as Variable for `x + 1`.
     /// One value per sampled valuation. Empty if the expression is too large to be an operand.
     std::vector<double> values;
 

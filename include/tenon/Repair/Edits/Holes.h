@@ -15,7 +15,7 @@ inline DataType fillingSortOf(DataType type) {
 
 /// A variable, constant or other operand that is available at a hole.
 struct HoleTerm {
-  /// Only a variable can be assigned.
+  /// Only a Variable can be assigned. A Reading is a read-only value that varies, such as the result of a call.
   enum class Role { Variable, Reading, Parameter, Constant, Literal };
   std::string text;
   DataType type;

@@ -1,7 +1,7 @@
 //===- tenon/Repair/Edits/LockBalance.h - A syntactic check that locks are released -===//
 //
-// Most edits of a thread with locks merely acquire a lock that is already held, or leave one held on some path. The
-// syntax shows that at a fraction of the cost of compiling the edit and searching its states.
+// Most edits of a thread with locks merely acquire a lock that is already held, or leave one held on some path. A
+// syntactic check rejects them much faster than compiling the edited model and searching its states.
 //
 //===----------------------------------------------------------------------===//
 
@@ -30,7 +30,7 @@ public:
   };
 
 private:
-  /// The balanced locks of each definition, each with the number of times that it is held at once.
+  /// The balanced locks of each definition, each with its maximum nesting depth.
   llvm::StringMap<std::vector<std::pair<Lock, int>>> balanced;
 };
 

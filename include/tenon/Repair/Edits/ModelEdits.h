@@ -46,7 +46,7 @@ enum class EditKind {
   Bracket, ///< Steps are wrapped in two calls of one provider, such as `lock()` and `unlock()`.
   Mirror,  ///< One of several copies of a thread swaps two steps, which breaks the symmetry.
 
-  Relabel,  ///< A relabelling is reversed, or gets another word.
+  Relabel, ///< A relabeling is reversed, or one of its action names is replaced.
   Move,     ///< A statement moves past more than one other.
   Enclose,  ///< Steps are wrapped in any other pair of steps, or such a pair is deleted.
   Copy,     ///< A copy of one of the model's compound statements is inserted.
@@ -56,8 +56,8 @@ enum class EditKind {
 
   NewLock, ///< A new mutex is held in one or two regions.
 
-  /// Alternatives take turns, one ends in STOP, or an unusual step gets a guard, such as an action of a `given`
-  /// definition.
+  /// An unusual restriction: alternatives take turns, an alternative ends in STOP, or a guard is added to an unusual
+  /// step, such as an action of a `given` definition.
   Turns,
 
   Reshape, ///< A condition is deleted, steps become atomic, or an operand of a composition changes.
@@ -87,14 +87,16 @@ struct ModelEdit {
   llvm::StringRef definition, function; ///< The edit's location. `function` is empty outside functions and operations.
   std::vector<SourceEdit> changes;
   std::string description; ///< For example, `enter is put in before exit`.
-  /// Each of these changes inserts ProbeAction at a place that the edit changes. If a run is still possible with each
-  /// of them, the edit cannot affect that run. There are none if the edit may affect any run, as a new alphabet does.
+  /// Changes that each insert ProbeAction at one place that the edit modifies. If a run remains possible with each
+  /// probe, it reaches none of these places, so the edit cannot affect it. Empty if the edit may affect any run, for
+  /// example by changing an alphabet.
   std::vector<SourceEdit> probes;
-  unsigned misplacedSteps = 0; ///< See Preferences::misplacedSteps.
+  /// The number of steps that end up in an unusual order. See Preferences::misplacedSteps.
+  unsigned misplacedSteps = 0;
   size_t extent = 0;           ///< The number of statements that come under a lock, or that a moved statement passes.
   bool addsLock = false;       ///< True if the edit holds a lock where none was held.
   bool changesValues = false;  ///< True if the edit changes a value that is stored or sent.
-  bool changesCheckedValues = false; ///< See Preferences::changesCheckedValues.
+  bool changesCheckedValues = false; ///< True if the edit alters values that goals check. See Preferences.
   bool isAbduced = false;            ///< True if abduction found the condition, as the weakest that prevents an error.
   /// The condition that the edit adds, or the new text of one that it changes. Empty for other edits.
   std::string condition = {};
@@ -103,20 +105,19 @@ struct ModelEdit {
   std::string onlyAction = {};
   bool isComputed = false; ///< True if the condition was found by solving a game (ConditionGame.h).
 
-  /// The last label words of the inserted action or call, of the two swapped ones, or of the old and the new spelling.
-  /// A step that is neither an action nor a call has an empty word.
+  /// The names, without prefixes, of the inserted action or call, of the two swapped ones, or of the old and the new
+  /// spelling. The name is empty for a step that is neither an action nor a call.
   std::vector<std::string> actions = {};
   /// The kind of repair that the edit's form suggests. This claim still has to be proved.
   RepairKind claim = RepairKind::Guess;
-  std::string evidence = {}; ///< The hint in the model that points to the mistake, if the claim is a slip.
+  std::string evidence = {}; ///< What in the model points to the mistake, if `claim` is RepairKind::Slip.
 
   unsigned weight() const {
     return weightOf(changesCheckedValues ? EditKind::Recast : isAbduced ? EditKind::Guard : kind);
   }
 };
 
-/// The inputs for generating the edits of a system. All come from that system, so the rest of the file has no
-/// influence.
+/// The inputs for generating the edits of a system. Definitions outside that system do not influence the edits.
 struct EditContext {
   llvm::StringRef text; ///< The text of the file.
   /// The system's definitions, including properties, constants, ranges and sets.
@@ -145,8 +146,8 @@ struct EditContext {
 /// influence, and names affect only Respell. Some edits give a text that does not compile. Tests are never edited: an
 /// `assert`, a condition around nothing but assertions, and an alternative that leads straight to ERROR.
 std::vector<ModelEdit> editsOf(const EditContext &words);
-/// Returns only the families of edits that include synchronizations: swaps, atomic steps, and edits of compositions and
-/// buffers. This takes a fraction of the time of editsOf().
+/// Returns only the edits that can change synchronization: swaps, atomic steps, and edits of compositions and buffers.
+/// Much faster than editsOf().
 std::vector<ModelEdit> orderingEditsOf(const EditContext &words);
 
 /// Removes the edits that would disable a test in a component. `if (freed) crash;` is a test like an `assert`, if

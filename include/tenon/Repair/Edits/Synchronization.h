@@ -13,10 +13,10 @@
 
 namespace tenon {
 
-/// Adds the edits that put a lock around one or two regions, move a statement past others that it does not depend
-/// on, test again after a wait, wake others, or add a missing call of a lock or a wakeup. Most claim to be a
-/// synchronization, and each replaces an edit that gives the same text. Their number is at most quadratic in the
-/// statements of each block.
+/// Adds the edits that lock one or two regions, move a statement past independent ones, repeat a test after a wait,
+/// change a wakeup, or insert a missing lock call or wakeup. Most have the claim RepairKind::Synchronization. Each
+/// replaces any existing edit that gives the same text. Their number is at most quadratic in the statements of each
+/// block.
 void addSynchronizations(std::vector<ModelEdit> &edits, const EditContext &words);
 
 /// The names of the operations with which the threads of a system synchronize.

@@ -16,6 +16,7 @@ struct Behavior {
   /// How often each action was seen: `possible` counts it anywhere, `recurring` on a cycle or repeatedly within a run,
   /// and `lasting` in every terminal set of states.
   std::map<LabelId, uint64_t> possible, recurring, lasting;
+  /// The number of processes that take part in each action.
   llvm::DenseMap<LabelId, unsigned> partners;
   std::optional<BadRun> deadlock;
   bool reachesError = false;
@@ -24,8 +25,8 @@ struct Behavior {
 
   using Names = std::set<std::string>;
   Names spinning; ///< The threads that can loop forever on their own, with only calls and computation.
-  // The following are known only if the behavior is complete.
-  /// The threads that can reach a point after which they neither rest nor change anything, while others continue.
+  // `stuck` and `varying` are computed only if `isComplete`.
+  /// The threads that can reach a point after which they make no progress and are not idle, while others continue.
   Names stuck;
   Names varying; ///< The variables that take more than one value.
 

@@ -1,8 +1,7 @@
 //===- tenon/Repair/Selection/BriefAnswers.h - Quick checks of the other goals -===//
 //
-// A bug often lets a counter grow without bound. Its invariant is then violated at once, while a search for deadlock
-// never ends. Trace removal writes its repair whatever the effect on other goals, so it need not wait for their
-// answers.
+// A bug often lets a counter grow without bound. An invariant on it is then violated at once, but a search for deadlock
+// never ends. Trace removal writes its repair regardless of the other goals, so it checks them only briefly.
 //
 //===----------------------------------------------------------------------===//
 

@@ -30,14 +30,14 @@ struct FoundRepair {
   std::vector<Change> changes;
   std::string editedText; ///< The file before the `expect` clauses were updated.
   RepairKind kind = RepairKind::Guess;
-  std::vector<std::string> grounds; ///< See RepairReport::Alternative. Empty while the repair's claim is unproved.
+  std::vector<std::string> grounds; ///< The justification for `kind`. Empty while the repair's claim is unproved.
   std::vector<std::string> costs;   ///< What the repair makes worse, in whole sentences.
-  std::string difference;           ///< See RepairReport::Alternative.
+  std::string difference; ///< How the repair behaves differently from the best one.
   RunCounts runs;
   bool counts = true;     ///< True if the repair is acceptable, because nothing has become worse.
   bool isCompared = true; ///< True if the costs cover all states and values.
   std::optional<bool> certified;
-  bool isAfterTranslation = false; ///< As in Answer.
+  bool isAfterTranslation = false; ///< See Answer::isAfterTranslation.
 };
 
 /// A judge's findings about an edited text.
@@ -76,10 +76,11 @@ struct Revision : Assessment {
   std::optional<RunDistance> departure; ///< Measured only for a guess that could be among the best.
   bool addsLock = false;
   size_t extent = 0;
-  std::vector<std::string> exempt; ///< The words of the actions that a slip (a small, evident mistake) concerns.
+  std::vector<std::string> exempt; ///< The names of the actions that a slip (a small, evident mistake) concerns.
   std::string evidence;            ///< See ModelEdit::evidence.
   llvm::SmallVector<EditKind, 3> kinds;
-  bool changesValues = false, hasFoundCondition = false; ///< A found condition comes from a game or from abduction.
+  /// `hasFoundCondition` is true if the last edit's condition comes from a game or from abduction.
+  bool changesValues = false, hasFoundCondition = false;
 
   bool has(llvm::ArrayRef<EditKind> some) const {
     return llvm::any_of(kinds, [&](EditKind kind) { return llvm::is_contained(some, kind); });
@@ -150,7 +151,7 @@ struct EditSearchOptions {
   uint64_t maxWork = 0; ///< The work limit. The search ends earlier if no other edit can beat the best repair so far.
   bool allowsTrivial = true; ///< If true and no repair is acceptable, the best unacceptable one is proved.
   bool listsAll = false;     ///< If true, a guess is returned even beside a clearly better repair.
-  /// After this much work, a repair that fixes all goals and loses no work competes only with lighter edits.
+  /// After this much work, a repair that fixes all goals and loses no work is compared only with lighter edits.
   uint64_t workForRivals = UINT64_MAX;
 };
 
@@ -158,7 +159,7 @@ struct EditSearchResult {
   /// The repairs, best first. If none is acceptable, this holds at most the best unacceptable one.
   std::vector<FoundRepair> repairs;
   uint64_t candidates = 0, refuted = 0, proved = 0, trivial = 0;
-  uint64_t undecided = 0;      ///< Candidates that might have been repairs.
+  uint64_t undecided = 0; ///< The number of candidates whose proof reached a limit.
   bool triedAll = false;       ///< True if every single edit was tried.
   std::set<unsigned> suspects; ///< The lines of the single edits that get past the counterexample.
 };

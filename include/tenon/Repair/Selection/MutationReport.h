@@ -43,7 +43,7 @@ struct MutationReport {
   bool isComponent() const { return !component.empty(); }
 };
 
-/// Adds `file:line` unless it is among the places.
+/// Appends `file:line` to `places`, unless it is already there.
 void addPlace(std::vector<std::string> &places, llvm::StringRef file, unsigned line);
 /// Describes what is known about repairs beyond those found. `limit` names the limit that ended the search, if any.
 std::string describeOtherRepairs(const MutationReport &report, const MutationSearchOptions &options,

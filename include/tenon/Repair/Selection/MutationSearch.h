@@ -18,16 +18,16 @@ struct MutationOptions {
 
 struct MutationSearchOptions {
   MutationOptions mutations;
-  size_t maxSize = 2;    ///< The most changes in a repair; 0: no limit.
+  size_t maxSize = 2; ///< The maximum number of changes in a repair, or 0 for no limit.
   size_t maxRepairs = 0; ///< The search ends after this many repairs; 0: no limit.
   bool explain = false;  ///< If true, each refuted candidate records the places of which a repair must change one.
 };
 
 struct MutationStatistics {
-  size_t units = 0;     ///< Units that can be mutated.
-  size_t mutations = 0; ///<
+  size_t units = 0; ///< The number of units of code that can be mutated.
+  size_t mutations = 0;
   size_t definitions = 0;
-  size_t candidates = 0;    ///< Chosen by the SAT solver.
+  size_t candidates = 0; ///< The candidates that the SAT solver has chosen.
   size_t refutedByRuns = 0; ///< Candidates that an earlier counterexample refuted.
   size_t solverCalls = 0;   ///< Calls of Z3 that check candidates.
   size_t constantCalls = 0; ///< Calls of Z3 that look for constants.

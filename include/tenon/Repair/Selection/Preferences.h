@@ -18,11 +18,11 @@ struct Preferences {
   uint32_t missingActions = 0;
   /// The number of remaining failures (ERROR and deadlock), whether or not a goal asks about them.
   uint32_t failures = 0;
-  /// The number of operations that are no longer called, of cases of a violated invariant that are gone and, under a
-  /// contract, of variables that never change.
+  /// The amount of lost work. It counts operations that are no longer called, lost cases of a violated invariant and,
+  /// under a contract, variables that never change.
   uint32_t lostWork = 0;
-  /// True if the edit changes more than one operator, operation or keyword, or the order of two adjacent steps. A typo
-  /// distorts the passing runs too, so its fix is not measured by its distance from them.
+  /// True if the edit is larger than a typo fix, which changes one operator, operation or keyword, or swaps two
+  /// adjacent steps. A typo also distorts the passing runs, so its fix is not ranked by its distance from them.
   bool exceedsTypo = false;
   /// True if the edit changes values although the violated goal checks values. Such an edit has the greatest weight.
   bool changesCheckedValues = false;

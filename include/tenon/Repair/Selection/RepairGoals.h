@@ -16,7 +16,7 @@ namespace tenon {
 
 class JoinedSource;
 
-/// The first three methods are the paper's, in the order of SyntacticMethod.
+/// The first three methods are those of the assume-guarantee-repair paper, in the order of SyntacticMethod.
 enum class RepairMethod {
   Exact,
   Approximate,
@@ -33,9 +33,10 @@ llvm::ArrayRef<llvm::StringLiteral> repairMethodNames();
 /// The component and the goal that a repair is about. All names are as written in the source.
 struct RepairQuestion {
   std::string system;
-  /// A definition, or the name of one of its copies in the system. Empty: whichever can be repaired best.
+  /// A definition, or the name of one of its instances in the system. If empty, any component may be repaired.
   std::string component;
-  /// A property, observer, assertion or progress test, or what the system refines or simulates. Empty: no ERROR.
+  /// A property, observer, assertion or progress test, or the system that is refined or simulated. If empty, the goal
+  /// is that ERROR is unreachable.
   std::string property;
   Goal::Kind kind = Goal::Kind::Satisfies;
   Goal::Fairness fairness = Goal::Fairness::Default;
@@ -59,9 +60,10 @@ struct RepairSettings {
   bool allowsGuess = true;
   unsigned alternatives = 1; ///< How many repairs are reported at most.
   unsigned guesses = 3; ///< The number of repairs to report if the best is a guess, even if `alternatives` is less.
-  bool needsAssumption = false; ///< Unless this is set, the search adds an assumption only if it is quickly learned.
-  bool showsAssumption = true;  ///< If false, the search adds an assumption only if one is needed.
-  /// True if a search has just failed for another goal of this system, which shortens this one.
+  /// If true, an assumption is learned however long that takes, and otherwise only if it is quick.
+  bool needsAssumption = false;
+  bool showsAssumption = true; ///< If false, no assumption is learned unless `needsAssumption` is set.
+  /// True if a search has just failed for another goal of this system. This search then gets less work.
   bool hasFailed = false;
   LearnerKind learner = LearnerKind::ObservationTable;
   SemaOptions sema;

@@ -24,7 +24,7 @@ struct RepairSearchOptions {
   unsigned guesses = 1;              ///< See RepairSettings::guesses.
   unsigned maxEdits = 3;
   bool listsAll = false; ///< See EditSearchOptions::listsAll. Also certifies every repair, not only the first.
-  std::function<bool(const ModelEdit &)> allows; ///< Selects the edits to try. If it is empty, all are tried.
+  std::function<bool(const ModelEdit &)> allows; ///< Selects the edits to try. If unset, all are tried.
 };
 
 struct RepairSearchResult : EditSearchResult {
@@ -40,7 +40,8 @@ llvm::Expected<RepairSearchResult> searchRepairs(llvm::StringRef text, llvm::Str
                                                  const RepairQuestion &question, const RepairSettings &settings,
                                                  const RepairSearchOptions &options, const Budget &budget);
 
-/// Proves and compares a text that another method has made. Returns nullopt if the question is not proved.
+/// Proves a text that another method has produced, and compares it with the original. Returns nullopt if the question
+/// is not proved.
 llvm::Expected<std::optional<FoundRepair>> judgeRepair(llvm::StringRef before, llvm::StringRef after,
                                                        llvm::StringRef file, const RepairQuestion &question,
                                                        const RepairSettings &settings, const Budget &budget);
@@ -53,8 +54,8 @@ RepairQuestion questionOf(const Answer &result);
 std::vector<RepairQuestion> questionsOf(Lowering &lowering, const RepairSettings &settings,
                                         llvm::StringRef system = {});
 
-/// Returns the worst result of a question, certified if it is final. A vacuous one counts as violated, and under
-/// `expect vacuous` every other one does. Returns nullopt after an error.
+/// Returns the worst result of a question, or nullopt after an error. With `isFinal`, the result is certified. A
+/// vacuous result counts as violated, and under `expect vacuous` a non-vacuous one does.
 std::optional<Answer> answerOf(const RepairQuestion &question, Lowering &lowering, const RepairSettings &settings,
                                bool isFinal = false);
 

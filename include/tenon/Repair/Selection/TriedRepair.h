@@ -13,11 +13,11 @@ struct TriedText {
   llvm::StringRef name; ///< The file name under which errors in the text are reported.
 };
 
-/// Judges a new version, and answers as repairSource() does. The verdict is Violated if the version is rejected, and
-/// Holds if it is verified (Judge/FixJudge.h). If it needs review, the verdict is Unknown and the outcome Repaired, and
-/// the notes say how its behavior differs. A version that is not rejected is the one alternative. The call fails if
-/// either text or the question is wrong. `earlier` may be the answer for another goal of the same system, which then
-/// holds for this one too if the version meets it.
+/// Judges a new version, and answers like repairSource(). The verdict is Violated if the version is rejected, and Holds
+/// if it is verified (Judge/FixJudge.h). If it needs review, the verdict is Unknown, the outcome is Repaired, and the
+/// notes say how its behavior differs. Unless rejected, the version is the report's only alternative. Fails if either
+/// text or the question is invalid. `earlier` may be the answer for another goal of the same system, which is reused if
+/// the version meets this goal too.
 llvm::Expected<Answer> tryRepair(llvm::StringRef text, llvm::StringRef file, const TriedText &tried,
                                  const RepairQuestion &question, const RepairSettings &settings, const Budget &budget,
                                  const Answer *earlier = nullptr);

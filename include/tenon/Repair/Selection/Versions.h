@@ -52,6 +52,7 @@ public:
   /// Returns the message of the first error, or an empty string.
   std::string firstError() const;
 
+  /// The definitions that are edited, or depend on an edited one.
   llvm::StringSet<> changed;
   bool unbalancesLock = false;
   uint64_t work = 0; ///< The work done, in the units of StateSpace::work.
@@ -65,9 +66,9 @@ private:
   std::optional<Lowering> lowerer;
 };
 
-/// Collects the definitions that may be edited for a question, and the words that edits may use. `others` are the
-/// questions of the file, whose properties are never edited. Fails if the question names a component that cannot be
-/// edited. The words get their types from an analysis with `options`.
+/// Collects the definitions that may be edited for a question, and the names that edits may use. `others` are the
+/// file's questions, whose properties are never edited. Types come from an analysis with `options`. Fails if the
+/// question names a component that cannot be edited.
 llvm::Expected<EditContext> editContextFor(LoadedModel &loaded, const DefinitionGraph &mentions,
                                            const RepairQuestion &question, llvm::ArrayRef<RepairQuestion> others,
                                            const SemaOptions &options = {});

@@ -26,9 +26,9 @@ public:
 /// the property.
 struct RemovalQuestion {
   std::string system;
-  /// A definition, or the name of one of its copies in the system. Empty: the first one that may be edited.
+  /// A definition, or the name of one of its instances in the system. If empty, the first editable one is used.
   std::string component;
-  std::string property; ///< A safety property or an observer. Empty: no ERROR.
+  std::string property; ///< A safety property or an observer. If empty, ERROR must be unreachable.
   ConstraintReading reading;
 };
 

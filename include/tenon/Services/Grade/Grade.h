@@ -12,7 +12,7 @@
 
 namespace tenon {
 
-/// How much a student is told. The results hold nothing above the chosen level, so no output format can give it away.
+/// How much feedback a student gets. The results hold nothing above the chosen level, so no output format can leak it.
 enum class HintLevel { Goals, Run, Place, Edit };
 
 /// Alternative grading modes (docs/teaching.md). The command line or the exercise may enable each.
@@ -24,7 +24,7 @@ struct GradeOptions {
   GradeModes modes;
   HintLevel hints = HintLevel::Run;
   double seconds = 10;                  ///< The processor time for each submission, and as much again for its hint.
-  double memory = 1;                    ///< GiB for each submission.
+  double memory = 1; ///< The memory limit for each submission, in GiB.
   uint64_t maxStates = 0;               ///< The state limit for a component with data.
   std::optional<uint64_t> searchStates; ///< The state limit for a system.
   unsigned jobs = 1;
@@ -71,7 +71,7 @@ struct Submission {
   enum class Status { Passed, Failed, Error, Undecided };
 
   std::string file;
-  std::string student, id; ///< Known only when grading by student; the ID only from a Moodle or Canvas export.
+  std::string student, id; ///< Set only when grading by student. `id` comes only from a Moodle or Canvas export.
   Status status = Status::Error;
   std::string reason; ///< Why the submission is undecided.
   double points = 0;
@@ -80,7 +80,7 @@ struct Submission {
   std::string diff;
   std::vector<PlacedDiagnostic> diagnostics;
   std::vector<std::string> assumed; ///< The assumptions that lenient grading has made.
-  std::vector<std::string> remarks; ///< How partial credit came about, and what else the grade depends on.
+  std::vector<std::string> remarks; ///< Notes on partial credit, and on anything else that the grade depends on.
 
   std::string text;                              ///< The source, in UTF-8.
   std::map<std::string, std::vector<int>> lines; ///< The lines on which the text names each action of the runs.
