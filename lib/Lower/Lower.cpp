@@ -150,7 +150,7 @@ Environment Lowering::environmentFor(ArrayRef<ParameterModel> parameters, ArrayR
 //===----------------------------------------------------------------------===//
 
 static LoweredLts composedWhole(Lowered<Network> network, Lowering &lowering) {
-  network = withChoiceAtStart(std::move(network), lowering.theBudget());
+  network = withInitialChoiceFirst(std::move(network), lowering.theBudget());
   if (!network)
     return network.failure();
   Expected<Lts> lts = compose(*network, lowering.theBudget(), nullptr, lowering.jobCount());
@@ -188,7 +188,7 @@ Lowered<Network> Lowering::network(const DefinitionRef &definition) {
     return undivided(dataNetwork(model.systems[definition.index]));
   if (const Substitute *other = uncomposed(model.definitionName(definition)); other && !other->system.priority) {
     Network network = networkOfOne(other->outline);
-    splice(network, 0, other->system);
+    spliceNetwork(network, 0, other->system);
     return network;
   } else if (other && !options.ltsa) { // As LTSA does, the checks would look behind its hiding.
     return other->system;
@@ -217,7 +217,7 @@ Lowered<Network> Lowering::networkNamed(StringRef name) {
 
 LoweredLts Lowering::process(const ProcessModel &process, ArrayRef<Value> arguments) {
   Activity activity("translating", &theDiagnostics().sourceManager());
-  Activity::reach(process.name.range.Start);
+  Activity::setSourceLine(process.name.range.Start);
   std::string name = instanceName(process.name.text, arguments, *model.labels);
   if (auto cached = processCache.find(name); cached != processCache.end())
     return cached->second;
@@ -359,7 +359,7 @@ LoweredLts Lowering::composite(const CompositeModel &composite, ArrayRef<Value> 
     return bystander(name);
   Lowered<Network> network =
       isPlain ? compositeNetwork(composite, arguments) : undivided(bodyNetwork(&composite, arguments, values));
-  network = withChoiceAtStart(std::move(network), budget);
+  network = withInitialChoiceFirst(std::move(network), budget);
   if (!network)
     return network.failure();
   if (network->components.empty()) {

@@ -7,7 +7,7 @@ using namespace llvm;
 namespace tenon {
 
 LoweringFailure LoweringFailure::of(Error error, const Budget &budget) {
-  LoweringFailure failure = outOf(budget);
+  LoweringFailure failure = fromExhaustedBudget(budget);
   handleAllErrors(
       std::move(error),
       [&](const StringError &cause) {

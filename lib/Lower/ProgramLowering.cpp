@@ -66,22 +66,22 @@ static llvm::BitVector elasticAnywhere(const ComponentModel &component, const Mo
     for (const SystemLeaf &leaf : system.leaves) {
       if (!leaf.component || leaf.component->range.Start != component.range.Start)
         continue;
-      llvm::BitVector elastic = elasticVariablesOf(leaf, system);
+      llvm::BitVector stretchable = stretchableVariablesOf(leaf, system);
       for (auto [id, column] : llvm::enumerate(columnsOf(*leaf.component)))
-        if (elastic[id])
+        if (stretchable[id])
           names.insert(column.name);
     }
-  llvm::BitVector elastic;
+  llvm::BitVector stretchable;
   for (const VariableModel &column : columnsOf(component))
-    elastic.push_back(names.contains(column.name));
-  return elastic;
+    stretchable.push_back(names.contains(column.name));
+  return stretchable;
 }
 
 Program tenon::lowerAsPartner(const ComponentModel &component, const Model &model, TermContext &terms) {
-  if (llvm::BitVector elastic = elasticAnywhere(component, model); elastic.any()) {
+  if (llvm::BitVector stretchable = elasticAnywhere(component, model); stretchable.any()) {
     std::optional<Diagnostic> problem;
     Program program = lowerBody(component, model, terms, problem, [](llvm::SMRange) { return true; },
-                                {RangeTests::AfterBound, elastic});
+                                {RangeTests::AfterBound, stretchable});
     // A component that is refused under a bound can still run in the systems without one.
     if (!problem)
       return cleanedIfWanted(std::move(program), terms, {});
@@ -103,7 +103,7 @@ public:
     counted = terms.size();
     if ((unshown += work) >= Portion && statement.isValid()) {
       unshown = 0;
-      Activity::reach(statement.Start);
+      Activity::setSourceLine(statement.Start);
       budget.progress({.text = "translating line " + std::to_string(sources.FindLineNumber(statement.Start))});
     }
     return budget.spend(work);
@@ -135,10 +135,10 @@ std::optional<ComponentLabels> tenon::labelsOfComponent(const SystemLeaf &leaf, 
   TermContext terms;
   std::optional<Diagnostic> problem;
   bool isWhole = true;
-  auto mayGoOn = [&](llvm::SMRange) {
+  auto shouldContinue = [&](llvm::SMRange) {
     return isWhole = isWhole && lowering.theBudget().exceeded() == Budget::Limit::None;
   };
-  Program program = lowerBody(component, lowering.theModel(), terms, problem, mayGoOn, {.inColumns = true});
+  Program program = lowerBody(component, lowering.theModel(), terms, problem, shouldContinue, {.inColumns = true});
   if (problem || !isWhole)
     return std::nullopt;
   known.owners.push_back(leaf.store);
@@ -152,7 +152,7 @@ Lowered<Program> tenon::programWithinBudget(const ComponentModel &component, Low
   const Budget &budget = lowering.theBudget();
   ExpansionFailure stop{.limit = Budget::Limit::None, .range = {}};
   TranslationMeter meter(terms, budget, lowering.theDiagnostics().sourceManager());
-  auto mayGoOn = [&](llvm::SMRange statement) {
+  auto shouldContinue = [&](llvm::SMRange statement) {
     if (stop.limit == Budget::Limit::None) {
       stop.range = statement;
       stop.limit = meter.poll(statement);
@@ -161,7 +161,7 @@ Lowered<Program> tenon::programWithinBudget(const ComponentModel &component, Low
   };
   rules.tests = options.ranges;
   rules.makesAttempts = options.makesAttempts;
-  Program lowered = lowerBody(component, lowering.theModel(), terms, problem, mayGoOn, rules);
+  Program lowered = lowerBody(component, lowering.theModel(), terms, problem, shouldContinue, rules);
 
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
   if (stop.limit != Budget::Limit::None)
@@ -267,8 +267,8 @@ std::string tenon::printPart(Program part, const Model &model) {
   // A printed step receives into a variable with the bounds of its input. With those of the channel, it would fail for
   // values that the step itself can store.
   for (ProgramTransition &transition : part.transitions)
-    if (ProgramAction &action = transition.action; action.isCompound && action.storable)
-      action.inputs.front() = *action.storable;
+    if (ProgramAction &action = transition.action; action.isCompound && action.receiverBounds)
+      action.inputs.front() = *action.receiverBounds;
   for (const ChannelModel &channel : model.channels) {
     if (channel.isOperation() || channel.buffer)
       llvm::erase(part.channels, channel.label);
@@ -295,14 +295,14 @@ static Lowered<ProgramSystem> connectParts(const SystemModel &system, SystemPart
     return connectParts(system, std::move(*withScalars), lowering, options);
   }
   for (auto [leaf, program] : llvm::zip(system.leaves, result->components)) {
-    if (!leaf.component && !channels.checkValues(program, /*isMonitor=*/false, *result, leaf.range, lowering))
+    if (!leaf.component && !channels.checkMessageLabels(program, /*isMonitor=*/false, *result, leaf.range, lowering))
       return std::nullopt;
-    channels.followValues(program, *result->terms, inColumns);
+    channels.matchMessageEvents(program, *result->terms, inColumns);
     // The reductions for threads need the ranges of their counters.
     if (leaf.component && !leaf.component->shared.empty())
       inferCounterRanges(program, *leaf.component, *result->terms);
   }
-  if (!keepNeededHalves(*result, lowering.theDiagnostics()))
+  if (!dropUnneededHalves(*result, lowering.theDiagnostics()))
     return std::nullopt;
   gatherVariables(*result);
   return result;
@@ -331,7 +331,7 @@ Lowered<ProgramSystem> tenon::joinParts(const SystemModel &system, SystemParts p
 Lowered<ProgramSystem> tenon::lowerSystem(const SystemModel &system, Lowering &lowering,
                                           const ProgramOptions &options) {
   Activity activity("translating");
-  bool inColumns = options.keepsChoices && triesColumns(system, lowering);
+  bool inColumns = options.keepsChoices && mayUseColumns(system, lowering);
   LatestParts &latest = latestPartsOf(lowering, inColumns);
   bool isKept = arePartsCached(system, lowering, options) && !options.isOpen;
   if (!isKept || latest.system != &system || !latest.connected) {
@@ -370,7 +370,7 @@ bool tenon::namesMissingValue(const Lts &property, const SystemModel &system, co
 }
 
 bool tenon::isShownByLabels(const SystemModel &system, Lowering &lowering) {
-  return !system.isFlat && whyInfinite(system).empty() && namesValues(system, lowering) &&
+  return !system.hasProvidersOrBuffers && whyInfinite(system).empty() && namesValues(system, lowering) &&
          !lowering.networkNamed(system.name).failure().hasTooManyStates();
 }
 
@@ -396,7 +396,7 @@ static std::string shownName(const VariableModel &variable, const SystemLeaf &le
     return leaf.name;
   // Lowering has named the columns of containers, and has made the names of local variables unique.
   DataType type = variable.written.type;
-  bool isRenamed = variable.isLocal || type.isPadded() || type.innermost().is(DataType::Kind::Queue);
+  bool isRenamed = variable.isLocal || type.mayHaveUnusedSlots() || type.innermost().is(DataType::Kind::Queue);
   const std::string &name = isRenamed && !variable.written.root.empty() ? variable.written.root : variable.name;
   return isShared ? name : leaf.name + "." + name;
 }
@@ -457,7 +457,7 @@ Monitor tenon::lowerMonitor(const BoundObserver &observer, const SystemModel &sy
       if (transition.isAboutSteps) {
         program.transitions.push_back(
             {i, ProgramAction::constraint(lowered.terms->boolean(false)), to, transition.range, {}});
-        program.transitions.back().breach = breachOf(*transition.constraint, system, lowered);
+        program.transitions.back().breach = stepViolationOf(*transition.constraint, system, lowered);
         continue;
       }
       if (!transition.constraint) {
@@ -503,9 +503,9 @@ static void failAtOwnLocation(Program &observer, TermContext &terms) {
   }
 }
 
-void tenon::followValuesInMonitor(ProgramSystem &programs, const SystemModel &system, const Model &model) {
+void tenon::matchMessagesInMonitor(ProgramSystem &programs, const SystemModel &system, const Model &model) {
   SystemChannels(system, model)
-      .followValues(programs.monitor->program, *programs.terms, hasMessagesInColumns(programs.components));
+      .matchMessageEvents(programs.monitor->program, *programs.terms, hasMessagesInColumns(programs.components));
 }
 
 LoweredInPlace tenon::addMonitor(ProgramSystem &lowered, const SystemModel &system, llvm::StringRef property,
@@ -530,12 +530,12 @@ LoweredInPlace tenon::addMonitor(ProgramSystem &lowered, const SystemModel &syst
     return process.failure();
   const ProcessModel *process = model.findProcess(property);
   // Over plain finite channels, a process may name values that do not exist, like any other action that never happens.
-  bool isStrict = bound || system.isFlat || !whyNotExplicit(system).empty();
-  if (!channels.checkValues(lowered.monitor->program, /*isMonitor=*/isStrict, lowered,
-                            bound     ? bound->range
-                            : process ? process->name.range
-                                      : system.range,
-                            lowering))
+  bool isStrict = bound || system.hasProvidersOrBuffers || !whyNotExplicit(system).empty();
+  if (!channels.checkMessageLabels(lowered.monitor->program, /*isMonitor=*/isStrict, lowered,
+                                   bound     ? bound->range
+                                   : process ? process->name.range
+                                             : system.range,
+                                   lowering))
     return std::nullopt;
   auto namesValue = [&](LabelId label) { return channels.names().suffixOf(label).has_value(); };
   auto mayReject = [](const Program &part) {
@@ -544,7 +544,7 @@ LoweredInPlace tenon::addMonitor(ProgramSystem &lowered, const SystemModel &syst
   if (lowered.monitor->partial && llvm::any_of(lowered.monitor->program.events, namesValue) &&
       llvm::any_of(lowered.components, mayReject))
     failAtOwnLocation(lowered.monitor->program, *lowered.terms);
-  channels.followValues(lowered.monitor->program, *lowered.terms, hasMessagesInColumns(lowered.components));
+  channels.matchMessageEvents(lowered.monitor->program, *lowered.terms, hasMessagesInColumns(lowered.components));
   if (isTarget(property) || isInvariant(property, model)) {
     lowered.monitor->role = isTarget(property) ? Monitor::Role::Target : Monitor::Role::Invariant;
     if (const ObserverModel *observer = model.findObserver(property);

@@ -23,11 +23,11 @@ namespace {
 class ActivityAccounts {
 public:
   /// Charges `work` and the time since the last call to the named activity.
-  void book(const char *name, Work work) {
+  void recordTime(const char *name, Work work) {
     if (!isLogged(LogTopic::Work))
       return;
     std::lock_guard lock(mutex);
-    double now = ownProcessorSeconds(), seconds = now - std::exchange(bookedUntil, now);
+    double now = ownProcessorSeconds(), seconds = now - std::exchange(recordedUntil, now);
     Account &account = accounts[name ? name : "other"];
     account.seconds += seconds;
     account.longest = std::max(account.longest, seconds);
@@ -50,7 +50,7 @@ private:
 
   std::mutex mutex;
   std::map<llvm::StringRef, Account> accounts;
-  double bookedUntil = 0;
+  double recordedUntil = 0;
 };
 
 } // namespace
@@ -64,31 +64,31 @@ Activity::Activity(const char *doing, const llvm::SourceMgr *given)
     : name(doing), sources(given || !innermostActivity ? given : innermostActivity->sources), outer(innermostActivity) {
   count(0);
   innermostActivity = this;
-  publish();
+  publishAsLatest();
 }
 
 Activity::~Activity() {
   count(0);
   innermostActivity = outer;
   if (outer)
-    outer->publish();
+    outer->publishAsLatest();
   else
     latestName = nullptr;
 }
 
-void Activity::publish() const {
+void Activity::publishAsLatest() const {
   latestName.store(name, std::memory_order_relaxed);
   latestReachedLine.store(line, std::memory_order_relaxed);
 }
 
 /// Lines of included files are ignored, since the user would take them for lines of the main file.
-void Activity::reach(llvm::SMLoc place) {
+void Activity::setSourceLine(llvm::SMLoc place) {
   Activity *own = innermostActivity;
   if (!own || !own->sources)
     return;
   unsigned file = place.isValid() ? own->sources->FindBufferContainingLoc(place) : 0;
   own->line = file != 0 && file == own->sources->getMainFileID() ? own->sources->FindLineNumber(place, file) : 0;
-  own->publish();
+  own->publishAsLatest();
 }
 
 std::string Activity::latest() {
@@ -102,7 +102,7 @@ unsigned Activity::latestLine() {
 }
 
 void Activity::count(Work work) {
-  activityAccounts().book(innermostActivity ? innermostActivity->name : nullptr, work);
+  activityAccounts().recordTime(innermostActivity ? innermostActivity->name : nullptr, work);
 }
 
 void Activity::logTotals() {

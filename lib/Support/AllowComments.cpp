@@ -118,8 +118,8 @@ AllowComments::AllowComments(const SourceMgr &sources) : diagnostics(sources) {
 
 bool AllowComments::silences(const Diagnostic &diagnostic) const {
   const char *at = diagnostic.range.Start.getPointer();
-  return any_of(allowed, [&](const Allowed &one) {
-    return one.name == diagnostic.name && (one.isEverywhere || (at >= one.text.begin() && at <= one.text.end()));
+  return any_of(allowed, [&](const Suppression &one) {
+    return one.name == diagnostic.name && (one.coversAllFiles || (at >= one.text.begin() && at <= one.text.end()));
   });
 }
 

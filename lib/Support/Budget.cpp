@@ -135,16 +135,16 @@ bool Budget::allows(size_t bytes) const {
   const SystemLimits &system = systemLimits();
   size_t most = std::min(uncountedBytes + *maxBytes, mostOf(system.container));
   // Only a mere poll that is far from all limits can do with an older reading.
-  if (bytes == 0 && system.reservable() == SystemLimits::None && recentMemoryUse().resident < most / 2)
+  if (bytes == 0 && system.reservationLimit() == SystemLimits::None && recentMemoryUse().resident < most / 2)
     return true;
   MemoryUse use = memoryUse();
   // What an earlier search has freed must not count against this one.
   if (use.resident + bytes > most && releaseSpareMemory())
     use = memoryUse();
   if (use.addressSpace + bytes > mostOf(system.addressSpace) || use.data + bytes > mostOf(system.data))
-    noteShortage(Shortage::Allocation);
+    recordShortage(Shortage::Allocation);
   else if (use.resident + bytes > most)
-    noteShortage(Shortage::Budget);
+    recordShortage(Shortage::Budget);
   else
     return true;
   return false;
@@ -153,7 +153,7 @@ bool Budget::allows(size_t bytes) const {
 bool Budget::allowsStates(uint64_t states) const {
   if (!maxStates || states <= *maxStates)
     return true;
-  noteShortage(Shortage::States);
+  recordShortage(Shortage::States);
   return false;
 }
 
@@ -164,10 +164,10 @@ std::string describeShortage(Shortage shortage) {
   std::string text = "the system gives this process no more memory";
   if (shortage == Shortage::Container)
     return text + " (its container has " + std::to_string(limits.container >> 20) + " MiB)";
-  if (limits.reservable() == SystemLimits::None)
+  if (limits.reservationLimit() == SystemLimits::None)
     return text;
   return text + (limits.data < limits.addressSpace ? " (ulimit -d " : " (ulimit -v ") +
-         std::to_string(limits.reservable() >> 10) + ")";
+         std::to_string(limits.reservationLimit() >> 10) + ")";
 }
 
 std::string Budget::describe(Limit limit) const {
@@ -186,7 +186,7 @@ std::string Budget::describe(Limit limit) const {
       return "the system has no more memory for this process";
     if (Shortage last = lastShortage(); last == Shortage::Allocation || last == Shortage::Threads)
       return describeShortage(last);
-    if (systemLimits().reservable() < std::min(*maxBytes, systemLimits().container))
+    if (systemLimits().reservationLimit() < std::min(*maxBytes, systemLimits().container))
       return describeShortage(Shortage::Allocation);
     if (mostOf(systemLimits().container) < uncountedBytes + *maxBytes)
       return describeShortage(Shortage::Container);

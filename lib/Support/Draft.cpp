@@ -59,7 +59,7 @@ std::error_code Draft::finish() {
 
 /// Copies the target's owner and permissions to the draft. Returns whether renaming the draft would preserve all of the
 /// target's metadata.
-bool Draft::takeOverMetadata() {
+bool Draft::copyMetadata() {
   sys::fs::file_status status;
   if (sys::fs::status(target, status))
     return true;
@@ -92,8 +92,8 @@ std::error_code Draft::copyOverTarget() {
   return sys::fs::remove(name);
 }
 
-std::error_code Draft::putInPlace() {
-  if (!takeOverMetadata())
+std::error_code Draft::replaceTarget() {
+  if (!copyMetadata())
     return copyOverTarget();
   std::error_code error = sys::fs::rename(name, target);
   bool isMountPoint = error == std::errc::device_or_resource_busy || error == std::errc::cross_device_link;

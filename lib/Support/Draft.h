@@ -28,10 +28,10 @@ public:
 
   /// Renames the draft to the target, which is atomic. If that would lose the target's owner, hard links or extended
   /// attributes, or if the target is a mount point, it reserves the space and copies the content instead.
-  std::error_code putInPlace();
+  std::error_code replaceTarget();
 
 private:
-  bool takeOverMetadata();
+  bool copyMetadata();
   std::error_code copyOverTarget();
 
   llvm::SmallString<128> target, name;

@@ -30,14 +30,14 @@ static StringRef byteOrderMarkOf(FileEncoding encoding) {
 }
 
 FileEncoding withoutUtf16(FileEncoding encoding) {
-  return encoding == FileEncoding::MarkedUtf8 ? encoding : FileEncoding::Bytes;
+  return encoding == FileEncoding::Utf8WithBom ? encoding : FileEncoding::Bytes;
 }
 
 static bool isUtf16(FileEncoding encoding) {
   return withoutUtf16(encoding) != encoding;
 }
 
-std::string inUtf8(StringRef text) {
+std::string toValidUtf8(StringRef text) {
   std::string result;
   for (size_t valid = 0; !json::isUTF8(text, &valid); text = text.substr(valid + 1)) {
     auto byte = static_cast<unsigned char>(text[valid]);
@@ -63,7 +63,7 @@ static size_t lengthOfWholeCharacters(StringRef bytes, FileEncoding encoding) {
 /// Detects the encoding, and removes the byte order mark from the pending bytes. Leaves the encoding unknown while
 /// further bytes could change it.
 void TextDecoder::findEncoding(bool isAtEnd) {
-  for (FileEncoding marked : {FileEncoding::MarkedUtf8, FileEncoding::Utf16Little, FileEncoding::Utf16Big}) {
+  for (FileEncoding marked : {FileEncoding::Utf8WithBom, FileEncoding::Utf16Little, FileEncoding::Utf16Big}) {
     StringRef mark = byteOrderMarkOf(marked);
     if (pending.starts_with(mark)) {
       pending.erase(0, mark.size());
@@ -87,8 +87,8 @@ void TextDecoder::append(StringRef piece, std::string &text) {
     isAtLineStart = piece.empty() ? isAtLineStart : StringRef("\r\n").contains(piece.back());
     return;
   }
-  StringRef mark = byteOrderMarkOf(FileEncoding::MarkedUtf8);
-  std::string valid = inUtf8(piece);
+  StringRef mark = byteOrderMarkOf(FileEncoding::Utf8WithBom);
+  std::string valid = toValidUtf8(piece);
   for (StringRef rest = valid; !rest.empty();) {
     if (isAtLineStart && rest.consume_front(mark))
       continue;
@@ -99,14 +99,14 @@ void TextDecoder::append(StringRef piece, std::string &text) {
   }
 }
 
-std::error_code TextDecoder::decode(StringRef bytes, bool areLast, std::string &text) {
+std::error_code TextDecoder::decode(StringRef bytes, bool isLastPiece, std::string &text) {
   static const EncodingErrors errors;
   pending += bytes;
   if (!found)
-    findEncoding(areLast);
+    findEncoding(isLastPiece);
   if (!found)
     return {};
-  bool mayLeaveRest = !areLast || (decoding == Decoding::Lenient && isUtf16(*found));
+  bool mayLeaveRest = !isLastPiece || (decoding == Decoding::Lenient && isUtf16(*found));
   StringRef whole = StringRef(pending).take_front(mayLeaveRest ? lengthOfWholeCharacters(pending, *found) : SIZE_MAX);
   if (isUtf16(*found)) {
     std::string marked = (byteOrderMarkOf(*found) + whole).str(), converted; // The mark tells LLVM the byte order.
@@ -123,7 +123,7 @@ std::error_code TextDecoder::decode(StringRef bytes, bool areLast, std::string &
 ErrorOr<DecodedText> decodedText(StringRef saved, Decoding decoding) {
   TextDecoder decoder(decoding);
   std::string text;
-  if (std::error_code error = decoder.decode(saved, /*areLast=*/true, text))
+  if (std::error_code error = decoder.decode(saved, /*isLastPiece=*/true, text))
     return error;
   return DecodedText{std::move(text), decoder.encoding()};
 }

@@ -219,7 +219,7 @@ static Error replaceFile(const WholeFile &file, StringRef path, function_ref<Err
                     ? problem("'" + path + "' has changed since it was read, so it is not replaced")
                     : checkPolicy();
   if (!error)
-    error = cannotWrite(path, draft.putInPlace());
+    error = cannotWrite(path, draft.replaceTarget());
   if (!error)
     return Error::success();
   return problem(toString(std::move(error)) + "; the new content is in '" + draft.path() + "'");

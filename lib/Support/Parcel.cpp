@@ -6,28 +6,28 @@
 
 namespace tenon {
 
-void Parcel::carryBytes(void *data, size_t size) {
+void Parcel::serializeBytes(void *data, size_t size) {
   if (!isReading) {
     written.append(static_cast<const char *>(data), size);
     return;
   }
-  isTooShort |= size > unread.size();
-  if (isTooShort)
+  isTruncated |= size > unread.size();
+  if (isTruncated)
     return;
   std::memcpy(data, unread.data(), size);
   unread = unread.drop_front(size);
 }
 
-size_t Parcel::carryLength(size_t length) {
-  carryBytes(&length, sizeof length);
+size_t Parcel::serializeLength(size_t length) {
+  serializeBytes(&length, sizeof length);
   // Each item takes at least one byte, so a wrong length is noticed before memory is allocated for it.
-  isTooShort |= isReading && length > unread.size();
-  return isTooShort ? 0 : length;
+  isTruncated |= isReading && length > unread.size();
+  return isTruncated ? 0 : length;
 }
 
-void Parcel::carryField(std::string &text) {
-  text.resize(carryLength(text.size()));
-  carryBytes(text.data(), text.size());
+void Parcel::serializeField(std::string &text) {
+  text.resize(serializeLength(text.size()));
+  serializeBytes(text.data(), text.size());
 }
 
 } // namespace tenon

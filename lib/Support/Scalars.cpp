@@ -119,7 +119,7 @@ Rational applyArithmetic(TermOp op, const Sort &sort, llvm::ArrayRef<const Ratio
 bool isComputable(TermOp op, const Sort &result, llvm::ArrayRef<const Rational *> operands) {
   auto isLong = [](const Rational *factor) {
     Integer size = std::max(abs(factor->numerator), factor->denominator);
-    return size > INT64_MAX && digitCountOf(size) > MaxComputedDigits;
+    return size > INT64_MAX && digitCountOf(size) > MaxComputedBits;
   };
   if (op == TermOp::Multiply && result.kind != SortKind::Bits) // Repeated squaring grows as fast as a power.
     return !llvm::all_of(operands, isLong);
@@ -127,7 +127,7 @@ bool isComputable(TermOp op, const Sort &result, llvm::ArrayRef<const Rational *
     return true;
   const Rational &base = *operands[0];
   int64_t growth = op == TermOp::ShiftLeft ? 1 : digitCountOf(std::max(abs(base.numerator), base.denominator) - 1);
-  return operands[1]->numerator * growth <= int64_t(MaxComputedDigits);
+  return operands[1]->numerator * growth <= int64_t(MaxComputedBits);
 }
 
 Rational applyScalar(TermOp op, const Sort &result, llvm::ArrayRef<const Rational *> operands) {

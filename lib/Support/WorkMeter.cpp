@@ -10,27 +10,27 @@ namespace tenon {
 
 WorkMeter::WorkMeter(const Budget &budget, const MeterOptions &options)
     : budget(budget), nextPoll(std::max<uint64_t>(std::min(options.firstBatch, options.most), 1)), options(options) {
-  assert(options.portion != 0 && "a meter without a portion would count as stopped");
+  assert(options.batchSize != 0 && "a meter without a portion would count as stopped");
 }
 
 WorkMeter::~WorkMeter() {
-  if (options.chargesRemainder && total != passedOn)
-    budget.spend((total - passedOn) * options.unit);
+  if (options.chargesRemainder && total != chargedUnits)
+    budget.spend((total - chargedUnits) * options.unit);
 }
 
 void WorkMeter::note(uint64_t units) {
   total += units;
-  passedOn += units;
+  chargedUnits += units;
   stop(budget.exceeded());
-  planPoll();
+  scheduleNextPoll();
 }
 
 bool WorkMeter::poll() {
   if (reached == Budget::Limit::None) {
-    reached = passOn();
+    reached = chargeBatch();
     options.chargesRemainder &= reached == Budget::Limit::None;
   }
-  planPoll();
+  scheduleNextPoll();
   return !isStopped();
 }
 
@@ -46,17 +46,17 @@ void WorkMeter::allow(uint64_t share) {
   poll();
 }
 
-Budget::Limit WorkMeter::passOn() {
+Budget::Limit WorkMeter::chargeBatch() {
   showProgress();
-  uint64_t before = std::exchange(passedOn, total);
+  uint64_t before = std::exchange(chargedUnits, total);
   return budget.spend((total - before) * options.unit);
 }
 
-void WorkMeter::planPoll() {
+void WorkMeter::scheduleNextPoll() {
   if (total >= options.most)
     stop(Budget::Limit::States);
   bool mayGoOn = reached == Budget::Limit::None && total < pause;
-  nextPoll = mayGoOn ? std::min({passedOn + options.portion, pause, options.most}) : 0;
+  nextPoll = mayGoOn ? std::min({chargedUnits + options.batchSize, pause, options.most}) : 0;
 }
 
 } // namespace tenon

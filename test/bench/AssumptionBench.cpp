@@ -90,7 +90,7 @@ Measurement verifyModel(const std::string &path, const char *property, unsigned 
   options.learning.refineAlphabet = method.refineAlphabet;
   options.encoding = method.encoding;
   CheckOptions check = test::optionsFor(method.rule ? ruleName(*method.rule) : "direct", {.rules = options});
-  check.method.isBinding = true;
+  check.method.isRequired = true;
   Lowering lowering(*model, frontend.diagnosticEngine(), budget, {});
   std::vector<Answer> results = Checker(lowering, check).ask({check, "SYS", Goal::Kind::Satisfies, property});
   if (results.size() != 1 || results.front().verdict != Verdict::Holds)

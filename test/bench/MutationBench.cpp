@@ -195,7 +195,7 @@ Measurement repair(const std::string &text, const Setting &setting) {
   m.figures[2] = static_cast<uint64_t>(result.statistics.secondsToFirst * 1000);
   m.figures[3] = result.statistics.solverCalls;
   m.figures[4] = result.statistics.candidates;
-  m.states = result.verdict == seq::MutationRepairResult::Verdict::Correct ? 100 : result.finishedSize;
+  m.states = result.verdict == seq::MutationRepairResult::Verdict::Correct ? 100 : result.exhaustedSize;
   m.transitions = result.statistics.mutations;
   if (result.isComplete)
     m.states = 99;

@@ -100,9 +100,10 @@ static double memoryOfRank(double givenGiB) {
   std::_Exit(0);
 }
 
-static void tellShares(const Session &session, ArrayRef<RankStatistics> shares, uint64_t depth, StringRef system) {
+static void tellShares(const Session &session, ArrayRef<RankStatistics> rankStatistics, uint64_t depth,
+                       StringRef system) {
   bool isTold = false;
-  for (auto [rank, share] : enumerate(shares)) {
+  for (auto [rank, share] : enumerate(rankStatistics)) {
     double gib = static_cast<double>(share.peakBytes) / BytesInGiB;
     if (session.options().verbose)
       errs() << formatv("tenon: {0}: rank {1} has {2} states, sent {3} bytes, used {4:F2} GiB\n", system, rank,
@@ -120,8 +121,8 @@ static void tellShares(const Session &session, ArrayRef<RankStatistics> shares, 
 template <typename Search>
 static Search conclude(Session &session, ClusterSearch<Search> found, StringRef system, const Budget &budget) {
   job.isTogether = job.hasWarned = false;
-  tellShares(session, found.shares, found.search.statistics.depth, system);
-  if (is_contained(map_range(found.shares, std::mem_fn(&RankStatistics::limit)), Budget::Limit::Cancelled) &&
+  tellShares(session, found.rankStatistics, found.search.statistics.depth, system);
+  if (is_contained(map_range(found.rankStatistics, std::mem_fn(&RankStatistics::limit)), Budget::Limit::Cancelled) &&
       budget.exceeded() != Budget::Limit::Cancelled)
     session.cancel(); // Another rank was interrupted.
   return std::move(found.search);
@@ -183,7 +184,7 @@ static void lead(Options &options) {
   Session session(options);
   if (!countsAllStates)
     options.engines.search.sharedSteps = std::bind_front(searchStepsTogether, std::ref(session));
-  options.engines.search.sharedSearch = std::bind_front(searchTogether, std::ref(session));
+  options.engines.search.distributedSearch = std::bind_front(searchTogether, std::ref(session));
   job.session = &session;
   session.logProgress(watchSearch);
   session.onInterrupt = tellOfInterrupt;

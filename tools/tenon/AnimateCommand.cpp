@@ -201,7 +201,7 @@ void Console::showMoves() {
          << (breach.steps == 0 ? "the beginning" : "step " + std::to_string(breach.steps)) << '\n';
   if (endsPlan)
     os << "  " << violated << (done == plan.size() ? " is violated: " + howViolated : " is violated already") << '\n';
-  if (animation->ending() != Run::Ending::Open) {
+  if (animation->ending() != Run::Ending::Unfinished) {
     Run run = animation->run();
     std::string outcome = run.ending == Run::Ending::Error      ? "ERROR of " + run.culprit
                           : run.ending == Run::Ending::Deadlock ? "deadlock"
@@ -224,12 +224,12 @@ void Console::nameValuesOf(Run::Step &step, size_t number) {
     if (run.programs)
       namer.emplace(run);
     for (size_t i = 0; namer && i < number; ++i)
-      namer->nameStep(run.trace[i]);
+      namer->describeNextStep(run.trace[i]);
   }
   if (namer && step.isInitialChoice)
     namedSteps = 0;
   else if (namer)
-    namer->nameStep(step);
+    namer->describeNextStep(step);
 }
 
 void Console::showStep(size_t number) {
@@ -246,7 +246,7 @@ void Console::showStep(size_t number) {
   for (Animation::Breach breach : animation->breaches())
     if (breach.steps == number + 1) {
       if (namer && breach.condition)
-        namer->nameCondition(*breach.condition);
+        namer->describeConditionReads(*breach.condition);
       showBreach(breach, "this step breaks ", "");
     }
 }
@@ -281,8 +281,9 @@ static StringMap<std::string> statementsAfter(const Run &run, StringRef system, 
     SourcePlace place{own.range.isValid() || own.idle || next.empty() ? own.range : next.front().range};
     locate(place, lowering);
     bool isAtStatement = !leaf.component->isAutomaton && !(program.isSpawned && location == program.initial);
-    statements[program.name] = isAtStatement && place.line != 0 ? "at `" + quoteOf(place.range) + "`, " + place.text()
-                                                                : shownLocation(program, location);
+    statements[program.name] = isAtStatement && place.line != 0
+                                   ? "at `" + shortSourceText(place.range) + "`, " + place.text()
+                                   : shownLocation(program, location);
   }
   return statements;
 }
@@ -291,12 +292,12 @@ void Console::showState() {
   Run run = animation->run();
   std::vector<Valuation> values = animation->values();
   if (run.programs && !values.empty())
-    ValueNamer(run).nameState(values);
+    ValueNamer(run).describeState(values);
   StringMap<std::string> statements = statementsAfter(run, system, lowering);
   for (const auto &[component, state] : animation->statesWithParts())
     os << "  " << animation->shown(component) << ": "
        << (statements.contains(component) ? statements[component] : state) << '\n';
-  for (const std::string &value : describeValues(values, /*withInner=*/true))
+  for (const std::string &value : describeValues(values, /*withInternal=*/true))
     os << "  " << value << '\n';
 }
 
@@ -326,7 +327,7 @@ Error Console::takeNumbered(size_t number, StringRef rest) {
   std::vector<Animation::Move> moves = animation->moves();
   std::string found = number > 0 && number <= moves.size() ? savedTextOf(moves[number - 1]) : "";
   if (!wanted.empty() && found != wanted.trim()) {
-    std::unique_ptr<Animation> fitting = loader.findForm(*animation, number - 1, wanted.trim());
+    std::unique_ptr<Animation> fitting = loader.findMatchingAnimation(*animation, number - 1, wanted.trim());
     if (!fitting)
       return problem("action " + Twine(static_cast<uint64_t>(number)) + " is " +
                      (found.empty() ? "not there" : "'" + found + "' here") + ", it should be '" + wanted.trim() +
@@ -648,7 +649,7 @@ ExitCode runAnimate(Session &session) {
   if (!animation)
     return session.undecided(animation.failure().reason, name);
   noteInput("-");
-  session.outcome().beginDialog();
+  session.outcome().beginInteractiveOutput();
   bool isGood = Console(session, *workspace, name, std::move(animation), outs()).run();
   return isGood ? ExitCode::Success : ExitCode::BadInput;
 }

@@ -43,22 +43,24 @@ static bool checkFile(Session &session, const std::string &file, FileReport &rep
     nameRepairs(workspace->model(), file, answers);
     session.outcome().keep(file, question, answers);
   };
-  auto expect = [&](const Question &question, ArrayRef<Answer> provisional) {
-    session.outcome().expect(file, question, provisional);
+  auto storeProvisional = [&](const Question &question, ArrayRef<Answer> provisional) {
+    session.outcome().storeProvisional(file, question, provisional);
   };
   auto print = [&](ArrayRef<Answer> open) {
     session.clearProgressLine();
-    session.outcome().printKnown(open);
+    session.outcome().printResultsSoFar(open);
   };
-  report.results = workspace->check(
-      system,
-      {.onAnswers = keep, .onDelay = print, .onQuestion = expect, .onViolation = expect, .detail = Run::Detail::Ends});
+  report.results = workspace->check(system, {.onAnswers = keep,
+                                             .onDelay = print,
+                                             .onQuestion = storeProvisional,
+                                             .onViolation = storeProvisional,
+                                             .detail = Run::Detail::Ends});
   nameRepairs(workspace->model(), file, report.results);
   // The report describes omitted steps from the source text.
   for (Answer &result : report.results)
     if (any_of(result.runs(), [](const Run *run) { return hasOmissions(*run); }))
       session.outcome().keepAlive(workspace);
-  session.outcome().continueIn(report);
+  session.outcome().matchPrintedOrder(report);
   if (session.options().coverage && !workspace->lowering().theDiagnostics().hasErrors())
     report.coverage = findCoverage(report.results, workspace->lowering());
   return !session.printDiagnostics(*workspace);
@@ -82,7 +84,7 @@ static bool checkProgram(Session &session, ArrayRef<std::string> files, FileRepo
     return false;
   SourcePlace entry = seq::locatedPlace(reader.diagnostics().sourceManager(), program->functions[program->entry].range);
   session.outcome().ask(CheckKind::Safety, program->functions[program->entry].name, "",
-                        program->hasThreads || program->translated ? "" : "bounded", entry);
+                        program->hasThreads || program->clangBytecode ? "" : "bounded", entry);
   seq::ProgramAnswers found =
       checkGoals(*program, reader.diagnostics().sourceManager(), session.programOptions(), session.budget());
   report.results = std::move(found.answers);

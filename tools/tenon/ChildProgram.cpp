@@ -27,7 +27,7 @@ Error ChildProgram::restart() {
   return Error::success();
 }
 
-bool ChildProgram::drain() {
+bool ChildProgram::discardOutput() {
   char block[65536];
   pollfd end{child->pipe(STDOUT_FILENO), POLLIN, 0};
   return poll(&end, 1, 1) <= 0 || read(end.fd, block, sizeof block) > 0;
@@ -36,14 +36,14 @@ bool ChildProgram::drain() {
 Expected<bool> ChildProgram::finish() {
   constexpr double LongestWait = 30;
   child->closeInput();
-  for (Stopwatch watch; !child->endsWithin(drain() ? 0 : Moment);) {
+  for (Stopwatch watch; !child->waitForExit(discardOutput() ? 0 : Moment);) {
     if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None)
       return createStringError(std::make_error_code(std::errc::operation_canceled), budget.describe(limit));
-    if (watch.seconds() > std::clamp<double>(patience, SecondsToEnd, LongestWait))
+    if (watch.seconds() > std::clamp<double>(replyTimeout, SecondsToEnd, LongestWait))
       return false;
   }
   if (child->exitCode() != 0)
-    return death();
+    return exitError();
   return true;
 }
 
@@ -55,7 +55,7 @@ void ChildProgram::stop() {
   // keep open.
   auto awaitEnd = [&](double seconds, bool ofAll) {
     for (Stopwatch watch; watch.seconds() < seconds;)
-      if (bool isOpen = drain(); child->endsWithin(Moment) && !(ofAll && isOpen))
+      if (bool isOpen = discardOutput(); child->waitForExit(Moment) && !(ofAll && isOpen))
         return true;
     return false;
   };
@@ -69,11 +69,11 @@ void ChildProgram::stop() {
     awaitEnd(SecondsToEnd, /*ofAll=*/true);
   }
   child.reset();
-  received.clear();
+  pendingOutput.clear();
 }
 
-Error ChildProgram::death() {
-  if (!child->endsWithin(SecondsToEnd))
+Error ChildProgram::exitError() {
+  if (!child->waitForExit(SecondsToEnd))
     return problem("the program has closed its output");
   return problem("the program " + child->describeEnd());
 }
@@ -84,20 +84,21 @@ Expected<std::string> ChildProgram::exchange(StringRef line) {
   int input = child->pipe(STDIN_FILENO), output = child->pipe(STDOUT_FILENO);
   std::string unsent = line.str() + "\n";
   Stopwatch watch;
-  size_t end = received.find('\n');
+  size_t end = pendingOutput.find('\n');
   for (bool looks = ++exchanges % ExchangesBetweenLooks == 0; !unsent.empty() || end == std::string::npos;
        looks = true) {
     if (Budget::Limit limit = looks ? budget.exceeded() : Budget::Limit::None; limit != Budget::Limit::None)
       return createStringError(std::make_error_code(std::errc::operation_canceled), budget.describe(limit));
-    if (watch.seconds() > patience)
+    if (watch.seconds() > replyTimeout)
       return createStringError(
           std::make_error_code(std::errc::timed_out),
-          formatv("the program has not written and flushed a line within {0:F1} s (--reply-timeout)", patience).str());
+          formatv("the program has not written and flushed a line within {0:F1} s (--reply-timeout)", replyTimeout)
+              .str());
     if (ssize_t count = unsent.empty() ? 0 : ::write(input, unsent.data(), unsent.size()); count >= 0 || errno == EPIPE)
       unsent.erase(0, count < 0 ? unsent.size() : count);
     if (unsent.empty() && end != std::string::npos)
       break;
-    bool hasEnded = looks && child->endsWithin(0);
+    bool hasEnded = looks && child->waitForExit(0);
     pollfd ends[] = {{output, POLLIN, 0}, {input, POLLOUT, 0}};
     poll(ends, unsent.empty() ? 1 : 2, PollMilliseconds);
     if (ends[0].revents == 0 && !hasEnded)
@@ -105,12 +106,13 @@ Expected<std::string> ChildProgram::exchange(StringRef line) {
     char block[4096];
     ssize_t count = ends[0].revents == 0 ? 0 : read(output, block, sizeof block);
     if (count <= 0)
-      return death();
-    received.append(block, count);
-    end = std::min(end, received.size() > LongestReply ? LongestReply : received.find('\n', received.size() - count));
+      return exitError();
+    pendingOutput.append(block, count);
+    end = std::min(end, pendingOutput.size() > LongestReply ? LongestReply
+                                                            : pendingOutput.find('\n', pendingOutput.size() - count));
   }
-  std::string reply = received.substr(0, end);
-  received.erase(0, end + 1);
+  std::string reply = pendingOutput.substr(0, end);
+  pendingOutput.erase(0, end + 1);
   return reply;
 }
 

@@ -13,7 +13,7 @@ namespace tenon::driver {
 class ChildProgram final : public logs::Adapter {
 public:
   ChildProgram(std::vector<std::string> words, double replySeconds, const Budget &limits)
-      : command(std::move(words)), patience(replySeconds), budget(limits) {}
+      : command(std::move(words)), replyTimeout(replySeconds), budget(limits) {}
   ~ChildProgram() override { stop(); }
   ChildProgram(const ChildProgram &) = delete;
   ChildProgram &operator=(const ChildProgram &) = delete;
@@ -25,16 +25,16 @@ public:
 private:
   /// Discards pending output, so that the program does not block on a full pipe. Returns false at the end of the
   /// output.
-  bool drain();
+  bool discardOutput();
   /// Returns an error that says how the program ended, or that it closed its output.
-  llvm::Error death();
+  llvm::Error exitError();
   void stop();
 
   std::vector<std::string> command;
-  double patience; ///< The time limit for one reply, in seconds.
+  double replyTimeout; ///< The time limit for one reply, in seconds.
   const Budget &budget;
   std::unique_ptr<ChildProcess> child;
-  std::string received; ///< Output that has been read, but not yet returned as a reply.
+  std::string pendingOutput; ///< Output that has been read, but not yet returned as a reply.
   uint64_t exchanges = 0;
 };
 

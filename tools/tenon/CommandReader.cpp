@@ -20,7 +20,7 @@ Expected<std::optional<std::string>> CommandReader::next() {
       return problem("cannot read standard input: " + error.message());
     if (line.empty())
       continue;
-    if (std::exchange(isAfterReturn, line.back() == '\r') && line == "\n") {
+    if (std::exchange(isAfterCarriageReturn, line.back() == '\r') && line == "\n") {
       line.clear();
     } else if (line.back() == '\n' || line.back() == '\r') {
       line.pop_back();

@@ -20,7 +20,7 @@ public:
 
 private:
   TextDecoder decoder;
-  bool isAfterReturn = false;
+  bool isAfterCarriageReturn = false;
 };
 
 } // namespace tenon::driver

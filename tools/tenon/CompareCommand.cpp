@@ -166,11 +166,13 @@ static std::vector<std::string> costsOf(const Side &old, const Side &now, const 
     behaviors.push_back(behaviorOf(*space, side->isInfinite() ? ThoroughWork / 100 : ThoroughWork, budget));
   }
   BehaviorChange change = compare(behaviors[0], behaviors[1]);
-  change.abandoned.clear(); // How a system is divided into processes is no part of an equivalence.
+  change.withFewerPartners.clear(); // How a system is divided into processes is no part of an equivalence.
   std::vector<std::string> costs = change.describe(*old.file->model().labels);
-  if (change.isCertain && !change.deadlock && behaviors[0].stuck.empty() && !behaviors[1].stuck.empty())
-    costs.push_back("these can get stuck while others go on, as none could before: " + join(behaviors[1].stuck, ", "));
-  if (!change.isCertain)
+  if (change.isExhaustive && !change.deadlock && behaviors[0].stuckThreads.empty() &&
+      !behaviors[1].stuckThreads.empty())
+    costs.push_back("these can get stuck while others go on, as none could before: " +
+                    join(behaviors[1].stuckThreads, ", "));
+  if (!change.isExhaustive)
     costs.emplace_back(OnlySomeRuns);
   return costs;
 }
@@ -200,8 +202,8 @@ static std::optional<Answer> simulate(const Session &session, std::deque<LoadedF
 /// Tells a large side from a small one without composing it, if a trace does that.
 static std::optional<Answer> refuteOnDemand(const Side &left, const Side &right, StringRef relation,
                                             const Budget &budget) {
-  std::optional<ComparisonResult> difference = differenceOnDemand({left.file->workspace->lowering(), left.name},
-                                                                  {right.file->workspace->lowering(), right.name});
+  std::optional<ComparisonResult> difference = findDifferenceOnTheFly({left.file->workspace->lowering(), left.name},
+                                                                      {right.file->workspace->lowering(), right.name});
   if (!difference)
     return std::nullopt;
   Answer result = describe({std::move(*difference), std::nullopt}, relation, left, right);

@@ -21,7 +21,7 @@ std::string assumptionPrefixOf(const Question &question) {
 
 ExitCode readAssumptions(Session &session, const Model &model, Question &question, VerifyOptions &how) {
   StringRef file = session.options().assumptionFile;
-  std::unique_ptr<Workspace> given = openGiven(session, file);
+  std::unique_ptr<Workspace> given = openAutomataFile(session, file);
   if (!given)
     return ExitCode::BadInput;
   std::vector<StringRef> names;
@@ -33,7 +33,7 @@ ExitCode readAssumptions(Session &session, const Model &model, Question &questio
 
   auto read = [&](StringRef name, LtsRef &assumption) {
     ExitCode code = ExitCode::BadInput;
-    LtsRef lts = loadGiven(session, file, name, code, given);
+    LtsRef lts = loadAutomaton(session, file, name, code, given);
     if (!lts)
       return code;
     if (how.rule != Rule::Simulation)

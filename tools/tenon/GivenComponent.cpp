@@ -153,8 +153,8 @@ static std::string whyUnreadable(const Session &session, const Workspace &worksp
   return proof->reason.empty() ? "it does not prove the goal" : proof->reason;
 }
 
-void remarkUnlessReadBack(const Session &session, const Workspace &workspace, const Question &question,
-                          StringRef source, const VerifyOptions &how) {
+void checkAssumptionRoundTrip(const Session &session, const Workspace &workspace, const Question &question,
+                              StringRef source, const VerifyOptions &how) {
   std::string why = whyUnreadable(session, workspace, question, source, how);
   if (!why.empty() && session.budget().exceeded() == Budget::Limit::None)
     session.remark(Warning::IgnoredConstruct, "the emitted assumption cannot be read back: " + why);

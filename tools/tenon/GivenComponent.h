@@ -17,8 +17,8 @@ ExitCode verifyByGivenComponent(Session &session, Workspace &workspace, const Qu
 
 /// Checks that the emitted `source` of an assumption proves the question again when --assumption reads it back. If it
 /// does not, a remark says why, unless the budget has run out.
-void remarkUnlessReadBack(const Session &session, const Workspace &workspace, const Question &question,
-                          llvm::StringRef source, const VerifyOptions &how);
+void checkAssumptionRoundTrip(const Session &session, const Workspace &workspace, const Question &question,
+                              llvm::StringRef source, const VerifyOptions &how);
 
 } // namespace tenon::driver
 

@@ -36,17 +36,17 @@ static Expected<DefinitionRef> onlyDefinition(const Model &model, StringRef file
                  "'");
 }
 
-std::unique_ptr<Workspace> openGiven(Session &session, StringRef file) {
+std::unique_ptr<Workspace> openAutomataFile(Session &session, StringRef file) {
   WorkspaceOptions how = session.workspaceOptions();
   how.sema.overrides.clear(); // They are for the model.
   return session.open(file, how);
 }
 
-LtsRef loadGiven(Session &session, StringRef file, StringRef wanted, ExitCode &problem,
-                 std::unique_ptr<Workspace> &workspace) {
+LtsRef loadAutomaton(Session &session, StringRef file, StringRef wanted, ExitCode &problem,
+                     std::unique_ptr<Workspace> &workspace) {
   problem = ExitCode::BadInput;
   if (!workspace)
-    workspace = openGiven(session, file);
+    workspace = openAutomataFile(session, file);
   if (!workspace)
     return nullptr;
   Expected<DefinitionRef> definition = onlyDefinition(workspace->model(), file, wanted);

@@ -9,13 +9,13 @@ namespace tenon::driver {
 
 /// Loads a file of assumptions or interfaces, to which -D does not apply. On failure, it prints the diagnostics and
 /// returns null.
-std::unique_ptr<Workspace> openGiven(Session &session, llvm::StringRef file);
+std::unique_ptr<Workspace> openAutomataFile(Session &session, llvm::StringRef file);
 
 /// Returns one automaton of the file, with its own label table. This is the only definition, the one named `wanted`
 /// (`M1Interface` also matches `M1_INTERFACE`), or the only property. On failure, it prints the error, stores the exit
 /// code in `problem` and returns null. The file may be a pipe, so it is read only once and then kept in `workspace`.
-LtsRef loadGiven(Session &session, llvm::StringRef file, llvm::StringRef wanted, ExitCode &problem,
-                 std::unique_ptr<Workspace> &workspace);
+LtsRef loadAutomaton(Session &session, llvm::StringRef file, llvm::StringRef wanted, ExitCode &problem,
+                     std::unique_ptr<Workspace> &workspace);
 
 } // namespace tenon::driver
 

@@ -38,7 +38,7 @@ static GradeOptions gradeOptions(const Session &session) {
   how.check.jobs = 1; // --jobs applies across submissions, not within one.
   how.beforeGrading = [&session, &options]() -> Error {
     std::unique_ptr<Workspace> exercise = session.open(options.arguments.front());
-    if (!exercise || !exercise->refusesGoals())
+    if (!exercise || !exercise->rejectsGoals())
       return prepareGradeOutputs(options);
     session.printDiagnostics(*exercise);
     return problem("the goals of the exercise leave something out");

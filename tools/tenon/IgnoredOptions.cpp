@@ -27,7 +27,7 @@ void remarkOnIgnoredOptions(const Session &session) {
 }
 
 void remarkOnOptionsOfProgram(const Session &session, const seq::Program &program) {
-  if (program.translated)
+  if (program.clangBytecode)
     remarkIfGiven(session, {"unwind"}, "the loops of a program that Clang reads are followed to their ends");
   else if (program.hasThreads)
     remarkIfGiven(session, {"unwind"}, "the loops of a program with threads are followed to their ends");

@@ -117,7 +117,7 @@ static std::vector<Answer> answersTo(const InterfaceQuestion &question, const st
   double start = session.seconds();
   std::vector<ThreadInterface> all = interfacesOfThreads(*threads, workspace.lowering(), question, how, given);
   if (session.options().json && !all.empty())
-    all = {{session.options().component, asOneAnswer(all)}};
+    all = {{session.options().component, mergeThreadInterfaces(all)}};
   for (ThreadInterface &one : all)
     answers.push_back(answerFrom(std::move(one.evidence), one.name, question.propertyName(workspace.model())));
   for (Answer &answer : answers)
@@ -169,7 +169,7 @@ ExitCode runInterface(Session &session) {
   if (!options.given.empty())
     given = [&](StringRef name) {
       ExitCode code = ExitCode::BadInput;
-      LtsRef interface = loadGiven(session, options.given, name, code, givenFile);
+      LtsRef interface = loadAutomaton(session, options.given, name, code, givenFile);
       if (!interface)
         unloaded = code;
       return interface;
@@ -180,7 +180,7 @@ ExitCode runInterface(Session &session) {
   if (session.printDiagnostics(*workspace) || results.empty())
     return ExitCode::BadInput;
   for (Answer &result : results) {
-    result.isAfterTranslation = threads || model.hasData(options.component) || model.hasData(options.property);
+    result.trustsTranslation = threads || model.hasData(options.component) || model.hasData(options.property);
     if (threads)
       shortenForPeople(result, options, workspace->text().size());
   }

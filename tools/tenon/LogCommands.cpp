@@ -48,7 +48,7 @@ static Error writeLogsAsPage(Workspace &workspace, const logs::LogReport &report
   ModelPageOptions how;
   how.withRepairs = false;
   how.rejections = rejectedEventsOf(report.logs);
-  how.maxPartTransitions = how.maxStates = SmallGraph;
+  how.maxComponentTransitions = how.maxStates = SmallGraph;
   std::optional<Page> page = modelPage(workspace, report.model, answers, how);
   if (!page)
     return problem("there is no HTML report, because the model has errors that `tenon view` shows");
@@ -121,7 +121,7 @@ static ExitCode withFollower(Session &session, function_ref<Error(logs::Follower
   // Drop the review's warnings unless it refuses the goals, since a model for logs has open channels on purpose.
   DiagnosticEngine &diagnostics = workspace->lowering().theDiagnostics();
   if (size_t mark = diagnostics.all().size();
-      follower && options.command == Command::Follow && !workspace->refusesGoals(wanted.system))
+      follower && options.command == Command::Follow && !workspace->rejectsGoals(wanted.system))
     diagnostics.takeSince(mark);
   if (session.printDiagnostics(*workspace)) {
     consumeError(follower.takeError());

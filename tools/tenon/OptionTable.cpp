@@ -284,7 +284,7 @@ private:
     add("field", Follow, logFields(o.follow),
         "Read who, action, values, result, state, clock, time or a parameter from other fields, such as event.name or "
         "k,v; spans.*.name makes each element an event");
-    add("number", Follow, list(o.follow.numbered, "field", Arity::CommaSeparated),
+    add("number", Follow, list(o.follow.numberedFields, "field", Arity::CommaSeparated),
         "Replace the IDs in this field, such as Task-17, with numbers that fit the model");
     add("null", Follow, text(o.follow.null, "value"),
         "Read null as this value, or as any value if it is null (default: none for an option)");
@@ -294,7 +294,7 @@ private:
         "Times order merged logs only where they differ by more than this (default: 0)");
     add("ignore-others", Follow, flag(o.follow.ignoresOthers),
         "Skip the records that are no events of the model, and count them");
-    add("from-anywhere", Follow, flag(o.follow.fromAnywhere), "A log may begin in any reachable state");
+    add("from-anywhere", Follow, flag(o.follow.startsInAnyState), "A log may begin in any reachable state");
     add("require-end", Follow, flag(o.follow.requiresEnd), "Reject a log that ends before one of its sessions does");
   }
 
@@ -808,8 +808,8 @@ std::string spellingOf(StringRef name) {
 }
 
 Invocation invocationOf(const Options &options) {
-  bool namesFiles = (ProgramCommands - Test).contains(options.command);
-  return {options, namesFiles ? ArrayRef(options.arguments) : ArrayRef<std::string>()};
+  bool showsFileNames = (ProgramCommands - Test).contains(options.command);
+  return {options, showsFileNames ? ArrayRef(options.arguments) : ArrayRef<std::string>()};
 }
 
 } // namespace tenon::driver

@@ -40,7 +40,7 @@ struct OptionCondition {
 struct OptionVariant {
   CommandSet commands;
   llvm::StringRef help;
-  std::string defaultValue = {}; ///< The default, written as on the command line.
+  std::string defaultValue = {};          ///< The default, written as on the command line.
   std::vector<OptionChoice> choices = {}; ///< If not empty, the only values that these commands accept.
 };
 

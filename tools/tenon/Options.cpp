@@ -39,7 +39,7 @@ static void deriveJobs(Options &options) {
   else if (!options.isGiven("jobs") && (Command::Check | Command::Verify).contains(options.command))
     options.jobs = std::min(processorCount(), MaxJobs);
   size_t mostJobs =
-      std::clamp<size_t>(systemLimits().reservable() / BytesForJob, 1, std::max(MaxJobs, processorCount()));
+      std::clamp<size_t>(systemLimits().reservationLimit() / BytesForJob, 1, std::max(MaxJobs, processorCount()));
   options.jobs = std::clamp<size_t>(options.jobs, 1, mostJobs);
 }
 

@@ -97,7 +97,7 @@ struct Options {
 
   std::string system;
   bool each = false, certify = false, coverage = false;
-  Meaning meaning;
+  SemanticOptions meaning;
   std::optional<Sizes> every;
 
   unsigned unwind = 0; ///< C: the greatest number of iterations of a loop in bounded model checking.

@@ -43,35 +43,35 @@ void Outcome::keep(PlacedDiagnostic diagnostic) {
   }
   if (question && diagnostic.severity == PlacedDiagnostic::Undecided)
     question->reason = diagnostic.message;
-  failures.push_back(std::move(diagnostic));
+  ownDiagnostics.push_back(std::move(diagnostic));
 }
 
 void Outcome::keep(const FileReport &report) {
   std::scoped_lock lock(mutex);
-  if (std::exchange(isLastOpen, false))
+  if (std::exchange(isLastReportPartial, false))
     reports.pop_back();
   reports.push_back(report);
   question.reset();
-  expected.clear();
+  provisionalAnswers.clear();
 }
 
 void Outcome::keep(StringRef file, const Question &asked, ArrayRef<Answer> answers) {
   std::scoped_lock lock(mutex);
-  if (!std::exchange(isLastOpen, true))
+  if (!std::exchange(isLastReportPartial, true))
     reports.push_back({file.str(), {}});
   append_range(reports.back().results, answers);
-  expected[&asked].clear();
+  provisionalAnswers[&asked].clear();
 }
 
-void Outcome::expect(StringRef file, const Question &asked, ArrayRef<Answer> provisional) {
+void Outcome::storeProvisional(StringRef file, const Question &asked, ArrayRef<Answer> provisional) {
   std::scoped_lock lock(mutex);
-  expectedFile = file;
-  expected[&asked] = provisional;
+  provisionalFile = file;
+  provisionalAnswers[&asked] = provisional;
 }
 
 bool Outcome::abandon(const std::string &reason) {
   std::scoped_lock lock(mutex);
-  for (auto &[asked, provisional] : expected) {
+  for (auto &[asked, provisional] : provisionalAnswers) {
     std::vector<Answer> answers = std::move(provisional);
     for (Answer &answer : answers)
       if (answer.reason.empty() && answer.verdict == Verdict::Unknown)
@@ -79,40 +79,40 @@ bool Outcome::abandon(const std::string &reason) {
       else if (answer.reason.empty() && answer.verdict == Verdict::Violated && !answer.counterexample)
         answer.reason = remarkOnMissingRun(reason);
     if (!answers.empty())
-      keep(expectedFile, *asked, answers);
+      keep(provisionalFile, *asked, answers);
   }
   return any_of(reports, [](const FileReport &report) { return exitCodeOf(report.results) == ExitCode::Failure; });
 }
 
-void Outcome::printKnown(ArrayRef<Answer> open) {
+void Outcome::printResultsSoFar(ArrayRef<Answer> open) {
   std::scoped_lock lock(mutex);
-  if (options.command != Command::Check || options.writesDocument() || options.output != "-" || !isLastOpen)
+  if (options.command != Command::Check || options.writesDocument() || options.output != "-" || !isLastReportPartial)
     return;
 
-  if (std::vector<Answer> &outline = reports.back().outline; outline.empty())
-    append_range(outline, concat<const Answer>(reports.back().results, open));
+  if (std::vector<Answer> &layoutAnswers = reports.back().layoutAnswers; layoutAnswers.empty())
+    append_range(layoutAnswers, concat<const Answer>(reports.back().results, open));
   ReportOptions how = style();
   how.hasSummary = false;
   // Ignore a write error here, since it recurs when the rest is written.
   consumeError(writeOutput("-", [&](raw_ostream &os) {
-    writeRest(reports, how, 0, os);
+    writeUnprinted(reports, how, 0, os);
     return Error::success();
   }));
 }
 
-void Outcome::continueIn(FileReport &report) {
+void Outcome::matchPrintedOrder(FileReport &report) {
   std::scoped_lock lock(mutex);
-  if (!isLastOpen || reports.back().outline.empty())
+  if (!isLastReportPartial || reports.back().layoutAnswers.empty())
     return;
   // Only the verdicts on controllers, which come first, were not stored earlier. Move them after the printed results.
   report.results.resize(report.results.size() - reports.back().results.size());
   report.results.insert(report.results.begin(), reports.back().results.begin(), reports.back().results.end());
-  report.outline = reports.back().outline;
+  report.layoutAnswers = reports.back().layoutAnswers;
 }
 
-void Outcome::writeRest(ArrayRef<FileReport> all, ReportOptions how, double seconds, raw_ostream &os) {
+void Outcome::writeUnprinted(ArrayRef<FileReport> all, ReportOptions how, double seconds, raw_ostream &os) {
   std::scoped_lock lock(mutex);
-  how.namesFiles =
+  how.showsFileNames =
       options.command == Command::Check && !all_of(options.arguments, isCFile) && options.arguments.size() > 1;
   if (printedBytes == 0) { // Stream the text, so that a long run is not held in memory.
     uint64_t start = os.tell();
@@ -136,9 +136,9 @@ void Outcome::ask(CheckKind kind, StringRef system, StringRef property, StringRe
   result.source = std::move(source);
 }
 
-bool Outcome::hasFailures() {
+bool Outcome::hasOwnDiagnostics() {
   std::scoped_lock lock(mutex);
-  return !failures.empty();
+  return !ownDiagnostics.empty();
 }
 
 size_t Outcome::warningCount() {
@@ -150,7 +150,7 @@ std::vector<PlacedDiagnostic> Outcome::diagnostics() {
   std::vector<PlacedDiagnostic> all;
   for (const Input &input : inputs)
     append_range(all, input.diagnostics);
-  append_range(all, failures);
+  append_range(all, ownDiagnostics);
   return all;
 }
 
@@ -175,20 +175,20 @@ ReportOptions Outcome::style(bool asSource) {
           .width = options.output == "-" && !asSource ? terminalWidth(StandardStream::Output) : 0};
 }
 
-void Outcome::protectOutput() {
+void Outcome::redirectToStdout() {
   std::scoped_lock lock(mutex);
-  isOutputRead = true;
+  isRedirected = true;
 }
 
 Error Outcome::write(function_ref<Error(raw_ostream &)> content) {
   std::unique_lock lock(mutex);
   isWritten = true;
-  std::string path = isOutputRead ? "-" : options.output;
+  std::string path = isRedirected ? "-" : options.output;
   lock.unlock();
   return writeOutput(path, content, kindOfOutput(options));
 }
 
-void Outcome::beginDialog() {
+void Outcome::beginInteractiveOutput() {
   std::scoped_lock lock(mutex);
   isWritten = true;
 }
@@ -239,12 +239,12 @@ Error Outcome::close(double seconds) {
   if (isWritten || !(options.writesDocument() || hasText))
     return Error::success();
   if (!mayReplaceOutput())
-    protectOutput();
+    redirectToStdout();
   return print([&](raw_ostream &os) {
     if (options.sarif)
       writeSarif(alerts(knownReports()), os);
     else if (!options.json)
-      writeRest(reports, style(), seconds, os);
+      writeUnprinted(reports, style(), seconds, os);
     else if (options.stats)
       writeStatisticsJson(options.arguments.front(), {}, diagnostics(), os);
     else

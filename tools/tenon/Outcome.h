@@ -35,17 +35,17 @@ public:
   void keep(llvm::StringRef file, const Question &asked, llvm::ArrayRef<Answer> answers);
   /// Stores provisional answers to a question, for the case that the run ends before it has the final ones. Each is
   /// unknown, or is a violation without a counterexample.
-  void expect(llvm::StringRef file, const Question &asked, llvm::ArrayRef<Answer> provisional);
+  void storeProvisional(llvm::StringRef file, const Question &asked, llvm::ArrayRef<Answer> provisional);
   /// Keeps an object that the results refer to alive until the process ends.
-  void keepAlive(std::shared_ptr<const void> owner) { owners.push_back(std::move(owner)); }
+  void keepAlive(std::shared_ptr<const void> owner) { keptAlive.push_back(std::move(owner)); }
   /// Makes the provisional answers final, because the run ends for `reason`. Returns whether a goal has failed.
   bool abandon(const std::string &reason);
   /// Prints the results so far, if `check` writes text to standard output. `open` has the answers that are pending.
-  void printKnown(llvm::ArrayRef<Answer> open);
-  /// Puts the results of `report` into the order in which printKnown() has printed them, if it has printed any.
-  void continueIn(FileReport &report);
-  /// Writes the part of the text report that printKnown() has not printed yet.
-  void writeRest(llvm::ArrayRef<FileReport> all, ReportOptions how, double seconds, llvm::raw_ostream &os);
+  void printResultsSoFar(llvm::ArrayRef<Answer> open);
+  /// Puts the results of `report` into the order in which printResultsSoFar() has printed them, if it has printed any.
+  void matchPrintedOrder(FileReport &report);
+  /// Writes the part of the text report that printResultsSoFar() has not printed yet.
+  void writeUnprinted(llvm::ArrayRef<FileReport> all, ReportOptions how, double seconds, llvm::raw_ostream &os);
   /// Records the current question. It is reported as unknown if the run ends undecided before its report is stored.
   void ask(CheckKind kind, llvm::StringRef system, llvm::StringRef property, llvm::StringRef method,
            SourcePlace source = {});
@@ -54,18 +54,18 @@ public:
   std::vector<Alert> alerts(llvm::ArrayRef<FileReport> all);
   size_t warningCount();
   /// Returns true if a diagnostic was stored directly, rather than copied from an input's DiagnosticEngine.
-  bool hasFailures();
+  bool hasOwnDiagnostics();
   /// Returns the options for writing a text report.
   ReportOptions style(bool asSource = false);
 
   /// Redirects the output to standard output, because the file of -o must not be replaced.
-  void protectOutput();
+  void redirectToStdout();
   /// Writes the output of the command, after which close() adds nothing.
   llvm::Error write(llvm::function_ref<llvm::Error(llvm::raw_ostream &)> content);
   /// Like write(), for content whose generation cannot fail.
   llvm::Error print(llvm::function_ref<void(llvm::raw_ostream &)> content);
   /// Declares that the command writes to standard output interactively, so that close() adds nothing.
-  void beginDialog();
+  void beginInteractiveOutput();
   /// Writes the results so far, unless the command has written its output. It never releases the lock, so any other
   /// thread that uses the outcome afterwards blocks until the process ends.
   llvm::Error close(double seconds);
@@ -83,16 +83,16 @@ private:
   const Options &options;
   std::recursive_mutex mutex; ///< Recursive, since the out-of-memory handler may run in the thread that holds it.
   std::vector<Input> inputs;
-  std::vector<PlacedDiagnostic> failures;
+  std::vector<PlacedDiagnostic> ownDiagnostics;
   std::vector<FileReport> reports;
-  bool isLastOpen = false; ///< True if the last report still lacks some results.
-  std::string expectedFile;
+  bool isLastReportPartial = false; ///< True if the last report still lacks some results.
+  std::string provisionalFile;
   /// The provisional answers to each question. The keys are never dereferenced.
-  llvm::MapVector<const Question *, std::vector<Answer>> expected;
-  std::vector<std::shared_ptr<const void>> owners;
+  llvm::MapVector<const Question *, std::vector<Answer>> provisionalAnswers;
+  std::vector<std::shared_ptr<const void>> keptAlive;
   size_t printedBytes = 0;
   std::optional<Answer> question;
-  bool isWritten = false, isOutputRead = false;
+  bool isWritten = false, isRedirected = false;
 };
 
 } // namespace tenon::driver

@@ -21,7 +21,7 @@ namespace {
 struct OutputFile {
   StringRef option, path;
   FileKind kind = FileKind::Report;
-  bool isNewVersion = false; ///< True if the file receives the repaired or formatted source of the first argument.
+  bool isNewVersion = false;      ///< True if the file receives the repaired or formatted source of the first argument.
   StringRef markup = StringRef(); ///< "XML" or "HTML" for a report in that format, and otherwise empty.
 
   bool isReport() const { return kind == FileKind::Report && !isNewVersion; }

@@ -40,7 +40,7 @@ std::vector<RejectedEvent> rejectedEventsOf(ArrayRef<logs::LogResult> logs) {
                                                      .file = log.file,
                                                      .line = log.line,
                                                      .reason = log.reason,
-                                                     .allowed = log.allowed,
+                                                     .allowedEvents = log.allowedEvents,
                                                      .refusal = log.refusal,
                                                      .statement = log.statement}));
   }

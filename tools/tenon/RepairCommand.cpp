@@ -12,7 +12,7 @@
 #include "tenon/Services/Report/MutationOutput.h"
 #include "tenon/Services/Report/Report.h"
 #include "tenon/Services/Workspace/EverySize.h"
-#include "tenon/Services/Workspace/RepairInTurn.h"
+#include "tenon/Services/Workspace/RepairInSequence.h"
 #include "tenon/Services/Workspace/RepairTasks.h"
 #include "tenon/Services/Workspace/TryFix.h"
 #include "tenon/Support/Input.h"
@@ -63,7 +63,7 @@ static void readAssumptionsBack(const Session &session, const Workspace &origina
       VerifyOptions how;
       how.assume = assumption.about;
       Question question = namedQuestion(repaired, result.system, result.property);
-      remarkUnlessReadBack(session, repaired, question, source, how);
+      checkAssumptionRoundTrip(session, repaired, question, source, how);
     }
 }
 
@@ -211,7 +211,7 @@ static ExitCode runInTurn(Session &session, Workspace &workspace, ArrayRef<Repai
   if (options.editIncludes)
     joined.emplace(workspace.frontend());
   Expected<RepairedModel> repaired =
-      repairInTurn(workspace, tasks, options.repair, joined ? &*joined : nullptr, listenerOf(session));
+      repairInSequence(workspace, tasks, options.repair, joined ? &*joined : nullptr, listenerOf(session));
   if (!repaired) {
     Error error = repaired.takeError();
     // A mistake in the model is shown at its place in its own file.
@@ -284,7 +284,7 @@ ExitCode runRepair(Session &session) {
     return session.fail(tasks.takeError());
   for (RepairTask &task : *tasks)
     task.method = options.repairMethod.value_or(task.method.value_or(RepairMethod::Best));
-  Expected<bool> byMutation = asksForMutations(*tasks);
+  Expected<bool> byMutation = usesMutation(*tasks);
   if (!byMutation)
     return session.fail(byMutation.takeError());
   if (*byMutation) {

@@ -301,7 +301,7 @@ bool Session::checkOutputs() const {
   if (!error)
     return true;
   if (errorToBool(checkMainOutput(settings)))
-    known.protectOutput();
+    known.redirectToStdout();
   fail(std::move(error));
   return false;
 }
@@ -335,7 +335,7 @@ const seq::Program *Session::load(seq::ProgramReader &reader, ArrayRef<std::stri
 
 std::optional<std::string> Session::limitOfLoad(seq::ProgramReader &reader) const {
   Budget::Limit limit = limits.exceeded();
-  if (limit == Budget::Limit::None || reader.diagnostics().hasErrors() || known.hasFailures())
+  if (limit == Budget::Limit::None || reader.diagnostics().hasErrors() || known.hasOwnDiagnostics())
     return std::nullopt;
   return limits.describe(limit) + "; it was reading the program with Clang";
 }
@@ -409,7 +409,7 @@ Error writeReport(const Session &session, ArrayRef<FileReport> reports, bool asS
     else if (options.sarif)
       writeSarif(session.outcome().alerts(reports), os);
     else
-      session.outcome().writeRest(reports, session.outcome().style(asSource), session.seconds(), os);
+      session.outcome().writeUnprinted(reports, session.outcome().style(asSource), session.seconds(), os);
   });
 }
 

@@ -28,7 +28,7 @@ struct TestCase {
   std::string report = {};   ///< The JSON of `tenon check`, if it was requested and the check finished.
   std::string includer = {}; ///< A file of the suite that includes this one, and is not included itself.
   double seconds = 0;
-  std::string output = {}; ///< The `system-out` text of a passed case in the JUnit report.
+  std::string output = {};        ///< The `system-out` text of a passed case in the JUnit report.
   std::vector<Alert> alerts = {}; ///< The SARIF alerts, if they were requested and the check finished.
 };
 
@@ -45,7 +45,7 @@ ExitCode exitCodeOf(llvm::ArrayRef<TestCase> tests);
 /// Writes the line of a file, and its details. `withTime` adds how long it took.
 void writeTestText(const TestCase &test, bool withTime, llvm::raw_ostream &os);
 /// Writes the closing line, which counts the files of each status.
-void writeSuiteTally(llvm::ArrayRef<TestCase> tests, llvm::raw_ostream &os);
+void writeSuiteSummary(llvm::ArrayRef<TestCase> tests, llvm::raw_ostream &os);
 /// Writes the object `suite` of docs/schema.json.
 void writeSuiteJson(llvm::ArrayRef<TestCase> tests, llvm::ArrayRef<PlacedDiagnostic> diagnostics, double seconds,
                     llvm::raw_ostream &os);

@@ -48,7 +48,7 @@ void writeTestText(const TestCase &test, bool withTime, raw_ostream &os) {
     os << "    " << printable(line, "\t") << '\n';
 }
 
-void writeSuiteTally(ArrayRef<TestCase> tests, raw_ostream &os) {
+void writeSuiteSummary(ArrayRef<TestCase> tests, raw_ostream &os) {
   os << countOf(tests.size(), "file") << ": ";
   ListSeparator separator;
   for (size_t number = 0; number < std::size(StatusNames); ++number) {

@@ -83,7 +83,7 @@ static void checkTest(Session &session, TestCase &test) {
     test.details += reportText(session, reports, !isWhole, session.options().verbose);
   // Drop the details if they only repeat the summary, which is a single input error without a location.
   if (results.empty() && diagnostics.size() == 1 && !errors.empty() && errors.front()->file.empty() &&
-      errors.front()->notes.empty() && !session.outcome().hasFailures())
+      errors.front()->notes.empty() && !session.outcome().hasOwnDiagnostics())
     test.details.clear();
   if (raw_string_ostream os(test.report); session.options().json)
     writeJson(reports, diagnostics, session.seconds(), os);
@@ -232,7 +232,7 @@ ExitCode runTest(Session &session) {
     }
     writeTestLines(options, ArrayRef(tests).drop_front(shown), os);
     if (!tests.empty() && (!options.quiet || code != ExitCode::Success))
-      writeSuiteTally(tests, os);
+      writeSuiteSummary(tests, os);
   });
   return session.finish(std::move(written), code);
 }

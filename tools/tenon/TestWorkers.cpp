@@ -77,9 +77,9 @@ static TestCase workWithinLimits(const Options &options, const TestCase &test, T
   return run->test;
 }
 
-static void carryMembers(Parcel &parcel, TestResult &result) {
+static void serializeMembers(Parcel &parcel, TestResult &result) {
   TestCase &test = result.test;
-  parcel.carry(test.path, test.status, test.summary, test.details, test.report, test.alerts, result.inputs);
+  parcel.serialize(test.path, test.status, test.summary, test.details, test.report, test.alerts, result.inputs);
 }
 
 static std::string whyUnanswered(EndedJob::Status status, const Budget &budget) {

@@ -139,7 +139,7 @@ ExitCode Verification::answer(Item &item) {
       return code;
     question.method.engine = rules.emplace_back(ruleEngine(how.rule, how)).get();
   }
-  bool takesSplit = question.isAboutClosedSystem() && (item.hasOwnProof() || !wantsProofByParts(options));
+  bool takesSplit = question.isAboutClosedSystem() && (item.hasOwnProof() || !wantsCompositionalProof(options));
   if (question.method.engine || !takesSplit || resolveSplit(question, workspace.lowering(), options.engines.rules))
     item.answers = workspace.ask(question);
   // Nothing is learned where the assumptions are given.
@@ -205,7 +205,7 @@ Expected<std::string> Verification::assumptionSource() const {
     }
   }
   if (byComponents)
-    remarkUnlessReadBack(session, workspace, *byComponents, source, options.engines.rules);
+    checkAssumptionRoundTrip(session, workspace, *byComponents, source, options.engines.rules);
   return source;
 }
 
@@ -249,7 +249,7 @@ ExitCode runVerify(Session &session) {
   std::unique_ptr<Workspace> workspace = session.open(session.options().arguments[0]);
   if (!workspace)
     return ExitCode::BadInput;
-  if (session.options().property.empty() && workspace->refusesGoals()) {
+  if (session.options().property.empty() && workspace->rejectsGoals()) {
     session.printDiagnostics(*workspace);
     return ExitCode::BadInput;
   }

@@ -13,7 +13,7 @@ using namespace llvm;
 
 namespace tenon::driver {
 
-bool wantsProofByParts(const Options &options) {
+bool wantsCompositionalProof(const Options &options) {
   return (options.method && options.method->input == Engine::Input::Source) || !options.emitContracts.empty();
 }
 
@@ -45,8 +45,8 @@ Question namedQuestion(const Workspace &workspace, StringRef system, StringRef p
   std::optional<Goal::Kind> named = goalKindNamed(property);
   Goal::Kind aim = isTarget(property) ? Goal::Kind::Reaches : named.value_or(Goal::Kind::Satisfies);
   Question question = workspace.question(system, aim, named ? "" : property);
-  question.method.isBinding = question.method.engine != nullptr;
-  question.method.mayDivide = question.method.engine == nullptr;
+  question.method.isRequired = question.method.engine != nullptr;
+  question.method.isExplicitAuto = question.method.engine == nullptr;
   if (expectsVacuous(workspace.model(), system, property))
     question.expectation = Expectation::Vacuous;
   question.replacesGoals = true;
@@ -60,7 +60,7 @@ Question namedQuestion(const Workspace &workspace, StringRef system, StringRef p
   return question;
 }
 
-static bool hasProofByParts(const Goal &goal, const Model &model, const Options &options) {
+static bool hasCompositionalProof(const Goal &goal, const Model &model, const Options &options) {
   if (goal.kind != Goal::Kind::Satisfies && goal.kind != Goal::Kind::Repair)
     return goal.kind == Goal::Kind::ErrorFree;
   StringRef property = goal.property.text;
@@ -73,12 +73,12 @@ static bool hasProofByParts(const Goal &goal, const Model &model, const Options 
 static void addGoal(std::vector<Question> &questions, const Goal &goal, const Workspace &workspace,
                     const Options &options) {
   Question question = workspace.question(goal);
-  if (!wantsProofByParts(options)) {
+  if (!wantsCompositionalProof(options)) {
     questions.push_back(std::move(question));
     return;
   }
   bool isDivided =
-      hasProofByParts(goal, workspace.model(), options) && !hasSinglePart(question.system, workspace.model());
+      hasCompositionalProof(goal, workspace.model(), options) && !hasSinglePart(question.system, workspace.model());
   if (!isDivided && goal.method.text.empty())
     question.method = {};
   // Also ask the goal as written if it expects a violation or covers every N, since a compositional proof shows
@@ -113,9 +113,9 @@ Expected<std::vector<Question>> questionsToVerify(Workspace &workspace, const Op
     bool isSimulated = goal.kind == Goal::Kind::Simulates && goal.property.text == options.system;
     if (!options.system.empty() && (system.empty() ? goal.subject.text : system) != options.system && !isSimulated)
       continue;
-    if (!isAsked(goal, workspace.lowering()))
+    if (!goalApplies(goal, workspace.lowering()))
       continue;
-    canDivide |= hasProofByParts(goal, model, options) && !hasSinglePart(system, model);
+    canDivide |= hasCompositionalProof(goal, model, options) && !hasSinglePart(system, model);
     if (options.property.empty())
       addGoal(questions, goal, workspace, options);
     if (system.empty())
@@ -124,7 +124,7 @@ Expected<std::vector<Question>> questionsToVerify(Workspace &workspace, const Op
     if (goal.property.text == options.property || goalKindNamed(options.property) == goal.kind)
       withProperty.insert(system);
   }
-  if (!questions.empty() && wantsProofByParts(options) && !canDivide)
+  if (!questions.empty() && wantsCompositionalProof(options) && !canDivide)
     return problem("no goal of the file is about ERROR, a property or an invariant of a system with several parts; "
                    "name one with --system and --property");
   if (!options.property.empty())

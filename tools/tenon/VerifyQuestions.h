@@ -8,7 +8,7 @@
 namespace tenon::driver {
 
 /// Returns true if the options ask for a compositional proof, by an assume-guarantee rule or by contracts.
-bool wantsProofByParts(const Options &options);
+bool wantsCompositionalProof(const Options &options);
 
 /// Returns the questions that the options select. Without --property, these are all goals of the file, or all goals
 /// about --system.

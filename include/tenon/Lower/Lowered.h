@@ -22,9 +22,9 @@ namespace tenon {
 /// The reason why lowering produced no value. If no limit was reached, the diagnostics hold the errors.
 struct LoweringFailure {
   Budget::Limit limit = Budget::Limit::None;
-  std::string reason = {};    ///< The user-visible description of the limit, taken when it was reached.
-  std::string progress = {};  ///< How far lowering got, if known.
-  bool isIndivisible = false; ///< True if a step's use of shared variables prevents a split into a network.
+  std::string reason = {};      ///< The user-visible description of the limit, taken when it was reached.
+  std::string progress = {};    ///< How far lowering got, if known.
+  bool cannotDecompose = false; ///< True if a step's use of shared variables prevents a split into a network.
 
   bool isLimit() const { return limit != Budget::Limit::None; }
   /// Returns true if only this representation of the system is too large, so another may still fit the budget.
@@ -32,7 +32,7 @@ struct LoweringFailure {
 
   static LoweringFailure at(Budget::Limit reached, const Budget &budget) { return {reached, budget.describe(reached)}; }
   /// Returns the failure of an algorithm that has just run out of time or memory.
-  static LoweringFailure outOf(const Budget &budget) { return at(budget.causeOfFailure(), budget); }
+  static LoweringFailure fromExhaustedBudget(const Budget &budget) { return at(budget.causeOfFailure(), budget); }
   /// Converts an algorithm's error to a failure. The code `value_too_large` means too many states.
   static LoweringFailure of(llvm::Error error, const Budget &budget);
 };

@@ -32,7 +32,7 @@ struct ProgramOptions {
   /// within terms. A component by itself always has both as loops (BinderExpansion.h).
   bool keepsChoices = false;
   RangeTests ranges = RangeTests::AtOnce; ///< In a system with a bound, lowerParts() makes AfterBound of AtOnce.
-  bool makesAttempts = false;             ///< See ProgramTransition::isAttempt.
+  bool makesAttempts = false;             ///< See ProgramTransition::isPartialStep.
   /// Nothing else will write the variables of the system, so the numbers of its threads get ranges.
   bool isClosed = false;
   /// The solutions of `initially` are listed only if that is quick. See listInitialRows().
@@ -82,7 +82,7 @@ bool namesMissingValue(const Lts &property, const SystemModel &system, const Mod
 bool isShownByLabels(const SystemModel &system, Lowering &lowering);
 
 /// Makes the labels `ch.v` of a monitor's program pick these values of the system's channels, as addMonitor() does.
-void followValues(Program &program, const SystemModel &system, const Model &model, TermContext &terms);
+void matchMessageEvents(Program &program, const SystemModel &system, const Model &model, TermContext &terms);
 
 /// The type of the channel that is declared with this label, as that of a variable without a name; nothing if none is.
 std::optional<ProgramVariable> channelType(const Model &model, LabelId label);

@@ -30,7 +30,7 @@ public:
 
   /// Records the source line that this thread's activity is working on. An invalid location clears it. Costs a line
   /// lookup.
-  static void reach(llvm::SMLoc place);
+  static void setSourceLine(llvm::SMLoc place);
   /// Describes the activity that any thread has last begun or resumed, as in "translating line 12". May be empty.
   static std::string latest();
   /// Returns the line that the latest activity has reached, or 0.
@@ -43,7 +43,7 @@ public:
   static void logTotals();
 
 private:
-  void publish() const;
+  void publishAsLatest() const;
 
   const char *name;
   const llvm::SourceMgr *sources;

@@ -17,15 +17,15 @@ public:
   const std::deque<Diagnostic> &mistakes() const { return diagnostics.all(); }
 
 private:
-  struct Allowed {
+  struct Suppression {
     llvm::StringRef name, text;
-    bool isEverywhere;
+    bool coversAllFiles;
   };
   void read(llvm::StringRef text, bool isMain);
   std::vector<llvm::StringRef> namesIn(llvm::StringRef comment);
 
   DiagnosticEngine diagnostics;
-  std::vector<Allowed> allowed;
+  std::vector<Suppression> allowed;
 };
 
 } // namespace tenon

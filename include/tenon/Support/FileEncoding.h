@@ -20,13 +20,14 @@ namespace tenon {
 
 /// The encoding of a file. `Bytes` stands for every extension of ASCII without a byte order mark, such as UTF-8 and
 /// Windows-1252.
-enum class FileEncoding { Bytes, MarkedUtf8, Utf16Little, Utf16Big };
+enum class FileEncoding { Bytes, Utf8WithBom, Utf16Little, Utf16Big };
 
 enum class Decoding {
   /// The mode for sources, which may be written back. Only a byte order mark selects an encoding. Bytes that are not
   /// UTF-8 are kept, as a C compiler keeps them. encodedText() restores every byte.
   Exact,
-  /// The mode for logs and submissions, which are only read. The result is always valid UTF-8, as with inUtf8(). UTF-16
+  /// The mode for logs and submissions, which are only read. The result is always valid UTF-8, as with toValidUtf8().
+  /// UTF-16
   /// needs no byte order mark if it begins with ASCII, and may be truncated. Any line may begin with a mark, as in
   /// concatenated files.
   Lenient
@@ -39,7 +40,7 @@ public:
 
   /// Appends the decoded bytes to `text`, and buffers only an incomplete character or mark. Fails if the input starts
   /// like UTF-16 but is not, as with UTF-32.
-  std::error_code decode(llvm::StringRef bytes, bool areLast, std::string &text);
+  std::error_code decode(llvm::StringRef bytes, bool isLastPiece, std::string &text);
   FileEncoding encoding() const { return found.value_or(FileEncoding::Bytes); }
 
 private:
@@ -69,7 +70,7 @@ FileEncoding withoutUtf16(FileEncoding encoding);
 
 /// Converts to valid UTF-8 by reading invalid bytes as Latin-1. That may show wrong letters, but keeps different names
 /// distinct, which replacement characters would not.
-std::string inUtf8(llvm::StringRef text);
+std::string toValidUtf8(llvm::StringRef text);
 
 } // namespace tenon
 

@@ -19,8 +19,8 @@
 namespace tenon {
 
 /// Serializes or deserializes fields, so that one list of a type's members serves both directions. A field is a number,
-/// an enumeration, a string, a vector or map of fields, or a type with a function `void carryMembers(Parcel &, Type &)`
-/// in its namespace, which calls carry().
+/// an enumeration, a string, a vector or map of fields, or a type with a function `void serializeMembers(Parcel &, Type
+/// &)` in its namespace, which calls serialize().
 class Parcel {
 public:
   /// Makes a parcel that writes.
@@ -28,52 +28,52 @@ public:
   /// Makes a parcel that reads. The bytes must outlive it.
   explicit Parcel(llvm::StringRef bytes) : unread(bytes), isReading(true) {}
 
-  template <typename... Fields> void carry(Fields &...fields) { (carryField(fields), ...); }
+  template <typename... Fields> void serialize(Fields &...fields) { (serializeField(fields), ...); }
 
   std::string takeBytes() { return std::move(written); }
   /// Whether reading has consumed exactly the given bytes.
-  bool isReadWhole() const { return !isTooShort && unread.empty(); }
+  bool isFullyRead() const { return !isTruncated && unread.empty(); }
 
 private:
-  void carryBytes(void *data, size_t size);
+  void serializeBytes(void *data, size_t size);
   /// Returns the length that was written or read. It is 0 if the remaining bytes cannot hold so many items.
-  size_t carryLength(size_t length);
+  size_t serializeLength(size_t length);
 
-  void carryField(std::string &text);
+  void serializeField(std::string &text);
 
-  template <typename Item> void carryField(std::vector<Item> &list) {
-    list.resize(carryLength(list.size()));
+  template <typename Item> void serializeField(std::vector<Item> &list) {
+    list.resize(serializeLength(list.size()));
     for (Item &item : list)
-      carryField(item);
+      serializeField(item);
   }
 
-  template <typename Key, typename Item> void carryField(std::map<Key, Item> &map) {
+  template <typename Key, typename Item> void serializeField(std::map<Key, Item> &map) {
     std::vector<std::pair<Key, Item>> entries(map.begin(), map.end());
-    carryField(entries);
+    serializeField(entries);
     if (isReading)
       map = {entries.begin(), entries.end()};
   }
 
-  template <typename First, typename Second> void carryField(std::pair<First, Second> &pair) {
-    carry(pair.first, pair.second);
+  template <typename First, typename Second> void serializeField(std::pair<First, Second> &pair) {
+    serialize(pair.first, pair.second);
   }
 
-  template <typename Field> void carryField(Field &field) {
+  template <typename Field> void serializeField(Field &field) {
     if constexpr (std::is_arithmetic_v<Field> || std::is_enum_v<Field>)
-      carryBytes(&field, sizeof field);
+      serializeBytes(&field, sizeof field);
     else
-      carryMembers(*this, field);
+      serializeMembers(*this, field);
   }
 
   std::string written;
   llvm::StringRef unread;
-  bool isReading = false, isTooShort = false;
+  bool isReading = false, isTruncated = false;
 };
 
 /// Serializes a value, in linear time.
 template <typename Value> std::string packParcel(Value value) {
   Parcel parcel;
-  parcel.carry(value);
+  parcel.serialize(value);
   return parcel.takeBytes();
 }
 
@@ -82,8 +82,8 @@ template <typename Value> std::string packParcel(Value value) {
 template <typename Value> std::optional<Value> unpackParcel(llvm::StringRef bytes) {
   Parcel parcel(bytes);
   Value value{};
-  parcel.carry(value);
-  if (!parcel.isReadWhole())
+  parcel.serialize(value);
+  if (!parcel.isFullyRead())
     return std::nullopt;
   return value;
 }

@@ -22,7 +22,7 @@ struct PlacedDiagnostic {
   Level severity = Error;
   std::string message;
   std::string input = {}; ///< The command's input file that led to the diagnostic, if any.
-  std::string file = {}; ///< The source file. Empty if the diagnostic has no position.
+  std::string file = {};  ///< The source file. Empty if the diagnostic has no position.
   Position begin = {}, end = {};
   std::vector<PlacedDiagnostic> notes = {};
   std::string name = {}; ///< The name of a warning or remark. Empty otherwise.

@@ -19,8 +19,8 @@ enum class SortKind : uint8_t { Bool, Int, Real, Bits, Array };
 struct Sort {
   SortKind kind = SortKind::Int;
   SortKind element = SortKind::Int; ///< The kind of an array's elements, which is never Array.
-  unsigned width = 0; ///< The number of bits, for Bits and arrays of Bits.
-  uint64_t length = 0; ///< The length of an array, whose indices start at 0.
+  unsigned width = 0;               ///< The number of bits, for Bits and arrays of Bits.
+  uint64_t length = 0;              ///< The length of an array, whose indices start at 0.
 
   static Sort boolean() { return {SortKind::Bool}; }
   static Sort integer() { return {SortKind::Int}; }
@@ -57,49 +57,49 @@ Rational operator-(const Rational &a);
 llvm::DynamicAPInt powerOfTwo(unsigned exponent);
 
 enum class TermOp : uint8_t {
-  Constant, ///< A scalar constant.
-  Variable, ///< A variable, identified by its ID.
-  Not, ///< Boolean negation.
-  And, ///< Has two or more distinct operands, none of which is an And.
-  Or, ///< Has two or more distinct operands, none of which is an Or.
-  Equal, ///< Compares two operands of any sort.
-  Less, ///< Compares numbers. Bits are unsigned.
+  Constant,  ///< A scalar constant.
+  Variable,  ///< A variable, identified by its ID.
+  Not,       ///< Boolean negation.
+  And,       ///< Has two or more distinct operands, none of which is an And.
+  Or,        ///< Has two or more distinct operands, none of which is an Or.
+  Equal,     ///< Compares two operands of any sort.
+  Less,      ///< Compares numbers. Bits are unsigned.
   LessEqual, ///< Compares numbers. Bits are unsigned.
-  Add, ///< Has two or more operands.
-  Multiply, ///< Has exactly two operands.
-  Negate, ///< Arithmetic negation.
-  Divide, ///< Truncates for Int, is exact for Real, and is unsigned for Bits.
+  Add,       ///< Has two or more operands.
+  Multiply,  ///< Has exactly two operands.
+  Negate,    ///< Arithmetic negation.
+  Divide,    ///< Truncates for Int, is exact for Real, and is unsigned for Bits.
   Remainder, ///< Has the sign of the dividend for Int.
-  BitAnd, ///< The bitwise operators take Bits, or an Int as two's complement of unlimited width.
+  BitAnd,    ///< The bitwise operators take Bits, or an Int as two's complement of unlimited width.
   BitOr,
   BitXor,
   BitNot,
-  ShiftLeft, ///< The distance is an Int or Bits. Gives 0 if it is negative, or at least the width of Bits.
+  ShiftLeft,  ///< The distance is an Int or Bits. Gives 0 if it is negative, or at least the width of Bits.
   ShiftRight, ///< Takes the same operands as ShiftLeft, and rounds down.
   IfThenElse, ///< Operands: condition, then, else.
-  Select, ///< Operands: array, Int index. Unspecified out of bounds, which the step must exclude.
-  Store, ///< Operands: array, index, value.
-  Fill, ///< An array whose elements all equal the operand.
-  Copy, ///< Operands: array, at, count, source, shift. See TermContext::copy().
+  Select,     ///< Operands: array, Int index. Unspecified out of bounds, which the step must exclude.
+  Store,      ///< Operands: array, index, value.
+  Fill,       ///< An array whose elements all equal the operand.
+  Copy,       ///< Operands: array, at, count, source, shift. See TermContext::copy().
   IntToReal,
   BitsToInt,
   IntToBits, ///< Converts modulo 2^width.
-  Power, ///< Operands: base (Int, Real or Bits), Int exponent. Gives 0 for a negative exponent.
-  Index, ///< A variable bound by a binder, a loop or a step's choice. Always an Int, except in a loop.
-  Exists, ///< The first binder (see TermContext::bind()). Operands: index, low, high, filter, body.
-  Sum, ///< Has the operands of Exists.
-  Minimum, ///< Has the operands of Exists. Gives 0 if no index passes the filter.
-  Maximum, ///< Has the operands of Exists. Gives 0 if no index passes the filter.
-  First, ///< Operands: index, low, high, filter, body, otherwise.
-  Tabulate, ///< The last binder. Operands: index, element.
-  Loop, ///< Occurs only in a Result. Operands: iterations, test, then index, first, next for each loop-carried value.
+  Power,     ///< Operands: base (Int, Real or Bits), Int exponent. Gives 0 for a negative exponent.
+  Index,     ///< A variable bound by a binder, a loop or a step's choice. Always an Int, except in a loop.
+  Exists,    ///< The first binder (see TermContext::bind()). Operands: index, low, high, filter, body.
+  Sum,       ///< Has the operands of Exists.
+  Minimum,   ///< Has the operands of Exists. Gives 0 if no index passes the filter.
+  Maximum,   ///< Has the operands of Exists. Gives 0 if no index passes the filter.
+  First,     ///< Operands: index, low, high, filter, body, otherwise.
+  Tabulate,  ///< The last binder. Operands: index, element.
+  Loop,   ///< Occurs only in a Result. Operands: iterations, test, then index, first, next for each loop-carried value.
   Result, ///< A value after a loop. Operands: the Loop, and the number of the value.
 };
 
 /// A shift or a power is not computed if it would lengthen a number by more than about this many bits.
-constexpr unsigned MaxComputedDigits = 4096;
+constexpr unsigned MaxComputedBits = 4096;
 
-/// Whether an operator's result stays within the growth that MaxComputedDigits allows.
+/// Whether an operator's result stays within the growth that MaxComputedBits allows.
 bool isComputable(TermOp op, const Sort &result, llvm::ArrayRef<const Rational *> operands);
 
 /// Evaluates an operator on numbers: any TermOp except leaves, binders, IfThenElse and array operators. Division by

@@ -14,10 +14,10 @@ namespace tenon {
 
 /// How a WorkMeter counts. All amounts but `unit` are in the meter's units.
 struct MeterOptions {
-  Work unit = 1;                             ///< The work that one unit stands for.
-  uint64_t portion = WorkPerMillisecond / 4; ///< The batch size: the budget is polled after this many units.
-  uint64_t firstBatch = portion;             ///< The size of the first batch.
-  uint64_t most = UINT64_MAX;                ///< The meter stops with Limit::States after this many units.
+  Work unit = 1;                               ///< The work that one unit stands for.
+  uint64_t batchSize = WorkPerMillisecond / 4; ///< The batch size: the budget is polled after this many units.
+  uint64_t firstBatch = batchSize;             ///< The size of the first batch.
+  uint64_t most = UINT64_MAX;                  ///< The meter stops with Limit::States after this many units.
   /// If true, the destructor charges the last batch unless the budget has run out. The budget must then outlive the
   /// meter.
   bool chargesRemainder = true;
@@ -46,7 +46,7 @@ public:
   /// Charges the current batch even if it is not full, and returns whether the caller may continue.
   bool poll();
   /// Charges the last batch when the work is done. A limit does not stop the meter then, so the result stays valid.
-  void settle() { passOn(); }
+  void settle() { chargeBatch(); }
 
   /// Whether the meter has stopped permanently or is paused.
   bool isStopped() const { return nextPoll == 0; }
@@ -64,12 +64,12 @@ protected:
   virtual void showProgress() const {}
 
 private:
-  Budget::Limit passOn();
-  void planPoll();
+  Budget::Limit chargeBatch();
+  void scheduleNextPoll();
 
   uint64_t total = 0;
   uint64_t nextPoll; ///< The `total` at which to poll. 0 while stopped, so that spend() needs no second comparison.
-  uint64_t passedOn = 0, pause = Endless;
+  uint64_t chargedUnits = 0, pause = Endless;
   MeterOptions options;
   Budget::Limit reached = Budget::Limit::None;
 };

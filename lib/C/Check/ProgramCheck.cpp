@@ -33,9 +33,10 @@ static bool excludesHangs(const Answer &safety, const Program &program, const Th
 static ProgramAnswers checkWithoutThreads(const Program &program, const SourceMgr &sources,
                                           const ProgramOptions &options, ThreadOptions searching,
                                           const Budget &budget) {
-  Answer safety =
-      program.translated ? Answer() : checkSequential(program, sources, options.bounded, options.hasTimeLimit, budget);
-  bool needsSearch = program.translated || lacksFormula(safety);
+  Answer safety = program.clangBytecode
+                      ? Answer()
+                      : checkSequential(program, sources, options.bounded, options.hasTimeLimit, budget);
+  bool needsSearch = program.clangBytecode || lacksFormula(safety);
   bool cannotHang = !needsSearch && searching.wantsStuck && excludesHangs(safety, program, searching);
   searching.wantsStuck &= !cannotHang && (needsSearch || holds(safety) || searching.listsStuck);
   if (!needsSearch)
@@ -45,7 +46,7 @@ static ProgramAnswers checkWithoutThreads(const Program &program, const SourceMg
     // Keep the search short if the built-in reader's version is available, whose methods decide a long run more
     // cheaply.
     bool hasFasterReading =
-        program.translated && program.secondReading && program.trustsSecondReading(Program::Evidence::Proof);
+        program.clangBytecode && program.secondReading && program.trustsSecondReading(Program::Evidence::Proof);
     Budget share;
     share.inherit(budget);
     if ((needsSearch || searching.wantsStuck) && (!options.hasTimeLimit || hasFasterReading))
@@ -58,7 +59,7 @@ static ProgramAnswers checkWithoutThreads(const Program &program, const SourceMg
     erase_if(result.answers,
              [](const Answer &one) { return one.kind == CheckKind::Race || one.kind == CheckKind::Deadlock; });
     if (Answer &searched = result.answers.front(); needsSearch) {
-      if (searched.verdict == Verdict::Unknown && !program.translated &&
+      if (searched.verdict == Verdict::Unknown && !program.clangBytecode &&
           !StringRef(safety.reason).contains(searched.reason))
         searched.notes.push_back(safety.reason);
       if (searched.verdict == Verdict::Holds && searched.reason.empty())
@@ -82,7 +83,7 @@ static ProgramAnswers checkWithoutThreads(const Program &program, const SourceMg
     return one.kind == CheckKind::Stuck && !searching.listsStuck &&
            (holds(one) || (one.verdict == Verdict::Unknown && !holds(safety)));
   });
-  result.hasNoRun |= holds(safety) && !program.translated && hasNoRun(program, options.bounded, budget);
+  result.hasNoRun |= holds(safety) && !program.clangBytecode && hasNoRun(program, options.bounded, budget);
   if (safety.verdict != Verdict::Unknown && program.takesArguments)
     safety.notes.push_back("this is only for the given arguments" +
                            std::string(optionAdvice(", which are the words after `--`")) +
@@ -112,14 +113,14 @@ static void doubtOrderByFailedAttempts(Answer &race, const Program &program, con
 
 static ProgramAnswers checkWithThreads(const Program &program, const SourceMgr &sources, const ProgramOptions &options,
                                        const ThreadOptions &searching, const Budget &budget) {
-  ProgramAnswers result = program.translated ? searchThreads(program, sources, searching, budget)
-                                             : searchAndProve(program, sources, options, searching, budget);
+  ProgramAnswers result = program.clangBytecode ? searchThreads(program, sources, searching, budget)
+                                                : searchAndProve(program, sources, options, searching, budget);
   if (result.hasFailedAttempt && program.startsThreads && all_of(result.answers, holds))
     doubtOrderByFailedAttempts(*std::ranges::find(result.answers, CheckKind::Race, &Answer::kind), program, sources,
                                searching, budget);
   // A program that includes a threads header but starts no thread can still use the sequential methods.
   if (Answer &safety = result.answers.front();
-      safety.verdict == Verdict::Unknown && !program.startsThreads && !program.translated)
+      safety.verdict == Verdict::Unknown && !program.startsThreads && !program.clangBytecode)
     if (Answer alone = checkSequential(program, sources, options.bounded, options.hasTimeLimit, budget);
         alone.verdict != Verdict::Unknown)
       safety = std::move(alone);
@@ -176,8 +177,8 @@ static std::optional<Answer> findFaultOfOtherReading(const Program &program, con
   Answer safety = searchThreads(other, sources, searching, share).answers.front();
   if (safety.verdict != Verdict::Violated || !program.trustsSecondReading(Program::Evidence::Violation))
     return std::nullopt;
-  safety.verboseNotes.emplace_back(other.translated ? "only Clang's reading shows this fault"
-                                                    : "only the built-in reader shows this fault");
+  safety.verboseNotes.emplace_back(other.clangBytecode ? "only Clang's reading shows this fault"
+                                                       : "only the built-in reader shows this fault");
   return safety;
 }
 
@@ -185,10 +186,10 @@ ProgramAnswers checkGoals(const Program &program, const SourceMgr &sources, cons
                           const Budget &budget) {
   ProgramAnswers result = checkReading(program, sources, options, budget);
   if (program.secondReading) {
-    const Program &builtIn = program.translated ? *program.secondReading : program;
+    const Program &builtIn = program.clangBytecode ? *program.secondReading : program;
     Answer &safety = result.answers.front();
-    const Program &byClang = program.translated ? program : *program.secondReading;
-    const Program &other = isBySearch(safety) && program.readingToSearch().translated ? builtIn : byClang;
+    const Program &byClang = program.clangBytecode ? program : *program.secondReading;
+    const Program &other = isBySearch(safety) && program.readingToSearch().clangBytecode ? builtIn : byClang;
     // Skip this if undefined behavior is ignored, since the two readers continue differently after it.
     if (options.threads.checkUndefined && safety.verdict != Verdict::Violated)
       safety = findFaultOfOtherReading(program, other, sources, options.threads, budget).value_or(safety);

@@ -26,7 +26,7 @@ FunctionTranslator::Target FunctionTranslator::targetOf(llvm::Value *pointer) {
   if (auto *conversion = dyn_cast<BitCastOperator>(pointer))
     return targetOf(conversion->getOperand(0));
   if (auto *global = dyn_cast<GlobalVariable>(pointer)) {
-    auto *definition = dyn_cast<GlobalVariable>(whole.linkage.resolve(global));
+    auto *definition = dyn_cast<GlobalVariable>(translator.linkage.resolve(global));
     const DIGlobalVariable *declared = definition ? debugInfoOf(*definition) : nullptr;
     return {declared ? declared->getType() : nullptr};
   }
@@ -37,7 +37,7 @@ FunctionTranslator::Target FunctionTranslator::targetOf(llvm::Value *pointer) {
   Target target = targetOf(path->getPointerOperand());
   SmallMapVector<llvm::Value *, APInt, 4> varying;
   APInt constant(64, 0);
-  path->collectOffset(whole.layout, 64, varying, constant);
+  path->collectOffset(translator.layout, 64, varying, constant);
   return {target.type, target.byte + constant.getSExtValue()};
 }
 
@@ -45,7 +45,7 @@ FunctionTranslator::Target FunctionTranslator::targetOf(llvm::Value *pointer) {
 const DIType *FunctionTranslator::declaredTypeAt(llvm::Value *pointer, Type *accessed) {
   Target target = targetOf(pointer);
   const DIType *type = DebugTypes::scalarAt(target.type, target.byte);
-  return type && type->getSizeInBits() == whole.layout.getTypeAllocSizeInBits(accessed) ? type : nullptr;
+  return type && type->getSizeInBits() == translator.layout.getTypeAllocSizeInBits(accessed) ? type : nullptr;
 }
 
 /// Returns the declared type of a loaded value, or null.
@@ -80,9 +80,9 @@ bool FunctionTranslator::isOnlyCopied(LoadInst &load) {
 }
 
 /// Cuts the run off and returns true if the pointer refers to a variable that no file defines.
-bool FunctionTranslator::isMissing(llvm::Value *pointer) {
+bool FunctionTranslator::cutOffIfUndefined(llvm::Value *pointer) {
   auto *global = dyn_cast<GlobalVariable>(pointer->stripInBoundsOffsets());
-  if (!global || whole.valueOf(global).kind != bytecode::Value::Kind::Open)
+  if (!global || translator.valueOf(global).kind != bytecode::Value::Kind::PlatformDependent)
     return false;
   writer.cutOff("`" + demangledName(global->getName()) + "`, which no file of the program defines,");
   return true;
@@ -105,7 +105,7 @@ static bool leadsIntoBytes(const llvm::Value *pointer) {
 /// array's alignment.
 void FunctionTranslator::expectAlignment(llvm::Instruction &access, Register pointer) {
   Type *type = getLoadStoreType(&access);
-  Align natural = whole.layout.getABITypeAlign(type);
+  Align natural = translator.layout.getABITypeAlign(type);
   if (isOwn && getLoadStoreAlignment(&access) < natural && leadsIntoBytes(getLoadStorePointerOperand(&access)))
     writer.emit({.code = Code::ExpectObject, .from = {pointer}, .size = static_cast<int64_t>(natural.value())});
 }
@@ -121,7 +121,7 @@ void FunctionTranslator::beginAtomic(AtomicOrdering order) {
 
 /// Handles a memory order that is passed to libatomic at run time. An empty atomic section notifies the search if it is
 /// weak.
-void FunctionTranslator::noteOrder(Operand order) {
+void FunctionTranslator::noteMemoryOrder(Operand order) {
   Label end = writer.newLabel();
   Register sequential = writer.constant(static_cast<int64_t>(AtomicOrderingCABI::seq_cst));
   writer.jumpUnless(writer.compute(Op::NotEqual, order.type, {order.in, sequential}), end);
@@ -131,19 +131,19 @@ void FunctionTranslator::noteOrder(Operand order) {
 }
 
 void FunctionTranslator::load(LoadInst &load) {
-  if (isMissing(load.getPointerOperand()))
+  if (cutOffIfUndefined(load.getPointerOperand()))
     return;
   Parts parts = partsOf(load.getType());
   bool hasBitFields = load.getName().starts_with("bf.load") && parts.size() == 1;
   bool isCopied = hasBitFields || load.getType()->isAggregateType() || isOnlyCopied(load);
   if (hasBitFields && !isOnlyCopied(load))
-    partial.insert(&load);
+    partlyInitialized.insert(&load);
   if (const Local *local = localAt(load.getPointerOperand()); local && local->isInRegister)
-    return define(&load, writer.produce({.code = Code::Read,
-                                         .isCopied = isCopied,
-                                         .from = {local->in},
-                                         .constant = local->variable,
-                                         .type = parts.front().type}));
+    return define(&load, writer.emitWithResult({.code = Code::Read,
+                                                .isCopied = isCopied,
+                                                .from = {local->in},
+                                                .constant = local->variable,
+                                                .type = parts.front().type}));
   Register pointer = registerOf(load.getPointerOperand());
   expectAlignment(load, pointer);
   // Treat the guard of a static variable as sequentially consistent, since the compiler chose its order.
@@ -152,10 +152,13 @@ void FunctionTranslator::load(LoadInst &load) {
     beginAtomic(isGuard ? AtomicOrdering::SequentiallyConsistent : load.getOrdering());
   bool mayHavePadding =
       !load.getType()->isPointerTy() && all_of(load.users(), [&](User *user) { return mayExchangePadding(user); });
-  using Needs = CodeWriter::Needs;
+  using InitializedBytes = CodeWriter::InitializedBytes;
   Registers loaded;
   for (Part part : parts)
-    loaded.push_back(writer.load(pointer, part, isCopied ? Needs::None : mayHavePadding ? Needs::Some : Needs::All));
+    loaded.push_back(writer.load(pointer, part,
+                                 isCopied         ? InitializedBytes::None
+                                 : mayHavePadding ? InitializedBytes::Some
+                                                  : InitializedBytes::All));
   if (load.isAtomic())
     writer.primitive(ThreadPrimitive::End);
   define(&load, loaded);
@@ -168,8 +171,8 @@ Register FunctionTranslator::noteType(StoreInst &store, Register pointer) {
   const DIType *pointee = DebugTypes::pointeeOf(DebugTypes::scalarAt(target.type, target.byte));
   if (!pointee || isa<Constant>(store.getValueOperand()) || targetOf(store.getValueOperand()).type == pointee)
     return pointer;
-  return writer.produce(
-      {.code = Code::Cast, .from = {pointer}, .type = ScalarType::pointer(whole.types.layoutOf(pointee))});
+  return writer.emitWithResult(
+      {.code = Code::Cast, .from = {pointer}, .type = ScalarType::pointer(translator.types.layoutOf(pointee))});
 }
 
 static bool isOnlyWritten(const llvm::Value *pointer) {
@@ -179,14 +182,14 @@ static bool isOnlyWritten(const llvm::Value *pointer) {
 }
 
 void FunctionTranslator::store(StoreInst &store) {
-  if (isMissing(store.getPointerOperand()))
+  if (cutOffIfUndefined(store.getPointerOperand()))
     return;
   // Clang drops an atomic store with an invalid order, leaving only its operand, whereas GCC performs it.
   if (llvm::Value *to = store.getPointerOperand(); to->getName().starts_with(".atomictmp") && isOnlyWritten(to))
     return writer.cutOff("an atomic store with an invalid memory order");
   Parts parts = partsOf(store.getValueOperand()->getType());
   Registers stored = registersOf(store.getValueOperand());
-  if (endsProgram && isSlotOfResult(store.getPointerOperand()))
+  if (endsProgram && isReturnSlot(store.getPointerOperand()))
     checkStatus(store.getValueOperand());
   if (store.getValueOperand()->getType()->isPointerTy())
     stored = {noteType(store, stored.front())};
@@ -210,15 +213,15 @@ void FunctionTranslator::store(StoreInst &store) {
 /// compare either way.
 void FunctionTranslator::compareBytes(Part part, Register a, Register b, Label ifDifferent) {
   Label plain = writer.newLabel(), end = writer.newLabel();
-  Register padding = writer.produce(
+  Register padding = writer.emitWithResult(
       {.code = Code::Primitive, .from = {a, b, writer.constant(part.size())}, .constant = PaddingPrimitive});
   writer.jumpUnless(padding, plain);
   Register decides = writer.constant(static_cast<int64_t>(Padding::Decides));
   writer.jumpUnless(writer.compute(Op::Equal, ScalarType::integer(), {padding, decides}), ifDifferent);
-  writer.jumpUnless(writer.produce({.code = Code::Thread,
-                                    .from = {writer.constant(1)},
-                                    .constant = static_cast<int64_t>(ThreadPrimitive::AnyUpTo),
-                                    .type = ScalarType::integer()}),
+  writer.jumpUnless(writer.emitWithResult({.code = Code::Thread,
+                                           .from = {writer.constant(1)},
+                                           .constant = static_cast<int64_t>(ThreadPrimitive::ArbitraryUpTo),
+                                           .type = ScalarType::integer()}),
                     ifDifferent);
   writer.emit({.code = Code::Jump, .target = end});
   writer.place(plain);
@@ -234,8 +237,9 @@ void FunctionTranslator::compareAndExchange(AtomicCmpXchgInst &exchange) {
   beginAtomic(exchange.getSuccessOrdering() == AtomicOrdering::SequentiallyConsistent ? exchange.getFailureOrdering()
                                                                                       : exchange.getSuccessOrdering());
   for (Part part : parts)
-    results.push_back(
-        writer.load(pointer, part, mayExchangePadding(&exchange) ? CodeWriter::Needs::Some : CodeWriter::Needs::All));
+    results.push_back(writer.load(pointer, part,
+                                  mayExchangePadding(&exchange) ? CodeWriter::InitializedBytes::Some
+                                                                : CodeWriter::InitializedBytes::All));
   Register swaps = writer.constant(0);
   Label end = writer.newLabel();
   for (auto [part, old, wanted] : zip(parts, results, expected))
@@ -251,7 +255,7 @@ void FunctionTranslator::compareAndExchange(AtomicCmpXchgInst &exchange) {
   define(&exchange, results);
 }
 
-std::optional<Register> FunctionTranslator::updated(AtomicRMWInst &update, Register old, Register given) {
+std::optional<Register> FunctionTranslator::computeUpdatedValue(AtomicRMWInst &update, Register old, Register given) {
   ScalarType type = typeOf(&update);
   auto extreme = [&](Op keeps, bool isSigned) {
     return writer.choose(writer.compute(keeps, {64, isSigned}, {old, given}), old, given);
@@ -296,12 +300,14 @@ void FunctionTranslator::update(AtomicRMWInst &update) {
   Register pointer = registerOf(update.getPointerOperand());
   Registers given = registersOf(update.getValOperand()), old;
   beginAtomic(update.getOrdering());
-  using Needs = CodeWriter::Needs;
-  Needs needs = onlyStores(update) ? Needs::None : mayExchangePadding(&update) ? Needs::Some : Needs::All;
+  using InitializedBytes = CodeWriter::InitializedBytes;
+  InitializedBytes needs = onlyStores(update)            ? InitializedBytes::None
+                           : mayExchangePadding(&update) ? InitializedBytes::Some
+                                                         : InitializedBytes::All;
   for (Part part : parts)
     old.push_back(writer.load(pointer, part, needs));
   if (update.getOperation() != AtomicRMWInst::Xchg && !onlyStores(update)) {
-    std::optional<Register> result = parts.size() == 1 ? updated(update, old[0], given[0]) : std::nullopt;
+    std::optional<Register> result = parts.size() == 1 ? computeUpdatedValue(update, old[0], given[0]) : std::nullopt;
     if (!result)
       return writer.cutOff("the atomic operation");
     given = {*result};
@@ -358,7 +364,7 @@ static int64_t boundOfRow(GetElementPtrInst &path, const DataLayout &layout) {
 /// difference between `rows[0]` and `&rows[0][0]`, but a string must stay within its row in either case.
 Register FunctionTranslator::limitToRow(llvm::Value *text) {
   APInt offset(64, 0);
-  auto *global = dyn_cast<GlobalVariable>(text->stripAndAccumulateConstantOffsets(whole.layout, offset, true));
+  auto *global = dyn_cast<GlobalVariable>(text->stripAndAccumulateConstantOffsets(translator.layout, offset, true));
   Type *row = global && isa<Constant>(text) ? global->getValueType() : nullptr;
   while (row && row->isArrayTy() && row->getArrayElementType()->isArrayTy())
     row = row->getArrayElementType();
@@ -366,7 +372,7 @@ Register FunctionTranslator::limitToRow(llvm::Value *text) {
       row->getArrayNumElements() == 0 || offset.isNegative())
     return registerOf(text);
   uint64_t rest = row->getArrayNumElements() - offset.urem(row->getArrayNumElements());
-  return writer.produce({.code = Code::Member, .from = {registerOf(text)}, .size = static_cast<int64_t>(rest)});
+  return writer.emitWithResult({.code = Code::Member, .from = {registerOf(text)}, .size = static_cast<int64_t>(rest)});
 }
 
 /// Returns true if a declared pointer type points to `void` or to characters.
@@ -395,7 +401,7 @@ bool FunctionTranslator::isTakenAsBytes(llvm::Value *pointer) {
   return any_of(pointer->uses(), [&](llvm::Use &use) {
     User *user = use.getUser();
     if (auto *call = dyn_cast<CallBase>(user); call && call->isArgOperand(&use)) {
-      const llvm::Function *callee = whole.linkage.calleeOf(*call);
+      const llvm::Function *callee = translator.linkage.calleeOf(*call);
       return callee && takesBytes(*callee, call->getArgOperandNo(&use));
     }
     if (auto *store = dyn_cast<StoreInst>(user); store && use.getOperandNo() == 0)
@@ -412,17 +418,17 @@ Register FunctionTranslator::passPointer(CallBase &call, unsigned position) {
   llvm::Value *pointer = call.getArgOperand(position);
   const DIType *declared = declaredTypeOf(pointer);
   if (auto *getter = dyn_cast<CallBase>(pointer))
-    if (const llvm::Function *body = whole.linkage.calleeOf(*getter); body && body->getSubprogram())
+    if (const llvm::Function *body = translator.linkage.calleeOf(*getter); body && body->getSubprogram())
       if (auto types = body->getSubprogram()->getType()->getTypeArray(); types.size() > 0)
         declared = types[0];
   const DIType *pointee = DebugTypes::scalarAt(DebugTypes::pointeeOf(declared), 0);
-  const llvm::Function *callee = whole.linkage.calleeOf(call);
+  const llvm::Function *callee = translator.linkage.calleeOf(call);
   if (!pointee || !callee || !takesBytes(*callee, position))
     return registerOf(pointer);
-  return writer.produce({.code = Code::Cast,
-                         .from = {registerOf(pointer)},
-                         .size = static_cast<int64_t>(pointee->getSizeInBits() / 8),
-                         .type = whole.types.pointer()});
+  return writer.emitWithResult({.code = Code::Cast,
+                                .from = {registerOf(pointer)},
+                                .size = static_cast<int64_t>(pointee->getSizeInBits() / 8),
+                                .type = translator.types.pointer()});
 }
 
 /// Returns the size of a scalar member whose address escapes, or else 0. The last member is exempt, since it may be
@@ -479,10 +485,10 @@ static bool leadsIntoArray(const GetElementPtrInst &member) {
 /// Translates a GEP. Pointer arithmetic must stay within its object. Selecting a member or going back from one is not
 /// checked, since the struct need not exist, as at the head of an intrusive list. But indexing an array member of NULL
 /// fails.
-void FunctionTranslator::follow(GetElementPtrInst &path) {
+void FunctionTranslator::translateGep(GetElementPtrInst &path) {
   Register pointer = registerOf(path.getPointerOperand());
   auto toMember = [&](int64_t bytes, int64_t bound) {
-    pointer = writer.produce({.code = Code::Member, .from = {pointer}, .constant = bytes, .size = bound});
+    pointer = writer.emitWithResult({.code = Code::Member, .from = {pointer}, .constant = bytes, .size = bound});
   };
   Target target = targetOf(path.getPointerOperand());
   const DIType *element = DebugTypes::scalarAt(target.type, target.byte);
@@ -494,27 +500,27 @@ void FunctionTranslator::follow(GetElementPtrInst &path) {
   // Compiler-generated constructors get no member bounds, since they copy several members at once.
   bool isWrittenByUser = isOwn && !source.getSubprogram()->isArtificial();
   checkIndex(path);
-  if (int64_t bound = std::max(boundOfMember(path, whole.layout), isOwn ? boundOfRow(path, whole.layout) : 0))
+  if (int64_t bound = std::max(boundOfMember(path, translator.layout), isOwn ? boundOfRow(path, translator.layout) : 0))
     toMember(0, bound);
   for (auto step = gep_type_begin(path); step != gep_type_end(path); ++step) {
     auto *known = dyn_cast<ConstantInt>(step.getOperand());
     if (StructType *record = step.getStructTypeOrNull()) {
       if (isOwn && leadsIntoArray(path))
-        pointer = writer.produce({.code = Code::Member, .isChecked = true, .from = {pointer}});
-      toMember(offsetOfElement(record, known->getZExtValue(), whole.layout),
-               isWrittenByUser && !isTakenAsBytes(&path) ? boundOfScalar(path, whole.layout) : 0);
+        pointer = writer.emitWithResult({.code = Code::Member, .isChecked = true, .from = {pointer}});
+      toMember(offsetOfElement(record, known->getZExtValue(), translator.layout),
+               isWrittenByUser && !isTakenAsBytes(&path) ? boundOfScalar(path, translator.layout) : 0);
       continue;
     }
-    auto stride = static_cast<int64_t>(step.getSequentialElementStride(whole.layout));
+    auto stride = static_cast<int64_t>(step.getSequentialElementStride(translator.layout));
     if (known && path.getSourceElementType()->isIntegerTy(8) && known->getSExtValue() < 0 && !isText)
       toMember(known->getSExtValue(), 0);
     else if (!known || !known->isZero())
-      pointer = writer.produce({.code = Code::Offset,
-                                .isChecked = path.isInBounds() || isInSource,
-                                .isWritten = !path.getName().starts_with("arrayidx"),
-                                .from = {pointer, registerOf(step.getOperand())},
-                                .constant = stride,
-                                .operandType = ScalarType::wide()});
+      pointer = writer.emitWithResult({.code = Code::Offset,
+                                       .isChecked = path.isInBounds() || isInSource,
+                                       .usesPlusOrMinus = !path.getName().starts_with("arrayidx"),
+                                       .from = {pointer, registerOf(step.getOperand())},
+                                       .constant = stride,
+                                       .operandType = ScalarType::wide()});
   }
   define(&path, pointer);
 }

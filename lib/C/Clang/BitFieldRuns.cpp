@@ -18,7 +18,7 @@ namespace {
 /// Clang's layout dump for one struct.
 struct RecordDump {
   StringRef declaration; ///< The syntax tree, with a line for each node.
-  StringRef layout; ///< The LLVM type, and a line for each bit field of nonzero width.
+  StringRef layout;      ///< The LLVM type, and a line for each bit field of nonzero width.
 };
 
 /// Maps a struct and the offset of one of its units to that unit's distance in bytes from the start of its run.

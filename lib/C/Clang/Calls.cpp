@@ -18,7 +18,7 @@ SmallVector<Operand, 4> FunctionTranslator::argumentsOf(CallBase &call, size_t f
   SmallVector<Operand, 4> arguments;
   for (size_t i = first; i < end; ++i) {
     llvm::Value *argument = call.getArgOperand(i);
-    if (partial.contains(argument))
+    if (partlyInitialized.contains(argument))
       arguments.push_back(operandOf(argument));
     else if (isOwn && argument->getType()->isPointerTy())
       arguments.push_back({passPointer(call, i), typeOf(argument)});
@@ -35,9 +35,9 @@ Register FunctionTranslator::passVariadic(CallBase &call, size_t first) {
   uint64_t end = 0;
   for (size_t i = first; i < call.arg_size(); ++i) {
     llvm::Type *type = call.isByValArgument(i) ? call.getParamByValType(i) : call.getArgOperand(i)->getType();
-    end = alignTo(end, std::max(whole.layout.getABITypeAlign(type), Align(8)));
+    end = alignTo(end, std::max(translator.layout.getABITypeAlign(type), Align(8)));
     offsets.push_back(static_cast<int64_t>(end));
-    end += sizes.emplace_back(whole.layout.getTypeAllocSize(type));
+    end += sizes.emplace_back(translator.layout.getTypeAllocSize(type));
   }
   auto bytes = static_cast<int64_t>(alignTo(end, 8));
   Register area = declare(addTemporary(bytes), bytes);
@@ -55,19 +55,19 @@ Register FunctionTranslator::passVariadic(CallBase &call, size_t first) {
 
 /// Loads a result with several parts from the result slots, and clears them so that stale values do not distinguish
 /// states.
-void FunctionTranslator::takeResults(CallBase &call) {
+void FunctionTranslator::loadMultiPartResult(CallBase &call) {
   Registers results;
   for (auto [i, part] : enumerate(partsOf(call.getType()))) {
     Part slot{part.type, 16 * static_cast<int64_t>(i)};
-    results.push_back(writer.load(resultSlots(), slot, CodeWriter::Needs::None));
+    results.push_back(writer.load(resultSlots(), slot, CodeWriter::InitializedBytes::None));
     writer.store(resultSlots(), slot, writer.constant(0));
   }
   define(&call, results);
 }
 
-void FunctionTranslator::takeResult(CallBase &call, Operand result) {
+void FunctionTranslator::defineCallResult(CallBase &call, Operand result) {
   if (size_t parts = partsOf(call.getType()).size(); parts > 1)
-    takeResults(call);
+    loadMultiPartResult(call);
   else if (parts == 1 && !call.use_empty())
     define(&call, writer.convert(result, typeOf(&call)));
 }
@@ -122,23 +122,23 @@ void FunctionTranslator::callDefinition(CallBase &call, llvm::Function *callee) 
   SmallVector<Operand, 4> arguments = argumentsOf(call, 0, named);
   Register area = named < call.arg_size() || (isDirect && callee->isVarArg()) ? passVariadic(call, named) : None;
   if (area != None)
-    arguments.push_back({area, whole.types.pointer()});
+    arguments.push_back({area, translator.types.pointer()});
   if (isDirect) {
-    made.constant = whole.functionFor(callee);
-    if (program.functions[made.constant].forwardsMemoryOrder && !program.functions[id].isSynchronized &&
+    made.constant = translator.functionFor(callee);
+    if (program.functions[made.constant].forwardsMemoryOrder && !program.functions[id].ignoresWeakOrders &&
         mayAskForWeakOrder(call, *callee))
       made.order = bytecode::MemoryOrder::Relaxed;
   } else {
     made.from.push_back(registerOf(call.getCalledOperand()));
-    made.constant = std::ssize(whole.code.signatures);
-    append_range(whole.code.signatures.emplace_back(), map_range(arguments, std::mem_fn(&Operand::type)));
+    made.constant = std::ssize(translator.code.signatures);
+    append_range(translator.code.signatures.emplace_back(), map_range(arguments, std::mem_fn(&Operand::type)));
   }
   append_range(made.from, map_range(arguments, std::mem_fn(&Operand::in)));
-  Operand given{writer.produce(made), made.type};
+  Operand given{writer.emitWithResult(made), made.type};
   addHandler(call);
   if (area != None)
     writer.emit({.code = Code::Release, .from = {area}});
-  takeResult(call, given);
+  defineCallResult(call, given);
 }
 
 static std::optional<StringRef> literalAt(llvm::Value *pointer) {
@@ -165,23 +165,24 @@ void FunctionTranslator::callFormatted(CallBase &call, StringRef name, size_t fi
   auto given = to_vector(map_range(drop_begin(arguments, position - first + 1), std::mem_fn(&Operand::type)));
   std::optional<StringRef> format = literalAt(call.getArgOperand(position));
   bool isUsed = needsResult(call, name), mayTruncate = program.allows(Warning::FormatMismatch, writer.range);
-  if (auto callee = format ? whole.library.formatFunction(name, *format, given, isUsed, mayTruncate) : std::nullopt)
-    return takeResult(call, writer.call(*callee, arguments, isUsed));
+  if (auto callee =
+          format ? translator.library.formatFunction(name, *format, given, isUsed, mayTruncate) : std::nullopt)
+    return defineCallResult(call, writer.call(*callee, arguments, isUsed));
   if (name.ends_with("scanf"))
     return writer.cutOff("the format of `" + name + "`");
   arguments.resize(position - first + 1);
   Register area = passVariadic(call, position + 1);
-  arguments.push_back({area, whole.types.pointer()});
+  arguments.push_back({area, translator.types.pointer()});
   Operand result = writer.callLibrary(("__any_" + name).str(), arguments, isUsed);
   writer.emit({.code = Code::Release, .from = {area}});
-  takeResult(call, result);
+  defineCallResult(call, result);
 }
 
 /// Translates assumptions, assertions and inputs, and returns whether the call is one of these.
-bool FunctionTranslator::callVerifier(CallBase &call, StringRef name) {
+bool FunctionTranslator::callVerifierFunction(CallBase &call, StringRef name) {
   if (std::optional<Code> claim = assertOrAssumeCodeOf(name); claim && call.arg_size() > 0) {
     writer.emit({.code = *claim, .from = {writer.convert(operandOf(call.getArgOperand(0)), ScalarType::boolean())}});
-    takeResult(call, {writer.constant(0), ScalarType::integer()});
+    defineCallResult(call, {writer.constant(0), ScalarType::integer()});
     return true;
   }
   std::optional<ScalarType> named = typeOfInputFunction(name);
@@ -197,16 +198,17 @@ bool FunctionTranslator::callVerifier(CallBase &call, StringRef name) {
   if (call.getFunctionType()->isVarArg() && !named->isTruth() && named->width < type.width)
     type = *named;
   program.inputs.push_back({name.str(), type, None, writer.range});
-  takeResult(call,
-             {writer.produce({.code = Code::Input, .constant = std::ssize(program.inputs) - 1, .type = type}), type});
+  defineCallResult(
+      call,
+      {writer.emitWithResult({.code = Code::Input, .constant = std::ssize(program.inputs) - 1, .type = type}), type});
   return true;
 }
 
 /// Returns true if the real library would call back into the program, such as its own `malloc` or a stream manipulator,
 /// which the model does not do.
-static bool callsProgramBack(CallBase &call, StringRef symbol, const ProgramTranslator &whole) {
+static bool callsProgramBack(CallBase &call, StringRef symbol, const ProgramTranslator &translator) {
   auto definesOne = [&](ArrayRef<StringRef> names) {
-    return any_of(names, [&](StringRef name) { return whole.linkage.definitionOf(name); });
+    return any_of(names, [&](StringRef name) { return translator.linkage.definitionOf(name); });
   };
   bool allocates = is_contained({"malloc", "calloc", "realloc", "reallocarray", "free", "strdup", "strndup"}, symbol) ||
                    StringRef(demangledName(symbol)).starts_with("operator ");
@@ -219,7 +221,7 @@ static bool callsProgramBack(CallBase &call, StringRef symbol, const ProgramTran
     return definesOne({"_ZdlPv", "_ZdlPvSt11align_val_t"}) ||
            (symbol.starts_with("_Zda") && definesOne({"_ZdaPv", "_ZdaPvSt11align_val_t"}));
   // The compiled part of libstdc++ may call any system function that the program replaces.
-  if ((symbol.starts_with("_Z") || symbol == "__cxa_allocate_exception") && whole.replacesSystem &&
+  if ((symbol.starts_with("_Z") || symbol == "__cxa_allocate_exception") && translator.replacesSystemFunction &&
       externalFor(symbol).function != "__nothing")
     return true;
   return symbol.starts_with("_ZNSolsEPFRSt") &&
@@ -237,15 +239,15 @@ static bool agreesOnFloats(const CallBase &call, ArrayRef<Operand> arguments, co
 
 /// Returns the program's own unsized `operator delete` if `symbol` is the sized one, which only forwards to it.
 /// Otherwise returns null.
-static llvm::Function *replacedPlainDelete(StringRef symbol, ProgramTranslator &whole) {
+static llvm::Function *replacedPlainDelete(StringRef symbol, ProgramTranslator &translator) {
   if (symbol != "_ZdlPvm" && symbol != "_ZdaPvm")
     return nullptr;
-  auto *plain = dyn_cast_or_null<llvm::Function>(whole.linkage.definitionOf(symbol.drop_back()));
+  auto *plain = dyn_cast_or_null<llvm::Function>(translator.linkage.definitionOf(symbol.drop_back()));
   return plain && !plain->isDeclaration() && plain->arg_size() == 1 ? plain : nullptr;
 }
 
 /// Translates the calls that SanitizerChecks.h describes, and returns whether the call is one of these.
-bool FunctionTranslator::callExpectation(CallBase &call, StringRef symbol) {
+bool FunctionTranslator::callSanitizerCheck(CallBase &call, StringRef symbol) {
   if (symbol == ExpectUse) {
     if (isOwn)
       writer.callLibrary(ExpectClass, argumentsOf(call, 0, call.arg_size()), /*isUsed=*/false);
@@ -270,7 +272,7 @@ bool FunctionTranslator::callExpectation(CallBase &call, StringRef symbol) {
 
 void FunctionTranslator::checkStatus(llvm::Value *status) {
   auto *known = dyn_cast<Constant>(status);
-  if (whole.checksStatus && !(known && known->isNullValue()) && !program.allows(Warning::ExitStatus, writer.range))
+  if (translator.checksStatus && !(known && known->isNullValue()) && !program.allows(Warning::ExitStatus, writer.range))
     writer.callLibrary(CheckStatusFunction, operandOf(status));
 }
 
@@ -289,13 +291,13 @@ static bool writesString(StringRef function) {
 }
 
 void FunctionTranslator::callExternal(CallBase &call, StringRef symbol) {
-  if (callExpectation(call, symbol) || callVerifier(call, demangledName(symbol)))
+  if (callSanitizerCheck(call, symbol) || callVerifierFunction(call, demangledName(symbol)))
     return;
-  if (llvm::Function *plain = call.arg_empty() ? nullptr : replacedPlainDelete(symbol, whole)) {
-    writer.produce({.code = Code::Call,
-                    .isDiscarded = true,
-                    .from = {registerOf(call.getArgOperand(0))},
-                    .constant = whole.functionFor(plain)});
+  if (llvm::Function *plain = call.arg_empty() ? nullptr : replacedPlainDelete(symbol, translator)) {
+    writer.emitWithResult({.code = Code::Call,
+                           .isDiscarded = true,
+                           .from = {registerOf(call.getArgOperand(0))},
+                           .constant = translator.functionFor(plain)});
     return addHandler(call);
   }
   bool hasOneType = all_of(call.args(), [&](const Use &argument) { return argument->getType() == call.getType(); });
@@ -316,15 +318,16 @@ void FunctionTranslator::callExternal(CallBase &call, StringRef symbol) {
   bool isThroughPointer = !source.hasName() && source.isVarArg();
   if (external.function.empty() || isThroughPointer)
     return writer.cutOff(describeMissing(symbol));
-  if (callsProgramBack(call, symbol, whole))
+  if (callsProgramBack(call, symbol, translator))
     return writer.cutOff("the way in which `" + demangledName(symbol) + "` may call a function of the program");
-  if (is_contained({"pthread_exit", "thrd_exit"}, symbol) && (isa<InvokeInst>(call) || whole.mayHaveCleanups(&source)))
+  if (is_contained({"pthread_exit", "thrd_exit"}, symbol) &&
+      (isa<InvokeInst>(call) || translator.mayHaveCleanups(&source)))
     return writer.cutOff("the unwinding of the stack by `" + symbol + "`");
 
   SmallVector<Operand, 4> arguments = argumentsOf(call, 0, call.arg_size());
   if (StringRef(external.function).starts_with("__system___atomic_"))
     for (Operand order : ArrayRef(arguments).take_back(symbol.ends_with("compare_exchange") ? 2 : 1))
-      noteOrder(order);
+      noteMemoryOrder(order);
   if (StringRef(external.function).starts_with("__operator_"))
     arguments.insert(arguments.begin(), {writer.constant(formOf(symbol)), ScalarType::integer()});
   if (takesExitStatus(external.function) && !arguments.empty())
@@ -332,7 +335,7 @@ void FunctionTranslator::callExternal(CallBase &call, StringRef symbol) {
   if (external.function == "abort" && (program.isSvCompTask || program.allows(Warning::Abort, writer.range)))
     external.function = AllowedAbort;
   if (external.stream && *external.stream < arguments.size()) {
-    writer.callLibrary(external.streamTest, arguments[*external.stream]);
+    writer.callLibrary(external.streamCheckFunction, arguments[*external.stream]);
     arguments.erase(arguments.begin() + *external.stream);
   }
   if (isOwn && !arguments.empty() && writesString(external.function))
@@ -344,13 +347,13 @@ void FunctionTranslator::callExternal(CallBase &call, StringRef symbol) {
   if (external.hasFormat)
     return callFormatted(call, external.function, external.stream.has_value(), arguments);
   if (!external.table.empty())
-    arguments.insert(arguments.begin(), operandOf(whole.linkage.definitionOf(external.table)));
-  LibraryLinker::Callee model = *whole.library.function(external.function, needsResult(call, external.function));
+    arguments.insert(arguments.begin(), operandOf(translator.linkage.definitionOf(external.table)));
+  LibraryLinker::Callee model = *translator.library.function(external.function, needsResult(call, external.function));
   if (!agreesOnFloats(call, arguments, model))
     return writer.cutOff(describeMismatch(symbol));
   Operand result = writer.call(model, arguments, !call.use_empty());
   addHandler(call);
-  takeResult(call, result);
+  defineCallResult(call, result);
   if (external.throws)
     throwFrom(call);
 }
@@ -373,16 +376,16 @@ void FunctionTranslator::call(CallBase &call) {
   if (call.isInlineAsm())
     return callAssembler(call);
   endLaterMembers(call);
-  llvm::Function *callee = whole.linkage.calleeOf(call);
+  llvm::Function *callee = translator.linkage.calleeOf(call);
   // Keep a header's own wait function if it could call a system function that the program replaces.
-  bool isReplacedWait = callee && !whole.replacesSystem && !waitFunctionFor(callee->getName()).empty();
+  bool isReplacedWait = callee && !translator.replacesSystemFunction && !waitFunctionFor(callee->getName()).empty();
   if (StringRef model = callee ? debugModeFunctionFor(callee->getName(), source.getName()) : ""; !model.empty())
-    takeResult(call, writer.callLibrary(model, argumentsOf(call, 0, call.arg_size()), !call.use_empty()));
+    defineCallResult(call, writer.callLibrary(model, argumentsOf(call, 0, call.arg_size()), !call.use_empty()));
   else if (isReplacedWait || (callee && callee->isDeclaration()))
     callExternal(call, callee->getName());
   else
     callDefinition(call, callee);
-  endArgument(call);
+  endTemporaryLifetime(call);
 }
 
 } // namespace tenon::seq::bitcode

@@ -192,7 +192,7 @@ bool ModuleLoader::link(Candidate &compiled) {
   hasNdebug |= definesNdebug(compiled.unit, *compiled.module);
   if (request.onUnit)
     request.onUnit(compiled.unit);
-  std::optional<Linkage::Clash> clash = linkage.add(std::move(compiled.module));
+  std::optional<Linkage::SymbolClash> clash = linkage.add(std::move(compiled.module));
   if (clash)
     diagnostics.error(SMRange(), "`" + demangledName(clash->first->getName()) + "` is defined twice, in '" +
                                      clash->first->getParent()->getModuleIdentifier() + "' and in '" +
@@ -242,7 +242,8 @@ std::optional<bool> ModuleLoader::findDefinition(const GlobalValue &missing) {
     auto defines = [&](StringRef name) {
       GlobalValue *value = candidate.module ? candidate.module->getNamedValue(name) : nullptr;
       return value && !value->hasLocalLinkage() &&
-             (name == "main" ? value->isStrongDefinitionForLinker() : rankOf(*value) > rankOf(missing));
+             (name == "main" ? value->isStrongDefinitionForLinker()
+                             : linkageStrengthOf(*value) > linkageStrengthOf(missing));
     };
     // A file with a `main` of its own belongs to another program.
     if (!defines(missing.getName()) || defines("main") || &candidate == definer)
@@ -317,7 +318,7 @@ bool ModuleLoader::checkDeclarations() {
       continue;
     for (const User *user : function->users())
       if (const auto *call = dyn_cast<llvm::Instruction>(user))
-        diagnostics.error(sources.spotOf(call->getDebugLoc()).rest,
+        diagnostics.error(sources.phraseLocationOf(call->getDebugLoc()).rest,
                           "the function `" + function->getName() + "` has no prototype, and no file defines it");
   }
   return !diagnostics.hasErrors();
@@ -343,7 +344,7 @@ bool ModuleLoader::loadAll() {
     for (GlobalValue *used : linkage.reached()) {
       // Also look for a regular definition that overrides a weak or tentative one.
       if (!(used->isDeclaration() || isReplaceable(*used)) || used->getName().starts_with("llvm.") ||
-          !asked.emplace(used->getName(), rankOf(*used)).second)
+          !asked.emplace(used->getName(), linkageStrengthOf(*used)).second)
         continue;
       std::optional<bool> isFound = findDefinition(*used);
       if (!isFound)
@@ -361,12 +362,12 @@ static std::unique_ptr<Program> translate(ModuleLoader &loader, const ClangReque
   if (!loader.loadAll())
     return nullptr;
   SourceMgr none;
-  DiagnosticEngine ofLibrary(none);
+  DiagnosticEngine libraryDiagnostics(none);
   std::unique_ptr<Program> program =
-      ProgramTranslator(loader.linkage, loader.sources, diagnostics, ofLibrary).run(request.arguments);
-  if (ofLibrary.hasErrors())
-    ofLibrary.print(errs());
-  assert(!ofLibrary.hasErrors() && "the texts of the library are within the subset");
+      ProgramTranslator(loader.linkage, loader.sources, diagnostics, libraryDiagnostics).run(request.arguments);
+  if (libraryDiagnostics.hasErrors())
+    libraryDiagnostics.print(errs());
+  assert(!libraryDiagnostics.hasErrors() && "the texts of the library are within the subset");
   return program;
 }
 

@@ -8,15 +8,15 @@ using namespace llvm;
 
 namespace tenon::seq::bitcode {
 
-CodeWriter::CodeWriter(ProgramTranslator &whole, FunctionId function)
-    : whole(whole), function(function), first(here()) {}
+CodeWriter::CodeWriter(ProgramTranslator &translator, FunctionId function)
+    : translator(translator), function(function), first(here()) {}
 
 void CodeWriter::finish() {
-  for (bytecode::Instruction &made : drop_begin(whole.code.instructions, first))
+  for (bytecode::Instruction &made : drop_begin(translator.code.instructions, first))
     if (made.target != None)
       made.target = labels[made.target];
-  whole.code.routines.resize(whole.program.functions.size());
-  whole.code.routines[function] = {first, registers};
+  translator.code.routines.resize(translator.program.functions.size());
+  translator.code.routines[function] = {first, registers};
 }
 
 CodeWriter::Label CodeWriter::newLabel() {
@@ -28,10 +28,10 @@ void CodeWriter::emit(bytecode::Instruction instruction) {
   instruction.function = function;
   instruction.range = range;
   instruction.within = statement;
-  whole.code.instructions.push_back(std::move(instruction));
+  translator.code.instructions.push_back(std::move(instruction));
 }
 
-Register CodeWriter::produce(bytecode::Instruction instruction) {
+Register CodeWriter::emitWithResult(bytecode::Instruction instruction) {
   Register result = instruction.to = newRegister();
   emit(std::move(instruction));
   return result;
@@ -41,28 +41,28 @@ Register CodeWriter::emitValue(bytecode::Value value) {
   using Kind = bytecode::Value::Kind;
   if (value.kind == Kind::Pointer) {
     VarId variable = value.object() - 1;
-    Code code = whole.program.variables[variable].isThreadLocal ? Code::ThreadLocalAddress : Code::GlobalAddress;
-    return moved(produce({.code = code, .constant = variable}), value.offset());
+    Code code = translator.program.variables[variable].isThreadLocal ? Code::ThreadLocalAddress : Code::GlobalAddress;
+    return moved(emitWithResult({.code = code, .constant = variable}), value.offset());
   }
-  Code code = value.kind == Kind::Number     ? Code::Constant
-              : value.kind == Kind::Function ? Code::FunctionAddress
-              : value.kind == Kind::Open     ? Code::Open
-                                             : Code::Forget;
-  return produce({.code = code, .constant = value.bits});
+  Code code = value.kind == Kind::Number              ? Code::Constant
+              : value.kind == Kind::Function          ? Code::FunctionAddress
+              : value.kind == Kind::PlatformDependent ? Code::PlatformDependent
+                                                      : Code::Forget;
+  return emitWithResult({.code = code, .constant = value.bits});
 }
 
 void CodeWriter::cutOff(const Twine &description) {
-  emit({.code = Code::Unsupported, .constant = whole.addUnsupported(description)});
+  emit({.code = Code::Unsupported, .constant = translator.addUnsupported(description)});
 }
 
 Register CodeWriter::compute(Op op, ScalarType type, ArrayRef<Register> operands) {
   bool isTest = op == Op::Not || (op >= Op::Less && op <= Op::NotEqual);
-  return produce({.code = Code::Compute,
-                  .op = op,
-                  .wraps = op >= Op::Negate && op <= Op::Multiply,
-                  .from = SmallVector<Register, 2>(operands),
-                  .type = isTest ? ScalarType::truth() : type,
-                  .operandType = type});
+  return emitWithResult({.code = Code::Compute,
+                         .op = op,
+                         .wraps = op >= Op::Negate && op <= Op::Multiply,
+                         .from = SmallVector<Register, 2>(operands),
+                         .type = isTest ? ScalarType::truth() : type,
+                         .operandType = type});
 }
 
 Register CodeWriter::convert(Operand value, ScalarType to, bytecode::Narrowing narrowing) {
@@ -72,17 +72,17 @@ Register CodeWriter::convert(Operand value, ScalarType to, bytecode::Narrowing n
                     (from.width == to.width && from.isSigned == to.isSigned));
   if (keepsBits || from == to)
     return value.in;
-  return produce({.code = Code::Compute,
-                  .op = Op::Convert,
-                  .from = {value.in},
-                  .constant = static_cast<int64_t>(narrowing),
-                  .type = to,
-                  .operandType = from});
+  return emitWithResult({.code = Code::Compute,
+                         .op = Op::Convert,
+                         .from = {value.in},
+                         .constant = static_cast<int64_t>(narrowing),
+                         .type = to,
+                         .operandType = from});
 }
 
 Register CodeWriter::choose(Register condition, Register ifTrue, Register ifFalse) {
   Label end = newLabel();
-  Register result = produce({.from = {ifFalse}});
+  Register result = emitWithResult({.from = {ifFalse}});
   jumpUnless(condition, end);
   move(result, ifTrue);
   place(end);
@@ -90,16 +90,16 @@ Register CodeWriter::choose(Register condition, Register ifTrue, Register ifFals
 }
 
 Register CodeWriter::moved(Register pointer, int64_t bytes) {
-  return bytes ? produce({.code = Code::Member, .from = {pointer}, .constant = bytes}) : pointer;
+  return bytes ? emitWithResult({.code = Code::Member, .from = {pointer}, .constant = bytes}) : pointer;
 }
 
-Register CodeWriter::load(Register pointer, Part part, Needs needs) {
-  return produce({.code = Code::Load,
-                  .isCopied = needs == Needs::None,
-                  .mayHavePadding = needs == Needs::Some,
-                  .from = {moved(pointer, part.offset)},
-                  .size = part.size(),
-                  .type = part.type});
+Register CodeWriter::load(Register pointer, Part part, InitializedBytes needs) {
+  return emitWithResult({.code = Code::Load,
+                         .isCopied = needs == InitializedBytes::None,
+                         .mayHavePadding = needs == InitializedBytes::Some,
+                         .from = {moved(pointer, part.offset)},
+                         .size = part.size(),
+                         .type = part.type});
 }
 
 void CodeWriter::store(Register pointer, Part part, Register value) {
@@ -107,21 +107,21 @@ void CodeWriter::store(Register pointer, Part part, Register value) {
 }
 
 Register CodeWriter::primitive(ThreadPrimitive which, bytecode::MemoryOrder order) {
-  return produce({.code = Code::Thread, .order = order, .constant = static_cast<int64_t>(which)});
+  return emitWithResult({.code = Code::Thread, .order = order, .constant = static_cast<int64_t>(which)});
 }
 
 Operand CodeWriter::call(const LibraryLinker::Callee &callee, ArrayRef<Operand> arguments, bool isUsed) {
   bytecode::Instruction made{.code = Code::Call, .isDiscarded = !isUsed || !callee.result, .constant = callee.id};
   // An omitted argument gets a platform-dependent value, like the stale contents of a register.
   for (auto [i, type] : enumerate(callee.parameters))
-    made.from.push_back(i < arguments.size()
-                            ? convert(arguments[i], type, bytecode::Narrowing::Exact)
-                            : produce({.code = Code::Open, .constant = static_cast<int64_t>(Gap::Kind::Library)}));
-  return {produce(std::move(made)), callee.result.value_or(ScalarType::integer())};
+    made.from.push_back(i < arguments.size() ? convert(arguments[i], type, bytecode::Narrowing::Exact)
+                                             : emitWithResult({.code = Code::PlatformDependent,
+                                                               .constant = static_cast<int64_t>(Gap::Kind::Library)}));
+  return {emitWithResult(std::move(made)), callee.result.value_or(ScalarType::integer())};
 }
 
 Operand CodeWriter::callLibrary(StringRef name, ArrayRef<Operand> arguments, bool isUsed) {
-  std::optional<LibraryLinker::Callee> callee = whole.library.function(name, isUsed);
+  std::optional<LibraryLinker::Callee> callee = translator.library.function(name, isUsed);
   assert(callee && "the translator asks only for functions that the library has");
   return call(*callee, arguments, isUsed);
 }

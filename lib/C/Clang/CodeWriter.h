@@ -25,7 +25,7 @@ class CodeWriter {
 public:
   using Label = uint32_t;
 
-  CodeWriter(ProgramTranslator &whole, FunctionId function);
+  CodeWriter(ProgramTranslator &translator, FunctionId function);
   /// Resolves the labels of all jumps, and records the function's routine.
   void finish();
 
@@ -33,12 +33,12 @@ public:
   Label newLabel();
   void place(Label label) { labels[label] = here(); }
   bool isPlaced(Label label) const { return labels[label] != None; }
-  bytecode::Address here() const { return static_cast<bytecode::Address>(whole.code.instructions.size()); }
+  bytecode::Address here() const { return static_cast<bytecode::Address>(translator.code.instructions.size()); }
 
   /// Appends an instruction, whose `target` is a Label.
   void emit(bytecode::Instruction instruction);
   /// Appends an instruction, and returns a new register with its result.
-  Register produce(bytecode::Instruction instruction);
+  Register emitWithResult(bytecode::Instruction instruction);
   Register emitValue(bytecode::Value value);
   Register constant(int64_t number) { return emitValue({number}); }
   void move(Register to, Register from) { emit({.to = to, .from = {from}}); }
@@ -56,8 +56,8 @@ public:
   /// Emits an unchecked pointer offset. The result may access its whole object, and need not lie within it.
   Register moved(Register pointer, int64_t bytes);
   /// Which of the loaded bytes must be initialized.
-  enum class Needs : uint8_t { All, Some, None };
-  Register load(Register pointer, Part part, Needs needs = Needs::All);
+  enum class InitializedBytes : uint8_t { All, Some, None };
+  Register load(Register pointer, Part part, InitializedBytes needs = InitializedBytes::All);
   void store(Register pointer, Part part, Register value);
   Register primitive(ThreadPrimitive which, bytecode::MemoryOrder order = bytecode::MemoryOrder::Sequential);
 
@@ -71,7 +71,7 @@ public:
   StmtId statement = None; ///< The statement that those instructions belong to.
 
 private:
-  ProgramTranslator &whole;
+  ProgramTranslator &translator;
   const FunctionId function;
   const bytecode::Address first;
   Register registers = 0;

@@ -32,17 +32,17 @@ void FunctionTranslator::addHandler(CallBase &call) {
 void FunctionTranslator::throwFrom(CallBase &call) {
   writer.callLibrary("__find_handler", {}, /*isUsed=*/false);
   addHandler(call);
-  writer.produce({.code = Code::Call, .isDiscarded = true, .constant = whole.unwinder()});
+  writer.emitWithResult({.code = Code::Call, .isDiscarded = true, .constant = translator.unwinder()});
   addHandler(call);
 }
 
 /// Returns the nonzero selector for a `type_info` object, or -1 for NULL, which matches any type.
 int64_t FunctionTranslator::selectorOf(llvm::Value *type) {
-  bytecode::Value description = whole.valueOf(cast<Constant>(type));
+  bytecode::Value description = translator.valueOf(cast<Constant>(type));
   return description.isAddress() ? int64_t{description.object()} : -1;
 }
 
-void FunctionTranslator::land(LandingPadInst &pad) {
+void FunctionTranslator::translateLandingPad(LandingPadInst &pad) {
   Register selector = writer.constant(0);
   Label end = writer.newLabel();
   for (unsigned i = 0; i < pad.getNumClauses(); ++i) {
@@ -61,7 +61,7 @@ void FunctionTranslator::land(LandingPadInst &pad) {
 }
 
 void FunctionTranslator::resume(ResumeInst &resumption) {
-  writer.callLibrary("__resume", {{registersOf(resumption.getValue()).front(), whole.types.pointer()}});
+  writer.callLibrary("__resume", {{registersOf(resumption.getValue()).front(), translator.types.pointer()}});
   writer.emit({.code = Code::Unwind});
 }
 

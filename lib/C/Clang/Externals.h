@@ -38,9 +38,9 @@ std::string cxxLockFunctionFor(llvm::StringRef symbol, llvm::StringRef caller);
 
 struct External {
   std::string function = {}; ///< The library function, or empty if the symbol is not modelled.
-  /// The index of the stream argument, which is passed to `streamTest` instead of `function`.
+  /// The index of the stream argument, which is passed to `streamCheckFunction` instead of `function`.
   std::optional<size_t> stream = {};
-  llvm::StringRef streamTest = {};
+  llvm::StringRef streamCheckFunction = {};
   bool hasFormat = false; ///< True for `printf`, `sprintf`, `snprintf`, `scanf` and `sscanf`.
   /// The vtable of the exception that the function creates, if any. It is passed as the first argument.
   std::string table = {};

@@ -13,25 +13,25 @@ using namespace llvm;
 
 namespace tenon::seq::bitcode {
 
-FunctionTranslator::FunctionTranslator(ProgramTranslator &whole, llvm::Function &source)
-    : whole(whole), source(source), id(whole.functionFor(&source)), isOwn(program.functions[id].isOwn()),
-      endsProgram(source.getName() == "main" && source.use_empty()), writer(whole, id) {}
+FunctionTranslator::FunctionTranslator(ProgramTranslator &translator, llvm::Function &source)
+    : translator(translator), source(source), id(translator.functionFor(&source)), isOwn(program.functions[id].isOwn()),
+      endsProgram(source.getName() == "main" && source.use_empty()), writer(translator, id) {}
 
 //===-- Values ------------------------------------------------------------===//
 
 /// Returns no parts for a type that the machine cannot hold. Any instruction with such a value cuts the run off.
 Parts FunctionTranslator::partsOf(llvm::Type *type) const {
-  return bitcode::partsOf(type, whole).value_or(Parts());
+  return bitcode::partsOf(type, translator).value_or(Parts());
 }
 
 /// Emits a constant. A `long double` that does not fit into an instruction is loaded from a new variable.
 Register FunctionTranslator::emitConstant(Constant *scalar) {
-  if (bytecode::Value value = whole.valueOf(scalar); !bytecode::exceedsDouble(value))
+  if (bytecode::Value value = translator.valueOf(scalar); !bytecode::exceedsDouble(value))
     return writer.emitValue(value);
   auto *holder = new GlobalVariable(*source.getParent(), scalar->getType(), /*isConstant=*/true,
                                     GlobalValue::PrivateLinkage, scalar);
-  holder->setAlignment(whole.layout.getABITypeAlign(scalar->getType()));
-  return writer.load(writer.emitValue(whole.valueOf(holder)), partsOf(scalar->getType()).front());
+  holder->setAlignment(translator.layout.getABITypeAlign(scalar->getType()));
+  return writer.load(writer.emitValue(translator.valueOf(holder)), partsOf(scalar->getType()).front());
 }
 
 FunctionTranslator::Registers FunctionTranslator::registersOf(llvm::Value *value) {
@@ -50,9 +50,9 @@ FunctionTranslator::Registers FunctionTranslator::registersOf(llvm::Value *value
 /// Returns the register of a value with one part. For a bit field, this emits the check that it is initialized.
 Register FunctionTranslator::registerOf(llvm::Value *value) {
   Register in = registersOf(value).front();
-  if (!partial.contains(value))
+  if (!partlyInitialized.contains(value))
     return in;
-  return writer.produce({.code = Code::Read, .from = {in}, .constant = addTemporary(1), .type = typeOf(value)});
+  return writer.emitWithResult({.code = Code::Read, .from = {in}, .constant = addTemporary(1), .type = typeOf(value)});
 }
 
 /// Binds a value to these registers. If an earlier block already gave it registers, emits moves into those instead.
@@ -64,12 +64,13 @@ void FunctionTranslator::define(llvm::Value *value, ArrayRef<Register> parts) {
 
 /// Returns a pointer to the thread-local slots for results that need more than one register.
 Register FunctionTranslator::resultSlots() {
-  return writer.emitValue(bytecode::Value::pointer(whole.library.variable("__results") + 1));
+  return writer.emitValue(bytecode::Value::pointer(translator.library.variable("__results") + 1));
 }
 
 /// Gives the instructions emitted next the source location of this one.
-void FunctionTranslator::locate(const llvm::Instruction &instruction) {
-  SourceMap::SourceSpot spot = isOwn ? whole.sources.spotOf(instruction.getDebugLoc()) : SourceMap::SourceSpot();
+void FunctionTranslator::setSourceLocation(const llvm::Instruction &instruction) {
+  SourceMap::PhraseLocation spot =
+      isOwn ? translator.sources.phraseLocationOf(instruction.getDebugLoc()) : SourceMap::PhraseLocation();
   // For a member call, use the whole phrase, since Clang's location is that of the name after the dot.
   bool isMemberCall = isa<CallBase>(instruction) && spot.rest.Start != spot.phrase.Start &&
                       StringRef(".>").contains(spot.rest.Start.getPointer()[-1]);
@@ -122,7 +123,7 @@ void FunctionTranslator::goTo(BasicBlock *from, BasicBlock *to, bool isLast) {
   // Copy through temporaries, since the source of one move may be the target of another.
   if (moves.size() > 1)
     for (Register &given : make_second_range(moves))
-      given = writer.produce({.from = {given}});
+      given = writer.emitWithResult({.from = {given}});
   for (auto [target, given] : moves)
     writer.move(target, given);
   if (any_of(to->phis(), [&](PHINode &phi) { return isUndefinedConstant(phi.getIncomingValueForBlock(from)); }))
@@ -141,10 +142,10 @@ void FunctionTranslator::goTo(BasicBlock *from, BasicBlock *to, bool isLast) {
   SaveAndRestore range(writer.range);
   SaveAndRestore statement(writer.statement);
   auto head = find_if(*to, [](const llvm::Instruction &first) { return bool(first.getDebugLoc()); });
-  locate(head == to->end() ? to->front() : *head);
+  setSourceLocation(head == to->end() ? to->front() : *head);
   if (writer.statement == None)
     writer.statement = program.functions[id].body;
-  writer.emit({.code = Code::Round, .target = label});
+  writer.emit({.code = Code::BackJump, .target = label});
 }
 
 /// Guesses from a block's name whether it is the true or the false successor of an `if` or a loop condition.
@@ -166,9 +167,9 @@ void FunctionTranslator::branch(BranchInst &branch) {
   // Locate the branch at its condition, which a trace shows if this branch decides it and no macro generated the
   // statement.
   if (auto *test = dyn_cast<llvm::Instruction>(branch.getCondition()); test && test->getDebugLoc())
-    locate(*test);
+    setSourceLocation(*test);
   bool decides = writer.statement != None && sideOf(first) && sideOf(second) && sideOf(first) != sideOf(second) &&
-                 whole.sources.isCondition(program.stmt(writer.statement).range);
+                 translator.sources.isCondition(program.stmt(writer.statement).range);
   if (decides && sideOf(second) == true) {
     condition = writer.compute(Op::Not, ScalarType::boolean(), condition);
     std::swap(first, second);
@@ -215,12 +216,12 @@ void FunctionTranslator::select(SelectInst &choice) {
   define(&choice, results);
 }
 
-void FunctionTranslator::leave(ReturnInst &exit) {
+void FunctionTranslator::translateReturn(ReturnInst &exit) {
   Registers results = exit.getReturnValue() ? registersOf(exit.getReturnValue()) : Registers();
   // Check the exit status, unless `main` has several `return` statements, each of which checked the value that it
   // stored.
   auto *stored = dyn_cast_or_null<LoadInst>(exit.getReturnValue());
-  if (endsProgram && results.size() == 1 && !(stored && isSlotOfResult(stored->getPointerOperand())))
+  if (endsProgram && results.size() == 1 && !(stored && isReturnSlot(stored->getPointerOperand())))
     checkStatus(exit.getReturnValue());
   endDestroyedObject();
   releaseLocals();
@@ -231,14 +232,14 @@ void FunctionTranslator::leave(ReturnInst &exit) {
     writer.primitive(ThreadPrimitive::End);
   if (isDebugModeBookkeeping(source))
     writer.primitive(ThreadPrimitive::EndQuiet);
-  writer.emit(
-      {.code = Code::Return, .from = {results.size() == 1 ? results[0] : writer.produce({.code = Code::Forget})}});
+  writer.emit({.code = Code::Return,
+               .from = {results.size() == 1 ? results[0] : writer.emitWithResult({.code = Code::Forget})}});
 }
 
 void FunctionTranslator::translate(llvm::Instruction &instruction) {
   auto isHeld = [&](const llvm::Value *value) {
     return value->getType()->isLabelTy() || value->getType()->isMetadataTy() ||
-           bitcode::partsOf(value->getType(), whole);
+           bitcode::partsOf(value->getType(), translator);
   };
   if (!isHeld(&instruction) || !all_of(instruction.operand_values(), isHeld))
     return writer.cutOff("the type of a value");
@@ -260,7 +261,7 @@ void FunctionTranslator::translate(llvm::Instruction &instruction) {
   case llvm::Instruction::Switch:
     return switchOn(cast<SwitchInst>(instruction));
   case llvm::Instruction::Ret:
-    return leave(cast<ReturnInst>(instruction));
+    return translateReturn(cast<ReturnInst>(instruction));
   case llvm::Instruction::Unreachable:
     writer.callLibrary("__llvm_unreachable", {});
     return writer.emit({.code = Code::Unsupported});
@@ -270,7 +271,7 @@ void FunctionTranslator::translate(llvm::Instruction &instruction) {
     call(cast<CallBase>(instruction));
     return goTo(instruction.getParent(), cast<InvokeInst>(instruction).getNormalDest(), /*isLast=*/true);
   case llvm::Instruction::LandingPad:
-    return land(cast<LandingPadInst>(instruction));
+    return translateLandingPad(cast<LandingPadInst>(instruction));
   case llvm::Instruction::Resume:
     return resume(cast<ResumeInst>(instruction));
   case llvm::Instruction::Alloca:
@@ -296,12 +297,12 @@ void FunctionTranslator::translate(llvm::Instruction &instruction) {
   if (isVector(&instruction) || any_of(instruction.operand_values(), isVector))
     return writer.cutOff("the operation on a vector");
   if (auto *path = dyn_cast<GetElementPtrInst>(&instruction))
-    return follow(*path);
+    return translateGep(*path);
   if (auto *choice = dyn_cast<SelectInst>(&instruction))
     return select(*choice);
   auto isWide = [](const llvm::Value *value) { return value->getType()->isIntegerTy(128); };
   if (isWide(&instruction) || any_of(instruction.operand_values(), isWide))
-    return computeWide(instruction);
+    return compute128Bit(instruction);
   if (auto *operation = dyn_cast<BinaryOperator>(&instruction))
     return compute(*operation);
   if (auto *comparison = dyn_cast<CmpInst>(&instruction))
@@ -331,14 +332,14 @@ void FunctionTranslator::addParameters() {
   }
   if (source.isVarArg()) {
     variadic = writer.newRegister();
-    add(whole.types.pointer());
+    add(translator.types.pointer());
   }
   if (Parts result = partsOf(source.getReturnType()); result.size() == 1)
     program.functions[id].result = result.front().type;
 }
 
 /// Emits the assertion that an SV-COMP function such as `reach_error` stands for, regardless of its body.
-void FunctionTranslator::addClaim() {
+void FunctionTranslator::addSvCompAssertion() {
   bool isError = is_contained({"reach_error", "__VERIFIER_error", "__assert_fail"}, source.getName());
   if (isError || (source.getName() == "__VERIFIER_assert" && source.arg_size() == 1))
     writer.emit({.code = Code::Assert, .from = {isError ? writer.constant(0) : registerOf(source.getArg(0))}});
@@ -347,14 +348,14 @@ void FunctionTranslator::addClaim() {
 void FunctionTranslator::run() {
   program.functions[id].body = static_cast<StmtId>(program.stmts.size());
   program.stmts.emplace_back().range = program.functions[id].range;
-  whole.code.statements.resize(program.stmts.size(), None);
-  whole.code.statements.back() = writer.here();
+  translator.code.statements.resize(program.stmts.size(), None);
+  translator.code.statements.back() = writer.here();
   addParameters();
   if (program.functions[id].isAtomic)
     writer.primitive(ThreadPrimitive::Begin);
   if (isDebugModeBookkeeping(source))
     writer.primitive(ThreadPrimitive::BeginQuiet);
-  addClaim();
+  addSvCompAssertion();
   addLocals();
 
   for (BasicBlock &block : source)
@@ -368,16 +369,16 @@ void FunctionTranslator::run() {
         continue;
       if (const DIScope *next = scopeOf(instruction))
         leaveScopes(std::exchange(scope, next), next);
-      locate(instruction);
+      setSourceLocation(instruction);
       StmtId statement = writer.statement;
       bytecode::Address first = writer.here();
       translate(instruction);
       // Record each statement's first instruction for coverage. Skip jumps, which may belong to the next statement.
-      whole.code.statements.resize(program.stmts.size(), None);
+      translator.code.statements.resize(program.stmts.size(), None);
       if (statement != None && writer.here() > first &&
           !isa<BranchInst, UnreachableInst, LandingPadInst>(instruction) &&
           *program.stmt(statement).range.Start.getPointer() != '}')
-        whole.code.statements[statement] = std::min(whole.code.statements[statement], first);
+        translator.code.statements[statement] = std::min(translator.code.statements[statement], first);
     }
   }
   writer.finish();

@@ -20,7 +20,7 @@ const llvm::DIGlobalVariable *debugInfoOf(const llvm::GlobalVariable &global);
 
 class FunctionTranslator {
 public:
-  FunctionTranslator(ProgramTranslator &whole, llvm::Function &source);
+  FunctionTranslator(ProgramTranslator &translator, llvm::Function &source);
   void run();
 
 private:
@@ -50,14 +50,14 @@ private:
   Register registerOf(llvm::Value *value);
   Operand operandOf(llvm::Value *value) { return {registerOf(value), typeOf(value)}; }
   void define(llvm::Value *value, llvm::ArrayRef<Register> parts);
-  void locate(const llvm::Instruction &instruction);
+  void setSourceLocation(const llvm::Instruction &instruction);
   void addParameters();
-  void addClaim();
+  void addSvCompAssertion();
   void goTo(llvm::BasicBlock *from, llvm::BasicBlock *to, bool isLast);
   void branch(llvm::BranchInst &branch);
   void switchOn(llvm::SwitchInst &choice);
   void select(llvm::SelectInst &choice);
-  void leave(llvm::ReturnInst &exit);
+  void translateReturn(llvm::ReturnInst &exit);
   void translate(llvm::Instruction &instruction);
   Register resultSlots();
 
@@ -73,8 +73,8 @@ private:
   void restoreStack(llvm::IntrinsicInst &restore);
   static bool isNestedIn(const llvm::DIScope *inner, const llvm::DIScope *block);
   void leaveScopes(const llvm::DIScope *from, const llvm::DIScope *to);
-  bool isSlotOfResult(llvm::Value *pointer);
-  void endArgument(llvm::CallBase &call);
+  bool isReturnSlot(llvm::Value *pointer);
+  void endTemporaryLifetime(llvm::CallBase &call);
   void endLaterMembers(llvm::CallBase &call);
   void endDestroyedObject();
   void releaseLocals();
@@ -85,28 +85,28 @@ private:
   const llvm::DIType *declaredTypeOf(llvm::Value *value);
   bool mayExchangePadding(llvm::User *user);
   bool isOnlyCopied(llvm::LoadInst &load);
-  bool isMissing(llvm::Value *pointer);
+  bool cutOffIfUndefined(llvm::Value *pointer);
   void expectAlignment(llvm::Instruction &access, Register pointer);
   void beginAtomic(llvm::AtomicOrdering order);
-  void noteOrder(Operand order);
+  void noteMemoryOrder(Operand order);
   void load(llvm::LoadInst &load);
   Register noteType(llvm::StoreInst &store, Register pointer);
   void store(llvm::StoreInst &store);
   void compareBytes(Part part, Register a, Register b, Label ifDifferent);
   void compareAndExchange(llvm::AtomicCmpXchgInst &exchange);
-  std::optional<Register> updated(llvm::AtomicRMWInst &update, Register old, Register given);
+  std::optional<Register> computeUpdatedValue(llvm::AtomicRMWInst &update, Register old, Register given);
   void update(llvm::AtomicRMWInst &update);
   Register limitToRow(llvm::Value *text);
   bool isTakenAsBytes(llvm::Value *pointer);
   Register passPointer(llvm::CallBase &call, unsigned position);
   void checkIndex(llvm::GetElementPtrInst &path);
-  void follow(llvm::GetElementPtrInst &path);
+  void translateGep(llvm::GetElementPtrInst &path);
 
   // Operators (Operators.cpp).
   Register computeBits(llvm::BinaryOperator &operation, Op op, bool isUnsigned);
   std::optional<Register> computeMath(llvm::StringRef name, ScalarType type, llvm::ArrayRef<Register> operands);
   void compute(llvm::BinaryOperator &operation);
-  void computeWide(llvm::Instruction &operation);
+  void compute128Bit(llvm::Instruction &operation);
   Register compareReals(llvm::CmpInst::Predicate predicate, ScalarType type, Register a, Register b);
   void compare(llvm::CmpInst &comparison);
   void reinterpret(llvm::CastInst &cast);
@@ -116,13 +116,13 @@ private:
   // Calls (Calls.cpp).
   llvm::SmallVector<Operand, 4> argumentsOf(llvm::CallBase &call, size_t first, size_t end);
   Register passVariadic(llvm::CallBase &call, size_t first);
-  void takeResults(llvm::CallBase &call);
-  void takeResult(llvm::CallBase &call, Operand result);
+  void loadMultiPartResult(llvm::CallBase &call);
+  void defineCallResult(llvm::CallBase &call, Operand result);
   void callDefinition(llvm::CallBase &call, llvm::Function *callee);
   bool needsResult(llvm::CallBase &call, llvm::StringRef function) const;
   void callFormatted(llvm::CallBase &call, llvm::StringRef name, size_t first, llvm::SmallVector<Operand, 4> arguments);
-  bool callVerifier(llvm::CallBase &call, llvm::StringRef name);
-  bool callExpectation(llvm::CallBase &call, llvm::StringRef symbol);
+  bool callVerifierFunction(llvm::CallBase &call, llvm::StringRef name);
+  bool callSanitizerCheck(llvm::CallBase &call, llvm::StringRef symbol);
   void checkStatus(llvm::Value *status);
   void callExternal(llvm::CallBase &call, llvm::StringRef symbol);
   void callAssembler(llvm::CallBase &call);
@@ -131,18 +131,18 @@ private:
   // Exceptions (Exceptions.cpp).
   void addHandler(llvm::CallBase &call);
   int64_t selectorOf(llvm::Value *type);
-  void land(llvm::LandingPadInst &pad);
+  void translateLandingPad(llvm::LandingPadInst &pad);
   void resume(llvm::ResumeInst &resumption);
   void throwFrom(llvm::CallBase &call);
 
   // Intrinsics (Intrinsics.cpp).
   void fillOrCopy(Code code, llvm::ArrayRef<Register> operands, bool mayOverlap = true);
-  void beginArguments(Register list);
+  void translateVaStart(Register list);
   void callNumeric(llvm::IntrinsicInst &call);
   void callIntrinsic(llvm::IntrinsicInst &call);
 
-  ProgramTranslator &whole;
-  Program &program = whole.program;
+  ProgramTranslator &translator;
+  Program &program = translator.program;
   llvm::Function &source;
   const FunctionId id;
   const bool isOwn;
@@ -151,7 +151,8 @@ private:
   bytecode::Address startOfBlock = 0; ///< The address of the basic block that is being translated.
   CodeWriter writer;
   llvm::DenseMap<llvm::Value *, Registers> values;
-  llvm::DenseSet<llvm::Value *> partial; ///< The values that hold bit fields, some of which may be uninitialized.
+  llvm::DenseSet<llvm::Value *>
+      partlyInitialized; ///< The values that hold bit fields, some of which may be uninitialized.
   llvm::MapVector<llvm::Value *, Local> locals;
   llvm::DenseMap<llvm::BasicBlock *, Label> labels;
   llvm::DenseMap<const char *, StmtId> statements; ///< Keyed by their start in the source.

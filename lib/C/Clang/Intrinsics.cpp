@@ -14,22 +14,23 @@ namespace tenon::seq::bitcode {
 /// Emits a Fill or a Copy. A copy onto exactly the same bytes is always allowed, since Clang assigns structs with
 /// `memcpy`.
 void FunctionTranslator::fillOrCopy(Code code, ArrayRef<Register> operands, bool mayOverlap) {
-  bytecode::Instruction made{.code = code, .from = SmallVector<Register, 2>(operands), .type = whole.types.pointer()};
+  bytecode::Instruction made{
+      .code = code, .from = SmallVector<Register, 2>(operands), .type = translator.types.pointer()};
   made.type.isStruct = !mayOverlap;
   made.from.append({writer.constant(0), writer.constant(0), writer.constant(0)});
-  writer.produce(std::move(made));
+  writer.emitWithResult(std::move(made));
 }
 
 /// Translates `va_start`. It marks all argument registers as used up, so Clang's inline `va_arg` takes everything from
 /// the stack.
-void FunctionTranslator::beginArguments(Register list) {
+void FunctionTranslator::translateVaStart(Register list) {
   constexpr int64_t EndOfIntegers = 48, EndOfReals = 176;
   if (Triple(source.getParent()->getTargetTriple()).getArch() != Triple::x86_64)
     return writer.cutOff("`va_start` for another processor than x86-64");
   writer.store(list, {ScalarType::integer(), 0}, writer.constant(EndOfIntegers));
   writer.store(list, {ScalarType::integer(), 4}, writer.constant(EndOfReals));
-  writer.store(list, {whole.types.pointer(), 8}, variadic);
-  writer.store(list, {whole.types.pointer(), 16}, writer.constant(0));
+  writer.store(list, {translator.types.pointer(), 8}, variadic);
+  writer.store(list, {translator.types.pointer(), 16}, writer.constant(0));
 }
 
 /// Returns true if the target may have a fused multiply-add instruction, which rounds only once.
@@ -87,7 +88,7 @@ void FunctionTranslator::callNumeric(IntrinsicInst &call) {
   arguments.insert(arguments.begin(), {writer.constant(type.width), ScalarType::integer()});
   auto *checked = dyn_cast<WithOverflowInst>(&call);
   if (!checked)
-    return takeResult(call, writer.callLibrary(function, arguments));
+    return defineCallResult(call, writer.callLibrary(function, arguments));
   Op op = checked->getBinaryOp() == BinaryOperator::Add   ? Op::Add
           : checked->getBinaryOp() == BinaryOperator::Sub ? Op::Subtract
                                                           : Op::Multiply;
@@ -112,7 +113,7 @@ void FunctionTranslator::callIntrinsic(IntrinsicInst &call) {
     return fillOrCopy(Code::Fill,
                       {argument(0), writer.convert(operandOf(call.getArgOperand(1)), {8, false}), argument(2)});
   case Intrinsic::vastart:
-    return beginArguments(argument(0));
+    return translateVaStart(argument(0));
   case Intrinsic::vacopy:
     return fillOrCopy(Code::Copy, {argument(0), argument(1), writer.constant(24)});
   case Intrinsic::expect:
@@ -133,7 +134,8 @@ void FunctionTranslator::callIntrinsic(IntrinsicInst &call) {
     return define(&call, writer.constant(0));
   case Intrinsic::returnaddress:
   case Intrinsic::frameaddress:
-    return define(&call, writer.emitValue({static_cast<int64_t>(Gap::Kind::Address), bytecode::Value::Kind::Open}));
+    return define(
+        &call, writer.emitValue({static_cast<int64_t>(Gap::Kind::Address), bytecode::Value::Kind::PlatformDependent}));
   case Intrinsic::vaend:
   case Intrinsic::prefetch:
   case Intrinsic::donothing:

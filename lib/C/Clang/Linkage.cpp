@@ -14,7 +14,7 @@ using namespace llvm;
 
 namespace tenon::seq::bitcode {
 
-int rankOf(const GlobalValue &value) {
+int linkageStrengthOf(const GlobalValue &value) {
   if (value.isDeclarationForLinker())
     return 0;
   return value.hasCommonLinkage() ? 2 : value.isWeakForLinker() ? 1 : 3;
@@ -25,8 +25,8 @@ static uint64_t sharedBytesOf(const GlobalValue &value) {
   return value.hasCommonLinkage() ? value.getDataLayout().getTypeAllocSize(value.getValueType()).getFixedValue() : 0;
 }
 
-std::optional<Linkage::Clash> Linkage::add(std::unique_ptr<Module> module) {
-  std::optional<Clash> clash;
+std::optional<Linkage::SymbolClash> Linkage::add(std::unique_ptr<Module> module) {
+  std::optional<SymbolClash> clash;
   for (GlobalValue &value : all.emplace_back(std::move(module))->global_values()) {
     // Skip what other modules cannot link to, including inline-only bodies.
     if (value.isDeclarationForLinker() || value.hasLocalLinkage() || value.hasAppendingLinkage())
@@ -34,7 +34,8 @@ std::optional<Linkage::Clash> Linkage::add(std::unique_ptr<Module> module) {
     GlobalValue *&known = definitions[value.getName()];
     if (known && !clash && known->isStrongDefinitionForLinker() && value.isStrongDefinitionForLinker())
       clash = {known, &value};
-    if (!known || std::pair(rankOf(value), sharedBytesOf(value)) > std::pair(rankOf(*known), sharedBytesOf(*known)))
+    if (!known || std::pair(linkageStrengthOf(value), sharedBytesOf(value)) >
+                      std::pair(linkageStrengthOf(*known), sharedBytesOf(*known)))
       known = &value;
   }
   return clash;
@@ -55,7 +56,7 @@ llvm::Function *Linkage::calleeOf(const CallBase &call) const {
   return named ? dyn_cast<llvm::Function>(resolve(named)) : nullptr;
 }
 
-std::vector<llvm::Function *> Linkage::listedIn(StringRef table) const {
+std::vector<llvm::Function *> Linkage::functionsInTable(StringRef table) const {
   std::multimap<uint64_t, llvm::Function *> byPriority;
   for (const std::unique_ptr<Module> &module : all)
     if (GlobalVariable *list = module->getNamedGlobal(table))

@@ -62,7 +62,7 @@ FunctionTranslator::Local *FunctionTranslator::localAt(llvm::Value *pointer) {
 
 VarId FunctionTranslator::addTemporary(int64_t bytes) {
   constexpr int64_t Alignment = 16;
-  VarId variable = whole.addVariable("", nullptr, bytes, Alignment);
+  VarId variable = translator.addVariable("", nullptr, bytes, Alignment);
   program.variables[variable].function = id;
   return variable;
 }
@@ -73,12 +73,12 @@ FunctionTranslator::Local &FunctionTranslator::addLocal(llvm::Value *storage, ll
   Local &local = locals[storage];
   local.type = declared ? declared->getType() : nullptr;
   local.in = writer.newRegister();
-  local.variable = whole.addVariable(isShown ? declared->getName() : "", local.type,
-                                     static_cast<int64_t>(whole.layout.getTypeAllocSize(type)),
-                                     static_cast<int64_t>(alignment.value()));
+  local.variable = translator.addVariable(isShown ? declared->getName() : "", local.type,
+                                          static_cast<int64_t>(translator.layout.getTypeAllocSize(type)),
+                                          static_cast<int64_t>(alignment.value()));
   program.variables[local.variable].function = id;
   if (isShown)
-    program.variables[local.variable].range = whole.sources.lineAt(declared->getFile(), declared->getLine());
+    program.variables[local.variable].range = translator.sources.lineAt(declared->getFile(), declared->getLine());
 
   AddressUses uses(storage, type);
   local.isInRegister = !uses.needsObject && partsOf(type).size() == 1 && !type->isAggregateType();
@@ -87,7 +87,7 @@ FunctionTranslator::Local &FunctionTranslator::addLocal(llvm::Value *storage, ll
 }
 
 Register FunctionTranslator::declare(VarId variable, int64_t bytes, ArrayRef<Register> count) {
-  return writer.produce(
+  return writer.emitWithResult(
       {.code = Code::Declare, .from = SmallVector<Register, 2>(count), .constant = variable, .size = bytes});
 }
 
@@ -97,7 +97,7 @@ void FunctionTranslator::beginLifetime(const Local &local, AllocaInst &slot) {
   bytecode::Instruction made{.code = Code::Declare,
                              .to = local.in,
                              .constant = local.variable,
-                             .size = static_cast<int64_t>(whole.layout.getTypeAllocSize(slot.getAllocatedType()))};
+                             .size = static_cast<int64_t>(translator.layout.getTypeAllocSize(slot.getAllocatedType()))};
   if (slot.isArrayAllocation())
     made.from = {registerOf(slot.getArraySize())};
   writer.emit(std::move(made));
@@ -105,14 +105,15 @@ void FunctionTranslator::beginLifetime(const Local &local, AllocaInst &slot) {
 
 /// Returns true if a pointer is the function's return slot. Clang allocates that first, and keeps it for a struct, or
 /// for a scalar with several `return` statements. A struct variable that every `return` names also lives there.
-bool FunctionTranslator::isSlotOfResult(llvm::Value *pointer) {
+bool FunctionTranslator::isReturnSlot(llvm::Value *pointer) {
   if (pointer != &source.front().front() || source.getReturnType()->isVoidTy() || !source.getSubprogram())
     return false;
   auto isReturned = [](const User *user) { return isa<LoadInst>(user) && any_of(user->users(), IsaPred<ReturnInst>); };
   if (!declarationOf(pointer))
     return any_of(pointer->users(), isReturned);
   auto types = source.getSubprogram()->getType()->getTypeArray();
-  return types.size() > 0 && types[0] && program.types[whole.types.layoutOf(types[0])].kind != ObjectType::Kind::Scalar;
+  return types.size() > 0 && types[0] &&
+         program.types[translator.types.layoutOf(types[0])].kind != ObjectType::Kind::Scalar;
 }
 
 void FunctionTranslator::addLocals() {
@@ -121,7 +122,7 @@ void FunctionTranslator::addLocals() {
     if (!argument.hasByValAttr())
       continue;
     Local &local = addLocal(&argument, argument.getParamByValType(), argument.getParamAlign().valueOrOne());
-    auto bytes = static_cast<int64_t>(whole.layout.getTypeAllocSize(argument.getParamByValType()));
+    auto bytes = static_cast<int64_t>(translator.layout.getTypeAllocSize(argument.getParamByValType()));
     local.isInRegister = false;
     local.in = declare(local.variable, bytes);
     fillOrCopy(Code::Copy, {local.in, registerOf(&argument), writer.constant(bytes)});
@@ -135,7 +136,7 @@ void FunctionTranslator::addLocals() {
       Local &local = addLocal(slot, slot->getAllocatedType(), slot->getAlign());
       local.isInRegister &= !slot->isArrayAllocation();
       values[slot] = {local.in};
-      if (slot->isStaticAlloca() && !local.hasLifetimeMarkers && !isSlotOfResult(slot))
+      if (slot->isStaticAlloca() && !local.hasLifetimeMarkers && !isReturnSlot(slot))
         local.block = blockOf(*slot);
       // Do not tie a variable to its block if it is used outside, as by the call for the `cleanup` attribute.
       if (any_of(slot->users(), [&](const User *user) {
@@ -157,7 +158,7 @@ void FunctionTranslator::allocate(AllocaInst &slot) {
   if (slot.isStaticAlloca() || local.isInRegister)
     return;
   Label isFirst = writer.newLabel();
-  writer.jumpUnless(writer.compute(Op::NotEqual, whole.types.pointer(), {local.in, writer.constant(0)}), isFirst);
+  writer.jumpUnless(writer.compute(Op::NotEqual, translator.types.pointer(), {local.in, writer.constant(0)}), isFirst);
   writer.cutOff("the repeated call of `alloca`");
   writer.place(isFirst);
   beginLifetime(local, slot);
@@ -211,7 +212,7 @@ void FunctionTranslator::leaveScopes(const DIScope *from, const DIScope *to) {
 
 /// Ends the lifetime of a temporary at its destructor call. Clang emits no lifetime markers for by-value arguments or
 /// unused results.
-void FunctionTranslator::endArgument(CallBase &call) {
+void FunctionTranslator::endTemporaryLifetime(CallBase &call) {
   StringRef callee = call.getCalledOperand()->getName();
   auto *slot = call.arg_size() == 1 && (callee.ends_with("D1Ev") || callee.ends_with("D2Ev"))
                    ? dyn_cast<AllocaInst>(call.getArgOperand(0)->stripPointerCasts())
@@ -229,7 +230,7 @@ void FunctionTranslator::endLaterMembers(CallBase &call) {
   StringRef callee = call.getCalledOperand()->getName();
   const DISubprogram *debug = source.getSubprogram();
   const auto *owner = debug ? dyn_cast_or_null<DICompositeType>(debug->getScope()) : nullptr;
-  if (!owner || !whole.sources.has(debug->getFile()) || !debug->getName().starts_with("~") ||
+  if (!owner || !translator.sources.has(debug->getFile()) || !debug->getName().starts_with("~") ||
       !source.getName().ends_with("D2Ev") || call.arg_empty() ||
       !(callee.ends_with("D1Ev") || callee.ends_with("D2Ev")))
     return;
@@ -242,7 +243,7 @@ void FunctionTranslator::endLaterMembers(CallBase &call) {
     return;
   APInt offset(64, 0);
   llvm::Value *part = call.getArgOperand(0);
-  auto *self = dyn_cast<LoadInst>(part->stripAndAccumulateConstantOffsets(whole.layout, offset, true));
+  auto *self = dyn_cast<LoadInst>(part->stripAndAccumulateConstantOffsets(translator.layout, offset, true));
   const DILocalVariable *declared = self ? declarationOf(self->getPointerOperand()) : nullptr;
   if (!declared || !declared->isObjectPointer())
     return;

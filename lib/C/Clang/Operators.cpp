@@ -17,17 +17,17 @@ static ScalarType withoutSign(ScalarType type) {
 /// Emits a bitwise operator or a shift. On the bytes around a bit field, it tracks which bits are uninitialized.
 Register FunctionTranslator::computeBits(BinaryOperator &operation, Op op, bool isUnsigned) {
   llvm::Value *left = operation.getOperand(0);
-  bool isPartial = partial.contains(left) && operation.getName().starts_with("bf.");
+  bool isPartial = partlyInitialized.contains(left) && operation.getName().starts_with("bf.");
   ScalarType own = typeOf(&operation), type = isUnsigned ? withoutSign(own) : own;
   auto apply = [&](Op applied, ArrayRef<Register> operands, ScalarType from, ScalarType to) {
     if (applied == Op::Convert && (from == to || to.width == 64))
       return operands.front();
-    return writer.produce({.code = Code::Compute,
-                           .op = applied,
-                           .isCopied = isPartial,
-                           .from = SmallVector<Register, 2>(operands),
-                           .type = to,
-                           .operandType = from});
+    return writer.emitWithResult({.code = Code::Compute,
+                                  .op = applied,
+                                  .isCopied = isPartial,
+                                  .from = SmallVector<Register, 2>(operands),
+                                  .type = to,
+                                  .operandType = from});
   };
   Register a = apply(Op::Convert, isPartial ? registersOf(left).front() : registerOf(left), own, type);
   // Use the original shift count, since Clang truncates it to the operand's width before checking it.
@@ -35,7 +35,7 @@ Register FunctionTranslator::computeBits(BinaryOperator &operation, Op op, bool 
   bool hasWideCount = cut && cut->getName().starts_with("sh_prom") && cut->getSrcTy()->isIntegerTy(64);
   Register b = hasWideCount ? registerOf(cut->getOperand(0)) : writer.convert(operandOf(operation.getOperand(1)), type);
   if (isPartial)
-    partial.insert(&operation);
+    partlyInitialized.insert(&operation);
   return apply(Op::Convert, apply(op, {a, b}, type, type), type, own);
 }
 
@@ -43,12 +43,12 @@ Register FunctionTranslator::computeBits(BinaryOperator &operation, Op op, bool 
 std::optional<Register> FunctionTranslator::computeMath(StringRef name, ScalarType type, ArrayRef<Register> operands) {
   for (auto [i, known] : enumerate(mathFunctions()))
     if (known.name == name && known.arity == operands.size() && type.isFloat)
-      return writer.produce({.code = Code::Compute,
-                             .op = Op::Math,
-                             .from = SmallVector<Register, 2>(operands),
-                             .constant = static_cast<int64_t>(i),
-                             .type = type,
-                             .operandType = type});
+      return writer.emitWithResult({.code = Code::Compute,
+                                    .op = Op::Math,
+                                    .from = SmallVector<Register, 2>(operands),
+                                    .constant = static_cast<int64_t>(i),
+                                    .type = type,
+                                    .operandType = type});
   return std::nullopt;
 }
 
@@ -58,22 +58,22 @@ void FunctionTranslator::compute(BinaryOperator &operation) {
   auto operands = [&] { return Registers{registerOf(operation.getOperand(0)), registerOf(operation.getOperand(1))}; };
   auto ring = [&](Op op) {
     bool isChecked = isa<OverflowingBinaryOperator>(operation) && operation.hasNoSignedWrap();
-    define(&operation, writer.produce({.code = Code::Compute,
-                                       .op = op,
-                                       .wraps = !isChecked,
-                                       .from = operands(),
-                                       .type = type,
-                                       .operandType = type}));
+    define(&operation, writer.emitWithResult({.code = Code::Compute,
+                                              .op = op,
+                                              .wraps = !isChecked,
+                                              .from = operands(),
+                                              .type = type,
+                                              .operandType = type}));
   };
   // Recognize a pointer difference, which Clang computes on integers.
   auto *left = dyn_cast<PtrToIntOperator>(operation.getOperand(0)),
        *right = dyn_cast<PtrToIntOperator>(operation.getOperand(1));
   if (isOwn && left && right && operation.getName().starts_with("sub.ptr.sub"))
-    return define(&operation, writer.produce({.code = Code::Distance,
-                                              .from = {registerOf(left->getPointerOperand()),
-                                                       registerOf(right->getPointerOperand())},
-                                              .constant = 1,
-                                              .type = type}));
+    return define(&operation, writer.emitWithResult({.code = Code::Distance,
+                                                     .from = {registerOf(left->getPointerOperand()),
+                                                              registerOf(right->getPointerOperand())},
+                                                     .constant = 1,
+                                                     .type = type}));
   switch (operation.getOpcode()) {
   case BinaryOperator::Add:
   case BinaryOperator::FAdd:
@@ -109,7 +109,7 @@ void FunctionTranslator::compute(BinaryOperator &operation) {
 
 /// Translates a 128-bit operation. Only packing and comparing are supported, since programs mostly use 128 bits to swap
 /// a pointer with a counter.
-void FunctionTranslator::computeWide(llvm::Instruction &operation) {
+void FunctionTranslator::compute128Bit(llvm::Instruction &operation) {
   constexpr ScalarType Half = ScalarType::wide();
   Registers a = registersOf(operation.getOperand(0)),
             b = registersOf(operation.getOperand(operation.getNumOperands() - 1));
@@ -182,8 +182,8 @@ void FunctionTranslator::reinterpret(CastInst &cast) {
   Registers given = registersOf(cast.getOperand(0)), results;
   if (cast.getType()->isPointerTy())
     return define(&cast, given);
-  auto bytes = static_cast<int64_t>(std::max(whole.layout.getTypeAllocSize(cast.getSrcTy()).getFixedValue(),
-                                             whole.layout.getTypeAllocSize(cast.getDestTy()).getFixedValue()));
+  auto bytes = static_cast<int64_t>(std::max(translator.layout.getTypeAllocSize(cast.getSrcTy()).getFixedValue(),
+                                             translator.layout.getTypeAllocSize(cast.getDestTy()).getFixedValue()));
   Register room = declare(addTemporary(bytes), bytes);
   for (auto [part, value] : zip(partsOf(cast.getSrcTy()), given))
     writer.store(room, part, value);
@@ -210,7 +210,7 @@ void FunctionTranslator::convert(CastInst &cast) {
     // The conversion drops a pointer's member bounds, since the integer may reach the whole object.
     return define(
         &cast,
-        writer.produce(
+        writer.emitWithResult(
             {.code = Code::Compute, .op = Op::Convert, .from = {given.in}, .type = to, .operandType = given.type}));
   case CastInst::Trunc:
     // Do not mask a `bool` byte. It is already 0 or 1, and a plain test for 0 avoids making an input concrete.

@@ -63,9 +63,9 @@ Phrases::Phrases(StringRef text) {
   }
 }
 
-Phrase Phrases::around(const char *point) const {
-  auto found = partition_point(all, [&](const Phrase &phrase) { return phrase.text.end() <= point; });
-  return found == all.end() ? Phrase{{point, 0}} : *found;
+SourcePhrase Phrases::around(const char *point) const {
+  auto found = partition_point(all, [&](const SourcePhrase &phrase) { return phrase.text.end() <= point; });
+  return found == all.end() ? SourcePhrase{{point, 0}} : *found;
 }
 
 } // namespace tenon::seq::bitcode

@@ -15,9 +15,9 @@
 
 namespace tenon::seq::bitcode {
 
-struct Phrase {
+struct SourcePhrase {
   llvm::StringRef text;
-  bool isInHead = false; ///< True if it is in the parentheses of an `if`, a loop or a `switch`.
+  bool isInControlHeader = false; ///< True if it is in the parentheses of an `if`, a loop or a `switch`.
 };
 
 class Phrases {
@@ -27,10 +27,10 @@ public:
 
   /// Returns the phrase that contains `point`, or else the next one. A closing brace is a phrase, since destructors run
   /// there.
-  Phrase around(const char *point) const;
+  SourcePhrase around(const char *point) const;
 
 private:
-  std::vector<Phrase> all;
+  std::vector<SourcePhrase> all;
 };
 
 } // namespace tenon::seq::bitcode

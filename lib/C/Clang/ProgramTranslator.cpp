@@ -20,8 +20,8 @@ namespace tenon::seq::bitcode {
 
 using ValueKind = bytecode::Value::Kind;
 
-static bytecode::Value openValue(Gap::Kind why) {
-  return {static_cast<int64_t>(why), ValueKind::Open};
+static bytecode::Value platformDependentValue(Gap::Kind why) {
+  return {static_cast<int64_t>(why), ValueKind::PlatformDependent};
 }
 
 static bool definesModelled(const Linkage &linkage) {
@@ -44,9 +44,9 @@ static bool isSourceOfInput(const GlobalValue *used) {
 }
 
 ProgramTranslator::ProgramTranslator(const Linkage &linkage, SourceMap &sources, const DiagnosticEngine &diagnostics,
-                                     DiagnosticEngine &ofLibrary)
+                                     DiagnosticEngine &libraryDiagnostics)
     : linkage(linkage), layout(linkage.modules().front()->getDataLayout()), sources(sources), types(program, sources),
-      library(program, libraryExtension(), ofLibrary), replacesSystem(definesModelled(linkage)),
+      library(program, libraryExtension(), libraryDiagnostics), replacesSystemFunction(definesModelled(linkage)),
       reached(linkage.reached()) {
   program.allows = [&diagnostics](Warning kind, SMRange place) { return diagnostics.allows(kind, place); };
   for (const std::unique_ptr<Module> &module : linkage.modules())
@@ -56,8 +56,8 @@ ProgramTranslator::ProgramTranslator(const Linkage &linkage, SourceMap &sources,
 }
 
 int64_t ProgramTranslator::addUnsupported(const Twine &description) {
-  code.lacking.push_back(description.str());
-  return std::ssize(code.lacking);
+  code.unsupportedFeature.push_back(description.str());
+  return std::ssize(code.unsupportedFeature);
 }
 
 //===-- Functions ---------------------------------------------------------===//
@@ -103,8 +103,8 @@ FunctionId ProgramTranslator::functionFor(llvm::Function *function) {
   // Treat compiler-generated functions, such as implicit copy constructors, as system code with no statements to show.
   bool isMadeUp = debug && debug->isArtificial() && debug->getDeclaration();
   made.isSystem = !debug || !sources.has(debug->getFile()) || isMadeUp;
-  made.isSynchronized = made.isSystem && isInStandardLibrary(debug);
-  made.forwardsMemoryOrder = made.isSynchronized && (countMemoryOrders(*function) > 0 || revealsUseCount(*debug));
+  made.ignoresWeakOrders = made.isSystem && isInStandardLibrary(debug);
+  made.forwardsMemoryOrder = made.ignoresWeakOrders && (countMemoryOrders(*function) > 0 || revealsUseCount(*debug));
   made.managesLifetime = isConstructorOrDestructor(function->getName());
   made.typeHash = typeHashOf(*function);
   made.isAtomic = function->getName().starts_with("__VERIFIER_atomic_");
@@ -197,13 +197,13 @@ bytecode::Value ProgramTranslator::addressOf(GlobalValue *named) {
       return {addressedFunction(function), ValueKind::Function};
     // A missing thread-local initializer (`_ZTH`) is null, since only another file could define it. Other weak names
     // may come from a library.
-    return function->getName().starts_with("_ZTH") ? bytecode::Value() : openValue(Gap::Kind::Foreign);
+    return function->getName().starts_with("_ZTH") ? bytecode::Value() : platformDependentValue(Gap::Kind::Foreign);
   }
   auto *variable = dyn_cast<GlobalVariable>(global);
   VarId id = !variable                   ? None
              : variable->isDeclaration() ? library.variable(variable->getName())
                                          : variableFor(variable);
-  return id == None ? openValue(Gap::Kind::Foreign) : bytecode::Value::pointer(id + 1);
+  return id == None ? platformDependentValue(Gap::Kind::Foreign) : bytecode::Value::pointer(id + 1);
 }
 
 bytecode::Value ProgramTranslator::valueOf(Constant *constant) {
@@ -229,7 +229,7 @@ bytecode::Value ProgramTranslator::valueOf(Constant *constant) {
     if (base.kind != ValueKind::Function)
       return base.kind == ValueKind::Pointer ? base.movedBy(offset.getSExtValue()) : base;
   }
-  return openValue(Gap::Kind::Address);
+  return platformDependentValue(Gap::Kind::Address);
 }
 
 /// Appends the nonzero parts of an initializer. Undefined bytes stay 0, like all padding of a global variable.
@@ -245,7 +245,7 @@ void ProgramTranslator::addInitialValues(Constant *constant, int64_t offset,
   }
   std::optional<Parts> parts = partsOf(type, *this);
   if (!parts)
-    return values.push_back({offset, 1, openValue(Gap::Kind::Bytes)});
+    return values.push_back({offset, 1, platformDependentValue(Gap::Kind::Bytes)});
   for (auto [part, value] : zip(*parts, scalarsOf(constant)))
     values.push_back({offset + part.offset, part.size(), inMemory(valueOf(value), part.type, /*isMath=*/false)});
 }
@@ -267,9 +267,9 @@ VarId ProgramTranslator::addArguments(ArrayRef<std::string> arguments) {
 }
 
 void ProgramTranslator::addUnwinder() {
-  unwinding = static_cast<FunctionId>(program.functions.size());
+  unwinderId = static_cast<FunctionId>(program.functions.size());
   program.functions.emplace_back().isSystem = true;
-  CodeWriter writer(*this, unwinding);
+  CodeWriter writer(*this, unwinderId);
   writer.emit({.code = bytecode::Code::Unwind});
   writer.finish();
 }
@@ -311,7 +311,7 @@ void ProgramTranslator::addEntry(ArrayRef<std::string> arguments) {
     bytecode::Instruction made{.code = bytecode::Code::Call, .isDiscarded = true, .constant = functionFor(callee)};
     for (size_t i = 0; i < callee->arg_size() + callee->isVarArg(); ++i)
       made.from.push_back(writer.emitValue(i == 0 ? bytecode::Value{count} : i == 1 ? table : environment));
-    return writer.produce(std::move(made));
+    return writer.emitWithResult(std::move(made));
   };
   for_each(linkage.constructors(), call);
   Register status = call(main);
@@ -346,7 +346,7 @@ std::unique_ptr<Program> ProgramTranslator::run(ArrayRef<std::string> arguments)
   addEntry(arguments);
   translatePending();
   library.finish();
-  append_range(program.pointedFunctions, addressed);
+  append_range(program.addressTakenFunctions, addressed);
   code = compile(program, bytecode::Purpose::Search, std::move(code));
   for (auto &[variable, own] : storage)
     code.storage[variable] = std::move(own);
@@ -367,7 +367,7 @@ std::unique_ptr<Program> ProgramTranslator::run(ArrayRef<std::string> arguments)
   program.startsThreads = uses(ThreadPrimitive::Start, /*onlyOwn=*/false);
   program.hasThreads = program.startsThreads || uses(ThreadPrimitive::Await, /*onlyOwn=*/false) ||
                        uses(ThreadPrimitive::Begin, /*onlyOwn=*/true);
-  program.translated = std::make_shared<const bytecode::Bytecode>(std::move(code));
+  program.clangBytecode = std::make_shared<const bytecode::Bytecode>(std::move(code));
   return std::move(result);
 }
 

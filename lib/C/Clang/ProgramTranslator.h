@@ -18,24 +18,25 @@ size_t countMemoryOrders(const llvm::Function &function);
 /// use, so code that `main` cannot reach costs nothing.
 class ProgramTranslator {
 public:
-  /// `diagnostics` knows the program's `allow` comments, and must outlive the program. `ofLibrary` stays empty.
+  /// `diagnostics` knows the program's `allow` comments, and must outlive the program. `libraryDiagnostics` stays
+  /// empty.
   ProgramTranslator(const Linkage &linkage, SourceMap &sources, const DiagnosticEngine &diagnostics,
-                    DiagnosticEngine &ofLibrary);
+                    DiagnosticEngine &libraryDiagnostics);
 
   /// Translates the program. Call it only once. The modules must define `main`, which gets these arguments.
   std::unique_ptr<Program> run(llvm::ArrayRef<std::string> arguments);
 
   /// Returns the ID of a function, which must be a definition.
   FunctionId functionFor(llvm::Function *function);
-  /// Returns the value of a constant number or address. It is of Kind::Open if it depends on the platform or a missing
-  /// file.
+  /// Returns the value of a constant number or address. It is of Kind::PlatformDependent if it depends on the platform
+  /// or a missing file.
   bytecode::Value valueOf(llvm::Constant *constant);
   /// Adds a variable, which reports show only if it has a name. `type` may be null.
   VarId addVariable(llvm::StringRef name, const llvm::DIType *type, int64_t bytes, int64_t alignment);
   /// Records an unmodelled feature, and returns the `constant` for its Unsupported instruction.
   int64_t addUnsupported(const llvm::Twine &description);
   /// Returns a function that only unwinds the stack.
-  FunctionId unwinder() const { return unwinding; }
+  FunctionId unwinder() const { return unwinderId; }
   /// Returns true if calling `pthread_exit` from this function could skip a destructor.
   bool mayHaveCleanups(llvm::Function *function) const;
 
@@ -50,8 +51,8 @@ public:
   bytecode::Bytecode code;
   DebugTypes types;
   LibraryLinker library;
-  const bool replacesSystem; ///< True if the program defines a function that Tenon would otherwise model.
-  bool checksStatus = false; ///< True if a nonzero exit status is a failure.
+  const bool replacesSystemFunction; ///< True if the program defines a function that Tenon would otherwise model.
+  bool checksStatus = false;         ///< True if a nonzero exit status is a failure.
 
 private:
   FunctionId addressedFunction(llvm::Function *function);
@@ -69,7 +70,7 @@ private:
   std::vector<llvm::GlobalValue *> pending;
   llvm::DenseMap<llvm::Function *, llvm::Function *> thunks;
   llvm::SetVector<FunctionId> addressed;
-  FunctionId unwinding = None;
+  FunctionId unwinderId = None;
   std::map<VarId, bytecode::Bytecode::Storage> storage;
 };
 

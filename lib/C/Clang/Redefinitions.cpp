@@ -105,7 +105,7 @@ bool renameDefinition(const Redefinition &definition, std::string &text) {
   std::string start = previous.rtrim().ends_with("\\") ? "(^|define)" : "(define)";
   Regex pattern(start + R"(([[:space:]\]|/\*[^*]*\*/)*()" + Regex::escape(definition.name) + ")([^A-Za-z0-9_]|$)");
   SmallVector<StringRef, 5> parts;
-  if (definition.isNeeded || !pattern.match(rest, &parts))
+  if (definition.isReachedAfterUndef || !pattern.match(rest, &parts))
     return false;
   StringRef before(rest.begin(), static_cast<size_t>(parts[0].begin() - rest.begin()));
   if (before.find_first_of("\r\n") != StringRef::npos)

@@ -21,7 +21,7 @@ struct Redefinition {
   std::string path, name;
   unsigned line = 0; ///< The line of the macro's name, counted from 1.
   /// True if it was renamed, but is reached again after an `#undef`, where it would have to take effect.
-  bool isNeeded = false;
+  bool isReachedAfterUndef = false;
 };
 
 /// Returns the first definition of one of these macros in the output of `-E -dD` that needs attention. It either must

@@ -75,16 +75,16 @@ SMRange SourceMap::lineAt(const DIFile *file, unsigned line) {
   return {start, start};
 }
 
-SourceMap::SourceSpot SourceMap::spotOf(const DILocation *location) {
+SourceMap::PhraseLocation SourceMap::phraseLocationOf(const DILocation *location) {
   File *file = location ? fileOf(location->getFile()) : nullptr;
   SMLoc place = file ? at(file, location->getLine(), location->getColumn()) : SMLoc();
   if (!place.isValid())
     return {};
   if (!file->phrases)
     file->phrases.emplace(sources.getMemoryBuffer(file->buffer)->getBuffer());
-  Phrase found = file->phrases->around(place.getPointer());
+  SourcePhrase found = file->phrases->around(place.getPointer());
   StringRef phrase = found.text;
-  if (found.isInHead)
+  if (found.isInControlHeader)
     conditions.insert(phrase.begin());
   SMLoc end = SMLoc::getFromPointer(phrase.end());
   return {{SMLoc::getFromPointer(phrase.begin()), end},

@@ -34,12 +34,12 @@ public:
   /// Returns an empty range at the first word of a line, since the debug information has no column for a declaration.
   llvm::SMRange lineAt(const llvm::DIFile *file, unsigned line);
 
-  struct SourceSpot {
+  struct PhraseLocation {
     llvm::SMRange phrase; ///< The enclosing simple statement or condition.
     llvm::SMRange rest;   ///< The part of `phrase` from the exact location on.
   };
-  SourceSpot spotOf(const llvm::DILocation *location);
-  /// Returns true if a phrase from spotOf() is in the parentheses of an `if` or a loop.
+  PhraseLocation phraseLocationOf(const llvm::DILocation *location);
+  /// Returns true if a phrase from phraseLocationOf() is in the parentheses of an `if` or a loop.
   bool isCondition(llvm::SMRange phrase) const { return conditions.contains(phrase.Start.getPointer()); }
 
 private:

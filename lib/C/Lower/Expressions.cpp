@@ -22,7 +22,7 @@ std::vector<Value> Translator::values(llvm::ArrayRef<ExprId> ids) {
   for (ExprId id : ids) {
     if (hasEffects(id))
       for (Value &earlier : all)
-        earlier = writer.keep(earlier);
+        earlier = writer.snapshot(earlier);
     all.push_back(value(id));
   }
   return all;
@@ -51,7 +51,7 @@ Flow Translator::test(ExprId id) {
   return fails;
 }
 
-Value Translator::connect(ExprId id) {
+Value Translator::translateLogical(ExprId id) {
   const Expr &node = program.expr(id);
   if (!hasEffects(node.operands[1])) {
     ExprRef first = condition(node.operands[0]);
@@ -83,13 +83,13 @@ Value Translator::valueByBranch(ExprId tested, llvm::function_ref<Value(bool)> v
 Value Translator::choose(const Expr &node) {
   if (hasEffects(node.operands[1]) || hasEffects(node.operands[2]))
     return valueByBranch(node.operands[0], [&](bool holds) { return value(node.operands[holds ? 1 : 2]); });
-  ExprRef holds = writer.abbreviate(condition(node.operands[0]));
+  ExprRef holds = writer.nameIfCompound(condition(node.operands[0]));
   Value first = valueIf(holds, node.operands[1]), second = valueIf(notOf(holds), node.operands[2]);
   first.targets.merge(second.targets);
-  return {choiceOf(holds, first.expr, second.expr), first.targets};
+  return {conditionalOf(holds, first.expr, second.expr), first.targets};
 }
 
-Value Translator::checked(const CellContent &held) {
+Value Translator::checkInitialized(const CellContent &held) {
   writer.check(held.isSet);
   return lastRead = held.value;
 }
@@ -99,17 +99,17 @@ Value Translator::readVariable(const Expr &node) {
   if (auto argument = frame->arguments.find(node.variable); argument != frame->arguments.end())
     return argument->second;
   writer.beginAccess();
-  return checked(objects.get(objectFor(node.variable), number(0)));
+  return checkInitialized(objects.get(objectFor(node.variable), number(0)));
 }
 
 /// Translates an assignment. The target's index or pointer is evaluated before the value.
 Value Translator::assign(const Expr &node, bool isUsed) {
   std::vector<Value> operands = values(llvm::to_vector(llvm::reverse(node.operands)));
-  Value now = isUsed ? writer.keep(operands.back()) : operands.back(), before;
+  Value now = isUsed ? writer.snapshot(operands.back()) : operands.back(), before;
   bool givesOld = isUsed && node.isPostfix;
   // The result of `x++` is the value that was just read. Reading `x` again could see another thread's store.
   if (givesOld)
-    before = writer.keep(lastRead);
+    before = writer.snapshot(lastRead);
   if (operands.size() == 1) {
     writer.beginAccess();
     objects.put(objectFor(node.variable), number(0), {now});
@@ -135,7 +135,7 @@ Value Translator::update(const Expr &node, bool isUsed) {
   early.push_back(operation.operands.back());
   std::map<ExprId, Value> known;
   for (ExprId id : early) {
-    Value given = writer.keep(value(id));
+    Value given = writer.snapshot(value(id));
     known[id] = given;
   }
   llvm::SaveAndRestore within(evaluated, std::move(known));
@@ -159,29 +159,30 @@ Value Translator::compare(const Expr &node, const Value &a, const Value &b) {
 }
 
 /// Translates an operator whose operands have all been evaluated.
-Value Translator::operate(ExprId id, llvm::ArrayRef<Value> operands) {
+Value Translator::applyOperator(ExprId id, llvm::ArrayRef<Value> operands) {
   const Expr &node = program.expr(id);
   if (node.op == Op::Call || node.op == Op::CallThrough || node.op == Op::Primitive) {
     llvm::SaveAndRestore here(writer.place, node.source.range.isValid() ? node.source.range : writer.place);
-    llvm::SaveAndRestore within(context, findings.within(context, id));
+    llvm::SaveAndRestore within(context, facts.within(context, id));
     if (node.op == Op::Call)
       return invoke(node.callee, operands, node.isDiscarded ? Result::Dropped : Result::Required);
     return node.op == Op::CallThrough ? callThrough(node, operands) : primitive(node, operands);
   }
   const Value &a = operands.front(), &b = operands.back();
   for (auto [operand, given] : llvm::zip(node.operands, operands))
-    if (!program.expr(operand).type.isPointer() && isIdentity(given) &&
+    if (!program.expr(operand).type.isPointer() && isThreadId(given) &&
         (node.op != Op::Convert || node.type.width != 64))
-      writer.decline("the use of a thread's identity");
+      writer.abandonTranslation("the use of a thread's identity");
   switch (node.op) {
   case Op::Element:
-    return checked(pointers.load(movedBy(addressOf(objectFor(node.variable)), a.expr), node.type));
+    return checkInitialized(pointers.load(movedBy(addressOf(objectFor(node.variable)), a.expr), node.type));
   case Op::Load:
-    return checked(pointers.load(a, node.type));
+    return checkInitialized(pointers.load(a, node.type));
   case Op::Offset:
     return pointers.offset(a, b.expr, node);
   case Op::Distance:
-    pointers.checkRow(b, program.expr(node.operands[0]).type.pointee, differenceOf(a.expr, b.expr), /*isStep=*/true);
+    pointers.checkIsArray(b, program.expr(node.operands[0]).type.pointee, differenceOf(a.expr, b.expr),
+                          /*isStep=*/true);
     return {compute(ir::Op::Divide, pointers.distance(a, b), number(node.constant))};
   case Op::Index:
     if (pointers.checksBounds())
@@ -204,7 +205,7 @@ Value Translator::operate(ExprId id, llvm::ArrayRef<Value> operands) {
 /// Converts a value. Encoded pointers are not real addresses, so only small values, which point to no object, may be
 /// converted to or from integers.
 Value Translator::convert(const Value &given, ScalarType from, ScalarType to) {
-  if ((from.isPointer() && to.isPointer()) || (isIdentity(given) && to.width == 64))
+  if ((from.isPointer() && to.isPointer()) || (isThreadId(given) && to.width == 64))
     return given;
   if (to.width > 1 && (from.isPointer() || to.isPointer()))
     writer.check(isBetween(given.expr, INT32_MIN, INT32_MAX));
@@ -228,7 +229,7 @@ Value Translator::value(ExprId id, bool isUsed) {
     return {integers.input(node.input, node.type)};
   case Op::And:
   case Op::Or:
-    return connect(id);
+    return translateLogical(id);
   case Op::Conditional:
     return choose(node);
   case Op::Assign:
@@ -244,7 +245,7 @@ Value Translator::value(ExprId id, bool isUsed) {
     return value(node.operands[1], isUsed);
   default:
     std::vector<Value> operands = values(node.operands);
-    return writer.isReached() ? operate(id, operands) : Value();
+    return writer.isReached() ? applyOperator(id, operands) : Value();
   }
 }
 

@@ -39,9 +39,9 @@ struct Slot {
   std::optional<std::vector<Rational>> initial = {};
   Targets targets = {};
   bool isRead = false;
-  bool isArbitrary = false; ///< True if it starts with arbitrary values.
-  bool isShared = false;    ///< True if several threads use it.
-  bool isContested = false; ///< True if one thread may write it while another uses it.
+  bool isArbitrary = false;           ///< True if it starts with arbitrary values.
+  bool isShared = false;              ///< True if several threads use it.
+  bool isConcurrentlyWritten = false; ///< True if one thread may write it while another uses it.
 };
 
 struct Loop {
@@ -68,20 +68,20 @@ struct Object {
   bool isIndexed = false;            ///< True if some access has a non-constant cell index.
   std::map<int64_t, Contents> cells; ///< The cells that are used, unless `isIndexed`.
   std::optional<Contents> row;       ///< All cells as arrays, if `isIndexed`.
-  Slot filled;                       ///< The length of a prefix of `row` that is initialized, whatever its flags say.
+  Slot initializedPrefix;            ///< The length of a prefix of `row` that is initialized, whatever its flags say.
 };
 
 struct FixpointFacts {
-  void note(bool &finding) { hasGrown |= !std::exchange(finding, true); }
+  void note(bool &finding) { hasChanged |= !std::exchange(finding, true); }
   template <typename Member> void note(std::set<Member> &set, std::type_identity_t<Member> member) {
-    hasGrown |= set.insert(member).second;
+    hasChanged |= set.insert(member).second;
   }
   /// Returns the context of a call (`round` is 0) or of a loop iteration (counted from 1) within `outer`.
   Context within(Context outer, uint32_t site, uint32_t round = 0) {
     return contexts.try_emplace({outer, site, round}, contexts.size() + 1).first->second;
   }
 
-  bool hasGrown = false;
+  bool hasChanged = false;
   std::set<StmtId> unrolled; ///< The loops that must be unrolled.
   std::map<std::tuple<Context, uint32_t, uint32_t>, Context> contexts;
   std::map<std::pair<Context, StmtId>, Loop> loops;

@@ -13,7 +13,7 @@
 
 namespace tenon::seq::lowering {
 
-using ir::choiceOf;
+using ir::conditionalOf;
 using ir::ExprRef;
 using ir::number;
 

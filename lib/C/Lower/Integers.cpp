@@ -69,12 +69,12 @@ ExprRef Integers::modulo(const Bounded &value, unsigned width) {
   ExprRef size = number(powerOfTwo(width));
   if (value.low >= 0)
     return value.high < size->number() ? value.expr : compute(ir::Op::Remainder, value.expr, size);
-  ExprRef rest = writer.abbreviate(compute(ir::Op::Remainder, value.expr, size));
-  return choiceOf(isLess(rest, number(0)), sumOf(rest, size), rest);
+  ExprRef rest = writer.nameIfCompound(compute(ir::Op::Remainder, value.expr, size));
+  return conditionalOf(isLess(rest, number(0)), sumOf(rest, size), rest);
 }
 
 /// Shifts a value right by `times` bits. This rounds down, whereas a division truncates toward zero.
-ExprRef Integers::halve(const Bounded &value, unsigned times) {
+ExprRef Integers::shiftRightFloor(const Bounded &value, unsigned times) {
   ExprRef even = value.low >= 0 ? value.expr : differenceOf(value.expr, modulo(value, times));
   return compute(ir::Op::Divide, even, number(powerOfTwo(times)));
 }
@@ -83,17 +83,17 @@ ExprRef Integers::wrap(Bounded value, ScalarType type) {
   ExprRef isInside = fits(value, type);
   // Outside loops, arbitrary numbers often wrap around, so model that even when optimistic. 64-bit sizes seldom do.
   bool isLikely = slots.loops.empty() && type.width < ScalarType::wide().width;
-  if ((isLikely ? isInside : writer.expect(isInside))->isConstantBool(true))
+  if ((isLikely ? isInside : writer.checkOrReturn(isInside))->isConstantBool(true))
     return value.expr;
   auto [low, high] = rangeOf(type);
   Integer size = powerOfTwo(type.width);
   if (value.low < low - size || value.high > high + size)
     value = {modulo(value, type.width), Integer(0), size - 1};
-  ExprRef exact = writer.abbreviate(value.expr), wrapped = exact;
+  ExprRef exact = writer.nameIfCompound(value.expr), wrapped = exact;
   if (value.high > high)
-    wrapped = choiceOf(isLess(number(high), exact), differenceOf(exact, number(size)), wrapped);
+    wrapped = conditionalOf(isLess(number(high), exact), differenceOf(exact, number(size)), wrapped);
   if (value.low < low)
-    wrapped = choiceOf(isLess(exact, number(low)), sumOf(exact, number(size)), wrapped);
+    wrapped = conditionalOf(isLess(exact, number(low)), sumOf(exact, number(size)), wrapped);
   return wrapped;
 }
 
@@ -136,12 +136,12 @@ ExprRef Integers::divide(const Expr &node, const Bounded &a, const Bounded &b) {
   ExprRef byZero = isQuotient ? number(0) : a.expr, overflows = ir::truth(false);
   if (!program.isMath && node.type.isSigned)
     overflows = andOf(isEqual(a.expr, number(rangeOf(node.type).low)), isEqual(b.expr, number(-1)));
-  ExprRef hasDivisor = writer.expect(asCondition(b.expr), writer.options.checkUndefined);
-  ExprRef isInside = writer.expect(notOf(overflows), writer.options.checkUndefined);
+  ExprRef hasDivisor = writer.checkOrReturn(asCondition(b.expr), writer.options.checkUndefined);
+  ExprRef isInside = writer.checkOrReturn(notOf(overflows), writer.options.checkUndefined);
   if (knownValueOf(b.expr) == 0)
     return byZero;
   ExprRef exact = compute(isQuotient ? ir::Op::Divide : ir::Op::Remainder, a.expr, b.expr);
-  return choiceOf(hasDivisor, isQuotient ? choiceOf(isInside, exact, a.expr) : exact, byZero);
+  return conditionalOf(hasDivisor, isQuotient ? conditionalOf(isInside, exact, a.expr) : exact, byZero);
 }
 
 /// Returns `value & bits`. Each run of ones in the mask becomes the difference of two remainders.
@@ -179,14 +179,14 @@ ExprRef Integers::shift(const Expr &node, const Bounded &a, const ExprRef &count
   bool isLeft = node.op == Op::ShiftLeft;
   if (writer.options.checkUndefined)
     writer.check(isBetween(count, 0, shiftedWidth(node) - 1));
-  ExprRef exact = isLeft ? number(0) : choiceOf(isLess(a.expr, number(0)), number(-1), number(0));
+  ExprRef exact = isLeft ? number(0) : conditionalOf(isLess(a.expr, number(0)), number(-1), number(0));
   Integer factor(1);
   for (unsigned distance = 0; distance < node.type.width; ++distance)
     if (ExprRef isMeant = isEqual(count, number(distance)); !isMeant->isConstantBool(false)) {
       factor = powerOfTwo(distance);
-      exact = choiceOf(isMeant, isLeft ? productOf(a.expr, number(factor)) : halve(a, distance), exact);
+      exact = conditionalOf(isMeant, isLeft ? productOf(a.expr, number(factor)) : shiftRightFloor(a, distance), exact);
     }
-  exact = writer.abbreviate(exact);
+  exact = writer.nameIfCompound(exact);
   if (!isLeft)
     return exact;
   if (!node.type.isSigned || !writer.options.checkUndefined)
@@ -199,8 +199,8 @@ ExprRef Integers::apply(const Expr &node, const ExprRef &a, const ExprRef &b) {
   Bounded left = within(a, node.type), right = within(b, node.type);
   if (node.op <= Op::Multiply)
     return addOrMultiply(node.op, node.type, left, right);
-  left.expr = writer.abbreviate(a);
-  right.expr = writer.abbreviate(b);
+  left.expr = writer.nameIfCompound(a);
+  right.expr = writer.nameIfCompound(b);
   if (node.op <= Op::Remainder)
     return divide(node, left, right);
   return node.op <= Op::BitXor ? combineBits(node, left, right) : shift(node, left, right.expr);

@@ -41,7 +41,7 @@ private:
   static Bounded within(const ExprRef &value, ScalarType type);
   static ExprRef fits(const Bounded &value, ScalarType type);
   ExprRef modulo(const Bounded &value, unsigned width);
-  ExprRef halve(const Bounded &value, unsigned times);
+  ExprRef shiftRightFloor(const Bounded &value, unsigned times);
   ExprRef wrap(Bounded value, ScalarType type);
   ExprRef resultOf(const Bounded &exact, ScalarType type);
   ExprRef addOrMultiply(Op op, ScalarType type, Bounded a, Bounded b);

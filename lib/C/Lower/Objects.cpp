@@ -24,35 +24,35 @@ Object Objects::describe(int64_t id, const Variable *variable, TypeId layout) co
     object.capacity = std::max<int64_t>(variable->cells(), 1);
   object.extent.name = "length(" + nameOf(object) + ")";
   object.extent.initial = onlyValue(object.isStatic && variable ? variable->cells() : -1);
-  object.filled.name = "filled(" + nameOf(object) + ")";
+  object.initializedPrefix.name = "filled(" + nameOf(object) + ")";
   if (object.isStatic)
-    object.filled.initial = onlyValue(MostCells);
+    object.initializedPrefix.initial = onlyValue(MostCells);
   else
     object.loops = slots.loops;
   return object;
 }
 
-Object &Objects::numbered(int64_t id) {
-  if (auto known = findings.objects.find(id); known != findings.objects.end())
+Object &Objects::objectWithNumber(int64_t id) {
+  if (auto known = facts.objects.find(id); known != facts.objects.end())
     return known->second;
   const Variable &variable = program.variables[static_cast<VarId>(id - 1)];
-  return findings.objects[id] = describe(id, &variable, variable.layout);
+  return facts.objects[id] = describe(id, &variable, variable.layout);
 }
 
-Object &Objects::dynamic(Context context, VarId variable, TypeId layout) {
-  int64_t id = std::ssize(program.variables) + std::ssize(findings.objectNumbers) + 1;
-  auto [entry, isNew] = findings.objectNumbers.try_emplace({context, variable}, id);
+Object &Objects::dynamicObject(Context context, VarId variable, TypeId layout) {
+  int64_t id = std::ssize(program.variables) + std::ssize(facts.objectNumbers) + 1;
+  auto [entry, isNew] = facts.objectNumbers.try_emplace({context, variable}, id);
   if (isNew)
-    findings.objects[id] = describe(id, variable == None ? nullptr : &program.variables[variable], layout);
-  return numbered(entry->second);
+    facts.objects[id] = describe(id, variable == None ? nullptr : &program.variables[variable], layout);
+  return objectWithNumber(entry->second);
 }
 
 Object &Objects::local(Context context, VarId variable) {
-  return dynamic(context, variable, program.variables[variable].layout);
+  return dynamicObject(context, variable, program.variables[variable].layout);
 }
 
 Object &Objects::allocation(Context context, TypeId layout) {
-  return dynamic(context, None, layout);
+  return dynamicObject(context, None, layout);
 }
 
 ScalarType Objects::typeAt(const Object &object, int64_t cell) const {
@@ -87,8 +87,8 @@ Object::Contents Objects::contentsFor(const Object &object, std::optional<int64_
   return {value, isSet};
 }
 
-Object::Contents &Objects::rowOf(Object &object) {
-  findings.note(object.isIndexed);
+Object::Contents &Objects::arrayContentsOf(Object &object) {
+  facts.note(object.isIndexed);
   if (!object.row)
     object.row = contentsFor(object, std::nullopt);
   for (Slot *slot : {&object.row->value, &object.row->isSet})
@@ -100,10 +100,10 @@ Object::Contents &Objects::rowOf(Object &object) {
 std::pair<Object::Contents &, ExprRef> Objects::locate(Object &object, const ExprRef &cell) {
   std::optional<int64_t> known = object.capacity == 1 ? 0 : knownValueOf(cell);
   if (!known || object.isIndexed)
-    return {rowOf(object), cell};
+    return {arrayContentsOf(object), cell};
   if (!object.cells.contains(*known)) {
     object.cells[*known] = contentsFor(object, known);
-    findings.hasGrown = true;
+    facts.hasChanged = true;
   }
   return {object.cells[*known], nullptr};
 }
@@ -111,14 +111,14 @@ std::pair<Object::Contents &, ExprRef> Objects::locate(Object &object, const Exp
 void Objects::create(Object &object, const ExprRef &count) {
   if (int64_t most = std::min(knownValueOf(count).value_or(MostCells), MostCells); most > object.capacity) {
     object.capacity = most;
-    findings.hasGrown = true;
+    facts.hasChanged = true;
   }
   writer.beginAccess();
   if (!object.variable || object.variable->isObject())
     slots.write(object.extent, count);
   if (object.isIndexed) {
-    slots.write(object.filled, number(0));
-    return slots.write(rowOf(object).isSet, ir::truth(false));
+    slots.write(object.initializedPrefix, number(0));
+    return slots.write(arrayContentsOf(object).isSet, ir::truth(false));
   }
   for (auto &[cell, contents] : object.cells)
     slots.write(contents.isSet, ir::truth(false));
@@ -134,24 +134,24 @@ CellContent Objects::get(Object &object, const ExprRef &cell) {
   Value value{slots.read(contents.value, index), contents.value.targets};
   if (!index)
     return {value, slots.read(contents.isSet)};
-  ExprRef filled = slots.read(object.filled);
-  if (knownValueOf(filled) >= object.capacity)
+  ExprRef initializedPrefix = slots.read(object.initializedPrefix);
+  if (knownValueOf(initializedPrefix) >= object.capacity)
     return {value};
   if (!isInitializedInOrder(object))
-    return {value, orOf(isLess(index, filled), slots.read(contents.isSet, index))};
-  writer.relyOn(isLess(index, filled));
+    return {value, orOf(isLess(index, initializedPrefix), slots.read(contents.isSet, index))};
+  writer.checkOptimistically(isLess(index, initializedPrefix));
   return {value};
 }
 
-void Objects::markSet(Object &object, const ExprRef &index, const ExprRef &isSet) {
-  ExprRef filled = slots.read(object.filled);
-  writer.check(orOf(isSet, isAtMost(filled, index)));
-  if (knownValueOf(filled) >= object.capacity)
+void Objects::markInitialized(Object &object, const ExprRef &index, const ExprRef &isSet) {
+  ExprRef initializedPrefix = slots.read(object.initializedPrefix);
+  writer.check(orOf(isSet, isAtMost(initializedPrefix, index)));
+  if (knownValueOf(initializedPrefix) >= object.capacity)
     return;
   if (!isInitializedInOrder(object))
-    return slots.write(rowOf(object).isSet, isSet, index);
-  Flow others = writer.branch(andOf(isSet, isEqual(index, filled)));
-  slots.write(object.filled, sumOf(filled, number(1)));
+    return slots.write(arrayContentsOf(object).isSet, isSet, index);
+  Flow others = writer.branch(andOf(isSet, isEqual(index, initializedPrefix)));
+  slots.write(object.initializedPrefix, sumOf(initializedPrefix, number(1)));
   writer.flow.join(std::move(others));
 }
 
@@ -159,10 +159,10 @@ void Objects::markSet(Object &object, const ExprRef &index, const ExprRef &isSet
 /// loop must be unrolled if a pointer to that object outlives its iteration.
 void Objects::noteTargets(const Object &holder, Slot &slot, const Targets &targets) {
   for (int64_t target : targets) {
-    findings.note(slot.targets, target);
-    for (Loop *loop : numbered(target).loops)
+    facts.note(slot.targets, target);
+    for (Loop *loop : objectWithNumber(target).loops)
       if (!llvm::is_contained(holder.loops, loop))
-        findings.note(findings.unrolled, loop->statement);
+        facts.note(facts.unrolled, loop->statement);
   }
 }
 
@@ -172,7 +172,7 @@ void Objects::put(Object &object, const ExprRef &cell, const CellContent &held) 
   auto [contents, index] = locate(object, cell);
   noteTargets(object, contents.value, held.value.targets);
   if (index)
-    markSet(object, index, held.isSet);
+    markInitialized(object, index, held.isSet);
   else
     slots.write(contents.isSet, held.isSet);
   slots.write(contents.value, held.value.expr, index);
@@ -180,8 +180,8 @@ void Objects::put(Object &object, const ExprRef &cell, const CellContent &held) 
 
 void Objects::fill(Object &object, const ExprRef &value) {
   if (object.isIndexed) {
-    slots.write(object.filled, number(MostCells));
-    return slots.write(rowOf(object).value, value);
+    slots.write(object.initializedPrefix, number(MostCells));
+    return slots.write(arrayContentsOf(object).value, value);
   }
   for (const auto &[cell, contents] : object.cells)
     put(object, number(cell), {{value}});
@@ -192,14 +192,14 @@ void Objects::makeArbitrary(Object &object, InputId input) {
   auto cells = llvm::seq<int64_t>(0, object.capacity);
   bool hasPointers = llvm::any_of(cells, [&](int64_t cell) { return typeAt(object, cell).isPointer(); });
   if (object.capacity > FewCells && object.loops.empty() && !hasPointers) {
-    Slot &row = rowOf(object).value;
-    findings.note(row.isArbitrary);
-    slots.write(object.filled, number(MostCells));
+    Slot &row = arrayContentsOf(object).value;
+    facts.note(row.isArbitrary);
+    slots.write(object.initializedPrefix, number(MostCells));
     writer.receive({input, typeAt(object, 0), slots.variableOf(row)});
     return;
   }
   if (object.capacity > MostSingleCells)
-    return writer.decline("the long array without initial values");
+    return writer.abandonTranslation("the long array without initial values");
   if (object.isIndexed)
     fill(object, number(0));
   for (int64_t cell : cells) {

@@ -16,11 +16,11 @@ struct CellContent {
 /// Stores the cells of objects in slots. A cell holds a value of its own type. The caller must ensure that cells exist.
 class Objects {
 public:
-  Objects(const Program &program, FixpointFacts &findings, StepWriter &writer, Slots &slots, Integers &integers)
-      : program(program), findings(findings), writer(writer), slots(slots), integers(integers) {}
+  Objects(const Program &program, FixpointFacts &facts, StepWriter &writer, Slots &slots, Integers &integers)
+      : program(program), facts(facts), writer(writer), slots(slots), integers(integers) {}
 
   /// Returns the object with this number. The global variable v has the number v + 1.
-  Object &numbered(int64_t id);
+  Object &objectWithNumber(int64_t id);
   Object &local(Context context, VarId variable);
   Object &allocation(Context context, TypeId layout);
 
@@ -39,19 +39,19 @@ public:
   void makeArbitrary(Object &object, InputId input);
 
 private:
-  Object &dynamic(Context context, VarId variable, TypeId layout);
+  Object &dynamicObject(Context context, VarId variable, TypeId layout);
   Object describe(int64_t id, const Variable *variable, TypeId layout) const;
   Object::Contents contentsFor(const Object &object, std::optional<int64_t> cell) const;
-  Object::Contents &rowOf(Object &object);
+  Object::Contents &arrayContentsOf(Object &object);
   /// Returns the storage of a cell, and its index there if the storage is an array.
   std::pair<Object::Contents &, ExprRef> locate(Object &object, const ExprRef &cell);
   /// Returns true if the cells of an array are expected to be initialized in ascending order.
   bool isInitializedInOrder(const Object &object) const { return writer.options.isOptimistic && !structOf(object); }
-  void markSet(Object &object, const ExprRef &index, const ExprRef &isSet);
+  void markInitialized(Object &object, const ExprRef &index, const ExprRef &isSet);
   void noteTargets(const Object &holder, Slot &slot, const Targets &targets);
 
   const Program &program;
-  FixpointFacts &findings;
+  FixpointFacts &facts;
   StepWriter &writer;
   Slots &slots;
   Integers &integers;

@@ -39,7 +39,7 @@ std::vector<Pointers::Place> Pointers::placesOf(const Value &pointer, std::optio
   writer.beginAccess();
   std::vector<Place> places;
   for (int64_t target : pointer.targets) {
-    Object &object = objects.numbered(target);
+    Object &object = objects.objectWithNumber(target);
     ExprRef cell = cellIn(target, pointer), end = sumOf(cell, count);
     bool isProtected = isWrite && object.variable && object.variable->isLiteral && writer.options.checkUndefined;
     if (isProtected || isBetween(end, 0, object.capacity)->isConstantBool(false))
@@ -60,16 +60,16 @@ std::vector<Pointers::Place> Pointers::placesOf(const Value &pointer, std::optio
   return places;
 }
 
-bool Pointers::expectAny(llvm::ArrayRef<Place> places, bool isRequired) {
+bool Pointers::expectSomePlace(llvm::ArrayRef<Place> places, bool isRequired) {
   ExprRef isAny = ir::truth(false);
   for (const Place &place : places)
     isAny = orOf(isAny, place.condition);
-  return writer.expect(isAny, isRequired)->isConstantBool(true);
+  return writer.checkOrReturn(isAny, isRequired)->isConstantBool(true);
 }
 
 CellContent Pointers::load(const Value &pointer, ScalarType type) {
   std::vector<Place> places = placesOf(pointer, type, number(1), /*isWrite=*/false);
-  bool isSure = expectAny(places, checksBounds());
+  bool isSure = expectSomePlace(places, checksBounds());
   CellContent result;
   for (const Place &place : llvm::reverse(places)) {
     llvm::SaveAndRestore within(writer.guard,
@@ -78,19 +78,19 @@ CellContent Pointers::load(const Value &pointer, ScalarType type) {
     if (place.object->isIndexed)
       integers.assumeWithin(held.value.expr, place.type);
     ExprRef isMeant = isSure && &place == &places.back() ? ir::truth(true) : place.condition;
-    result.value.expr = choiceOf(isMeant, integers.convert(held.value.expr, place.type, type), result.value.expr);
+    result.value.expr = conditionalOf(isMeant, integers.convert(held.value.expr, place.type, type), result.value.expr);
     if (!areSameConstant(held.isSet, result.isSet))
-      result.isSet = choiceOf(isMeant, held.isSet, result.isSet);
+      result.isSet = conditionalOf(isMeant, held.isSet, result.isSet);
     if (type.width == ScalarType::wide().width)
       result.value.targets.merge(held.value.targets);
   }
-  result.value.expr = writer.abbreviate(result.value.expr);
+  result.value.expr = writer.nameIfCompound(result.value.expr);
   return result;
 }
 
 void Pointers::store(const Value &pointer, ScalarType type, const CellContent &held) {
   std::vector<Place> places = placesOf(pointer, type, number(1), /*isWrite=*/true);
-  if (expectAny(places, checksBounds()) && !places.empty())
+  if (expectSomePlace(places, checksBounds()) && !places.empty())
     places.back().condition = ir::truth(true);
   Flow done;
   for (const Place &place : places) {
@@ -102,7 +102,8 @@ void Pointers::store(const Value &pointer, ScalarType type, const CellContent &h
   writer.flow.join(std::move(done));
 }
 
-ExprRef Pointers::isRowOf(TypeId layout, const ExprRef &cell, TypeId element, const ExprRef &count, bool isStep) const {
+ExprRef Pointers::isArrayOf(TypeId layout, const ExprRef &cell, TypeId element, const ExprRef &count,
+                            bool isStep) const {
   const ObjectType &inner = program.types[program.innermost(layout)];
   ExprRef position = inner.cells == 1 ? number(0) : compute(ir::Op::Remainder, cell, number(inner.cells));
   if (program.hasCompatibleLayout(layout, element))
@@ -115,25 +116,25 @@ ExprRef Pointers::isRowOf(TypeId layout, const ExprRef &cell, TypeId element, co
     int64_t room = type.cells - (isStep && type.kind != ObjectType::Kind::Array);
     ExprRef isInside = andOf(isAtMost(number(0), own), isAtMost(sumOf(own, count), number(room)));
     if (!isInside->isConstantBool(false))
-      isInAny = orOf(isInAny, andOf(isInside, isRowOf(member.type, own, element, count, isStep)));
+      isInAny = orOf(isInAny, andOf(isInside, isArrayOf(member.type, own, element, count, isStep)));
   }
   return isInAny;
 }
 
 /// The check fails for a pointer that was cast to a type which its object lacks, or that steps out of a member. Such a
 /// pointer moves by bytes, which cells cannot express.
-void Pointers::checkRow(const Value &pointer, TypeId element, const ExprRef &cells, bool isStep) {
+void Pointers::checkIsArray(const Value &pointer, TypeId element, const ExprRef &cells, bool isStep) {
   if (!program.mayHaveInvalidStructs() && !isStep)
     return;
   const ObjectType &wanted = program.types[program.innermost(element)];
-  ExprRef isBack = isLess(cells, number(0)), count = choiceOf(isBack, differenceOf(number(0), cells), cells);
+  ExprRef isBack = isLess(cells, number(0)), count = conditionalOf(isBack, differenceOf(number(0), cells), cells);
   for (int64_t target : pointer.targets) {
-    const Object &object = objects.numbered(target);
+    const Object &object = objects.objectWithNumber(target);
     if (!program.hasPointerCasts && (!objects.structOf(object) || program.hasCompatibleLayout(object.layout, element)))
       continue;
-    ExprRef first = sumOf(cellIn(target, pointer), choiceOf(isBack, cells, number(0)));
+    ExprRef first = sumOf(cellIn(target, pointer), conditionalOf(isBack, cells, number(0)));
     ExprRef isRow = object.layout != None
-                        ? isRowOf(object.layout, first, element, count, isStep)
+                        ? isArrayOf(object.layout, first, element, count, isStep)
                         : ir::truth(wanted.cells == 1 && wanted.bytes == object.variable->type.bytes());
     writer.check(orOf(isRow, orOf(isEqual(cells, number(0)), notOf(belongsTo(target, pointer)))));
   }
@@ -156,7 +157,8 @@ ExprRef Pointers::isPastArrayEnd(TypeId layout, const ExprRef &cell) const {
 /// as the next cell.
 void Pointers::checkOrdered(const Value &low, const Value &high) {
   for (int64_t target : low.targets)
-    if (const Object &object = objects.numbered(target); objects.structOf(object) && high.targets.contains(target))
+    if (const Object &object = objects.objectWithNumber(target);
+        objects.structOf(object) && high.targets.contains(target))
       writer.check(
           notOf(andOf(andOf(belongsTo(target, low), belongsTo(target, high)),
                       andOf(isLess(low.expr, high.expr), isPastArrayEnd(object.layout, cellIn(target, low))))));
@@ -166,11 +168,11 @@ void Pointers::checkComparable(const Value &a, const Value &b) {
   checkOrdered(a, b);
   checkOrdered(b, a);
   auto areOneLiteral = [&](int64_t first, int64_t second) {
-    const Variable *x = objects.numbered(first).variable, *y = objects.numbered(second).variable;
+    const Variable *x = objects.objectWithNumber(first).variable, *y = objects.objectWithNumber(second).variable;
     return x && y && mayShareStorage(*x, *y);
   };
   auto isInside = [&](int64_t target, const Value &pointer) {
-    return isLess(cellIn(target, pointer), slots.read(objects.numbered(target).extent));
+    return isLess(cellIn(target, pointer), slots.read(objects.objectWithNumber(target).extent));
   };
   for (int64_t first : a.targets)
     for (int64_t second : b.targets) {
@@ -196,13 +198,13 @@ Value Pointers::offset(const Value &pointer, const ExprRef &index, const Expr &n
   writer.beginAccess();
   ExprRef cells = productOf(index, number(node.constant));
   bool isChecked = checksBounds() && program.expr(node.operands.back()).op == Op::Index;
-  checkRow(pointer, program.expr(node.operands[0]).type.pointee, cells, /*isStep=*/!node.isMember && !isChecked);
+  checkIsArray(pointer, program.expr(node.operands[0]).type.pointee, cells, /*isStep=*/!node.isMember && !isChecked);
   Value moved = movedBy(pointer, cells);
   ExprRef staysNear = checksBounds() ? isEqual(index, number(0)) : andOf(belongsTo(0, pointer), belongsTo(0, moved));
   for (int64_t target : pointer.targets) {
     ExprRef isMeant = belongsTo(target, pointer), cell = cellIn(target, moved), stays = belongsTo(target, moved);
     if (checksBounds() && !isMeant->isConstantBool(false))
-      stays = andOf(isAtMost(number(0), cell), isAtMost(cell, slots.read(objects.numbered(target).extent)));
+      stays = andOf(isAtMost(number(0), cell), isAtMost(cell, slots.read(objects.objectWithNumber(target).extent)));
     staysNear = orOf(staysNear, andOf(isMeant, stays));
   }
   writer.check(checksBounds() ? staysNear : andOf(staysNear, isBetween(cells, -MostCells, MostCells)));
@@ -218,17 +220,17 @@ ExprRef Pointers::distance(const Value &a, const Value &b) {
 }
 
 Value Pointers::allocate(Object &object, const ExprRef &count) {
-  ExprRef succeeds = writer.keep(writer.expect(isBetween(count, 0, MostCells)));
-  objects.create(object, choiceOf(succeeds, count, number(-1)));
+  ExprRef succeeds = writer.snapshot(writer.checkOrReturn(isBetween(count, 0, MostCells)));
+  objects.create(object, conditionalOf(succeeds, count, number(-1)));
   Value pointer = addressOf(object);
-  pointer.expr = choiceOf(succeeds, pointer.expr, number(0));
+  pointer.expr = conditionalOf(succeeds, pointer.expr, number(0));
   return pointer;
 }
 
 void Pointers::free(const Value &pointer) {
   Flow done;
   for (int64_t target : pointer.targets) {
-    Object &object = objects.numbered(target);
+    Object &object = objects.objectWithNumber(target);
     ExprRef isMeant = isEqual(pointer.expr, number(object.address));
     if (object.variable || isMeant->isConstantBool(false))
       continue;
@@ -245,13 +247,13 @@ ExprRef Pointers::extent(const Value &pointer) {
   writer.beginAccess();
   ExprRef count = number(-1);
   for (int64_t target : pointer.targets)
-    count = choiceOf(belongsTo(target, pointer), slots.read(objects.numbered(target).extent), count);
+    count = conditionalOf(belongsTo(target, pointer), slots.read(objects.objectWithNumber(target).extent), count);
   return count;
 }
 
 void Pointers::checkSpan(const Value &pointer, std::optional<ScalarType> type, const ExprRef &count, bool isWrite) {
   writer.check(isAtMost(number(0), count));
-  expectAny(placesOf(pointer, type, count, isWrite), /*isRequired=*/true);
+  expectSomePlace(placesOf(pointer, type, count, isWrite), /*isRequired=*/true);
 }
 
 Flow Pointers::fillWhole(const Value &pointer, int64_t byte, const ExprRef &count) {
@@ -259,9 +261,10 @@ Flow Pointers::fillWhole(const Value &pointer, int64_t byte, const ExprRef &coun
   for (const Place &place : placesOf(pointer, std::nullopt, count, /*isWrite=*/true)) {
     Object &object = *place.object;
     // Do not fill a contested object in one step, since other threads may see it partly filled.
-    bool isWatched = object.row
-                         ? object.row->value.isContested
-                         : llvm::any_of(object.cells, [](const auto &cell) { return cell.second.value.isContested; });
+    bool isWatched =
+        object.row
+            ? object.row->value.isConcurrentlyWritten
+            : llvm::any_of(object.cells, [](const auto &cell) { return cell.second.value.isConcurrentlyWritten; });
     if ((byte != 0 && objects.structOf(object)) || (isWatched && writer.hasThreads()))
       continue;
     Flow others = writer.branch(andOf(isEqual(place.cell, number(0)), isEqual(count, slots.read(object.extent))));

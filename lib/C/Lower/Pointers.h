@@ -39,7 +39,7 @@ public:
   /// Checks that the equality of two pointers does not depend on where their objects are placed.
   void checkComparable(const Value &a, const Value &b);
   /// Checks that the cells between `pointer` and `pointer + cells` form an array of `element`. `cells` may be negative.
-  void checkRow(const Value &pointer, TypeId element, const ExprRef &cells, bool isStep = false);
+  void checkIsArray(const Value &pointer, TypeId element, const ExprRef &cells, bool isStep = false);
 
   // These implement the seq::Primitives of the same names.
   Value allocate(Object &object, const ExprRef &count);
@@ -60,14 +60,14 @@ private:
     ExprRef condition;
   };
 
-  ExprRef isRowOf(TypeId layout, const ExprRef &cell, TypeId element, const ExprRef &count, bool isStep) const;
+  ExprRef isArrayOf(TypeId layout, const ExprRef &cell, TypeId element, const ExprRef &count, bool isStep) const;
   ExprRef isPastArrayEnd(TypeId layout, const ExprRef &cell) const;
   void checkOrdered(const Value &low, const Value &high);
   ExprRef isInMember(TypeId layout, const ExprRef &cell, ScalarType type, const ExprRef &count) const;
   std::vector<Place> placesOf(const Value &pointer, std::optional<ScalarType> type, const ExprRef &count, bool isWrite);
-  /// Calls StepWriter::expect() on the condition that some place applies. Returns true if that is now certain, so that
-  /// the last place needs no condition.
-  bool expectAny(llvm::ArrayRef<Place> places, bool isRequired);
+  /// Calls StepWriter::checkOrReturn() on the condition that some place applies. Returns true if that is now certain,
+  /// so that the last place needs no condition.
+  bool expectSomePlace(llvm::ArrayRef<Place> places, bool isRequired);
 
   const Program &program;
   StepWriter &writer;

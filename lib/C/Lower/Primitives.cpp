@@ -17,7 +17,7 @@ void Translator::forEachCell(const Expr &node, const ExprRef &count, const ExprR
     return;
   std::optional<ScalarType> scalar = scalarPointee(program, node);
   auto cellAfter = [&](const ExprRef &done) {
-    return choiceOf(goesUp, done, differenceOf(sumOf(count, number(-1)), done));
+    return conditionalOf(goesUp, done, differenceOf(sumOf(count, number(-1)), done));
   };
   if (std::optional<int64_t> known = knownValueOf(count); known && *known <= MostCopiedCells) {
     Flow other = writer.branch(goesUp);
@@ -32,11 +32,11 @@ void Translator::forEachCell(const Expr &node, const ExprRef &count, const ExprR
     return writer.flow.join(std::move(other));
   }
   if (!scalar)
-    return writer.decline("the operation on a long or varying row of structs");
+    return writer.abandonTranslation("the operation on a long or varying row of structs");
   ExprRef done = writer.newTemporary();
   writer.store(done, number(0));
   Flow finished;
-  repeat(findings.loops[{context, None}], [&] {
+  repeat(facts.loops[{context, None}], [&] {
     finished = writer.branch(isLess(done, count));
     visitCell(cellAfter(done), *scalar);
     writer.store(done, sumOf(done, number(1)));
@@ -47,7 +47,7 @@ void Translator::forEachCell(const Expr &node, const ExprRef &count, const ExprR
 /// Returns the number of cells in the whole elements that fit into `bytes`.
 ExprRef Translator::cellsIn(const ExprRef &bytes, TypeId element) {
   const ObjectType &type = program.types[program.innermost(element)];
-  return writer.abbreviate(
+  return writer.nameIfCompound(
       productOf(type.bytes == 1 ? bytes : compute(ir::Op::Divide, bytes, number(type.bytes)), number(type.cells)));
 }
 
@@ -78,9 +78,9 @@ Value Translator::allocate(const Expr &node, const ExprRef &bytes, bool hasZeros
 void Translator::fill(const Expr &node, const Value &to, const ExprRef &byte, const ExprRef &count) {
   std::optional<int64_t> known = knownValueOf(byte);
   if (!known)
-    return writer.decline("the filling of memory with a byte that is not constant");
+    return writer.abandonTranslation("the filling of memory with a byte that is not constant");
   pointers.checkSpan(to, scalarPointee(program, node), count, /*isWrite=*/true);
-  pointers.checkRow(to, node.type.pointee, count);
+  pointers.checkIsArray(to, node.type.pointee, count);
   checkNoWaiters(to, count);
   Flow whole = pointers.fillWhole(to, *known, count);
   forEachCell(node, count, ir::truth(true), [&](const ExprRef &cell, ScalarType type) {
@@ -97,14 +97,14 @@ void Translator::copy(const Expr &node, const Value &to, const Value &from, cons
   };
   checkBoth(number(0), scalarPointee(program, node), count);
   for (const Value &pointer : {to, from})
-    pointers.checkRow(pointer, node.type.pointee, count);
+    pointers.checkIsArray(pointer, node.type.pointee, count);
   checkNoWaiters(to, count);
   bool mayOverlap = llvm::any_of(to.targets, [&](int64_t target) { return from.targets.contains(target); });
   ExprRef goesUp = mayOverlap ? isLess(to.expr, from.expr) : ir::truth(true);
   forEachCell(node, count, goesUp, [&](const ExprRef &cell, ScalarType type) {
     checkBoth(cell, type, number(1));
     CellContent held = pointers.load(movedBy(from, cell), type);
-    pointers.store(movedBy(to, cell), type, {held.value, writer.keep(held.isSet)});
+    pointers.store(movedBy(to, cell), type, {held.value, writer.snapshot(held.isSet)});
   });
 }
 
@@ -113,7 +113,7 @@ void Translator::fillWithString(const Stmt &statement) {
   Value pointer = value(statement.expr);
   std::optional<int64_t> address = knownValueOf(pointer.expr), extent = knownValueOf(pointers.extent(pointer));
   if (!address || !extent || *extent > MostCopiedCells)
-    return writer.decline("the arbitrary string in a long or varying array");
+    return writer.abandonTranslation("the arbitrary string in a long or varying array");
   int64_t length = std::max<int64_t>(*extent - cellOf(*address), 1);
   pointers.checkSpan(pointer, Character, number(length), /*isWrite=*/true);
   for (int64_t i = 0; i < length && visit(); ++i) {
@@ -133,7 +133,7 @@ Value Translator::primitive(const Expr &node, llvm::ArrayRef<Value> operands) {
   }
   std::vector<Value> given;
   for (const Value &operand : operands)
-    given.push_back(writer.keep(operand));
+    given.push_back(writer.snapshot(operand));
   switch (static_cast<Primitive>(node.constant)) {
   case Primitive::Allocate:
     return allocate(node, given[0].expr, knownValueOf(given[1].expr) == 1);
@@ -146,8 +146,8 @@ Value Translator::primitive(const Expr &node, llvm::ArrayRef<Value> operands) {
     return given[0];
   case Primitive::Gap: {
     ExprRef cells = differenceOf(given[0].expr, given[1].expr);
-    return {choiceOf(isBetween(cells, -4 * MostCells, 4 * MostCells),
-                     bytesIn(cells, program.expr(node.operands[0]).type.pointee), number(UnrelatedDistance))};
+    return {conditionalOf(isBetween(cells, -4 * MostCells, 4 * MostCells),
+                          bytesIn(cells, program.expr(node.operands[0]).type.pointee), number(UnrelatedDistance))};
   }
   case Primitive::Fill:
     fill(node, given[0], given[1].expr, countOf(node, given[2].expr));
@@ -163,7 +163,7 @@ Value Translator::primitive(const Expr &node, llvm::ArrayRef<Value> operands) {
   case Primitive::Digits:
   case Primitive::Span:
   case Primitive::Real:
-    writer.decline("the floating point numbers");
+    writer.abandonTranslation("the floating point numbers");
   }
   return {};
 }

@@ -20,7 +20,7 @@ ir::VariableRef Slots::variableOf(const Slot &slot) {
   auto variable = ir::newVariable(freshName(slot), slot.type, slot.isShared ? ir::Storage::Shared : ir::Storage::Own);
   uint64_t length = slot.type.scalarCount();
   if (slot.initial && length > LongestRow) {
-    writer.decline("the use of a very long global array");
+    writer.abandonTranslation("the use of a very long global array");
   } else if (!slot.isArbitrary && (slot.initial || length <= ShortRow)) {
     std::vector<Rational> values = slot.initial.value_or(std::vector<Rational>());
     values.resize(length);
@@ -36,13 +36,13 @@ void Slots::noteUse(Slot &slot, bool isWrite) {
   for (auto [unit, hasWritten] : units) {
     if (unit == writer.unit)
       continue;
-    findings.note(slot.isShared);
-    if ((isWrite || hasWritten) && !llvm::is_contained(ancestors, unit))
-      findings.note(slot.isContested);
+    facts.note(slot.isShared);
+    if ((isWrite || hasWritten) && !llvm::is_contained(ancestorUnits, unit))
+      facts.note(slot.isConcurrentlyWritten);
   }
   units[writer.unit] |= isWrite;
-  if (slot.isContested && slot.isRead)
-    writer.noteContestedAccess();
+  if (slot.isConcurrentlyWritten && slot.isRead)
+    writer.noteConcurrentAccess();
 }
 
 ExprRef Slots::read(Slot &slot, const ExprRef &index) {
@@ -51,11 +51,11 @@ ExprRef Slots::read(Slot &slot, const ExprRef &index) {
   noteUse(slot, /*isWrite=*/false);
   if (ExprRef constant = writer.flow.constantIn(slot))
     return constant;
-  findings.note(slot.isRead);
+  facts.note(slot.isRead);
   ExprRef value = ir::use(variableOf(slot));
   if (index)
     value = withoutFailure(ir::elementOf(value, index));
-  return slot.isContested ? writer.keep(value) : value;
+  return slot.isConcurrentlyWritten ? writer.snapshot(value) : value;
 }
 
 void Slots::write(Slot &slot, const ExprRef &value, const ExprRef &index) {
@@ -66,7 +66,7 @@ void Slots::write(Slot &slot, const ExprRef &value, const ExprRef &index) {
   if (!changes)
     return;
   for (Loop *loop : loops)
-    findings.note(loop->changed, &slot);
+    facts.note(loop->changed, &slot);
   writer.flow.constants[&slot] = value->constant ? value : nullptr;
   if (!slot.isRead)
     return;

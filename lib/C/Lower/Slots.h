@@ -12,7 +12,7 @@ namespace tenon::seq::lowering {
 /// Reads and writes slots. Propagates constants, omits needless stores, and records which loops and threads use a slot.
 class Slots {
 public:
-  Slots(FixpointFacts &findings, StepWriter &writer) : findings(findings), writer(writer) {}
+  Slots(FixpointFacts &facts, StepWriter &writer) : facts(facts), writer(writer) {}
 
   /// Returns the value of a slot. An array needs an index.
   ExprRef read(Slot &slot, const ExprRef &index = nullptr);
@@ -20,8 +20,8 @@ public:
   void write(Slot &slot, const ExprRef &value, const ExprRef &index = nullptr);
   ir::VariableRef variableOf(const Slot &slot);
 
-  std::vector<Loop *> loops;       ///< The enclosing loops, except unrolled ones.
-  std::vector<uint32_t> ancestors; ///< The units that started the current one, directly or not.
+  std::vector<Loop *> loops;           ///< The enclosing loops, except unrolled ones.
+  std::vector<uint32_t> ancestorUnits; ///< The units that started the current one, directly or not.
 
 private:
   struct Uses {
@@ -32,7 +32,7 @@ private:
   void noteUse(Slot &slot, bool isWrite);
   std::string freshName(const Slot &slot);
 
-  FixpointFacts &findings;
+  FixpointFacts &facts;
   StepWriter &writer;
   std::map<const Slot *, Uses> uses;
   llvm::StringMap<unsigned> names;

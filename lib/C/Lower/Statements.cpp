@@ -7,12 +7,12 @@
 namespace tenon::seq::lowering {
 
 void Translator::release(size_t remaining) {
-  for (Object *object : llvm::drop_begin(living, remaining))
+  for (Object *object : llvm::drop_begin(liveObjects, remaining))
     objects.destroy(*object);
 }
 
-void Translator::leaveBy(Exit &exit) {
-  release(exit.living);
+void Translator::jumpToExit(Exit &exit) {
+  release(exit.liveObjects);
   exit.flow.join(writer.takeFlow());
 }
 
@@ -22,10 +22,10 @@ void Translator::declare(const Stmt &statement) {
   frame->locals[statement.variable] = &object;
   ExprRef count = statement.expr == None ? number(variable.cells()) : value(statement.expr).expr;
   int64_t most = statement.expr == None ? MostCells : program.mostCellsOf(variable);
-  ExprRef isValid = writer.expect(isBetween(count, 1, most), options.checkUndefined);
-  objects.create(object, choiceOf(isValid, count, number(0)));
+  ExprRef isValid = writer.checkOrReturn(isBetween(count, 1, most), options.checkUndefined);
+  objects.create(object, conditionalOf(isValid, count, number(0)));
   if (variable.isObject())
-    living.push_back(&object);
+    liveObjects.push_back(&object);
   if (options.checkUndefined)
     return;
   if (statement.input != None)
@@ -39,10 +39,10 @@ void Translator::executeBlock(StmtId id) {
   std::vector<StmtId> labels;
   llvm::copy_if(items, std::back_inserter(labels),
                 [&](StmtId item) { return item != None && program.stmt(item).kind == StmtKind::Label; });
-  size_t outer = living.size();
+  size_t outer = liveObjects.size();
   for (StmtId item : items) {
     for (StmtId label : labels)
-      frame->labels[label].living = living.size();
+      frame->labels[label].liveObjects = liveObjects.size();
     if (llvm::is_contained(labels, item)) {
       writer.flow.join(std::move(frame->labels[item].flow));
       frame->labels.erase(item);
@@ -53,7 +53,7 @@ void Translator::executeBlock(StmtId id) {
   // Skip releasing the entry function's locals, since nothing runs afterward.
   if (frame->caller || id != program.functions[program.entry].body)
     release(outer);
-  living.resize(outer);
+  liveObjects.resize(outer);
 }
 
 void Translator::executeIf(const Stmt &statement) {
@@ -68,7 +68,7 @@ void Translator::executeIf(const Stmt &statement) {
 void Translator::repeat(Loop &loop, llvm::function_ref<void()> round) {
   uint32_t head = 0;
   if (loop.repeats) {
-    head = writer.cut(writer.place);
+    head = writer.endSteps(writer.place);
     for (const Slot *slot : loop.changed)
       writer.flow.constants[slot] = nullptr;
   }
@@ -77,13 +77,13 @@ void Translator::repeat(Loop &loop, llvm::function_ref<void()> round) {
   round();
   slots.loops.pop_back();
   if (writer.isReached())
-    findings.note(loop.repeats);
+    facts.note(loop.repeats);
   writer.flow.hasMixedDepths |= writer.flow.atomicDepth != atomicDepth;
   writer.jumpTo(head);
 }
 
 void Translator::executeIteration(const Stmt &loop, Exit &broken) {
-  Exit continued{living.size()};
+  Exit continued{liveObjects.size()};
   llvm::SaveAndRestore outerBreak(frame->broken, &broken), outerContinue(frame->continued, &continued);
   if (loop.expr != None && !loop.isDoWhile)
     broken.flow.join(test(loop.expr));
@@ -96,18 +96,18 @@ void Translator::executeIteration(const Stmt &loop, Exit &broken) {
 
 void Translator::executeLoop(StmtId id) {
   constexpr uint32_t MostCopies = 32;
-  Exit broken{living.size()};
+  Exit broken{liveObjects.size()};
   bool isAtomic = writer.flow.atomicDepth != 0;
-  if (isAtomic || findings.unrolled.contains(id)) {
+  if (isAtomic || facts.unrolled.contains(id)) {
     // One extra copy is needed to evaluate the condition that ends the loop.
     for (uint32_t round = 1; round <= MostCopies + 1 && writer.isReached(); ++round) {
-      llvm::SaveAndRestore within(context, findings.within(context, id, round));
+      llvm::SaveAndRestore within(context, facts.within(context, id, round));
       executeIteration(program.stmt(id), broken);
     }
-    writer.decline(isAtomic ? "the varying loop in the atomic operation"
-                            : "the many objects or threads that outlast their round of the loop");
+    writer.abandonTranslation(isAtomic ? "the varying loop in the atomic operation"
+                                       : "the many objects or threads that outlast their round of the loop");
   } else {
-    Loop &loop = findings.loops.try_emplace({context, id}, Loop{id}).first->second;
+    Loop &loop = facts.loops.try_emplace({context, id}, Loop{id}).first->second;
     repeat(loop, [&] { executeIteration(program.stmt(id), broken); });
   }
   writer.flow = std::move(broken.flow);
@@ -129,15 +129,15 @@ void Translator::execute(StmtId id) {
   case StmtKind::Block:
     return executeBlock(id);
   case StmtKind::Break:
-    return leaveBy(*frame->broken);
+    return jumpToExit(*frame->broken);
   case StmtKind::Continue:
-    return leaveBy(*frame->continued);
+    return jumpToExit(*frame->continued);
   case StmtKind::Return:
     return executeReturn(statement.expr);
   case StmtKind::Goto:
     if (!frame->labels.contains(statement.label))
-      return writer.decline("the `goto` that leads back or into a block");
-    return leaveBy(frame->labels[statement.label]);
+      return writer.abandonTranslation("the `goto` that leads back or into a block");
+    return jumpToExit(frame->labels[statement.label]);
   case StmtKind::Label:
     return;
   case StmtKind::Assume:

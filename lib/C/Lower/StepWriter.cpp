@@ -12,7 +12,7 @@ namespace tenon::seq::lowering {
 static constexpr uint32_t HaltedState = 1;
 
 ExprRef Flow::constantIn(const Slot &slot) const {
-  if (slot.isContested || slot.type.isArray())
+  if (slot.isConcurrentlyWritten || slot.type.isArray())
     return nullptr;
   if (auto known = constants.find(&slot); known != constants.end())
     return known->second;
@@ -35,7 +35,7 @@ void Flow::join(Flow other) {
   hasMixedDepths |= other.hasMixedDepths || atomicDepth != other.atomicDepth;
 }
 
-void StepWriter::decline(llvm::StringRef what) {
+void StepWriter::abandonTranslation(llvm::StringRef what) {
   if (isReached())
     result.obstacle = {what.str(), place};
 }
@@ -84,11 +84,11 @@ ExprRef StepWriter::newTemporary(DataType type) {
   return ir::use(variable);
 }
 
-ExprRef StepWriter::keep(const ExprRef &value) {
+ExprRef StepWriter::snapshot(const ExprRef &value) {
   if (value->constant || temporaries.contains(value->variable.get()))
     return value;
   if (value->op == ir::Op::ToInt)
-    return asNumber(keep(value->operands.front()));
+    return asNumber(snapshot(value->operands.front()));
   ExprRef kept = newTemporary(value->type);
   store(kept, value);
   return kept;
@@ -96,7 +96,7 @@ ExprRef StepWriter::keep(const ExprRef &value) {
 
 ExprRef StepWriter::receive(InputChannel intake) {
   if (flow.hasInput)
-    cut();
+    endSteps();
   flow.hasInput = true;
   ExprRef value = newTemporary();
   auto channel = static_cast<uint32_t>(result.inputChannels.size());
@@ -113,12 +113,12 @@ void StepWriter::check(const ExprRef &condition) {
     add(ir::simple(ir::Stmt::Kind::Assert, {}, nullptr, holds));
 }
 
-void StepWriter::relyOn(const ExprRef &condition) {
+void StepWriter::checkOptimistically(const ExprRef &condition) {
   result.usesOptimism = true;
   check(condition);
 }
 
-ExprRef StepWriter::expect(const ExprRef &condition, bool isRequired) {
+ExprRef StepWriter::checkOrReturn(const ExprRef &condition, bool isRequired) {
   if (!isRequired && (!options.isOptimistic || condition->constant))
     return condition;
   result.usesOptimism |= !isRequired;
@@ -137,7 +137,7 @@ Flow StepWriter::branch(const ExprRef &condition) {
     return condition->isConstantBool(false) ? takeFlow() : Flow();
   bool isLarge = flow.paths.size() > FewWays || flow.paths.front().statements.size() > FewStatements;
   if (flow.atomicDepth == 0 ? isLarge : flow.paths.size() > MostWays)
-    cut();
+    endSteps();
   Flow other = flow;
   add(ir::assume(notOf(condition)));
   std::swap(flow, other);
@@ -146,7 +146,7 @@ Flow StepWriter::branch(const ExprRef &condition) {
 }
 
 /// A cut within an atomic section lets other threads interleave. That is sound, since it only adds runs.
-uint32_t StepWriter::cut(llvm::SMRange loop) {
+uint32_t StepWriter::endSteps(llvm::SMRange loop) {
   if (!isReached())
     return HaltedState;
   auto state = static_cast<uint32_t>(states().size());
@@ -159,7 +159,7 @@ uint32_t StepWriter::cut(llvm::SMRange loop) {
 
 void StepWriter::jumpTo(uint32_t state) {
   if (flow.hasMixedDepths)
-    decline("an atomic section that is open in only some of the runs");
+    abandonTranslation("an atomic section that is open in only some of the runs");
   for (Flow::StepPath &way : std::exchange(flow.paths, {}))
     states()[way.from].transitions.push_back({ir::atomic({}, std::move(way.statements)), state});
 }
@@ -176,21 +176,21 @@ void StepWriter::halt(Flow ended) {
 
 void StepWriter::beginAtomic() {
   if (flow.atomicDepth == 0 && flow.hasAccess)
-    cut();
+    endSteps();
   ++flow.atomicDepth;
 }
 
 void StepWriter::endAtomic() {
   if (flow.atomicDepth == 0)
-    return decline("the end of an atomic section that has not begun");
+    return abandonTranslation("the end of an atomic section that has not begun");
   --flow.atomicDepth;
 }
 
-void StepWriter::noteContestedAccess() {
+void StepWriter::noteConcurrentAccess() {
   if (!hasThreads())
     return;
   if (std::exchange(isAccessNew, false) && flow.hasAccess && flow.atomicDepth == 0)
-    cut();
+    endSteps();
   flow.hasAccess = true;
 }
 

@@ -40,7 +40,7 @@ public:
   /// Returns true if a thread may have been started by now.
   bool hasThreads() const { return result.units.size() > 1; }
   /// Abandons the translation because of the construct at `place`.
-  void decline(llvm::StringRef what);
+  void abandonTranslation(llvm::StringRef what);
 
   /// Begins a unit at its initial state, with the constants of the current flow.
   void beginUnit(std::string name);
@@ -50,19 +50,19 @@ public:
   /// Returns a new variable for an intermediate result. It becomes part of the state only if another step reads it.
   ExprRef newTemporary(DataType type = {});
   /// Returns an expression that keeps the current value of `value` across later stores.
-  ExprRef keep(const ExprRef &value);
-  Value keep(const Value &value) { return {keep(value.expr), value.targets}; }
+  ExprRef snapshot(const ExprRef &value);
+  Value snapshot(const Value &value) { return {snapshot(value.expr), value.targets}; }
   /// Returns an equal expression that is cheap to duplicate.
-  ExprRef abbreviate(const ExprRef &value) { return value->operands.empty() ? value : keep(value); }
+  ExprRef nameIfCompound(const ExprRef &value) { return value->operands.empty() ? value : snapshot(value); }
   ExprRef receive(InputChannel intake);
 
   /// Makes the step go to ERROR unless the condition holds.
   void check(const ExprRef &condition);
   /// Checks a condition that only an optimistic translation relies on, and records that it did.
-  void relyOn(const ExprRef &condition);
+  void checkOptimistically(const ExprRef &condition);
   /// Checks the condition if `isRequired` or if the translation is optimistic, and then returns true. Otherwise returns
   /// the condition.
-  ExprRef expect(const ExprRef &condition, bool isRequired = false);
+  ExprRef checkOrReturn(const ExprRef &condition, bool isRequired = false);
   /// Enables the step only if the condition holds.
   void assume(const ExprRef &condition);
 
@@ -70,7 +70,7 @@ public:
   Flow branch(const ExprRef &condition);
   Flow takeFlow() { return std::exchange(flow, {}); }
   /// Ends the unfinished steps in a new state, continues from there, and returns that state.
-  uint32_t cut(llvm::SMRange loop = {});
+  uint32_t endSteps(llvm::SMRange loop = {});
   void jumpTo(uint32_t state);
   /// Ends the thread on the paths of this flow.
   void halt(Flow ended);
@@ -80,7 +80,7 @@ public:
   /// Treats what follows as one access, however many slots it uses.
   void beginAccess() { isAccessNew = true; }
   /// Notes that the current access uses a contested slot.
-  void noteContestedAccess();
+  void noteConcurrentAccess();
 
   const TranslationOptions &options;
   Flow flow;

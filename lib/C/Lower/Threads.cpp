@@ -16,20 +16,20 @@ namespace tenon::seq::lowering {
 
 void Translator::unrollEnclosingLoops() {
   for (const Loop *loop : slots.loops)
-    findings.note(findings.unrolled, loop->statement);
+    facts.note(facts.unrolled, loop->statement);
 }
 
-Value Translator::identityOf(int64_t thread) {
+Value Translator::threadIdValue(int64_t thread) {
   if (!threadIdTarget)
-    writer.decline("the use of a thread's identity");
+    writer.abandonTranslation("the use of a thread's identity");
   return {number(thread), {threadIdTarget}};
 }
 
 Slot &Translator::sleepSlot() {
   Slot fresh{"waits#" + std::to_string(thread.number)};
   fresh.initial = std::vector<Rational>(1);
-  auto [entry, isNew] = findings.sleepSlots.try_emplace(thread.number, std::move(fresh));
-  findings.hasGrown |= isNew;
+  auto [entry, isNew] = facts.sleepSlots.try_emplace(thread.number, std::move(fresh));
+  facts.hasChanged |= isNew;
   return entry->second;
 }
 
@@ -38,13 +38,13 @@ Slot &Translator::sleepSlot() {
 void Translator::sleep(const Value &object, const Value &mutex) {
   std::optional<int64_t> place = knownValueOf(object.expr), lock = knownValueOf(mutex.expr);
   if (lock == 0)
-    return writer.decline("the barrier");
-  findings.hasGrown |= place && lock && !findings.mutexes.contains(*place);
-  if (!place || !lock || findings.mutexes.try_emplace(*place, *lock).first->second != *lock)
-    return writer.decline("the wait with a varying condition variable or mutex");
+    return writer.abandonTranslation("the barrier");
+  facts.hasChanged |= place && lock && !facts.mutexes.contains(*place);
+  if (!place || !lock || facts.mutexes.try_emplace(*place, *lock).first->second != *lock)
+    return writer.abandonTranslation("the wait with a varying condition variable or mutex");
   // Decline a non-global condition variable. Only the search can check that it outlives the waits of woken threads.
   if (int64_t id = objectOf(*place); id < 1 || id > std::ssize(program.variables))
-    return writer.decline("the wait for a condition variable that is not global");
+    return writer.abandonTranslation("the wait for a condition variable that is not global");
   writer.beginAccess();
   slots.write(sleepSlot(), object.expr);
 }
@@ -52,14 +52,14 @@ void Translator::sleep(const Value &object, const Value &mutex) {
 ExprRef Translator::hasSleepers(const Value &object) {
   writer.beginAccess();
   ExprRef any = ir::truth(false);
-  for (Slot &place : llvm::make_second_range(findings.sleepSlots))
+  for (Slot &place : llvm::make_second_range(facts.sleepSlots))
     any = orOf(any, isEqual(slots.read(place), object.expr));
   return any;
 }
 
 /// Checks that a write does not overwrite a condition variable that a thread is waiting on.
 void Translator::checkNoWaiters(const Value &to, const ExprRef &count) {
-  for (int64_t place : llvm::make_first_range(findings.mutexes))
+  for (int64_t place : llvm::make_first_range(facts.mutexes))
     if (options.checkUndefined && to.targets.contains(objectOf(place))) {
       ExprRef isCovered = andOf(isAtMost(to.expr, number(place)), isLess(number(place), sumOf(to.expr, count)));
       writer.check(notOf(andOf(isCovered, hasSleepers({number(place)}))));
@@ -69,31 +69,31 @@ void Translator::checkNoWaiters(const Value &to, const ExprRef &count) {
 Value Translator::callThrough(const Expr &node, llvm::ArrayRef<Value> operands) {
   std::optional<int64_t> address = knownValueOf(operands.front().expr);
   int64_t position = address && cellOf(*address) == 0 ? -1 - objectOf(*address) : -1;
-  if (position < 0 || position >= std::ssize(program.pointedFunctions)) {
-    writer.decline("the call through a pointer");
+  if (position < 0 || position >= std::ssize(program.addressTakenFunctions)) {
+    writer.abandonTranslation("the call through a pointer");
     return {};
   }
-  FunctionId function = program.pointedFunctions[static_cast<size_t>(position)];
+  FunctionId function = program.addressTakenFunctions[static_cast<size_t>(position)];
   const Function &callee = program.functions[function];
   // Leave calls with a mismatched signature to the machine. Only a callee without parameters may ignore its arguments.
   bool hasOtherParameters = !callee.parameters.empty() && callee.parameters.size() != operands.size() - 1;
   if (hasOtherParameters ||
       ((!node.isDiscarded || callee.result.value_or(node.type).isStruct) && callee.result != node.type))
-    writer.decline("the call through a pointer of another type");
+    writer.abandonTranslation("the call through a pointer of another type");
   std::vector<Value> arguments;
   for (auto [parameter, id, given] :
        llvm::zip(callee.parameters, llvm::drop_begin(node.operands), operands.drop_front())) {
     ScalarType type = program.variables[parameter].type;
     if (!type.isPointer() && !given.targets.empty())
-      writer.decline("the call through a pointer of another type");
+      writer.abandonTranslation("the call through a pointer of another type");
     arguments.push_back(convert(given, program.expr(id).type, type));
   }
-  if (writer.unit != 0 && !std::exchange(thread.isNamed, true))
+  if (writer.unit != 0 && !std::exchange(thread.hasRoutineName, true))
     result.units[writer.unit].name = callee.name + "#" + std::to_string(writer.unit);
   if (callee.result == node.type || (callee.result && callee.result->isPointer() && node.type.isPointer()))
     return invoke(function, arguments, node.isDiscarded ? Result::Optional : Result::Required);
   invoke(function, arguments, Result::Dropped);
-  return openResult(node.type);
+  return arbitraryResult(node.type);
 }
 
 Value Translator::startThread(const Expr &node) {
@@ -102,7 +102,7 @@ Value Translator::startThread(const Expr &node) {
   const Expr &call = program.expr(node.operands[1]);
   std::optional<int64_t> self = knownValueOf(value(node.operands[0]).expr);
   if (!self || !slots.loops.empty() || result.units.size() == MostUnits) {
-    writer.decline("the large or varying number of threads that start");
+    writer.abandonTranslation("the large or varying number of threads that start");
     return {};
   }
   std::vector<Object *> passed;
@@ -114,12 +114,12 @@ Value Translator::startThread(const Expr &node) {
   writer.store(ir::use(runs), ir::truth(true));
   writer.flow.hasAccess = true;
 
-  slots.ancestors.push_back(writer.unit);
+  slots.ancestorUnits.push_back(writer.unit);
   llvm::SaveAndRestore outerFlow(writer.flow);
   llvm::SaveAndRestore outerUnit(writer.unit);
-  llvm::SaveAndRestore outerContext(context, findings.within(context, node.operands[1]));
+  llvm::SaveAndRestore outerContext(context, facts.within(context, node.operands[1]));
   llvm::SaveAndRestore outerThread(thread, Thread{*self, context});
-  llvm::SaveAndRestore outerObjects(living, {});
+  llvm::SaveAndRestore outerObjects(liveObjects, {});
   writer.beginUnit("thread#" + std::to_string(result.units.size()));
   writer.assume(ir::use(runs));
   std::vector<Value> arguments;
@@ -128,8 +128,8 @@ Value Translator::startThread(const Expr &node) {
     arguments.push_back(objects.get(*argument, number(0)).value);
   invoke(call.callee, arguments, Result::Dropped);
   writer.finishUnit();
-  slots.ancestors.pop_back();
-  return identityOf(*self);
+  slots.ancestorUnits.pop_back();
+  return threadIdValue(*self);
 }
 
 static bool holdsLock(const Program &program, TypeId type) {
@@ -155,7 +155,7 @@ static bool mayLoseLock(const Program &program) {
 /// Checks that a lock is not initialized twice. Declines the program if any other lifetime error of a lock is possible.
 void Translator::checkLockLifetime(const Expr &node) {
   if (mayLoseLock(program))
-    return writer.decline("a lock that is copied or overwritten, or that is not global,");
+    return writer.abandonTranslation("a lock that is copied or overwritten, or that is not global,");
   std::vector<Value> given = values(node.operands);
   CellContent mark = pointers.load(given[0], ScalarType::integer());
   if (knownValueOf(given[1].expr) == 0)
@@ -174,20 +174,20 @@ Value Translator::threadPrimitive(const Expr &node) {
     writer.endAtomic();
     break;
   case ThreadPrimitive::Await:
-    if (knownValueOf(value(node.operands[1]).expr) == static_cast<int64_t>(Obstacle::Thread))
+    if (knownValueOf(value(node.operands[1]).expr) == static_cast<int64_t>(WaitReason::Thread))
       unrollEnclosingLoops();
     writer.halt(test(node.operands[0]));
     break;
   case ThreadPrimitive::Self:
     // The library's locks store a thread ID as an `int`, whereas the program gets a 64-bit `pthread_t`.
-    return program.functions[frame->function].result.value_or(node.type).width == 64 ? identityOf(thread.number)
+    return program.functions[frame->function].result.value_or(node.type).width == 64 ? threadIdValue(thread.number)
                                                                                      : Value{number(thread.number)};
   case ThreadPrimitive::Number:
     return {value(node.operands[0]).expr};
   case ThreadPrimitive::Find: {
     Value identity = value(node.operands[0]);
     // A plain number is not a valid thread ID.
-    return {isIdentity(identity) ? identity.expr : number(0)};
+    return {isThreadId(identity) ? identity.expr : number(0)};
   }
   case ThreadPrimitive::NewNumber:
     return {number(std::ssize(result.units) + 1)};
@@ -223,19 +223,19 @@ Value Translator::threadPrimitive(const Expr &node) {
   case ThreadPrimitive::AttemptFails:
     return value(node.operands[0]);
   case ThreadPrimitive::Spurious:
-  case ThreadPrimitive::AnyUpTo: {
-    ExprRef most = primitive == ThreadPrimitive::AnyUpTo ? value(node.operands[0]).expr : number(1);
+  case ThreadPrimitive::ArbitraryUpTo: {
+    ExprRef most = primitive == ThreadPrimitive::ArbitraryUpTo ? value(node.operands[0]).expr : number(1);
     ExprRef chosen = writer.receive({None, node.type});
     writer.assume(andOf(isAtMost(number(0), chosen), isAtMost(chosen, most)));
     return {chosen};
   }
   case ThreadPrimitive::Clock:
-    writer.decline("the reading of a clock");
+    writer.abandonTranslation("the reading of a clock");
     break;
   case ThreadPrimitive::BeginQuiet:
   case ThreadPrimitive::EndQuiet:
   case ThreadPrimitive::FindReferrer:
-    writer.decline("the debug mode of libstdc++");
+    writer.abandonTranslation("the debug mode of libstdc++");
     break;
   case ThreadPrimitive::Misuse:
     writer.check(ir::truth(!options.checkUndefined));

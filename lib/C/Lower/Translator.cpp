@@ -13,25 +13,25 @@ Translation translate(const Program &program, const TranslationOptions &options,
   auto declined = [](Untranslatable obstacle) { return Translation{{}, {}, false, std::move(obstacle)}; };
   if (program.floating.isValid())
     return declined({"the floating point numbers", program.floating});
-  lowering::FixpointFacts findings;
+  lowering::FixpointFacts facts;
   for (uint64_t nodes = 0; nodes < MostNodesInAll && budget.exceeded() == Budget::Limit::None;) {
-    size_t unrolled = findings.unrolled.size();
-    lowering::Translator translator(program, options, findings);
+    size_t unrolled = facts.unrolled.size();
+    lowering::Translator translator(program, options, facts);
     Translation result = translator.run();
     nodes += translator.size();
-    if (!std::exchange(findings.hasGrown, false))
+    if (!std::exchange(facts.hasChanged, false))
       return result.obstacle ? declined(*result.obstacle) : result;
     // Unrolling a loop changes the contexts of its objects, so discard all other facts.
-    if (findings.unrolled.size() != unrolled)
-      findings.unrolled = std::exchange(findings, {}).unrolled;
+    if (facts.unrolled.size() != unrolled)
+      facts.unrolled = std::exchange(facts, {}).unrolled;
   }
   return declined({TooLarge.str(), {}});
 }
 
 namespace lowering {
 
-Translator::Translator(const Program &program, const TranslationOptions &options, FixpointFacts &findings)
-    : program(program), options(options), findings(findings), isAssigned(program.variables.size()) {
+Translator::Translator(const Program &program, const TranslationOptions &options, FixpointFacts &facts)
+    : program(program), options(options), facts(facts), isAssigned(program.variables.size()) {
   for (const Expr &node : program.exprs)
     if (node.op == Op::Assign)
       isAssigned[node.variable] = true;
@@ -62,7 +62,7 @@ Object &Translator::objectFor(VarId variable) {
   if (program.variables[variable].isThreadLocal)
     return *(thread.locals[variable] = &objects.local(thread.context, variable));
   auto local = frame->locals.find(variable);
-  return local != frame->locals.end() ? *local->second : objects.numbered(int64_t(variable) + 1);
+  return local != frame->locals.end() ? *local->second : objects.objectWithNumber(int64_t(variable) + 1);
 }
 
 Value Translator::invoke(FunctionId function, llvm::ArrayRef<Value> arguments, Result wanted) {
@@ -71,16 +71,16 @@ Value Translator::invoke(FunctionId function, llvm::ArrayRef<Value> arguments, R
   for (const Frame *open = frame; open; open = open->caller)
     depth += open->function == function;
   if (depth > DeepestRecursion)
-    writer.decline("the recursion");
+    writer.abandonTranslation("the recursion");
   const Function &callee = program.functions[function];
   Frame own{function, frame, callee.result ? wanted : Result::Dropped};
-  own.returned.living = living.size();
+  own.returned.liveObjects = liveObjects.size();
   llvm::SaveAndRestore within(frame, &own);
   for (auto [parameter, argument] : llvm::zip(callee.parameters, arguments)) {
     // Other parameters become variables, which an invariant can name. A variable would hide that a value is constant or
     // Boolean.
     if (!isAssigned[parameter] && (argument.expr->constant || argument.expr->op == ir::Op::ToInt)) {
-      own.arguments[parameter] = writer.keep(argument);
+      own.arguments[parameter] = writer.snapshot(argument);
       continue;
     }
     own.locals[parameter] = &objects.local(context, parameter);
@@ -99,7 +99,7 @@ Value Translator::invoke(FunctionId function, llvm::ArrayRef<Value> arguments, R
 }
 
 /// Returns an arbitrary value, for a caller that uses a result which the function did not return.
-Value Translator::openResult(ScalarType type) {
+Value Translator::arbitraryResult(ScalarType type) {
   ExprRef any = writer.receive({None, type});
   integers.assumeWithin(any, type);
   return {any};
@@ -114,12 +114,12 @@ void Translator::executeReturn(ExprId returned) {
     return writer.halt(writer.takeFlow());
   }
   if (returned == None && frame->result == Result::Optional && writer.isReached())
-    given = openResult(*program.functions[frame->function].result);
+    given = arbitraryResult(*program.functions[frame->function].result);
   if (frame->result != Result::Dropped) {
     writer.check(ir::truth(returned != None || frame->result == Result::Optional || !options.checkUndefined));
     objects.put(objectFor(program.functions[frame->function].resultVariable), number(0), {given});
   }
-  leaveBy(frame->returned);
+  jumpToExit(frame->returned);
 }
 
 } // namespace lowering

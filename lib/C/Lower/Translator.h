@@ -14,7 +14,7 @@ namespace tenon::seq::lowering {
 
 class Translator {
 public:
-  Translator(const Program &program, const TranslationOptions &options, FixpointFacts &findings);
+  Translator(const Program &program, const TranslationOptions &options, FixpointFacts &facts);
 
   Translation run();
   /// Returns the number of statements and expressions translated so far.
@@ -23,7 +23,7 @@ public:
 private:
   /// Where a `break`, `continue`, `return` or `goto` leads.
   struct Exit {
-    size_t living = 0; ///< The number of local objects that are still live there.
+    size_t liveObjects = 0; ///< The number of local objects that are still live there.
     Flow flow = {};
   };
   /// What the caller does with the result of a function. An Optional one is 0 if it is missing.
@@ -44,14 +44,14 @@ private:
     int64_t number = 1;
     Context context = 0; ///< The context of the thread's thread-local variables.
     std::map<VarId, Object *> locals = {};
-    bool isNamed = false; ///< True once its unit is named after its start routine.
+    bool hasRoutineName = false; ///< True once its unit is named after its start routine.
   };
 
   // Translator.cpp
   /// Counts a node, and returns true if it should be translated.
   bool visit();
   Object &objectFor(VarId variable);
-  Value openResult(ScalarType type);
+  Value arbitraryResult(ScalarType type);
   Value invoke(FunctionId function, llvm::ArrayRef<Value> arguments, Result wanted);
   void executeReturn(ExprId returned);
 
@@ -65,7 +65,7 @@ private:
   void repeat(Loop &loop, llvm::function_ref<void()> round);
   void declare(const Stmt &statement);
   void release(size_t remaining);
-  void leaveBy(Exit &exit);
+  void jumpToExit(Exit &exit);
 
   // Expressions.cpp
   /// Translates an expression. The result is valid until the next store.
@@ -77,14 +77,14 @@ private:
   std::vector<Value> values(llvm::ArrayRef<ExprId> ids);
   Value valueIf(const ExprRef &isEvaluated, ExprId id);
   Value valueByBranch(ExprId tested, llvm::function_ref<Value(bool)> valueFor);
-  Value checked(const CellContent &held);
+  Value checkInitialized(const CellContent &held);
   Value readVariable(const Expr &node);
   Value assign(const Expr &node, bool isUsed);
   Value update(const Expr &node, bool isUsed);
   Value choose(const Expr &node);
-  Value connect(ExprId id);
+  Value translateLogical(ExprId id);
   Value compare(const Expr &node, const Value &a, const Value &b);
-  Value operate(ExprId id, llvm::ArrayRef<Value> operands);
+  Value applyOperator(ExprId id, llvm::ArrayRef<Value> operands);
   Value convert(const Value &given, ScalarType from, ScalarType to);
 
   // Primitives.cpp
@@ -104,8 +104,8 @@ private:
   void unrollEnclosingLoops();
   /// Returns the ID of a thread. It is tainted with a library table as its target, so that any arithmetic on it is
   /// detected.
-  Value identityOf(int64_t number);
-  bool isIdentity(const Value &given) const { return given.targets.contains(threadIdTarget); }
+  Value threadIdValue(int64_t number);
+  bool isThreadId(const Value &given) const { return given.targets.contains(threadIdTarget); }
   Value callThrough(const Expr &node, llvm::ArrayRef<Value> operands);
   Value startThread(const Expr &node);
   Slot &sleepSlot();
@@ -117,19 +117,19 @@ private:
 
   const Program &program;
   const TranslationOptions &options;
-  FixpointFacts &findings;
+  FixpointFacts &facts;
   Translation result;
   StepWriter writer{options, result};
-  Slots slots{findings, writer};
+  Slots slots{facts, writer};
   Integers integers{program, writer, slots};
-  Objects objects{program, findings, writer, slots, integers};
+  Objects objects{program, facts, writer, slots, integers};
   Pointers pointers{program, writer, slots, integers, objects};
 
   Thread thread;
   Frame *frame = nullptr;
   Context context = 0;
-  std::vector<Object *> living; ///< The live local objects that pointers may refer to, newest last.
-  std::vector<bool> isAssigned; ///< Indexed by variable.
+  std::vector<Object *> liveObjects; ///< The live local objects that pointers may refer to, newest last.
+  std::vector<bool> isAssigned;      ///< Indexed by variable.
   llvm::DenseMap<ExprId, bool> effects;
   std::map<ExprId, Value> evaluated; ///< The operands of the compound assignment being translated.
   Value lastRead;                    ///< The result of the latest read of a variable or a cell.

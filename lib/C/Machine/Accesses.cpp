@@ -23,9 +23,9 @@ std::string Machine::nameOf(ObjectFacts facts, std::optional<int64_t> offset) co
 }
 
 /// Reports that `size` bytes at a pointer lie outside a live object, or outside the pointer's member.
-void Machine::miss(Value pointer, int64_t size, const char *what) {
+void Machine::reportBadAccess(Value pointer, int64_t size, const char *what) {
   constexpr int64_t NullPage = 4096;
-  if (pointer.kind == Kind::Open || pointer.kind == Kind::Pieces)
+  if (pointer.kind == Kind::PlatformDependent || pointer.kind == Kind::Pieces)
     return cut(gapOfNonNumber(pointer));
   if (!checksBounds || program.allows(Warning::UndefinedBehavior, where()))
     return;
@@ -53,13 +53,13 @@ void Machine::miss(Value pointer, int64_t size, const char *what) {
                  Twine(facts.bytes / element));
 }
 
-bool Machine::reach(Value pointer, int64_t size, bool isWrite) {
+bool Machine::checkAccess(Value pointer, int64_t size, bool isWrite) {
   ObjectFacts facts = pointer.isAddress() ? factsOf(pointer, /*isAccess=*/true) : ObjectFacts();
   int64_t first = pointer.offset(), end = pointer.end ? std::min<int64_t>(pointer.end, facts.bytes) : facts.bytes;
   bool isInMember = first >= static_cast<int64_t>(pointer.begin) && size >= 0 && size <= end - first;
   if (!isInMember && !(first >= 0 && size >= 0 && size <= facts.bytes - first &&
                        program.allows(Warning::UndefinedBehavior, where()))) {
-    miss(pointer, size, "access outside of the array");
+    reportBadAccess(pointer, size, "access outside of the array");
     return false;
   }
   if (isWrite && facts.variable != None && program.variables[facts.variable].isLiteral)
@@ -70,19 +70,19 @@ bool Machine::reach(Value pointer, int64_t size, bool isWrite) {
 Value Machine::move(const Instruction &now, int64_t bytes) {
   Value pointer = pointerAt(0);
   // An offset of 0 is harmless, except that selecting a member of NULL is an error.
-  if ((bytes == 0 && (now.code != Code::Member || pointer != Value())) || pointer.kind == Kind::Open)
+  if ((bytes == 0 && (now.code != Code::Member || pointer != Value())) || pointer.kind == Kind::PlatformDependent)
     return pointer;
   if (!pointer.isAddress()) {
     if (pointer.kind != Kind::Number)
-      return {static_cast<int64_t>(Gap::Kind::Address), Kind::Open};
+      return {static_cast<int64_t>(Gap::Kind::Address), Kind::PlatformDependent};
     if (now.isChecked && pointer.bits == 0)
-      miss(pointer, 0, "");
+      reportBadAccess(pointer, 0, "");
     return {static_cast<int64_t>(static_cast<uint64_t>(pointer.bits) + static_cast<uint64_t>(bytes))};
   }
   pointer = pointer.movedBy(bytes);
   if (now.isChecked && checksBounds &&
       (pointer.offset() < 0 || pointer.offset() > factsOf(pointer, /*isAccess=*/false).bytes))
-    miss(pointer, 0, now.isWritten ? "pointer outside of the array" : "access outside of the array");
+    reportBadAccess(pointer, 0, now.usesPlusOrMinus ? "pointer outside of the array" : "access outside of the array");
   return pointer;
 }
 
@@ -182,21 +182,21 @@ Value Machine::distance(const Instruction &now) {
   return {static_cast<int64_t>(position(a) - position(b)) / now.constant};
 }
 
-bool Machine::lacksValue(Value value) const {
+bool Machine::isUninitialized(Value value) const {
   if (value.kind == Kind::Pieces)
-    return any_of(pieces.of(value), [&](const Piece &piece) { return lacksValue(piece.whole); });
+    return any_of(pieces.of(value), [&](const Piece &piece) { return isUninitialized(piece.whole); });
   return value.kind == Kind::Unset || value.kind == Kind::Partial;
 }
 
 /// Converts fully initialized bytes from memory to a register value of the instruction's type.
-Value Machine::typed(Value value, const Instruction &as) {
+Value Machine::toRegisterValue(Value value, const Instruction &as) {
   ScalarType type = as.type;
   if (value.kind != Kind::Number && !as.isOutputOnly && !as.isCopied)
-    value = retype(value, type);
+    value = adaptLoadedValue(value, type);
   if (exceedsDouble(value) && type.width > 64)
     return value;
   if (value.kind == Kind::Extended)
-    return type.width > 64 ? Value{value.bits} : Value{static_cast<int64_t>(Gap::Kind::Bytes), Kind::Open};
+    return type.width > 64 ? Value{value.bits} : Value{static_cast<int64_t>(Gap::Kind::Bytes), Kind::PlatformDependent};
   if (value.kind != Kind::Number)
     return value;
   if (!type.isFloat)
@@ -205,26 +205,26 @@ Value Machine::typed(Value value, const Instruction &as) {
     // A register holds a `double`, and the conversion to that changes the bits of a signalling NaN.
     Value widened{bitsOf(std::bit_cast<float>(static_cast<int32_t>(value.bits)))};
     bool isExact = !APFloat(APFloat::IEEEsingle(), APInt(32, static_cast<uint32_t>(value.bits))).isSignaling();
-    return isExact ? widened : Value{static_cast<int64_t>(Gap::Kind::Bytes), Kind::Open};
+    return isExact ? widened : Value{static_cast<int64_t>(Gap::Kind::Bytes), Kind::PlatformDependent};
   }
-  return type.width > 64 && value.bits ? Value{static_cast<int64_t>(Gap::Kind::Bytes), Kind::Open} : value;
+  return type.width > 64 && value.bits ? Value{static_cast<int64_t>(Gap::Kind::Bytes), Kind::PlatformDependent} : value;
 }
 
 Value Machine::load(Value pointer, const Instruction &as) {
-  if (!reach(pointer, as.type.bytes(), /*isWrite=*/false))
+  if (!checkAccess(pointer, as.type.bytes(), /*isWrite=*/false))
     return {};
   Value value = read(pointer, static_cast<unsigned>(as.size));
-  if (value.kind != Kind::Number && !as.isCopied && lacksValue(value))
+  if (value.kind != Kind::Number && !as.isCopied && isUninitialized(value))
     return as.mayHavePadding && value.kind == Kind::Pieces
                ? value
                : readUninitialized(pointer, as.type, nameOf(factsOf(pointer, /*isAccess=*/false), pointer.offset()));
-  return typed(value, as);
+  return toRegisterValue(value, as);
 }
 
 void Machine::store(const Instruction &now) {
-  if (Value pointer = pointerAt(0); reach(pointer, now.type.bytes(), /*isWrite=*/true))
+  if (Value pointer = pointerAt(0); checkAccess(pointer, now.type.bytes(), /*isWrite=*/true))
     write(pointer, static_cast<unsigned>(now.size),
-          inMemory(isLazy ? willStore(operand(1)) : operand(1), now.type, program.isMath));
+          inMemory(computesLazily ? prepareForStore(operand(1)) : operand(1), now.type, program.isMath));
 }
 
 static bool hasUnsigned(const Program &program, TypeId layout) {
@@ -237,7 +237,7 @@ static bool hasUnsigned(const Program &program, TypeId layout) {
 bool Machine::fillOrCopy(const Instruction &now) {
   int64_t count = number(2);
   Value to = pointerAt(0), from = now.code == Code::Copy ? pointerAt(1) : Value{number(1)};
-  if (!reach(to, count, /*isWrite=*/true))
+  if (!checkAccess(to, count, /*isWrite=*/true))
     return true;
   // Cut off a fill of unsigned cells with a byte above 127, since a mathematical integer would read it as negative.
   if (now.code == Code::Fill && program.isMath && from.bits > INT8_MAX)
@@ -251,7 +251,7 @@ bool Machine::fillOrCopy(const Instruction &now) {
   if (int64_t gap = std::abs(to.offset() - from.offset());
       now.type.isStruct && from.kind == Kind::Pointer && to.object() == from.object() && gap > 0 && gap < count)
     undefined("overlapping copy", "the two sides of an assignment overlap in part");
-  return !reach(from, count, /*isWrite=*/false) || copy(to, from, count);
+  return !checkAccess(from, count, /*isWrite=*/false) || copy(to, from, count);
 }
 
 void Machine::fillWithInputs(Value pointer, VarId id, InputId source) {
@@ -268,7 +268,7 @@ void Machine::fillWithInputs(Value pointer, VarId id, InputId source) {
 
 void Machine::fillWithString(const Instruction &now) {
   Value pointer = pointerAt(0);
-  if (!reach(pointer, 1, /*isWrite=*/false))
+  if (!checkAccess(pointer, 1, /*isWrite=*/false))
     return;
   int64_t length = factsOf(pointer, /*isAccess=*/false).bytes - pointer.offset() - 1;
   for (int64_t i = 0; i < length; ++i)

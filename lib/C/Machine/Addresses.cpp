@@ -38,7 +38,7 @@ bool Machine::areSameAddress(Value a, Value b) {
   bool areBlocks = x.variable == None && y.variable == None, mayBeEqual = false;
   if (areBlocks && (!x.lives() || !y.lives())) {
     if (a.offset() == b.offset())
-      return isReused(a, b);
+      return isAddressReused(a, b);
     mayBeEqual = (a.offset() - b.offset()) % MallocAlignment == 0;
   } else if (x.variable != None && y.variable != None) {
     bool touch = (a.offset() >= x.bytes && b.offset() == 0) || (b.offset() >= y.bytes && a.offset() == 0);
@@ -125,7 +125,7 @@ std::optional<Value> Machine::computeOnAddress(const Instruction &now, Value a, 
                     (now.op == Op::Less || now.op == Op::GreaterEqual ? a.offset() == x.bytes && b.offset() == 0
                                                                       : b.offset() == y.bytes && a.offset() == 0);
     if (isOrder && x.lives() && y.lives() && !isAstray(a, x) && !isAstray(b, y) && !mayTouch)
-      return Value{isBelow(a.object(), b.object()) == (now.op <= Op::LessEqual)};
+      return Value{hasLowerAddress(a.object(), b.object()) == (now.op <= Op::LessEqual)};
     return std::nullopt;
   }
   if (isOrder && (a.isAddress() ? b : a) == Value() && (a.isAddress() || b.isAddress())) {
@@ -136,7 +136,7 @@ std::optional<Value> Machine::computeOnAddress(const Instruction &now, Value a, 
   if (b.isAddress() && is_contained({Op::Add, Op::BitAnd, Op::BitOr, Op::BitXor}, now.op))
     std::swap(a, b);
   // C++ marks a pointer to a virtual member function with its lowest bit, which is 0 in a function's address.
-  if (a.kind == Kind::Function && now.op == Op::BitAnd && b == Value{1} && program.translated)
+  if (a.kind == Kind::Function && now.op == Op::BitAnd && b == Value{1} && program.clangBytecode)
     return Value();
   if (!a.isAddress() || b.kind != Kind::Number)
     return std::nullopt;

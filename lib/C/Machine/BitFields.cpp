@@ -30,7 +30,7 @@ Machine::Bits Machine::bitsAt(size_t position, unsigned size) {
 }
 
 Padding Machine::comparePadded(unsigned size) {
-  if (!lacksValue(operand(0)) && !lacksValue(operand(1)))
+  if (!isUninitialized(operand(0)) && !isUninitialized(operand(1)))
     return Padding::None;
   Bits a = bitsAt(0, size), b = bitsAt(1, size);
   return (a.known ^ b.known) & ~(a.unset | b.unset) ? Padding::DoesNotMatter : Padding::Decides;

@@ -18,7 +18,8 @@ namespace tenon::seq::bytecode {
 /// The function that a constant of a pointer type points to, or None.
 static FunctionId pointedFunction(const Program &program, int64_t bits) {
   auto position = static_cast<uint64_t>(-1 - objectOf(bits));
-  return cellOf(bits) == 0 && position < program.pointedFunctions.size() ? program.pointedFunctions[position] : None;
+  return cellOf(bits) == 0 && position < program.addressTakenFunctions.size() ? program.addressTakenFunctions[position]
+                                                                              : None;
 }
 
 static int64_t byteOfCell(const Program &program, const Variable &variable, int64_t cell) {
@@ -167,7 +168,7 @@ private:
     Register index = value(node.operands[1]);
     return produce({.code = Code::Offset,
                     .isChecked = true,
-                    .isWritten = !node.isImplicit,
+                    .usesPlusOrMinus = !node.isImplicit,
                     .from = {pointer, pointee.cells ? index : elementsOf(index, step)},
                     .constant = node.constant < 0 ? -step.bytes : step.bytes,
                     .operandType = computed(nodeAt(node.operands[1]).type)});
@@ -427,7 +428,7 @@ private:
 
   void jump(LabelId label) {
     releaseDownTo(labels[label].objects);
-    emit({.code = labels[label].address == None ? Code::Jump : Code::Round, .target = label});
+    emit({.code = labels[label].address == None ? Code::Jump : Code::BackJump, .target = label});
   }
 
   void leave(ExprId result, StmtId id) {

@@ -160,7 +160,7 @@ void FlatMemory::put(Value pointer, unsigned size, Value value) {
 }
 
 /// Splits into single bytes any value that straddles either end of the `count` bytes at `pointer`.
-void FlatMemory::separate(Value pointer, int64_t count) {
+void FlatMemory::splitStraddlingValues(Value pointer, int64_t count) {
   for (Value edge : {pointer, pointer.movedBy(count)}) {
     uint8_t tag = edge.offset() < objects[edge.object()].facts.bytes ? *spanAt(edge).tags : uint8_t(UnsetTag);
     if (tag < PointerTag || tag % MaxValueBytes == 0)
@@ -176,7 +176,7 @@ void FlatMemory::write(Value pointer, unsigned size, Value value) {
   Span span = spanAt(pointer);
   uint64_t tags = read64le(span.tags) & maskOfBytes(size);
   if (size > span.room || ((tags & ~NumberTags) && tags != PointerTags))
-    separate(pointer, size);
+    splitStraddlingValues(pointer, size);
   put(pointer, size, value);
 }
 
@@ -188,7 +188,7 @@ void FlatMemory::fill(Value to, int byte, int64_t count) {
     object.byte = byte;
     return;
   }
-  separate(to, count);
+  splitStraddlingValues(to, count);
   for (int64_t done = 0; done < count && !isExhausted();) {
     Span span = spanAt(to.movedBy(done));
     int64_t part = std::min(span.room, count - done);
@@ -199,8 +199,8 @@ void FlatMemory::fill(Value to, int byte, int64_t count) {
 }
 
 void FlatMemory::copy(Value to, Value from, int64_t count) {
-  separate(from, count);
-  separate(to, count);
+  splitStraddlingValues(from, count);
+  splitStraddlingValues(to, count);
   copiedBytes.clear();
   copiedTags.clear();
   grow(2 * static_cast<size_t>(count));

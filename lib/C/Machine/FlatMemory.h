@@ -70,7 +70,7 @@ private:
   Stored storedAt(Value start);
   Value readPieces(Value pointer, unsigned size);
   void put(Value pointer, unsigned size, Value value);
-  void separate(Value pointer, int64_t count);
+  void splitStraddlingValues(Value pointer, int64_t count);
 
   const Bytecode &code;
   PieceTable &pieces;

@@ -39,8 +39,8 @@ std::string describeGap(const Gap &gap, const std::string &at) {
            ", and its function returns nothing, or another type than `void *`";
   case Kind::Size:
     return "the block that is allocated" + at + " has more than 2^28 values, so only its failure was checked";
-  case Kind::Lacking:
-    return gap.lacking + at + " is not modelled";
+  case Kind::Unmodeled:
+    return gap.unsupportedFeature + at + " is not modelled";
   case Kind::Stack:
     return "the local variables" + at + " need more room than the stack has";
   case Kind::LiveLockBytes:

@@ -18,7 +18,7 @@ using namespace llvm;
 namespace tenon::seq::bytecode {
 
 static constexpr bool HasSameFormat = std::numeric_limits<long double>::digits == 64;
-static constexpr Value UnknownReal{static_cast<int64_t>(Gap::Kind::Bytes), Value::Kind::Open};
+static constexpr Value UnknownReal{static_cast<int64_t>(Gap::Kind::Bytes), Value::Kind::PlatformDependent};
 
 Value valueOfReal(const APFloat &real) {
   APFloat narrow = real;

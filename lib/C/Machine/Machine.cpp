@@ -11,7 +11,7 @@ using namespace llvm;
 namespace tenon::seq::bytecode {
 
 Machine::Machine(const Program &program, Purpose purpose)
-    : program(program), code(program.translated ? *program.translated : compile(program, purpose)),
+    : program(program), code(program.clangBytecode ? *program.clangBytecode : compile(program, purpose)),
       visited(code.instructions.size()) {}
 
 Address Machine::site() const {
@@ -33,7 +33,7 @@ void Machine::cut(Gap::Kind kind) {
 
 void Machine::clearValueTables() {
   pieces.clear();
-  bigs.clear();
+  bigNumberList.clear();
   bigNumbers.clear();
 }
 
@@ -42,7 +42,7 @@ Gap::Kind Machine::gapOfNonNumber(Value value) const {
     for (const Piece &piece : pieces.of(value))
       if (piece.whole.kind != Kind::Number)
         return gapOfNonNumber(piece.whole);
-  if (value.kind == Kind::Open)
+  if (value.kind == Kind::PlatformDependent)
     return static_cast<Gap::Kind>(value.bits);
   return value.kind == Kind::Thread || value.kind == Kind::Handle ? Gap::Kind::Identity : Gap::Kind::Address;
 }
@@ -53,7 +53,7 @@ int64_t Machine::asNumber(size_t position) {
   case Kind::Number:
     return value.bits;
   case Kind::Big:
-    return *bigs[value.bits] < 0 ? INT64_MIN : INT64_MAX;
+    return *bigNumberList[value.bits] < 0 ? INT64_MIN : INT64_MAX;
   default:
     cut(gapOfNonNumber(value));
     return 0;
@@ -77,7 +77,7 @@ Machine::Frame Machine::newFrame(FunctionId function) {
 
 /// Converts an argument of an indirect call. This happens at run time, since a function pointer's type omits its
 /// parameters.
-Value Machine::passThrough(size_t position, ScalarType from, ScalarType to) {
+Value Machine::convertIndirectArgument(size_t position, ScalarType from, ScalarType to) {
   if (program.isMath && to.width > 1)
     return operand(position);
   bool keepsValue = from.isFloat == to.isFloat &&
@@ -103,7 +103,7 @@ static bool fitsCall(ScalarType result, ScalarType expected) {
 void Machine::call(const Instruction &now) {
   bool isDirect = now.code == Code::Call;
   Value pointer = isDirect ? Value{now.constant, Kind::Function} : decide(operand(0));
-  if (pointer.kind == Kind::Open || pointer.kind == Kind::Pieces)
+  if (pointer.kind == Kind::PlatformDependent || pointer.kind == Kind::Pieces)
     return cut(gapOfNonNumber(pointer));
   if (pointer.kind != Kind::Function) {
     report(Fault::OutOfBounds, "call through an invalid pointer", "");
@@ -127,7 +127,7 @@ void Machine::call(const Instruction &now) {
         !program.functions[now.function].isLibrary && !parameters.empty() && parameters.size() < given.size();
     // Check the parameter types only for code from Clang, which converts arguments according to the caller's
     // declaration.
-    bool hasOtherParameters = program.translated && !program.functions[now.function].isLibrary &&
+    bool hasOtherParameters = program.clangBytecode && !program.functions[now.function].isLibrary &&
                               any_of(zip(given, parameters), [&](auto pair) {
                                 return !std::get<0>(pair).passesUnchangedAs(program.variables[std::get<1>(pair)].type);
                               });
@@ -136,8 +136,8 @@ void Machine::call(const Instruction &now) {
                 "`" + Twine(program.functions[callee].name) + "` has another type than the call expects");
     for (bool passes : {false, true})
       for (auto [i, parameter] : enumerate(parameters)) {
-        Value passed =
-            i < given.size() ? passThrough(i + 1, given[i], program.variables[parameter].type) : Value{0, Kind::Unset};
+        Value passed = i < given.size() ? convertIndirectArgument(i + 1, given[i], program.variables[parameter].type)
+                                        : Value{0, Kind::Unset};
         if (passes)
           registers[frame.base + i] = passed;
       }
@@ -154,7 +154,7 @@ void Machine::leave(Value result) {
   if (running->isDiscarded) {
     if (running->code == Code::CallThrough &&
         (result.kind == Kind::Unset || !callee.result || !fitsCall(*callee.result, running->type)))
-      result = {static_cast<int64_t>(Gap::Kind::Result), Kind::Open};
+      result = {static_cast<int64_t>(Gap::Kind::Result), Kind::PlatformDependent};
   } else if (result.kind == Kind::Unset) {
     undefined("missing return value", "`" + Twine(callee.name) + "` gives back no value");
   }
@@ -187,10 +187,10 @@ void Machine::unwind() {
     return cut(Gap::Kind::Library);
   handling->at = handlerOf(*handling)->target;
   frames.erase(handling.base(), frames.end());
-  destroyAbove(frames.size());
+  destroyLocalsAbove(frames.size());
 }
 
-void Machine::claim(const Instruction &now) {
+void Machine::executeAssertOrAssume(const Instruction &now) {
   if (isTrue())
     return;
   if (now.code == Code::Assume)
@@ -203,13 +203,13 @@ void Machine::claim(const Instruction &now) {
 Value Machine::readVariable(const Instruction &now) {
   if (now.isCopied)
     return operand(0);
-  if (lacksValue(operand(0))) {
+  if (isUninitialized(operand(0))) {
     const Variable &variable = program.variables[now.constant];
     Value given = readUninitialized({}, now.type, variable.name.empty() ? "what is read" : "`" + variable.name + "`");
     own[now.from[0]] = given;
   }
   // A one-byte variable may hold an unconverted byte of another value.
-  return now.type.width == 8 ? typed(operand(0), now) : operand(0);
+  return now.type.width == 8 ? toRegisterValue(operand(0), now) : operand(0);
 }
 
 void Machine::finish(Value result) {
@@ -233,7 +233,7 @@ inline uint64_t Machine::runWithinCall(uint64_t most) {
   for (uint64_t count = 1;; ++count) {
     const Instruction &now = *next;
     running = &now;
-    if (isWatched && !watch(now))
+    if (callsWatchHook && !watch(now))
       return count;
     visited[frame.at] = true;
     auto goOn = [&] {
@@ -255,8 +255,8 @@ inline uint64_t Machine::runWithinCall(uint64_t most) {
     case Code::FunctionAddress:
       give({now.constant, Kind::Function});
       break;
-    case Code::Open:
-      give({now.constant, Kind::Open});
+    case Code::PlatformDependent:
+      give({now.constant, Kind::PlatformDependent});
       break;
     case Code::Read:
       give(operand(0).kind <= Kind::Pointer && now.type.width != 8 ? operand(0) : readVariable(now));
@@ -271,14 +271,14 @@ inline uint64_t Machine::runWithinCall(uint64_t most) {
     case Code::Compute:
       give(compute(now));
       break;
-    case Code::Round:
+    case Code::BackJump:
       repeat();
       [[fallthrough]];
     case Code::Jump:
       jump();
       break;
     case Code::Branch:
-      if (operand(0).kind == Kind::Number && !isWatched ? operand(0).bits : isTrue())
+      if (operand(0).kind == Kind::Number && !callsWatchHook ? operand(0).bits : isTrue())
         goOn();
       else
         jump();
@@ -366,7 +366,7 @@ inline uint64_t Machine::runWithinCall(uint64_t most) {
       break;
     case Code::Assume:
     case Code::Assert:
-      claim(now);
+      executeAssertOrAssume(now);
       goOn();
       break;
     case Code::LeaveEntry:
@@ -376,7 +376,7 @@ inline uint64_t Machine::runWithinCall(uint64_t most) {
       goOn();
       break;
     case Code::Unsupported:
-      cut(now.constant ? Gap::Kind::Lacking : Gap::Kind::Library);
+      cut(now.constant ? Gap::Kind::Unmodeled : Gap::Kind::Library);
       break;
     }
     if (isOver || count == most)

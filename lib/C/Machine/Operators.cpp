@@ -21,7 +21,7 @@ static bool hasLongDouble(const Instruction &now) {
 
 DynamicAPInt Machine::integerOf(Value value, ScalarType type) const {
   if (value.kind == Kind::Big)
-    return *bigs[value.bits];
+    return *bigNumberList[value.bits];
   return program.isMath ? DynamicAPInt(value.bits) : WordArithmetic::toNumber(type, value.bits);
 }
 
@@ -29,13 +29,13 @@ Value Machine::valueOf(const DynamicAPInt &integer) {
   constexpr size_t MostBigNumbers = 1 << 22;
   if (integer >= INT64_MIN && integer <= INT64_MAX)
     return {static_cast<int64_t>(integer)};
-  if (bigs.size() == MostBigNumbers) {
+  if (bigNumberList.size() == MostBigNumbers) {
     cut(Gap::Kind::Width);
     return {};
   }
-  auto [entry, isNew] = bigNumbers.try_emplace(integer, bigs.size());
+  auto [entry, isNew] = bigNumbers.try_emplace(integer, bigNumberList.size());
   if (isNew)
-    bigs.push_back(&entry->first);
+    bigNumberList.push_back(&entry->first);
   return {entry->second, Kind::Big};
 }
 
@@ -100,7 +100,7 @@ Value Machine::computeNumbers(const Instruction &now, int64_t a, int64_t b) {
 
 /// Applies an operator to a platform-dependent number. The result is platform-dependent too, and the run is cut off if
 /// the operator could fail.
-Value Machine::open(const Instruction &now, Gap::Kind why) {
+Value Machine::computePlatformDependent(const Instruction &now, Gap::Kind why) {
   Value last = operand(now.from.size() - 1);
   bool isPlain = last.kind == Kind::Number, isTotal = true;
   if (now.operandType.isFloat)
@@ -114,16 +114,16 @@ Value Machine::open(const Instruction &now, Gap::Kind why) {
     isTotal = !now.type.isSigned || now.wraps;
   if (now.op == Op::Index || (!isTotal && checksUndefined))
     cut(why);
-  return {static_cast<int64_t>(why), Kind::Open};
+  return {static_cast<int64_t>(why), Kind::PlatformDependent};
 }
 
-Value Machine::computeOnOthers(const Instruction &now) {
+Value Machine::computeOnNonNumbers(const Instruction &now) {
   size_t last = now.from.size() - 1;
   if (now.isOutputOnly && (operand(0).kind != Kind::Number || operand(last).kind != Kind::Number))
     return {0, Kind::Forgotten};
-  if (now.isCopied && lacksValue(operand(0)))
+  if (now.isCopied && isUninitialized(operand(0)))
     return computeOnBits(now);
-  bool mayBeLazy = isLazy || operand(0).kind != Kind::Number || operand(last).kind != Kind::Number;
+  bool mayBeLazy = computesLazily || operand(0).kind != Kind::Number || operand(last).kind != Kind::Number;
   if (std::optional<Value> result = mayBeLazy ? computeLazily(now) : std::nullopt)
     return *result;
   // Keep a Handle abstract, since areEqual() can compare it.
@@ -132,17 +132,17 @@ Value Machine::computeOnOthers(const Instruction &now) {
   };
   Value a = plain(0), b = plain(last);
   auto isReal = [](Value value) { return value.kind == Kind::Number || exceedsDouble(value); };
-  if (hasLongDouble(now) && program.translated && isReal(a) && isReal(b)) {
+  if (hasLongDouble(now) && program.clangBytecode && isReal(a) && isReal(b)) {
     // The library widens only numbers that it parsed with `double` precision, so the exact `long double` is unknown.
     if (now.operandType.width <= 64 && program.functions[now.function].isLibrary)
-      return {static_cast<int64_t>(Gap::Kind::Bytes), Kind::Open};
+      return {static_cast<int64_t>(Gap::Kind::Bytes), Kind::PlatformDependent};
     errno = 0;
     std::optional<Value> result = computeLongDouble(now, a, b);
     if (errno && program.readsErrno)
       cut(Gap::Kind::Library);
     if (!result)
       undefined("conversion out of range", "the `long double` does not fit into the integer");
-    return result.value_or(Value{static_cast<int64_t>(Gap::Kind::Bytes), Kind::Open});
+    return result.value_or(Value{static_cast<int64_t>(Gap::Kind::Bytes), Kind::PlatformDependent});
   }
   if (a.kind == Kind::Number && b.kind == Kind::Number)
     return computeNumbers(now, a.bits, b.bits);
@@ -152,13 +152,13 @@ Value Machine::computeOnOthers(const Instruction &now) {
   if (std::optional<Value> result =
           now.operandType.isFloat || now.type.isFloat ? std::nullopt : computeOnAddress(now, a, b))
     return *result;
-  return open(now, gapOfNonNumber(isInteger(a) || b.kind == Kind::Open ? b : a));
+  return computePlatformDependent(now, gapOfNonNumber(isInteger(a) || b.kind == Kind::PlatformDependent ? b : a));
 }
 
 Value Machine::compute(const Instruction &now) {
   Value a = operand(0), b = own[now.from.back()];
-  if (a.kind != Kind::Number || b.kind != Kind::Number || isLazy || hasLongDouble(now))
-    return computeOnOthers(now);
+  if (a.kind != Kind::Number || b.kind != Kind::Number || computesLazily || hasLongDouble(now))
+    return computeOnNonNumbers(now);
   return computeNumbers(now, a.bits, b.bits);
 }
 

@@ -24,7 +24,7 @@ void Machine::reportMisuse() {
 void Machine::checkLockLifetime() {
   Value last = pointerAt(0);
   bool begins = number(1);
-  if (!reach(last, sizeof(int32_t), /*isWrite=*/begins))
+  if (!checkAccess(last, sizeof(int32_t), /*isWrite=*/begins))
     return;
   Value mark = read(last, sizeof(int32_t));
   if (begins && mark == LiveLockBytes)
@@ -36,14 +36,15 @@ void Machine::checkLockLifetime() {
 }
 
 std::string Machine::describeWrongRelease(ObjectFacts block) {
-  int64_t form = running->from.size() > 1 ? number(1) : int64_t(Malloc),
+  int64_t allocationForm = running->from.size() > 1 ? number(1) : int64_t(Malloc),
           size = running->from.size() > 2 ? number(2) : 0;
   auto spell = [](int64_t one, StringRef plain, StringRef keyword) {
     return ((one & Aligned ? "an aligned `" : "`") + (one == Malloc ? plain : keyword) + (one & NewArray ? "[]`" : "`"))
         .str();
   };
-  if (block.form != form)
-    return "memory from " + spell(block.form, "malloc", "new") + " is released by " + spell(form, "free", "delete");
+  if (block.allocationForm != allocationForm)
+    return "memory from " + spell(block.allocationForm, "malloc", "new") + " is released by " +
+           spell(allocationForm, "free", "delete");
   if (size && size != block.bytes)
     return "the block has " + std::to_string(block.bytes) + " bytes, but is released as one of " +
            std::to_string(size) + ", as through a base class without a virtual destructor";
@@ -51,7 +52,7 @@ std::string Machine::describeWrongRelease(ObjectFacts block) {
 }
 
 void Machine::freeBlock(Value pointer) {
-  if (pointer.kind == Kind::Open || pointer.kind == Kind::Pieces)
+  if (pointer.kind == Kind::PlatformDependent || pointer.kind == Kind::Pieces)
     return cut(gapOfNonNumber(pointer));
   ObjectFacts facts = pointer.isAddress() ? factsOf(pointer, /*isAccess=*/false) : ObjectFacts();
   bool isDelete = running->from.size() > 1;
@@ -74,7 +75,7 @@ void Machine::printReal(Value to) {
     return;
   raw_string_ostream(printed) << llvm::format(format.c_str(), precision, real);
   printed += '\0';
-  if (reach(to, std::ssize(printed), /*isWrite=*/true))
+  if (checkAccess(to, std::ssize(printed), /*isWrite=*/true))
     for (auto [i, c] : enumerate(printed))
       write(to.movedBy(static_cast<int64_t>(i)), 1, {c});
 }

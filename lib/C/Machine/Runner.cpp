@@ -55,11 +55,11 @@ private:
     end(Outcome::Kind::Undefined, "uninitialized read", name + " has no value");
     return {};
   }
-  bool isReused(Value, Value) override {
+  bool isAddressReused(Value, Value) override {
     noteGap(Gap::Kind::Address);
     return false;
   }
-  bool isBelow(ObjectId a, ObjectId b) override {
+  bool hasLowerAddress(ObjectId a, ObjectId b) override {
     noteGap(Gap::Kind::Address);
     return a < b;
   }
@@ -125,7 +125,7 @@ Outcome Runner::SingleRun::runAll(const InputValues &values, const RunOptions &r
   checksBounds = options.checkBounds || options.checkUndefined;
   unknowns = unknownValues;
   observer = runObserver;
-  isWatched = observer != nullptr;
+  callsWatchHook = observer != nullptr;
   isOver = false;
   textPointer = {};
   localBytes = 0;
@@ -312,16 +312,16 @@ Value Runner::SingleRun::performThread(const Instruction &now) {
   case ThreadPrimitive::Number:
     return {threadNumberAt(0)};
   case ThreadPrimitive::IsHeld:
-    return {reach(operand(0), sizeof(int32_t), /*isWrite=*/false) &&
+    return {checkAccess(operand(0), sizeof(int32_t), /*isWrite=*/false) &&
             read(operand(0), sizeof(int32_t)).kind == Kind::Thread};
   case ThreadPrimitive::AttemptFails:
     return operand(0);
   case ThreadPrimitive::Spurious:
-  case ThreadPrimitive::AnyUpTo:
+  case ThreadPrimitive::ArbitraryUpTo:
     noteGap(Gap::Kind::Inputs);
     return {};
   case ThreadPrimitive::Clock:
-    return {static_cast<int64_t>(Gap::Kind::Time), Kind::Open};
+    return {static_cast<int64_t>(Gap::Kind::Time), Kind::PlatformDependent};
   case ThreadPrimitive::Life:
     checkLockLifetime();
     return {};

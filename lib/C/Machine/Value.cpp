@@ -52,7 +52,7 @@ Value PieceTable::join(ArrayRef<Piece> pieces) {
   return {entry->second, Value::Kind::Pieces};
 }
 
-Value PieceTable::takePart(Value value, unsigned size, unsigned first, unsigned count) {
+Value PieceTable::extractBytes(Value value, unsigned size, unsigned first, unsigned count) {
   Pieces pieces;
   split(value, size, pieces);
   return join(ArrayRef(pieces).slice(first, count));

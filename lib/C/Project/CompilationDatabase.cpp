@@ -90,7 +90,7 @@ static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef
   if (auto unread = find_if(words, hidesFlags); unread != words.end())
     unit.droppedFlags.push_back(*unread);
   if (std::optional<std::string> tool = foreignToolOf(words))
-    unit.foreignTool = *tool;
+    unit.crossCompiler = *tool;
   else if (ArrayRef<std::string> programs = programsOf(words); !programs.empty())
     unit.compiler = programs.back();
   if ((compilesCxx(words) || file.ends_with(".C")) && !isCxxFile(file)) {
@@ -128,7 +128,7 @@ static std::vector<std::string> sourcesIncludedBy(StringRef path, ArrayRef<std::
   return sources;
 }
 
-void CompilationDatabase::findParts() {
+void CompilationDatabase::findIncludedSources() {
   StringMap<const TranslationUnit *> owners;
   for (const TranslationUnit &unit : units)
     owners[realPathOf(unit.path)] = &unit;
@@ -184,7 +184,7 @@ Expected<CompilationDatabase> CompilationDatabase::load(StringRef given) {
              other.flags != unit->flags || other.path != unit->path)
       database.doubts[real].emplace_back(SeveralCommands);
   }
-  database.findParts();
+  database.findIncludedSources();
   if (database.units.empty())
     return wrong("it lists no file of C or C++ that exists; has the project been moved?");
   return database;
@@ -212,10 +212,10 @@ const TranslationUnit &CompilationDatabase::nearestTo(StringRef path) const {
 TranslationUnit CompilationDatabase::unitFor(StringRef path) const {
   const TranslationUnit &nearest = nearestTo(path);
   if (realPathOf(nearest.path) == realPathOf(path))
-    return {path.str(), nearest.flags, nearest.droppedFlags, nearest.compiler, nearest.foreignTool};
+    return {path.str(), nearest.flags, nearest.droppedFlags, nearest.compiler, nearest.crossCompiler};
   if (lists(path))
     return nearest;
-  TranslationUnit unit{path.str(), {}, nearest.droppedFlags, nearest.compiler, nearest.foreignTool};
+  TranslationUnit unit{path.str(), {}, nearest.droppedFlags, nearest.compiler, nearest.crossCompiler};
   copy_if(nearest.flags, std::back_inserter(unit.flags), [&](StringRef flag) {
     return nearest.isCxx() == isCxxFile(path) || (standardNamedBy(flag).empty() && !flag.starts_with("-x"));
   });

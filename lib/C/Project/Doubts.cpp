@@ -17,10 +17,10 @@ static SMRange findMention(ArrayRef<StringRef> words, const SourceMgr &sources) 
 }
 
 void addDoubtsOnFlags(const TranslationUnit &unit, unsigned clang, const SourceMgr &sources, Program &program) {
-  if (!unit.foreignTool.empty())
+  if (!unit.crossCompiler.empty())
     program.doubts.push_back({Warning::DroppedFlag,
                               {},
-                              "the program is built with `" + unit.foreignTool +
+                              "the program is built with `" + unit.crossCompiler +
                                   "`, and read with the types and macros that Clang has on this machine"});
   for (const std::string &flag : unit.droppedFlags) {
     SmallVector<StringRef> macros = macrosOfFlag(flag);

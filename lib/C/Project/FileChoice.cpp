@@ -23,7 +23,7 @@ void FileChoice::noteDoubt(StringRef file) {
       doubts.push_back(sentence);
 }
 
-std::vector<TranslationUnit> FileChoice::completed(std::vector<TranslationUnit> units) const {
+std::vector<TranslationUnit> FileChoice::withUserFlags(std::vector<TranslationUnit> units) const {
   for (TranslationUnit &unit : units)
     unit = complete(std::move(unit));
   return units;
@@ -47,10 +47,10 @@ void FileChoice::addNamedFile(const std::string &file, std::vector<TranslationUn
   noteDoubt(file);
   if (isPart) {
     noteDoubt(unit.path);
-    ofNamedFiles += formatv("; '{0}' is read as a part of {1}", file, quotedPath(unit.path));
+    namedFilesNote += formatv("; '{0}' is read as a part of {1}", file, quotedPath(unit.path));
   } else if (!database.lists(file)) {
     StringRef nearest = database.nearestTo(file).path;
-    ofNamedFiles += formatv("; '{0}' has no command, and gets the flags of {1}", file, quotedPath(nearest));
+    namedFilesNote += formatv("; '{0}' has no command, and gets the flags of {1}", file, quotedPath(nearest));
     noteDoubt(nearest);
     doubts.push_back(
         formatv("the macros and headers of '{0}' are a guess, since it has no command; add it to the build", file));
@@ -60,14 +60,14 @@ void FileChoice::addNamedFile(const std::string &file, std::vector<TranslationUn
     units.push_back(std::move(unit));
 }
 
-void FileChoice::serve(ClangRequest &request) {
+void FileChoice::configureRequest(ClangRequest &request) {
   for (const std::string &file : request.namedFiles)
     addNamedFile(file, request.units);
   request.definersOf = [this](StringRef name, bool allMentions) {
-    return completed(allMentions ? database.mentionsOf(name) : database.definersOf(name));
+    return withUserFlags(allMentions ? database.mentionsOf(name) : database.definersOf(name));
   };
   request.companionsOf = [this](ArrayRef<std::string> headers, StringRef name) {
-    return completed(database.companionsOf(headers, name));
+    return withUserFlags(database.companionsOf(headers, name));
   };
   request.onCandidate = [this](StringRef path) { noteDoubt(path); };
   request.onAddition = [this](StringRef path) {
@@ -84,7 +84,7 @@ std::string FileChoice::describe() const {
   std::string text;
   if (!database.missingFiles.empty())
     text = "; the database may be out of date, since '" + database.missingFiles.front() + "' is missing";
-  return text + ofNamedFiles + (added.empty() ? "" : "; the database adds " + join(added, ", "));
+  return text + namedFilesNote + (added.empty() ? "" : "; the database adds " + join(added, ", "));
 }
 
 } // namespace tenon::seq

@@ -20,7 +20,7 @@ public:
 
   /// Adds the units of the named files to a request, and installs callbacks to find more. This object must outlive the
   /// request's use.
-  void serve(ClangRequest &request);
+  void configureRequest(ClangRequest &request);
   /// Describes the choice, as clauses that each begin with a semicolon.
   std::string describe() const;
 
@@ -28,12 +28,12 @@ public:
 
 private:
   void addNamedFile(const std::string &file, std::vector<TranslationUnit> &units);
-  std::vector<TranslationUnit> completed(std::vector<TranslationUnit> units) const;
+  std::vector<TranslationUnit> withUserFlags(std::vector<TranslationUnit> units) const;
   void noteDoubt(llvm::StringRef file);
 
   CompilationDatabase database;
   std::function<TranslationUnit(TranslationUnit)> complete;
-  std::string ofNamedFiles;
+  std::string namedFilesNote;
   std::vector<std::string> added;
 };
 

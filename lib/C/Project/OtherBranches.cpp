@@ -110,8 +110,8 @@ const MacroName *BranchProbe::firstBlamedIn(StringRef output) const {
   return isFound ? marked[number] : nullptr;
 }
 
-Expected<const MacroName *> findOtherBranch(const TranslationUnit &unit, const FollowedDirectives &directives,
-                                            const Budget &budget) {
+Expected<const MacroName *> findBranchChangingMacro(const TranslationUnit &unit, const FollowedDirectives &directives,
+                                                    const Budget &budget) {
   BranchProbe probe(directives);
   Expected<PreprocessedText> result = preprocessWithClang(unit, probe.text, budget);
   if (!result)
@@ -125,7 +125,7 @@ Expected<const MacroName *> findOtherBranch(const TranslationUnit &unit, const F
   return blamed;
 }
 
-const MacroName *guessOtherBranch(ArrayRef<FollowedDirectives> files, bool onlyReserved) {
+const MacroName *guessBranchChangingMacro(ArrayRef<FollowedDirectives> files, bool onlyReserved) {
   for (const FollowedDirectives &directives : files)
     for (const FollowedDirective &directive : directives)
       for (const MacroName &tested : directive.names)

@@ -14,12 +14,12 @@ bool dependsOnCompiler(const FollowedDirectives &directives);
 
 /// Has Clang replay the directives with the unit's flags. Returns the first name that Clang defines differently where
 /// that can change the code, or null. Returns an error if Clang gave no answer.
-llvm::Expected<const MacroName *> findOtherBranch(const TranslationUnit &unit, const FollowedDirectives &directives,
-                                                  const Budget &budget);
+llvm::Expected<const MacroName *> findBranchChangingMacro(const TranslationUnit &unit,
+                                                          const FollowedDirectives &directives, const Budget &budget);
 
-/// A fallback for findOtherBranch() without a compiler. Returns the first name that is tested and never defined, or
-/// null. With `onlyReserved`, it must be a name that C reserves for compilers.
-const MacroName *guessOtherBranch(llvm::ArrayRef<FollowedDirectives> files, bool onlyReserved);
+/// A fallback for findBranchChangingMacro() without a compiler. Returns the first name that is tested and never
+/// defined, or null. With `onlyReserved`, it must be a name that C reserves for compilers.
+const MacroName *guessBranchChangingMacro(llvm::ArrayRef<FollowedDirectives> files, bool onlyReserved);
 
 /// Returns the first name that a condition tests and that Tenon defines in place of a compiler, or null.
 const MacroName *firstStandardMacro(llvm::ArrayRef<FollowedDirectives> files);

@@ -53,7 +53,7 @@ void ProgramReader::addDefaultStandard(TranslationUnit &unit) {
 
 /// Adds the user's flags to a unit. Include folders go first and other flags last, so that they take precedence. A
 /// standard for the other language (C or C++) is dropped.
-TranslationUnit ProgramReader::withOwnFlags(TranslationUnit unit) {
+TranslationUnit ProgramReader::addUserFlags(TranslationUnit unit) {
   std::vector<std::string> folders;
   for (const std::string &folder : options.folders)
     append_range(folders, meaningfulFlags({"-I", folder}, ""));
@@ -93,14 +93,14 @@ const Program *ProgramReader::readBuiltIn(ArrayRef<std::string> files) {
     else
       frontend.parse(file);
   const Program *program = frontend.analyze(options.isMath);
-  hasTrees = program;
+  hasSyntaxTrees = program;
   return program;
 }
 
 Program *ProgramReader::readByClang(const ClangInstallation &clang, ArrayRef<std::string> files, StringRef reason,
                                     const Budget &budget) {
   byClang = std::make_unique<ClangResult>(frontend.sourceManager());
-  choice = ("read by Clang " + Twine(clang.version) + (reason.empty() ? "" : ", since ") + reason).str();
+  readerNote = ("read by Clang " + Twine(clang.version) + (reason.empty() ? "" : ", since ") + reason).str();
   ClangRequest request{{}, options.macros, options.arguments, options.overlay, options.overlaidFiles};
   request.namedFiles = files;
   std::vector<TranslationUnit> units;
@@ -108,10 +108,10 @@ Program *ProgramReader::readByClang(const ClangInstallation &clang, ArrayRef<std
   std::optional<FileChoice> project;
   if (options.database.empty()) {
     for (const std::string &file : files)
-      request.units.push_back(withOwnFlags({file}));
+      request.units.push_back(addUserFlags({file}));
   } else if (Expected<CompilationDatabase> database = CompilationDatabase::load(options.database)) {
-    project.emplace(std::move(*database), [this](TranslationUnit unit) { return withOwnFlags(std::move(unit)); });
-    project->serve(request);
+    project.emplace(std::move(*database), [this](TranslationUnit unit) { return addUserFlags(std::move(unit)); });
+    project->configureRequest(request);
   } else {
     byClang->diagnostics.error(SMRange(), toString(database.takeError()));
     return nullptr;
@@ -123,7 +123,7 @@ Program *ProgramReader::readByClang(const ClangInstallation &clang, ArrayRef<std
   for (const TranslationUnit &unit : units)
     addDoubtsOnFlags(unit, clang.version, frontend.sourceManager(), *program);
   if (project) {
-    choice += project->describe();
+    readerNote += project->describe();
     for (const std::string &doubt : project->doubts)
       byClang->diagnostics.remark(Warning::UncertainFile, program->functions[program->entry].range, doubt);
   }
@@ -142,11 +142,12 @@ static Expected<ClangInstallation> clangFor(ArrayRef<std::string> files) {
 
 /// Returns the first macro that Clang defines differently from the built-in reader where that can change the code, or
 /// null.
-Expected<const MacroName *> ProgramReader::findDecisiveMacro(ArrayRef<std::string> files, const Budget &budget) {
+Expected<const MacroName *> ProgramReader::findDivergentMacro(ArrayRef<std::string> files, const Budget &budget) {
   for (auto [file, directives] : zip(files, frontend.followedDirectives())) {
     if (!dependsOnCompiler(directives))
       continue;
-    if (Expected<const MacroName *> macro = findOtherBranch(withOwnFlags({file}), directives, budget); !macro || *macro)
+    if (Expected<const MacroName *> macro = findBranchChangingMacro(addUserFlags({file}), directives, budget);
+        !macro || *macro)
       return macro;
   }
   return nullptr;
@@ -167,11 +168,11 @@ static std::optional<MacroName> findHiddenDeclaration(const Program &program, co
 /// Returns a doubt if a compiler would take other `#if` branches than the built-in reader did.
 std::optional<Doubt> ProgramReader::findReaderMismatch(ArrayRef<std::string> files, const Budget &budget) {
   const MacroName *macro = nullptr;
-  bool hasFailed = errorToBool(findDecisiveMacro(files, budget).moveInto(macro));
+  bool hasFailed = errorToBool(findDivergentMacro(files, budget).moveInto(macro));
   bool hasClang = hasFailed && !errorToBool(clangFor(files).takeError());
   // Without Clang, suspect only reserved names, so that not every `#ifdef DEBUG` causes a doubt.
   if (hasFailed)
-    macro = guessOtherBranch(frontend.followedDirectives(), /*onlyReserved=*/!hasClang);
+    macro = guessBranchChangingMacro(frontend.followedDirectives(), /*onlyReserved=*/!hasClang);
   std::optional<MacroName> strictness = findHiddenDeclaration(frontend.program(), {files.front(), options.flags});
   if (!macro && strictness)
     macro = &*strictness;
@@ -188,7 +189,7 @@ std::optional<Doubt> ProgramReader::findReaderMismatch(ArrayRef<std::string> fil
 
 /// Has Clang read a program that the built-in reader accepted, and keeps that reader's warnings. Returns null if Clang
 /// is missing or rejects the program.
-Program *ProgramReader::handOver(ArrayRef<std::string> files, const Budget &budget) {
+Program *ProgramReader::rereadWithClang(ArrayRef<std::string> files, const Budget &budget) {
   std::optional<ClangInstallation> clang = expectedToStdOptional(clangFor(files));
   Program *program = clang ? readByClang(*clang, files, "", budget) : nullptr;
   if (!program)
@@ -211,7 +212,7 @@ const Program *ProgramReader::chooseReading(ArrayRef<std::string> files, const B
   Program &own = frontend.program();
   bool mayHandOver = options.reader == Reader::Auto && !options.needsTrees && !options.isMath &&
                      own.functions[own.entry].name == "main";
-  Program *other = mayHandOver ? handOver(files, budget) : nullptr;
+  Program *other = mayHandOver ? rereadWithClang(files, budget) : nullptr;
   if (other && !needsProofs(own)) {
     other->secondReading = &own;
     other->trustsSecondReading = [this, files = files.vec()](Program::Evidence evidence) {
@@ -225,7 +226,7 @@ const Program *ProgramReader::chooseReading(ArrayRef<std::string> files, const B
   if (budget.exceeded() != Budget::Limit::None)
     return nullptr;
   if (other && doubt) {
-    choice += ", since " + doubt->reason;
+    readerNote += ", since " + doubt->reason;
     return other;
   }
   // Fail with Clang's errors, since the built-in reader's verdict would be about a branch that no compiler takes.
@@ -234,7 +235,7 @@ const Program *ProgramReader::chooseReading(ArrayRef<std::string> files, const B
     return nullptr;
   }
   secondaryClang = std::move(byClang);
-  choice.clear();
+  readerNote.clear();
   // Do not use Clang's version if the program has an arbitrary string, whose placeholder Clang treats as a pointer.
   if (!is_contained(map_range(own.stmts, std::mem_fn(&Stmt::kind)), StmtKind::ArbitraryString))
     own.secondReading = other;
@@ -256,7 +257,7 @@ static std::optional<std::pair<std::string, unsigned>> lineOf(const Diagnostic &
 
 /// Tries Clang after the built-in reader reported errors, which may be real or only limits of that reader. The original
 /// errors are kept if Clang rejects the same line or names no line, or if only Clang requires a `main`.
-const Program *ProgramReader::retry(ArrayRef<std::string> files, const Budget &budget) {
+const Program *ProgramReader::retryWithClang(ArrayRef<std::string> files, const Budget &budget) {
   DiagnosticEngine &own = frontend.diagnosticEngine();
   std::vector<Diagnostic> errors = own.reported();
   erase_if(errors, [](const Diagnostic &one) { return one.severity != Severity::Error; });
@@ -288,7 +289,7 @@ const Program *ProgramReader::retry(ArrayRef<std::string> files, const Budget &b
         return other.cause == ErrorCause::NoEntry || (first.cause != ErrorCause::OutsideSubset && agrees);
       })) {
     byClang.reset();
-    choice.clear();
+    readerNote.clear();
   }
   return nullptr;
 }
@@ -296,7 +297,7 @@ const Program *ProgramReader::retry(ArrayRef<std::string> files, const Budget &b
 const Program *ProgramReader::read(ArrayRef<std::string> files, const Budget &budget) {
   std::optional<std::string> reason = reasonForClang(files);
   if (!reason)
-    return readBuiltIn(files) ? chooseReading(files, budget) : retry(files, budget);
+    return readBuiltIn(files) ? chooseReading(files, budget) : retryWithClang(files, budget);
   DiagnosticEngine &own = frontend.diagnosticEngine();
   for (const std::string &file : files)
     if (std::error_code error =

@@ -80,8 +80,9 @@ private:
 
 } // namespace
 
-std::optional<Answer> violationOn(const Program &program, const SourceMgr &sources, const BoundedOptions &options,
-                                  const InputValues &inputs, const Budget &budget) {
+std::optional<Answer> findViolationOnInputs(const Program &program, const SourceMgr &sources,
+                                            const BoundedOptions &options, const InputValues &inputs,
+                                            const Budget &budget) {
   TakenInputs taken(program);
   if (!Runner(program, budget).run(inputs, unboundedRun(options), Substitution(), {}, &taken).isError())
     return std::nullopt;

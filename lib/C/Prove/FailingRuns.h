@@ -8,8 +8,9 @@
 namespace tenon::seq {
 
 /// Runs the program on these inputs, and reports its error if it has one.
-std::optional<Answer> violationOn(const Program &program, const llvm::SourceMgr &sources, const BoundedOptions &options,
-                                  const InputValues &inputs, const Budget &budget);
+std::optional<Answer> findViolationOnInputs(const Program &program, const llvm::SourceMgr &sources,
+                                            const BoundedOptions &options, const InputValues &inputs,
+                                            const Budget &budget);
 
 /// Tests a fixed sample of inputs, smallest first, for a fraction of a second, and returns one that fails. This finds
 /// many errors that need more iterations than a solver can unroll.

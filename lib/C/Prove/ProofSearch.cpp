@@ -33,7 +33,7 @@ ProofSearch::ProofSearch(const Program &program, const SourceMgr &sources, const
   }
 }
 
-Answer ProofSearch::proofBy(const ProgramSystem &system, const ProgramAnswer &found) const {
+Answer ProofSearch::answerFromProof(const ProgramSystem &system, const ProgramAnswer &found) const {
   Answer answer;
   answer.verdict = Verdict::Holds;
   answer.method = "symbolic";
@@ -45,7 +45,7 @@ Answer ProofSearch::proofBy(const ProgramSystem &system, const ProgramAnswer &fo
     answer.evidence = InvariantReport{describeLoopInvariants(system, *found.invariant, sources)};
   // With ProgramCheckOptions::wantInvariant, the invariant has already passed certifyInvariant().
   if (options.certify)
-    answer.certified = answer.isAfterTranslation = true;
+    answer.certified = answer.trustsTranslation = true;
   return answer;
 }
 
@@ -55,7 +55,7 @@ static bool hasRoomForRuns(const ProgramSystem &system) {
   return all_of(system.variables, [](const ProgramVariable &v) { return v.sort.length <= LongestArray; });
 }
 
-std::optional<Answer> ProofSearch::attempt(Version &version, Work work) {
+std::optional<Answer> ProofSearch::runProvers(Version &version, Work work) {
   if (version.isOver || budget.exceeded() != Budget::Limit::None)
     return std::nullopt;
   const ProgramSystem &system = version.translated.system;
@@ -70,21 +70,22 @@ std::optional<Answer> ProofSearch::attempt(Version &version, Work work) {
   version.isOver =
       found.run || share.exceeded() == Budget::Limit::None ||
       (found.unconfirmed && found.unconfirmed->verdict == Verdict::Violated && &version != &versions.back());
-  version.mayGuess &= !found.run;
+  version.mayGuessInvariant &= !found.run;
   if (found.verdict == Verdict::Holds)
-    return proofBy(system, found);
+    return answerFromProof(system, found);
   return found.run ? replay(version.translated.inputsOf(program, *found.run)) : std::nullopt;
 }
 
-std::optional<Answer> ProofSearch::guess(Version &version, Work work) {
-  if (!version.mayGuess || budget.exceeded() != Budget::Limit::None)
+std::optional<Answer> ProofSearch::guessInvariant(Version &version, Work work) {
+  if (!version.mayGuessInvariant || budget.exceeded() != Budget::Limit::None)
     return std::nullopt;
   Budget share;
   share.inherit(budget);
   share.limitWork(work);
   ProgramAnswer found = proveByGuessing(version.translated.system, options.certify, share);
-  version.mayGuess = share.exceeded() != Budget::Limit::None;
-  return found.verdict == Verdict::Holds ? std::optional(proofBy(version.translated.system, found)) : std::nullopt;
+  version.mayGuessInvariant = share.exceeded() != Budget::Limit::None;
+  return found.verdict == Verdict::Holds ? std::optional(answerFromProof(version.translated.system, found))
+                                         : std::nullopt;
 }
 
 std::optional<Answer> ProofSearch::runRoundsUpTo(unsigned last) {
@@ -93,10 +94,10 @@ std::optional<Answer> ProofSearch::runRoundsUpTo(unsigned last) {
   for (; round < std::min(last, MostDoublings); ++round) {
     // Try guessing an invariant first, because that usually succeeds or fails at once.
     for (Version &version : versions)
-      if (std::optional<Answer> answer = guess(version, 2 * FirstWork << round))
+      if (std::optional<Answer> answer = guessInvariant(version, 2 * FirstWork << round))
         return answer;
     for (Version &version : versions)
-      if (std::optional<Answer> answer = attempt(version, FirstWork << round))
+      if (std::optional<Answer> answer = runProvers(version, FirstWork << round))
         return answer;
   }
   return std::nullopt;

@@ -29,7 +29,9 @@ static Answer checkInTurns(const Program &program, const SourceMgr &sources, con
   if (bounded.verdict != Verdict::Unknown || lacksFormula(bounded) || budget.exceeded() != Budget::Limit::None)
     return bounded;
 
-  auto replay = [&](const InputValues &inputs) { return violationOn(program, sources, options, inputs, budget); };
+  auto replay = [&](const InputValues &inputs) {
+    return findViolationOnInputs(program, sources, options, inputs, budget);
+  };
   ProofSearch search(program, sources, options, replay, budget);
   if (std::optional<Answer> answer = search.runRoundsUpTo(1))
     return *answer;

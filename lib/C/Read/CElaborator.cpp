@@ -200,7 +200,7 @@ void CElaborator::declareGlobal(const ast::CDeclaration &declaration, const ast:
     bind(scope, item.name, symbol);
   }
   program.variables[symbol.id].isLiteral |= item.type.isConst;
-  isDefinedGlobal[symbol.id] |= !declaration.isExtern || item.initial;
+  isGlobalDefined[symbol.id] |= !declaration.isExtern || item.initial;
   initializeStatic(symbol.id, item.initial);
   if (outer.get() == None && !isLibrary)
     program.variables[symbol.id].declared.push_back(symbol.range);
@@ -213,7 +213,7 @@ void CElaborator::declareGlobals(const ast::CDeclaration &declaration) {
 }
 
 void CElaborator::checkGlobalSizes() {
-  for (auto [id, isDefined] : isDefinedGlobal) {
+  for (auto [id, isDefined] : isGlobalDefined) {
     const Variable &variable = program.variables[id];
     if (variable.cells() != 0)
       continue;
@@ -320,7 +320,7 @@ void CElaborator::copyParameters(std::vector<StmtId> &items) {
     unit = newUnit(UnitKind::Assignment, {}, true);
     ExprId given = make(Op::Variable, valueType(local.type), {}, {});
     program.exprs[given].variable = parameter;
-    items.push_back(evaluation(assign(local, given, &nowhere), {}));
+    items.push_back(evaluation(assign(local, given, &noSource), {}));
   }
 }
 
@@ -340,12 +340,12 @@ static bool namesFailure(const ast::CStmt *stmt) {
 
 /// Returns the assertion that calling this function stands for regardless of its body, or None. A `__VERIFIER_assert`
 /// whose body already reports the failure needs none.
-StmtId CElaborator::claimOfCall(const ast::CFunction &declared) {
+StmtId CElaborator::implicitAssertionOf(const ast::CFunction &declared) {
   bool isError = llvm::is_contained(ErrorFunctions, declared.name.name);
   if (!isError && (declared.name.name != "__VERIFIER_assert" || declared.parameters.size() != 1 ||
                    declared.parameters.front().name.name.empty() || namesFailure(declared.body)))
     return None;
-  llvm::SaveAndRestore isFixed(inClaim, true);
+  llvm::SaveAndRestore isFixed(isInAssertion, true);
   ast::CExpr claimed;
   claimed.source = claimed.mark = declared.name.source;
   ExprId test = None;
@@ -374,7 +374,7 @@ void CElaborator::defineFunction(uint32_t number) {
   function = callable.id;
   instance = callable.instance;
   llvm::SaveAndRestore inLibrary(isLibrary, callable.isLibrary);
-  llvm::SaveAndRestore isFixed(inClaim, isAssertOrAssume(declared.name.name));
+  llvm::SaveAndRestore isFixed(isInAssertion, isAssertOrAssume(declared.name.name));
   undeclared.clear();
   scopes.assign(1, Scope());
   std::vector<StmtId> prologue = defineParameters(declared);
@@ -393,8 +393,8 @@ void CElaborator::defineFunction(uint32_t number) {
     result.resultVariable = addVariable(type, {declared.name.name, {}});
     program.variables.back().isHidden = true;
   }
-  if (StmtId claim = isLibrary ? None : claimOfCall(declared); claim != None)
-    prologue.push_back(claim);
+  if (StmtId assertOrAssume = isLibrary ? None : implicitAssertionOf(declared); assertOrAssume != None)
+    prologue.push_back(assertOrAssume);
   StmtId body = block(declared.body);
   std::vector<StmtId> first = std::exchange(temporaries, {});
   copyParameters(first);
@@ -432,21 +432,22 @@ void CElaborator::makeEntry(Callable &callable) {
     return llvm::any_of(program.exprs, [&](const Expr &use) { return use.variable == id; });
   };
   std::vector<StmtId> items;
-  for (auto [id, isDefined] : isDefinedGlobal)
+  for (auto [id, isDefined] : isGlobalDefined)
     if (!isDefined && isUsed(id))
       items.push_back(arbitrary(id, StmtKind::Arbitrary));
   auto pointToNew = [&](VarId parameter, TypeId type, const ast::CName &name) {
     VarId object = addVariable(type, name);
     UnitScope scope(*this, newUnit(UnitKind::Assignment, {}, true));
     ScalarType pointer = program.variables[parameter].type;
-    ExprId given = make(Op::Assign, pointer, {}, {}, address(whole(object), pointer, &nowhere));
+    ExprId given = make(Op::Assign, pointer, {}, {}, address(whole(object), pointer, &noSource));
     program.exprs[given].variable = parameter;
     items.push_back(evaluation(given, {}));
     return object;
   };
   const std::vector<VarId> parameters = program.functions[program.entry].parameters;
   // Pass the real arguments, unless the program has no threads and ignores `argv`. Then `argc` is arbitrary.
-  bool readsWords = readsStrings.isValid() && llvm::any_of(llvm::drop_begin(parameters, !parameters.empty()), isUsed);
+  bool readsWords =
+      firstArgvAccess.isValid() && llvm::any_of(llvm::drop_begin(parameters, !parameters.empty()), isUsed);
   program.takesArguments = (program.hasThreads || readsWords) && callable.declaration.name.name == "main";
   if (program.takesArguments) {
     items.push_back(passArguments(parameters));
@@ -466,8 +467,8 @@ void CElaborator::makeEntry(Callable &callable) {
                                                       callable.declaration.name.name + "`");
     } else if (isUsed(id)) {
       pointToNew(id, arrayOf(type.pointee, 1), {});
-      if (readsStrings.isValid())
-        diagnostics.error(ErrorCause::OutsideSubset, readsStrings,
+      if (firstArgvAccess.isValid())
+        diagnostics.error(ErrorCause::OutsideSubset, firstArgvAccess,
                           "the arguments of a program are outside the subset of C: `" + formal.name.name +
                               "` can only be passed on");
     }
@@ -502,7 +503,7 @@ void CElaborator::defineAll() {
     if (callables[i].isDefined)
       defineFunction(i);
   checkGlobalSizes();
-  for (FunctionId &pointed : program.pointedFunctions)
+  for (FunctionId &pointed : program.addressTakenFunctions)
     pointed = callables[pointed].id;
 }
 
@@ -597,7 +598,7 @@ StmtId CElaborator::block(const ast::CStmt *stmt, std::vector<StmtId> items) {
 StmtId CElaborator::goTo(StmtId label, llvm::SMRange range) {
   StmtId id = add(StmtKind::Goto, range);
   program.stmts[id].label = label;
-  program.stmts[id].leadsBack = passedLabels.contains(label);
+  program.stmts[id].isBackwardGoto = passedLabels.contains(label);
   return id;
 }
 
@@ -605,7 +606,7 @@ StmtId CElaborator::goTo(StmtId label, llvm::SMRange range) {
 StmtId CElaborator::switchStatement(const ast::CStmt *stmt) {
   UnitScope scope(*this, newUnit(UnitKind::Assignment, stmt->expr->source.range));
   ExprId given = integral(numeric(stmt->expr), stmt->expr);
-  given = given == None ? number(0, ScalarType::integer(), &nowhere, true) : promoted(given);
+  given = given == None ? number(0, ScalarType::integer(), &noSource, true) : promoted(given);
   Place chosen = whole(temporary(typeFor(node(given).type)));
   std::vector<StmtId> items{evaluation(implicit(assign(chosen, given, stmt->expr)), stmt->expr->source.range)};
   llvm::SaveAndRestore outer(switchEnd, add(StmtKind::Label, {}));
@@ -623,7 +624,7 @@ StmtId CElaborator::switchStatement(const ast::CStmt *stmt) {
     SourceSpan source;
     source.range = {item->range.Start, item->expr->source.range.End};
     ExprId test = make(Op::Equal, ScalarType::truth(), source, source,
-                       {read(chosen, &nowhere), number(0, valueType(chosen.type), &nowhere, true)});
+                       {read(chosen, &noSource), number(0, valueType(chosen.type), &noSource, true)});
     cases.nodes[item] = node(test).operands[1];
     StmtId leap = goTo(label, {});
     items.push_back(add(StmtKind::If, item->range));
@@ -672,7 +673,7 @@ StmtId CElaborator::statement(const ast::CStmt *stmt) {
     return id;
   }
   case ast::CStmt::Kind::Expression:
-    return stmt == valued ? keepValue(stmt) : expressionStatement(stmt->expr, stmt->range);
+    return stmt == valueStatement ? storeStatementValue(stmt) : expressionStatement(stmt->expr, stmt->range);
   case ast::CStmt::Kind::If: {
     StmtId id = add(StmtKind::If, stmt->expr->source.range);
     ExprId test = condition(stmt->expr, UnitKind::Condition);
@@ -764,7 +765,7 @@ StmtId CElaborator::returnStatement(const ast::CStmt *stmt) {
   TypeId type = callables[caller].result;
   ExprId result = valueAs(stmt->expr, valueType(type));
   if (result != None && is(type, TypeKind::Struct))
-    result = assign({type, None, None, read(whole(program.functions[function].parameters.back()), &nowhere)}, result,
+    result = assign({type, None, None, read(whole(program.functions[function].parameters.back()), &noSource)}, result,
                     stmt->expr);
   program.stmts[id].expr = result;
   program.stmts[id].variable = place;
@@ -775,13 +776,13 @@ StmtId CElaborator::returnStatement(const ast::CStmt *stmt) {
 // Expressions as statements
 //===----------------------------------------------------------------------===//
 
-StmtId CElaborator::claim(const ast::CExpr *call, bool isAssert, llvm::SMRange range) {
+StmtId CElaborator::assertOrAssume(const ast::CExpr *call, bool isAssert, llvm::SMRange range) {
   bool hasReason = call->operands.size() == 2 && call->name == "__CPROVER_assert";
   if (call->operands.size() != 1 && !hasReason) {
     diagnostics.error(call->mark.range, "`" + call->name + "` has one condition");
     return None;
   }
-  llvm::SaveAndRestore isFixed(inClaim, true);
+  llvm::SaveAndRestore isFixed(isInAssertion, true);
   ExprId test = condition(call->operands[0], UnitKind::Condition, true);
   if (test == None)
     return None;
@@ -830,7 +831,7 @@ StmtId CElaborator::expressionStatement(const ast::CExpr *expr, llvm::SMRange ra
     return expressionStatement(expr->operands[0], range);
   // GCC's headers expand `assert` to a statement expression, so protect it from mutation.
   if (expr->kind == E::Block) {
-    llvm::SaveAndRestore isFixed(inClaim, true);
+    llvm::SaveAndRestore isFixed(isInAssertion, true);
     return block(expr->body);
   }
   // Drop `(void)x;`, which only silences a warning. With threads, keep the read of a global, since it can race.
@@ -841,7 +842,7 @@ StmtId CElaborator::expressionStatement(const ast::CExpr *expr, llvm::SMRange ra
   if (isLibrary && (expr->name == "__exit" || expr->name == "__unsupported"))
     return add(expr->name == "__exit" ? StmtKind::Exit : StmtKind::Unsupported, range);
   if (isLibrary && expr->name == "__unsupported_if") {
-    StmtId id = claim(expr, /*isAssert=*/false, range);
+    StmtId id = assertOrAssume(expr, /*isAssert=*/false, range);
     program.stmts[id].kind = StmtKind::Unsupported;
     return id;
   }
@@ -853,9 +854,9 @@ StmtId CElaborator::expressionStatement(const ast::CExpr *expr, llvm::SMRange ra
       bool isAssume =
           llvm::is_contained({"assume", "__CPROVER_assume", "__VERIFIER_assume", "assume_abort_if_not"}, expr->name);
       if (isAssert || isAssume)
-        return claim(expr, isAssert, range);
+        return assertOrAssume(expr, isAssert, range);
       bool isCopy = expr->name == "strcpy" && expr->operands.size() == 2 && expr->operands[1]->kind == E::Call;
-      if (isCopy && isProvided(expr->operands[1]->name) && typeOfInputFunction(expr->operands[1]->name))
+      if (isCopy && isProvidedByTenon(expr->operands[1]->name) && typeOfInputFunction(expr->operands[1]->name))
         return arbitraryString(expr, range);
       bool isUnknown = symbol && symbol->kind == Symbol::Kind::Function;
       if (isUnknown && callables[symbol->id].declaration.result.kind == ast::CType::Kind::Void &&
@@ -1038,7 +1039,7 @@ bool CElaborator::hasEffect(const ast::CExpr *expr) {
 }
 
 UnitId CElaborator::newUnit(UnitKind kind, llvm::SMRange range, bool isFixed) {
-  program.units.push_back({kind, function, isFixed || isLibrary || inClaim, isLibrary ? llvm::SMRange() : range});
+  program.units.push_back({kind, function, isFixed || isLibrary || isInAssertion, isLibrary ? llvm::SMRange() : range});
   return static_cast<UnitId>(program.units.size() - 1);
 }
 
@@ -1105,7 +1106,7 @@ ExprId CElaborator::integerLiteral(const ast::CExpr *expr) {
   if (!program.isMath || type.isSigned || expr->value <= INT64_MAX)
     return number(static_cast<int64_t>(expr->value), type, expr, false);
   UnitScope scope(*this, newUnit(UnitKind::Operand, expr->source.range, true));
-  auto piece = [&](uint64_t amount) { return number(static_cast<int64_t>(amount), type, &nowhere, true); };
+  auto piece = [&](uint64_t amount) { return number(static_cast<int64_t>(amount), type, &noSource, true); };
   ExprId even = implicit(make(Op::Multiply, type, {}, {}, {piece(expr->value / 2), piece(2)}));
   return make(Op::Add, type, expr->source, expr->mark, {even, piece(expr->value % 2)});
 }
@@ -1191,7 +1192,7 @@ ExprId CElaborator::unary(const ast::CExpr *expr) {
   case ast::UnaryOperator::Not:
     return make(Op::Not, ScalarType::truth(), expr->source, expr->mark, {truth(inner)});
   case ast::UnaryOperator::Complement:
-    if (refuseMath(Op::Complement, expr) || integral(inner, expr) == None)
+    if (rejectUnderMathInts(Op::Complement, expr) || integral(inner, expr) == None)
       return None;
     inner = promoted(inner);
     return make(Op::Complement, node(inner).type, expr->source, expr->mark, {inner});
@@ -1246,7 +1247,7 @@ static bool isBitOperator(Op op) {
          op == Op::Complement;
 }
 
-bool CElaborator::refuseMath(Op op, const ast::CExpr *expr) {
+bool CElaborator::rejectUnderMathInts(Op op, const ast::CExpr *expr) {
   if (!program.isMath || !isBitOperator(op))
     return false;
   diagnostics.error(expr->mark.range, "mathematical integers have no bits: this operator needs `--int=32`");
@@ -1254,7 +1255,7 @@ bool CElaborator::refuseMath(Op op, const ast::CExpr *expr) {
 }
 
 ExprId CElaborator::arithmetic(Op op, ExprId left, ExprId right, const ast::CExpr *expr) {
-  if (left == None || right == None || refuseMath(op, expr))
+  if (left == None || right == None || rejectUnderMathInts(op, expr))
     return None;
   bool hasPointer = node(left).type.isPointer() || node(right).type.isPointer();
   if ((hasPointer || op == Op::Remainder || isBitOperator(op)) &&
@@ -1356,7 +1357,7 @@ ExprId CElaborator::sizeOf(const ast::CExpr *expr) {
     return number(bytes, sizeType, expr, false);
   // Where undefined behavior is ignored, an array of negative length has no elements.
   UnitScope scope(*this, newUnit(UnitKind::Operand, expr->source.range, true));
-  auto zero = [&] { return number(0, ScalarType::wide(), &nowhere, true); };
+  auto zero = [&] { return number(0, ScalarType::wide(), &noSource, true); };
   ExprId isNegative = implicit(make(Op::Less, ScalarType::truth(), {}, {}, {size(type, &ObjectType::cells), zero()}));
   ExprId total =
       implicit(make(Op::Conditional, ScalarType::wide(), {}, {}, {isNegative, zero(), size(type, &ObjectType::bytes)}));
@@ -1427,7 +1428,7 @@ std::optional<ScalarType> typeOfInputFunction(llvm::StringRef name) {
 }
 
 /// Returns true if the program does not define this name, so that Tenon may provide it.
-bool CElaborator::isProvided(llvm::StringRef name) {
+bool CElaborator::isProvidedByTenon(llvm::StringRef name) {
   Symbol *symbol = find(name);
   return !symbol || (symbol->kind == Symbol::Kind::Function && !callables[symbol->id].isDefined);
 }
@@ -1447,13 +1448,13 @@ ExprId CElaborator::call(const ast::CExpr *expr) {
         .note(symbol->range, "it is declared here");
     return None;
   }
-  if (!isProvided(expr->name)) {
-    llvm::SaveAndRestore isFixed(inClaim, inClaim || isAssertOrAssume(expr->name));
+  if (!isProvidedByTenon(expr->name)) {
+    llvm::SaveAndRestore isFixed(isInAssertion, isInAssertion || isAssertOrAssume(expr->name));
     uint32_t callee = symbol->id;
-    return asDeclared(expr, functionCall(expr, callee), callee);
+    return adaptToDeclaration(expr, functionCall(expr, callee), callee);
   }
   if (std::optional<ExprId> made = libraryCall(expr))
-    return asDeclaredOfLibrary(expr, *made);
+    return adaptLibraryCall(expr, *made);
   if (llvm::StringRef what = whyUnsupported(expr->name, /*mayOwnName=*/symbol && !program.hasThreads); !what.empty()) {
     diagnostics.error(ErrorCause::OutsideSubset, expr->mark.range,
                       what + " outside the subset of C: `" + expr->name + "`");
@@ -1534,14 +1535,14 @@ ExprId CElaborator::inputCall(const ast::CExpr *expr, ScalarType type) {
   return id;
 }
 
-bool CElaborator::checkCount(const ast::CExpr *expr, size_t wanted, llvm::SMRange declared) {
+bool CElaborator::checkArgumentCount(const ast::CExpr *expr, size_t wanted, llvm::SMRange declared) {
   size_t given = expr->operands.size();
   if (wanted == given)
     return true;
   Diagnostic &message = diagnostics.error(expr->mark.range, "`" + expr->name + "` has " + llvm::Twine(wanted) +
                                                                 (wanted == 1 ? " parameter" : " parameters") +
                                                                 ", not " + llvm::Twine(given));
-  if (!isProvided(expr->name))
+  if (!isProvidedByTenon(expr->name))
     message.note(declared, "it is declared here");
   return false;
 }
@@ -1550,7 +1551,7 @@ ExprId CElaborator::functionCall(const ast::CExpr *expr, uint32_t number) {
   Callable &callable = callables[number];
   callable.isCalled |= caller != number;
   if (callable.declaration.isBad || callable.result == None ||
-      !checkCount(expr, callable.declaration.parameters.size(), callable.declaration.name.source.range))
+      !checkArgumentCount(expr, callable.declaration.parameters.size(), callable.declaration.name.source.range))
     return None;
   llvm::SmallVector<ExprId, 4> arguments;
   for (auto [argument, type] : llvm::zip(expr->operands, callable.parameters)) {
@@ -1561,7 +1562,7 @@ ExprId CElaborator::functionCall(const ast::CExpr *expr, uint32_t number) {
     return None;
   if (is(callable.result, TypeKind::Struct))
     arguments.push_back(
-        implicit(address(whole(temporary(callable.result)), ScalarType::pointer(callable.result), &nowhere)));
+        implicit(address(whole(temporary(callable.result)), ScalarType::pointer(callable.result), &noSource)));
   ExprId id = make(Op::Call, valueType(callable.result), expr->source, expr->mark, arguments);
   program.exprs[id].callee = callable.id;
   program.exprs[id].isDiscarded = discarded.contains(expr);

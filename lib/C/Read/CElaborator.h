@@ -110,7 +110,7 @@ private:
   Symbol enumerator(const ast::CConstant &constant, const Symbol *previous);
 
   // Places and pointers (CObjects.cpp).
-  static bool isPlace(const ast::CExpr *expr);
+  static bool isLvalue(const ast::CExpr *expr);
   /// Elaborates an lvalue. With `mayBeEnd`, only its address is needed, so it may lie one past the end of its array.
   std::optional<Place> place(const ast::CExpr *expr, bool mayBeEnd = false);
   std::optional<Place> element(const ast::CExpr *expr, bool mayBeEnd);
@@ -138,7 +138,7 @@ private:
   };
   using Initializers = llvm::ArrayRef<const ast::CInitializer *>;
   void addPart(InitialPart part, std::vector<InitialPart> &parts) const;
-  bool forgetParts(TypeId type, int64_t cell, std::vector<InitialPart> &parts) const;
+  bool dropOverriddenParts(TypeId type, int64_t cell, std::vector<InitialPart> &parts) const;
   int64_t flatten(TypeId type, int64_t cell, Initializers &rest, std::vector<InitialPart> &parts);
   int64_t flattenItems(TypeId type, int64_t cell, Initializers &rest, bool isBraced, std::vector<InitialPart> &parts,
                        llvm::ArrayRef<ast::CDesignator> path = {});
@@ -187,7 +187,7 @@ private:
   void evaluateCase(const ast::CStmt *stmt);
   seq::StmtId block(const ast::CStmt *stmt, std::vector<StmtId> items = {});
   seq::StmtId expressionStatement(const ast::CExpr *expr, llvm::SMRange range);
-  seq::StmtId claim(const ast::CExpr *call, bool isAssert, llvm::SMRange range);
+  seq::StmtId assertOrAssume(const ast::CExpr *call, bool isAssert, llvm::SMRange range);
   seq::StmtId arbitraryString(const ast::CExpr *call, llvm::SMRange range);
   void declare(const ast::CDeclaration &declaration, std::vector<seq::StmtId> &items);
   void declareLocal(const ast::CDeclaration &declaration, const ast::CDeclarator &item,
@@ -199,7 +199,7 @@ private:
   seq::StmtId loop(const ast::CStmt *stmt);
   seq::StmtId returnStatement(const ast::CStmt *stmt);
   seq::StmtId jump(const ast::CStmt *stmt, seq::StmtKind kind, llvm::StringRef word);
-  seq::StmtId claimOfCall(const ast::CFunction &declared);
+  seq::StmtId implicitAssertionOf(const ast::CFunction &declared);
   seq::StmtId add(seq::StmtKind kind, llvm::SMRange range);
   seq::StmtId evaluation(ExprId expr, llvm::SMRange range);
   ExprId condition(const ast::CExpr *expr, seq::UnitKind kind, bool isFixed = false);
@@ -223,35 +223,35 @@ private:
   ExprId sizeOf(const ast::CExpr *expr);
   ExprId operand(const ast::CExpr *expr, bool isUnit);
   ExprId arithmetic(Op op, ExprId left, ExprId right, const ast::CExpr *expr);
-  bool refuseMath(Op op, const ast::CExpr *expr);
+  bool rejectUnderMathInts(Op op, const ast::CExpr *expr);
 
   // Calls.
   ExprId call(const ast::CExpr *expr);
   ExprId inputCall(const ast::CExpr *expr, seq::ScalarType type);
   ExprId functionCall(const ast::CExpr *expr, uint32_t callable);
-  bool isProvided(llvm::StringRef name);
+  bool isProvidedByTenon(llvm::StringRef name);
   // What a compiler knows of other files and of later code (CPrototypes.cpp).
   /// Returns true if the types are interchangeable in all code. This is stricter than isCompatible().
   bool isSameInAllFiles(TypeId a, TypeId b) const;
   const ast::CFunction *visiblePrototype(const Callable &callee, const ast::CExpr *call) const;
-  bool passesArguments(const ast::CExpr *call, const Callable &callee, const ast::CFunction *visible);
+  bool checkArgumentTypes(const ast::CExpr *call, const Callable &callee, const ast::CFunction *visible);
   TypeId declaredResult(const ast::CFunction *visible);
   /// Adapt a call that was built for the definition to the result type that a compiler would expect, or report that the
   /// types disagree.
-  ExprId asDeclared(const ast::CExpr *call, ExprId made, uint32_t callee);
-  ExprId asDeclaredOfLibrary(const ast::CExpr *call, ExprId made);
+  ExprId adaptToDeclaration(const ast::CExpr *call, ExprId made, uint32_t callee);
+  ExprId adaptLibraryCall(const ast::CExpr *call, ExprId made);
   // Calls of the library (CLibraryCalls.cpp).
   /// Elaborates a library call, or returns nothing if there is no such function. `wanted` is the result's pointee type.
   std::optional<ExprId> libraryCall(const ast::CExpr *expr, TypeId wanted = None);
   std::optional<ExprId> intrinsicCall(const ast::CExpr *expr);
   std::optional<ExprId> mathCall(const ast::CExpr *expr);
-  ExprId printEither(const ast::CExpr *call);
+  ExprId splitConditionalPrintf(const ast::CExpr *call);
   bool dropStream(ast::CExpr &call);
   std::string formatText(const ast::CExpr *call, Instance &wanted);
-  bool findElement(const ast::CExpr *call, Instance &wanted);
-  uint32_t comparisonOf(const ast::CExpr *call);
+  bool findElementType(const ast::CExpr *call, Instance &wanted);
+  uint32_t qsortComparatorOf(const ast::CExpr *call);
   uint32_t callableOfLibrary(llvm::StringRef text, const Instance &wanted);
-  bool checkCount(const ast::CExpr *expr, size_t wanted, llvm::SMRange declared = {});
+  bool checkArgumentCount(const ast::CExpr *expr, size_t wanted, llvm::SMRange declared = {});
 
   // Pointers to functions (CFunctionPointers.cpp).
   TypeId functionType(TypeId result);
@@ -263,7 +263,7 @@ private:
   // Statements within expressions (CStatementValues.cpp).
   ExprId statementsAsValue(const ast::CExpr *expr);
   ExprId running(StmtId statement, const ast::CExpr *expr);
-  StmtId keepValue(const ast::CStmt *last);
+  StmtId storeStatementValue(const ast::CStmt *last);
 
   // Threads and the program's environment (CThreadConstructs.cpp).
   TypeId withAtomic(TypeId type, bool isAtomic);
@@ -344,8 +344,8 @@ private:
   seq::FunctionId function = seq::None;
   seq::UnitId unit = seq::None;
   unsigned loopDepth = 0;
-  bool isLibrary = false, inClaim = false;
-  const ast::CExpr nowhere;                     ///< A placeholder source for nodes that have none.
+  bool isLibrary = false, isInAssertion = false;
+  const ast::CExpr noSource;                    ///< A placeholder source for nodes that have none.
   llvm::DenseSet<const ast::CExpr *> discarded; ///< The expressions whose values are unused.
   llvm::DenseSet<const ast::CExpr *> accessed; ///< The addresses that are dereferenced, and so may not be past the end.
   llvm::DenseMap<const ast::CStruct *, TypeId> structs;
@@ -359,20 +359,20 @@ private:
   StmtId switchEnd = None;             ///< Where a `break` goes, unless it leaves a loop.
   std::vector<StmtId> temporaries;     ///< Declarations for the start of the current function.
   std::vector<StmtId> literals;        ///< Declarations for the start of the innermost block.
-  std::map<VarId, bool> isDefinedGlobal;
+  std::map<VarId, bool> isGlobalDefined;
   Scope libraryGlobals;
   const LibraryExtension *extension = nullptr;
   std::map<std::pair<std::string, Instance>, uint32_t> instances;
   Instance instance; ///< The instantiation of the current function.
-  bool isOutputSeen = false;
+  bool isOutputObserved = false;
   llvm::ArrayRef<std::string> programArguments;
-  const ast::CStmt *valued = nullptr; ///< The last statement of `({ … })`, whose value is needed.
-  VarId keptValue = None;             ///< The variable that holds the value of `valued`.
+  const ast::CStmt *valueStatement = nullptr; ///< The last statement of `({ … })`, whose value is needed.
+  VarId statementValueVariable = None;        ///< The variable that holds the value of `valueStatement`.
   llvm::DenseSet<StmtId> passedLabels;
   /// Calls of undefined functions, each with its caller.
   std::vector<std::pair<FunctionId, ast::CName>> callsWithoutBody;
-  llvm::SMRange readsStrings; ///< The first access through a parameter like `argv`.
-  unsigned hidden = 0;        ///< The number of generated variables so far.
+  llvm::SMRange firstArgvAccess; ///< The first access through a parameter like `argv`.
+  unsigned hidden = 0;           ///< The number of generated variables so far.
 };
 
 } // namespace tenon::seq

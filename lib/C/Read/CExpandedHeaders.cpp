@@ -18,7 +18,7 @@ namespace {
 struct TopLevelItem {
   ArrayRef<CToken *> tokens;
   SmallVector<StringRef, 2> names = {}; ///< A superset of the names that it declares.
-  bool isFunction = false; ///< True for a function definition.
+  bool isFunction = false;              ///< True for a function definition.
   bool isKept = false;
 
   bool has(size_t type) const {

@@ -32,8 +32,8 @@ ExprId CElaborator::functionPointer(const ast::CExpr *expr) {
   return pointerToCallable(callable, expr);
 }
 
-/// Returns a pointer to a function. Until all functions are defined, `pointedFunctions` holds callable indices, since a
-/// global may point to a later function.
+/// Returns a pointer to a function. Until all functions are defined, `addressTakenFunctions` holds callable indices,
+/// since a global may point to a later function.
 ExprId CElaborator::pointerToCallable(uint32_t callable, const ast::CExpr *expr) {
   Callable &callee = callables[callable];
   if (!callee.isDefined && function != None) {
@@ -41,9 +41,9 @@ ExprId CElaborator::pointerToCallable(uint32_t callable, const ast::CExpr *expr)
     return None;
   }
   callee.isCalled = true;
-  int64_t position = llvm::find(program.pointedFunctions, callable) - program.pointedFunctions.begin();
-  if (position == std::ssize(program.pointedFunctions))
-    program.pointedFunctions.push_back(callable);
+  int64_t position = llvm::find(program.addressTakenFunctions, callable) - program.addressTakenFunctions.begin();
+  if (position == std::ssize(program.addressTakenFunctions))
+    program.addressTakenFunctions.push_back(callable);
   TypeId type = functionType(callee.isLibrary ? callee.result : resolve(callee.declaration.result));
   return type == None ? None : number(pointerTo(-1 - position), ScalarType::pointer(type), expr, true);
 }
@@ -61,7 +61,7 @@ ExprId CElaborator::callThrough(const ast::CExpr *expr, const ast::CExpr *callee
   }
   TypeId result = program.types[node(operands.front()).type.pointee].element;
   if (is(result, ObjectType::Kind::Struct))
-    operands.push_back(address(whole(temporary(result)), ScalarType::pointer(result), &nowhere));
+    operands.push_back(address(whole(temporary(result)), ScalarType::pointer(result), &noSource));
   ExprId id = make(Op::CallThrough, valueType(result), expr->source, expr->mark, operands);
   program.exprs[id].isDiscarded = discarded.contains(expr);
   return id;

@@ -49,7 +49,7 @@ std::optional<ExprId> CElaborator::intrinsicCall(const ast::CExpr *expr) {
     return id;
   }
   if (expr->name == "__is_used" || expr->name == "__is_seen")
-    return number(expr->name == "__is_used" ? instance.isUsed : isOutputSeen, ScalarType::integer(), expr, true);
+    return number(expr->name == "__is_used" ? instance.isUsed : isOutputObserved, ScalarType::integer(), expr, true);
   using Meaning = std::pair<Primitive, ScalarType>;
   ScalarType pointer = ScalarType::pointer(instance.element);
   auto meaning =
@@ -89,7 +89,7 @@ std::optional<ExprId> CElaborator::mathCall(const ast::CExpr *expr) {
     llvm::StringRef ending = expr->name;
     if (!ending.consume_front(known.name) || !llvm::is_contained({"", "f", "l"}, ending))
       continue;
-    if (!checkCount(expr, known.arity))
+    if (!checkArgumentCount(expr, known.arity))
       return None;
     ScalarType type = ScalarType::floating(ending == "f" ? 32 : ending == "l" ? 128 : 64);
     llvm::SmallVector<ExprId, 2> operands;
@@ -107,8 +107,8 @@ std::optional<ExprId> CElaborator::mathCall(const ast::CExpr *expr) {
 /// Removes a call's stream argument. The library has only the standard streams, so its functions have no such
 /// parameter.
 bool CElaborator::dropStream(ast::CExpr &call) {
-  bool isIdle = call.name == "fflush" || call.name == "setbuf" ||
-                call.name == "setvbuf"; // Buffering does not change the output.
+  bool isIdle =
+      call.name == "fflush" || call.name == "setbuf" || call.name == "setvbuf"; // Buffering does not change the output.
   bool isRead = llvm::is_contained({"fscanf", "fgets", "fgetc", "getc"}, call.name);
   if ((!isRead && !isIdle && !llvm::is_contained({"fprintf", "fputs", "fputc", "putc"}, call.name)) ||
       call.operands.empty())
@@ -197,7 +197,7 @@ std::string CElaborator::formatText(const ast::CExpr *call, Instance &wanted) {
 }
 
 /// Rewrites `printf(c ? "a" : "b", x)` as `c ? printf("a", x) : printf("b", x)`.
-ExprId CElaborator::printEither(const ast::CExpr *call) {
+ExprId CElaborator::splitConditionalPrintf(const ast::CExpr *call) {
   ast::CExpr choice = *call->operands[0], calls[2] = {*call, *call};
   std::vector<const ast::CExpr *> arguments[2], parts{choice.operands[0]};
   for (size_t i = 0; i < 2; ++i) {
@@ -211,12 +211,12 @@ ExprId CElaborator::printEither(const ast::CExpr *call) {
   if (discarded.contains(call))
     discard(&choice);
   // Protect the duplicated arguments from mutation, which would change only one copy.
-  llvm::SaveAndRestore fixed(inClaim, true);
+  llvm::SaveAndRestore fixed(isInAssertion, true);
   return conditional(&choice);
 }
 
 /// Determines the element type for a generic library function. Returns false after reporting an error.
-bool CElaborator::findElement(const ast::CExpr *call, Instance &wanted) {
+bool CElaborator::findElementType(const ast::CExpr *call, Instance &wanted) {
   if (call->name != "malloc" && call->name != "calloc" && !call->operands.empty()) {
     TypeId first = typeOf(call->operands[0]);
     if (first == None)
@@ -237,8 +237,8 @@ bool CElaborator::findElement(const ast::CExpr *call, Instance &wanted) {
 
 /// Returns the comparison function of a `qsort` call, if it names one of the program's. A direct call can be expressed
 /// in a formula.
-uint32_t CElaborator::comparisonOf(const ast::CExpr *call) {
-  const ast::CExpr *order = call->operands.size() == 4 ? call->operands[3] : &nowhere;
+uint32_t CElaborator::qsortComparatorOf(const ast::CExpr *call) {
+  const ast::CExpr *order = call->operands.size() == 4 ? call->operands[3] : &noSource;
   while (order->kind == Kind::Address || order->kind == Kind::Dereference)
     order = order->operands[0];
   Symbol *symbol = order->kind == Kind::Name ? find(order->name) : nullptr;
@@ -275,7 +275,7 @@ std::optional<ExprId> CElaborator::libraryCall(const ast::CExpr *expr, TypeId wa
   if (!hasFormat && ((!isLibrary && isPrivate) || libraryText(expr->name).empty()))
     return std::nullopt;
   if (expr->name == "printf" && expr->operands.size() > 1 && expr->operands[0]->kind == Kind::Conditional)
-    return printEither(expr);
+    return splitConditionalPrintf(expr);
   ast::CExpr call = *expr;
   if (!dropStream(call))
     return None;
@@ -284,7 +284,7 @@ std::optional<ExprId> CElaborator::libraryCall(const ast::CExpr *expr, TypeId wa
     call.name = AllowedAbort;
   Instance made;
   if (call.name == "qsort")
-    made.comparison = comparisonOf(&call);
+    made.comparison = qsortComparatorOf(&call);
   bool sortsBytes = call.name == "qsort" && made.comparison == None;
   std::string text = hasFormat ? formatText(&call, made) : libraryText(sortsBytes ? "__any_qsort" : call.name);
   if (text.empty())
@@ -294,12 +294,12 @@ std::optional<ExprId> CElaborator::libraryCall(const ast::CExpr *expr, TypeId wa
   made.isUsed = (!discarded.contains(expr) || mayFail) && llvm::StringRef(text).contains("__is_used");
   if (llvm::StringRef(text).contains("struct T")) {
     made.element = wanted;
-    if (!findElement(&call, made))
+    if (!findElementType(&call, made))
       return None;
   }
   if (made.comparison != None)
     call.operands = call.operands.drop_back();
-  isOutputSeen |= call.name == "tenon_output";
+  isOutputObserved |= call.name == "tenon_output";
   if (discarded.contains(expr))
     discard(&call);
   ExprId result = functionCall(&call, callableOfLibrary(text, made));

@@ -53,7 +53,7 @@ static size_t blankOpeners(std::string &text, size_t place, std::optional<char> 
   return place;
 }
 
-std::string maskFalseOpeners(std::string text, bool isInDirective) {
+std::string maskInertDelimiters(std::string text, bool isInDirective) {
   bool beginsLine = !isInDirective;
   for (size_t place = 0; place < text.size();) {
     char &letter = text[place];

@@ -20,7 +20,7 @@ std::string withLinesJoined(llvm::StringRef text);
 /// Leaves a `#` only where it begins a directive, and a `/*` only where it begins a comment. Any other `#` becomes a
 /// character that is a token by itself. As in compilers, a quote that is not closed reaches to the end of its line,
 /// which matters in the prose of an `#if 0`. The lines have to be joined.
-std::string maskFalseOpeners(std::string text, bool isInDirective);
+std::string maskInertDelimiters(std::string text, bool isInDirective);
 
 } // namespace tenon
 

@@ -100,7 +100,7 @@ void CElaborator::defineStruct(const ast::CStruct *record) {
   for (const ast::CAssertion &assertion : record->assertions)
     checkAssertion(assertion);
   // Update the globals that were declared before this struct was complete.
-  for (VarId global : llvm::make_first_range(isDefinedGlobal))
+  for (VarId global : llvm::make_first_range(isGlobalDefined))
     if (program.variables[global].layout == id)
       setType(global, id);
 }
@@ -263,7 +263,7 @@ TypeId CElaborator::parameterType(const ast::CType &type, std::vector<StmtId> *i
 TypeId CElaborator::typeOf(const ast::CExpr *expr) {
   ScratchScope trial(program);
   Symbol *symbol = expr->kind == Kind::Name ? find(expr->name) : nullptr;
-  if (isPlace(expr) && (!symbol || symbol->kind == Symbol::Kind::Variable))
+  if (isLvalue(expr) && (!symbol || symbol->kind == Symbol::Kind::Variable))
     return place(expr).value_or(Place()).type;
   ExprId id = value(expr);
   return id == None ? None : typeFor(node(id).type);
@@ -310,9 +310,9 @@ bool CElaborator::hasSize(TypeId type, llvm::SMRange where) {
 ExprId CElaborator::size(TypeId type, int64_t ObjectType::*measure) {
   const ObjectType info = program.types[type];
   if (info.*measure || info.kind != TypeKind::Array)
-    return number(info.*measure, ScalarType::wide(), &nowhere, true);
-  ExprId length = info.lengthVariable == None ? number(info.length, ScalarType::wide(), &nowhere, true)
-                                              : implicit(read(whole(info.lengthVariable), &nowhere));
+    return number(info.*measure, ScalarType::wide(), &noSource, true);
+  ExprId length = info.lengthVariable == None ? number(info.length, ScalarType::wide(), &noSource, true)
+                                              : implicit(read(whole(info.lengthVariable), &noSource));
   return implicit(make(Op::Multiply, ScalarType::wide(), {}, {}, {length, size(info.element, measure)}));
 }
 
@@ -345,7 +345,7 @@ std::string CElaborator::spell(TypeId type) const {
 // Lvalues
 //===----------------------------------------------------------------------===//
 
-bool CElaborator::isPlace(const ast::CExpr *expr) {
+bool CElaborator::isLvalue(const ast::CExpr *expr) {
   return llvm::is_contained({Kind::Name, Kind::Element, Kind::Dereference, Kind::Member, Kind::String, Kind::Literal},
                             expr->kind);
 }
@@ -411,20 +411,20 @@ std::optional<CElaborator::Place> CElaborator::pointedTo(ExprId pointer, const a
   }
   if (!pointsToFunction(pointer) && !hasSize(type.pointee, expr->source.range))
     return std::nullopt;
-  if (!isLibrary && !readsStrings.isValid() && node(pointer).op != Op::Address && spell(type.pointee) == "char *")
-    readsStrings = expr->source.range;
+  if (!isLibrary && !firstArgvAccess.isValid() && node(pointer).op != Op::Address && spell(type.pointee) == "char *")
+    firstArgvAccess = expr->source.range;
   return Place{type.pointee, None, None, pointer};
 }
 
 std::optional<CElaborator::Place> CElaborator::element(const ast::CExpr *expr, bool mayBeEnd) {
   const ast::CExpr *base = expr->operands[0];
-  Place array = isPlace(base) ? place(base).value_or(Place()) : Place();
+  Place array = isLvalue(base) ? place(base).value_or(Place()) : Place();
   bool isArray = is(array.type, TypeKind::Array);
   bool isDirect = isArray && base->kind == Kind::Name && program.variables[array.variable].isArray;
   std::optional<Place> result;
   if (isDirect)
     result = {program.types[array.type].element, array.variable};
-  else if (array.type != None || !isPlace(base))
+  else if (array.type != None || !isLvalue(base))
     result = pointedTo(array.type != None ? read(array, base) : value(base), base);
   ExprId index = integral(numeric(expr->operands[1]), expr->operands[1]);
   if (!result || index == None)
@@ -437,11 +437,11 @@ std::optional<CElaborator::Place> CElaborator::element(const ast::CExpr *expr, b
   // Add a bounds check, except for a flexible array member, whose length is known only at run time.
   if (isArray && (array.address == None || !program.isFlexibleArray(node(array.address)))) {
     VarId length = program.types[array.type].lengthVariable;
-    ExprId limit = length != None ? implicit(read(whole(length), &nowhere))
-                                  : number(program.types[array.type].length, ScalarType::wide(), &nowhere, true);
+    ExprId limit = length != None ? implicit(read(whole(length), &noSource))
+                                  : number(program.types[array.type].length, ScalarType::wide(), &noSource, true);
     if (mayBeEnd)
       limit =
-          implicit(make(Op::Add, ScalarType::wide(), {}, {}, {limit, number(1, ScalarType::wide(), &nowhere, true)}));
+          implicit(make(Op::Add, ScalarType::wide(), {}, {}, {limit, number(1, ScalarType::wide(), &noSource, true)}));
     index = implicit(make(Op::Index, node(index).type, expr->operands[1]->source, expr->mark, {index, limit}));
     program.exprs[index].constant = mayBeEnd;
   }
@@ -465,10 +465,10 @@ std::optional<CElaborator::Place> CElaborator::member(const ast::CExpr *expr) {
 CElaborator::Place CElaborator::part(const Place &outer, int64_t cell, TypeId type, const ast::CExpr *expr) {
   if (outer.type == type)
     return outer;
-  ExprId index = number(cell, ScalarType::integer(), &nowhere, true);
+  ExprId index = number(cell, ScalarType::integer(), &noSource, true);
   if (outer.variable != None && program.variables[outer.variable].isArray)
     return {type, outer.variable, index};
-  ExprId base = outer.address != None ? outer.address : implicit(read(outer, &nowhere));
+  ExprId base = outer.address != None ? outer.address : implicit(read(outer, &noSource));
   ExprId id = implicit(make(Op::Offset, ScalarType::pointer(type), expr->source, expr->mark, {base, index}));
   program.exprs[id].constant = 1;
   program.exprs[id].isMember = true;
@@ -500,7 +500,7 @@ std::optional<CElaborator::Place> CElaborator::literal(const ast::CExpr *expr) {
     temporaries.pop_back();
   }
   std::vector<ExprId> steps = initialize(id, item);
-  ExprId result = implicit(address(whole(id), ScalarType::pointer(type), &nowhere));
+  ExprId result = implicit(address(whole(id), ScalarType::pointer(type), &noSource));
   for (ExprId step : llvm::reverse(steps))
     result = implicit(make(Op::Comma, node(result).type, expr->source, expr->mark, {step, result}));
   return Place{type, None, None, result};
@@ -534,7 +534,7 @@ ExprId CElaborator::assign(const Place &place, ExprId value, const ast::CExpr *e
     return None;
   if (type.isStruct)
     return primitive(Primitive::Copy, type,
-                     {address(place, type, &nowhere), value, size(place.type, &ObjectType::bytes)}, expr);
+                     {address(place, type, &noSource), value, size(place.type, &ObjectType::bytes)}, expr);
   ExprId id = make(place.address != None ? Op::Store : Op::Assign, type, expr->source, expr->mark, value);
   program.exprs[id].variable = place.variable;
   program.exprs[id].isAtomic = program.types[place.type].isAtomic;
@@ -630,9 +630,9 @@ ExprId CElaborator::coerce(ExprId id, ScalarType type, const ast::CExpr *expr, b
 
 /// Elaborates an expression and converts it to `type`, which also gives `malloc` its element type.
 ExprId CElaborator::valueAs(const ast::CExpr *expr, ScalarType type, bool isCast) {
-  if (expr->kind == Kind::Call && type.isPointer() && isProvided(expr->name))
+  if (expr->kind == Kind::Call && type.isPointer() && isProvidedByTenon(expr->name))
     if (std::optional<ExprId> made = libraryCall(expr, type.pointee))
-      return coerce(asDeclaredOfLibrary(expr, *made), type, expr, isCast);
+      return coerce(adaptLibraryCall(expr, *made), type, expr, isCast);
   return coerce(value(expr), type, expr, isCast);
 }
 
@@ -642,7 +642,7 @@ ExprId CElaborator::valueAs(const ast::CExpr *expr, ScalarType type, bool isCast
 
 /// Discards the earlier initializers within an object, which a new one overrides without evaluating them. Returns true
 /// if an earlier initializer of an enclosing struct remains.
-bool CElaborator::forgetParts(TypeId type, int64_t cell, std::vector<InitialPart> &parts) const {
+bool CElaborator::dropOverriddenParts(TypeId type, int64_t cell, std::vector<InitialPart> &parts) const {
   if (parts.empty() || parts.back().end <= cell)
     return false;
   int64_t end = cell + program.types[type].cells;
@@ -652,7 +652,7 @@ bool CElaborator::forgetParts(TypeId type, int64_t cell, std::vector<InitialPart
 }
 
 void CElaborator::addPart(InitialPart part, std::vector<InitialPart> &parts) const {
-  forgetParts(part.type, part.cell, parts);
+  dropOverriddenParts(part.type, part.cell, parts);
   part.end = std::max(part.cell + program.types[part.type].cells, parts.empty() ? 0 : parts.back().end);
   parts.push_back(std::move(part));
 }
@@ -662,7 +662,7 @@ int64_t CElaborator::flatten(TypeId type, int64_t cell, Initializers &rest, std:
   const ObjectType info = program.types[type];
   const ast::CInitializer *first = rest.front();
   auto beginAnew = [&] {
-    if (forgetParts(type, cell, parts))
+    if (dropOverriddenParts(type, cell, parts))
       diagnostics.error(ErrorCause::OutsideSubset, first->range,
                         "to override a part of a struct value with braces or a string is outside the subset of C");
   };
@@ -691,7 +691,7 @@ int64_t CElaborator::flatten(TypeId type, int64_t cell, Initializers &rest, std:
     return count;
   }
   bool isWhole = info.kind == TypeKind::Scalar;
-  if (info.kind == TypeKind::Struct && !(first->value->kind == Kind::Call && isProvided(first->value->name))) {
+  if (info.kind == TypeKind::Struct && !(first->value->kind == Kind::Call && isProvidedByTenon(first->value->name))) {
     TypeId given = typeOf(first->value);
     isWhole = given == None || isCompatible(given, type);
   }
@@ -788,9 +788,9 @@ std::vector<ExprId> CElaborator::initialize(VarId variable, const ast::CDeclarat
   if (!isWhole && named < data) {
     ScalarType pointer = ScalarType::pointer(all.type);
     steps.push_back(primitive(Primitive::Fill, pointer,
-                              {implicit(address(all, pointer, &nowhere)),
-                               number(0, ScalarType::integer(), &nowhere, true), size(all.type, &ObjectType::bytes)},
-                              &nowhere));
+                              {implicit(address(all, pointer, &noSource)),
+                               number(0, ScalarType::integer(), &noSource, true), size(all.type, &ObjectType::bytes)},
+                              &noSource));
   }
   for (const InitialPart &one : parts) {
     ExprId given = valueAs(&one.value, valueType(one.type));
@@ -805,7 +805,7 @@ std::vector<ExprId> CElaborator::initialize(VarId variable, const ast::CDeclarat
       text.source.range = {item.name.source.range.Start, one.value.source.range.End};
       text.mark = item.name.source;
     }
-    steps.push_back(assign(part(all, one.cell, one.type, &nowhere), given, &text));
+    steps.push_back(assign(part(all, one.cell, one.type, &noSource), given, &text));
   }
   return steps;
 }

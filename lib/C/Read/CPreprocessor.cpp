@@ -31,7 +31,7 @@ private:
     llvm::StringRef text;
     SourceSpan source;
     bool isSpaced = false; ///< True if white space precedes it.
-    bool isFinal = false; ///< True if it names a macro within that macro's expansion, and so is never expanded.
+    bool isFinal = false;  ///< True if it names a macro within that macro's expansion, and so is never expanded.
 
     bool isName() const { return llvm::isAlpha(text.front()) || text.front() == '_'; }
   };
@@ -41,7 +41,7 @@ private:
     Words body;
     std::vector<llvm::StringRef> parameters;
     bool hasParameters = false, isVariadic = false;
-    bool isOpen = false; ///< True while the macro is being expanded.
+    bool isOpen = false;  ///< True while the macro is being expanded.
     bool isGiven = false; ///< True if it was defined outside the files, as with `-D`.
     bool isStandard = false;
   };
@@ -127,7 +127,7 @@ private:
 
 CPreprocessor::Words CPreprocessor::lex(llvm::StringRef text, bool isInDirective) {
   std::string joined = withLinesJoined(text);
-  std::string shown = maskFalseOpeners(joined, isInDirective);
+  std::string shown = maskInertDelimiters(joined, isInDirective);
   ByteStream bytes(shown);
   ByteLexer<grammar::TenonCLexer> lexer(&bytes);
   lexer.removeErrorListeners();

@@ -37,8 +37,8 @@ ExprId CElaborator::checkedStatus(ExprId status, SMRange place, VarId count) {
   program.units[unit].isFixed = true;
   SmallVector<ExprId> operands{status};
   if (count != None)
-    operands.append({read(whole(count), &nowhere),
-                     number(std::ssize(programArguments) + 1, ScalarType::integer(), &nowhere, true)});
+    operands.append({read(whole(count), &noSource),
+                     number(std::ssize(programArguments) + 1, ScalarType::integer(), &noSource, true)});
   StringRef name = count == None ? StringRef(CheckStatusFunction) : "__check_status_for";
   FunctionId check = callables[callableOfLibrary(libraryText(name), {})].id;
   SourceSpan source = node(status).source;
@@ -52,7 +52,7 @@ VarId CElaborator::keepArgumentCount(VarId parameter) {
   SaveAndRestore outside(function, None);
   VarId count = addVariable(typeFor(ScalarType::integer()), {});
   UnitScope scope(*this, newUnit(UnitKind::Assignment, {}, true));
-  StmtId copy = evaluation(assign(whole(count), read(whole(parameter), &nowhere), &nowhere), {});
+  StmtId copy = evaluation(assign(whole(count), read(whole(parameter), &noSource), &noSource), {});
   program.start = sequence({program.start, copy});
   return count;
 }

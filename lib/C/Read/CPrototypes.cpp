@@ -69,7 +69,7 @@ const ast::CFunction *CElaborator::visiblePrototype(const Callable &callee, cons
   return visible;
 }
 
-bool CElaborator::passesArguments(const ast::CExpr *call, const Callable &callee, const ast::CFunction *visible) {
+bool CElaborator::checkArgumentTypes(const ast::CExpr *call, const Callable &callee, const ast::CFunction *visible) {
   bool hasPrototype = visible && visible->hasParameters && !visible->isOldStyle;
   for (auto [position, wanted] : enumerate(callee.parameters)) {
     TypeId given = None;
@@ -115,14 +115,14 @@ static std::string describeOtherResult(const ast::CExpr *call, bool isDeclared, 
                  expected);
 }
 
-ExprId CElaborator::asDeclared(const ast::CExpr *call, ExprId made, uint32_t number) {
+ExprId CElaborator::adaptToDeclaration(const ast::CExpr *call, ExprId made, uint32_t number) {
   if (made == None || isLibrary || caller == None || callables[number].prototypes.empty())
     return made;
   const Callable &callee = callables[number];
   const ast::CFunction *visible = visiblePrototype(callee, call);
   if (visible && ((visible->body && !visible->isOldStyle) || visible->isBad))
     return made;
-  if (!passesArguments(call, callee, visible))
+  if (!checkArgumentTypes(call, callee, visible))
     return None;
   TypeId declared = visible && visible->body ? callee.result : declaredResult(visible);
   if (declared == None || declared == callee.result)
@@ -142,7 +142,7 @@ ExprId CElaborator::asDeclared(const ast::CExpr *call, ExprId made, uint32_t num
 
 /// The library's source has simpler types than the real headers, so this checks only floating-point types and truncated
 /// results.
-ExprId CElaborator::asDeclaredOfLibrary(const ast::CExpr *call, ExprId made) {
+ExprId CElaborator::adaptLibraryCall(const ast::CExpr *call, ExprId made) {
   if (made == None || isLibrary || caller == None)
     return made;
   Symbol *symbol = find(call->name);

@@ -14,12 +14,12 @@ ExprId CElaborator::running(StmtId statement, const ast::CExpr *expr) {
   return id;
 }
 
-StmtId CElaborator::keepValue(const ast::CStmt *last) {
+StmtId CElaborator::storeStatementValue(const ast::CStmt *last) {
   ExprId result = value(last->expr);
   if (result == None)
     return None;
-  keptValue = temporary(typeFor(node(result).type));
-  return evaluation(assign(whole(keptValue), result, last->expr), last->range);
+  statementValueVariable = temporary(typeFor(node(result).type));
+  return evaluation(assign(whole(statementValueVariable), result, last->expr), last->range);
 }
 
 ExprId CElaborator::statementsAsValue(const ast::CExpr *expr) {
@@ -29,12 +29,12 @@ ExprId CElaborator::statementsAsValue(const ast::CExpr *expr) {
     error(expr, "these statements have no value here");
     return None;
   }
-  SaveAndRestore outerStatement(valued, isWanted ? items.back() : nullptr);
-  SaveAndRestore outerValue(keptValue, None);
+  SaveAndRestore outerStatement(valueStatement, isWanted ? items.back() : nullptr);
+  SaveAndRestore outerValue(statementValueVariable, None);
   ExprId effect = running(block(expr->body), expr);
-  if (keptValue == None)
+  if (statementValueVariable == None)
     return effect;
-  ExprId result = read(whole(keptValue), expr);
+  ExprId result = read(whole(statementValueVariable), expr);
   return make(Op::Comma, node(result).type, expr->source, expr->mark, {effect, result});
 }
 

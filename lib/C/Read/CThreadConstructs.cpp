@@ -103,12 +103,12 @@ StmtId CElaborator::passArguments(ArrayRef<VarId> parameters) {
     program.variables[table].initial.push_back(pointerTo(text + 1));
   }
   UnitScope scope(*this, newUnit(UnitKind::Assignment, {}, true));
-  auto count = [&] { return number(std::ssize(words), ScalarType::integer(), &nowhere, true); };
+  auto count = [&] { return number(std::ssize(words), ScalarType::integer(), &noSource, true); };
   std::vector<StmtId> items;
   for (auto [i, parameter] : enumerate(parameters)) {
-    ExprId given = i == 0 ? count() : read(whole(table), &nowhere);
+    ExprId given = i == 0 ? count() : read(whole(table), &noSource);
     items.push_back(
-        evaluation(assign(whole(parameter), i < 2 ? given : offset(given, count(), 1, &nowhere), &nowhere), {}));
+        evaluation(assign(whole(parameter), i < 2 ? given : offset(given, count(), 1, &noSource), &noSource), {}));
   }
   return sequence(std::move(items));
 }

@@ -28,7 +28,7 @@ bool Program::takesInput() const {
 const Program &Program::readingToSearch() const {
   // Clang's version has fixed arguments, and cannot express arbitrary variables or strings.
   bool prefersSecond =
-      secondReading && !translated && !hasArbitraryVariables() && secondReading->takesArguments == takesArguments;
+      secondReading && !clangBytecode && !hasArbitraryVariables() && secondReading->takesArguments == takesArguments;
   return prefersSecond ? *secondReading : *this;
 }
 
@@ -62,7 +62,7 @@ std::vector<bool> Program::calledFrom(FunctionId caller) const {
       callees[function].push_back(node.callee);
     else if (function != None && (node.op == Op::CallThrough || node.op == Op::Thread) && !callsThrough[function]) {
       callsThrough[function] = true;
-      llvm::append_range(callees[function], pointedFunctions);
+      llvm::append_range(callees[function], addressTakenFunctions);
     }
   }
   for (std::vector<FunctionId> open{caller}; !open.empty();) {

@@ -74,7 +74,7 @@ InputValues BehaviorSample::draw(std::mt19937_64 &random, ArrayRef<int64_t> cons
   return result;
 }
 
-std::optional<size_t> BehaviorSample::sameRuns(const Substitution &mutants, ArrayRef<Number> constants) {
+std::optional<size_t> BehaviorSample::keptRunCount(const Substitution &mutants, ArrayRef<Number> constants) {
   size_t same = 0;
   for (const Run &run : runs) {
     Summary summary;

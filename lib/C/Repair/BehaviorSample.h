@@ -21,7 +21,7 @@ public:
   size_t size() const { return runs.size(); }
   /// How many runs decide, assign and return the same in a mutant; nullopt if it has an error in one of the runs that
   /// were tried.
-  std::optional<size_t> sameRuns(const Substitution &mutants, llvm::ArrayRef<Number> constants);
+  std::optional<size_t> keptRunCount(const Substitution &mutants, llvm::ArrayRef<Number> constants);
   /// Whether a mutant ends without an error, whatever the bound is, on small inputs on which the program ends.
   bool holdsBeyondBound(const Substitution &mutants, llvm::ArrayRef<Number> constants);
 

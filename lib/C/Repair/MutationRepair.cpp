@@ -282,26 +282,26 @@ bool Search::cutsAssertionOff(const ProgramRepair &repair) {
 
 void Search::addRepair(ArrayRef<Choice> choices, ProgramRepair repair) {
   repair.runs = behavior.size();
-  std::optional<size_t> same = behavior.sameRuns(substitutionOf(result.mutations, repair.patch), repair.constants);
+  std::optional<size_t> same = behavior.keptRunCount(substitutionOf(result.mutations, repair.patch), repair.constants);
   enumerator.blockSupersets(choices);
   if (!same) {
     ++result.statistics.undecided;
     return;
   }
-  repair.sameRuns = *same;
+  repair.keptRunCount = *same;
   repair.mayBeCut = result.hasCuts && !mutants.rules.mustEnd;
   if (repair.mayBeCut && !behavior.holdsBeyondBound(substitutionOf(result.mutations, repair.patch), repair.constants)) {
-    ++result.statistics.artefacts;
+    ++result.statistics.boundArtifacts;
     return;
   }
   if (cutsAssertionOff(repair)) {
-    ++result.statistics.evasions;
+    ++result.statistics.assertionEvasions;
     return;
   }
   if (options.write) {
     std::optional<WrittenRepair> written = options.write(result.mutations, repair);
     if (!written) {
-      ++result.statistics.unwritten;
+      ++result.statistics.inexpressibleRepairs;
       return;
     }
     repair.written = std::move(*written);
@@ -394,11 +394,12 @@ void Search::run(const std::function<void(const ProgramRepair &)> &onRepair) {
     if (!runSize(size))
       break;
     settlePostponed();
-    result.finishedSize = size;
+    result.exhaustedSize = size;
   }
-  bool isDecided = result.statistics.undecided == 0 && result.statistics.unwritten == 0;
-  result.isComplete = isExhausted && isDecided && result.statistics.artefacts == 0 && result.statistics.evasions == 0;
-  bool isFinished = isExhausted || result.finishedSize == options.maxSize;
+  bool isDecided = result.statistics.undecided == 0 && result.statistics.inexpressibleRepairs == 0;
+  result.isComplete =
+      isExhausted && isDecided && result.statistics.boundArtifacts == 0 && result.statistics.assertionEvasions == 0;
+  bool isFinished = isExhausted || result.exhaustedSize == options.maxSize;
   if (!result.repairs.empty())
     result.verdict = Verdict::Repaired;
   else if (isFinished && isDecided)
@@ -442,7 +443,7 @@ static MutationRepairResult searchRepairs(Program &program, const MutationRepair
     EditKind rarest = EditKind::Operator;
     for (size_t mutation : repair.patch)
       rarest = std::max(rarest, editKindOf(result.mutations[mutation].kind));
-    return std::tuple(repair.patch.size(), !repair.written.cut.empty(), repair.runs - repair.sameRuns, rarest,
+    return std::tuple(repair.patch.size(), !repair.written.cut.empty(), repair.runs - repair.keptRunCount, rarest,
                       repair.patch);
   };
   llvm::stable_sort(result.repairs, [&](const ProgramRepair &a, const ProgramRepair &b) { return rank(a) < rank(b); });

@@ -53,7 +53,7 @@ MutationReport reportOf(const seq::Program &program, const MutationRepairResult 
   if (result.verdict != RepairVerdict::Unknown && !failsBeyondBound)
     report.verdict = result.verdict == RepairVerdict::None ? Verdict::Violated : Verdict::Holds;
   report.isComplete = result.isComplete;
-  report.finishedSize = result.finishedSize;
+  report.exhaustedSize = result.exhaustedSize;
   report.statistics = result.statistics;
   auto placesOf = [&](const auto &units) {
     std::vector<std::string> places;
@@ -68,7 +68,7 @@ MutationReport reportOf(const seq::Program &program, const MutationRepairResult 
     std::string diff = diffOfProgram(files, texts);
     auto places = placesOf(map_range(repair.patch, [&](size_t mutation) { return result.mutations[mutation].unit; }));
     report.repairs.push_back(
-        {repair.patch.size(), repair.sameRuns, repair.runs, repair.written.cut, texts.front(), diff, places, {}});
+        {repair.patch.size(), repair.keptRunCount, repair.runs, repair.written.cut, texts.front(), diff, places, {}});
   }
   for (const seq::Refutation &one : result.refutations)
     report.refuted.push_back({changesOf(program, result.mutations, one.patch, files), placesOf(one.locations)});
@@ -113,7 +113,7 @@ MutationReport reportOf(const seq::Program &program, const seq::TestRepairResult
   for (const seq::TestRepairResult::Repair &repair : result.repairs) {
     MutationReport::Repair &shown = report.repairs.emplace_back();
     shown.size = repair.lines.size();
-    shown.sameRuns = shown.runs = result.tests - result.failing;
+    shown.keptRunCount = shown.runs = result.tests - result.failing;
     shown.source = repair.texts.front();
     shown.diff = diffOfProgram(files, repair.texts);
     for (auto [file, line] : repair.lines)

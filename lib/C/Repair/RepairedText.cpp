@@ -256,7 +256,7 @@ std::optional<WrittenRepair> writeRepair(const Program &program, ArrayRef<Mutati
       continue;
     if (again->verdict == Verdict::Violated)
       return std::nullopt;
-    if (const auto *cut = std::get_if<CutReport>(&again->evidence))
+    if (const auto *cut = std::get_if<BoundExceededReport>(&again->evidence))
       result.cut = "the " + cut->places + " can go on";
     else if (again->verdict == Verdict::Unknown && repair.mayBeCut)
       result.cut = "it is not known whether a loop can go on";

@@ -3,7 +3,7 @@
 #include "tenon/C/Repair/TestRepair.h"
 
 #include "ExpectedOutput.h"
-#include "SlipEdits.h"
+#include "MistakeEdits.h"
 #include "SuspiciousCode.h"
 #include "VariedTests.h"
 
@@ -95,10 +95,10 @@ private:
   std::optional<std::string> outputOf(Runner &runner, StringRef input, uint64_t &steps) const;
   Baseline survey(const Program &program);
   void describe(const Baseline &baseline);
-  static Version edited(Version version, const SlipEdit &edit);
+  static Version edited(Version version, const MistakeEdit &edit);
   Answer examine(const Version &version, Baseline &baseline, uint64_t patience);
-  void search(const Version &base, ArrayRef<SlipEdit> edits, Baseline &baseline);
-  void keepPromising(const Version &base, ArrayRef<SlipEdit> edits, const Baseline &baseline,
+  void search(const Version &base, ArrayRef<MistakeEdit> edits, Baseline &baseline);
+  void keepPromising(const Version &base, ArrayRef<MistakeEdit> edits, const Baseline &baseline,
                      std::vector<Version> &best);
   void rank();
 
@@ -247,7 +247,7 @@ void TestSearch::describeWhiteSpace(const Program &program, StringRef subject) {
 // The search
 //===----------------------------------------------------------------------===//
 
-TestSearch::Version TestSearch::edited(Version version, const SlipEdit &edit) {
+TestSearch::Version TestSearch::edited(Version version, const MistakeEdit &edit) {
   std::string &text = version.texts[edit.file];
   const SourceEdit &first = edit.parts.front();
   size_t offset = first.length ? text.find_first_not_of("\r\n", first.offset) : first.offset;
@@ -293,7 +293,7 @@ TestSearch::Answer TestSearch::examine(const Version &version, Baseline &baselin
   return Answer::Passes;
 }
 
-void TestSearch::search(const Version &base, ArrayRef<SlipEdit> edits, Baseline &baseline) {
+void TestSearch::search(const Version &base, ArrayRef<MistakeEdit> edits, Baseline &baseline) {
   result.statistics.mutations += edits.size();
   // Stop at edits that are much rarer than a known repair, since they would not rank among the best.
   auto isOver = [&](unsigned rarity) {
@@ -302,25 +302,26 @@ void TestSearch::search(const Version &base, ArrayRef<SlipEdit> edits, Baseline 
             (options.maxRepairs == 1 || (options.maxRepairs <= Shown && rarity > repairs.front().rarity + 2)));
   };
   std::vector<Version> unfinished;
-  for (const SlipEdit &edit : edits) {
+  for (const MistakeEdit &edit : edits) {
     if (isOver(base.rarity + edit.rarity))
       break;
     if (baseline.missed.contains(edit.branch))
       continue;
     Version version = edited(base, edit);
     if (isNew(version, examined) && examine(version, baseline, 1) == Answer::Unfinished &&
-        version.rarity <= SlipEdit::Occasional)
+        version.rarity <= MistakeEdit::Occasional)
       unfinished.push_back(std::move(version));
   }
   // If the program passes no test, its step counts say nothing about how long a correct run takes.
   bool isUnmeasured = all_of(ArrayRef(baseline.trials).take_front(given), std::not_fn(&Trial::passes));
   for (const Version &version : unfinished)
     if (base.lines.empty() && repairs.empty() && !isLate())
-      examine(version, baseline, isUnmeasured && version.rarity == SlipEdit::Typical ? Patience * Patience : Patience);
+      examine(version, baseline,
+              isUnmeasured && version.rarity == MistakeEdit::Typical ? Patience * Patience : Patience);
 }
 
 /// Adds the versions that do better than the base, one for each distinct behavior on the tests.
-void TestSearch::keepPromising(const Version &base, ArrayRef<SlipEdit> edits, const Baseline &baseline,
+void TestSearch::keepPromising(const Version &base, ArrayRef<MistakeEdit> edits, const Baseline &baseline,
                                std::vector<Version> &best) {
   constexpr size_t MostTests = 20;
   std::vector<size_t> chosen = ArrayRef(baseline.order).take_front(std::min(given, MostTests)).vec();
@@ -333,7 +334,7 @@ void TestSearch::keepPromising(const Version &base, ArrayRef<SlipEdit> edits, co
   for (size_t test : chosen)
     record(before, baseline.trials[test]);
   std::set<Conduct> known{before};
-  for (const SlipEdit &edit : edits) {
+  for (const MistakeEdit &edit : edits) {
     if (isLate())
       break;
     Version version = edited(base, edit);
@@ -373,8 +374,8 @@ void TestSearch::rank() {
   // Generate inputs to tell the repairs apart. Any one repair shows the input format.
   std::vector<ProgramTest> varied;
   if (repairs.size() > 1)
-    varied =
-        varyTests(read(repairs.front())->program(), tests.take_front(given), {Inputs, reading.checkUndefined}, budget);
+    varied = generateTests(read(repairs.front())->program(), tests.take_front(given), {Inputs, reading.checkUndefined},
+                           budget);
   auto outputsOf = [&](const Program &program) {
     Runner runner(program, budget);
     Outputs outputs;
@@ -416,14 +417,15 @@ TestRepairResult TestSearch::run() {
         describe(baseline);
       if (none_of(baseline.trials, std::mem_fn(&Trial::fails)) || isLate())
         continue;
-      std::vector<SlipEdit> edits = slipEdits(frontend, baseline.failing, options.mutations);
-      erase_if(edits, [&](const SlipEdit &edit) {
+      std::vector<MistakeEdit> edits = proposeMistakeEdits(frontend, baseline.failing, options.mutations);
+      erase_if(edits, [&](const MistakeEdit &edit) {
         if (is_contained(reading.testFiles, files[edit.file].name))
           return true;
-        return size > 1 && (edit.rarity > SlipEdit::Occasional || base.rarity + edit.rarity > SlipEdit::SpecialCase);
+        return size > 1 &&
+               (edit.rarity > MistakeEdit::Occasional || base.rarity + edit.rarity > MistakeEdit::SpecialCase);
       });
       auto likely =
-          ArrayRef(edits).take_while([](const SlipEdit &edit) { return edit.rarity <= SlipEdit::Occasional; });
+          ArrayRef(edits).take_while([](const MistakeEdit &edit) { return edit.rarity <= MistakeEdit::Occasional; });
       search(base, likely, baseline);
       search(base, ArrayRef(edits).drop_front(likely.size()), baseline);
       if (repairs.empty() && oddRepairs.empty() && size != options.maxSize)
@@ -456,9 +458,9 @@ Expected<TestRepairResult> repairByTests(CFrontend &frontend, ArrayRef<ProgramTe
     return search(frontend, AnyEdit, options.maxSize);
   if (TestRepairResult own = search(*testing.reference, NoEdit, 1); own.failing && own.limit == Budget::Limit::None)
     return problem("'" + sourceFilesOf(*testing.reference).front().name + "' is no reference: " + own.remarks.front());
-  auto require = [&](size_t count, bool isWide) {
-    VariationOptions variation{count, reading.checkUndefined, testing.seed, isWide};
-    append_range(required, varyTests(testing.reference->program(), tests, variation, budget));
+  auto require = [&](size_t count, bool exceedsTestRanges) {
+    VariationOptions variation{count, reading.checkUndefined, testing.seed, exceedsTestRanges};
+    append_range(required, generateTests(testing.reference->program(), tests, variation, budget));
   };
   require(Within, false);
   TestRepairResult result = search(frontend, AnyEdit, options.maxSize);

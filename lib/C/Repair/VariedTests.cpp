@@ -41,8 +41,8 @@ struct InputReading {
   std::string input, output = {};
   Outcome outcome = {};
   std::vector<InputWord> words = {}; ///< The words that the program read.
-  size_t end = 0; ///< The offset at which the last of these words ends.
-  size_t endings = 0; ///< The number of calls that hit the end of the input.
+  size_t end = 0;                    ///< The offset at which the last of these words ends.
+  size_t endings = 0;                ///< The number of calls that hit the end of the input.
 };
 
 class InputWatcher final : public RunObserver {
@@ -122,7 +122,7 @@ private:
   std::string otherNumber(const InputReading &base, const InputWord &word, const WordRange &range);
   std::string otherText(std::string text, const WordRange &range);
 
-  bool isWide;
+  bool exceedsTestRanges;
   std::mt19937_64 random;
   std::vector<double> constants{1}; ///< The program's constants, near which its behavior is likely to change.
   std::set<std::string> literals;
@@ -154,7 +154,7 @@ static std::vector<unsigned> traitsOf(ArrayRef<InputWord> words) {
 }
 
 TestVariation::TestVariation(const Program &program, const VariationOptions &options)
-    : isWide(options.isWide), random(options.seed) {
+    : exceedsTestRanges(options.exceedsTestRanges), random(options.seed) {
   for (const Expr &node : program.exprs)
     if (node.op == Op::Constant && !node.isImplicit && node.source.range.isValid() && node.constant)
       constants.push_back(node.type.isFloat ? realOf(node.constant) : static_cast<double>(node.constant));
@@ -189,7 +189,7 @@ bool TestVariation::fits(const InputReading &reading) const {
     if (range == ranges.end())
       return false;
     unsigned added = traits & ~range->second.traits;
-    if (isWide ? (added & (NoCount | NoLength)) != 0 : added || !range->second.has(word))
+    if (exceedsTestRanges ? (added & (NoCount | NoLength)) != 0 : added || !range->second.has(word))
       return false;
   }
   return true;
@@ -198,8 +198,8 @@ bool TestVariation::fits(const InputReading &reading) const {
 std::string TestVariation::otherNumber(const InputReading &base, const InputWord &word, const WordRange &range) {
   constexpr double Small = 10;
   // Even a wide range has negative numbers only if the tests have some, since most exercises rule them out.
-  double least = isWide ? std::min(2 * range.least, 0.0) : range.least;
-  double most = isWide ? std::max(2 * range.most, Small) : range.most;
+  double least = exceedsTestRanges ? std::min(2 * range.least, 0.0) : range.least;
+  double most = exceedsTestRanges ? std::max(2 * range.most, Small) : range.most;
   double unit = std::pow(10, -double(range.decimals)), step = unit * (double(below(3)) - 1);
   double any = least + (most - least) * std::ldexp(double(random() >> 11), -53), constant = anyOf(constants);
   // Prefer values that expose mistakes: ties, the ends of the range, and the program's constants and their multiples.
@@ -236,8 +236,8 @@ std::string TestVariation::varied(const InputReading &base) {
   return applyEdits(base.input, edits);
 }
 
-std::vector<ProgramTest> varyTests(const Program &program, ArrayRef<ProgramTest> tests, const VariationOptions &options,
-                                   const Budget &budget) {
+std::vector<ProgramTest> generateTests(const Program &program, ArrayRef<ProgramTest> tests,
+                                       const VariationOptions &options, const Budget &budget) {
   constexpr size_t Shortest = 30, AttemptsForTest = 10;
   constexpr uint64_t StepsForTest = 300'000, Growth = 4;
   TestVariation variation(program, options);

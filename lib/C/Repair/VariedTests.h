@@ -11,13 +11,14 @@ struct VariationOptions {
   size_t count; ///< The number of tests wanted. The total steps of all runs are bounded in proportion.
   bool checkUndefined;
   uint64_t seed = 1;
-  bool isWide = false; ///< If true, numbers and words may leave the range and order that they have in the tests.
+  bool exceedsTestRanges =
+      false; ///< If true, numbers and words may leave the range and order that they have in the tests.
 };
 
 /// Generates tests by varying the inputs of tests that the program passes, and takes the expected outputs from the
 /// program. Drops inputs on which it fails or takes too long. The shortest come first.
-std::vector<ProgramTest> varyTests(const Program &program, llvm::ArrayRef<ProgramTest> tests,
-                                   const VariationOptions &options, const Budget &budget);
+std::vector<ProgramTest> generateTests(const Program &program, llvm::ArrayRef<ProgramTest> tests,
+                                       const VariationOptions &options, const Budget &budget);
 
 } // namespace tenon::seq
 

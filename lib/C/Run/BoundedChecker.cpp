@@ -146,7 +146,7 @@ private:
 
   void unknownByCut(const Twine &found, StringRef advice = "") {
     unknown(found + "; the " + cutOff + " can go on" + advice);
-    result.evidence = CutReport{cutOff};
+    result.evidence = BoundExceededReport{cutOff};
   }
 
   /// A program that takes no input has one execution, which decides if it ends soon enough.
@@ -355,7 +355,7 @@ std::optional<Answer> replayViolation(const Program &program, const SourceMgr &s
     return std::nullopt;
   answer.verdict = Verdict::Violated;
   if (options.certify)
-    answer.certified = answer.isAfterTranslation = true;
+    answer.certified = answer.trustsTranslation = true;
   answer.reason = describeError(program, sources, outcome);
   return answer;
 }
@@ -364,7 +364,7 @@ std::string remarkOnProof(const Program &program, const BoundedOptions &options)
   bool hasClaims =
       options.checkBounds || any_of(program.stmts, [](const Stmt &s) { return s.kind == StmtKind::Assert; });
   // With Clang, not all undefined behavior is found, and an assertion that is constantly true is gone.
-  if (!hasClaims && options.checkUndefined && program.translated)
+  if (!hasClaims && options.checkUndefined && program.clangBytecode)
     return "no assertion can fail";
   return hasClaims                ? ""
          : options.checkUndefined ? "no undefined behavior; there is no assertion"

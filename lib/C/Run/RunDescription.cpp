@@ -172,8 +172,8 @@ Run describeRun(const Program &program, const SourceMgr &sources, const InputVal
   outcome = runner.run(inputs, options, mutants, {}, &recorder);
   Run result;
   result.initialValues = std::move(named);
-  result.areInputs = true;
-  result.areMoversFunctions = true;
+  result.initialValuesAreInputs = true;
+  result.moversAreFunctions = true;
   result.trace = std::move(recorder.steps);
   if (outcome.isUndefined() || outcome.kind == Outcome::Kind::WrongOutput) {
     outcome.expr = recorder.visible(outcome.expr);

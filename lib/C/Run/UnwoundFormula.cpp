@@ -50,14 +50,14 @@ private:
   struct Effect {
     Term result;
     Time end;
-    Term survives = nullptr; ///< The condition that execution continues past it, if it may not.
+    Term survives = nullptr;  ///< The condition that execution continues past it, if it may not.
     Term isMissing = nullptr; ///< The condition that a call returns no value.
   };
   using Effects = llvm::DenseMap<ExprId, Effect>;
   /// One evaluation of an expression in the unwound program.
   struct Occurrence {
     Effects effects; ///< The results of its calls, assignments and inputs.
-    Effects units; ///< The results of the repair units within it, keyed by their roots.
+    Effects units;   ///< The results of the repair units within it, keyed by their roots.
   };
   struct LoopFrame {
     std::vector<State> breaks, continues;
@@ -119,18 +119,18 @@ private:
   /// The slot of each variable's value, or of the pointer to its object. The next slot says whether it is initialized.
   std::vector<size_t> slotOf;
   Term reached = nullptr;
-  Term isUncut = terms.boolean(true); ///< The condition that no cutIf() has applied so far.
-  std::vector<unsigned> depths; ///< The number of active calls of each function.
-  llvm::SMRange lastCall; ///< The innermost call outside the library.
+  Term isUncut = terms.boolean(true);                  ///< The condition that no cutIf() has applied so far.
+  std::vector<unsigned> depths;                        ///< The number of active calls of each function.
+  llvm::SMRange lastCall;                              ///< The innermost call outside the library.
   llvm::DenseMap<StmtId, std::vector<State>> arrivals; ///< The states that jump to each label of the current function.
   std::vector<Occurrence> occurrences;
   uint32_t occurrence = 0;
   std::vector<int8_t> effectsKnown; ///< A cache for hasEffects(): 0 if unknown, 1 if false, 2 if true.
   std::vector<LoopFrame *> loops;
   std::vector<std::vector<State> *> returns;
-  uint64_t jumps = 0; ///< The number of `break` and `continue` statements so far.
+  uint64_t jumps = 0;  ///< The number of `break` and `continue` statements so far.
   uint64_t leaves = 0; ///< The number of `return` and `goto` statements so far.
-  uint64_t ends = 0; ///< The number of assumptions and cuts so far. Like jumps, they narrow the path condition.
+  uint64_t ends = 0;   ///< The number of assumptions and cuts so far. Like jumps, they narrow the path condition.
   uint64_t steps = 0;
   uint64_t longestArray = 0, extraRounds = 0;
   VariableId nextVariable = 0;
@@ -286,8 +286,8 @@ void UnwoundFormula::Builder::execute(StmtId id) {
   }
   case StmtKind::Goto:
     ++leaves;
-    ends += statement.leadsBack;
-    if (statement.leadsBack)
+    ends += statement.isBackwardGoto;
+    if (statement.isBackwardGoto)
       return violations.push_back({id, None, terms.andOf({leave().reached, isUncut})});
     return arrivals[statement.label].push_back(leave());
   case StmtKind::Label:
@@ -659,7 +659,7 @@ private:
       Term count = terms.ifThenElse(isBack, scalars.negate(cells), cells), no = terms.boolean(false);
       return terms.andOf({terms.notEqual(cells, memory.number(0)),
                           terms.orOf({mayLeave ? memory.leavesMember(pointer, element, count, cursor) : no,
-                                      isCast ? terms.notOf(memory.isRowOf(pointer, element, count, cursor)) : no})});
+                                      isCast ? terms.notOf(memory.isArrayOf(pointer, element, count, cursor)) : no})});
     });
   }
 
@@ -678,7 +678,7 @@ private:
     failIf(builder.checksBounds && node.isMember, [&] { return terms.equal(pointer.object, memory.number(0)); });
     if (!builder.checksBounds)
       pointer.cell = terms.ifThenElse(isNear, pointer.cell, memory.number(-2 * MostCells));
-    return memory.joined(pointer);
+    return memory.joinPointer(pointer);
   }
 
   Term ofPointers(const Expr &node, Term first, Term second) {
@@ -691,7 +691,7 @@ private:
                             scalars.compare(Op::Less, ScalarType::integer(), low.cell, high.cell)});
       });
     if (node.op == Op::Equal || node.op == Op::NotEqual) {
-      failIf(true, [&] { return memory.mayCoincide(a, b, cursor); });
+      failIf(true, [&] { return memory.mayShareAddress(a, b, cursor); });
       return terms.equal(terms.andOf({isOneObject, terms.equal(a.cell, b.cell)}), terms.boolean(node.op == Op::Equal));
     }
     failIf(builder.options.checkUndefined, [&] { return terms.notOf(isOneObject); });
@@ -1071,8 +1071,8 @@ void UnwoundFormula::Builder::fillOrCopy(ExprId id, llvm::ArrayRef<Term> given, 
   Term isValid = terms.andOf({memory.isValid(to, type, count, options.checkUndefined, slots.time),
                               memory.isValid(from, type, count, false, slots.time)});
   if (program.mayHaveInvalidStructs() && !type)
-    isValid = terms.andOf(
-        {isValid, memory.isRowOf(to, element, count, slots.time), memory.isRowOf(from, element, count, slots.time)});
+    isValid = terms.andOf({isValid, memory.isArrayOf(to, element, count, slots.time),
+                           memory.isArrayOf(from, element, count, slots.time)});
   if (checksBounds)
     fail(id, {reached, guard, terms.notOf(isValid)});
   else
@@ -1097,7 +1097,7 @@ Term UnwoundFormula::Builder::primitive(ExprId id, Term guard) {
     fail(id, {terms.boolean(options.checkUndefined), reached, guard});
   switch (static_cast<Primitive>(node.constant)) {
   case Primitive::MayReuse:
-    memory.expectResized();
+    memory.expectRealloc();
     return nothing;
   case Primitive::Allocate:
     // Leave an oversized block to the machine, which reports that the code after a null test is not checked.

@@ -43,18 +43,18 @@ UnwoundMemory::UnwoundMemory(const Program &program, const ScalarTerms &scalars,
 Term UnwoundMemory::create(VarId variable, TypeId type, Term count, bool isSet, Term isReached) {
   Term version = add({.kind = isSet ? Write::Kind::Initial : Write::Kind::Unset, .variable = variable});
   Object object{variable, type, count, 0, ++slots.time};
-  if (variable == None || spareSlots.empty()) {
+  if (variable == None || freeSlots.empty()) {
     object.slot = slots.add(version);
   } else {
-    object.slot = spareSlots.back();
-    spareSlots.pop_back();
+    object.slot = freeSlots.back();
+    freeSlots.pop_back();
     slots.set(object.slot, version);
   }
   if (variable == None)
     slots.add(terms.boolean(true));
   else
     locals.push_back(objects.size());
-  object.isResized = variable == None && std::exchange(isNextResized, false);
+  object.isFromRealloc = variable == None && std::exchange(isNextFromRealloc, false);
   object.isReached = isReached;
   objects.push_back(object);
   return scalars.constant(ScalarType::wide(), pointerTo(std::ssize(objects) - 1));
@@ -63,7 +63,7 @@ Term UnwoundMemory::create(VarId variable, TypeId type, Term count, bool isSet, 
 void UnwoundMemory::release(size_t mark) {
   for (; locals.size() > mark; locals.pop_back()) {
     objects[locals.back()].end = ++slots.time;
-    spareSlots.push_back(objects[locals.back()].slot);
+    freeSlots.push_back(objects[locals.back()].slot);
   }
 }
 
@@ -96,7 +96,7 @@ UnwoundMemory::Pointer UnwoundMemory::split(Term pointer) {
                            scalars.convert(cell, wide, ScalarType::integer())};
 }
 
-Term UnwoundMemory::joined(Pointer pointer) {
+Term UnwoundMemory::joinPointer(Pointer pointer) {
   auto widened = [&](Term part) { return scalars.convert(part, ScalarType::integer(), ScalarType::wide()); };
   Term whole = terms.add(terms.multiply(scalars.constant(ScalarType::wide(), pointerTo(1)), widened(pointer.object)),
                          widened(pointer.cell));
@@ -179,7 +179,7 @@ Term UnwoundMemory::isValid(Pointer pointer, std::optional<ScalarType> type, Ter
   return terms.orOf(ways);
 }
 
-Term UnwoundMemory::hasRow(TypeId whole, Term cell, TypeId wanted, Term count, bool isStep) const {
+Term UnwoundMemory::containsArrayOf(TypeId whole, Term cell, TypeId wanted, Term count, bool isStep) const {
   const ObjectType &inner = program.types[program.innermost(whole)];
   if (inner.kind != ObjectType::Kind::Struct)
     return terms.boolean(program.hasCompatibleLayout(whole, wanted));
@@ -191,7 +191,8 @@ Term UnwoundMemory::hasRow(TypeId whole, Term cell, TypeId wanted, Term count, b
     const ObjectType &type = program.types[member.type];
     Term own = terms.subtract(cell, number(member.cell));
     int64_t room = type.cells - (isStep && type.kind != ObjectType::Kind::Array);
-    ways.push_back(terms.andOf({isWithin(own, count, number(room)), hasRow(member.type, own, wanted, count, isStep)}));
+    ways.push_back(
+        terms.andOf({isWithin(own, count, number(room)), containsArrayOf(member.type, own, wanted, count, isStep)}));
   }
   return terms.orOf(ways);
 }
@@ -204,8 +205,8 @@ Term UnwoundMemory::leavesMember(Pointer pointer, TypeId element, Term count, Ti
   std::vector<Term> ways;
   for (auto [object, condition] : targets(pointer, when))
     if (hasMembers(*object) && !program.hasCompatibleLayout(object->type, element))
-      ways.push_back(
-          terms.andOf({condition, terms.notOf(hasRow(object->type, pointer.cell, element, count, /*isStep=*/true))}));
+      ways.push_back(terms.andOf(
+          {condition, terms.notOf(containsArrayOf(object->type, pointer.cell, element, count, /*isStep=*/true))}));
   return terms.orOf(ways);
 }
 
@@ -231,18 +232,18 @@ Term UnwoundMemory::isPastArrayEnd(Pointer pointer, Time when) {
   return terms.orOf(ways);
 }
 
-Term UnwoundMemory::isRowOf(Pointer pointer, TypeId element, Term count, Time when) {
+Term UnwoundMemory::isArrayOf(Pointer pointer, TypeId element, Term count, Time when) {
   if (const ObjectType &inner = program.types[program.innermost(element)]; inner.kind != ObjectType::Kind::Struct)
     return isValid(pointer, inner.scalar, count, /*isWrite=*/false, when);
   std::vector<Term> ways;
   for (auto [object, condition] : targets(pointer, when))
     if (object->type != None)
       ways.push_back(terms.andOf({condition, isWithin(pointer.cell, count, object->count),
-                                  hasRow(object->type, pointer.cell, element, count, /*isStep=*/false)}));
+                                  containsArrayOf(object->type, pointer.cell, element, count, /*isStep=*/false)}));
   return terms.orOf(ways);
 }
 
-Term UnwoundMemory::mayCoincide(Pointer a, Pointer b, Time when) {
+Term UnwoundMemory::mayShareAddress(Pointer a, Pointer b, Time when) {
   auto hasObject = [&](Pointer pointer) { return scalars.compare(Op::Less, {}, number(0), pointer.object); };
   Term areApart = terms.andOf({hasObject(a), hasObject(b), terms.notEqual(a.object, b.object)});
   if (areApart == terms.boolean(false))
@@ -262,7 +263,7 @@ Term UnwoundMemory::mayCoincide(Pointer a, Pointer b, Time when) {
   };
   for (size_t id : llvm::any_of(all, mayBeDead) ? llvm::ArrayRef(all) : llvm::ArrayRef<size_t>())
     // Require that the object's creation was reached, since the memory at that time is otherwise not this run's.
-    if (const Object &object = objects[id]; !object.isResized && object.isReached && object.begin < when)
+    if (const Object &object = objects[id]; !object.isFromRealloc && object.isReached && object.begin < when)
       together.push_back(terms.andOf({object.isReached, liveAt(object.begin)}));
   std::vector<Term> ways{terms.notOf(terms.orOf(together))};
   for (auto [first, isFirst] : targets(a, when))
@@ -355,8 +356,8 @@ UnwoundMemory::Cell UnwoundMemory::lookUp(Term version, Term cell, ScalarType ty
   Cell nothing{scalars.constant(type, 0), terms.boolean(true)};
   llvm::SmallVector<ReadKey> open{{version, cell, kind}};
   auto earlier = [&](Term before, Term position) {
-    auto known = answers.find({before, position, kind});
-    if (known != answers.end())
+    auto known = readCache.find({before, position, kind});
+    if (known != readCache.end())
       return known->second;
     open.emplace_back(before, position, kind);
     return nothing;
@@ -364,10 +365,10 @@ UnwoundMemory::Cell UnwoundMemory::lookUp(Term version, Term cell, ScalarType ty
   while (!open.empty() && !isOver()) {
     ReadKey question = open.back();
     size_t waiting = open.size();
-    if (answers.contains(question))
+    if (readCache.contains(question))
       open.pop_back();
     else if (Cell answer = resolve(std::get<0>(question), std::get<1>(question), type, earlier); open.size() == waiting)
-      answers[question] = answer;
+      readCache[question] = answer;
   }
   return earlier(version, cell);
 }

@@ -48,7 +48,7 @@ public:
   /// Creates an object for a local variable, or else a heap block with elements of `type`. Counts have the type `int`.
   Term create(VarId variable, TypeId type, Term count, bool isSet, Term isReached);
   /// Notes that the next block comes from `realloc`, so it may have the address of a block that is still live.
-  void expectResized() { isNextResized = true; }
+  void expectRealloc() { isNextFromRealloc = true; }
   size_t mark() const { return locals.size(); }
   /// Ends the lifetime of the local objects that were created after the mark.
   void release(size_t mark);
@@ -56,7 +56,7 @@ public:
   Term free(Pointer pointer, Term guard);
 
   Pointer split(Term pointer);
-  Term joined(Pointer pointer);
+  Term joinPointer(Pointer pointer);
   Term number(int64_t value) const { return scalars.constant(ScalarType::integer(), value); }
   /// Returns the object's number of cells, or -1 if it is not live.
   Term extent(Pointer pointer, Time when);
@@ -65,7 +65,7 @@ public:
   Term isValid(Pointer pointer, std::optional<ScalarType> type, Term count, bool isWrite, Time when);
   /// Returns the condition that `count` cells are whole elements of this type in one array. Only then do they match the
   /// machine's bytes.
-  Term isRowOf(Pointer pointer, TypeId element, Term count, Time when);
+  Term isArrayOf(Pointer pointer, TypeId element, Term count, Time when);
   /// Returns the condition that moving by `count` cells leaves a struct member. Only an array has a past-the-end cell.
   Term leavesMember(Pointer pointer, TypeId element, Term count, Time when);
   /// Returns the condition that a pointer is at the past-the-end cell of a member array, which may share the next
@@ -73,7 +73,7 @@ public:
   Term isPastArrayEnd(Pointer pointer, Time when);
   /// Returns the condition that the equality of two pointers is platform-dependent: one is dangling or at the end of
   /// its object, or both point into literals with a common suffix.
-  Term mayCoincide(Pointer a, Pointer b, Time when);
+  Term mayShareAddress(Pointer a, Pointer b, Time when);
   /// Reads a cell. The value is 0 if there is no such cell.
   Cell read(Pointer pointer, ScalarType type, Time when);
   void store(Pointer pointer, ScalarType type, Term value, Term guard);
@@ -87,7 +87,7 @@ private:
     Term count = nullptr;
     size_t slot = 0; ///< The slot of its version. On the heap, the next slot says whether it is live.
     Time begin = 0, end = ~Time(0);
-    bool isResized = false;
+    bool isFromRealloc = false;
     Term isReached = nullptr; ///< The condition that a run creates it, or null for a global.
   };
   struct Write {
@@ -118,7 +118,7 @@ private:
   Term fits(TypeId whole, Term cell, ScalarType type, Term count) const;
   Term fits(const Object &object, Term cell, ScalarType type, Term count) const;
   bool hasMembers(const Object &object) const;
-  Term hasRow(TypeId whole, Term cell, TypeId wanted, Term count, bool isStep) const;
+  Term containsArrayOf(TypeId whole, Term cell, TypeId wanted, Term count, bool isStep) const;
   Term isPastArrayEnd(TypeId whole, Term cell) const;
   Cell choose(Term condition, Cell a, Cell b) const;
   Cell lookUp(Term version, Term cell, ScalarType type);
@@ -131,12 +131,12 @@ private:
   TimedSlots &slots;
   std::function<bool()> isOver;
   std::vector<Object> objects;
-  bool isNextResized = false;
-  std::vector<size_t> locals, spareSlots;
+  bool isNextFromRealloc = false;
+  std::vector<size_t> locals, freeSlots;
   std::vector<Write> writes;
   std::vector<Row> rows;
   llvm::DenseMap<Term, Pointer> parts;
-  llvm::DenseMap<ReadKey, Cell> answers;
+  llvm::DenseMap<ReadKey, Cell> readCache;
 };
 
 } // namespace tenon::seq

@@ -21,8 +21,8 @@ static unsigned roleOf(const Function &function) {
       .Cases({"pthread_mutex_lock", "pthread_spin_lock", "pthread_rwlock_rdlock", "pthread_rwlock_wrlock", "mtx_lock"},
              Locks)
       .Cases({"pthread_mutex_unlock", "pthread_spin_unlock", "pthread_rwlock_unlock", "mtx_unlock"}, Unlocks)
-      .Case("sem_wait", CountsDown)
-      .Case("sem_post", CountsUp)
+      .Case("sem_wait", WaitsOnSemaphore)
+      .Case("sem_post", PostsSemaphore)
       .Cases({"pthread_cond_wait", "pthread_cond_timedwait", "cnd_wait", "cnd_timedwait"}, Waits)
       .Cases({"pthread_cond_signal", "cnd_signal"}, Signals)
       .Cases({"pthread_cond_broadcast", "cnd_broadcast"}, Broadcasts)
@@ -83,7 +83,7 @@ static unsigned effectsOf(const Program &program, const Expr &expr) {
   if (expr.op == Op::Assign)
     return Assigns;
   if (expr.op == Op::CallThrough || (expr.op == Op::Call && !program.functions[expr.callee].isLibrary))
-    return UsesMemory | CallsOwn;
+    return UsesMemory | CallsUserCode;
   if (expr.op == Op::Call && isSleep(program.functions[expr.callee]))
     return UsesMemory | Sleeps;
   if (expr.op == Op::Call && !roleOf(program.functions[expr.callee]))
@@ -100,7 +100,7 @@ void CodeOutline::attachProgram() {
       continue;
     node->effects |= effectsOf(program, expr);
     if (expr.op == Op::Load || (expr.variable != None && program.variables[expr.variable].function == None))
-      node->effects |= SeesShared;
+      node->effects |= MayAccessShared;
     if (expr.isAtomic)
       node->roles |= IsAtomic;
     if (expr.op == Op::Call) {
@@ -117,11 +117,11 @@ void CodeOutline::attachProgram() {
     if (statement.kind == StmtKind::Assert)
       node->effects |= Asserts;
     if (node->isLoop())
-      node->effects |= Repeats;
+      node->effects |= HasLoop;
   }
 }
 
-void CodeOutline::spreadEffects() {
+void CodeOutline::propagateEffects() {
   std::vector<std::pair<const Node *, Node *>> flows;
   for (Node &node : reverse(nodes)) {
     for (ExprId call : node.calls)

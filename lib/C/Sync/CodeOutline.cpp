@@ -11,12 +11,12 @@ using namespace llvm;
 
 namespace tenon::seq::sync {
 
-std::string withPart(StringRef whole, StringRef part, StringRef other) {
+std::string replaceSubstring(StringRef whole, StringRef part, StringRef other) {
   return (between(whole.begin(), part.begin()) + other + between(part.end(), whole.end())).str();
 }
 
 std::string Operation::statementFor(StringRef other) const {
-  return withPart(call, argument, other) + ";";
+  return replaceSubstring(call, argument, other) + ";";
 }
 
 std::string quote(StringRef text) {
@@ -32,7 +32,7 @@ bool Node::isJump() const {
 }
 
 bool Node::onlySleeps() const {
-  bool mayWork = effects & (WritesMemory | Asserts) || (effects & CallsOwn && effects & SeesShared);
+  bool mayWork = effects & (WritesMemory | Asserts) || (effects & CallsUserCode && effects & MayAccessShared);
   return form == Form::Expression && effects & Sleeps && !roles && !mayWork;
 }
 
@@ -98,7 +98,7 @@ static void takeExpressions(const ast::CStmt *syntax, bool withParts, Node &node
     flatten(expr, node.expressions);
   for (const ast::CDeclarator &item : syntax->declaration.items) {
     flatten(item.initial, node.expressions);
-    node.assigned.insert(item.name.name);
+    node.assignedNames.insert(item.name.name);
   }
   if (withParts)
     for (const ast::CStmt *part : partsOf(syntax))
@@ -108,17 +108,17 @@ static void takeExpressions(const ast::CStmt *syntax, bool withParts, Node &node
 static void collectNames(Node &node) {
   for (const ast::CExpr *expr : node.expressions) {
     if (expr->kind == ExprForm::Name || expr->kind == ExprForm::Member)
-      node.mentioned.insert(expr->name);
+      node.mentionedNames.insert(expr->name);
     if (expr->kind != ExprForm::Assign && expr->kind != ExprForm::Step)
       continue;
     const ast::CExpr *target = expr;
     while (target->name.empty() && !target->operands.empty())
       target = target->operands.front();
-    node.assigned.insert(target->name);
+    node.assignedNames.insert(target->name);
   }
   for (const Node *child : node.children) {
-    node.mentioned.insert(child->mentioned.begin(), child->mentioned.end());
-    node.assigned.insert(child->assigned.begin(), child->assigned.end());
+    node.mentionedNames.insert(child->mentionedNames.begin(), child->mentionedNames.end());
+    node.assignedNames.insert(child->assignedNames.begin(), child->assignedNames.end());
   }
 }
 
@@ -178,7 +178,7 @@ CodeOutline::CodeOutline(const CFrontend &frontend)
   for (Node &node : reverse(nodes))
     collectNames(node);
   attachProgram();
-  spreadEffects();
+  propagateEffects();
   for (Node &node : nodes)
     node.operation = operationOf(node, {}, 0);
 }
@@ -223,10 +223,10 @@ std::vector<const Node *> CodeOutline::calleesOf(const std::vector<const Node *>
   return reached.takeVector();
 }
 
-Names CodeOutline::namesWithCallees(const Node &node) const {
-  Names names = node.mentioned;
+Names CodeOutline::namesMentionedInCalls(const Node &node) const {
+  Names names = node.mentionedNames;
   for (const Node *callee : calleesOf(node.all()))
-    names.insert(callee->mentioned.begin(), callee->mentioned.end());
+    names.insert(callee->mentionedNames.begin(), callee->mentionedNames.end());
   return names;
 }
 

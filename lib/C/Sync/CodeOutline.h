@@ -19,8 +19,8 @@ namespace tenon::seq::sync {
 enum Role : unsigned {
   Locks = 1 << 0,
   Unlocks = 1 << 1,
-  CountsDown = 1 << 2,
-  CountsUp = 1 << 3,
+  WaitsOnSemaphore = 1 << 2,
+  PostsSemaphore = 1 << 3,
   Waits = 1 << 4,
   Signals = 1 << 5,
   Broadcasts = 1 << 6,
@@ -31,10 +31,10 @@ enum Role : unsigned {
   EndsThread = 1 << 11,
   IsAtomic = 1 << 12,
   Exchanges = 1 << 13, ///< A compare-exchange, which can fail.
-  Takes = Locks | CountsDown,
-  Gives = Unlocks | CountsUp,
+  AcquiresAny = Locks | WaitsOnSemaphore,
+  ReleasesAny = Unlocks | PostsSemaphore,
   Wakes = Signals | Broadcasts,
-  NeedsOthers = CountsDown | Waits | Joins | WaitsAtBarrier,
+  WaitsForOthers = WaitsOnSemaphore | Waits | Joins | WaitsAtBarrier,
 };
 
 /// A call that only synchronizes, directly or through a wrapper or a macro.
@@ -56,11 +56,11 @@ enum Effect : unsigned {
   WritesMemory = 1 << 1,
   Assigns = 1 << 2,
   Asserts = 1 << 3,
-  CallsOwn = 1 << 4,
-  Repeats = 1 << 5,
-  Sleeps = 1 << 6,       ///< Only lets time pass, or yields to other threads.
-  SeesShared = 1 << 7,   ///< Uses a global variable, or dereferences a pointer.
-  CallsLibrary = 1 << 8, ///< Calls a library function that neither synchronizes nor sleeps.
+  CallsUserCode = 1 << 4,
+  HasLoop = 1 << 5,
+  Sleeps = 1 << 6,          ///< Only lets time pass, or yields to other threads.
+  MayAccessShared = 1 << 7, ///< Uses a global variable, or dereferences a pointer.
+  CallsLibrary = 1 << 8,    ///< Calls a library function that neither synchronizes nor sleeps.
 };
 
 using Form = ast::CStmt::Kind;
@@ -77,8 +77,8 @@ struct Node {
   bool isElseIf = false; ///< True for an `else if`. Its text begins at the condition, so it cannot be wrapped.
   unsigned roles = 0, effects = 0;
   Operation operation;
-  bool fails = false;        ///< True if it always ends the program with an error.
-  Names mentioned, assigned; ///< Variables and members, including those of its substatements.
+  bool fails = false;                  ///< True if it always ends the program with an error.
+  Names mentionedNames, assignedNames; ///< Variables and members, including those of its substatements.
   // These lists exclude what belongs to the node's children.
   std::vector<const ast::CExpr *> expressions;
   std::vector<ExprId> calls;
@@ -112,7 +112,7 @@ inline bool encloses(llvm::StringRef outer, llvm::StringRef inner) {
   return outer.begin() <= inner.begin() && inner.end() <= outer.end();
 }
 /// Returns `whole` with its substring `part` replaced by `other`.
-std::string withPart(llvm::StringRef whole, llvm::StringRef part, llvm::StringRef other);
+std::string replaceSubstring(llvm::StringRef whole, llvm::StringRef part, llvm::StringRef other);
 /// Returns the variables and members in an expression.
 Names namesIn(const ast::CExpr *expr);
 bool haveCommonName(const Names &a, const Names &b);
@@ -129,7 +129,7 @@ public:
   /// Returns the body of a function, or null for a library function.
   const Node *bodyOf(FunctionId function) const;
   /// Returns the variables and members that a statement or its callees mention.
-  Names namesWithCallees(const Node &node) const;
+  Names namesMentionedInCalls(const Node &node) const;
   /// Returns the statements at these locations, except those in the library.
   std::vector<const Node *> nodesAt(llvm::ArrayRef<llvm::SMRange> places) const;
   /// Returns the file that contains this text, or null.
@@ -150,7 +150,7 @@ private:
   // Meanings (CodeMeanings.cpp).
   using Bindings = std::map<VarId, std::string>;
   void attachProgram();
-  void spreadEffects();
+  void propagateEffects();
   std::string objectOf(ExprId id, const Bindings &bindings) const;
   Operation operationOf(const Node &node, const Bindings &bindings, unsigned depth) const;
 };

@@ -11,36 +11,37 @@ static void addUnlocks(Proposer &proposer, const Node &taker) {
   std::optional<Lock> lock = proposer.locks.lockOf(taker);
   if (!lock || taker.parent->form != Form::Block)
     return;
-  auto offer = [&](const Node &last, unsigned total) {
+  auto addProposal = [&](const Node &last, unsigned total) {
     Rewriter rewriter(proposer.outline);
     Region section{&taker, &last};
     for (const Node *node : section.all())
       if (section.isLeftBy(*node) && acquirerOf(*node, lock->object))
-        releaseBefore(*node, lock->give, rewriter);
-    if (!last.isJump() && !last.is(Gives, lock->object))
-      rewriter.after(last, lock->give);
-    bool endsEarly = last.next && !last.isJump() && !last.is(Gives, lock->object) && !last.next->isJump();
+        releaseBefore(*node, lock->releaseCode, rewriter);
+    if (!last.isJump() && !last.is(ReleasesAny, lock->object))
+      rewriter.after(last, lock->releaseCode);
+    bool endsEarly = last.next && !last.isJump() && !last.is(ReleasesAny, lock->object) && !last.next->isJump();
     std::string where = endsEarly ? " before " + quote(last.next->text) : " on every way out";
-    proposer.offer(rewriter, total, "release " + lock->name + where, taker);
+    proposer.addProposal(rewriter, total, "release " + lock->name + where, taker);
   };
   if (const Node *giver = releaserOf(taker))
-    return offer(*giver, price::Slip);
+    return addProposal(*giver, price::ObviousOmission);
   // Propose nothing more if another function releases the lock without taking it, since that may be intended.
   if (any_of(proposer.nodes, [&](const Node *node) {
-        return node->is(Gives, lock->object) && node->function != taker.function && !acquirerOf(*node, lock->object);
+        return node->is(ReleasesAny, lock->object) && node->function != taker.function &&
+               !acquirerOf(*node, lock->object);
       }))
     return;
-  unsigned total = taker.is(Locks) ? price::Slip : price::ExistingPurpose;
+  unsigned total = taker.is(Locks) ? price::ObviousOmission : price::ExistingPurpose;
   for (const Node *last = &taker; last; last = last->next) {
-    bool isEnd = !last->next || last->isJump() || last->next->is(Takes, lock->object);
+    bool isEnd = !last->next || last->isJump() || last->next->is(AcquiresAny, lock->object);
     // Also try to release before a blocking or failing statement, which may need the lock to be free, as destroying it
     // does.
-    if (isEnd || last->next->roles & (Takes | NeedsOthers) || proposer.has(proposer.faults, *last->next))
-      offer(*last, total + !isEnd);
+    if (isEnd || last->next->roles & (AcquiresAny | WaitsForOthers) || proposer.has(proposer.faults, *last->next))
+      addProposal(*last, total + !isEnd);
     if (isEnd && last->next && last->next->is(Locks)) {
       Rewriter rewriter(proposer.outline);
-      rewriter.replace(*last->next, lock->give);
-      proposer.offer(rewriter, total, "release " + lock->name + " instead of taking it again", taker);
+      rewriter.replace(*last->next, lock->releaseCode);
+      proposer.addProposal(rewriter, total, "release " + lock->name + " instead of taking it again", taker);
     }
     if (isEnd)
       return;
@@ -51,35 +52,35 @@ static void addUnlocks(Proposer &proposer, const Node &taker) {
 static void addTakers(Proposer &proposer, const Node &giver) {
   const Operation &giving = giver.operation;
   auto known = std::ranges::find(proposer.locks.known, giving.object, &Lock::object);
-  std::string take;
+  std::string acquireCode;
   if (known != proposer.locks.known.end())
-    take = known->take;
+    acquireCode = known->acquireCode;
   else if (!giving.argument.empty())
-    take = proposer.locks.callOf(giver.is(CountsUp) ? "sem_wait" : giving.primitive.rsplit('_').first.str() + "_lock",
-                                 giving.argument);
+    acquireCode = proposer.locks.callOf(
+        giver.is(PostsSemaphore) ? "sem_wait" : giving.primitive.rsplit('_').first.str() + "_lock", giving.argument);
   bool isTakenHere = false, isTaken = false, isGivenBack = false;
   for (const Node &node : proposer.outline.nodes) {
-    isTaken |= node.is(Takes, giving.object);
-    isTakenHere |= node.is(Takes, giving.object) && node.function == giver.function;
-    isGivenBack |= node.is(Takes, giving.object) && releaserOf(node);
+    isTaken |= node.is(AcquiresAny, giving.object);
+    isTakenHere |= node.is(AcquiresAny, giving.object) && node.function == giver.function;
+    isGivenBack |= node.is(AcquiresAny, giving.object) && releaserOf(node);
   }
   // This post signals another thread, and a new wait would consume that signal.
-  if (giver.is(CountsUp) && isTaken && !isGivenBack)
+  if (giver.is(PostsSemaphore) && isTaken && !isGivenBack)
     return;
-  if (take.empty() || isTakenHere || (giver.is(Unlocks) && !proposer.has(proposer.faults, giver)))
+  if (acquireCode.empty() || isTakenHere || (giver.is(Unlocks) && !proposer.has(proposer.faults, giver)))
     return;
   for (const Node *node : proposer.nodes) {
     bool isWrong = proposer.has(proposer.races, *node) || proposer.has(proposer.faults, *node);
     bool opensSection =
         node->parent == giver.parent && node->text.begin() < giver.text.begin() && node->effects & UsesMemory;
     bool awaitsPost =
-        giver.is(CountsUp) && !isTaken && node->function != giver.function && (isWrong || node->is(Takes));
+        giver.is(PostsSemaphore) && !isTaken && node->function != giver.function && (isWrong || node->is(AcquiresAny));
     if (!opensSection && !awaitsPost)
       continue;
     Rewriter rewriter(proposer.outline);
-    rewriter.before(*node, take);
-    proposer.offer(rewriter, isWrong ? price::Slip : price::ExistingPurpose,
-                   "add " + quote(take) + " before " + quote(node->text), *node);
+    rewriter.before(*node, acquireCode);
+    proposer.addProposal(rewriter, isWrong ? price::ObviousOmission : price::ExistingPurpose,
+                         "add " + quote(acquireCode) + " before " + quote(node->text), *node);
   }
 }
 
@@ -90,19 +91,19 @@ static void removeSurplus(Proposer &proposer, const Node &node) {
   if (node.is(Unlocks) || acquirerOf(node, node.operation.object)) {
     Rewriter rewriter(proposer.outline);
     rewriter.remove(node);
-    proposer.offer(rewriter, price::ExistingPurpose + price::Wider, "remove " + quote(node.text), node);
+    proposer.addProposal(rewriter, price::ExistingPurpose + price::WiderSection, "remove " + quote(node.text), node);
   }
   std::optional<Lock> lock = node.is(Locks) ? proposer.locks.lockOf(node) : std::nullopt;
   if (!lock || !releaserOf(node))
     return;
-  for (const Site &site : proposer.waits) {
+  for (const SymptomSite &site : proposer.waits) {
     if (!is_contained(site.nodes, &node) || !site.holds(*lock))
       continue;
     Rewriter inner(proposer.outline);
     for (const Node *part : Region{&node, releaserOf(node)}.all())
       if (part->is(Locks | Unlocks, lock->object))
         inner.remove(*part);
-    proposer.offer(inner, price::ExistingPurpose + 1, "do not take " + lock->name + " a second time", node);
+    proposer.addProposal(inner, price::ExistingPurpose + 1, "do not take " + lock->name + " a second time", node);
   }
 }
 
@@ -122,9 +123,9 @@ static Names awaitedBy(const Node &wait, const CodeOutline &outline) {
     names.merge(namesIn(part->syntax->expr));
     for (ExprId call : part->calls)
       if (const Node *body = outline.bodyOf(outline.program.expr(call).callee))
-        names.merge(outline.namesWithCallees(*body));
+        names.merge(outline.namesMentionedInCalls(*body));
   }
-  std::erase_if(names, [&](StringRef name) { return wait.mentioned.contains(name); });
+  std::erase_if(names, [&](StringRef name) { return wait.mentionedNames.contains(name); });
   return names;
 }
 
@@ -141,12 +142,12 @@ static void addSignals(Proposer &proposer, const Node &wait) {
       Rewriter rewriter(proposer.outline);
       if (node->is(wakesAll ? Broadcasts : Signals) && node->operation.object != wait.operation.object) {
         rewriter.replaceText(node->operation.call, StringRef(call).drop_back().str());
-        proposer.offer(rewriter, price::ExistingPurpose, "write " + quote(call) + " for " + quote(node->operation.call),
-                       *node);
-      } else if (node->children.empty() && !node->isJump() && haveCommonName(node->assigned, awaited)) {
+        proposer.addProposal(rewriter, price::ExistingPurpose,
+                             "write " + quote(call) + " for " + quote(node->operation.call), *node);
+      } else if (node->children.empty() && !node->isJump() && haveCommonName(node->assignedNames, awaited)) {
         rewriter.after(*node, call);
-        proposer.offer(rewriter, price::ExistingPurpose + 1, "add " + quote(call) + " behind " + quote(node->text),
-                       *node);
+        proposer.addProposal(rewriter, price::ExistingPurpose + 1,
+                             "add " + quote(call) + " behind " + quote(node->text), *node);
       }
     }
 }
@@ -156,11 +157,11 @@ static void broadcast(Proposer &proposer, const Node &signal) {
   std::string call = wakingCall(proposer, signal.operation, /*wakesAll=*/true);
   call.pop_back();
   one.replaceText(signal.operation.call, call);
-  proposer.offer(one, price::Slip, "wake all threads with " + quote(call), signal);
+  proposer.addProposal(one, price::ObviousOmission, "wake all threads with " + quote(call), signal);
   for (const Node *node : proposer.nodes)
     if (node->is(Signals, signal.operation.object))
       all.replaceText(node->operation.call, call);
-  proposer.offer(all, price::ExistingPurpose, "always wake all threads with " + quote(call));
+  proposer.addProposal(all, price::ExistingPurpose, "always wake all threads with " + quote(call));
 }
 
 /// Proposes posting the awaited semaphore wherever another function finishes a unit of work.
@@ -171,12 +172,12 @@ static void addPosts(Proposer &proposer, const Node &wait) {
   for (const Node *node : proposer.nodes) {
     bool isLast = node->parent->form == Form::Block && (!node->next || node->next->isJump());
     if (node->function == wait.function || node->isJump() || node->alwaysLeadsToFailure() ||
-        !(isLast || node->is(Gives)))
+        !(isLast || node->is(ReleasesAny)))
       continue;
     Rewriter rewriter(proposer.outline);
-    rewriter.after(*node, semaphore->give);
-    proposer.offer(rewriter, price::ExistingPurpose + 1,
-                   "add " + quote(semaphore->give) + " behind " + quote(node->text), *node);
+    rewriter.after(*node, semaphore->releaseCode);
+    proposer.addProposal(rewriter, price::ExistingPurpose + 1,
+                         "add " + quote(semaphore->releaseCode) + " behind " + quote(node->text), *node);
   }
 }
 
@@ -202,16 +203,16 @@ static std::string missingJoin(const Proposer &proposer, const Node &start, cons
 /// prints the result.
 static const Node *firstReader(const Node &node) {
   const Node *first = &node;
-  for (const Node *at = node.previous; at && !(at->effects & WritesMemory) && !(at->roles & (Creates | NeedsOthers));
+  for (const Node *at = node.previous; at && !(at->effects & WritesMemory) && !(at->roles & (Creates | WaitsForOthers));
        at = at->previous)
-    if (at->effects & CallsOwn || haveCommonName(at->mentioned, node.mentioned))
+    if (at->effects & CallsUserCode || haveCommonName(at->mentionedNames, node.mentionedNames))
       first = at;
   return first;
 }
 
 static void addJoins(Proposer &proposer, const Node &next) {
   Rewriter all(proposer.outline);
-  unsigned total = next.effects & WritesMemory ? price::LastResort : price::Slip;
+  unsigned total = next.effects & WritesMemory ? price::LastResort : price::ObviousOmission;
   for (const Node *start : proposer.nodes) {
     if (!start->is(Creates) || start->function != next.function)
       continue;
@@ -223,10 +224,10 @@ static void addJoins(Proposer &proposer, const Node &next) {
     Rewriter one(proposer.outline);
     one.before(next, code);
     all.before(next, code);
-    proposer.offer(one, total + 1,
-                   "join " + quote(start->operation.argument.ltrim('&')) + " before " + quote(next.text), next);
+    proposer.addProposal(one, total + 1,
+                         "join " + quote(start->operation.argument.ltrim('&')) + " before " + quote(next.text), next);
   }
-  proposer.offer(all, total, "join what has been started before " + quote(next.text), next);
+  proposer.addProposal(all, total, "join what has been started before " + quote(next.text), next);
 }
 
 static void addMeetings(Proposer &proposer, const Node &meeting) {
@@ -235,8 +236,8 @@ static void addMeetings(Proposer &proposer, const Node &meeting) {
       continue;
     Rewriter rewriter(proposer.outline);
     rewriter.after(*node, meeting.operation.statement());
-    proposer.offer(rewriter, price::ExistingPurpose,
-                   "add " + quote(meeting.operation.call) + " behind " + quote(node->text), *node);
+    proposer.addProposal(rewriter, price::ExistingPurpose,
+                         "add " + quote(meeting.operation.call) + " behind " + quote(node->text), *node);
   }
 }
 
@@ -244,13 +245,13 @@ void proposeCounterparts(Proposer &proposer) {
   for (const Node &node : proposer.outline.nodes) {
     if (node.is(Waits) && !node.operation.argument.empty() && proposer.has(proposer.waits, node))
       addSignals(proposer, node);
-    if (node.is(CountsDown) && !releaserOf(node) && proposer.has(proposer.waits, node))
+    if (node.is(WaitsOnSemaphore) && !releaserOf(node) && proposer.has(proposer.waits, node))
       addPosts(proposer, node);
   }
   for (const Node *node : proposer.nodes) {
-    if ((node->is(Takes) && !proposer.waits.empty()) || (node->is(Locks) && !proposer.faults.empty()))
+    if ((node->is(AcquiresAny) && !proposer.waits.empty()) || (node->is(Locks) && !proposer.faults.empty()))
       addUnlocks(proposer, *node);
-    if (node->is(Gives))
+    if (node->is(ReleasesAny))
       addTakers(proposer, *node);
     if (node->is(Locks | Unlocks))
       removeSurplus(proposer, *node);

@@ -130,18 +130,18 @@ std::optional<std::string> FixTrial::findEasierQuestion(Comparison &facts) const
       !lost.empty())
     return "the new text changes or drops `" + textOf(SourceSpan::of(lost).range) + "`";
   // Undo all changes together, since each of them alone may be enough to make the goals hold.
-  std::vector<Replacement> undoing;
+  std::vector<Replacement> undoEdits;
   std::vector<std::string> sentences;
   bool changesOnlyAssertions = true;
-  for (const QuestionChange &change : findQuestionChanges(sourcesOf(faulty), sourcesOf(fixed))) {
+  for (const SpecificationChange &change : findSpecificationChanges(sourcesOf(faulty), sourcesOf(fixed))) {
     facts.add(Difference::Kind::OtherQuestion, change.sentence);
-    if (change.isRaise || change.undoing.empty())
+    if (change.increasesConstant || change.undoEdits.empty())
       continue;
-    append_range(undoing, change.undoing);
+    append_range(undoEdits, change.undoEdits);
     sentences.push_back(change.sentence);
-    changesOnlyAssertions &= change.isOfAssertion;
+    changesOnlyAssertions &= change.changesAssertion;
   }
-  std::unique_ptr<ProgramReader> undone = undoing.empty() ? nullptr : readEdited(fixed, undoing);
+  std::unique_ptr<ProgramReader> undone = undoEdits.empty() ? nullptr : readEdited(fixed, undoEdits);
   // A race after restoring only assertions does not count, since the old assertion may be the racing access.
   if (CheckResult result = undone ? check(*undone, budget) : CheckResult();
       result.verdict == Verdict::Violated && !(result.isOnlyRace && changesOnlyAssertions))

@@ -8,9 +8,10 @@ namespace tenon::seq::sync {
 
 LockStyles::LockStyles(const CodeOutline &outline, ArrayRef<std::string> testFiles) : outline(outline) {
   for (const Node *body : outline.bodies)
-    if (const SourceFile &file = *outline.fileOf(body->text); !file.isHeader && !is_contained(testFiles, file.name) &&
-                                                              (!home || body == outline.bodyOf(outline.program.entry)))
-      home = body;
+    if (const SourceFile &file = *outline.fileOf(body->text);
+        !file.isHeader && !is_contained(testFiles, file.name) &&
+        (!mutexDefinitionSite || body == outline.bodyOf(outline.program.entry)))
+      mutexDefinitionSite = body;
   auto add = [&](std::optional<Lock> lock) {
     auto isSame = [&](const Lock &other) { return other.name == lock->name; };
     if (lock && none_of(known, isSame))
@@ -19,10 +20,12 @@ LockStyles::LockStyles(const CodeOutline &outline, ArrayRef<std::string> testFil
   // Skip wrappers, which do nothing but lock. A semaphore counts as a lock only if the same block waits for it and
   // posts it.
   for (const Node &node : outline.nodes)
-    if ((node.is(Locks) && node.parent && node.parent->roles != Locks) || (node.is(Takes) && releaserOf(node)))
+    if ((node.is(Locks) && node.parent && node.parent->roles != Locks) || (node.is(AcquiresAny) && releaserOf(node)))
       add(lockOf(node));
   for (const Variable &variable : outline.program.variables) {
-    auto takesIt = [&](const Node &node) { return node.is(Takes) && node.mentioned.contains(variable.name); };
+    auto takesIt = [&](const Node &node) {
+      return node.is(AcquiresAny) && node.mentionedNames.contains(variable.name);
+    };
     if (variable.function == None && !variable.isHidden && none_of(outline.nodes, takesIt))
       add(declaredLock(variable.layout, variable.name));
   }
@@ -51,17 +54,17 @@ std::optional<Lock> LockStyles::lockOf(const Node &taker) const {
   StringRef family = taking.primitive.rsplit('_').first;
   const Node *giver = releaserOf(taker);
   for (const Node &node : reverse(outline.nodes))
-    if (!giver && node.is(Gives, taking.object))
+    if (!giver && node.is(ReleasesAny, taking.object))
       giver = &node;
   if (giver)
-    lock.give = giver->operation.statement();
+    lock.releaseCode = giver->operation.statement();
   else if (!taking.argument.empty())
-    lock.give = callOf(taker.is(Locks) ? family.str() + "_unlock" : "sem_post", taking.argument);
+    lock.releaseCode = callOf(taker.is(Locks) ? family.str() + "_unlock" : "sem_post", taking.argument);
   else
     return std::nullopt;
   if (family == "pthread_rwlock" && !taking.argument.empty()) {
-    lock.take = callOf("pthread_rwlock_wrlock", taking.argument);
-    lock.takeForReading = callOf("pthread_rwlock_rdlock", taking.argument);
+    lock.acquireCode = callOf("pthread_rwlock_wrlock", taking.argument);
+    lock.acquireForReading = callOf("pthread_rwlock_rdlock", taking.argument);
   }
   return lock;
 }
@@ -109,8 +112,8 @@ Lock LockStyles::newLock(ArrayRef<Region> regions, ArrayRef<VarId> guarded, Rewr
   StringRef subject = regions.front().first->function->name.name;
   for (Region region : reverse(regions))
     if (const Node &last = *region.last;
-        last.effects & WritesMemory && last.assigned.size() == 1 && !last.assigned.contains(""))
-      subject = *last.assigned.begin();
+        last.effects & WritesMemory && last.assignedNames.size() == 1 && !last.assignedNames.contains(""))
+      subject = *last.assignedNames.begin();
   if (!guarded.empty())
     subject = outline.program.variables[guarded.front()].name;
   std::string name = rewriter.freshName(subject.str() + "_lock");
@@ -118,8 +121,8 @@ Lock LockStyles::newLock(ArrayRef<Region> regions, ArrayRef<VarId> guarded, Rewr
   for (Region region : regions)
     firstUsers.emplace(outline.fileOf(region.text()), region.first->function);
   // Define the mutex in a source file, since a definition in a header would give each includer its own.
-  if (firstUsers.begin()->first->isHeader && outline.frontend.files().size() > 1 && home)
-    firstUsers.emplace(outline.fileOf(home->text), home->function);
+  if (firstUsers.begin()->first->isHeader && outline.frontend.files().size() > 1 && mutexDefinitionSite)
+    firstUsers.emplace(outline.fileOf(mutexDefinitionSite->text), mutexDefinitionSite->function);
   for (auto [file, function] : firstUsers) {
     std::string declared = "pthread_mutex_t " + name;
     if (file != firstUsers.begin()->first)

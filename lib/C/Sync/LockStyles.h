@@ -28,7 +28,8 @@ private:
   std::optional<Lock> declaredLock(TypeId type, const std::string &name) const;
 
   const CodeOutline &outline;
-  const Node *home = nullptr; ///< A function in the file that should define a new mutex which a header only declares.
+  const Node *mutexDefinitionSite =
+      nullptr; ///< A function in the file that should define a new mutex which a header only declares.
 };
 
 } // namespace tenon::seq::sync

@@ -8,7 +8,7 @@ namespace tenon::seq::sync {
 
 /// Returns true if a loop assigns a variable that its condition tests, as with `i++`.
 static bool advancesItself(const Node &loop) {
-  return haveCommonName(loop.assigned, namesIn(loop.syntax->expr));
+  return haveCommonName(loop.assignedNames, namesIn(loop.syntax->expr));
 }
 
 /// Returns true if a statement may be moved: a synchronization call, an atomic access, which may publish nearby writes,
@@ -17,7 +17,7 @@ static bool isMovable(const Node &node) {
   if (node.isLoop())
     return node.roles == Joins || node.roles == Creates || node.roles == Initializes;
   return node.is(~EndsThread) ||
-         (node.form == Form::Expression && node.roles == IsAtomic && !(node.effects & (CallsOwn | Asserts)));
+         (node.form == Form::Expression && node.roles == IsAtomic && !(node.effects & (CallsUserCode | Asserts)));
 }
 
 /// Returns true if `moved` can be swapped with `other` without changing what the thread computes or serializing other
@@ -27,19 +27,19 @@ static bool mayPass(const Node &moved, const Node &other) {
     return false;
   if ((moved.roles & Joins && other.roles & Creates) || (moved.roles & Creates && other.roles & Joins))
     return false;
-  if (moved.is(Takes | Gives) && other.is(Takes | Gives, moved.operation.object))
+  if (moved.is(AcquiresAny | ReleasesAny) && other.is(AcquiresAny | ReleasesAny, moved.operation.object))
     return false;
   if (moved.roles == IsAtomic)
-    return !haveCommonName(moved.mentioned, other.mentioned) && !haveCommonName(moved.mentioned, other.assigned) &&
-           !(other.effects & Asserts);
-  Names used = moved.mentioned, set = moved.assigned;
+    return !haveCommonName(moved.mentionedNames, other.mentionedNames) &&
+           !haveCommonName(moved.mentionedNames, other.assignedNames) && !(other.effects & Asserts);
+  Names used = moved.mentionedNames, set = moved.assignedNames;
   // Two `for` loops may share a counter, since each initializes it.
   if (moved.form == Form::For && other.form == Form::For)
     for (StringRef counter : namesIn(moved.syntax->step)) {
       used.erase(counter);
       set.erase(counter);
     }
-  return !haveCommonName(used, other.assigned) && !haveCommonName(set, other.mentioned);
+  return !haveCommonName(used, other.assignedNames) && !haveCommonName(set, other.mentionedNames);
 }
 
 /// Returns the cost of moving a statement past `other`, which may then no longer run in parallel with a thread, or
@@ -47,7 +47,7 @@ static bool mayPass(const Node &moved, const Node &other) {
 static unsigned priceOfPassing(const Proposer &proposer, const Node &moved, const Node &other, bool isForward) {
   bool works = other.effects & WritesMemory || other.roles & ~(Joins | Initializes);
   // A thread that polls a variable is meant to run beside the one that sets it.
-  bool isPolled = any_of(proposer.races, [](const Site &site) {
+  bool isPolled = any_of(proposer.races, [](const SymptomSite &site) {
     return any_of(site.nodes,
                   [](const Node *node) { return node->form == Form::While || node->form == Form::DoWhile; }) &&
            !site.symptom->isWrite;
@@ -57,18 +57,18 @@ static unsigned priceOfPassing(const Proposer &proposer, const Node &moved, cons
   if (moved.roles == Joins && !isForward && works)
     return price::LastResort;
   if (moved.roles == Creates && isForward && works) {
-    auto writesElsewhere = [&](const Site &site) {
+    auto writesElsewhere = [&](const SymptomSite &site) {
       return site.symptom->isWrite && site.nodes.back()->function != other.function;
     };
     return other.roles & ~Initializes || any_of(proposer.races, writesElsewhere) ? price::LastResort : 0;
   }
-  return moved.is(isForward ? Locks : Unlocks) && other.effects & UsesMemory && !other.roles ? price::Wider : 0;
+  return moved.is(isForward ? Locks : Unlocks) && other.effects & UsesMemory && !other.roles ? price::WiderSection : 0;
 }
 
 static void moveStatement(Proposer &proposer, const Node &first, const Node &last, bool isForward) {
   constexpr unsigned MostPassed = 6;
   unsigned total = price::ExistingPurpose, passed = 0;
-  auto offer = [&](const Node &other) {
+  auto addProposal = [&](const Node &other) {
     Rewriter rewriter(proposer.outline);
     for (const Node *moved = &first; moved != last.next; moved = moved->next) {
       rewriter.remove(*moved);
@@ -78,29 +78,30 @@ static void moveStatement(Proposer &proposer, const Node &first, const Node &las
         rewriter.before(other, rewriter.codeOf(*moved));
     }
     std::string what = &first == &last ? quote(first.text) : "the joins";
-    proposer.offer(rewriter, total + passed / 2,
-                   "move " + what + (isForward ? " behind " : " before ") + quote(other.text), first);
+    proposer.addProposal(rewriter, total + passed / 2,
+                         "move " + what + (isForward ? " behind " : " before ") + quote(other.text), first);
   };
   auto beyond = [&](const Node *node) { return isForward ? node->next : node->previous; };
   const Node *other = beyond(isForward ? &last : &first);
   for (; other && passed < MostPassed && mayPass(first, *other) && mayPass(last, *other); other = beyond(other)) {
     // Stop before the move would leave a critical section empty.
-    if (first.is(isForward ? Takes : Gives) && beyond(other) &&
-        beyond(other)->is(Takes | Gives, first.operation.object))
+    if (first.is(isForward ? AcquiresAny : ReleasesAny) && beyond(other) &&
+        beyond(other)->is(AcquiresAny | ReleasesAny, first.operation.object))
       return;
     total += priceOfPassing(proposer, first, *other, isForward);
     if (other->roles || proposer.has(proposer.races, *other) || proposer.has(proposer.faults, *other) ||
         (first.roles == Joins && other->effects & UsesMemory)) {
-      offer(*other);
+      addProposal(*other);
       ++passed;
     }
   }
   const Node *outer = first.parent->parent;
   // Keep a server's wait for its next job inside the loop, which would otherwise spin.
-  bool pacesLoop = outer && outer->isLoop() && !advancesItself(*outer) && first.is(CountsDown) && !releaserOf(first);
-  if (!other && outer && !pacesLoop && first.is(Takes | Gives | Wakes) && first.parent->children.size() > 1 &&
-      first.parent->form == Form::Block)
-    offer(*outer);
+  bool pacesLoop =
+      outer && outer->isLoop() && !advancesItself(*outer) && first.is(WaitsOnSemaphore) && !releaserOf(first);
+  if (!other && outer && !pacesLoop && first.is(AcquiresAny | ReleasesAny | Wakes) &&
+      first.parent->children.size() > 1 && first.parent->form == Form::Block)
+    addProposal(*outer);
 }
 
 static void orderByAddress(const Node &first, const Node &second, Rewriter &rewriter) {
@@ -118,8 +119,9 @@ static void orderByAddress(const Node &first, const Node &second, Rewriter &rewr
 }
 
 static void orderLocks(Proposer &proposer, const Node &first) {
-  for (const Node *second = first.next; second && !second->is(Gives, first.operation.object); second = second->next) {
-    if (!second->is(Takes) || !proposer.has(proposer.waits, *second) ||
+  for (const Node *second = first.next; second && !second->is(ReleasesAny, first.operation.object);
+       second = second->next) {
+    if (!second->is(AcquiresAny) || !proposer.has(proposer.waits, *second) ||
         !all_of(Region{&first, second->previous}.all(), [&](const Node *node) { return mayPass(*second, *node); }))
       continue;
     std::string both = quote(first.operation.call) + " and " + quote(second->operation.call);
@@ -127,38 +129,41 @@ static void orderLocks(Proposer &proposer, const Node &first) {
       Rewriter exchange(proposer.outline);
       exchange.replace(first, exchange.codeOf(*second));
       exchange.replace(*second, exchange.codeOf(first));
-      proposer.offer(exchange, price::Slip, "exchange " + both, first);
+      proposer.addProposal(exchange, price::ObviousOmission, "exchange " + both, first);
     }
     // Sorting two fixed locks by address costs more, since it is needed only to agree with other code that sorts.
     bool isComputed = any_of(proposer.outline.program.variables, [&](const Variable &variable) {
-      return encloses(textAt(first.function->range), textAt(variable.range)) && first.mentioned.contains(variable.name);
+      return encloses(textAt(first.function->range), textAt(variable.range)) &&
+             first.mentionedNames.contains(variable.name);
     });
     if (first.operation.argument.empty() || second->operation.argument.empty() ||
         first.operation.primitive != second->operation.primitive)
       continue;
     Rewriter sorting(proposer.outline);
     orderByAddress(first, *second, sorting);
-    proposer.offer(sorting, price::ExistingPurpose + (isComputed ? 0 : price::Wider),
-                   "do " + both + " in the order of the addresses", first);
+    proposer.addProposal(sorting, price::ExistingPurpose + (isComputed ? 0 : price::WiderSection),
+                         "do " + both + " in the order of the addresses", first);
   }
 }
 
 /// Proposes releasing a held lock around a statement that waits.
 static void pauseSection(Proposer &proposer, const Node &waiting) {
   for (const Lock &lock : proposer.locks.known) {
-    if (!acquirerOf(waiting, lock.object) || waiting.is(Takes, lock.object) || waiting.is(Waits) || waiting.isJump())
+    if (!acquirerOf(waiting, lock.object) || waiting.is(AcquiresAny, lock.object) || waiting.is(Waits) ||
+        waiting.isJump())
       continue;
     Rewriter rewriter(proposer.outline);
-    rewriter.before(waiting, lock.give);
-    rewriter.after(waiting, lock.take);
-    proposer.offer(rewriter, price::LastResort, "release " + lock.name + " during " + quote(waiting.text), waiting);
+    rewriter.before(waiting, lock.releaseCode);
+    rewriter.after(waiting, lock.acquireCode);
+    proposer.addProposal(rewriter, price::LastResort, "release " + lock.name + " during " + quote(waiting.text),
+                         waiting);
   }
 }
 
-void proposeOrders(Proposer &proposer) {
+void proposeReorderings(Proposer &proposer) {
   // Visit later statements first, since the earlier code is taken to define the lock order.
   for (const Node *node : reverse(proposer.nodes))
-    if (node->is(Takes))
+    if (node->is(AcquiresAny))
       orderLocks(proposer, *node);
   for (const Node *node : proposer.nodes) {
     if (node->children.empty() && proposer.has(proposer.waits, *node))

@@ -16,13 +16,13 @@ namespace tenon::seq::sync {
 static constexpr Work WorkOfCandidateGraph = 300 * WorkPerMillisecond;
 
 SymptomKeys symptomKeysOf(const CodeOutline &outline, const ThreadSurvey &survey) {
-  SymptomKeys complaints;
+  SymptomKeys symptomKeys;
   for (const Symptom &symptom : survey.symptoms) {
     SMRange place = symptom.calls.empty() ? SMRange() : symptom.calls.front();
     const Node *node = outline.nodeAt(place.Start);
-    complaints.emplace(symptom.goal, node ? node->function->name.name : "", textAt(place));
+    symptomKeys.emplace(symptom.goal, node ? node->function->name.name : "", textAt(place));
   }
-  return complaints;
+  return symptomKeys;
 }
 
 std::vector<std::string> describeSymptoms(const ThreadSurvey &survey, const SourceMgr &sources) {
@@ -85,9 +85,10 @@ static size_t countEarlyUses(const CodeOutline &outline) {
 
 PatchJudge::PatchJudge(const CodeOutline &original, const ThreadSurvey &before, const SyncOptions &options,
                        const Budget &budget)
-    : original(original), before(before), options(options), complaints(symptomKeysOf(original, before)),
-      earlyUses(countEarlyUses(original)), versions({original.program, original.frontend.sourceManager(), before},
-                                                    options.check, WorkOfCandidateGraph, budget) {}
+    : original(original), before(before), options(options), symptomKeys(symptomKeysOf(original, before)),
+      usesBeforeDeclaration(countEarlyUses(original)),
+      versions({original.program, original.frontend.sourceManager(), before}, options.check, WorkOfCandidateGraph,
+               budget) {}
 
 /// Looks for stuck threads with a full check. A survey finds them only if it is complete, but a check also has abstract
 /// searches.
@@ -100,31 +101,31 @@ static void checkForStuckThreads(const SurveyedProgram &version, const ThreadOpt
     facts.add(Difference::Kind::NewRun, "it is not known whether a thread can get stuck");
 }
 
-void PatchJudge::weigh(const SurveyedProgram &version, const Budget &budget, Judgement &judgement) {
+void PatchJudge::compareWithOriginal(const SurveyedProgram &version, const Budget &budget, Judgement &judgement) {
   using enum Difference::Kind;
-  bool isRepaired = judgement.standing == Judgement::Standing::Repaired;
+  bool isRepaired = judgement.patchStatus == Judgement::PatchStatus::Repaired;
   Comparison facts = isRepaired ? versions.compare(version, budget) : versions.compareSurveys(version);
   if (isRepaired && !version.survey.isComplete)
     checkForStuckThreads(version, options.check, budget, facts);
   judgement.isVerified = isRepaired && facts.isVerified();
   judgement.isTrivial = facts.has({GhostRead, LostThread, LostConcurrency, DeadCode, LostSynchronization, NewRace});
-  judgement.extraPrice = facts.has({LostAction, LostWork, NewRun}) ? price::OtherWork
-                         : facts.isVerified()                      ? 0
-                                                                   : price::Unverified;
+  judgement.extraCost = facts.has({LostAction, LostWork, NewRun}) ? price::ChangedWork
+                        : facts.isVerified()                      ? 0
+                                                                  : price::Unverified;
   judgement.costs = facts.sentences();
   if (judgement.isVerified)
     judgement.grounds.emplace_back(ClaimOfVerifiedFix);
 }
 
 Judgement PatchJudge::judge(const Draft &draft, Work workAfterFinding, const Budget &budget) {
-  using enum Judgement::Standing;
+  using enum Judgement::PatchStatus;
   const CFrontend &given = original.frontend;
   ReadingOptions reading{.macros = given.givenMacros(), .folders = given.headerFolders(), .arguments = given.arguments};
   std::unique_ptr<CFrontend> read = readProgram(original.files, draft.texts, reading, original.program.isMath);
   if (!read)
     return {};
   CodeOutline outline(*read);
-  if (countEarlyUses(outline) > earlyUses)
+  if (countEarlyUses(outline) > usesBeforeDeclaration)
     return {};
   ThreadOptions check = options.check;
   check.workAfterFinding = workAfterFinding;
@@ -136,18 +137,18 @@ Judgement PatchJudge::judge(const Draft &draft, Work workAfterFinding, const Bud
     auto isInStep = [](const ThreadSurvey &survey) {
       return !survey.violates(CheckKind::Race) && !survey.violates(CheckKind::Deadlock);
     };
-    judgement.complaints = symptomKeysOf(outline, after);
+    judgement.symptomKeys = symptomKeysOf(outline, after);
     judgement.proposals = proposeEdits(outline, after, options);
     bool isPartial = after.isComplete && isInStep(after) && !isInStep(before) &&
-                     std::ranges::includes(complaints, judgement.complaints);
-    judgement.standing = isPartial ? Partial : Faulty;
+                     std::ranges::includes(symptomKeys, judgement.symptomKeys);
+    judgement.patchStatus = isPartial ? Partial : Faulty;
   } else {
-    judgement.standing = after.provesAll() ? Repaired : Unproved;
+    judgement.patchStatus = after.provesAll() ? Repaired : Unproved;
   }
-  if (judgement.standing != Faulty)
-    weigh({outline.program, read->sourceManager(), after}, budget, judgement);
-  if (judgement.standing == Unproved) {
-    judgement.extraPrice += before.canEnd && !after.canEnd ? price::LastResort : 0;
+  if (judgement.patchStatus != Faulty)
+    compareWithOriginal({outline.program, read->sourceManager(), after}, budget, judgement);
+  if (judgement.patchStatus == Unproved) {
+    judgement.extraCost += before.canEnd && !after.canEnd ? price::LastResort : 0;
     judgement.costs.emplace_back(
         "not all goals are proved: no violation was found, but not all runs could be followed");
   }

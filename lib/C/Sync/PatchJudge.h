@@ -22,19 +22,19 @@ SymptomKeys symptomKeysOf(const CodeOutline &outline, const ThreadSurvey &survey
 std::vector<std::string> describeSymptoms(const ThreadSurvey &survey, const llvm::SourceMgr &sources);
 
 struct Judgement {
-  enum class Standing {
+  enum class PatchStatus {
     Repaired,
     Unproved, ///< No fault was found, but not all runs were explored.
     Partial,  ///< Races and deadlocks are gone, and a fault of the original remains.
     Faulty,
     Unreadable,
   };
-  Standing standing = Standing::Unreadable;
+  PatchStatus patchStatus = PatchStatus::Unreadable;
   bool isTrivial = false; ///< True if it reaches its standing only by doing less or by doing harm.
   bool isVerified = false;
-  unsigned extraPrice = 0;
+  unsigned extraCost = 0;
   std::vector<std::string> grounds, costs;
-  SymptomKeys complaints;
+  SymptomKeys symptomKeys;
   std::vector<Proposal> proposals; ///< Further edits for what is still wrong.
 };
 
@@ -49,13 +49,13 @@ public:
   Judgement judge(const Draft &draft, Work workAfterFinding, const Budget &budget);
 
 private:
-  void weigh(const SurveyedProgram &version, const Budget &budget, Judgement &judgement);
+  void compareWithOriginal(const SurveyedProgram &version, const Budget &budget, Judgement &judgement);
 
   const CodeOutline &original;
   const ThreadSurvey &before;
   const SyncOptions &options;
-  SymptomKeys complaints;
-  size_t earlyUses;
+  SymptomKeys symptomKeys;
+  size_t usesBeforeDeclaration;
   VersionJudge versions;
 };
 

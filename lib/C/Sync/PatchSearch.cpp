@@ -9,7 +9,7 @@ using namespace llvm;
 
 namespace tenon::seq::sync {
 
-using Standing = Judgement::Standing;
+using PatchStatus = Judgement::PatchStatus;
 
 static constexpr Work WorkOfReading = 10 * WorkPerMillisecond, WorkOfByte = 1000;
 /// The additional work to spend on a faulty draft to collect its other symptoms.
@@ -28,7 +28,7 @@ static uint64_t hashOf(const Draft &draft) {
 PatchSearch::PatchSearch(const CodeOutline &original, const ThreadSurvey &survey, const SyncOptions &options,
                          const Budget &budget)
     : options(options), budget(budget), judge(original, survey, options, budget),
-      lastWork(options.hasTimeLimit ? NoEnd : WorkOfSearch) {
+      workLimit(options.hasTimeLimit ? NoEnd : WorkOfSearch) {
   Draft unchanged;
   for (const SourceFile &file : original.files)
     unchanged.texts.push_back(file.text.str());
@@ -36,14 +36,14 @@ PatchSearch::PatchSearch(const CodeOutline &original, const ThreadSurvey &survey
   extend({unchanged, symptomKeysOf(original, survey)}, proposeEdits(original, survey, options));
 }
 
-void PatchSearch::extend(Base base, std::vector<Proposal> proposals) {
-  if (base.detours > MostDetours || (options.maxSize && base.draft.changes.size() >= options.maxSize))
+void PatchSearch::extend(BaseDraft base, std::vector<Proposal> proposals) {
+  if (base.unhelpfulEdits > MostDetours || (options.maxSize && base.draft.changes.size() >= options.maxSize))
     return;
-  const Base &kept = bases.emplace_back(std::move(base));
+  const BaseDraft &kept = bases.emplace_back(std::move(base));
   statistics.mutations += proposals.size();
   for (Proposal &proposal : proposals) {
-    unsigned turn = kept.draft.price / 2 + kept.detours * DelayOfDetour + proposal.price;
-    open.emplace(turn, std::pair(&kept, std::move(proposal)));
+    unsigned turn = kept.draft.price / 2 + kept.unhelpfulEdits * DelayOfDetour + proposal.price;
+    frontier.emplace(turn, std::pair(&kept, std::move(proposal)));
   }
 }
 
@@ -63,37 +63,37 @@ static bool hasAllChangesOf(const Draft &draft, const Draft &other) {
 
 bool PatchSearch::isWorthTrying(const Draft &draft) const {
   return found.size() < options.alternatives ||
-         std::pair(std::pair(Standing::Repaired, false), draft.price) < found[options.alternatives - 1].rank();
+         std::pair(std::pair(PatchStatus::Repaired, false), draft.price) < found[options.alternatives - 1].rank();
 }
 
-bool PatchSearch::admits(const Judgement &judgement) {
-  if (judgement.standing >= Standing::Faulty)
+bool PatchSearch::isAcceptable(const Judgement &judgement) {
+  if (judgement.patchStatus >= PatchStatus::Faulty)
     return false;
   // Do not reject an unproved draft as unverified, since more work may still verify it.
-  bool isGuess = !options.allowsGuess && !judgement.isVerified && judgement.standing != Standing::Unproved;
+  bool isGuess = !options.allowsGuess && !judgement.isVerified && judgement.patchStatus != PatchStatus::Unproved;
   if ((!judgement.isTrivial && !isGuess) || options.allowsTrivial)
     return true;
-  if (refusal.empty() && judgement.standing == Standing::Repaired)
-    refusal = join(judgement.costs, "; ");
+  if (rejectionReason.empty() && judgement.patchStatus == PatchStatus::Repaired)
+    rejectionReason = join(judgement.costs, "; ");
   return false;
 }
 
 /// Adds a patch to the results, unless it contains all changes of another patch that ranks at least as well.
 void PatchSearch::keep(Draft draft, Judgement judgement) {
-  Found fresh{std::move(draft), std::move(judgement)};
-  auto outdoes = [](const Found &a, const Found &b) {
+  FoundPatch fresh{std::move(draft), std::move(judgement)};
+  auto outdoes = [](const FoundPatch &a, const FoundPatch &b) {
     return a.rank() <= b.rank() && hasAllChangesOf(b.draft, a.draft);
   };
-  if (any_of(found, [&](const Found &other) { return outdoes(other, fresh); }))
+  if (any_of(found, [&](const FoundPatch &other) { return outdoes(other, fresh); }))
     return;
-  erase_if(found, [&](const Found &other) { return outdoes(fresh, other); });
-  bool isMakeshift = fresh.judgement.standing == Standing::Partial || fresh.judgement.isTrivial;
-  lastWork = std::min(lastWork, spent + (isMakeshift ? WorkOfSearch : WorkForBetter * options.alternatives));
-  auto place = std::ranges::upper_bound(found, fresh.rank(), {}, &Found::rank);
+  erase_if(found, [&](const FoundPatch &other) { return outdoes(fresh, other); });
+  bool isMakeshift = fresh.judgement.patchStatus == PatchStatus::Partial || fresh.judgement.isTrivial;
+  workLimit = std::min(workLimit, spent + (isMakeshift ? WorkOfSearch : WorkForBetter * options.alternatives));
+  auto place = std::ranges::upper_bound(found, fresh.rank(), {}, &FoundPatch::rank);
   found.insert(place, std::move(fresh));
 }
 
-void PatchSearch::tryEdit(const Base &base, const Proposal &proposal) {
+void PatchSearch::tryEdit(const BaseDraft &base, const Proposal &proposal) {
   Draft draft = base.draft;
   draft.price += proposal.price;
   if (!isWorthTrying(draft))
@@ -105,29 +105,30 @@ void PatchSearch::tryEdit(const Base &base, const Proposal &proposal) {
     return;
   ++statistics.candidates;
   Judgement judgement = judgeWithin(draft, WorkOfTrial, WorkForSymptoms);
-  if (const SymptomKeys &now = judgement.complaints; !now.empty()) {
+  if (const SymptomKeys &now = judgement.symptomKeys; !now.empty()) {
     // Extend the draft unless it only added faults. One that trades a fault for another may have uncovered the next.
-    bool hasNew = !std::ranges::includes(base.complaints, now), hasAll = std::ranges::includes(now, base.complaints);
+    bool hasNew = !std::ranges::includes(base.symptomKeys, now), hasAll = std::ranges::includes(now, base.symptomKeys);
     if (!hasNew || !hasAll)
-      extend({draft, now, base.detours + (hasNew || hasAll)}, std::exchange(judgement.proposals, {}));
+      extend({draft, now, base.unhelpfulEdits + (hasNew || hasAll)}, std::exchange(judgement.proposals, {}));
   }
-  if (admits(judgement))
+  if (isAcceptable(judgement))
     keep(std::move(draft), std::move(judgement));
 }
 
-std::vector<PatchSearch::Found> PatchSearch::run() {
+std::vector<PatchSearch::FoundPatch> PatchSearch::run() {
   auto hasTime = [&] { return budget.exceeded() == Budget::Limit::None; };
-  while (!open.empty() && spent < lastWork && hasTime()) {
-    auto entry = open.extract(open.begin());
+  while (!frontier.empty() && spent < workLimit && hasTime()) {
+    auto entry = frontier.extract(frontier.begin());
     tryEdit(*entry.mapped().first, entry.mapped().second);
   }
-  hasGivenUp = !open.empty() && !options.hasTimeLimit;
-  while (!found.empty() && found.front().judgement.standing == Standing::Unproved && hasTime()) {
+  hasGivenUp = !frontier.empty() && !options.hasTimeLimit;
+  while (!found.empty() && found.front().judgement.patchStatus == PatchStatus::Unproved && hasTime()) {
     Judgement &best = found.front().judgement;
     best = judgeWithin(found.front().draft, options.hasTimeLimit ? NoEnd : WorkOfProof,
                        options.hasTimeLimit ? WorkOfProof : WorkOfTrial);
-    if ((best.standing == Standing::Repaired || (best.standing == Standing::Unproved && options.allowsGuess)) &&
-        admits(best))
+    if ((best.patchStatus == PatchStatus::Repaired ||
+         (best.patchStatus == PatchStatus::Unproved && options.allowsGuess)) &&
+        isAcceptable(best))
       break;
     found.erase(found.begin());
   }

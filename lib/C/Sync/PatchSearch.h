@@ -16,46 +16,46 @@ namespace tenon::seq::sync {
 
 class PatchSearch {
 public:
-  struct Found {
+  struct FoundPatch {
     Draft draft;
     Judgement judgement;
 
-    auto quality() const { return std::pair(judgement.standing, judgement.isTrivial); }
-    auto rank() const { return std::pair(quality(), draft.price + judgement.extraPrice); }
+    auto quality() const { return std::pair(judgement.patchStatus, judgement.isTrivial); }
+    auto rank() const { return std::pair(quality(), draft.price + judgement.extraCost); }
   };
 
   PatchSearch(const CodeOutline &original, const ThreadSurvey &survey, const SyncOptions &options,
               const Budget &budget);
 
   /// Returns the best patches, which all have the same quality.
-  std::vector<Found> run();
+  std::vector<FoundPatch> run();
 
   MutationStatistics statistics;
-  std::string refusal;     ///< Why the first trivial patch was rejected, if one was.
-  bool hasGivenUp = false; ///< True if drafts remain that the search would have tried under a time limit.
+  std::string rejectionReason; ///< Why the first trivial patch was rejected, if one was.
+  bool hasGivenUp = false;     ///< True if drafts remain that the search would have tried under a time limit.
 
 private:
-  struct Base {
+  struct BaseDraft {
     Draft draft;
-    SymptomKeys complaints;
-    unsigned detours = 0; ///< The number of its edits that did not reduce the symptoms.
+    SymptomKeys symptomKeys;
+    unsigned unhelpfulEdits = 0; ///< The number of its edits that did not reduce the symptoms.
   };
 
-  void extend(Base base, std::vector<Proposal> proposals);
+  void extend(BaseDraft base, std::vector<Proposal> proposals);
   Judgement judgeWithin(const Draft &draft, Work limit, Work afterFinding);
   bool isWorthTrying(const Draft &draft) const;
-  bool admits(const Judgement &judgement);
-  void tryEdit(const Base &base, const Proposal &proposal);
+  bool isAcceptable(const Judgement &judgement);
+  void tryEdit(const BaseDraft &base, const Proposal &proposal);
   void keep(Draft draft, Judgement judgement);
 
   const SyncOptions &options;
   const Budget &budget;
   PatchJudge judge;
-  std::deque<Base> bases;
-  std::multimap<unsigned, std::pair<const Base *, Proposal>> open;
+  std::deque<BaseDraft> bases;
+  std::multimap<unsigned, std::pair<const BaseDraft *, Proposal>> frontier;
   llvm::DenseSet<uint64_t> tried; ///< The hashes of the texts tried so far.
-  std::vector<Found> found;       ///< Sorted by rank.
-  Work spent = 0, lastWork;
+  std::vector<FoundPatch> found;  ///< Sorted by rank.
+  Work spent = 0, workLimit;
 };
 
 } // namespace tenon::seq::sync

@@ -6,17 +6,17 @@ using namespace llvm;
 
 namespace tenon::seq::sync {
 
-bool Site::holds(const Lock &lock) const {
+bool SymptomSite::holds(const Lock &lock) const {
   return any_of(nodes, [&](const Node *node) {
     const Node *taker = acquirerOf(*node, lock.object);
-    return taker && !(symptom->isWrite && taker->operation.statement() == lock.takeForReading);
+    return taker && !(symptom->isWrite && taker->operation.statement() == lock.acquireForReading);
   });
 }
 
 Proposer::Proposer(const CodeOutline &outline, const ThreadSurvey &survey, const SyncOptions &options)
     : outline(outline), locks(outline, options.testFiles), options(options) {
   for (const Symptom &symptom : survey.symptoms) {
-    Site site{&symptom, outline.nodesAt(symptom.calls)};
+    SymptomSite site{&symptom, outline.nodesAt(symptom.calls)};
     if (!site.nodes.empty())
       (symptom.goal == CheckKind::Safety ? faults : symptom.goal == CheckKind::Race ? races : waits).push_back(site);
   }
@@ -34,17 +34,17 @@ bool Proposer::mayEdit(const Node &node) const {
   return !is_contained(options.fixedFunctions, node.function->name.name) && mayEdit(*outline.fileOf(node.text));
 }
 
-bool Proposer::has(ArrayRef<Site> sites, const Node &node) const {
-  return any_of(sites, [&](const Site &site) {
+bool Proposer::has(ArrayRef<SymptomSite> sites, const Node &node) const {
+  return any_of(sites, [&](const SymptomSite &site) {
     return any_of(site.nodes, [&](const Node *own) { return encloses(node.text, own->text); });
   });
 }
 
-bool Proposer::holdsAnyLock(const Site &site) const {
+bool Proposer::holdsAnyLock(const SymptomSite &site) const {
   return any_of(locks.known, [&](const Lock &lock) { return site.holds(lock); });
 }
 
-void Proposer::offer(Rewriter &rewriter, unsigned price, const std::string &change) {
+void Proposer::addProposal(Rewriter &rewriter, unsigned price, const std::string &change) {
   std::optional<FileEdits> edits = rewriter.finish();
   if (!edits || all_of(*edits, [](ArrayRef<SourceEdit> own) { return own.empty(); }))
     return;
@@ -57,13 +57,14 @@ void Proposer::offer(Rewriter &rewriter, unsigned price, const std::string &chan
   proposals.push_back({std::move(*edits), change, price});
 }
 
-void Proposer::offer(Rewriter &rewriter, unsigned price, const std::string &change, const Node &where) {
-  offer(rewriter, price, "in " + quote(where.function->name.name) + ", " + change);
+void Proposer::addProposal(Rewriter &rewriter, unsigned price, const std::string &change, const Node &where) {
+  addProposal(rewriter, price, "in " + quote(where.function->name.name) + ", " + change);
 }
 
 std::vector<Proposal> proposeEdits(const CodeOutline &outline, const ThreadSurvey &survey, const SyncOptions &options) {
   Proposer proposer(outline, survey, options);
-  for (auto *family : {proposeTests, proposeVariables, proposeCounterparts, proposeSections, proposeOrders})
+  for (auto *family :
+       {proposeRetests, proposeVariableEdits, proposeCounterparts, proposeCriticalSections, proposeReorderings})
     family(proposer);
   return std::move(proposer.proposals);
 }

@@ -12,17 +12,17 @@ namespace tenon::seq::sync {
 
 /// The heuristic costs of edits. Patches are ranked by the sum.
 namespace price {
-constexpr unsigned Slip = 2;            ///< The program shows what was meant, as with a missing unlock.
+constexpr unsigned ObviousOmission = 2; ///< The program shows what was meant, as with a missing unlock.
 constexpr unsigned ExistingPurpose = 3; ///< A lock or a signal is used for its existing purpose.
 constexpr unsigned Atomic = 5;          ///< A variable is used one access at a time, and needs no lock.
 constexpr unsigned NewPurpose = 6;      ///< A lock or a signal gets another purpose.
 constexpr unsigned NewLock = 7;
 constexpr unsigned LastResort = 12; ///< Threads no longer run in parallel, or a critical section is split.
 // These are added to the costs above.
-constexpr unsigned Wider = 2;       ///< A critical section spans a whole loop or call, or is nested in another.
-constexpr unsigned SplitGuards = 4; ///< Accesses that may belong together are guarded separately.
-constexpr unsigned Unverified = 1;  ///< The runs differ from the passing ones in some way.
-constexpr unsigned OtherWork = 5;   ///< Work is lost, or a run does work that no passing one did.
+constexpr unsigned WiderSection = 2; ///< A critical section spans a whole loop or call, or is nested in another.
+constexpr unsigned SplitGuards = 4;  ///< Accesses that may belong together are guarded separately.
+constexpr unsigned Unverified = 1;   ///< The runs differ from the passing ones in some way.
+constexpr unsigned ChangedWork = 5;  ///< Work is lost, or a run does work that no passing one did.
 } // namespace price
 
 struct Proposal {
@@ -32,7 +32,7 @@ struct Proposal {
 };
 
 /// A symptom with the statements on its call stack, innermost first. There is at least one.
-struct Site {
+struct SymptomSite {
   const Symptom *symptom;
   std::vector<const Node *> nodes;
 
@@ -45,18 +45,18 @@ public:
   Proposer(const CodeOutline &outline, const ThreadSurvey &survey, const SyncOptions &options);
 
   /// Adds the edit as a proposal, unless it changes protected code.
-  void offer(Rewriter &rewriter, unsigned price, const std::string &change);
+  void addProposal(Rewriter &rewriter, unsigned price, const std::string &change);
   /// Like the other overload, but names the function of `where` in the description.
-  void offer(Rewriter &rewriter, unsigned price, const std::string &change, const Node &where);
+  void addProposal(Rewriter &rewriter, unsigned price, const std::string &change, const Node &where);
   bool mayEdit(const SourceFile &file) const;
   bool mayEdit(const Node &node) const;
   /// Returns true if some site lies within the statement or its callees.
-  bool has(llvm::ArrayRef<Site> sites, const Node &node) const;
-  bool holdsAnyLock(const Site &site) const;
+  bool has(llvm::ArrayRef<SymptomSite> sites, const Node &node) const;
+  bool holdsAnyLock(const SymptomSite &site) const;
 
   const CodeOutline &outline;
   const LockStyles locks;
-  std::vector<Site> faults, races, waits;
+  std::vector<SymptomSite> faults, races, waits;
   std::vector<const Node *> nodes; ///< The statements of the functions that run and may change.
   std::vector<Proposal> proposals;
 
@@ -65,15 +65,15 @@ private:
 };
 
 /// Puts racing accesses under a lock, and merges steps that other threads must not interleave with.
-void proposeSections(Proposer &proposer);
+void proposeCriticalSections(Proposer &proposer);
 /// Moves and exchanges statements that synchronize, and orders locks by their addresses.
-void proposeOrders(Proposer &proposer);
+void proposeReorderings(Proposer &proposer);
 /// Adds the missing counterpart of an operation, such as an unlock, a signal or a join, and removes duplicates.
 void proposeCounterparts(Proposer &proposer);
 /// Repeats a test after a wait or a failed exchange, and drops one that a section repeats.
-void proposeTests(Proposer &proposer);
+void proposeRetests(Proposer &proposer);
 /// Makes a variable atomic, or gives each thread a copy.
-void proposeVariables(Proposer &proposer);
+void proposeVariableEdits(Proposer &proposer);
 
 std::vector<Proposal> proposeEdits(const CodeOutline &outline, const ThreadSurvey &survey, const SyncOptions &options);
 

@@ -71,7 +71,7 @@ std::vector<NamedConstant> namedConstantsIn(ArrayRef<SourceFile> files) {
 /// Adds the constants whose values changed. A name may have several definitions, so only those that the other version
 /// lacks count.
 static void addChangedConstants(ArrayRef<SourceFile> old, ArrayRef<SourceFile> now,
-                                std::vector<QuestionChange> &changes) {
+                                std::vector<SpecificationChange> &changes) {
   std::vector<NamedConstant> before = namedConstantsIn(old), after = namedConstantsIn(now);
   auto isAmong = [](const NamedConstant &one, ArrayRef<NamedConstant> all) {
     return any_of(all, [&](const NamedConstant &other) { return other.name == one.name && other.value == one.value; });
@@ -125,7 +125,7 @@ StringRef findLostAssertion(ArrayRef<SourceFile> old, ArrayRef<SourceFile> now) 
 
 /// Adds the rewritten assertions. A correct fix may have to rewrite one, for example when its variable becomes atomic.
 static void addChangedAssertions(ArrayRef<SourceFile> old, ArrayRef<SourceFile> now,
-                                 std::vector<QuestionChange> &changes) {
+                                 std::vector<SpecificationChange> &changes) {
   std::vector<StringRef> added = callsOnlyIn(now, old, Assertions);
   for (StringRef before : callsOnlyIn(old, now, Assertions)) {
     std::vector<StringRef> tokens = roughTokensOf(before);
@@ -137,14 +137,14 @@ static void addChangedAssertions(ArrayRef<SourceFile> old, ArrayRef<SourceFile> 
     if (closest == added.end())
       return;
     changes.push_back({.sentence = "it changes `" + textOf(rangeOfText(before)) + "`",
-                       .undoing = {{*closest, before.str()}},
-                       .isOfAssertion = true});
+                       .undoEdits = {{*closest, before.str()}},
+                       .changesAssertion = true});
     added.erase(closest);
   }
 }
 
 static void addNewAssumptions(ArrayRef<SourceFile> old, ArrayRef<SourceFile> now,
-                              std::vector<QuestionChange> &changes) {
+                              std::vector<SpecificationChange> &changes) {
   for (StringRef call :
        callsOnlyIn(now, old, {"assume", "__VERIFIER_assume", "__CPROVER_assume", "assume_abort_if_not"}))
     changes.push_back(
@@ -166,7 +166,7 @@ static std::multiset<StringRef> uncheckedLinesIn(ArrayRef<SourceFile> files) {
 }
 
 static void addUncheckedLines(ArrayRef<SourceFile> old, ArrayRef<SourceFile> now,
-                              std::vector<QuestionChange> &changes) {
+                              std::vector<SpecificationChange> &changes) {
   std::vector<StringRef> added;
   std::ranges::set_difference(uncheckedLinesIn(now), uncheckedLinesIn(old), std::back_inserter(added));
   if (!added.empty())
@@ -209,7 +209,7 @@ Marks::Marks(const SourceMgr &sources, const AllowComments &comments, StringRef 
 
 /// Adds the `allow` comments that cover new lines. No undo edit is recorded for a comment that only moved, or whose
 /// line was edited.
-static void addNewMarks(const SourceMgr &old, const SourceMgr &now, std::vector<QuestionChange> &changes) {
+static void addNewMarks(const SourceMgr &old, const SourceMgr &now, std::vector<SpecificationChange> &changes) {
   AllowComments oldComments(old), newComments(now);
   for (StringRef name : WarningNames) {
     if (none_of(sourceFilesIn(now), [&](const SourceFile &file) { return file.text.contains(name); }))
@@ -217,16 +217,16 @@ static void addNewMarks(const SourceMgr &old, const SourceMgr &now, std::vector<
     Marks before(old, oldComments, name), after(now, newComments, name);
     if (before.isEverywhere || std::ranges::includes(before.coveredLines, after.coveredLines))
       continue;
-    QuestionChange &change = changes.emplace_back(("it allows `" + name + "` on other lines than before").str());
+    SpecificationChange &change = changes.emplace_back(("it allows `" + name + "` on other lines than before").str());
     for (auto [place, word] : after.words)
       if (after.words.size() > before.words.size() && !before.words.contains(place))
-        change.undoing.push_back({word, ""});
+        change.undoEdits.push_back({word, ""});
   }
 }
 
-std::vector<QuestionChange> findQuestionChanges(const SourceMgr &old, const SourceMgr &now) {
+std::vector<SpecificationChange> findSpecificationChanges(const SourceMgr &old, const SourceMgr &now) {
   std::vector<SourceFile> oldFiles = sourceFilesIn(old), newFiles = sourceFilesIn(now);
-  std::vector<QuestionChange> changes;
+  std::vector<SpecificationChange> changes;
   addChangedConstants(oldFiles, newFiles, changes);
   addChangedAssertions(oldFiles, newFiles, changes);
   addNewAssumptions(oldFiles, newFiles, changes);

@@ -32,18 +32,18 @@ struct NamedConstant {
 std::vector<NamedConstant> namedConstantsIn(llvm::ArrayRef<SourceFile> files);
 
 /// Returns the first assertion of the old files that the new ones lack, token for token. Returns an empty string if
-/// there is none, or if each was replaced by a new assertion, which is a QuestionChange.
+/// there is none, or if each was replaced by a new assertion, which is a SpecificationChange.
 llvm::StringRef findLostAssertion(llvm::ArrayRef<SourceFile> old, llvm::ArrayRef<SourceFile> now);
 
-struct QuestionChange {
+struct SpecificationChange {
   std::string sentence;
-  std::vector<Replacement> undoing = {}; ///< The edits of the new files that undo the change.
-  bool isRaise = false;                  ///< True if a constant was increased, which a real fix may need for a buffer.
-  bool isOfAssertion = false;
+  std::vector<Replacement> undoEdits = {}; ///< The edits of the new files that undo the change.
+  bool increasesConstant = false; ///< True if a constant was increased, which a real fix may need for a buffer.
+  bool changesAssertion = false;
 };
 /// Finds the changed constants, the new assumptions and conditional directives, and the lines that a `// tenon: allow`
 /// newly covers.
-std::vector<QuestionChange> findQuestionChanges(const llvm::SourceMgr &old, const llvm::SourceMgr &now);
+std::vector<SpecificationChange> findSpecificationChanges(const llvm::SourceMgr &old, const llvm::SourceMgr &now);
 
 } // namespace tenon::seq::sync
 

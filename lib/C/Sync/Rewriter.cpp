@@ -124,7 +124,7 @@ void Rewriter::include(const ast::CFunction &function, StringRef header) {
   splices.push_back({{place, 0}, "#include " + name + "\n", -1});
 }
 
-void Rewriter::layOutInLine(const Node &node, const Plan &plan, int depth, bool needsBraces) {
+void Rewriter::layOutInLine(const Node &node, const StatementEdits &plan, int depth, bool needsBraces) {
   auto inLine = [&](StringRef code) {
     StringRef indentation = indentationAt(node.text.begin());
     if (code.contains("//"))
@@ -142,7 +142,7 @@ void Rewriter::layOutInLine(const Node &node, const Plan &plan, int depth, bool 
   splices.push_back({node.text.take_back(0), tail + (needsBraces ? " }" : ""), -depth});
 }
 
-void Rewriter::layOut(const Node &node, const Plan &plan) {
+void Rewriter::layOut(const Node &node, const StatementEdits &plan) {
   int depth = 0;
   for (const Node *at = &node; at; at = at->parent)
     ++depth;

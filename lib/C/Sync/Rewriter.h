@@ -43,7 +43,7 @@ public:
   std::optional<FileEdits> finish();
 
 private:
-  struct Plan {
+  struct StatementEdits {
     std::vector<std::string> before, after;
     bool isRemoved = false;
   };
@@ -57,11 +57,11 @@ private:
   llvm::StringRef lineAfter(const char *place) const;
   bool beginsLine(const Node &node) const { return lineBefore(node.text.begin()).trim().empty(); }
   bool endsLine(const Node &node) const;
-  void layOutInLine(const Node &node, const Plan &plan, int depth, bool needsBraces);
-  void layOut(const Node &node, const Plan &plan);
+  void layOutInLine(const Node &node, const StatementEdits &plan, int depth, bool needsBraces);
+  void layOut(const Node &node, const StatementEdits &plan);
 
   const CodeOutline &outline;
-  llvm::MapVector<const Node *, Plan> plans;
+  llvm::MapVector<const Node *, StatementEdits> plans;
   std::vector<Splice> splices;
 };
 

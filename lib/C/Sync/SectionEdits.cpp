@@ -23,20 +23,20 @@ struct Guarded {
 /// Proposes locks for the sites of some races, in the function that is `level` calls above each site.
 class RaceGuard {
 public:
-  RaceGuard(Proposer &proposer, ArrayRef<Site> sites, size_t level, Grain grain);
+  RaceGuard(Proposer &proposer, ArrayRef<SymptomSite> sites, size_t level, Grain grain);
 
   void withKnownLock(const Lock &lock);
   void withMemberLocks();
   void withNewLock();
 
 private:
-  const Node *nodeOf(const Site &site) const;
+  const Node *nodeOf(const SymptomSite &site) const;
   bool belongTogether(Region earlier, const Node &later, const Lock &lock) const;
   std::vector<Region> regionsOf(const Guarded &guarded) const;
-  void offer(ArrayRef<Guarded> all, Rewriter &rewriter, unsigned total);
+  void addProposal(ArrayRef<Guarded> all, Rewriter &rewriter, unsigned total);
 
   Proposer &proposer;
-  ArrayRef<Site> sites;
+  ArrayRef<SymptomSite> sites;
   size_t level;
   Grain grain;
   std::vector<VarId> globals;
@@ -44,15 +44,15 @@ private:
 
 } // namespace
 
-RaceGuard::RaceGuard(Proposer &proposer, ArrayRef<Site> sites, size_t level, Grain grain)
+RaceGuard::RaceGuard(Proposer &proposer, ArrayRef<SymptomSite> sites, size_t level, Grain grain)
     : proposer(proposer), sites(sites), level(level), grain(grain) {
-  for (const Site &site : sites)
+  for (const SymptomSite &site : sites)
     if (VarId id = site.symptom->variable; id != None && !proposer.outline.program.variables[id].declared.empty() &&
                                            !proposer.outline.program.variables[id].isHidden)
       globals.push_back(id);
 }
 
-const Node *RaceGuard::nodeOf(const Site &site) const {
+const Node *RaceGuard::nodeOf(const SymptomSite &site) const {
   size_t position = std::min(level, site.nodes.size() - 1);
   while (position + 1 < site.nodes.size() && !proposer.mayEdit(*site.nodes[position]))
     ++position;
@@ -62,16 +62,16 @@ const Node *RaceGuard::nodeOf(const Site &site) const {
 bool RaceGuard::belongTogether(Region earlier, const Node &later, const Lock &lock) const {
   if (earlier.first->function != later.function || grain == Grain::Statement)
     return false;
-  Region both = hull(*earlier.first, later);
+  Region both = enclosingRegion(*earlier.first, later);
   for (const Node *node : both.all())
-    if (node->children.empty() && node->roles & (NeedsOthers | Creates) && !node->is(Takes, lock.object) &&
+    if (node->children.empty() && node->roles & (WaitsForOthers | Creates) && !node->is(AcquiresAny, lock.object) &&
         !node->is(Waits))
       return false;
   if (grain == Grain::Function || (earlier.first->loop() == both.first->loop() && later.loop() == both.first->loop()))
     return true;
   // Extend the section across a loop only if a value flows from the earlier access to the later one.
   return any_of(earlier.all(), [&](const Node *node) {
-    return !(node->effects & WritesMemory) && haveCommonName(node->assigned, later.mentioned);
+    return !(node->effects & WritesMemory) && haveCommonName(node->assignedNames, later.mentionedNames);
   });
 }
 
@@ -81,14 +81,14 @@ std::vector<Region> RaceGuard::regionsOf(const Guarded &guarded) const {
     if (!guarded.nodes.contains(&node) || (!regions.empty() && encloses(regions.back().text(), node.text)))
       continue;
     bool joins = !regions.empty() && belongTogether(regions.back(), node, guarded.lock);
-    Region region = withWholeSections(hull(joins ? *regions.back().first : node, node), guarded.lock);
+    Region region = withWholeSections(enclosingRegion(joins ? *regions.back().first : node, node), guarded.lock);
     while (!regions.empty() && encloses(region.text(), regions.back().last->text))
       regions.pop_back();
     regions.push_back(region);
   }
   // Drop the regions whose accesses all hold the lock already.
   erase_if(regions, [&](Region region) {
-    return none_of(sites, [&](const Site &site) {
+    return none_of(sites, [&](const SymptomSite &site) {
       return encloses(region.text(), nodeOf(site)->text) && !site.holds(guarded.lock);
     });
   });
@@ -109,10 +109,10 @@ static std::string exceptionsOf(SectionResult made) {
 
 /// Returns the extra cost of pausing a loop or moving a sleep, both of which change a thread's timing.
 static unsigned priceOf(SectionResult made) {
-  return made.pausesLoop || made.movesSleep ? price::Wider : 0;
+  return made.pausesLoop || made.movesSleep ? price::WiderSection : 0;
 }
 
-void RaceGuard::offer(ArrayRef<Guarded> all, Rewriter &rewriter, unsigned total) {
+void RaceGuard::addProposal(ArrayRef<Guarded> all, Rewriter &rewriter, unsigned total) {
   SetVector<StringRef> functions, names;
   SectionResult together;
   for (const Guarded &guarded : all)
@@ -123,27 +123,29 @@ void RaceGuard::offer(ArrayRef<Guarded> all, Rewriter &rewriter, unsigned total)
       if (grain != Grain::Function && hasSeparateRounds(region)) {
         const Node *last = nullptr;
         for (const Node *item : region.first->children[0]->children)
-          if (proposer.has(sites, *item) || item->is(Gives, guarded.lock.object))
+          if (proposer.has(sites, *item) || item->is(ReleasesAny, guarded.lock.object))
             last = item;
-        made = encloseIterations(*region.first, last, guarded.lock, rewriter);
+        made = lockEachIteration(*region.first, last, guarded.lock, rewriter);
       } else {
-        made = enclose(region, guarded.lock, /*widens=*/grain != Grain::Statement, proposer.outline, rewriter);
+        made =
+            makeCriticalSection(region, guarded.lock, /*widens=*/grain != Grain::Statement, proposer.outline, rewriter);
       }
-      if (!made.isWritten)
+      if (!made.wasInserted)
         return;
       together.movesSleep |= made.movesSleep;
       together.pausesLoop |= made.pausesLoop;
     }
-  total += price::Wider * (level + (grain == Grain::Function)) + (grain == Grain::Statement ? price::SplitGuards : 0);
-  proposer.offer(rewriter, total + priceOf(together),
-                 "in `" + join(functions, "`, `") + "`, hold " + join(names, " or ") +
-                     " around the accesses that race" + exceptionsOf(together));
+  total +=
+      price::WiderSection * (level + (grain == Grain::Function)) + (grain == Grain::Statement ? price::SplitGuards : 0);
+  proposer.addProposal(rewriter, total + priceOf(together),
+                       "in `" + join(functions, "`, `") + "`, hold " + join(names, " or ") +
+                           " around the accesses that race" + exceptionsOf(together));
 }
 
 void RaceGuard::withKnownLock(const Lock &lock) {
   Guarded guarded{lock};
   bool isOwn = lock.object.empty(), isNested = false;
-  for (const Site &site : sites) {
+  for (const SymptomSite &site : sites) {
     const Node *node = nodeOf(site);
     if (!site.holds(lock) || acquirerOf(*node, lock.object))
       guarded.nodes.insert(node);
@@ -152,36 +154,38 @@ void RaceGuard::withKnownLock(const Lock &lock) {
   }
   for (VarId id : globals)
     for (const Node &node : proposer.outline.nodes)
-      isOwn |= node.mentioned.contains(proposer.outline.program.variables[id].name) && acquirerOf(node, lock.object);
+      isOwn |=
+          node.mentionedNames.contains(proposer.outline.program.variables[id].name) && acquirerOf(node, lock.object);
   Rewriter rewriter(proposer.outline);
-  offer(guarded, rewriter, (isOwn ? price::ExistingPurpose : price::NewPurpose) + (isNested ? price::SplitGuards : 0));
+  addProposal(guarded, rewriter,
+              (isOwn ? price::ExistingPurpose : price::NewPurpose) + (isNested ? price::SplitGuards : 0));
 }
 
 void RaceGuard::withMemberLocks() {
   std::map<std::string, Guarded> byName;
-  for (const Site &site : sites) {
+  for (const SymptomSite &site : sites) {
     std::optional<Lock> lock = proposer.locks.memberLock(*nodeOf(site), nodeOf(site)->text);
     if (lock && (acquirerOf(*nodeOf(site), lock->object) || !proposer.holdsAnyLock(site)))
       byName.try_emplace(lock->name, Guarded{*lock}).first->second.nodes.insert(nodeOf(site));
   }
   Rewriter rewriter(proposer.outline);
-  offer(to_vector<2>(make_second_range(byName)), rewriter, price::ExistingPurpose);
+  addProposal(to_vector<2>(make_second_range(byName)), rewriter, price::ExistingPurpose);
 }
 
 void RaceGuard::withNewLock() {
   Guarded guarded{};
-  for (const Site &site : sites)
+  for (const SymptomSite &site : sites)
     guarded.nodes.insert(nodeOf(site));
   Rewriter rewriter(proposer.outline);
   guarded.lock = proposer.locks.newLock(regionsOf(guarded), globals, rewriter);
-  bool isNested = any_of(sites, [&](const Site &site) { return proposer.holdsAnyLock(site); });
-  offer(guarded, rewriter, price::NewLock + (isNested ? price::SplitGuards : 0));
+  bool isNested = any_of(sites, [&](const SymptomSite &site) { return proposer.holdsAnyLock(site); });
+  addProposal(guarded, rewriter, price::NewLock + (isNested ? price::SplitGuards : 0));
 }
 
-static void guardRaces(Proposer &proposer, ArrayRef<Site> sites) {
+static void guardRaces(Proposer &proposer, ArrayRef<SymptomSite> sites) {
   constexpr size_t MostLevels = 3;
   size_t levels = 0;
-  for (const Site &site : sites)
+  for (const SymptomSite &site : sites)
     levels = std::max(levels, std::min(site.nodes.size(), MostLevels));
   for (size_t level = 0; level < levels; ++level)
     for (Grain grain : {Grain::Related, Grain::Function, Grain::Statement}) {
@@ -203,20 +207,22 @@ static void exchangeLock(Proposer &proposer, const Node &taker) {
   if (none_of(section, [&](const Node *node) { return proposer.has(proposer.races, *node); }))
     return;
   for (const Lock &lock : proposer.locks.known) {
-    if (lock.object == wrong->object || none_of(proposer.races, [&](const Site &site) { return site.holds(lock); }))
+    if (lock.object == wrong->object ||
+        none_of(proposer.races, [&](const SymptomSite &site) { return site.holds(lock); }))
       continue;
     Rewriter rewriter(proposer.outline);
     for (const Node *node : section)
-      if (node->is(Takes | Gives, wrong->object))
+      if (node->is(AcquiresAny | ReleasesAny, wrong->object))
         rewriter.replaceText(node->operation.call,
-                             StringRef(node->is(Takes) ? lock.take : lock.give).drop_back().str());
-    proposer.offer(rewriter, price::ExistingPurpose + 1, "take " + lock.name + " instead of " + wrong->name, taker);
+                             StringRef(node->is(AcquiresAny) ? lock.acquireCode : lock.releaseCode).drop_back().str());
+    proposer.addProposal(rewriter, price::ExistingPurpose + 1, "take " + lock.name + " instead of " + wrong->name,
+                         taker);
   }
 }
 
 /// Returns true if the region takes the lock once, at its start, and does not extend past that critical section.
 static bool isOneSection(Region region, const Lock &lock) {
-  auto takes = [&](const Node *node) { return node->is(Takes, lock.object); };
+  auto takes = [&](const Node *node) { return node->is(AcquiresAny, lock.object); };
   if (!takes(region.first) || count_if(region.all(), takes) > 1)
     return false;
   const Node *giver = releaserOf(*region.first);
@@ -229,30 +235,33 @@ static void joinSteps(Proposer &proposer, Region region, unsigned extra) {
     return;
   bool joinsRounds = any_of(region.all(), [](const Node *node) { return node->isLoop() && node->roles & ~Waits; });
   if (joinsRounds)
-    extra += price::Wider;
+    extra += price::WiderSection;
   std::string ending = joinsRounds ? " on, so that others wait for all rounds of a loop" : " on";
   // Penalize a lock around a thread's whole routine, since that hides any fault.
-  if (any_of(proposer.outline.program.pointedFunctions,
+  if (any_of(proposer.outline.program.addressTakenFunctions,
              [&](FunctionId id) { return proposer.outline.bodyOf(id) == region.first->parent; }))
-    extra += price::Wider;
-  auto offer = [&](Region whole, const Lock &lock, Rewriter &rewriter, unsigned base) {
+    extra += price::WiderSection;
+  auto addProposal = [&](Region whole, const Lock &lock, Rewriter &rewriter, unsigned base) {
     // There are no sections to merge here. A missing release is proposed by addUnlocks().
     if (isOneSection(whole, lock))
       return;
-    const Node *start = whole.first->is(Takes, lock.object) && whole.first->next ? whole.first->next : whole.first;
-    if (SectionResult made = enclose(whole, lock, /*widens=*/true, proposer.outline, rewriter); made.isWritten)
-      proposer.offer(rewriter, base + extra + priceOf(made),
-                     "hold " + lock.name + " without a break from " + quote(start->text) + ending + exceptionsOf(made),
-                     *whole.first);
+    const Node *start =
+        whole.first->is(AcquiresAny, lock.object) && whole.first->next ? whole.first->next : whole.first;
+    if (SectionResult made = makeCriticalSection(whole, lock, /*widens=*/true, proposer.outline, rewriter);
+        made.wasInserted)
+      proposer.addProposal(rewriter, base + extra + priceOf(made),
+                           "hold " + lock.name + " without a break from " + quote(start->text) + ending +
+                               exceptionsOf(made),
+                           *whole.first);
   };
   for (const Lock &lock : proposer.locks.known) {
     Rewriter rewriter(proposer.outline);
     bool isOwn =
-        any_of(region.all(), [&](const Node *node) { return node->is(Takes, lock.object) || node->is(Waits); });
-    offer(withWholeSections(region, lock), lock, rewriter, isOwn ? price::ExistingPurpose : price::NewPurpose);
+        any_of(region.all(), [&](const Node *node) { return node->is(AcquiresAny, lock.object) || node->is(Waits); });
+    addProposal(withWholeSections(region, lock), lock, rewriter, isOwn ? price::ExistingPurpose : price::NewPurpose);
   }
   Rewriter rewriter(proposer.outline);
-  offer(region, proposer.locks.newLock(region, {}, rewriter), rewriter, price::NewLock);
+  addProposal(region, proposer.locks.newLock(region, {}, rewriter), rewriter, price::NewLock);
 }
 
 static void joinStepsFrom(Proposer &proposer, const Node &first) {
@@ -261,7 +270,7 @@ static void joinStepsFrom(Proposer &proposer, const Node &first) {
   for (const Node *last = &first; last && steps < MostSteps && !last->is(Unlocks); last = last->next) {
     if (!last->roles)
       continue;
-    if (const Node *giver = last->is(Takes) ? releaserOf(*last) : nullptr)
+    if (const Node *giver = last->is(AcquiresAny) ? releaserOf(*last) : nullptr)
       last = giver;
     // Merging two steps is the usual fix, so it is cheapest. A single statement can only help if it contains both.
     ++steps;
@@ -269,26 +278,26 @@ static void joinStepsFrom(Proposer &proposer, const Node &first) {
   }
 }
 
-void proposeSections(Proposer &proposer) {
+void proposeCriticalSections(Proposer &proposer) {
   // Collect the sites in functions with a racing write. Code that only reads data initialized under a lock may need no
   // lock.
-  std::vector<Site> ofWriters;
-  for (const Site &site : proposer.races)
-    if (any_of(proposer.races, [&](const Site &other) {
+  std::vector<SymptomSite> ofWriters;
+  for (const SymptomSite &site : proposer.races)
+    if (any_of(proposer.races, [&](const SymptomSite &other) {
           return other.symptom->isWrite && other.nodes.front()->function == site.nodes.front()->function;
         }))
       ofWriters.push_back(site);
   if (ofWriters.size() < proposer.races.size())
     guardRaces(proposer, ofWriters);
   guardRaces(proposer, proposer.races);
-  std::map<std::pair<VarId, TypeId>, std::vector<Site>> byObject;
-  for (const Site &site : proposer.races)
+  std::map<std::pair<VarId, TypeId>, std::vector<SymptomSite>> byObject;
+  for (const SymptomSite &site : proposer.races)
     byObject[{site.symptom->variable, site.symptom->block}].push_back(site);
   if (byObject.size() > 1)
-    for (ArrayRef<Site> sites : make_second_range(byObject))
+    for (ArrayRef<SymptomSite> sites : make_second_range(byObject))
       guardRaces(proposer, sites);
   for (const Node *node : proposer.nodes) {
-    if (node->is(Takes))
+    if (node->is(AcquiresAny))
       exchangeLock(proposer, *node);
     if (proposer.races.empty() && node->roles && node->form != Form::Block)
       joinStepsFrom(proposer, *node);

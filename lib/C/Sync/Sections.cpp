@@ -41,7 +41,7 @@ bool Region::isLeftBy(const Node &jump) const {
   return jump.isJump();
 }
 
-Region hull(const Node &a, const Node &b) {
+Region enclosingRegion(const Node &a, const Node &b) {
   for (const Node *x = &a; x; x = x->parent)
     for (const Node *y = &b; y; y = y->parent)
       if (x == y ? !x->isElseIf : x->parent && x->parent == y->parent && x->parent->form == Form::Block)
@@ -52,15 +52,15 @@ Region hull(const Node &a, const Node &b) {
 const Node *acquirerOf(const Node &node, StringRef object) {
   for (const Node *level = &node; level; level = level->parent)
     for (const Node *at = level->previous; at; at = at->previous)
-      if (at->is(Takes | Gives, object))
-        return at->is(Takes) ? at : nullptr;
+      if (at->is(AcquiresAny | ReleasesAny, object))
+        return at->is(AcquiresAny) ? at : nullptr;
   return nullptr;
 }
 
 const Node *releaserOf(const Node &taker) {
   for (const Node *at = taker.next; at; at = at->next)
-    if (at->is(Takes | Gives, taker.operation.object))
-      return at->is(Gives) ? at : nullptr;
+    if (at->is(AcquiresAny | ReleasesAny, taker.operation.object))
+      return at->is(ReleasesAny) ? at : nullptr;
   return nullptr;
 }
 
@@ -78,24 +78,24 @@ static bool isLastNap(const Node *node) {
   return node && node->onlySleeps() && node->next && node->next->isJump() && !(node->next->effects & UsesMemory);
 }
 
-void releaseBefore(const Node &jump, const std::string &give, Rewriter &rewriter) {
+void releaseBefore(const Node &jump, const std::string &releaseCode, Rewriter &rewriter) {
   if (isLastNap(jump.previous))
-    return rewriter.before(*jump.previous, give);
+    return rewriter.before(*jump.previous, releaseCode);
   if (jump.form != Form::Return || !(jump.effects & UsesMemory))
-    return rewriter.before(jump, give);
+    return rewriter.before(jump, releaseCode);
   std::string name = rewriter.freshName("result");
   bool isVoid = jump.function->result.kind == ast::CType::Kind::Void;
   rewriter.before(jump, (isVoid ? "" : resultTypeOf(*jump.function) + name + " = ") + jump.condition().str() + ";");
-  rewriter.before(jump, give);
+  rewriter.before(jump, releaseCode);
   rewriter.replaceText(between(jump.text.begin(), jump.condition().end()), isVoid ? "return" : "return " + name);
 }
 
 Region withWholeSections(Region region, const Lock &lock) {
   if (const Node *taker = acquirerOf(*region.first, lock.object))
-    region = hull(*taker, *region.last);
+    region = enclosingRegion(*taker, *region.last);
   const Node *open = region.last->next ? acquirerOf(*region.last->next, lock.object) : nullptr;
   if (const Node *giver = open ? releaserOf(*open) : nullptr)
-    region = hull(*region.first, *giver);
+    region = enclosingRegion(*region.first, *giver);
   return region;
 }
 
@@ -107,7 +107,7 @@ static std::string readingOf(const Expr &call, const Node &caller, const Lock &l
       outline.fileOf(body->text) != outline.fileOf(caller.text))
     return "";
   auto items = to_vector(make_filter_range(body->children, [](const Node *item) { return !item->statements.empty(); }));
-  if (items.size() != 4 || !items[0]->is(Takes, lock.object) || releaserOf(*items[0]) != items[2] ||
+  if (items.size() != 4 || !items[0]->is(AcquiresAny, lock.object) || releaserOf(*items[0]) != items[2] ||
       items[1]->statements.size() != 1 || !items[1]->calls.empty() || items[3]->form != Form::Return)
     return "";
   const Program &program = outline.program;
@@ -118,7 +118,7 @@ static std::string readingOf(const Expr &call, const Node &caller, const Lock &l
   if (copy.op != Op::Assign || returned.op != Op::Variable || returned.variable != copy.variable)
     return "";
   const Expr &value = program.expr(copy.operands[0]);
-  Names outer = items[1]->mentioned;
+  Names outer = items[1]->mentionedNames;
   outer.erase(program.variables[copy.variable].name);
   for (auto [parameter, operand] : zip(program.functions[call.callee].parameters, call.operands)) {
     if (textAt(program.expr(operand).source.range) != program.variables[parameter].name)
@@ -142,38 +142,39 @@ static bool hasSideEntrance(Region region) {
 /// Returns true if only another thread can end the loop, since the loop does not change what it tests.
 static bool isPolling(const Node &loop) {
   return loop.isLoop() && !(loop.effects & WritesMemory) && !(loop.roles & ~IsAtomic) && loop.effects & UsesMemory &&
-         !haveCommonName(loop.assigned, namesIn(loop.syntax->expr));
+         !haveCommonName(loop.assignedNames, namesIn(loop.syntax->expr));
 }
 
 /// Releases and retakes the lock in each iteration of a loop that does not sleep, so that other threads can get it.
-static void pauseSpinning(const Node &loop, const Lock &lock, const std::string &take, Rewriter &rewriter) {
+static void pauseSpinning(const Node &loop, const Lock &lock, const std::string &acquireCode, Rewriter &rewriter) {
   const Node &body = *loop.children.back();
   if (body.form == Form::Block && body.children.empty())
-    return rewriter.replaceText(body.text.take_front(1), "{ " + lock.give + " " + take + " ");
+    return rewriter.replaceText(body.text.take_front(1), "{ " + lock.releaseCode + " " + acquireCode + " ");
   const Node &first = body.form == Form::Block ? *body.children.front() : body;
-  rewriter.before(first, lock.give + "\n" + take);
+  rewriter.before(first, lock.releaseCode + "\n" + acquireCode);
   if (first.form == Form::Empty)
     rewriter.remove(first);
 }
 
 /// Keeps waits out of the critical section. A loop releases the lock while it waits. Any other sleep moves before the
 /// region, since it orders nothing.
-static SectionResult keepWaitsOutside(Region region, const Lock &lock, const std::string &take, Rewriter &rewriter) {
-  SectionResult made{.isWritten = true};
+static SectionResult keepWaitsOutside(Region region, const Lock &lock, const std::string &acquireCode,
+                                      Rewriter &rewriter) {
+  SectionResult made{.wasInserted = true};
   std::vector<const Node *> all = region.all();
   for (const Node *node : all) {
     if (acquirerOf(*node, lock.object))
       continue;
     if (isPolling(*node) && !(node->effects & Sleeps) && !node->children.empty()) {
-      pauseSpinning(*node, lock, take, rewriter);
+      pauseSpinning(*node, lock, acquireCode, rewriter);
       made.pausesLoop = true;
     }
     if (!node->onlySleeps() || (isLastNap(node) && region.isLeftBy(*node->next)))
       continue;
-    auto setsItsTime = [&](const Node *other) { return haveCommonName(other->assigned, node->mentioned); };
+    auto setsItsTime = [&](const Node *other) { return haveCommonName(other->assignedNames, node->mentionedNames); };
     if (const Node *loop = node->loop(); loop && encloses(region.text(), loop->text)) {
-      rewriter.before(*node, lock.give);
-      rewriter.after(*node, take);
+      rewriter.before(*node, lock.releaseCode);
+      rewriter.after(*node, acquireCode);
       made.pausesLoop = true;
     } else if (none_of(all, setsItsTime)) {
       rewriter.before(*region.first, rewriter.codeOf(*node));
@@ -192,37 +193,39 @@ static const Node *ifMovable(const Node *neighbor, unsigned role, const Lock &lo
   return neighbor && neighbor->is(role, lock.object) && neighbor->form != Form::Declare ? neighbor : nullptr;
 }
 
-SectionResult enclose(Region region, const Lock &lock, bool widens, const CodeOutline &outline, Rewriter &rewriter) {
+SectionResult makeCriticalSection(Region region, const Lock &lock, bool widens, const CodeOutline &outline,
+                                  Rewriter &rewriter) {
   if (hasSideEntrance(region))
     return {};
-  bool opens = !region.first->is(Takes, lock.object);
-  bool closes = !region.last->isJump() && !region.last->is(Gives, lock.object);
-  const Node *earlierEnd = widens && opens ? ifMovable(region.first->previous, Gives, lock) : nullptr;
-  const Node *laterStart = widens && closes ? ifMovable(region.last->next, Takes, lock) : nullptr;
-  bool onlyReads = !lock.takeForReading.empty() && !(region.effects() & WritesMemory) &&
-                   (!laterStart || laterStart->operation.statement() == lock.takeForReading);
-  std::string take = onlyReads ? lock.takeForReading : lock.take;
-  SectionResult made = keepWaitsOutside(region, lock, take, rewriter);
+  bool opens = !region.first->is(AcquiresAny, lock.object);
+  bool closes = !region.last->isJump() && !region.last->is(ReleasesAny, lock.object);
+  const Node *earlierEnd = widens && opens ? ifMovable(region.first->previous, ReleasesAny, lock) : nullptr;
+  const Node *laterStart = widens && closes ? ifMovable(region.last->next, AcquiresAny, lock) : nullptr;
+  bool onlyReads = !lock.acquireForReading.empty() && !(region.effects() & WritesMemory) &&
+                   (!laterStart || laterStart->operation.statement() == lock.acquireForReading);
+  std::string acquireCode = onlyReads ? lock.acquireForReading : lock.acquireCode;
+  SectionResult made = keepWaitsOutside(region, lock, acquireCode, rewriter);
   const Node *taker = opens ? nullptr : region.first;
   if (earlierEnd && !made.movesSleep)
     taker = acquirerOf(*earlierEnd, lock.object);
   if (!taker)
-    rewriter.before(*region.first, laterStart && lock.takeForReading.empty() ? rewriter.codeOf(*laterStart) : take);
-  else if (taker->operation.statement() == lock.takeForReading)
-    rewriter.replaceText(taker->operation.call, StringRef(take).drop_back().str());
+    rewriter.before(*region.first,
+                    laterStart && lock.acquireForReading.empty() ? rewriter.codeOf(*laterStart) : acquireCode);
+  else if (taker->operation.statement() == lock.acquireForReading)
+    rewriter.replaceText(taker->operation.call, StringRef(acquireCode).drop_back().str());
   bool continuesEarlier = taker && opens;
   if (continuesEarlier)
     rewriter.remove(*earlierEnd);
   auto givesOnExit = [&](const Node *node) {
-    return node && node->is(Gives, lock.object) &&
+    return node && node->is(ReleasesAny, lock.object) &&
            (node == region.last || (node->next && region.isLeftBy(*node->next) && !(node->next->effects & UsesMemory)));
   };
   for (const Node *node : region.all()) {
-    if (node->is(Takes | Gives, lock.object)) {
+    if (node->is(AcquiresAny | ReleasesAny, lock.object)) {
       if (node != region.first && !givesOnExit(node))
         rewriter.remove(*node);
     } else if (region.isLeftBy(*node) && !givesOnExit(node->previous)) {
-      releaseBefore(*node, lock.give, rewriter);
+      releaseBefore(*node, lock.releaseCode, rewriter);
     }
     for (ExprId id : node->calls)
       if (std::string reading = readingOf(outline.program.expr(id), *node, lock, outline); !reading.empty())
@@ -231,32 +234,32 @@ SectionResult enclose(Region region, const Lock &lock, bool widens, const CodeOu
   if (laterStart)
     rewriter.remove(*laterStart);
   else if (closes)
-    rewriter.after(*region.last, continuesEarlier ? rewriter.codeOf(*earlierEnd) : lock.give);
+    rewriter.after(*region.last, continuesEarlier ? rewriter.codeOf(*earlierEnd) : lock.releaseCode);
   return made;
 }
 
-SectionResult encloseIterations(const Node &loop, const Node *last, const Lock &lock, Rewriter &rewriter) {
+SectionResult lockEachIteration(const Node &loop, const Node *last, const Lock &lock, Rewriter &rewriter) {
   const Node &first = *loop.children.front()->children.front();
   const ast::CExpr &test = *loop.syntax->expr;
   bool isNegation = test.kind == ExprForm::Unary && loop.condition().starts_with("!");
   std::string opposite = isNegation ? loop.condition().drop_front().str() : "!(" + loop.condition().str() + ")";
   SectionResult made =
-      last ? keepWaitsOutside({&first, last}, lock, lock.take, rewriter) : SectionResult{.isWritten = true};
+      last ? keepWaitsOutside({&first, last}, lock, lock.acquireCode, rewriter) : SectionResult{.wasInserted = true};
   rewriter.replaceText(loop.condition(), "1");
-  rewriter.before(first, lock.take);
-  rewriter.before(first, "if (" + opposite + ") {\n" + rewriter.indented(lock.give + "\nbreak;", loop) + "\n}");
+  rewriter.before(first, lock.acquireCode);
+  rewriter.before(first, "if (" + opposite + ") {\n" + rewriter.indented(lock.releaseCode + "\nbreak;", loop) + "\n}");
   if (!last) {
-    rewriter.before(first, lock.give);
+    rewriter.before(first, lock.releaseCode);
     return made;
   }
   Region round{&first, last};
   for (const Node *node : round.all())
-    if (node->is(Takes | Gives, lock.object))
+    if (node->is(AcquiresAny | ReleasesAny, lock.object))
       rewriter.remove(*node);
     else if (round.isLeftBy(*node))
-      releaseBefore(*node, lock.give, rewriter);
+      releaseBefore(*node, lock.releaseCode, rewriter);
   if (!last->isJump())
-    rewriter.after(*last, lock.give);
+    rewriter.after(*last, lock.releaseCode);
   return made;
 }
 

@@ -13,10 +13,10 @@
 namespace tenon::seq::sync {
 
 struct Lock {
-  std::string name;        ///< The user-visible name, in backticks.
-  std::string take, give;  ///< The statements that acquire and release the lock.
+  std::string name;                     ///< The user-visible name, in backticks.
+  std::string acquireCode, releaseCode; ///< The statements that acquire and release the lock.
   std::string object = {}; ///< The lock's key (Operation::object), or empty if the program does not use the lock yet.
-  std::string takeForReading = {};
+  std::string acquireForReading = {};
 };
 
 /// One statement, or consecutive statements of a block.
@@ -33,7 +33,7 @@ struct Region {
 };
 
 /// Returns the smallest region that contains two statements of one function. They may be the same.
-Region hull(const Node &a, const Node &b);
+Region enclosingRegion(const Node &a, const Node &b);
 /// Returns the statement that acquired the lock `object`, if that is still held before `node`. Otherwise returns null.
 const Node *acquirerOf(const Node &node, llvm::StringRef object);
 /// Returns the later statement of the same block that releases the lock that `taker` acquires, or null.
@@ -41,21 +41,22 @@ const Node *releaserOf(const Node &taker);
 
 /// Releases a lock before a jump, and before a sleep that precedes the jump. A returned value is computed before the
 /// release.
-void releaseBefore(const Node &jump, const std::string &give, Rewriter &rewriter);
+void releaseBefore(const Node &jump, const std::string &releaseCode, Rewriter &rewriter);
 /// Grows a region until no critical section of the lock overlaps it only partly.
 Region withWholeSections(Region region, const Lock &lock);
 /// Whether a critical section was inserted, and what it excludes so that no thread waits while holding the lock.
 struct SectionResult {
-  bool isWritten = false;
+  bool wasInserted = false;
   bool movesSleep = false;
   bool pausesLoop = false;
 };
 /// Makes a region from withWholeSections() one critical section, merging the sections within it. With `widens`, an
 /// adjacent section of the lock is extended over the region.
-SectionResult enclose(Region region, const Lock &lock, bool widens, const CodeOutline &outline, Rewriter &rewriter);
+SectionResult makeCriticalSection(Region region, const Lock &lock, bool widens, const CodeOutline &outline,
+                                  Rewriter &rewriter);
 /// Makes a critical section of each iteration of a `while` with a block, from the test to the item `last`, which may be
 /// null.
-SectionResult encloseIterations(const Node &loop, const Node *last, const Lock &lock, Rewriter &rewriter);
+SectionResult lockEachIteration(const Node &loop, const Node *last, const Lock &lock, Rewriter &rewriter);
 
 } // namespace tenon::seq::sync
 

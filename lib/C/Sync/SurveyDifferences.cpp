@@ -34,7 +34,7 @@ static void addHang(bool isCertain, const std::string &sentence, Comparison &com
 }
 
 static void addEndlessRuns(const ThreadSurvey &before, const ThreadSurvey &after, Comparison &comparison) {
-  bool mayEnd = after.isComplete ? after.canEnd : !after.widest || after.widest->canEnd;
+  bool mayEnd = after.isComplete ? after.canEnd : !after.abstractReach || after.abstractReach->canEnd;
   if (before.canEnd && !mayEnd)
     addHang(true, "the program can no longer end", comparison);
   else if (after.canSpin && after.canEnd)
@@ -56,10 +56,10 @@ static void addAbandonedThreads(const ThreadSurvey &before, const ThreadSurvey &
     };
     // Skip waits that may be harmless, like that of an idle server. If no run of the old version ended, only a join
     // shows that the thread was meant to end.
-    bool wasJoined = before.hungWhileJoined.contains(left.routine);
+    bool wasJoined = before.routinesHungInJoin.contains(left.routine);
     if (any_of(before.abandoned, isAlike) || !(hadDeadlock || knowsEnds || wasJoined))
       continue;
-    bool isCertain = left.obstacle == Obstacle::Lock || wasJoined || (hadDeadlock && knowsEnds);
+    bool isCertain = left.obstacle == WaitReason::Lock || wasJoined || (hadDeadlock && knowsEnds);
     std::string sentence = "the program can now end while a thread still ";
     sentence += isCertain ? "hangs" : "waits";
     if (!left.calls.empty())
@@ -117,9 +117,9 @@ void addRegressions(const ThreadSurvey &before, const ThreadSurvey &after, Compa
 /// a value is a lesser difference, since it may only have reported a failure.
 void addLostStatements(const ThreadSurvey &before, const SurveyedProgram &version, Comparison &comparison) {
   const ThreadSurvey &after = version.survey;
-  if (!after.isComplete && !after.widest)
+  if (!after.isComplete && !after.abstractReach)
     return;
-  const BitVector &reached = after.isComplete ? after.reached : after.widest->reached;
+  const BitVector &reached = after.isComplete ? after.reached : after.abstractReach->reached;
   struct Copies {
     int running = 0, idle = 0;
   };
@@ -136,7 +136,7 @@ void addLostStatements(const ThreadSurvey &before, const SurveyedProgram &versio
 }
 
 void addVaryingResults(const SurveyedProgram &faulty, const SurveyedProgram &version, Comparison &comparison) {
-  for (VarId id : version.survey.varying) {
+  for (VarId id : version.survey.varyingGlobals) {
     const Variable &variable = version.program.variables[id];
     auto isRaceForIt = [&](const Symptom &symptom) {
       return symptom.variable != None && faulty.program.variables[symptom.variable].name == variable.name;

@@ -16,23 +16,23 @@ namespace tenon::seq {
 static void searchPatches(const sync::CodeOutline &outline, const ThreadSurvey &survey, const SyncOptions &options,
                           const Budget &budget, MutationReport &report) {
   sync::PatchSearch search(outline, survey, options, budget);
-  std::vector<sync::PatchSearch::Found> patches = search.run();
+  std::vector<sync::PatchSearch::FoundPatch> patches = search.run();
   report.statistics = search.statistics;
-  for (const sync::PatchSearch::Found &patch : patches)
+  for (const sync::PatchSearch::FoundPatch &patch : patches)
     report.repairs.push_back(describePatch(patch.draft, patch.judgement, outline.files));
   bool isLate = budget.exceeded() != Budget::Limit::None;
   std::string tried = countOf(search.statistics.candidates, "candidate");
-  if (!search.refusal.empty())
-    tried += "; one meets the goals, but " + search.refusal + optionAdvice(" (--allow-trivial takes it)");
+  if (!search.rejectionReason.empty())
+    tried += "; one meets the goals, but " + search.rejectionReason + optionAdvice(" (--allow-trivial takes it)");
   if (patches.empty()) {
     report.verdict = isLate ? Verdict::Unknown : Verdict::Violated;
     report.summary = "no repair of the synchronization found among " + tried;
     if (search.hasGivenUp && !isLate)
       report.summary += optionAdvice("; with --timeout the search goes on");
-  } else if (patches.front().judgement.standing == sync::Judgement::Standing::Partial) {
+  } else if (patches.front().judgement.patchStatus == sync::Judgement::PatchStatus::Partial) {
     report.verdict = Verdict::Violated;
     report.summary = ", only in part; no patch for the rest was found among " + tried;
-  } else if (patches.front().judgement.standing == sync::Judgement::Standing::Unproved) {
+  } else if (patches.front().judgement.patchStatus == sync::Judgement::PatchStatus::Unproved) {
     report.summary = ", not proved; 'tenon check' on the new text says what is in the way";
   } else {
     report.verdict = Verdict::Holds;

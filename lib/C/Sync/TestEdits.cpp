@@ -27,11 +27,12 @@ static void repeatTests(Proposer &proposer) {
       continue;
     Rewriter one(proposer.outline);
     one.replaceText(node->text.take_front(2), "while");
-    proposer.offer(one, price::Slip, "test " + quote(node->condition()) + " again, with `while` for `if`", *node);
+    proposer.addProposal(one, price::ObviousOmission,
+                         "test " + quote(node->condition()) + " again, with `while` for `if`", *node);
     if (node->roles & Waits)
       all.replaceText(node->text.take_front(2), "while");
   }
-  proposer.offer(all, price::ExistingPurpose, "test again after each wait, with `while` for `if`");
+  proposer.addProposal(all, price::ExistingPurpose, "test again after each wait, with `while` for `if`");
 }
 
 /// Proposes a flag that records a one-time signal, since a wait without a condition misses a signal that comes first.
@@ -53,20 +54,21 @@ static void rememberSignal(Proposer &proposer, const Node &wait) {
   }
   rewriter.declare(*first->function, {}, "static int " + flag + ";");
   rewriter.replace(wait, "while (!" + flag + ")\n" + rewriter.indented(rewriter.codeOf(wait), wait));
-  proposer.offer(rewriter, price::Slip, "wait until a new flag " + quote(flag) + " is set with the signal", wait);
+  proposer.addProposal(rewriter, price::ObviousOmission,
+                       "wait until a new flag " + quote(flag) + " is set with the signal", wait);
 }
 
 /// Proposes retrying a compare-exchange whose new value is computed from the expected one, which a failed exchange
 /// updates.
 static void retryExchange(Proposer &proposer, const Node &node) {
   const ast::CExpr *call = node.syntax->expr;
-  if (!call || call->kind != ExprForm::Call || call->operands.size() < 3 || node.effects & CallsOwn ||
+  if (!call || call->kind != ExprForm::Call || call->operands.size() < 3 || node.effects & CallsUserCode ||
       call->operands[1]->kind != ExprForm::Address ||
       !haveCommonName(namesIn(call->operands[1]), namesIn(call->operands[2])))
     return;
   Rewriter rewriter(proposer.outline);
   rewriter.replace(node, "while (!" + node.condition().str() + ")\n" + rewriter.indented("continue;", node));
-  proposer.offer(rewriter, price::ExistingPurpose, "repeat " + quote(node.text) + " until it succeeds", node);
+  proposer.addProposal(rewriter, price::ExistingPurpose, "repeat " + quote(node.text) + " until it succeeds", node);
 }
 
 /// Strips `!`, `== 0` and `!= 0` from an expression. Returns the remaining text, and whether they negated it.
@@ -93,8 +95,8 @@ static void dropFastPath(Proposer &proposer, const Node &test) {
   const Node &first = branch.form == Form::Block && !branch.children.empty() ? *branch.children.front() : branch;
   bool returnsEarly = first.form == Form::Return;
   const Node *taker = returnsEarly ? test.next : &first;
-  if (!taker || !taker->is(Takes) || !releaserOf(*taker) || !isPlainIf(*taker->next) || !test.calls.empty() ||
-      (returnsEarly && (test.parent->parent || test.effects & (Assigns | CallsOwn))))
+  if (!taker || !taker->is(AcquiresAny) || !releaserOf(*taker) || !isPlainIf(*taker->next) || !test.calls.empty() ||
+      (returnsEarly && (test.parent->parent || test.effects & (Assigns | CallsUserCode))))
     return;
   auto [outer, isOuterNegated] = coreOf(program, program.stmt(test.statements.front()).expr);
   auto [inner, isInnerNegated] = coreOf(program, program.stmt(taker->next->statements.front()).expr);
@@ -107,7 +109,8 @@ static void dropFastPath(Proposer &proposer, const Node &test) {
                   results.contains(textAt(rest->expressions.front()->source.range));
     if (isCopy)
       results.insert(rest->syntax->declaration.items.front().name.name);
-    else if (!rest->is(Gives) && !(returnsEarly && rest->form == Form::Return && results.contains(rest->condition())))
+    else if (!rest->is(ReleasesAny) &&
+             !(returnsEarly && rest->form == Form::Return && results.contains(rest->condition())))
       return;
   }
   Rewriter rewriter(proposer.outline);
@@ -115,11 +118,11 @@ static void dropFastPath(Proposer &proposer, const Node &test) {
   if (!returnsEarly)
     for (const Node *item : branch.children)
       rewriter.before(test, rewriter.codeOf(*item));
-  proposer.offer(rewriter, price::Slip, "drop the test " + quote(test.condition()) + " that comes before the lock",
-                 test);
+  proposer.addProposal(rewriter, price::ObviousOmission,
+                       "drop the test " + quote(test.condition()) + " that comes before the lock", test);
 }
 
-void proposeTests(Proposer &proposer) {
+void proposeRetests(Proposer &proposer) {
   repeatTests(proposer);
   for (const Node *node : proposer.nodes) {
     if (node->form == Form::Expression && node->roles & Exchanges)

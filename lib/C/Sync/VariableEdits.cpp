@@ -39,7 +39,8 @@ static void declareAtomic(const ast::CDeclaration &declaration, size_t position,
   if (position == 0)
     rewriter.replaceText(type.take_front(0), "_Atomic ");
   else
-    rewriter.replaceText(commaBefore(position), restart + withPart(specifiers, type.take_front(0), "_Atomic ") + " ");
+    rewriter.replaceText(commaBefore(position),
+                         restart + replaceSubstring(specifiers, type.take_front(0), "_Atomic ") + " ");
   if (position + 1 < declaration.items.size())
     rewriter.replaceText(commaBefore(position + 1), restart + specifiers.str() + " ");
 }
@@ -63,26 +64,26 @@ static void makeAtomic(Proposer &proposer, VarId id) {
   unsigned total = price::Atomic;
   std::set<const ast::CFunction *> readers;
   for (const Node &node : proposer.outline.nodes) {
-    auto isHere = [&](const Site &site) { return site.symptom->variable == id && site.nodes.front() == &node; };
+    auto isHere = [&](const SymptomSite &site) { return site.symptom->variable == id && site.nodes.front() == &node; };
     auto site = find_if(proposer.races, isHere);
     if (site == proposer.races.end())
       continue;
     if (proposer.holdsAnyLock(*site))
       total = price::LastResort;
     auto uses = count_if(node.expressions, [&](const ast::CExpr *expr) { return expr->name == variable.name; });
-    bool writes = any_of(proposer.races, [&](const Site &one) { return isHere(one) && one.symptom->isWrite; });
+    bool writes = any_of(proposer.races, [&](const SymptomSite &one) { return isHere(one) && one.symptom->isWrite; });
     if (writes && uses > 1 && (uses > 2 || !makeCompound(node, rewriter)))
       return;
     if (writes && readers.contains(node.function))
       return;
-    bool spins = node.isLoop() && !node.assigned.contains(variable.name);
+    bool spins = node.isLoop() && !node.assignedNames.contains(variable.name);
     if (!writes && !spins)
       readers.insert(node.function);
     // A function that writes and later reads the variable may expect its own value, which an atomic does not ensure.
-    if (!writes && !spins && node.parent->assigned.contains(variable.name))
+    if (!writes && !spins && node.parent->assignedNames.contains(variable.name))
       total = price::LastResort;
   }
-  proposer.offer(rewriter, total, "make " + quote(variable.name) + " atomic");
+  proposer.addProposal(rewriter, total, "make " + quote(variable.name) + " atomic");
 }
 
 /// Returns a declaration with the type of a local variable and this array declarator, or an empty string if none can be
@@ -111,7 +112,7 @@ static void copyArgument(Proposer &proposer, const Node &start) {
         encloses(start.operation.argument, address))
       continue;
     const Variable &variable = proposer.outline.program.variables[expr.variable];
-    if (!loop->assigned.contains(variable.name) && none_of(proposer.races, [&](const Site &site) {
+    if (!loop->assignedNames.contains(variable.name) && none_of(proposer.races, [&](const SymptomSite &site) {
           return site.symptom->variable == expr.variable && site.symptom->isWrite && proposer.has(site, *loop);
         }))
       continue;
@@ -124,20 +125,21 @@ static void copyArgument(Proposer &proposer, const Node &start) {
     rewriter.before(*loop, declaration);
     rewriter.before(start, element + " = " + variable.name + ";");
     rewriter.replaceText(address.substr(address.rfind(variable.name), variable.name.size()), element);
-    proposer.offer(rewriter, price::Slip, "give each thread its own copy of " + quote(variable.name), start);
+    proposer.addProposal(rewriter, price::ObviousOmission, "give each thread its own copy of " + quote(variable.name),
+                         start);
   }
 }
 
-void proposeVariables(Proposer &proposer) {
+void proposeVariableEdits(Proposer &proposer) {
   std::set<VarId> racy;
-  for (const Site &site : proposer.races)
+  for (const SymptomSite &site : proposer.races)
     if (VarId id = site.symptom->variable; id != None && racy.insert(id).second)
       makeAtomic(proposer, id);
   for (const Node *node : proposer.nodes) {
     if (node->is(Creates))
       copyArgument(proposer, *node);
     if (Rewriter rewriter(proposer.outline); node->roles == IsAtomic && makeCompound(*node, rewriter))
-      proposer.offer(rewriter, price::Slip, "do " + quote(node->text) + " in one step", *node);
+      proposer.addProposal(rewriter, price::ObviousOmission, "do " + quote(node->text) + " in one step", *node);
   }
 }
 

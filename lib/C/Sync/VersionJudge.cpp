@@ -25,16 +25,16 @@ bool VersionJudge::isFaultyExplored() {
   std::optional<ProgramGraph> graph = events.isFaultyVersion ? explore(faulty, budgetOfFaulty) : std::nullopt;
   if (!graph)
     return judge.has_value();
-  std::ranges::set_difference(graph->asserted, graph->used, std::inserter(ghosts, ghosts.end()));
+  std::ranges::set_difference(graph->asserted, graph->used, std::inserter(ghostVariables, ghostVariables.end()));
   std::vector<EventGraph> graphs;
   graphs.push_back(std::move(graph->runs));
   judge.emplace(std::move(graphs), EndOfPassingProgram, events.table);
   return true;
 }
 
-void VersionJudge::addGhostReads(const ProgramGraph &version, Comparison &comparison) const {
+void VersionJudge::addGhostVariableReads(const ProgramGraph &version, Comparison &comparison) const {
   std::vector<std::string> read;
-  std::ranges::set_intersection(ghosts, version.used, std::back_inserter(read));
+  std::ranges::set_intersection(ghostVariables, version.used, std::back_inserter(read));
   if (!read.empty())
     comparison.add(Difference::Kind::GhostRead,
                    "the program now reads `" + join(read, "`, `") + "`, which only assertions read");
@@ -70,7 +70,7 @@ Comparison VersionJudge::compare(const SurveyedProgram &version, const Budget &b
   }
   uint64_t work = 0;
   Comparison comparison = judge->compare(graph->runs, {.maxWork = workOfGraph / WorkOfJudgeStep}, work);
-  addGhostReads(*graph, comparison);
+  addGhostVariableReads(*graph, comparison);
   if (comparison.isVerified())
     addUntestedConditions(*graph, comparison);
   addRegressions(faulty.survey, version.survey, comparison);

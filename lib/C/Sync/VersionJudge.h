@@ -31,7 +31,7 @@ public:
 private:
   std::optional<ProgramGraph> explore(const SurveyedProgram &version, const Budget &budget);
   bool isFaultyExplored();
-  void addGhostReads(const ProgramGraph &version, Comparison &comparison) const;
+  void addGhostVariableReads(const ProgramGraph &version, Comparison &comparison) const;
   void addUntestedConditions(const ProgramGraph &version, Comparison &comparison) const;
 
   const SurveyedProgram faulty;
@@ -41,7 +41,7 @@ private:
   ProgramEvents events;
   std::optional<FixJudge> judge;
   /// Ghost variables, which the faulty program reads only in assertions and to update them.
-  std::set<std::string> ghosts;
+  std::set<std::string> ghostVariables;
 };
 
 } // namespace tenon::seq::sync

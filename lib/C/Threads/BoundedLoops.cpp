@@ -28,7 +28,7 @@ struct Change {
   bool divides = false; ///< True for a division or right shift, which leaves 0 unchanged.
   /// True for a signed division, which lowers only positive numbers and raises negative ones.
   bool needsPositive = false;
-  bool isOnly = false; ///< True if nothing else in the cycle writes the variable.
+  bool isOnly = false;      ///< True if nothing else in the cycle writes the variable.
   Address onlyGuard = None; ///< If set, the only branch that counts as a guard. It tests for a single value.
 };
 
@@ -42,7 +42,7 @@ public:
   void rank(const Region &region);
 
   UnboundedLoops result;
-  decltype(PromotedVariables::setByCall) setByCall;
+  decltype(PromotedVariables::writtenByCall) writtenByCall;
 
 private:
   SmallVector<Register, 2> registersSetAt(Address at) const;
@@ -64,7 +64,7 @@ private:
 } // namespace
 
 SmallVector<Register, 2> LoopRanker::registersSetAt(Address at) const {
-  SmallVector<Register, 2> registers = setByCall.lookup(at);
+  SmallVector<Register, 2> registers = writtenByCall.lookup(at);
   registers.push_back(code.instructions[at].to);
   return registers;
 }
@@ -206,7 +206,7 @@ bool LoopRanker::leavesRoom(Address branch, bool outcome, const Change &change, 
   // comparisons use 64 bits, which does not count as widening.
   const Instruction &compared = sourceOf(code, test, side);
   bool isWidened = test.operandType.width != write.type.width &&
-                   !(program.translated && !test.operandType.isSigned && limit.type.width == write.type.width);
+                   !(program.clangBytecode && !test.operandType.isSigned && limit.type.width == write.type.width);
   return isStrict && std::abs(change.stride) == 1 && compared.code == Code::Read && !isWidened;
 }
 
@@ -270,7 +270,7 @@ void LoopRanker::rank(const Region &region) {
     // Without a monotone variable, mark the outermost loop as unbounded. Its inner loops may still be bounded.
     if (removed.empty())
       for (Address at : cycle) {
-        result.interior.set(at);
+        result.loopBodies.set(at);
         if (is_contained(feasibleSuccessors(at), cycle.front())) {
           result.jumps.set(at);
           removed.push_back(at);
@@ -286,12 +286,12 @@ UnboundedLoops findUnboundedLoops(const Bytecode &code, const Program &program, 
   BitVector hasLoop(code.routines.size());
   for (auto [at, now] : enumerate(code.instructions)) {
     functions[now.function].push_back(static_cast<Address>(at));
-    hasLoop[now.function] = hasLoop[now.function] || now.code == Code::Round;
+    hasLoop[now.function] = hasLoop[now.function] || now.code == Code::BackJump;
   }
   std::optional<PromotedVariables> promoted = promoteVariables(code, program);
   LoopRanker ranker(promoted ? promoted->code : code, program, checksOverflow);
   if (promoted)
-    ranker.setByCall = std::move(promoted->setByCall);
+    ranker.writtenByCall = std::move(promoted->writtenByCall);
   for (FunctionId function : hasLoop.set_bits())
     ranker.rank(functions[function]);
   return std::move(ranker.result);

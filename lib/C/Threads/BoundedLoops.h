@@ -19,7 +19,7 @@ namespace tenon::seq::threads {
 struct UnboundedLoops {
   /// The back jumps of these loops. A call that never returns takes one infinitely often, or its callee does.
   llvm::BitVector jumps;
-  llvm::BitVector interior; ///< The instructions within these loops. A call runs all others finitely often.
+  llvm::BitVector loopBodies; ///< The instructions within these loops. A call runs all others finitely often.
 };
 
 /// Finds the loops that may not terminate. With `checksOverflow`, a signed overflow ends a run. The time is linear in

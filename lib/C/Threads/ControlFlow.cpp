@@ -14,7 +14,7 @@ SmallVector<Address, 2> successorsOf(const Bytecode &code, Address at) {
   SmallVector<Address, 2> next;
   if (instruction.target != None)
     next.push_back(instruction.target);
-  if (!is_contained({Code::Jump, Code::Round, Code::Return, Code::Unwind, Code::Unsupported}, instruction.code))
+  if (!is_contained({Code::Jump, Code::BackJump, Code::Return, Code::Unwind, Code::Unsupported}, instruction.code))
     next.push_back(at + 1);
   return next;
 }

@@ -15,34 +15,34 @@ IgnoredNumbers::Entry &IgnoredNumbers::entryOf(Origin origin) {
   return entry->second;
 }
 
-void IgnoredNumbers::keep(Origin origin) {
+void IgnoredNumbers::keepConcrete(Origin origin) {
   hasRefined = true;
   for (SmallVector<Origin> open{origin}; !open.empty();) {
     Origin next = open.pop_back_val();
     if (kept[next])
       continue;
     kept[next] = true;
-    erase(doubtful, next);
+    erase(possiblyFaulty, next);
     for (const auto &sources : entryOf(next).sources)
       append_range(open, sources);
   }
 }
 
-void IgnoredNumbers::doubt(Origin origin) {
-  if (keepsDoubts)
-    keep(origin);
-  else if (!std::exchange(entryOf(origin).isDoubtful, true))
-    doubtful.push_back(origin);
+void IgnoredNumbers::notePossibleFault(Origin origin) {
+  if (refinesPossibleFaults)
+    keepConcrete(origin);
+  else if (!std::exchange(entryOf(origin).mayBeFaulty, true))
+    possiblyFaulty.push_back(origin);
 }
 
-void IgnoredNumbers::keepDoubts() {
-  keepsDoubts = true;
-  for (Origin origin : std::exchange(doubtful, {}))
-    keep(origin);
+void IgnoredNumbers::refinePossibleFaults() {
+  refinesPossibleFaults = true;
+  for (Origin origin : std::exchange(possiblyFaulty, {}))
+    keepConcrete(origin);
 }
 
-void IgnoredNumbers::forgetDoubts() {
-  if (!std::exchange(doubtful, {}).empty())
+void IgnoredNumbers::clearPossibleFaults() {
+  if (!std::exchange(possiblyFaulty, {}).empty())
     entries.clear();
 }
 
@@ -51,9 +51,9 @@ bool IgnoredNumbers::grow(Origin origin, const Interval &values) {
   if (!entry.values.include(values))
     return false;
   if (entry.isReliedOn && !entry.values.truth())
-    keep(origin);
-  else if (entry.isClaimed && entry.values.hasZero())
-    doubt(origin);
+    keepConcrete(origin);
+  else if (entry.isAsserted && entry.values.hasZero())
+    notePossibleFault(origin);
   return true;
 }
 
@@ -73,7 +73,7 @@ void IgnoredNumbers::propagate(ArrayRef<Origin> changed) {
       continue;
     IntervalResult results = computeOnIntervals(code.instructions[at], operands[0], operands[1], isMath);
     if (results.mayFail && checksUndefined)
-      doubt(at);
+      notePossibleFault(at);
     if (!entry.values.contains(results.values) && ++growths[at] > MostGrowths)
       results.values = Interval::ofType(entry.type, isMath);
     if (grow(at, results.values))
@@ -107,17 +107,17 @@ bool IgnoredNumbers::fits(Origin origin, ScalarType type) const {
          (own.isFloat == type.isFloat && Interval::ofType(type, isMath).contains(Interval::ofType(own, isMath)));
 }
 
-std::optional<bool> IgnoredNumbers::relyOnTruth(Origin origin) {
+std::optional<bool> IgnoredNumbers::assumeTruthValue(Origin origin) {
   Entry &entry = entryOf(origin);
   std::optional<bool> truth = entry.values.truth();
   entry.isReliedOn |= truth.has_value();
   return truth;
 }
 
-void IgnoredNumbers::noteClaim(Origin origin) {
+void IgnoredNumbers::noteAsserted(Origin origin) {
   Entry &entry = entryOf(origin);
-  if (!std::exchange(entry.isClaimed, true) && entry.values.hasZero())
-    doubt(origin);
+  if (!std::exchange(entry.isAsserted, true) && entry.values.hasZero())
+    notePossibleFault(origin);
 }
 
 } // namespace tenon::seq::threads

@@ -25,10 +25,10 @@ public:
         kept(code.instructions.size() + code.routines.size()) {}
 
   Origin argumentsOf(FunctionId routine) const { return static_cast<Origin>(code.instructions.size()) + routine; }
-  bool isKept(Origin origin) const { return kept[origin]; }
+  bool isConcrete(Origin origin) const { return kept[origin]; }
   /// Makes an origin, and all origins that it is computed from, yield concrete values from now on.
-  void keep(Origin origin);
-  /// Returns true if keep() was called since the last call of this function. All states are then invalid.
+  void keepConcrete(Origin origin);
+  /// Returns true if keepConcrete() was called since the last call of this function. All states are then invalid.
   bool takeRefinement() { return std::exchange(hasRefined, false); }
 
   /// Records that an origin without operands yields these values, of this type.
@@ -41,17 +41,17 @@ public:
   bool fits(Origin origin, ScalarType type) const;
   /// Returns the truth value that all of an origin's values so far have, if any. If that changes later, the origin is
   /// kept.
-  std::optional<bool> relyOnTruth(Origin origin);
+  std::optional<bool> assumeTruthValue(Origin origin);
   /// Records that an assertion requires the origin's values to be true.
-  void noteClaim(Origin origin);
+  void noteAsserted(Origin origin);
 
   /// Returns true if an operator or an assertion may fail on ignored numbers.
-  bool hasDoubts() const { return !doubtful.empty(); }
+  bool hasPossibleFaults() const { return !possiblyFaulty.empty(); }
   /// Makes the origins that may fail concrete, now and in the future.
-  void keepDoubts();
+  void refinePossibleFaults();
   /// Clears the possible faults, since they may stem from origins that are concrete by now. The restarted search finds
   /// the remaining ones again, together with all intervals.
-  void forgetDoubts();
+  void clearPossibleFaults();
 
 private:
   struct Entry {
@@ -60,11 +60,11 @@ private:
     Interval operands[2] = {};
     llvm::SmallVector<Origin, 1> sources[2] = {};
     llvm::SmallVector<Origin, 2> users = {};
-    bool isReliedOn = false, isClaimed = false, isDoubtful = false;
+    bool isReliedOn = false, isAsserted = false, mayBeFaulty = false;
   };
 
   Entry &entryOf(Origin origin);
-  void doubt(Origin origin);
+  void notePossibleFault(Origin origin);
   bool grow(Origin origin, const Interval &values);
   void propagate(llvm::ArrayRef<Origin> changed);
 
@@ -72,8 +72,8 @@ private:
   const bool isMath, checksUndefined;
   std::vector<bool> kept;
   std::map<Origin, Entry> entries;
-  std::vector<Origin> doubtful;
-  bool keepsDoubts = false, hasRefined = false;
+  std::vector<Origin> possiblyFaulty;
+  bool refinesPossibleFaults = false, hasRefined = false;
 };
 
 } // namespace tenon::seq::threads

@@ -16,7 +16,7 @@ static constexpr Work ShortSearch = 300 * WorkPerMillisecond;
 
 InterleavingSearch::InterleavingSearch(StepMachine &machine, const SourceMgr &sources, const Budget &budget)
     : learnsByWalks(machine.isSymmetric), races(machine, sources), machine(machine), sources(sources), meter(budget),
-      outlook(machine), stubbornSets(machine), sorter(machine), sleepiest(machine) {
+      nextSteps(machine), stubbornSets(machine), sorter(machine), subsumption(machine) {
   restart();
 }
 
@@ -25,15 +25,15 @@ void InterleavingSearch::restart() {
   nodes = {{machine.initialState(), 0, 0, 0, {}}};
   nodeOfState.clear();
   nodeOfState[nodes.front().state] = 0;
-  open = {{0}};
-  outlook.forget();
+  frontier = {{0}};
+  nextSteps.forget();
   sorter.forget();
-  sleepiest.clear();
+  subsumption.clear();
   graph.clear();
   if (machine.hasRefined)
     examinedStates = statesWithTwins = 0;
   machine.restart();
-  hasLearned = isOutdated = false;
+  hasLearned = needsRestart = false;
   statistics = {};
 }
 
@@ -52,7 +52,7 @@ bool InterleavingSearch::isOver() const {
          (isExact ? !isOpen && !machine.options.wantsCoverage : !isOpen || machine.gap);
 }
 
-bool InterleavingSearch::mayGoOn() {
+bool InterleavingSearch::canContinue() {
   meter.spend(std::exchange(machine.instructionsRun, 0) * WorkOfInstruction);
   if (machine.store.isFull() || !meter.budget.allowsStates(nodes.size()))
     meter.stop(Budget::Limit::Memory);
@@ -61,13 +61,13 @@ bool InterleavingSearch::mayGoOn() {
          !(machine.options.workAfterFinding == 0 && (fault || race || deadlock || machine.gap));
 }
 
-void InterleavingSearch::countLook() {
-  meter.count(WorkOfStep * (outlook.stepsRun() + 1) + WorkOfThread * outlook.threadCount());
+void InterleavingSearch::chargeStepWork() {
+  meter.count(WorkOfStep * (nextSteps.executedSteps() + 1) + WorkOfThread * nextSteps.threadCount());
 }
 
 /// Records the races of a state. An exact search builds a counterexample for the first race, and lists only the
 /// accesses of later ones.
-void InterleavingSearch::noteRaces(ArrayRef<NextSteps::Race> found, function_ref<std::vector<Turn>()> path) {
+void InterleavingSearch::noteRaces(ArrayRef<NextSteps::Race> found, function_ref<std::vector<ScheduledStep>()> path) {
   for (const NextSteps::Race &one : found) {
     if (machine.precision != Precision::Exact)
       race.emplace();
@@ -82,7 +82,7 @@ void InterleavingSearch::noteRaces(ArrayRef<NextSteps::Race> found, function_ref
 
 /// Computes the steps of a state, and records its violations. Returns false if the search must restart because earlier
 /// steps were too long or too abstract.
-bool InterleavingSearch::examine(Word state, ThreadId first, function_ref<std::vector<Turn>()> path) {
+bool InterleavingSearch::examine(Word state, ThreadId first, function_ref<std::vector<ScheduledStep>()> path) {
   ++examinedStates;
   if (machine.isSymmetric) {
     meter.count(WorkOfSorting * machine.places.lastThread());
@@ -92,40 +92,40 @@ bool InterleavingSearch::examine(Word state, ThreadId first, function_ref<std::v
                               [&](ThreadId thread) { return twins[thread] && machine.isAlive(state, thread); });
   }
   machine.twins = twins;
-  outlook.look(state, first, twins);
-  countLook();
-  if ((isOutdated = machine.hasRefined))
+  nextSteps.look(state, first, twins);
+  chargeStepWork();
+  if ((needsRestart = machine.hasRefined))
     return false;
   bool isExact = machine.precision == Precision::Exact;
-  for (const Step &step : outlook.steps()) {
+  for (const Step &step : nextSteps.steps()) {
     isCutOff |= step.end == Step::End::Stops && step.stop == Stop::Fault;
     mayEnd |= step.end == Step::End::Stops && step.stop == Stop::Exit;
     if (step.fault && !fault)
       fault = isExact ? describeFault(machine, sources, path(), step) : Finding();
   }
-  mayEnd |= outlook.steps().empty();
-  if ((isOutdated = outlook.markRaces()))
+  mayEnd |= nextSteps.steps().empty();
+  if ((needsRestart = nextSteps.markRaces()))
     return false;
-  SmallVector<NextSteps::Race> found = outlook.races();
+  SmallVector<NextSteps::Race> found = nextSteps.races();
   erase_if(found, [&](const NextSteps::Race &one) { return races.isIntended(one); });
   noteRaces(found, path);
-  if (!deadlock && outlook.isDeadlock())
-    deadlock = isExact ? describeDeadlock(machine, sources, path(), outlook) : Finding();
+  if (!deadlock && nextSteps.isDeadlock())
+    deadlock = isExact ? describeDeadlock(machine, sources, path(), nextSteps) : Finding();
   // A violation found with shared loop iterations (StepSharedLoops.cpp) may be spurious, so restart without them.
   if (((fault && wantsFault) || (race && wantsRace) || (deadlock && wantsDeadlock) || machine.gap) &&
       machine.stopSharingIterations()) {
     machine.gap.reset();
-    isOutdated = true;
+    needsRestart = true;
     return false;
   }
   // A sleeping thread may fail where the awake thread that it subsumes would not, so restart without subsumption.
   if (fault && machine.stopPreferringSleepers()) {
-    isOutdated = true;
+    needsRestart = true;
     return false;
   }
   if (watcher)
-    watcher->examined(state, outlook, found);
-  hasLearned |= stubbornSets.learn(outlook);
+    watcher->onStateExamined(state, nextSteps, found);
+  hasLearned |= stubbornSets.learn(nextSteps);
   return true;
 }
 
@@ -137,7 +137,7 @@ Word InterleavingSearch::canonical(Word state) {
 }
 
 static bool onlyTakesLock(const Step &step, const Places &places) {
-  return step.awaitedLock != None && !step.joinsAny && all_of(step.uses, [&](const Use &used) {
+  return step.awaitedLock != None && !step.joinsAnySymmetric && all_of(step.uses, [&](const Use &used) {
            bool isAtomic = used.modes & (AtomicRead | AtomicWrite);
            return !(used.modes & (PlainRead | PlainWrite | QuietWrite)) &&
                   (!isAtomic ||
@@ -146,7 +146,7 @@ static bool onlyTakesLock(const Step &step, const Places &places) {
 }
 
 /// Runs the next steps of a thread. Returns them if all have a successor and none fails, and otherwise returns none.
-ArrayRef<Step> InterleavingSearch::plainSteps(Word state, ThreadId thread, std::vector<Step> &pool) {
+ArrayRef<Step> InterleavingSearch::faultFreeSteps(Word state, ThreadId thread, std::vector<Step> &pool) {
   size_t count = 0;
   do {
     Step &step = count < pool.size() ? pool[count] : pool.emplace_back();
@@ -164,8 +164,8 @@ ArrayRef<Step> InterleavingSearch::plainSteps(Word state, ThreadId thread, std::
 /// `mayWait` means that the thread has decremented a semaphore. If it then only takes a lock, it can instead wait until
 /// it can do both (Lipton, "Reduction: a method of proving properties of parallel programs", 1975). This requires the
 /// previous state to be fully expanded.
-void InterleavingSearch::follow(const Step &step, size_t position, bool mayWait, size_t length, Trail trail,
-                                function_ref<void(Word, Trail)> visit) {
+void InterleavingSearch::follow(const Step &step, size_t position, bool mayWait, size_t length, MergedSteps trail,
+                                function_ref<void(Word, MergedSteps)> visit) {
   trail.hasEffect |= step.hasEffect;
   trail.repeats |= step.repeats;
   Word state = machine.successor(step);
@@ -176,12 +176,12 @@ void InterleavingSearch::follow(const Step &step, size_t position, bool mayWait,
     if (ThreadId owner = machine.places[used.place].owner; owner && used.modes & (Writes | Commutes))
       for (ThreadId changed = owner; changed < std::min<size_t>(owner + 2, twinsAhead.size()); ++changed)
         twinsAhead[changed] = 0;
-  ArrayRef<Step> next = plainSteps(state, step.thread, stepsAhead[length]);
+  ArrayRef<Step> next = faultFreeSteps(state, step.thread, stepsAhead[length]);
   for (const Step &one : next)
     hasLearned |= stubbornSets.learn(one);
   bool waitsForBoth = mayWait && next.size() == 1 && onlyTakesLock(next.front(), machine.places) &&
                       !stubbornSets.mayRaceForLock(next.front());
-  if (next.empty() || !(waitsForBoth || stubbornSets.isStubbornAlone(outlook, twins, position, next)))
+  if (next.empty() || !(waitsForBoth || stubbornSets.isStubbornAlone(nextSteps, twins, position, next)))
     return visit(canonical(state), trail);
   for (const Step &one : next)
     follow(one, position, /*mayWait=*/false, length + 1, trail, visit);
@@ -192,7 +192,7 @@ uint32_t InterleavingSearch::add(uint32_t parent, const Step &step, Step::Repeat
   meter.count(WorkOfStep);
   auto [entry, isNew] = nodeOfState.try_emplace(state, nodes.size());
   if (isNew && machine.prefersSleepers())
-    entry->second = sleepiest.add(entry->second, state, sorter.hashIfAwake(state));
+    entry->second = subsumption.add(entry->second, state, sorter.hashIfAwake(state));
   if (!step.isSpurious || machine.prefersSleepers())
     graph.add(step, entry->second, repeats);
   if (entry->second < nodes.size())
@@ -203,9 +203,9 @@ uint32_t InterleavingSearch::add(uint32_t parent, const Step &step, Step::Repeat
   // Charge a long run extra delays, so that an infinite run cannot starve the others. The first run may go further,
   // since the stubborn sets learn the most from it.
   constexpr uint32_t LongRun = 256, StatesOfReport = 4096;
-  delays += depth >= LongRun && isPowerOf2_32(depth) && !(isFirstRun && meter.spent() < ShortSearch / 3);
-  open.resize(std::max(open.size(), delays + 1));
-  open[delays].push_back(entry->second);
+  delays += depth >= LongRun && isPowerOf2_32(depth) && !(isInFirstRun && meter.spent() < ShortSearch / 3);
+  frontier.resize(std::max(frontier.size(), delays + 1));
+  frontier[delays].push_back(entry->second);
   if (nodes.size() % StatesOfReport == 0) {
     meter.budget.progress({nodes.size(), statistics.transitions, statistics.depth});
     if (!meter.budget.allows(machine.store.nextGrowth()))
@@ -214,14 +214,14 @@ uint32_t InterleavingSearch::add(uint32_t parent, const Step &step, Step::Repeat
   return entry->second;
 }
 
-uint32_t InterleavingSearch::escapeOf(uint32_t node) {
-  while (nodes[node].escape != node)
-    node = nodes[node].escape = nodes[nodes[node].escape].escape;
+uint32_t InterleavingSearch::provisoTargetOf(uint32_t node) {
+  while (nodes[node].provisoTarget != node)
+    node = nodes[node].provisoTarget = nodes[nodes[node].provisoTarget].provisoTarget;
   return node;
 }
 
-std::vector<Turn> InterleavingSearch::pathTo(uint32_t node) const {
-  std::vector<Turn> turns;
+std::vector<ScheduledStep> InterleavingSearch::pathTo(uint32_t node) const {
+  std::vector<ScheduledStep> turns;
   for (uint32_t at = node; at != 0; at = nodes[at].parent)
     turns.push_back(nodes[at].turn);
   std::ranges::reverse(turns);
@@ -230,35 +230,35 @@ std::vector<Turn> InterleavingSearch::pathTo(uint32_t node) const {
 
 /// Returns true if the search has since found the same state with more sleepers, so this node need not be expanded.
 bool InterleavingSearch::isSubsumedBySleepers(uint32_t node) {
-  if (uint32_t other = sleepiest.replacementOf(node); other != None) {
-    nodes[node].escape = escapeOf(other);
-    graph.addReplacement(node, other);
+  if (uint32_t other = subsumption.subsumerOf(node); other != None) {
+    nodes[node].provisoTarget = provisoTargetOf(other);
+    graph.addSubsumption(node, other);
   }
-  return nodes[node].escape != node;
+  return nodes[node].provisoTarget != node;
 }
 
 /// Adds the successors for the threads in `stubborn`. Returns `passedOver` plus the number of threads that moved.
-size_t InterleavingSearch::takeSteps(uint32_t node, const StubbornSets::Stubborn &stubborn, size_t passedOver) {
+size_t InterleavingSearch::takeSteps(uint32_t node, const StubbornSets::StubbornSet &stubborn, size_t passedOver) {
   for (unsigned position : stubborn.threads.set_bits()) {
     // Skip a thread that is identical to the previous one, since it leads to the same states.
-    if (ThreadId thread = outlook.stepsOf(position).front().thread;
+    if (ThreadId thread = nextSteps.stepsOf(position).front().thread;
         thread < twins.size() && twins[thread] && stubborn.key != position && stubborn.threads[position - 1])
       continue;
     size_t taken = 0;
-    for (const Step &step : outlook.stepsOf(position)) {
+    for (const Step &step : nextSteps.stepsOf(position)) {
       if (step.end != Step::End::Moves)
         continue;
       bool mayWait = !stubborn.key && step.counter != None && step.counting == Step::Counting::Waits &&
-                     stubbornSets.conflictsOnlyOnSemaphore(outlook, position);
+                     stubbornSets.conflictsOnlyOnSemaphore(nextSteps, position);
       machine.twins = twinsAhead = twins;
-      follow(step, position, mayWait, 0, {}, [&](Word state, Trail trail) {
+      follow(step, position, mayWait, 0, {}, [&](Word state, MergedSteps trail) {
         size_t delays = passedOver + (taken++ > 0) + step.isSpurious;
         // When preferring sleepers, count only steps with effects as delays. A state is then expanded after those that
         // differ from it only by having more sleepers.
-        uint32_t next =
-            add(node, step, trail.repeats, state, machine.prefersSleepers() && !isFirstRun ? trail.hasEffect : delays);
-        if (stubborn.key == position && !step.isSpurious && nodes[node].escape == node)
-          nodes[node].escape = escapeOf(next);
+        uint32_t next = add(node, step, trail.repeats, state,
+                            machine.prefersSleepers() && !isInFirstRun ? trail.hasEffect : delays);
+        if (stubborn.key == position && !step.isSpurious && nodes[node].provisoTarget == node)
+          nodes[node].provisoTarget = provisoTargetOf(next);
       });
     }
     passedOver += taken > 0;
@@ -272,16 +272,16 @@ void InterleavingSearch::expand(uint32_t node) {
     return;
   if (machine.noteKinds(nodes[node].state, kinds) && !hasLearned)
     return restart();
-  graph.beginNode(node, outlook, /*hasExactChoices=*/!machine.isSymmetric);
-  StubbornSets::Stubborn stubborn =
-      stubbornSets.choose(outlook, machine.precision != Precision::Exact || meter.spent() > ShortSearch / 10);
+  graph.beginNode(node, nextSteps, /*hasExactChoices=*/!machine.isSymmetric);
+  StubbornSets::StubbornSet stubborn =
+      stubbornSets.choose(nextSteps, machine.precision != Precision::Exact || meter.spent() > ShortSearch / 10);
   size_t passedOver = takeSteps(node, stubborn, 0);
   // Cycle proviso: if the stubborn steps only lead back to this node, expand the other threads too.
-  if (stubborn.key && nodes[node].escape == node) {
+  if (stubborn.key && nodes[node].provisoTarget == node) {
     stubborn.threads.flip();
     takeSteps(node, stubborn, passedOver);
   }
-  isOutdated = machine.hasRefined;
+  needsRestart = machine.hasRefined;
 }
 
 /// Performs one random walk, which runs the thread with the highest priority. Half of the walks occasionally lower that
@@ -293,18 +293,18 @@ void InterleavingSearch::walk(bool seeksEnd) {
   uint64_t length = uint64_t(64) << std::countr_zero(random() | 1U << 12) * 2, stay = uint64_t(1) << random() % 10;
   bool keepsPriorities = random() % 2;
   std::vector<int64_t> priorities;
-  std::vector<Turn> path;
+  std::vector<ScheduledStep> path;
   DenseSet<Word> seen;
   Work until = began + (seeksEnd ? ShortSearch : std::max(began, ShortSearch) / 8);
   Word state = nodes.front().state;
-  while (path.size() < length + 2 * seen.size() && meter.spent() < until && mayGoOn() &&
+  while (path.size() < length + 2 * seen.size() && meter.spent() < until && canContinue() &&
          examine(state, 1, [&] { return path; })) {
     if (seeksEnd)
       seen.insert(state);
     while (priorities.size() <= machine.places.lastThread())
       priorities.push_back(static_cast<int64_t>(random() >> 1));
     const Step *best = nullptr;
-    for (const Step &step : outlook.steps())
+    for (const Step &step : nextSteps.steps())
       if (step.end == Step::End::Moves && (!step.isSpurious || random() % 16 == 0) &&
           (!best || priorities[step.thread] > priorities[best->thread] ||
            (step.thread == best->thread && random() % (step.variant + 1) == 0)))
@@ -320,16 +320,16 @@ void InterleavingSearch::walk(bool seeksEnd) {
       priorities.clear();
   }
   // A walk that has not terminated may have entered a trap, so look for stuck threads from there.
-  if (path.size() >= length && wantsStuck && !stuck && !deadlock && !isOutdated && hasExactGraph())
+  if (path.size() >= length && wantsStuck && !stuck && !deadlock && !needsRestart && hasExactGraph())
     findStuckAfter(state, std::move(path), /*most=*/length);
-  walked += meter.spent() - began;
+  workOfWalks += meter.spent() - began;
 }
 
 /// Trains the stubborn sets with random walks until these teach nothing new. This saves restarts, because a
 /// breadth-first proof would reach the end of the program only when it is nearly done.
 void InterleavingSearch::learnByWalks() {
   constexpr size_t IdleWalks = 8;
-  for (size_t idle = 0; idle < IdleWalks && !isOutdated && meter.limit() == Budget::Limit::None;) {
+  for (size_t idle = 0; idle < IdleWalks && !needsRestart && meter.limit() == Budget::Limit::None;) {
     hasLearned = false;
     walk(/*seeksEnd=*/idle == 0 && machine.prefersSleepers());
     idle = hasLearned ? 0 : idle + 1;
@@ -338,11 +338,11 @@ void InterleavingSearch::learnByWalks() {
 
 void InterleavingSearch::advance(Work work) {
   constexpr size_t Growth = 4, ShareOfWalks = 6;
-  for (pauseAt = meter.spent() + work; mayGoOn();) {
-    for (; !open.empty() && open.front().empty(); open.pop_front())
-      isFirstRun = false;
-    bool isLong = meter.spent() > ShortSearch && !machine.isSymmetric, isDone = open.empty() && !hasLearned;
-    if (isOutdated) {
+  for (pauseAt = meter.spent() + work; canContinue();) {
+    for (; !frontier.empty() && frontier.front().empty(); frontier.pop_front())
+      isInFirstRun = false;
+    bool isLong = meter.spent() > ShortSearch && !machine.isSymmetric, isDone = frontier.empty() && !hasLearned;
+    if (needsRestart) {
       // Discard what was learned from the outdated steps, and any violation that the coarser abstraction produced.
       if (machine.hasRefined && machine.precision != Precision::Exact)
         fault = race = deadlock = stuck = std::nullopt;
@@ -350,15 +350,15 @@ void InterleavingSearch::advance(Work work) {
       machine.forgetKinds();
       restartAt = FirstRestart;
       restart();
-    } else if (hasLearned && (open.empty() || nodes.size() > restartAt)) {
+    } else if (hasLearned && (frontier.empty() || nodes.size() > restartAt)) {
       restartAt = std::max(restartAt, Growth * nodes.size());
       if (learnsByWalks)
         learnByWalks();
       // Forget the kinds of the sleepers, which may have differed only in runs that the reduced search omits.
       machine.forgetKinds();
-      if (!isOutdated)
+      if (!needsRestart)
         restart();
-    } else if ((isDone || isLong) && machine.couldBeSpurious && !machine.allowsSpurious &&
+    } else if ((isDone || isLong) && machine.hasSpuriousChoice && !machine.allowsSpurious &&
                machine.options.hasSpurious) {
       machine.allowsSpurious = true;
       restart();
@@ -369,14 +369,14 @@ void InterleavingSearch::advance(Work work) {
       if (decidesStuck() && watcher)
         findAbandoned();
       break;
-    } else if (wantsStuck && !stuck && !deadlock && hasExactGraph() && meter.spent() > looksForTrapsAt) {
+    } else if (wantsStuck && !stuck && !deadlock && hasExactGraph() && meter.spent() > nextTrapCheckAt) {
       findStuckEarly();
-      looksForTrapsAt = Growth * meter.spent();
-    } else if (isLong && walked * ShareOfWalks < meter.spent() - ShortSearch) {
+      nextTrapCheckAt = Growth * meter.spent();
+    } else if (isLong && workOfWalks * ShareOfWalks < meter.spent() - ShortSearch) {
       walk(/*seeksEnd=*/false);
     } else {
-      uint32_t next = open.front().back();
-      open.front().pop_back();
+      uint32_t next = frontier.front().back();
+      frontier.front().pop_back();
       expand(next);
     }
   }

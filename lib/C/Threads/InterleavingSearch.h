@@ -27,11 +27,11 @@ class SearchWatcher {
 public:
   virtual ~SearchWatcher() = default;
   /// Called for each examined state, with the races that the user has not marked as intended.
-  virtual void examined(Word state, NextSteps &outlook, llvm::ArrayRef<NextSteps::Race> races) = 0;
-  /// Called when threads can never make progress. Those that wait have a step in `outlook`.
-  virtual void trapped(Word state, const NextSteps &outlook, const Trap &trap) = 0;
+  virtual void onStateExamined(Word state, NextSteps &nextSteps, llvm::ArrayRef<NextSteps::Race> races) = 0;
+  /// Called when threads can never make progress. Those that wait have a step in `nextSteps`.
+  virtual void onTrapFound(Word state, const NextSteps &nextSteps, const Trap &trap) = 0;
   /// Called when the program can end in this state, but would enter this trap if it did not.
-  virtual void abandoned(Word state, const NextSteps &outlook, const Trap &trap) = 0;
+  virtual void abandoned(Word state, const NextSteps &nextSteps, const Trap &trap) = 0;
 };
 
 class InterleavingSearch {
@@ -50,9 +50,9 @@ public:
   /// Returns true if the search is complete, and shows that the program has no trap although its graph is not exact.
   bool excludesTraps() const;
   /// Returns the number of states examined since the machine was last refined.
-  uint64_t statesSoFar() const { return examinedStates; }
+  uint64_t examinedStateCount() const { return examinedStates; }
   /// Returns the fraction of those states that had identical live threads.
-  double shareOfTwins() const { return double(statesWithTwins) / double(std::max<uint64_t>(examinedStates, 1)); }
+  double twinStateFraction() const { return double(statesWithTwins) / double(std::max<uint64_t>(examinedStates, 1)); }
 
   bool wantsFault = true, wantsRace = true, wantsDeadlock = true, wantsStuck = false;
   /// True if unreduced random walks train the stubborn sets before the search restarts.
@@ -63,7 +63,7 @@ public:
   std::optional<Finding> stuck;
   /// A loop that may be a hang or a server loop (Trap::busyLoop). Set only by a complete search.
   std::optional<Address> busyLoop;
-  bool hasNoRun = false;           ///< True if a complete search found that all runs end at a false assumption.
+  bool hasNoRun = false; ///< True if a complete search found that all runs end at a false assumption.
   RaceList races;
   bool isCutOff = false;       ///< True if some run stops at a fault.
   bool mayEnd = false;         ///< True if some run ends the program.
@@ -79,36 +79,36 @@ private:
     uint32_t parent, depth;
     /// For the cycle proviso: a node that stubborn steps lead to from here. It is this node if that is unexpanded or
     /// fully expanded.
-    uint32_t escape;
-    Turn turn;
+    uint32_t provisoTarget;
+    ScheduledStep turn;
   };
 
   /// A summary of the consecutive steps that the search merges into one transition.
-  struct Trail {
+  struct MergedSteps {
     bool hasEffect = false;
     Step::Repeats repeats = 0;
   };
 
   void restart();
-  bool mayGoOn();
-  void countLook();
-  bool examine(Word state, ThreadId first, llvm::function_ref<std::vector<Turn>()> path);
-  std::vector<Turn> pathTo(uint32_t node) const;
-  void noteRaces(llvm::ArrayRef<NextSteps::Race> found, llvm::function_ref<std::vector<Turn>()> path);
+  bool canContinue();
+  void chargeStepWork();
+  bool examine(Word state, ThreadId first, llvm::function_ref<std::vector<ScheduledStep>()> path);
+  std::vector<ScheduledStep> pathTo(uint32_t node) const;
+  void noteRaces(llvm::ArrayRef<NextSteps::Race> found, llvm::function_ref<std::vector<ScheduledStep>()> path);
   Word canonical(Word state);
-  bool hasExactGraph() const { return !machine.isSymmetric && !machine.hasGuessed; }
-  std::optional<Finding> describeStuck(const Trap &trap, llvm::function_ref<std::vector<Turn>()> path);
-  void findStuckAfter(Word start, std::vector<Turn> path, size_t most);
+  bool hasExactGraph() const { return !machine.isSymmetric && !machine.mayHaveUnrealSteps; }
+  std::optional<Finding> describeStuck(const Trap &trap, llvm::function_ref<std::vector<ScheduledStep>()> path);
+  void findStuckAfter(Word start, std::vector<ScheduledStep> path, size_t most);
   void findStuckEarly();
   void findStuck();
   void findAbandoned();
-  llvm::ArrayRef<Step> plainSteps(Word state, ThreadId thread, std::vector<Step> &pool);
-  void follow(const Step &step, size_t position, bool mayWait, size_t length, Trail trail,
-              llvm::function_ref<void(Word, Trail)> visit);
+  llvm::ArrayRef<Step> faultFreeSteps(Word state, ThreadId thread, std::vector<Step> &pool);
+  void follow(const Step &step, size_t position, bool mayWait, size_t length, MergedSteps trail,
+              llvm::function_ref<void(Word, MergedSteps)> visit);
   uint32_t add(uint32_t parent, const Step &step, Step::Repeats repeats, Word state, size_t delays);
-  uint32_t escapeOf(uint32_t node);
+  uint32_t provisoTargetOf(uint32_t node);
   bool isSubsumedBySleepers(uint32_t node);
-  size_t takeSteps(uint32_t node, const StubbornSets::Stubborn &stubborn, size_t passedOver);
+  size_t takeSteps(uint32_t node, const StubbornSets::StubbornSet &stubborn, size_t passedOver);
   void expand(uint32_t node);
   void walk(bool seeksEnd);
   void learnByWalks();
@@ -116,11 +116,11 @@ private:
   StepMachine &machine;
   const llvm::SourceMgr &sources;
   WorkMeter meter;
-  NextSteps outlook;
+  NextSteps nextSteps;
   StubbornSets stubbornSets;
   ThreadSorter sorter;
-  SleeperSubsumption sleepiest;
-  /// The threads' hashes (ThreadSorter::kindsIn). These and `twins` describe the state in `outlook`.
+  SleeperSubsumption subsumption;
+  /// The threads' hashes (ThreadSorter::kindsIn). These and `twins` describe the state in `nextSteps`.
   std::vector<uint64_t> kinds;
   std::vector<uint32_t> twins;
   std::vector<uint32_t> twinsAhead; ///< The `twins` that the steps since that state have not changed.
@@ -130,13 +130,13 @@ private:
   TransitionGraph graph;
   std::deque<Node> nodes;
   llvm::DenseMap<Word, uint32_t, RowKey> nodeOfState;
-  std::deque<std::vector<uint32_t>> open;      ///< The unexpanded nodes, by number of delays, from the lowest.
-  bool hasLearned = false, isOutdated = false; ///< Both are reset at each restart.
-  bool isFirstRun = true;
+  std::deque<std::vector<uint32_t>> frontier;    ///< The unexpanded nodes, by number of delays, from the lowest.
+  bool hasLearned = false, needsRestart = false; ///< Both are reset at each restart.
+  bool isInFirstRun = true;
   static constexpr size_t FirstRestart = 1024; ///< The number of states at the first restart, if anything was learned.
   size_t restartAt = FirstRestart, mostStates = 0;
-  Work walked = 0, pauseAt = 0;
-  Work looksForTrapsAt = 20 * WorkPerMillisecond;
+  Work workOfWalks = 0, pauseAt = 0;
+  Work nextTrapCheckAt = 20 * WorkPerMillisecond;
   std::mt19937_64 random;
 };
 

@@ -48,21 +48,21 @@ static const Instruction *stepOf(const Bytecode &code, FunctionId function, Regi
   return counts && stride.constant == 1 ? step : nullptr;
 }
 
-/// Returns true if the code at `at` leaves the loop whose back jump is at `round`. Clang places the cleanup of a loop's
-/// variables before its body, so this follows such code to its final jump.
-static bool leavesLoop(const Bytecode &code, Address at, Address round) {
-  while (at <= round &&
+/// Returns true if the code at `at` leaves the loop whose back jump is at `backJump`. Clang places the cleanup of a
+/// loop's variables before its body, so this follows such code to its final jump.
+static bool leavesLoop(const Bytecode &code, Address at, Address backJump) {
+  while (at <= backJump &&
          is_contained({Code::Jump, Code::Constant, Code::Write, Code::Release}, code.instructions[at].code))
     at = code.instructions[at].code == Code::Jump ? code.instructions[at].target : at + 1;
-  return at > round;
+  return at > backJump;
 }
 
-static std::optional<LoopCounter> counterOf(const Bytecode &code, const Program &program, Address round) {
-  const Instruction *first = code.instructions.data(), &back = first[round];
+static std::optional<LoopCounter> counterOf(const Bytecode &code, const Program &program, Address backJump) {
+  const Instruction *first = code.instructions.data(), &back = first[backJump];
   const Instruction *branch = std::find_if(first + back.target, &back, [](const Instruction &now) {
     return now.code == Code::Branch && now.statement != None;
   });
-  if (branch == &back || !leavesLoop(code, branch->target, round))
+  if (branch == &back || !leavesLoop(code, branch->target, backJump))
     return std::nullopt;
   const Instruction &test = sourceOf(code, *branch, 0);
   if (test.code != Code::Compute ||
@@ -82,7 +82,7 @@ std::vector<LoopCounter> findLoopCounters(const Bytecode &code, const Program &p
   BitVector synchronizing = synchronizingFunctions(code);
   std::vector<LoopCounter> counters;
   for (auto [at, now] : enumerate(code.instructions)) {
-    if (now.code != Code::Round || !program.functions[now.function].isOwn() ||
+    if (now.code != Code::BackJump || !program.functions[now.function].isOwn() ||
         none_of(ArrayRef(code.instructions).slice(now.target, at - now.target),
                 [&](const Instruction &inner) { return maySynchronize(inner, synchronizing); }))
       continue;

@@ -22,9 +22,9 @@ LoopExits::LoopExits(const Bytecode &code, const Program &program)
   });
   for (bool hasGrown = true; std::exchange(hasGrown, false);)
     for (const Instruction &now : code.instructions)
-      if (!leaves[now.function] && mayLeave(now)) {
+      if (!leaves[now.function] && mayExitInCallee(now)) {
         hasGrown = leaves[now.function] = true;
-        someCallbackLeaves |= is_contained(program.pointedFunctions, now.function);
+        someCallbackExits |= is_contained(program.addressTakenFunctions, now.function);
       }
 }
 
@@ -55,7 +55,7 @@ bool LoopExits::throwsToHandler(const Instruction &now) const {
          program.functions[now.constant].name == "__cxa_throw";
 }
 
-bool LoopExits::mayLeave(const Instruction &now) const {
+bool LoopExits::mayExitInCallee(const Instruction &now) const {
   switch (now.code) {
   case Code::Thread:
     return static_cast<ThreadPrimitive>(now.constant) == ThreadPrimitive::Halt;
@@ -64,7 +64,7 @@ bool LoopExits::mayLeave(const Instruction &now) const {
   case Code::Call:
     return throwsToHandler(now) || (leaves[now.constant] && !endsWithFailure(now));
   case Code::CallThrough:
-    return someCallbackLeaves && !program.functions[now.function].isLibrary;
+    return someCallbackExits && !program.functions[now.function].isLibrary;
   default:
     return false;
   }
@@ -73,7 +73,7 @@ bool LoopExits::mayLeave(const Instruction &now) const {
 /// Returns the write of a constant to a cleanup variable that is in effect after the instruction at `at`, given that
 /// `note` was before. Clang routes all exits of a block through shared cleanup code, and uses such an unnamed variable
 /// to select where to continue.
-Address LoopExits::noteAfter(Address at, Address note) const {
+Address LoopExits::cleanupWriteAfter(Address at, Address note) const {
   const Instruction &now = code.instructions[at];
   if (now.code == Code::Write && program.variables[now.constant].name.empty() &&
       sourceOf(code, now, 0).code == Code::Constant)
@@ -83,7 +83,7 @@ Address LoopExits::noteAfter(Address at, Address note) const {
 
 /// Returns the successors of an instruction, given the constant that the write at `note` stored. A branch that compares
 /// that variable with a constant has only one successor.
-SmallVector<Address, 2> LoopExits::successorsUnder(Address at, Address note) const {
+SmallVector<Address, 2> LoopExits::successorsGivenWrite(Address at, Address note) const {
   const Instruction &now = code.instructions[at];
   if (now.code == Code::Catch)
     return {at + 1};
@@ -100,28 +100,29 @@ SmallVector<Address, 2> LoopExits::successorsUnder(Address at, Address note) con
 
 /// Follows the paths from the loop head on which no exception is thrown. A path that fails within the loop ends at an
 /// Unsupported instruction, since Clang knows that the preceding call does not return. Clang also emits infeasible
-/// jumps out of the loop, which successorsUnder() excludes.
-LoopExits::Exit LoopExits::exitOf(Address round) const {
-  Address head = code.instructions[round].target;
-  for (Address at = round;
+/// jumps out of the loop, which successorsGivenWrite() excludes.
+LoopExits::Exit LoopExits::exitOf(Address backJump) const {
+  Address head = code.instructions[backJump].target;
+  for (Address at = backJump;
        at < code.instructions.size() && code.instructions[at].function == code.instructions[head].function; ++at)
-    if (code.instructions[at].code == Code::Round && code.instructions[at].target == head)
-      round = at;
+    if (code.instructions[at].code == Code::BackJump && code.instructions[at].target == head)
+      backJump = at;
   Exit found = Exit::None;
   DenseSet<std::pair<Address, Address>> seen;
   for (SmallVector<std::pair<Address, Address>> open{{head, None}}; !open.empty();) {
     auto [at, note] = open.pop_back_val();
     const Instruction &now = code.instructions[at];
     bool isImpossible = now.code == Code::Call && program.functions[now.constant].name == "__llvm_unreachable";
-    if (!seen.insert({at, note}).second || isImpossible || (at <= round && endsWithFailure(now)))
+    if (!seen.insert({at, note}).second || isImpossible || (at <= backJump && endsWithFailure(now)))
       continue;
-    bool isLeft = mayLeave(now), isByLibrary = now.code == Code::Call && program.functions[now.constant].isLibrary;
-    if (now.code == Code::Return || at < head || at > round || (isLeft && isByLibrary && !throwsToHandler(now)))
+    bool isLeft = mayExitInCallee(now),
+         isByLibrary = now.code == Code::Call && program.functions[now.constant].isLibrary;
+    if (now.code == Code::Return || at < head || at > backJump || (isLeft && isByLibrary && !throwsToHandler(now)))
       return Exit::Own;
     if (isLeft)
       found = Exit::InCallee;
-    for (Address next : successorsUnder(at, note))
-      open.emplace_back(next, noteAfter(at, note));
+    for (Address next : successorsGivenWrite(at, note))
+      open.emplace_back(next, cleanupWriteAfter(at, note));
   }
   return found;
 }

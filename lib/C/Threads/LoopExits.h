@@ -22,19 +22,19 @@ public:
     Own,      ///< The loop itself jumps out, returns, or calls the library to end the thread or the program.
   };
   /// Returns the kind of exit of the loop that has a back jump at this address.
-  Exit exitOf(bytecode::Address round) const;
+  Exit exitOf(bytecode::Address backJump) const;
 
 private:
   bool endsWithFailure(const bytecode::Instruction &now) const;
   bool throwsToHandler(const bytecode::Instruction &now) const;
-  bool mayLeave(const bytecode::Instruction &now) const;
-  bytecode::Address noteAfter(bytecode::Address at, bytecode::Address note) const;
-  llvm::SmallVector<bytecode::Address, 2> successorsUnder(bytecode::Address at, bytecode::Address note) const;
+  bool mayExitInCallee(const bytecode::Instruction &now) const;
+  bytecode::Address cleanupWriteAfter(bytecode::Address at, bytecode::Address note) const;
+  llvm::SmallVector<bytecode::Address, 2> successorsGivenWrite(bytecode::Address at, bytecode::Address note) const;
 
   const bytecode::Bytecode &code;
   const Program &program;
   std::vector<bool> leaves; ///< For each function, true if a call may not return even though nothing fails.
-  bool someCallbackLeaves = false;
+  bool someCallbackExits = false;
   bool hasHandler = false; ///< True if the program catches some exception.
 };
 

@@ -13,7 +13,7 @@ void NextSteps::look(Word state, ThreadId first, ArrayRef<uint32_t> twins) {
   ThreadId last = machine.places.lastThread();
   byThread.clear();
   all.clear();
-  freshCount = 0;
+  executedStepCount = 0;
   for (ThreadId i = 0, thread = first; i < last; ++i, thread = thread == last ? 1 : thread + 1) {
     if (thread < twins.size() && twins[thread] > 1)
       continue;
@@ -22,7 +22,7 @@ void NextSteps::look(Word state, ThreadId first, ArrayRef<uint32_t> twins) {
       byThread.push_back(own);
     for (const Step &step : own) {
       all.push_back(&step);
-      freshCount += !step.isRepeated;
+      executedStepCount += !step.isFromCache;
     }
   }
 }
@@ -53,23 +53,23 @@ static bool seesEnd(const Place &place, unsigned a, unsigned b) {
 }
 
 bool NextSteps::markRaces() {
-  modesSoFar.resize(machine.places.size());
+  modesByPlace.resize(machine.places.size());
   bool isNew = hasRaces = false;
   for (size_t position = 0; position < threadCount(); ++position) {
     for (const Step &step : stepsOf(position))
       for (const Use &used : step.uses)
-        if (unsigned others = modesSoFar[used.place];
+        if (unsigned others = modesByPlace[used.place];
             others && (areRacing(others, used.modes) || seesEnd(machine.places[used.place], others, used.modes))) {
           hasRaces = true;
           isNew |= !std::exchange(machine.places[used.place].isRacy, true);
         }
     for (const Step &step : stepsOf(position))
       for (const Use &used : step.uses)
-        modesSoFar[used.place] |= used.modes;
+        modesByPlace[used.place] |= used.modes;
   }
   for (const Step &step : steps())
     for (const Use &used : step.uses)
-      modesSoFar[used.place] = 0;
+      modesByPlace[used.place] = 0;
   return isNew;
 }
 

@@ -25,7 +25,7 @@ public:
   auto steps() const { return llvm::make_pointee_range(all); }
   Word state() const { return cache.state(); }
   bool isMainAlone() const { return threadCount() == 1 && machine.isMainAlone(cache.state()); }
-  size_t stepsRun() const { return freshCount; }
+  size_t executedSteps() const { return executedStepCount; }
   size_t threadCount() const { return byThread.size(); }
   /// Returns the steps of the thread at a position in the order of look(). There is at least one.
   llvm::ArrayRef<Step> stepsOf(size_t position) const { return byThread[position]; }
@@ -45,9 +45,9 @@ private:
   StepCache cache;
   std::vector<llvm::ArrayRef<Step>> byThread;
   std::vector<const Step *> all;
-  size_t freshCount = 0;
+  size_t executedStepCount = 0;
   bool hasRaces = false;
-  std::vector<uint8_t> modesSoFar; ///< Scratch space, indexed by place, which is all zeros between calls.
+  std::vector<uint8_t> modesByPlace; ///< Scratch space, indexed by place, which is all zeros between calls.
 };
 
 } // namespace tenon::seq::threads

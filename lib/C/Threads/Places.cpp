@@ -41,7 +41,7 @@ static ThreadId ownerAmong(ThreadId thread) {
   return thread > 1 && thread <= MostThreads ? thread : 0;
 }
 
-PlaceId Places::addOwn(ThreadId thread, ThreadPlace which) {
+PlaceId Places::addThreadPlace(ThreadId thread, ThreadPlace which) {
   threads.resize(std::max<size_t>(threads.size(), thread + 1));
   auto position = static_cast<int64_t>(which);
   PlaceId id = add({.offset = position, .owner = ownerAmong(thread)}, 0, position);
@@ -140,14 +140,14 @@ PlaceId Places::existing(Value pointer) const {
 PlaceId Places::findOrAdd(Value pointer, int64_t most) {
   if (PlaceId found = existing(pointer); found != None)
     return found;
-  int64_t grain = families[objects[pointer.object()].family].grain;
+  int64_t splitGranularity = families[objects[pointer.object()].family].splitGranularity;
   unsigned size = 1;
-  while (size < most && (pointer.offset() + size) % grain != 0 && !placeIds.contains(pointer.bits + size))
+  while (size < most && (pointer.offset() + size) % splitGranularity != 0 && !placeIds.contains(pointer.bits + size))
     ++size;
   return addBytes(pointer, size);
 }
 
-std::optional<std::pair<int64_t, int64_t>> Places::extentAround(Value pointer) const {
+std::optional<std::pair<int64_t, int64_t>> Places::placeExtentAt(Value pointer) const {
   if (PlaceId found = existing(pointer); found != None)
     return std::pair(all[found].offset, all[found].offset + all[found].size);
   const Object &object = objects[pointer.object()];
@@ -158,7 +158,7 @@ std::optional<std::pair<int64_t, int64_t>> Places::extentAround(Value pointer) c
   if (object.kind == Object::Kind::Heap && program.types[object.layout].bytes == 1)
     return std::nullopt;
   // Clang's temporaries have no type and are described as plain bytes, so their layout gives no extent.
-  if (program.translated && size == 1 && object.variable != None && program.variables[object.variable].isHidden &&
+  if (program.clangBytecode && size == 1 && object.variable != None && program.variables[object.variable].isHidden &&
       !program.variables[object.variable].isLiteral)
     return std::nullopt;
   if (pointer.offset() < begin + size)
@@ -170,10 +170,10 @@ std::optional<std::pair<int64_t, int64_t>> Places::extentAround(Value pointer) c
   return std::pair(std::max(begin + size, pointer.offset() / MaxValueBytes * MaxValueBytes), end);
 }
 
-void Places::divide(ObjectId id, int64_t offset) {
-  std::ranges::fill(recents, Recent());
+void Places::splitPlacesAt(ObjectId id, int64_t offset) {
+  std::ranges::fill(recentPlaces, RecentPlace());
   uint32_t family = objects[id].family;
-  families[family].grain = std::gcd(families[family].grain, offset);
+  families[family].splitGranularity = std::gcd(families[family].splitGranularity, offset);
   for (auto [member, object] : enumerate(objects)) {
     if (member == 0 || object.family != family)
       continue;
@@ -198,7 +198,7 @@ PlaceId Places::counterpart(PlaceId id, ThreadId thread) {
   if (place.offset == Place::Life)
     return objects[object].life;
   int64_t offset = isTable ? int64_t(thread) * place.size : place.offset;
-  PlaceId other = covering(Value::pointer(object, offset), place.size);
+  PlaceId other = placeCovering(Value::pointer(object, offset), place.size);
   return all[other].offset == offset && all[other].size == place.size ? other : None;
 }
 

@@ -11,7 +11,9 @@ namespace tenon::seq::threads {
 /// Returns true if `step` repeats a loop that encloses that of `other`: its call is shallower, or its back jump comes
 /// later.
 static bool repeatsOuterLoop(const Step &step, const Step &other) {
-  auto rank = [](const Step &one) { return std::tuple(one.round != None, -int64_t(one.depthOfLoop), one.round); };
+  auto rank = [](const Step &one) {
+    return std::tuple(one.backJump != None, -int64_t(one.loopCallDepth), one.backJump);
+  };
   return rank(step) > rank(other);
 }
 
@@ -38,7 +40,7 @@ std::vector<PollFinder::Node> PollFinder::runAlone(Word start, ThreadId thread, 
         if (std::optional<uint32_t> target = goesOn ? reach(machine.successor(step)) : std::nullopt)
           nodes[next].targets.push_back(*target);
         else
-          nodes[next].leadsOut = true;
+          nodes[next].canLeave = true;
         if (repeatsOuterLoop(step, nodes[next].poll.step))
           nodes[next].poll.step = step;
       }
@@ -48,13 +50,13 @@ std::vector<PollFinder::Node> PollFinder::runAlone(Word start, ThreadId thread, 
   return nodes;
 }
 
-std::vector<Poll> PollFinder::pollsAmong(const std::vector<Node> &nodes) {
+std::vector<Poll> PollFinder::findPollsIn(const std::vector<Node> &nodes) {
   Components components = findComponents(static_cast<uint32_t>(nodes.size()), [&](uint32_t node, size_t i) {
     return i < nodes[node].targets.size() ? std::optional(nodes[node].targets[i]) : std::nullopt;
   });
   std::vector<bool> isLeft(components.count());
   for (auto [node, own] : zip(nodes, components.of))
-    if (node.leadsOut || any_of(node.targets, [&, own = own](uint32_t target) { return components.of[target] != own; }))
+    if (node.canLeave || any_of(node.targets, [&, own = own](uint32_t target) { return components.of[target] != own; }))
       isLeft[own] = true;
   std::map<uint32_t, Poll> closed;
   for (auto [node, own] : zip(nodes, components.of)) {
@@ -68,14 +70,14 @@ std::vector<Poll> PollFinder::pollsAmong(const std::vector<Node> &nodes) {
   }
   std::vector<Poll> polls;
   copy_if(make_second_range(closed), std::back_inserter(polls),
-          [](const Poll &poll) { return poll.step.round != None; });
+          [](const Poll &poll) { return poll.step.backJump != None; });
   return polls;
 }
 
 void PollFinder::note(const Step &step) {
   if (std::exchange(refinements, machine.refinements) != machine.refinements)
     starts.clear();
-  if (step.end == Step::End::Moves && !step.isSpurious && !step.fault && step.round != None)
+  if (step.end == Step::End::Moves && !step.isSpurious && !step.fault && step.backJump != None)
     starts.emplace_back(machine.successor(step), step.thread);
 }
 
@@ -87,7 +89,7 @@ std::optional<std::vector<Poll>> PollFinder::findAll(const Budget &budget) {
     std::vector<Node> nodes = runAlone(start, thread, budget);
     if (budget.exceeded() != Budget::Limit::None)
       return std::nullopt;
-    append_range(polls, pollsAmong(nodes));
+    append_range(polls, findPollsIn(nodes));
   }
   return polls;
 }

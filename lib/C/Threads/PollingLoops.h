@@ -35,11 +35,11 @@ private:
   struct Node {
     Poll poll;
     llvm::SmallVector<uint32_t, 1> targets = {};
-    bool leadsOut = false; ///< True if some step ends, blocks, or reaches a state of an earlier start.
+    bool canLeave = false; ///< True if some step ends, blocks, or reaches a state of an earlier start.
   };
 
   std::vector<Node> runAlone(Word start, ThreadId thread, const Budget &budget);
-  static std::vector<Poll> pollsAmong(const std::vector<Node> &nodes);
+  static std::vector<Poll> findPollsIn(const std::vector<Node> &nodes);
 
   StepMachine &machine;
   std::vector<std::pair<Word, ThreadId>> starts;

@@ -19,7 +19,7 @@ public:
   enum class Result { Complete, Outdated, Failed };
 
   GraphExplorer(StepMachine &machine, const ProgramStatements &statements, ProgramEvents &events)
-      : machine(machine), recorder(machine, statements, events), outlook(machine) {
+      : machine(machine), recorder(machine, statements, events), nextSteps(machine) {
     machine.observeAll(recorder);
     machine.restart();
     numberOf({machine.initialState(), 0, 0});
@@ -42,7 +42,7 @@ private:
 
   StepMachine &machine;
   StepRecorder recorder;
-  NextSteps outlook;
+  NextSteps nextSteps;
   std::deque<Node> nodes;
   DenseMap<Key, StateId> numbers;
   std::vector<StateId> open;
@@ -76,17 +76,17 @@ static ThreadSet updatingAfter(const Step &step, ThreadSet updating, const Place
 void GraphExplorer::addSteps(Node &node) {
   auto [state, exited, updatingBefore] = node.key;
   ThreadSet living = 0, waiting = 0;
-  for (const Step &step : outlook.steps()) {
-    if (!step.isRepeated)
-      cachedSteps[&step] = recorder.numbersOf(step);
+  for (const Step &step : nextSteps.steps()) {
+    if (!step.isFromCache)
+      cachedSteps[&step] = recorder.stepNumbersOf(step);
     ThreadSet thread = bitOfThread(step.thread);
     if (thread & exited)
       continue;
     living |= thread;
-    if (step.end == Step::End::Blocks && (exited || step.obstacle == Obstacle::Thread))
+    if (step.end == Step::End::Blocks && (exited || step.obstacle == WaitReason::Thread))
       waiting |= thread;
     bool fails = step.fault || (step.end == Step::End::Stops && step.stop == Stop::Fault);
-    if (!fails && (step.end == Step::End::Blocks || step.isRefuted()))
+    if (!fails && (step.end == Step::End::Blocks || step.hitsFalseAssumption()))
       continue;
     ThreadSet updating = updatingAfter(step, updatingBefore, machine.places);
     StateId target = fails                          ? ErrorState
@@ -97,7 +97,7 @@ void GraphExplorer::addSteps(Node &node) {
   }
   node.state.resting = ~living | waiting;
   node.state.isProperEnd = exited || !living;
-  node.state.isViolation = outlook.isDeadlock();
+  node.state.isViolation = nextSteps.isDeadlock();
 }
 
 GraphExplorer::Result GraphExplorer::run(WorkMeter &meter) {
@@ -106,12 +106,12 @@ GraphExplorer::Result GraphExplorer::run(WorkMeter &meter) {
   while (!open.empty()) {
     Node &node = nodes[open.back()];
     open.pop_back();
-    outlook.look(std::get<0>(node.key), 1);
+    nextSteps.look(std::get<0>(node.key), 1);
     if (!meter.spend(std::exchange(machine.instructionsRun, 0) * WorkOfObservedInstruction))
       return Result::Failed;
-    if (machine.hasRefined || outlook.markRaces() || recorder.isOutdated)
+    if (machine.hasRefined || nextSteps.markRaces() || recorder.needsRestart)
       return Result::Outdated;
-    hasRaces = hasRaces || !outlook.races().empty();
+    hasRaces = hasRaces || !nextSteps.races().empty();
     addSteps(node);
     meter.count(node.edges.size() * WorkOfEdge);
     if (machine.gap || recorder.isInexact || machine.store.isFull())

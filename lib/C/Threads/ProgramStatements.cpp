@@ -60,9 +60,9 @@ ProgramStatements::ProgramStatements(const Program &program, const Bytecode &cod
     all[positions[id] = entry->second].ids.push_back(static_cast<StmtId>(id));
   }
   for (const Instruction &instruction : code.instructions) {
-    if (around(instruction) == None)
+    if (indexContaining(instruction) == None)
       continue;
-    ProgramStatement &statement = all[around(instruction)];
+    ProgramStatement &statement = all[indexContaining(instruction)];
     StringRef callee = libraryCallOf(instruction, program);
     statement.asserts |= instruction.code == Code::Assert || callee == "__assert_fail";
     statement.prints |= isOutputFunction(callee);

@@ -14,7 +14,7 @@ public:
   ProgramStatements(const Program &program, const bytecode::Bytecode &code);
 
   /// Returns the index in `all` of the statement that contains an instruction, or None.
-  uint32_t around(const bytecode::Instruction &instruction) const {
+  uint32_t indexContaining(const bytecode::Instruction &instruction) const {
     return instruction.within == None ? None : positions[instruction.within];
   }
 

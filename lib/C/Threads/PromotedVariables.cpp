@@ -27,7 +27,7 @@ public:
   Promoter(const Bytecode &code, const Program &program);
 
   bool hasVariables() const;
-  void rewrite(Address at, Instruction &now, SmallVectorImpl<Register> &setByCall) const;
+  void rewrite(Address at, Instruction &now, SmallVectorImpl<Register> &writtenByCall) const;
 
 private:
   bool scans(const Instruction &now) const;
@@ -56,7 +56,7 @@ Promoter::Promoter(const Bytecode &code, const Program &program) : code(code), p
       if (Uses *uses = locals.lookup_or({now.function, used}, globals.lookup({now.function, used})))
         addUse(static_cast<Address>(at), position, *uses);
     // Globals are not promoted with threads, or in code from Clang, where a constant may also be a global's address.
-    if (now.code == Code::GlobalAddress && !program.startsThreads && !program.translated)
+    if (now.code == Code::GlobalAddress && !program.startsThreads && !program.clangBytecode)
       globals[{now.function, now.to}] = &variableOf(now);
     else
       globals.erase({now.function, now.to});
@@ -65,7 +65,7 @@ Promoter::Promoter(const Bytecode &code, const Program &program) : code(code), p
     for (const Bytecode::InitialValue &initial : storage.initial)
       if (initial.value.kind == Value::Kind::Pointer)
         variables[initial.value.object() - 1].escapes = true;
-  callsMainAgain = !program.translated && program.calledFrom(program.entry)[program.entry];
+  callsMainAgain = !program.clangBytecode && program.calledFrom(program.entry)[program.entry];
 }
 
 bool Promoter::scans(const Instruction &now) const {
@@ -100,23 +100,23 @@ bool Promoter::hasVariables() const {
 /// Returns true if a call may write a global. The library can write the program's globals only through a callback.
 bool Promoter::maySet(const Instruction &call, const Uses &global) const {
   auto canBeCalled = [&](FunctionId writer) {
-    return writer != program.entry || callsMainAgain || is_contained(program.pointedFunctions, writer);
+    return writer != program.entry || callsMainAgain || is_contained(program.addressTakenFunctions, writer);
   };
   auto isLibrary = [&](FunctionId function) { return program.functions[function].isLibrary; };
-  if (call.code == Code::Call && isLibrary(call.constant) && program.pointedFunctions.empty())
+  if (call.code == Code::Call && isLibrary(call.constant) && program.addressTakenFunctions.empty())
     return any_of(global.writers, isLibrary);
   return any_of(global.writers, canBeCalled);
 }
 
-void Promoter::rewrite(Address at, Instruction &now, SmallVectorImpl<Register> &setByCall) const {
+void Promoter::rewrite(Address at, Instruction &now, SmallVectorImpl<Register> &writtenByCall) const {
   SmallVector<const Uses *, 1> promoted = operands.lookup(at);
   erase_if(promoted, std::mem_fn(&Uses::escapes));
   if (now.code == Code::Call || now.code == Code::CallThrough) {
     for (const Uses *uses : promoted)
-      setByCall.push_back(uses->name);
+      writtenByCall.push_back(uses->name);
     for (const Uses &uses : make_second_range(variables))
       if (uses.isGlobal && !uses.escapes && maySet(now, uses))
-        setByCall.push_back(uses.name);
+        writtenByCall.push_back(uses.name);
   } else if (!promoted.empty() && now.code == Code::Load) {
     now.code = Code::Read;
     now.from.front() = promoted.front()->name;
@@ -137,7 +137,7 @@ std::optional<PromotedVariables> promoteVariables(const Bytecode &code, const Pr
     SmallVector<Register, 2> set;
     promoter.rewrite(static_cast<Address>(at), now, set);
     if (!set.empty())
-      result.setByCall[static_cast<Address>(at)] = std::move(set);
+      result.writtenByCall[static_cast<Address>(at)] = std::move(set);
   }
   return result;
 }

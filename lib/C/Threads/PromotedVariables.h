@@ -13,7 +13,7 @@ struct PromotedVariables {
   /// The code with a Read or Write in place of each access to these variables. It is only for analysis, and cannot run.
   bytecode::Bytecode code;
   /// For each call, the registers of the variables that it may set.
-  llvm::DenseMap<bytecode::Address, llvm::SmallVector<bytecode::Register, 2>> setByCall;
+  llvm::DenseMap<bytecode::Address, llvm::SmallVector<bytecode::Register, 2>> writtenByCall;
 };
 
 /// Promotes all such variables, or returns nothing if there are none. The time is linear in the instructions, plus the

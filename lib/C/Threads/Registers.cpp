@@ -62,7 +62,7 @@ RegisterFlow::RegisterFlow(const Bytecode &code, const Program &program)
     if (code.instructions[at].code == Code::Call)
       calls[code.instructions[at].constant].push_back(at);
     if (code.instructions[at].code == Code::CallThrough)
-      for (FunctionId function : program.pointedFunctions)
+      for (FunctionId function : program.addressTakenFunctions)
         calls[function].push_back(at);
   }
 }

@@ -29,7 +29,7 @@ public:
 private:
   static constexpr double FewTwins = 0.1;
   bool saves() const {
-    return machine.isSymmetric ? search.shareOfTwins() >= FewTwins : machine.hasIgnored || exactMachine.gap;
+    return machine.isSymmetric ? search.twinStateFraction() >= FewTwins : machine.hasIgnoredNumbers || exactMachine.gap;
   }
   bool isFutile() const;
   void settle(InterleavingSearch &exact, Proofs &proofs);
@@ -70,8 +70,8 @@ void CoarseSearch::settle(InterleavingSearch &exact, Proofs &proofs) {
 
 bool CoarseSearch::isFutile() const {
   constexpr uint64_t SampleOfNumbers = 2'000, SampleOfTwins = 300;
-  return !saves() &&
-         (machine.isSymmetric ? search.statistics.states > SampleOfTwins : search.statesSoFar() > SampleOfNumbers);
+  return !saves() && (machine.isSymmetric ? search.statistics.states > SampleOfTwins
+                                          : search.examinedStateCount() > SampleOfNumbers);
 }
 
 bool CoarseSearch::takeTurn(Work work, InterleavingSearch &exact, Proofs &proofs) {
@@ -92,7 +92,7 @@ bool CoarseSearch::takeTurn(Work work, InterleavingSearch &exact, Proofs &proofs
     settle(exact, proofs);
     // Refine the numbers that only safety depends on, now that the other goals have been tried without them.
     if (mayKeepDoubts && exact.wantsFault && !exact.fault && !search.fault)
-      machine.keepDoubts();
+      machine.refinePossibleFaults();
     if (machine.hasRefined)
       search.reopen();
   }
@@ -122,7 +122,7 @@ Proofs searchInTurns(InterleavingSearch &exact, const StepMachine &machine, cons
       last = std::min(last, spent + *more * (hasFinding ? 1 : PatienceAfterProof));
     if ((exact.isComplete && !machine.gap) || spent >= last)
       return proofs;
-    size_t equal = machine.mostEqualThreads();
+    size_t equal = machine.maxThreadsPerRoutine();
     auto begin = [&](bool isSymmetric) {
       for (Precision precision : {Precision::Tested, Precision::Needed})
         coarse.emplace_back(machine, precision, isSymmetric, sources, silent);

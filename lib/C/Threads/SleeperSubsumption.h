@@ -21,7 +21,7 @@ public:
   /// that differ only in their sleepers must have the same `key`.
   uint32_t add(uint32_t node, Word state, uint64_t key);
   /// Returns a node that was added later and subsumes this one, or None.
-  uint32_t replacementOf(uint32_t node) const { return node < replacements.size() ? replacements[node] : None; }
+  uint32_t subsumerOf(uint32_t node) const { return node < replacements.size() ? replacements[node] : None; }
 
 private:
   struct Member {

@@ -13,7 +13,7 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-StateStore::Traits StateStore::traitsOf(Value value) const {
+StateStore::TraitMask StateStore::traitsOf(Value value) const {
   switch (value.kind) {
   case Value::Kind::Pointer:
     return traitOfObject(value.object()) | (belongsToThread(value.object()) ? ThreadTrait : 0);
@@ -25,13 +25,13 @@ StateStore::Traits StateStore::traitsOf(Value value) const {
   case Value::Kind::Arbitrary:
     return InputTrait;
   case Value::Kind::Pieces:
-    return ~Traits(0);
+    return ~TraitMask(0);
   default:
     return 0;
   }
 }
 
-StateStore::Traits StateStore::traitsOf(Word word) const {
+StateStore::TraitMask StateStore::traitsOf(Word word) const {
   if (word & NumberTag)
     return 0;
   return word & BoxTag ? traitsOfBoxes[word >> 2] : cells[(word >> 2) + RowTraits];
@@ -69,7 +69,7 @@ bool StateStore::hasItems(Word word, ArrayRef<Word> items) const {
 
 Word StateStore::append(ArrayRef<Word> items) {
   auto word = static_cast<Word>(cells.size() << 2);
-  Traits traits = 0;
+  TraitMask traits = 0;
   for (Word item : items)
     traits |= traitsOf(item);
   for (Word cell : {static_cast<Word>(items.size()), traits, Word(0)})
@@ -120,11 +120,11 @@ Word StateStore::row(ArrayRef<Word> items) {
   return hasItems(cells[link], items) ? cells[link] : rowByHash(items, hash);
 }
 
-void StateStore::focusOn(Word state) {
-  compare(std::exchange(focused, state), state, [&](PlaceId place, Word, Word now) {
-    if (place >= focusedValues.size())
-      focusedValues.resize(place + 1);
-    focusedValues[place] = now;
+void StateStore::cacheValuesOf(Word state) {
+  compare(std::exchange(cachedState, state), state, [&](PlaceId place, Word, Word now) {
+    if (place >= cachedValues.size())
+      cachedValues.resize(place + 1);
+    cachedValues[place] = now;
   });
 }
 
@@ -148,7 +148,7 @@ std::array<Word, StateStore::Fan> StateStore::branchesOf(Word tree) const {
 }
 
 /// Applies the changes to the 2^bits places that start at `first`, and removes them from `changes`.
-Word StateStore::withBelow(Word tree, unsigned bits, PlaceId first, ArrayRef<Change> &changes) {
+Word StateStore::updateSubtree(Word tree, unsigned bits, PlaceId first, ArrayRef<Change> &changes) {
   auto isNextBelow = [&] { return !changes.empty() && (changes.front().first - first) >> bits == 0; };
   if (!isNextBelow())
     return tree;
@@ -157,7 +157,7 @@ Word StateStore::withBelow(Word tree, unsigned bits, PlaceId first, ArrayRef<Cha
   for (unsigned inner = bits - FanBits; isNextBelow();) {
     PlaceId position = (changes.front().first - first) >> inner;
     Word old = items[position];
-    items[position] = inner ? withBelow(items[position], inner, first + (position << inner), changes)
+    items[position] = inner ? updateSubtree(items[position], inner, first + (position << inner), changes)
                             : std::exchange(changes, changes.drop_front()).front().second;
     hasChanged |= items[position] != old;
   }
@@ -169,12 +169,12 @@ Word StateStore::with(Word state, ArrayRef<Change> changes) {
   copy(itemsOf(state), trees);
   for (unsigned bits = FanBits, first = 0; !changes.empty(); first += 1U << bits, bits += FanBits) {
     Word &tree = trees[bits / FanBits - 1];
-    tree = withBelow(tree, bits, first, changes);
+    tree = updateSubtree(tree, bits, first, changes);
   }
   return row(trees);
 }
 
-void StateStore::compareBelow(Word a, Word b, unsigned bits, PlaceId first, Difference visit) const {
+void StateStore::compareSubtrees(Word a, Word b, unsigned bits, PlaceId first, Difference visit) const {
   std::array<Word, Fan> left = branchesOf(a), right = branchesOf(b);
   unsigned inner = bits - FanBits, different = 0;
   for (unsigned i = 0; i < Fan; ++i)
@@ -182,7 +182,7 @@ void StateStore::compareBelow(Word a, Word b, unsigned bits, PlaceId first, Diff
   for (; different; different &= different - 1) {
     unsigned i = std::countr_zero(different);
     if (inner)
-      compareBelow(left[i], right[i], inner, first + (i << inner), visit);
+      compareSubtrees(left[i], right[i], inner, first + (i << inner), visit);
     else
       visit(first + i, left[i], right[i]);
   }
@@ -191,14 +191,14 @@ void StateStore::compareBelow(Word a, Word b, unsigned bits, PlaceId first, Diff
 void StateStore::compare(Word a, Word b, Difference visit) const {
   for (unsigned i = 0, first = 0; i < std::max(itemsOf(a).size(), itemsOf(b).size()); first += 1U << ++i * FanBits)
     if (itemOf(a, i) != itemOf(b, i))
-      compareBelow(itemOf(a, i), itemOf(b, i), (i + 1) * FanBits, first, visit);
+      compareSubtrees(itemOf(a, i), itemOf(b, i), (i + 1) * FanBits, first, visit);
 }
 
-Word StateStore::rewrite(Word word, Traits traits, function_ref<Value(Value)> replacement) {
-  return traitsOf(word) & traits ? rewriteAround(word, {}, traits, replacement) : word;
+Word StateStore::rewrite(Word word, TraitMask traits, function_ref<Value(Value)> replacement) {
+  return traitsOf(word) & traits ? rewriteExceptPath(word, {}, traits, replacement) : word;
 }
 
-Word StateStore::rewriteExcept(Word state, PlaceId kept, Traits traits, function_ref<Value(Value)> replacement) {
+Word StateStore::rewriteExcept(Word state, PlaceId kept, TraitMask traits, function_ref<Value(Value)> replacement) {
   if (!(traitsOf(state) & traits))
     return state;
   unsigned bits = FanBits;
@@ -207,13 +207,13 @@ Word StateStore::rewriteExcept(Word state, PlaceId kept, Traits traits, function
   SmallVector<unsigned, 12> path{bits / FanBits - 1};
   for (; bits; bits -= FanBits)
     path.push_back(kept >> (bits - FanBits) & (Fan - 1));
-  return rewriteAround(state, path, traits, replacement);
+  return rewriteExceptPath(state, path, traits, replacement);
 }
 
 /// Implements rewrite() for a word that has one of the traits. A nonempty `path` lists the child positions that lead to
 /// an item to leave unchanged.
-Word StateStore::rewriteAround(Word word, ArrayRef<unsigned> path, Traits traits,
-                               function_ref<Value(Value)> replacement) {
+Word StateStore::rewriteExceptPath(Word word, ArrayRef<unsigned> path, TraitMask traits,
+                                   function_ref<Value(Value)> replacement) {
   if (word & BoxTag) {
     Value now = replacement(decode(word));
     return now == decode(word) ? word : encode(now);
@@ -224,7 +224,7 @@ Word StateStore::rewriteAround(Word word, ArrayRef<unsigned> path, Traits traits
     bool isOnPath = !path.empty() && path.front() == i;
     if (!(traitsOf(items[i]) & traits) || (isOnPath && path.size() == 1))
       continue;
-    Word now = rewriteAround(items[i], isOnPath ? path.drop_front() : ArrayRef<unsigned>(), traits, replacement);
+    Word now = rewriteExceptPath(items[i], isOnPath ? path.drop_front() : ArrayRef<unsigned>(), traits, replacement);
     hasChanged |= std::exchange(items[i], now) != now;
   }
   return hasChanged ? row(items) : word;

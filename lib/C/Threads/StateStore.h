@@ -35,14 +35,14 @@ struct RowKey : llvm::DenseMapInfo<Word> {
 class StateStore {
 public:
   /// A bit mask that approximates the pointers and inputs in a row, so that a scan for one can skip most rows.
-  using Traits = uint32_t;
-  static constexpr Traits InputTrait = 1U << 31, DanglingTrait = 1U << 30;
+  using TraitMask = uint32_t;
+  static constexpr TraitMask InputTrait = 1U << 31, DanglingTrait = 1U << 30;
   /// The trait of thread IDs, and of pointers into the objects of threads that `main` has started.
-  static constexpr Traits ThreadTrait = 1U << 29;
-  static Traits traitOfObject(ObjectId object) { return 1U << object % 29; }
+  static constexpr TraitMask ThreadTrait = 1U << 29;
+  static TraitMask traitOfObject(ObjectId object) { return 1U << object % 29; }
 
   explicit StateStore(std::function<bool(ObjectId)> belongsToThread) : belongsToThread(std::move(belongsToThread)) {}
-  Traits traitsOf(Word word) const;
+  TraitMask traitsOf(Word word) const;
 
   Word encode(Value value) {
     if (value.kind == Value::Kind::Number && llvm::isInt<31>(value.bits))
@@ -63,15 +63,15 @@ public:
     return {cells.data() + (word >> 2) + HeaderSize, cells[(word >> 2) + Length]};
   }
 
-  /// Returns the value of a place. Like with(), this takes time logarithmic in the place's ID, unless focusOn() has
-  /// cached the state.
+  /// Returns the value of a place. Like with(), this takes time logarithmic in the place's ID, unless cacheValuesOf()
+  /// has cached the state.
   Word at(Word state, PlaceId place) const {
-    if (state != focused)
+    if (state != cachedState)
       return lookUp(state, place);
-    return place < focusedValues.size() ? focusedValues[place] : 0;
+    return place < cachedValues.size() ? cachedValues[place] : 0;
   }
   /// Caches the values of a state for at(). Takes time for the places in which it differs from the state cached before.
-  void focusOn(Word state);
+  void cacheValuesOf(Word state);
   using Change = std::pair<PlaceId, Word>;
   /// Returns the state with these changes, which must be sorted by place.
   Word with(Word state, llvm::ArrayRef<Change> changes);
@@ -79,9 +79,9 @@ public:
   using Difference = llvm::function_ref<void(PlaceId, Word, Word)>;
   void compare(Word a, Word b, Difference visit) const;
   /// Applies `replacement` to each value that has one of the traits, and perhaps to others.
-  Word rewrite(Word word, Traits traits, llvm::function_ref<Value(Value)> replacement);
+  Word rewrite(Word word, TraitMask traits, llvm::function_ref<Value(Value)> replacement);
   /// Like rewrite() for a state, but leaves the place `kept` unchanged.
-  Word rewriteExcept(Word state, PlaceId kept, Traits traits, llvm::function_ref<Value(Value)> replacement);
+  Word rewriteExcept(Word state, PlaceId kept, TraitMask traits, llvm::function_ref<Value(Value)> replacement);
 
   /// Returns true if the store is about to run out of row IDs. A search must then stop.
   bool isFull() const { return cells.size() > (size_t(7) << 27); }
@@ -99,29 +99,29 @@ private:
     Word word = 0;
   };
 
-  Traits traitsOf(Value value) const;
+  TraitMask traitsOf(Value value) const;
   Word box(Value value);
   Word lookUp(Word state, PlaceId place) const;
   Word itemOf(Word word, size_t position) const {
     return position < itemsOf(word).size() ? itemsOf(word)[position] : 0;
   }
   std::array<Word, Fan> branchesOf(Word tree) const;
-  Word withBelow(Word tree, unsigned bits, PlaceId first, llvm::ArrayRef<Change> &changes);
-  void compareBelow(Word a, Word b, unsigned bits, PlaceId first, Difference visit) const;
+  Word updateSubtree(Word tree, unsigned bits, PlaceId first, llvm::ArrayRef<Change> &changes);
+  void compareSubtrees(Word a, Word b, unsigned bits, PlaceId first, Difference visit) const;
   bool hasItems(Word word, llvm::ArrayRef<Word> items) const;
   Word append(llvm::ArrayRef<Word> items);
   Word rowByHash(llvm::ArrayRef<Word> items, uint32_t hash);
-  Word rewriteAround(Word word, llvm::ArrayRef<unsigned> path, Traits traits,
-                     llvm::function_ref<Value(Value)> replacement);
+  Word rewriteExceptPath(Word word, llvm::ArrayRef<unsigned> path, TraitMask traits,
+                         llvm::function_ref<Value(Value)> replacement);
   void growSlots();
 
   LargeTable<Word> cells = LargeTable<Word>(HeaderSize);
   LargeTable<Slot> slots = LargeTable<Slot>(1024);
   size_t usedSlots = 0;
-  Word focused = 0;
-  std::vector<Word> focusedValues; ///< Indexed by place.
+  Word cachedState = 0;
+  std::vector<Word> cachedValues; ///< Indexed by place.
   std::vector<Value> boxes;
-  std::vector<Traits> traitsOfBoxes;
+  std::vector<TraitMask> traitsOfBoxes;
   llvm::DenseMap<std::pair<uint64_t, uint64_t>, Word> boxed;
   std::function<bool(ObjectId)> belongsToThread;
 };

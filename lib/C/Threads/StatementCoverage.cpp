@@ -28,7 +28,7 @@ static void collectUnvisited(const StepMachine &machine, StmtId id, std::vector<
     collectUnvisited(machine, item, ranges);
 }
 
-std::vector<Coverage::Gap> statementsNeverRun(const StepMachine &machine, const SourceMgr &sources) {
+std::vector<Coverage::Gap> findUnreachedCode(const StepMachine &machine, const SourceMgr &sources) {
   std::vector<Coverage::Gap> gaps;
   for (auto [function, routine] : zip(machine.program.functions, machine.code.routines)) {
     if (!function.isOwn())

@@ -8,7 +8,7 @@
 namespace tenon::seq::threads {
 
 /// Lists the functions and statements that the machine has not run so far.
-std::vector<Coverage::Gap> statementsNeverRun(const StepMachine &machine, const llvm::SourceMgr &sources);
+std::vector<Coverage::Gap> findUnreachedCode(const StepMachine &machine, const llvm::SourceMgr &sources);
 
 } // namespace tenon::seq::threads
 

@@ -73,14 +73,14 @@ struct Step {
   ThreadId thread = 0;
   uint32_t variant = 0; ///< The step's index among the steps of its thread.
   bool isSpurious = false;
-  bool readsWholeState = false;       ///< True if it scanned the whole state, and so depends on more than `readValues`.
-  bool isRepeated = false;            ///< True if the step was already computed for an earlier state.
-  ThreadId holder = 0;                ///< The only thread that can unblock it, if there is one.
-  Obstacle obstacle = Obstacle::Lock; ///< What it waits for, if it blocks.
-  Stop stop = Stop::Exit;             ///< Why it stops, if it does.
-  bool joinsAny = false;              ///< True if it joins any one of several symmetric threads, or waits to do so.
-  bool hasEffect = false;             ///< True if it changes data that other threads can see, or unblocks one of them.
-  bool mayBeUnreal = false;           ///< True if it may be an artifact of the abstraction.
+  bool readsWholeState = false; ///< True if it scanned the whole state, and so depends on more than `readValues`.
+  bool isFromCache = false;     ///< True if the step was already computed for an earlier state.
+  ThreadId holder = 0;          ///< The only thread that can unblock it, if there is one.
+  WaitReason obstacle = WaitReason::Lock; ///< What it waits for, if it blocks.
+  Stop stop = Stop::Exit;                 ///< Why it stops, if it does.
+  bool joinsAnySymmetric = false;         ///< True if it joins any one of several symmetric threads, or waits to do so.
+  bool hasEffect = false;   ///< True if it changes data that other threads can see, or unblocks one of them.
+  bool mayBeUnreal = false; ///< True if it may be an artifact of the abstraction.
   /// Flags that only an inexact machine computes. A thread takes finitely many steps with Finitely. An infinite run has
   /// infinitely many with WithoutBound, which repeat an unbounded loop (BoundedLoops.h) or start a thread.
   using Repeats = uint8_t;
@@ -94,8 +94,8 @@ struct Step {
   PlaceId counter = None;
   enum class Counting : uint8_t { Waits, Posts, SleepsOrWakes, SignalsEarly } counting = Counting::Waits;
   /// The back jump of the user's outermost loop that the step repeats, and the call depth of that loop.
-  Address round = None;
-  uint32_t depthOfLoop = 0;
+  Address backJump = None;
+  uint32_t loopCallDepth = 0;
   Word base = 0; ///< The source state, without the pointers and input values that the step rules out.
   std::vector<Use> uses;
   std::vector<StateStore::Change>
@@ -108,11 +108,11 @@ struct Step {
   llvm::SmallVector<Point, 2> nextPoints;
 
   /// Returns true if the step hits a false assumption, which discards the run instead of ending the program.
-  bool isRefuted() const { return end == End::Stops && stop == Stop::Assumption; }
+  bool hitsFalseAssumption() const { return end == End::Stops && stop == Stop::Assumption; }
   /// Returns true if that assumption may concern what other threads write. Programs written for verifiers wait in this
   /// way.
   bool mayWaitByAssumption() const {
-    return isRefuted() &&
+    return hitsFalseAssumption() &&
            (!racyAccesses.empty() || llvm::any_of(uses, [](const Use &used) { return used.modes & AtomicRead; }));
   }
 };

@@ -8,7 +8,7 @@ namespace tenon::seq::threads {
 
 void StepCache::moveTo(Word next) {
   ++moves;
-  machine.store.focusOn(next);
+  machine.store.cacheValuesOf(next);
   current = next;
   threads.resize(machine.places.lastThread() + 1);
 }
@@ -20,7 +20,7 @@ void StepCache::moveTo(Word next) {
 /// found no sleeper with some mutex. A new thread must lock that mutex before it can sleep, which invalidates the
 /// entry. Symmetry reduction may skip such states, so there any discovery invalidates it.
 bool StepCache::fits(Entry &entry) const {
-  if (entry.discoveries != machine.discoveries() && (machine.isSymmetric || entry.lastMove + 1 != moves))
+  if (entry.discoveryCount != machine.discoveryCount() && (machine.isSymmetric || entry.lastUsedAt + 1 != moves))
     return false;
   for (const Step &step : entry.steps())
     for (auto [place, given] : step.readValues)
@@ -35,7 +35,7 @@ void StepCache::run(ThreadId thread, Entry &entry) {
   if (large && large != &entry)
     *large = {};
   entry.count = 0;
-  entry.discoveries = machine.discoveries();
+  entry.discoveryCount = machine.discoveryCount();
   entry.frames = valueAt(machine.places.frames(thread));
   size_t readValues = 0;
   do {
@@ -57,21 +57,21 @@ ArrayRef<Step> StepCache::stepsOf(ThreadId thread) {
   Entry *oldest = set.begin();
   for (Entry &entry : set) {
     if (entry.frames == frames && fits(entry)) {
-      entry.lastMove = moves;
+      entry.lastUsedAt = moves;
       for (Step &step : entry.steps()) {
         step.base = current;
-        step.isRepeated = true;
+        step.isFromCache = true;
       }
       return entry.steps();
     }
-    if (entry.lastMove < oldest->lastMove)
+    if (entry.lastUsedAt < oldest->lastUsedAt)
       oldest = &entry;
   }
   run(thread, *oldest);
   // The stubborn sets ignore steps that `main` takes alone, so do not reuse such a step: it would count as learned.
   if (thread == 1 && machine.isMainAlone(current))
     oldest->frames = 0;
-  oldest->lastMove = oldest->frames ? moves : 0;
+  oldest->lastUsedAt = oldest->frames ? moves : 0;
   return oldest->steps();
 }
 

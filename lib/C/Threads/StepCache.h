@@ -30,9 +30,9 @@ private:
   struct Entry {
     std::vector<Step> pool;
     uint32_t count = 0;
-    Word frames = 0;        ///< The thread's frames, or 0 if the steps cannot be reused in another state.
-    size_t discoveries = 0; ///< StepMachine::discoveries() before the steps ran.
-    uint64_t lastMove = 0;
+    Word frames = 0;           ///< The thread's frames, or 0 if the steps cannot be reused in another state.
+    size_t discoveryCount = 0; ///< StepMachine::discoveryCount() before the steps ran.
+    uint64_t lastUsedAt = 0;
     llvm::MutableArrayRef<Step> steps() { return {pool.data(), count}; }
   };
   /// The cache is set-associative. A thread's frames select the set, in which the least recently used entry is

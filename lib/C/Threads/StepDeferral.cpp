@@ -15,7 +15,7 @@ namespace tenon::seq::threads {
 
 /// Returns the function that takes a deferred lock, or None to disable deferral. Deferral costs an extra step per lock,
 /// which pays only for symmetric threads that can sleep.
-FunctionId StepMachine::findAcquisition() const {
+FunctionId StepMachine::findDeferredLockFunction() const {
   auto findCall = [&](ThreadPrimitive primitive) {
     return find_if(code.instructions, [&](const Instruction &now) {
       return now.code == Code::Thread && static_cast<ThreadPrimitive>(now.constant) == primitive;
@@ -28,15 +28,15 @@ FunctionId StepMachine::findAcquisition() const {
 }
 
 bool StepMachine::defer(const Instruction &now) {
-  if (now.size != acquisition || atomicDepth)
+  if (now.size != deferredLockFunction || atomicDepth)
     return false;
   deferredLock = operand(0);
-  isWatched = true;
+  callsWatchHook = true;
   return true;
 }
 
 /// Returns true if an instruction commutes with taking a lock: it accesses no place, makes no choice, and cannot stop.
-bool StepMachine::mayPassLock(const Instruction &next) const {
+bool StepMachine::commutesWithLock(const Instruction &next) const {
   auto isNumber = [&](size_t position) { return operand(position).kind == Kind::Number; };
   switch (next.code) {
   case Code::Constant:
@@ -44,7 +44,7 @@ bool StepMachine::mayPassLock(const Instruction &next) const {
   case Code::Write:
   case Code::Forget:
   case Code::Jump:
-  case Code::Round:
+  case Code::BackJump:
   case Code::Call:
   case Code::Catch:
   case Code::Return:
@@ -61,8 +61,8 @@ bool StepMachine::mayPassLock(const Instruction &next) const {
   }
 }
 
-void StepMachine::pushAcquisition() {
-  Frame frame = newFrame(acquisition);
+void StepMachine::pushDeferredLockCall() {
+  Frame frame = newFrame(deferredLockFunction);
   registers[frame.base] = *std::exchange(deferredLock, std::nullopt);
   frames.push_back(frame);
 }

@@ -13,7 +13,7 @@ using namespace llvm;
 namespace tenon::seq::threads {
 
 /// Returns the running thread's unused block with the lowest number, or 0 if ThreadOptions::maxBlocks is reached.
-ObjectId StepMachine::nextBlock(uint32_t family) {
+ObjectId StepMachine::lowestFreeBlock(uint32_t family) {
   PlaceId firstFree = places.firstFree(places.block(self, family, 0));
   auto number = static_cast<uint32_t>(use(firstFree, QuietRead).bits);
   if (number >= options.maxBlocks)
@@ -26,7 +26,7 @@ ObjectId StepMachine::nextBlock(uint32_t family) {
 }
 
 /// Chooses nondeterministically between a fresh block and each freed block that still has a dangling pointer.
-ObjectId StepMachine::anyBlock(uint32_t family) {
+ObjectId StepMachine::chooseBlock(uint32_t family) {
   use(places.shared(Shared::Heap), QuietWrite);
   std::set<ObjectId> remembered;
   forEachValue(StateStore::DanglingTrait, [&](Value value) {
@@ -43,15 +43,15 @@ ObjectId StepMachine::anyBlock(uint32_t family) {
   return 0;
 }
 
-Value StepMachine::allocate(TypeId element, int64_t bytes, bool hasZeros, int64_t alignment, int64_t form) {
+Value StepMachine::allocate(TypeId element, int64_t bytes, bool hasZeros, int64_t alignment, int64_t allocationForm) {
   uint32_t family = places.familyOfBlocks(element, bytes, alignment, site());
-  newest = comparesFreed ? anyBlock(family) : nextBlock(family);
-  if (!newest) {
+  newestObject = comparesFreed ? chooseBlock(family) : lowestFreeBlock(family);
+  if (!newestObject) {
     cut(Gap::Kind::Blocks);
     return {};
   }
-  use(places.object(newest).life, QuietWrite) = Shape{bytes, hasZeros ? 0 : NoByte, form}.value();
-  return Value::pointer(newest);
+  use(places.object(newestObject).life, QuietWrite) = Shape{bytes, hasZeros ? 0 : NoByte, allocationForm}.value();
+  return Value::pointer(newestObject);
 }
 
 void StepMachine::releaseBlock(const Object &block) {
@@ -73,7 +73,7 @@ void StepMachine::noteType(Value pointer, TypeId element) {
     object.layout = element;
 }
 
-bool StepMachine::isReused(Value a, Value b) {
+bool StepMachine::isAddressReused(Value a, Value b) {
   if (!std::exchange(comparesFreed, true))
     refine();
   return a.bits == b.bits;
@@ -96,7 +96,7 @@ static Value rowOf(StateStore &store, const AddressOrder &order) {
   return store.decode(store.row(words));
 }
 
-bool StepMachine::isBelow(ObjectId a, ObjectId b) {
+bool StepMachine::hasLowerAddress(ObjectId a, ObjectId b) {
   PlaceId place = places.shared(Shared::AddressOrder);
   AddressOrder order = orderIn(store, use(place, QuietRead));
   if (order.contains({a, b}) || order.contains({b, a}))
@@ -112,12 +112,12 @@ bool StepMachine::isBelow(ObjectId a, ObjectId b) {
   for (ObjectId low : lower)
     for (ObjectId high : higher)
       order.emplace(low, high);
-  places.object(a).isOrdered = places.object(b).isOrdered = true;
+  places.object(a).isAddressCompared = places.object(b).isAddressCompared = true;
   use(place, QuietWrite) = rowOf(store, order);
   return result;
 }
 
-void StepMachine::forgetOrder(ObjectId id) {
+void StepMachine::forgetAddressOrder(ObjectId id) {
   PlaceId place = places.shared(Shared::AddressOrder);
   AddressOrder order = orderIn(store, peek(place));
   if (std::erase_if(order, [&](auto pair) { return pair.first == id || pair.second == id; }))

@@ -63,14 +63,14 @@ Value StepMachine::newInput(int64_t low, int64_t high) {
 }
 
 /// Returns an arbitrary number from `low` to `high` as the result of the running instruction.
-Value StepMachine::anyOf(ScalarType type, int64_t low, int64_t high) {
-  if (ignored.isKept(here()))
+Value StepMachine::arbitraryInRange(ScalarType type, int64_t low, int64_t high) {
+  if (ignored.isConcrete(here()))
     return newInput(low, high);
-  hasIgnored = true;
+  hasIgnoredNumbers = true;
   bool isAll = (low < 0 && !type.isSigned) || (program.isMath && high == INT64_MAX);
   ignored.noteValues(here(), type,
                      isAll ? Interval::ofType(type, program.isMath) : Interval{DynamicAPInt(low), DynamicAPInt(high)});
-  return ignoring(here());
+  return ignoredValueOf(here());
 }
 
 Value StepMachine::input(InputId id, ScalarType type, uint64_t) {
@@ -87,7 +87,7 @@ Value StepMachine::input(InputId id, ScalarType type, uint64_t) {
     range = {0, type.isSigned ? INT64_MIN : 0, INT64_MAX};
   if (std::optional<int64_t> most = id == None ? std::nullopt : program.inputs[id].most)
     range = {0, 0, *most};
-  return running->code == Code::Input ? anyOf(type, range.low, range.high) : newInput(range.low, range.high);
+  return running->code == Code::Input ? arbitraryInRange(type, range.low, range.high) : newInput(range.low, range.high);
 }
 
 /// Returns a clock reading. At first, a time is an ordinary input. But inputs need not increase as times do, and an
@@ -99,7 +99,7 @@ Value StepMachine::readClock() {
   constexpr int64_t MostSteps = 1000;
   int64_t first = number(0), stride = number(1), most = number(2);
   if (!needsClock) {
-    Value reading = anyOf(running->type, 0, most);
+    Value reading = arbitraryInRange(running->type, 0, most);
     if (precision != Precision::Exact || reading.kind != Kind::Arbitrary)
       return reading;
     return valueOf({rangeOf(reading).identity, 0, most, stride ? Source::Time : Source::Fraction});
@@ -117,15 +117,15 @@ Value StepMachine::readClock() {
 
 /// Returns true if the deadline in the last operand has certainly passed. A clock reading can be as low as 0, so a
 /// deadline's minimum value is its offset from the reading that it was computed from.
-bool StepMachine::hasPassed() {
+bool StepMachine::hasDeadlinePassed() {
   if (needsClock)
     return number(3) <= readClock().bits;
   Value deadline = operand(3);
-  if (deadline.kind == Kind::Ignored ? ignored.relyOnTruth(static_cast<Origin>(deadline.bits)) == true
+  if (deadline.kind == Kind::Ignored ? ignored.assumeTruthValue(static_cast<Origin>(deadline.bits)) == true
                                      : deadline.kind == Kind::Arbitrary && rangeOf(deadline).low > 0)
     return false;
   if (precision != Precision::Exact && deadline.kind != Kind::Number) {
-    hasGuessed = true;
+    mayHaveUnrealSteps = true;
     return false;
   }
   return (deadline.kind == Kind::Arbitrary && rangeOf(deadline).source == Source::Time) || number(3) <= 0;
@@ -216,7 +216,7 @@ Value StepMachine::splitAt(Value input, ArrayRef<int64_t> starts) {
   return narrow(input, lows[part], part + 1 < lows.size() ? lows[part + 1] - 1 : range.high);
 }
 
-Value StepMachine::pick(Value input) {
+Value StepMachine::chooseInputValue(Value input) {
   InputRange range = rangeOf(input);
   if (range.source != Source::Other)
     return requireClock();

@@ -6,23 +6,23 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-/// A step ends after RoundsOfStep loop iterations and calls. A step cannot end inside an atomic section, so there the
-/// run is abandoned after RoundsOfSection.
-static constexpr unsigned RoundsOfStep = 1 << 10, RoundsOfSection = 1 << 17;
+/// A step ends after MaxIterationsPerStep loop iterations and calls. A step cannot end inside an atomic section, so
+/// there the run is abandoned after MaxIterationsPerSection.
+static constexpr unsigned MaxIterationsPerStep = 1 << 10, MaxIterationsPerSection = 1 << 17;
 static constexpr size_t MostCalls = 10'000, MostVariants = 1 << 14;
 
 StepMachine::StepMachine(const Program &program, const ThreadOptions &options, Precision precision, bool isSymmetric)
     : Machine(program, Purpose::Search), options(options), precision(precision), isSymmetric(isSymmetric),
       store([this](ObjectId id) { return places.object(id).thread > 1 && places.object(id).variable != None; }),
       places(program, code, pieces), live(analyzeRegisters(code, program)),
-      ignored(code, program.isMath, options.checkUndefined), acquisition(findAcquisition()) {
+      ignored(code, program.isMath, options.checkUndefined), deferredLockFunction(findDeferredLockFunction()) {
   checksUndefined = options.checkUndefined;
   checksBounds = options.checkUndefined || options.checkBounds;
   allowsSpurious = isSymmetric && options.hasSpurious;
-  mayPreferSleepers = allowsSpurious && acquisition != None && checksUndefined;
-  isLazy = precision != Precision::Exact;
+  mayPreferSleepers = allowsSpurious && deferredLockFunction != None && checksUndefined;
+  computesLazily = precision != Precision::Exact;
   if (precision == Precision::Exact)
-    ignored.keepDoubts();
+    ignored.refinePossibleFaults();
   ignored.takeRefinement();
   if (isSymmetric && precision == Precision::Tested)
     findSharedLoops();
@@ -34,21 +34,21 @@ StepMachine::StepMachine(const Program &program, const ThreadOptions &options, P
       frameBytes[now.function] += now.size;
 }
 
-void StepMachine::keepDoubts() {
-  ignored.keepDoubts();
+void StepMachine::refinePossibleFaults() {
+  ignored.refinePossibleFaults();
   hasRefined |= ignored.takeRefinement();
 }
 
 void StepMachine::restart() {
   refinements += hasRefined;
   if (hasRefined) {
-    ignored.forgetDoubts();
-    hasIgnored = false;
+    ignored.clearPossibleFaults();
+    hasIgnoredNumbers = false;
   }
-  hasRefined = hasGuessed = hasUncheckedInput = mayHideDeadlock = false;
+  hasRefined = mayHaveUnrealSteps = hasUncheckedInput = mayHideDeadlock = false;
 }
 
-size_t StepMachine::mostEqualThreads() const {
+size_t StepMachine::maxThreadsPerRoutine() const {
   size_t most = 0;
   for (const Routine &routine : make_second_range(routines))
     most = std::max(most, routine.threads.size());
@@ -60,7 +60,7 @@ size_t StepMachine::mostEqualThreads() const {
 /// Returns true if a frame is in the middle of a call instruction. The frame below a deferred lock call is not, since
 /// its instruction has yet to run.
 bool StepMachine::isCaller(ArrayRef<Frame> stack, const Frame &frame) const {
-  return &frame != &stack.back() && code.instructions[std::next(&frame)->at].function != acquisition;
+  return &frame != &stack.back() && code.instructions[std::next(&frame)->at].function != deferredLockFunction;
 }
 
 void StepMachine::forEachLive(ArrayRef<Frame> stack, function_ref<void(Value &)> visit) {
@@ -85,7 +85,7 @@ void StepMachine::suspend(ThreadId thread, ArrayRef<Frame> stack) {
   words = {store.row(words)};
   step->nextPoints.push_back(pointOf(thread, words.front()));
   forEachLive(stack, [&](Value &value) {
-    hasIgnored |= value.kind == Kind::Ignored;
+    hasIgnoredNumbers |= value.kind == Kind::Ignored;
     words.push_back(store.encode(value));
   });
   use(places.frames(thread), Commutes) = store.decode(store.row(words));
@@ -174,9 +174,9 @@ void StepMachine::runNext(Step &result) {
   result.end = Step::End::Moves;
   result.thread = self;
   result.variant = variants++;
-  result.isSpurious = result.readsWholeState = result.isRepeated = result.joinsAny = result.hasEffect = false;
-  result.holder = newest = atomicDepth = quietDepth = rounds = result.repeats = 0;
-  result.round = result.awaitedLock = result.counter = None;
+  result.isSpurious = result.readsWholeState = result.isFromCache = result.joinsAnySymmetric = result.hasEffect = false;
+  result.holder = newestObject = atomicDepth = quietDepth = iterations = result.repeats = 0;
+  result.backJump = result.awaitedLock = result.counter = None;
   result.base = before;
   result.uses.clear();
   result.readValues.clear();
@@ -184,22 +184,22 @@ void StepMachine::runNext(Step &result) {
   result.fault.reset();
   result.nextPoints.clear();
   choicesMade = 0;
-  isOver = isForgotten = isPausedAtHead = false;
-  resume(fetch(places.frames(self)));
-  isAtHead = frames.size() == 1 && here() == code.routines[instruction().function].entry;
-  isWatched = observer || hasHiddenPointers || (isSymmetric && isAtHead);
+  isOver = isForgotten = isPausedAtLoopHead = false;
+  resume(readSourceState(places.frames(self)));
+  isAtLoopHead = frames.size() == 1 && here() == code.routines[instruction().function].entry;
+  callsWatchHook = observer || hasHiddenPointers || (isSymmetric && isAtLoopHead);
   bool hasUnjoined = isSymmetric && peek(places.own(self, ThreadPlace::Unjoined)).bits;
-  bool acquires = instruction().function == acquisition;
-  bool hadGuessed = std::exchange(hasGuessed, false);
+  bool acquires = instruction().function == deferredLockFunction;
+  bool hadGuessed = std::exchange(mayHaveUnrealSteps, false);
   instructionsRun += run(UINT64_MAX);
-  result.mayBeUnreal = std::exchange(hasGuessed, hasGuessed || hadGuessed);
+  result.mayBeUnreal = std::exchange(mayHaveUnrealSteps, mayHaveUnrealSteps || hadGuessed);
   if (acquires)
     frames.pop_back();
   if (deferredLock)
-    pushAcquisition();
+    pushDeferredLockCall();
   if (ignored.takeRefinement())
     refine();
-  mayHideDeadlock |= hasUnjoined && !result.joinsAny && !isPausedAtHead;
+  mayHideDeadlock |= hasUnjoined && !result.joinsAnySymmetric && !isPausedAtLoopHead;
   if (result.end == Step::End::Moves && !frames.empty())
     suspend(self, frames);
   if (observer)
@@ -213,7 +213,7 @@ void StepMachine::runNext(Step &result) {
 /// depends on, and consecutive choices do not multiply.
 bool StepMachine::mustPauseBefore(const Instruction &next) const {
   if (is_contained({Code::Load, Code::Store, Code::Fill, Code::Copy, Code::Arbitrary, Code::AnyString, Code::Release,
-                    Code::Allocate, Code::Thread, Code::Primitive, Code::Round},
+                    Code::Allocate, Code::Thread, Code::Primitive, Code::BackJump},
                    next.code))
     return true;
   for (size_t i = 0; i < next.from.size() && !next.isOutputOnly; ++i)
@@ -228,9 +228,9 @@ bool StepMachine::watch(const Instruction &now) {
   if (!atomicDepth) {
     bool beginsSection =
         now.code == Code::Thread && static_cast<ThreadPrimitive>(now.constant) == ThreadPrimitive::Begin;
-    isPausedAtHead = isSymmetric && isAtHead && beginsSection;
-    isOver = (observer && observer->pausesBefore(now)) || isPausedAtHead || (choicesMade && mustPauseBefore(now)) ||
-             (deferredLock && !mayPassLock(now));
+    isPausedAtLoopHead = isSymmetric && isAtLoopHead && beginsSection;
+    isOver = (observer && observer->pausesBefore(now)) || isPausedAtLoopHead || (choicesMade && mustPauseBefore(now)) ||
+             (deferredLock && !commutesWithLock(now));
     if (isOver)
       return false;
   }
@@ -260,7 +260,7 @@ uint32_t StepMachine::choose(uint32_t count) {
     return 0;
   if (choicesMade == choices.size())
     choices.push_back({0, count});
-  isWatched = true;
+  callsWatchHook = true;
   return choices[choicesMade++].taken;
 }
 
@@ -268,16 +268,17 @@ uint32_t StepMachine::choose(uint32_t count) {
 void StepMachine::noteGap(Gap::Kind kind) {
   if (gap || hasRefined)
     return;
-  gap = {kind, where(), kind == Gap::Kind::Lacking ? code.lacking[running->constant - 1] : ""};
-  if (kind != Gap::Kind::Library || !program.translated)
+  gap = {kind, where(), kind == Gap::Kind::Unmodeled ? code.unsupportedFeature[running->constant - 1] : ""};
+  if (kind != Gap::Kind::Library || !program.clangBytecode)
     return;
   // Name the library function that the program called, unless it is a compiler-internal one.
   StringRef called;
   for (size_t i = frames.size(); i-- > 0 && program.functions[code.instructions[frames[i].at].function].isLibrary;)
     called = program.functions[code.instructions[frames[i].at].function].name;
-  gap->kind = Gap::Kind::Lacking;
-  gap->lacking = called.empty() || called.starts_with("__") ? "what the library does"
-                                                            : "the call of `" + called.str() + "` with these arguments";
+  gap->kind = Gap::Kind::Unmodeled;
+  gap->unsupportedFeature = called.empty() || called.starts_with("__")
+                                ? "what the library does"
+                                : "the call of `" + called.str() + "` with these arguments";
 }
 
 /// Records the step's first failure. After undefined behavior, the thread continues as with `--undefined=ignore`, so
@@ -291,14 +292,14 @@ void StepMachine::report(Fault, const char *what, const Twine &detail) {
 }
 
 void StepMachine::countIteration() {
-  if (++rounds >= RoundsOfSection)
+  if (++iterations >= MaxIterationsPerSection)
     cut(Gap::Kind::Section);
-  else if (rounds >= RoundsOfStep)
+  else if (iterations >= MaxIterationsPerStep)
     endUnlessAtomic();
 }
 
 bool StepMachine::isInUnboundedLoop() const {
-  return any_of(frames, [&](Frame frame) { return unbounded.interior[frame.at]; });
+  return any_of(frames, [&](Frame frame) { return unbounded.loopBodies[frame.at]; });
 }
 
 void StepMachine::repeat() {
@@ -309,13 +310,13 @@ void StepMachine::repeat() {
     step->repeats |= Step::Finitely;
   if (!program.functions[running->function].isOwn())
     return;
-  isAtHead = !atomicDepth;
-  isWatched |= isSymmetric;
+  isAtLoopHead = !atomicDepth;
+  callsWatchHook |= isSymmetric;
   // Record the outermost loop that the step repeats. An outer loop's back jump comes after those of its inner loops.
-  if (step->round == None || frames.size() < step->depthOfLoop ||
-      (frames.size() == step->depthOfLoop && here() > step->round)) {
-    step->round = here();
-    step->depthOfLoop = static_cast<uint32_t>(frames.size());
+  if (step->backJump == None || frames.size() < step->loopCallDepth ||
+      (frames.size() == step->loopCallDepth && here() > step->backJump)) {
+    step->backJump = here();
+    step->loopCallDepth = static_cast<uint32_t>(frames.size());
   }
 }
 

@@ -38,8 +38,8 @@ public:
   virtual void runs(const Instruction & /*instruction*/) {}
   virtual void accessed(PlaceId /*place*/, Mode /*mode*/) {}
   /// Called when a value of `size` bytes is loaded or stored.
-  virtual void passed(Value /*pointer*/, unsigned /*size*/, Value /*value*/, bool /*isWrite*/) {}
-  virtual void decided(bool /*isTrue*/) {}
+  virtual void transferredValue(Value /*pointer*/, unsigned /*size*/, Value /*value*/, bool /*isWrite*/) {}
+  virtual void branchTaken(bool /*isTrue*/) {}
   virtual void narrowed(InputRange /*range*/, bool /*isNew*/) {}
   virtual void failed() {}
   virtual void ended(const Step & /*step*/) {}
@@ -91,14 +91,14 @@ public:
   void forgetKinds() { kindOfSleepers.clear(); }
 
   /// Returns true if some thread was started with this pointer on the path to a state (StepSymmetry.cpp).
-  bool wasPassedToThread(HiddenArgument argument, Word state);
+  bool wasPassedToThread(AbstractedArgument argument, Word state);
 
   InputRange rangeOf(Value input) const { return ranges[input.bits]; }
   PieceTable &pieceTable() { return pieces; }
   /// Returns true if ignored numbers or an overflow of an input could hide a fault.
-  bool mayHideFault() const { return hasUncheckedInput || ignored.hasDoubts(); }
+  bool mayHideFault() const { return hasUncheckedInput || ignored.hasPossibleFaults(); }
   /// Keeps numbers concrete from now on if they could hide a fault.
-  void keepDoubts();
+  void refinePossibleFaults();
   /// Makes each thread count its own loop iterations from now on (StepSharedLoops.cpp). Returns true if that is a
   /// change.
   bool stopSharingIterations();
@@ -106,22 +106,22 @@ public:
   void restart();
   /// Returns the number of known places and objects that threads have slept on. A step that scans them all may differ
   /// when this grows.
-  size_t discoveries() const { return places.size() + sleptOnObjects.size(); }
+  size_t discoveryCount() const { return places.size() + sleptOnObjects.size(); }
   /// Returns the largest number of threads with one start routine that have existed at once, judging by their numbers.
-  size_t mostEqualThreads() const;
+  size_t maxThreadsPerRoutine() const;
 
   const ThreadOptions &options;
   const Precision precision;
   const bool isSymmetric;
-  bool hasIgnored = false; ///< True if some state lacks a number, or some input was not tried.
-  bool hasRefined = false; ///< True if the machine now runs steps differently, so all states are invalid.
+  bool hasIgnoredNumbers = false; ///< True if some state lacks a number, or some input was not tried.
+  bool hasRefined = false;        ///< True if the machine now runs steps differently, so all states are invalid.
   size_t refinements = 0;
-  bool hasGuessed = false; ///< True if some step may be an artifact of the abstraction.
+  bool mayHaveUnrealSteps = false; ///< True if some step may be an artifact of the abstraction.
   bool mayHideDeadlock = false;
-  bool startsWithoutBound = false; ///< True if a thread was started by an instruction that may run infinitely often.
+  bool mayStartUnboundedly = false; ///< True if a thread was started by an instruction that may run infinitely often.
   StateStore store;
   Places places;
-  bool allowsSpurious = false, couldBeSpurious = false;
+  bool allowsSpurious = false, hasSpuriousChoice = false;
   std::optional<Gap> gap;        ///< The first reason why runs were missed, if any.
   llvm::SMRange firstWeakOrder;  ///< The first executed atomic access with a weak memory order.
   bool hasFailedAttempt = false; ///< See ThreadPrimitive::AttemptFails.
@@ -138,7 +138,7 @@ private:
   struct SharedLoop {
     LoopCounter counter;
     /// The counter's first value and each thread's iterations, which are 0 until a thread reaches the loop.
-    int64_t first = 0, rounds = 0;
+    int64_t first = 0, iterations = 0;
     std::set<size_t> variants = {}; ///< Hashes of the registers with which threads have counted.
   };
 
@@ -169,7 +169,9 @@ private:
   // Memory (StepMemory.cpp).
   /// Reads a place of the source state, and records that. A step that reads the state otherwise must set
   /// `readsWholeState`.
-  Word fetch(PlaceId place) { return step->readValues.emplace_back(place, store.at(step->base, place)).second; }
+  Word readSourceState(PlaceId place) {
+    return step->readValues.emplace_back(place, store.at(step->base, place)).second;
+  }
   Use *findUse(PlaceId place) {
     size_t position = place < useOfPlace.size() ? useOfPlace[place] : None;
     return position < step->uses.size() && step->uses[position].place == place ? &step->uses[position] : nullptr;
@@ -179,17 +181,17 @@ private:
   /// Records an access, and returns its Use, which is valid until the next call.
   Use &useOf(PlaceId place, Mode mode) {
     Use *known = findUse(place), &used = known ? *known : addUse(place);
-    used.isThroughArgument = followedArgument && used.isThroughArgument && isReachedByArgument(place);
+    used.isThroughArgument = dereferencedArgument && used.isThroughArgument && isReachedByArgument(place);
     used.modes |= mode;
     return used;
   }
   Value &use(PlaceId place, Mode mode) { return useOf(place, mode).value; }
   Value &access(PlaceId place, bool isWrite);
   void refuseSecondRacyValue();
-  Value blankOf(PlaceId place);
+  Value unwrittenValueOf(PlaceId place);
   std::pair<int64_t, int64_t> nextChunk(Value to, Value from, int64_t first, int64_t end, bool isBackward);
-  void replaceEverywhere(StateStore::Traits traits, llvm::function_ref<Value(Value)> replacement);
-  void forEachValue(StateStore::Traits traits, llvm::function_ref<void(Value)> visit);
+  void replaceEverywhere(StateStore::TraitMask traits, llvm::function_ref<Value(Value)> replacement);
+  void forEachValue(StateStore::TraitMask traits, llvm::function_ref<void(Value)> visit);
   void checkLockOverwrite(PlaceId place, Value old, const char *what);
   Value readForCopy(Value from, unsigned size);
   Value findReferrer(Value pointer);
@@ -202,37 +204,37 @@ private:
   Value threadLocalAddress(VarId variable) override { return Value::pointer(places.variable(variable, self, 0)); }
   Value declare(const Instruction &now, int64_t bytes) override;
   void destroy(Value pointer) override;
-  void destroyAbove(size_t calls) override;
+  void destroyLocalsAbove(size_t calls) override;
   Value readUninitialized(Value pointer, ScalarType type, const std::string &name) override;
 
   // The heap and the order of addresses (StepHeap.cpp).
-  ObjectId nextBlock(uint32_t family);
-  ObjectId anyBlock(uint32_t family);
+  ObjectId lowestFreeBlock(uint32_t family);
+  ObjectId chooseBlock(uint32_t family);
   void releaseBlock(const Object &block);
-  void forgetOrder(ObjectId id);
-  Value allocate(TypeId element, int64_t bytes, bool hasZeros, int64_t alignment, int64_t form) override;
+  void forgetAddressOrder(ObjectId id);
+  Value allocate(TypeId element, int64_t bytes, bool hasZeros, int64_t alignment, int64_t allocationForm) override;
   void noteType(Value pointer, TypeId element) override;
-  bool isReused(Value a, Value b) override;
-  bool isBelow(ObjectId a, ObjectId b) override;
+  bool isAddressReused(Value a, Value b) override;
+  bool hasLowerAddress(ObjectId a, ObjectId b) override;
 
   // Operators (StepOperators.cpp).
-  void keep(Origin origin);
-  static Value ignoring(Origin origin) { return {origin, Kind::Ignored}; }
+  void keepConcrete(Origin origin);
+  static Value ignoredValueOf(Origin origin) { return {origin, Kind::Ignored}; }
   Value ignoreResult(const Instruction &now);
   Interval intervalOf(Value value, ScalarType type) const;
   Value widenInputs(const Instruction &now);
   Value decide(Value value) override;
   std::optional<Value> computeLazily(const Instruction &now) override;
-  Value retype(Value value, ScalarType type) override;
+  Value adaptLoadedValue(Value value, ScalarType type) override;
   bool isTrue() override;
-  Value willStore(Value value) override;
+  Value prepareForStore(Value value) override;
 
   // Inputs (StepInputs.cpp).
   Value valueOf(InputRange range);
   Value newInput(int64_t low, int64_t high);
-  Value anyOf(ScalarType type, int64_t low, int64_t high);
+  Value arbitraryInRange(ScalarType type, int64_t low, int64_t high);
   Value readClock();
-  bool hasPassed();
+  bool hasDeadlinePassed();
   Value requireClock();
   Value narrowTime(Value time, int64_t low, int64_t high);
   std::optional<Value> computeOnTime(const Instruction &now);
@@ -241,13 +243,13 @@ private:
   Value narrow(Value input, int64_t low, int64_t high);
   Value splitAt(Value input, llvm::ArrayRef<int64_t> starts);
   int64_t lowestOf(Value value) const { return value.kind == Kind::Arbitrary ? rangeOf(value).low : value.bits; }
-  Value pick(Value input);
+  Value chooseInputValue(Value input);
   std::optional<Value> computeOnInput(const Instruction &now);
   Value input(InputId id, ScalarType type, uint64_t element) override;
 
   // Threads (StepThreads.cpp).
   bool exists(int64_t thread);
-  int64_t admit();
+  int64_t pickThreadNumber();
   Value start(const Instruction &now);
   void halt();
   int64_t findThread();
@@ -255,7 +257,7 @@ private:
   llvm::SmallVector<ThreadId> sleepersAt(Value object);
   bool sleep();
   void checkWaiters(Value start, int64_t bytes);
-  bool isSleptAtOrWith(Value object);
+  bool isUsedBySleeper(Value object);
   ThreadId chooseAmong(llvm::ArrayRef<ThreadId> sleepers);
   void wake();
   int64_t rest();
@@ -268,46 +270,46 @@ private:
   Value performThread(const Instruction &now);
 
   // Symmetric threads (StepSymmetry.cpp).
-  llvm::SmallVector<ThreadId> membersOf(FunctionId routine);
-  Value hideArgument(FunctionId routine, Value argument);
-  Value startMember(ThreadId thread, FunctionId routine);
+  llvm::SmallVector<ThreadId> joinableThreadsOf(FunctionId routine);
+  Value abstractArgument(FunctionId routine, Value argument);
+  Value startSymmetricThread(ThreadId thread, FunctionId routine);
   struct Routine;
   bool isReachedByArgument(PlaceId id);
-  bool handsOver(Value pointer);
+  bool passesOnlyPointer(Value pointer);
   void noteEscape(Value value);
   void noteOnArguments(FunctionId routine, bool Routine::*fact);
   bool holdsForArguments(Value argument, llvm::function_ref<bool(Value)> test);
   void freeArgument(Value argument);
   bool mayChangeLater(Value value) const;
-  void endMember();
-  int64_t findMember(Value handle, bool joins);
-  void noteFinding(ThreadId thread, bool byHandle);
+  void endSymmetricThread();
+  int64_t resolveHandle(Value handle, bool joins);
+  void noteThreadLookup(ThreadId thread, bool byHandle);
   bool runOnArgument(const Instruction &now);
   Value loadThroughArgument(const Instruction &now, Value argument);
 
   // Deferred lock acquisition (StepDeferral.cpp).
-  FunctionId findAcquisition() const;
+  FunctionId findDeferredLockFunction() const;
   bool defer(const Instruction &now);
-  bool mayPassLock(const Instruction &next) const;
-  void pushAcquisition();
+  bool commutesWithLock(const Instruction &next) const;
+  void pushDeferredLockCall();
 
   // States with more sleepers (StepSleepers.cpp).
   bool isAboutToLock(Word frames) const;
   void noteSleep(Value object, Value mutex);
-  void noteLookAtSleepers(Value object);
+  void noteSleeperQuery(Value object);
   void noteUnusualWaiting();
   void noteWaking(Value object, WakeKind waking);
-  void noteChangeOfOthers();
+  void noteForeignWrite();
 
   // Loop iterations that symmetric threads share (StepSharedLoops.cpp).
   void findSharedLoops();
   void enterSharedLoop(SharedLoop &loop, const Instruction &test);
   std::optional<Value> countSharedIteration(SharedLoop &loop);
 
-  std::vector<LiveRegisters> live;           ///< Indexed by address.
-  UnboundedLoops unbounded;                  ///< Not needed by an exact machine.
-  std::vector<int64_t> frameBytes;           ///< A lower bound on the stack frame size of each function.
-  int64_t stackOfThreads = DefaultStackSize; ///< The smallest stack size that a thread has been started with.
+  std::vector<LiveRegisters> live;                ///< Indexed by address.
+  UnboundedLoops unbounded;                       ///< Not needed by an exact machine.
+  std::vector<int64_t> frameBytes;                ///< A lower bound on the stack frame size of each function.
+  int64_t minThreadStackBytes = DefaultStackSize; ///< The smallest stack size that a thread has been started with.
   IgnoredNumbers ignored;
   StepObserver *observer = nullptr;
   Word before = 0;
@@ -317,19 +319,20 @@ private:
   size_t choicesMade = 0;
   Step *step = nullptr;
   std::vector<uint32_t> useOfPlace; ///< Indices into Step::uses, each valid only if that use is of this place.
-  unsigned atomicDepth = 0, rounds = 0;
+  unsigned atomicDepth = 0, iterations = 0;
   unsigned quietDepth = 0; ///< The number of open atomic sections that are quiet.
   bool isForgotten = false, isNextDetached = false;
-  bool isAtHead = false; ///< True if the step began its thread or a loop iteration, and no atomic section since.
-  bool isPausedAtHead = false;
-  const FunctionId acquisition;      ///< The function that takes a deferred lock, or None if none is deferred.
-  std::optional<Value> deferredLock; ///< The lock that the thread has deferred taking in this step.
+  bool isAtLoopHead = false; ///< True if the step began its thread or a loop iteration, and no atomic section since.
+  bool isPausedAtLoopHead = false;
+  const FunctionId deferredLockFunction; ///< The function that takes a deferred lock, or None if none is deferred.
+  std::optional<Value> deferredLock;     ///< The lock that the thread has deferred taking in this step.
   // These two maps are keyed by the bits of a condition variable's address.
   llvm::DenseMap<uint64_t, Value> mutexOfSleepers;
   llvm::DenseMap<uint64_t, uint64_t> kindOfSleepers; ///< 0 if the sleepers have differed.
   bool mayPreferSleepers = false;
-  bool changesOthers = false; ///< True if a thread has changed what another one owns, without having that thread's ID.
-  ObjectId newest = 0;        ///< The object that this step has just created, and has not yet written.
+  bool hasForeignWrites =
+      false;                 ///< True if a thread has changed what another one owns, without having that thread's ID.
+  ObjectId newestObject = 0; ///< The object that this step has just created, and has not yet written.
   std::vector<InputRange> ranges;
   std::map<InputRange, int64_t> rangeIds;
   std::map<Address, std::set<std::pair<int64_t, int64_t>>> widenedInputs;
@@ -338,10 +341,11 @@ private:
   /// Indexed by the address of a loop's test or increment. Empty if there is no such loop.
   std::vector<uint32_t> sharedLoopAt;
 
-  std::optional<HiddenArgument> followedArgument; ///< The thread argument that the current instruction reads through.
+  std::optional<AbstractedArgument>
+      dereferencedArgument; ///< The thread argument that the current instruction reads through.
 
   // Features that the machine turns on once it sees the program use them, so that they cost nothing otherwise.
-  bool comparesFreed = false, detaches = false, followsWaiters = false, needsClock = false, hasHiddenPointers = false;
+  bool comparesFreed = false, detaches = false, tracksWaiters = false, needsClock = false, hasHiddenPointers = false;
   struct Routine {
     std::set<ThreadId> threads = {};
     std::optional<Value> result = {};
@@ -349,7 +353,7 @@ private:
     bool hasDistinctEnds = false;
     bool freesArguments = false;
     bool sharesArguments = false; ///< True if some argument may not be the only pointer to a heap block.
-    bool isFound[2] = {};         ///< Whether a thread was looked up by its own ID, and by a handle.
+    bool wasLookedUp[2] = {};     ///< Whether a thread was looked up by its own ID, and by a handle.
   };
   std::map<FunctionId, Routine> routines;
   std::set<std::pair<ObjectId, int64_t>> sleptOnObjects; ///< The objects and offsets that some thread has slept on.

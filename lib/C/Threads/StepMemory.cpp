@@ -8,14 +8,14 @@ namespace tenon::seq::threads {
 
 Value StepMachine::peek(PlaceId place) {
   const Use *used = findUse(place);
-  return used ? used->value : store.decode(fetch(place));
+  return used ? used->value : store.decode(readSourceState(place));
 }
 
 Use &StepMachine::addUse(PlaceId place) {
   if (place >= useOfPlace.size())
     useOfPlace.resize(places.size());
   useOfPlace[place] = static_cast<uint32_t>(step->uses.size());
-  return step->uses.emplace_back(Use{place, 0, true, store.decode(fetch(place))});
+  return step->uses.emplace_back(Use{place, 0, true, store.decode(readSourceState(place))});
 }
 
 Value &StepMachine::access(PlaceId place, bool isWrite) {
@@ -42,7 +42,7 @@ ObjectFacts StepMachine::factsOf(Value pointer, bool isAccess) {
                                                      : use(object.life, QuietRead);
   if (pointer.kind == Kind::Pointer)
     facts.bytes = object.kind < Object::Kind::Stack ? code.storage[object.variable].bytes : Shape::of(life).bytes;
-  facts.form = Shape::of(life).form;
+  facts.allocationForm = Shape::of(life).allocationForm;
   return facts;
 }
 
@@ -59,7 +59,7 @@ static Value repeatedByte(int64_t byte, unsigned size) {
 
 /// Returns the value of a place that has not been written. Reading the object's Shape creates no dependence, since it
 /// cannot change while a pointer to the object exists.
-Value StepMachine::blankOf(PlaceId id) {
+Value StepMachine::unwrittenValueOf(PlaceId id) {
   const Place &place = places[id];
   const Object &object = places.object(place.object);
   if (object.kind < Object::Kind::Stack)
@@ -80,12 +80,12 @@ Value StepMachine::read(Value pointer, unsigned size) {
   Value result;
   Pieces all;
   for (unsigned done = 0; done < size;) {
-    PlaceId id = places.covering(pointer.movedBy(done), size - done);
+    PlaceId id = places.placeCovering(pointer.movedBy(done), size - done);
     Value held = access(id, /*isWrite=*/false);
     Place &place = places[id];
-    place.isVisited |= places.object(place.object).thread != self;
+    place.isUsedByOthers |= places.object(place.object).thread != self;
     if (held.kind == Kind::Initial)
-      held = blankOf(id);
+      held = unwrittenValueOf(id);
     auto skipped = static_cast<unsigned>(pointer.offset() + done - place.offset),
          count = std::min(place.size - skipped, size - done);
     if (count == size) {
@@ -96,12 +96,12 @@ Value StepMachine::read(Value pointer, unsigned size) {
     // Ignored numbers from one origin are indistinguishable, so halves of two could be mistaken for one whole. Keep
     // that origin concrete.
     if (const Piece &first = all[done]; done && first.position && first.whole.kind == Kind::Ignored)
-      keep(static_cast<Origin>(first.whole.bits));
+      keepConcrete(static_cast<Origin>(first.whole.bits));
     if ((done += count) == size)
       result = pieces.join(all);
   }
   if (observer && !quietDepth)
-    observer->passed(pointer, size, result, /*isWrite=*/false);
+    observer->transferredValue(pointer, size, result, /*isWrite=*/false);
   return result;
 }
 
@@ -120,24 +120,24 @@ void StepMachine::write(Value pointer, unsigned size, Value value) {
       running->code == Code::Fill || running->code == Code::Copy || !program.functions[running->function].isLibrary;
   if (isByProgram && !sleptOnObjects.empty())
     checkWaiters(pointer, size);
-  newest = 0;
-  hasIgnored |= value.kind == Kind::Ignored;
+  newestObject = 0;
+  hasIgnoredNumbers |= value.kind == Kind::Ignored;
   if (isSymmetric)
     noteEscape(value);
   for (unsigned done = 0; done < size && !hasRefined;) {
     Value at = pointer.movedBy(done);
-    PlaceId id = places.covering(at, size - done);
+    PlaceId id = places.placeCovering(at, size - done);
     Place &place = places[id];
     if (place.offset != at.offset() || place.size > size - done) {
-      places.divide(at.object(), place.offset != at.offset() ? at.offset() : pointer.offset() + size);
+      places.splitPlacesAt(at.object(), place.offset != at.offset() ? at.offset() : pointer.offset() + size);
       return refine();
     }
     Value part = pieces.slice(value, size, done, place.size);
-    if (part == blankOf(id))
+    if (part == unwrittenValueOf(id))
       part = {0, Kind::Initial};
     Value old = std::exchange(access(id, /*isWrite=*/true), part);
-    place.isVisited |= places.object(place.object).thread != self;
-    step->hasEffect |= old != part && !place.isHidden && place.isVisited && !quietDepth;
+    place.isUsedByOthers |= places.object(place.object).thread != self;
+    step->hasEffect |= old != part && !place.isHidden && place.isUsedByOthers && !quietDepth;
     if (isByProgram)
       checkLockOverwrite(id, old, "write to a lock");
     if (isByProgram && old == LiveLockBytes && value.kind != Kind::Unset)
@@ -146,15 +146,15 @@ void StepMachine::write(Value pointer, unsigned size, Value value) {
     done += place.size;
   }
   if (observer && !quietDepth)
-    observer->passed(pointer, size, value, /*isWrite=*/true);
+    observer->transferredValue(pointer, size, value, /*isWrite=*/true);
 }
 
 /// Returns the next chunk to fill or copy, as offsets from `to`: the first (or, backward, the last) bytes from `first`
 /// to `end` that probably form one value.
 std::pair<int64_t, int64_t> StepMachine::nextChunk(Value to, Value from, int64_t first, int64_t end, bool isBackward) {
   int64_t position = isBackward ? end - 1 : first, base = to.offset();
-  auto extent = places.extentAround(to.movedBy(position));
-  if (!extent && (extent = places.extentAround(from.movedBy(position))))
+  auto extent = places.placeExtentAt(to.movedBy(position));
+  if (!extent && (extent = places.placeExtentAt(from.movedBy(position))))
     base = from.offset();
   if (!extent) {
     int64_t word = (base + position) / MaxValueBytes * MaxValueBytes;
@@ -165,9 +165,10 @@ std::pair<int64_t, int64_t> StepMachine::nextChunk(Value to, Value from, int64_t
 }
 
 bool StepMachine::fill(Value to, int64_t byte, int64_t count) {
-  if (to.bits == Value::pointer(newest).bits && Shape::of(peek(places.object(newest).life)).bytes == count) {
-    Value &life = use(places.object(newest).life, QuietWrite);
-    life = Shape{count, byte, Shape::of(life).form}.value();
+  if (to.bits == Value::pointer(newestObject).bits &&
+      Shape::of(peek(places.object(newestObject).life)).bytes == count) {
+    Value &life = use(places.object(newestObject).life, QuietWrite);
+    life = Shape{count, byte, Shape::of(life).allocationForm}.value();
     return true;
   }
   // Write at least one chunk to ensure progress, even if the lifetime check has already ended the step.
@@ -237,14 +238,14 @@ bool StepMachine::copy(Value to, Value from, int64_t count) {
 }
 
 Value StepMachine::declare(const Instruction &now, int64_t bytes) {
-  if (bytesOnStack() + (now.from.empty() ? 0 : bytes) > (self == 1 ? DefaultStackSize : stackOfThreads))
+  if (bytesOnStack() + (now.from.empty() ? 0 : bytes) > (self == 1 ? DefaultStackSize : minThreadStackBytes))
     cut(Gap::Kind::Stack);
-  newest = places.variable(static_cast<VarId>(now.constant), self, frames.size());
-  use(places.object(newest).life, QuietWrite) = Shape{bytes}.value();
-  return Value::pointer(newest);
+  newestObject = places.variable(static_cast<VarId>(now.constant), self, frames.size());
+  use(places.object(newestObject).life, QuietWrite) = Shape{bytes}.value();
+  return Value::pointer(newestObject);
 }
 
-void StepMachine::replaceEverywhere(StateStore::Traits traits, function_ref<Value(Value)> replacement) {
+void StepMachine::replaceEverywhere(StateStore::TraitMask traits, function_ref<Value(Value)> replacement) {
   auto replace = [&](Value value) { return value.kind <= Kind::Number ? value : pieces.rewrite(value, replacement); };
   step->readsWholeState = true;
   // Skip this thread's stored frames, which are stale and will be replaced when the step ends.
@@ -252,7 +253,7 @@ void StepMachine::replaceEverywhere(StateStore::Traits traits, function_ref<Valu
   if (mayPreferSleepers)
     store.compare(old, step->base, [&](PlaceId place, Word, Word) {
       if (places[place].owner && places[place].owner != self)
-        noteChangeOfOthers();
+        noteForeignWrite();
     });
   for (Use &used : step->uses)
     used.value = used.value.kind == Kind::Row ? store.decode(store.rewrite(store.encode(used.value), traits, replace))
@@ -265,7 +266,7 @@ void StepMachine::replaceEverywhere(StateStore::Traits traits, function_ref<Valu
 }
 
 /// Visits every occurrence in the current state of a value with one of the traits, and perhaps other values.
-void StepMachine::forEachValue(StateStore::Traits traits, function_ref<void(Value)> visit) {
+void StepMachine::forEachValue(StateStore::TraitMask traits, function_ref<void(Value)> visit) {
   auto look = [&](Value value) {
     if (value.kind != Kind::Pieces)
       visit(value);
@@ -322,8 +323,8 @@ void StepMachine::destroy(Value pointer) {
       use(place, QuietWrite) = {0, Kind::Initial};
     }
   instructionsRun += object.places.size();
-  if (object.isOrdered)
-    forgetOrder(id);
+  if (object.isAddressCompared)
+    forgetAddressOrder(id);
   replaceEverywhere(StateStore::traitOfObject(id), [&](Value value) {
     if (value.kind == Kind::Pointer && value.object() == id)
       value.kind = Kind::Dangling;
@@ -333,7 +334,7 @@ void StepMachine::destroy(Value pointer) {
     releaseBlock(object);
 }
 
-void StepMachine::destroyAbove(size_t calls) {
+void StepMachine::destroyLocalsAbove(size_t calls) {
   for (ObjectId local : places.localsOf(self))
     if (places.object(local).number > calls)
       destroy(Value::pointer(local));
@@ -347,7 +348,7 @@ Value StepMachine::readUninitialized(Value pointer, ScalarType type, const std::
   Value given = isZero ? Value() : input(None, type, 0);
   unsigned size = std::min(type.bytes(), MaxValueBytes);
   for (unsigned done = 0; pointer.isAddress() && done < size;) {
-    PlaceId id = places.covering(pointer.movedBy(done), size - done);
+    PlaceId id = places.placeCovering(pointer.movedBy(done), size - done);
     if (places[id].offset != pointer.offset() + done || places[id].size > size - done) {
       write(pointer, size, given);
       break;

@@ -7,22 +7,22 @@ using namespace llvm;
 namespace tenon::seq::threads {
 
 /// Makes this origin yield concrete numbers, and restarts the search.
-void StepMachine::keep(Origin origin) {
-  ignored.keep(origin);
+void StepMachine::keepConcrete(Origin origin) {
+  ignored.keepConcrete(origin);
   refine();
 }
 
 Value StepMachine::decide(Value value) {
   switch (value.kind) {
   case Kind::Arbitrary:
-    return pick(value);
+    return chooseInputValue(value);
   case Kind::Ignored:
-    keep(static_cast<Origin>(value.bits));
+    keepConcrete(static_cast<Origin>(value.bits));
     return {};
   case Kind::Pieces:
     for (const Piece &piece : pieces.of(value))
       if (piece.whole.kind == Kind::Argument)
-        keep(ignored.argumentsOf(static_cast<FunctionId>(piece.whole.object())));
+        keepConcrete(ignored.argumentsOf(static_cast<FunctionId>(piece.whole.object())));
     for (size_t i = 0; value.kind == Kind::Pieces && i < pieces.of(value).size(); ++i)
       if (Value whole = pieces.of(value)[i].whole; whole.kind == Kind::Arbitrary || whole.kind == Kind::Ignored) {
         Value plain = decide(whole);
@@ -34,7 +34,7 @@ Value StepMachine::decide(Value value) {
   }
 }
 
-Value StepMachine::retype(Value value, ScalarType type) {
+Value StepMachine::adaptLoadedValue(Value value, ScalarType type) {
   if (value.kind == Kind::Ignored && ignored.fits(static_cast<Origin>(value.bits), type))
     return value;
   if (value.kind == Kind::Arbitrary && !type.isFloat) {
@@ -61,13 +61,13 @@ Interval StepMachine::intervalOf(Value value, ScalarType type) const {
 Value StepMachine::ignoreResult(const Instruction &now) {
   for (size_t position : {0, 1}) {
     Value given = operand(position ? now.from.size() - 1 : 0);
-    hasIgnored |= given.kind == Kind::Arbitrary;
+    hasIgnoredNumbers |= given.kind == Kind::Arbitrary;
     if (given.kind == Kind::Ignored)
       ignored.noteOperand(here(), position, static_cast<Origin>(given.bits));
     else
       ignored.noteOperand(here(), position, intervalOf(given, now.operandType));
   }
-  return ignoring(here());
+  return ignoredValueOf(here());
 }
 
 /// Over-approximates an operator on inputs with many values: returns a fresh, unrelated input that covers all results.
@@ -76,7 +76,7 @@ Value StepMachine::widenInputs(const Instruction &now) {
   IntervalResult results =
       computeOnIntervals(now, intervalOf(operand(0), now.operandType),
                          intervalOf(operand(now.from.size() - 1), now.operandType), program.isMath);
-  hasGuessed = hasIgnored = true;
+  mayHaveUnrealSteps = hasIgnoredNumbers = true;
   hasUncheckedInput |= results.mayFail && checksUndefined;
   auto bounds = [](const Interval &values) {
     return values.low < INT64_MIN || values.high > INT64_MAX
@@ -95,10 +95,10 @@ Value StepMachine::widenInputs(const Instruction &now) {
 
 std::optional<Value> StepMachine::computeLazily(const Instruction &now) {
   if (!sharedLoopAt.empty() && sharedLoopAt[here()] != None)
-    if (SharedLoop &loop = sharedLoops[sharedLoopAt[here()]]; !ignored.isKept(loop.counter.step)) {
+    if (SharedLoop &loop = sharedLoops[sharedLoopAt[here()]]; !ignored.isConcrete(loop.counter.step)) {
       if (here() == loop.counter.test)
         enterSharedLoop(loop, now);
-      else if (loop.rounds)
+      else if (loop.iterations)
         return countSharedIteration(loop);
     }
   Value a = operand(0), b = operand(now.from.size() - 1);
@@ -107,10 +107,10 @@ std::optional<Value> StepMachine::computeLazily(const Instruction &now) {
   bool cannotFail = is_contained({Op::BitAnd, Op::BitOr, Op::BitXor}, now.op) ||
                     ((!now.type.isSigned || now.wraps) && is_contained({Op::Add, Op::Subtract, Op::Multiply}, now.op));
   if (cannotFail && (isNumber(a) ? b : a).kind == Kind::Thread)
-    return Value{static_cast<int64_t>(Gap::Kind::Identity), Kind::Open};
+    return Value{static_cast<int64_t>(Gap::Kind::Identity), Kind::PlatformDependent};
   if (!isNumber(a) || !isNumber(b) || now.op == Op::Index)
     return std::nullopt;
-  bool mayIgnore = !ignored.isKept(here()) && (now.op != Op::Math || !program.readsErrno),
+  bool mayIgnore = !ignored.isConcrete(here()) && (now.op != Op::Math || !program.readsErrno),
        computes = now.op == Op::Negate || (now.op >= Op::Add && now.op <= Op::ShiftRight);
   if (a.kind == Kind::Ignored || b.kind == Kind::Ignored)
     return mayIgnore ? std::optional(ignoreResult(now)) : std::nullopt;
@@ -130,12 +130,12 @@ std::optional<Value> StepMachine::computeLazily(const Instruction &now) {
   return widens && (hasManyValues(a) || hasManyValues(b)) ? std::optional(widenInputs(now)) : std::nullopt;
 }
 
-Value StepMachine::willStore(Value value) {
+Value StepMachine::prepareForStore(Value value) {
   if (precision != Precision::Tested || value.kind != Kind::Number || running->type.isPointer() ||
-      ignored.isKept(here()) || !program.functions[running->function].isOwn())
+      ignored.isConcrete(here()) || !program.functions[running->function].isOwn())
     return value;
   ignored.noteValues(here(), running->type, intervalOf(value, running->type));
-  return ignoring(here());
+  return ignoredValueOf(here());
 }
 
 bool StepMachine::isTrue() {
@@ -143,19 +143,19 @@ bool StepMachine::isTrue() {
   if (Value tested = operand(0); tested.kind == Kind::Ignored) {
     auto origin = static_cast<Origin>(tested.bits);
     if (running->code == Code::Assert) {
-      ignored.noteClaim(origin);
+      ignored.noteAsserted(origin);
       result = true;
     } else if (precision == Precision::Needed && !program.functions[running->function].isLibrary) {
-      hasGuessed = true;
+      mayHaveUnrealSteps = true;
       result = choose(2);
     } else {
-      result = ignored.relyOnTruth(origin);
+      result = ignored.assumeTruthValue(origin);
     }
   }
   if (!result)
     result = number(0) != 0;
   if (observer)
-    observer->decided(*result);
+    observer->branchTaken(*result);
   return *result;
 }
 

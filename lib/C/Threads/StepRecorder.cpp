@@ -26,9 +26,9 @@ StepRecorder::StepRecorder(StepMachine &machine, const ProgramStatements &statem
     if (statement.asserts)
       assertedNames.insert_range(roughTokensOf(statement.code));
   for (const Instruction &instruction : machine.code.instructions)
-    if (uint32_t position = statements.around(instruction); instruction.code == Code::Read && position != None &&
-                                                            statements.all[position].asserts &&
-                                                            !program.variables[instruction.constant].isHidden)
+    if (uint32_t position = statements.indexContaining(instruction);
+        instruction.code == Code::Read && position != None && statements.all[position].asserts &&
+        !program.variables[instruction.constant].isHidden)
       assertedRegisters.insert(static_cast<VarId>(instruction.constant));
   for (const Variable &variable : program.variables)
     if (variable.function != None && !variable.isHidden && program.functions[variable.function].isOwn())
@@ -47,7 +47,7 @@ EventId StepRecorder::numberOf(RunEvent event) {
 }
 
 uint32_t StepRecorder::numberOf(const EventGraph::Step &step) {
-  unsigned flags = step.spawns + 2 * step.isOptional + 4 * step.isRacy + 8 * step.isVariant;
+  unsigned flags = step.spawns + 2 * step.isOptional + 4 * step.isRacy + 8 * step.isDuplicateChoice;
   auto [entry, isNew] = stepNumbers.try_emplace({step.threads, flags, step.events, step.statements}, steps.size());
   if (isNew)
     steps.push_back(step);
@@ -80,11 +80,11 @@ void StepRecorder::ended(const Step &step) {
   made.onlyPolls =
       none_of(made.events, [&](EventId id) { return events[id].kind <= EventKind::Store && !events[id].isLocal; });
   sort(made.statements);
-  Numbers &numbers = latest[{step.thread, step.variant}] = {numberOf(made)};
+  Numbers &numbers = latestStepNumbers[{step.thread, step.variant}] = {numberOf(made)};
   // The FixJudge treats all statements of a signaling step as signalers, so add a variant that has only the signal's
   // statement.
   if (draft.signal) {
-    made.isVariant = true;
+    made.isDuplicateChoice = true;
     made.events.push_back(draft.signal->first);
     made.statements.assign(draft.signal->second != None, draft.signal->second);
     numbers.push_back(numberOf(made));
@@ -116,7 +116,7 @@ void StepRecorder::finish(ProgramGraph &graph, const SourceMgr &sources, bool ha
         {statement.code, std::format("`{}` at {}", shownCodeOf(statement), placeOf(sources, statement.range)),
          /*isListed=*/!statement.prints});
   for (auto [address, values] : outcomes) {
-    uint32_t position = statements.around(machine.code.instructions[address]);
+    uint32_t position = statements.indexContaining(machine.code.instructions[address]);
     // The literal condition of an endless loop, such as `while (1)`, does not count as a constant condition.
     if (!values.all() && !statements.all[position].asserts &&
         !is_contained({"1", "true"}, statements.all[position].code))
@@ -134,7 +134,7 @@ void StepRecorder::finish(ProgramGraph &graph, const SourceMgr &sources, bool ha
 uint32_t StepRecorder::currentStatement() const {
   for (StepMachine::Frame frame : reverse(machine.calls()))
     if (const Instruction &at = machine.code.instructions[frame.at]; program.functions[at.function].isOwn())
-      return statements.around(at);
+      return statements.indexContaining(at);
   return None;
 }
 
@@ -153,8 +153,8 @@ bool StepRecorder::managesThread() const {
 }
 
 /// Records that an assertion has passed once its thread leaves it. Clang emits no instruction that marks this.
-void StepRecorder::followAssertion(const Instruction &next) {
-  uint32_t position = statements.around(next);
+void StepRecorder::trackAssertion(const Instruction &next) {
+  uint32_t position = statements.indexContaining(next);
   size_t depth = machine.calls().size();
   bool leaves = next.code == Code::Return || (position != None && position != draft.assertion);
   if (draft.assertion == None || depth > draft.depthOfAssertion || !leaves)
@@ -165,14 +165,14 @@ void StepRecorder::followAssertion(const Instruction &next) {
 }
 
 bool StepRecorder::pausesBefore(const Instruction &next) {
-  followAssertion(next);
+  trackAssertion(next);
   return draft.hasOrderedEvent;
 }
 
 /// Records the outcome of a branch, if it belongs to a statement and thus tests a condition that the user wrote.
-void StepRecorder::decided(bool isTrue) {
+void StepRecorder::branchTaken(bool isTrue) {
   const Instruction &test = machine.instruction();
-  if (test.code == Code::Branch && test.statement != None && statements.around(test) != None)
+  if (test.code == Code::Branch && test.statement != None && statements.indexContaining(test) != None)
     outcomes[machine.calls().back().at].set(isTrue);
 }
 
@@ -188,14 +188,14 @@ bool StepRecorder::isShared(const PlaceName &name, PlaceId place) {
   if (name.storage == Object::Kind::Global)
     return true;
   ThreadId self = machine.runningThread();
-  if (common.isFaultyVersion && firstUsers.try_emplace(place, self).first->second != self)
-    isOutdated |= common.shared.insert(name.topic).second;
+  if (common.isFaultyVersion && firstThreadOfPlace.try_emplace(place, self).first->second != self)
+    needsRestart |= common.shared.insert(name.topic).second;
   return common.shared.contains(name.topic);
 }
 
 void StepRecorder::noteRead(const PlaceName &name, const std::string &value) {
   bool isInAssertion = any_of(machine.calls(), [&](StepMachine::Frame frame) {
-    uint32_t position = statements.around(machine.code.instructions[frame.at]);
+    uint32_t position = statements.indexContaining(machine.code.instructions[frame.at]);
     return position != None && statements.all[position].asserts;
   });
   if (isInAssertion)
@@ -219,11 +219,12 @@ void StepRecorder::noteStore(const PlaceName &name, const std::string &value, bo
        .isLocal = isLocal});
 }
 
-void StepRecorder::passed(Value pointer, unsigned size, Value value, bool isWrite) {
+void StepRecorder::transferredValue(Value pointer, unsigned size, Value value, bool isWrite) {
   const PlaceName &name = names.at(pointer);
-  if (!name.isDeclared || is_contained({Value::Kind::Thread, Value::Kind::Unset, Value::Kind::Open}, value.kind))
+  if (!name.isDeclared ||
+      is_contained({Value::Kind::Thread, Value::Kind::Unset, Value::Kind::PlatformDependent}, value.kind))
     return;
-  PlaceId place = machine.places.covering(pointer, size);
+  PlaceId place = machine.places.placeCovering(pointer, size);
   if (machine.places[place].isHidden || managesThread())
     return;
   bool isLocal = !isShared(name, place);
@@ -307,7 +308,7 @@ void StepRecorder::noteSynchronization(StringRef operation, Value object, RunEve
     add(std::move(event));
 }
 
-void StepRecorder::runsPrimitive(ThreadPrimitive primitive) {
+void StepRecorder::recordPrimitive(ThreadPrimitive primitive) {
   using enum RunEvent::Role;
   if (primitive == ThreadPrimitive::Begin) {
     draft.synchronizes = true;
@@ -325,16 +326,16 @@ void StepRecorder::runsPrimitive(ThreadPrimitive primitive) {
       noteSynchronization(waking == WakeKind::One ? "signal" : "broadcast", machine.operand(0), Signals, true);
   } else if (primitive == ThreadPrimitive::Holds) {
     static constexpr const char *Operations[] = {"unlock", "lock", "post", "wait"};
-    auto holding = static_cast<Holding>(machine.operand(1).bits);
-    bool takes = holding == Holding::Taken || holding == Holding::CountedDown;
+    auto holding = static_cast<LockOperation>(machine.operand(1).bits);
+    bool takes = holding == LockOperation::Taken || holding == LockOperation::CountedDown;
     noteSynchronization(Operations[std::to_underlying(holding)], machine.operand(0), takes ? Takes : Releases,
-                        holding == Holding::Posted);
+                        holding == LockOperation::Posted);
   }
 }
 
 void StepRecorder::runs(const Instruction &instruction) {
   if (instruction.code == Code::Thread)
-    runsPrimitive(static_cast<ThreadPrimitive>(instruction.constant));
+    recordPrimitive(static_cast<ThreadPrimitive>(instruction.constant));
   if (instruction.code == Code::Primitive && static_cast<Primitive>(instruction.constant) == Primitive::Free)
     noteFree(machine.operand(0));
   if (StringRef callee = libraryCallOf(instruction, program); isOutputFunction(callee))
@@ -345,8 +346,8 @@ void StepRecorder::runs(const Instruction &instruction) {
   if (!function.isOwn())
     return;
   routines.try_emplace(machine.runningThread(), function.name);
-  followAssertion(instruction);
-  uint32_t position = statements.around(instruction);
+  trackAssertion(instruction);
+  uint32_t position = statements.indexContaining(instruction);
   if (position != None && !is_contained(draft.step.statements, position))
     draft.step.statements.push_back(position);
   if (position != None && statements.all[position].asserts) {

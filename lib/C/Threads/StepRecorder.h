@@ -26,21 +26,21 @@ public:
 
   /// The graph's step numbers for a step that the machine has just run. All of them lead to the same state.
   using Numbers = llvm::SmallVector<uint32_t, 2>;
-  Numbers numbersOf(const Step &step) const { return latest.lookup({step.thread, step.variant}); }
+  Numbers stepNumbersOf(const Step &step) const { return latestStepNumbers.lookup({step.thread, step.variant}); }
   /// Returns the number of the same step with EventGraph::Step::isRacy set.
   uint32_t racyVariantOf(uint32_t number);
   /// Moves the recorded steps and statements into a graph.
   void finish(ProgramGraph &graph, const llvm::SourceMgr &sources, bool hasRaces);
 
   /// True if a topic (PlaceName::topic) turned out to be shared, so the steps so far are too long.
-  bool isOutdated = false;
+  bool needsRestart = false;
   bool isInexact = false; ///< True if some event has a value that depends on an input, or that is not recorded.
 
 private:
   bool pausesBefore(const Instruction &next) override;
   void runs(const Instruction &instruction) override;
-  void passed(Value pointer, unsigned size, Value value, bool isWrite) override;
-  void decided(bool isTrue) override;
+  void transferredValue(Value pointer, unsigned size, Value value, bool isWrite) override;
+  void branchTaken(bool isTrue) override;
   void ended(const Step &step) override;
 
   /// What the running step has done so far.
@@ -59,14 +59,14 @@ private:
   uint32_t currentStatement() const;
   bool managesThread() const;
   bool isShared(const PlaceName &name, PlaceId place);
-  void followAssertion(const Instruction &next);
+  void trackAssertion(const Instruction &next);
   void noteRead(const PlaceName &name, const std::string &value);
   void noteStore(const PlaceName &name, const std::string &value, bool isLocal);
   bool isConstantOutput(Value pointer);
   void noteOutput(const Instruction &call);
   void noteFree(Value block);
   void noteSynchronization(llvm::StringRef operation, Value object, RunEvent::Role role, bool isSignal = false);
-  void runsPrimitive(ThreadPrimitive primitive);
+  void recordPrimitive(ThreadPrimitive primitive);
 
   StepMachine &machine;
   const Program &program;
@@ -83,11 +83,11 @@ private:
   std::vector<EventGraph::Step> steps;
   std::map<std::tuple<ThreadSet, unsigned, llvm::SmallVector<EventId, 4>, llvm::SmallVector<uint32_t, 1>>, uint32_t>
       stepNumbers;
-  llvm::DenseMap<std::pair<ThreadId, uint32_t>, Numbers> latest; ///< Keyed by thread and variant.
-  llvm::DenseMap<PlaceId, ThreadId> firstUsers;
+  llvm::DenseMap<std::pair<ThreadId, uint32_t>, Numbers> latestStepNumbers; ///< Keyed by thread and variant.
+  llvm::DenseMap<PlaceId, ThreadId> firstThreadOfPlace;
   llvm::DenseMap<Address, std::bitset<2>> outcomes;   ///< The outcomes that each of the user's branches has had.
   llvm::DenseMap<ThreadId, llvm::StringRef> routines; ///< The first user function that each thread runs.
-  std::set<std::string> asserted; ///< The topics that assertions read.
+  std::set<std::string> asserted;                     ///< The topics that assertions read.
   std::set<std::pair<llvm::StringRef, uint32_t>> reads, stores; ///< Topics, with the statements that access them.
 };
 

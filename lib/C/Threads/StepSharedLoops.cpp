@@ -20,10 +20,10 @@ namespace {
 
 /// The counts that a state stores for all threads in one loop.
 struct Pool {
-  static constexpr int64_t Threads = MostThreads + 2, MostRounds = 1 << 20;
+  static constexpr int64_t Threads = MostThreads + 2, MaxIterations = 1 << 20;
   int64_t entered = 0; ///< The number of threads that have ever entered the loop.
-  int64_t inside = 0; ///< The number that have not counted to the end, including any that jumped out.
-  int64_t left = 0; ///< The total iterations that these threads have not begun yet.
+  int64_t inside = 0;  ///< The number that have not counted to the end, including any that jumped out.
+  int64_t left = 0;    ///< The total iterations that these threads have not begun yet.
 
   static Pool of(Value value) {
     return {value.bits % Threads, value.bits / Threads % Threads, value.bits / Threads / Threads};
@@ -44,8 +44,8 @@ void StepMachine::findSharedLoops() {
 bool StepMachine::stopSharingIterations() {
   bool hasShared = false;
   for (const SharedLoop &loop : sharedLoops)
-    if (loop.rounds && !ignored.isKept(loop.counter.step)) {
-      ignored.keep(loop.counter.step);
+    if (loop.iterations && !ignored.isConcrete(loop.counter.step)) {
+      ignored.keepConcrete(loop.counter.step);
       hasShared = true;
     }
   hasRefined |= ignored.takeRefinement();
@@ -56,34 +56,34 @@ bool StepMachine::stopSharingIterations() {
 /// limit may be a guess, since the loop's test still runs.
 void StepMachine::enterSharedLoop(SharedLoop &loop, const Instruction &test) {
   Value &counter = own[loop.counter.variable];
-  if (self == 1 || counter.kind != Kind::Number || counter.bits < 0 || counter.bits > Pool::MostRounds)
+  if (self == 1 || counter.kind != Kind::Number || counter.bits < 0 || counter.bits > Pool::MaxIterations)
     return;
   ScalarType type = code.instructions[loop.counter.step].type;
-  if (!loop.rounds) {
+  if (!loop.iterations) {
     Value limit = decide(operand(1));
-    if (hasRefined || limit.kind != Kind::Number || limit.bits < 0 || limit.bits > Pool::MostRounds)
+    if (hasRefined || limit.kind != Kind::Number || limit.bits < 0 || limit.bits > Pool::MaxIterations)
       return;
-    int64_t rounds = (limit.bits - counter.bits) * loop.counter.stride +
-                     (test.op == Op::LessEqual || test.op == Op::GreaterEqual),
-            end = counter.bits + rounds * loop.counter.stride;
-    if (rounds < 2 || !Interval::ofType(type, program.isMath).contains({DynamicAPInt(end), DynamicAPInt(end)}))
+    int64_t iterations = (limit.bits - counter.bits) * loop.counter.stride +
+                         (test.op == Op::LessEqual || test.op == Op::GreaterEqual),
+            end = counter.bits + iterations * loop.counter.stride;
+    if (iterations < 2 || !Interval::ofType(type, program.isMath).contains({DynamicAPInt(end), DynamicAPInt(end)}))
       return;
     loop.first = counter.bits;
-    loop.rounds = rounds;
+    loop.iterations = iterations;
     // Restart, since earlier states treated the counter as an ordinary ignored number.
     return refine();
   }
   if (counter.bits != loop.first)
     return;
-  Value &kept = use(places.shared(Shared::Rounds, sharedLoopAt[here()]), Commutes);
+  Value &kept = use(places.shared(Shared::SharedIterations, sharedLoopAt[here()]), Commutes);
   Pool pool = Pool::of(kept);
   if (pool.entered == places.lastThread())
-    return keep(loop.counter.step);
-  kept = Pool{pool.entered + 1, pool.inside + 1, pool.left + loop.rounds - 1}.value();
-  int64_t last = loop.first + (loop.rounds - 1) * loop.counter.stride;
+    return keepConcrete(loop.counter.step);
+  kept = Pool{pool.entered + 1, pool.inside + 1, pool.left + loop.iterations - 1}.value();
+  int64_t last = loop.first + (loop.iterations - 1) * loop.counter.stride;
   ignored.noteValues(loop.counter.step, type,
                      {DynamicAPInt(std::min(loop.first, last)), DynamicAPInt(std::max(loop.first, last))});
-  counter = ignoring(loop.counter.step);
+  counter = ignoredValueOf(loop.counter.step);
 }
 
 std::optional<Value> StepMachine::countSharedIteration(SharedLoop &loop) {
@@ -93,17 +93,17 @@ std::optional<Value> StepMachine::countSharedIteration(SharedLoop &loop) {
   hash_code others = 0;
   for (Register needed : live[here()].needed)
     others = hash_combine(others, store.encode(own[needed]));
-  if (loop.variants.insert(others); std::ssize(loop.variants) > loop.rounds) {
-    keep(loop.counter.step);
+  if (loop.variants.insert(others); std::ssize(loop.variants) > loop.iterations) {
+    keepConcrete(loop.counter.step);
     return Value();
   }
-  Value &kept = use(places.shared(Shared::Rounds, sharedLoopAt[here()]), Commutes);
+  Value &kept = use(places.shared(Shared::SharedIterations, sharedLoopAt[here()]), Commutes);
   Pool pool = Pool::of(kept);
-  bool mayStop = pool.left <= (pool.inside - 1) * (loop.rounds - 1), stops = mayStop && (!pool.left || choose(2));
+  bool mayStop = pool.left <= (pool.inside - 1) * (loop.iterations - 1), stops = mayStop && (!pool.left || choose(2));
   --(stops ? pool.inside : pool.left);
   kept = pool.value();
-  hasGuessed = true;
-  return stops ? Value{loop.first + loop.rounds * loop.counter.stride} : operand(0);
+  mayHaveUnrealSteps = true;
+  return stops ? Value{loop.first + loop.iterations * loop.counter.stride} : operand(0);
 }
 
 } // namespace tenon::seq::threads

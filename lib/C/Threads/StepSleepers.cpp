@@ -29,7 +29,7 @@ bool StepMachine::isAboutToLock(Word frames) const {
   if (store.decode(frames).kind != Kind::Row)
     return false;
   Word addresses = store.itemsOf(frames).front();
-  return code.instructions[store.decode(store.itemsOf(addresses).back()).bits].function == acquisition;
+  return code.instructions[store.decode(store.itemsOf(addresses).back()).bits].function == deferredLockFunction;
 }
 
 bool StepMachine::hasMoreSleepers(Word more, Word fewer) {
@@ -47,7 +47,7 @@ bool StepMachine::hasMoreSleepers(Word more, Word fewer) {
     fits = fits && place.isSleepState() && !old && value.kind == Kind::Pointer;
     if (fits && place.offset == static_cast<int64_t>(ThreadPlace::Rest)) {
       fits = isAboutToLock(store.at(more, places.frames(std::max<ThreadId>(place.owner, 1))));
-      --unexplained[places.covering(value, sizeof(int32_t))];
+      --unexplained[places.placeCovering(value, sizeof(int32_t))];
     }
   });
   return fits && all_of(make_second_range(unexplained), [](int64_t count) { return count == 0; });
@@ -56,7 +56,7 @@ bool StepMachine::hasMoreSleepers(Word more, Word fewer) {
 void StepMachine::noteSleep(Value object, Value mutex) {
   if (!mayPreferSleepers)
     return;
-  Place &count = places[places.covering(object, sizeof(int32_t))];
+  Place &count = places[places.placeCovering(object, sizeof(int32_t))];
   count.countsSleepers = true;
   auto movesWithThread = [&](Value pointer) { return store.traitsOf(store.encode(pointer)) & StateStore::ThreadTrait; };
   if (count.isRacy || movesWithThread(object) || movesWithThread(mutex) ||
@@ -67,13 +67,13 @@ void StepMachine::noteSleep(Value object, Value mutex) {
 
 /// Notes that a thread checks for sleepers on a condition variable or mutex. If another thread is about to lock, the
 /// answer may differ in an omitted state, so the search stops preferring sleepers.
-void StepMachine::noteLookAtSleepers(Value object) {
+void StepMachine::noteSleeperQuery(Value object) {
   if (!mayPreferSleepers || none_of(mutexOfSleepers, [&](const auto &known) {
         return static_cast<int64_t>(known.first) == object.bits || known.second.bits == object.bits;
       }))
     return;
   for (ThreadId thread = 1; thread <= places.lastThread(); ++thread)
-    if (thread != self && isAboutToLock(fetch(places.frames(thread))))
+    if (thread != self && isAboutToLock(readSourceState(places.frames(thread))))
       return noteUnusualWaiting();
 }
 
@@ -86,10 +86,10 @@ void StepMachine::noteUnusualWaiting() {
 /// is not a counting step, and neither is ending a wait that was not deferred, such as a timed one. So no signal is
 /// moved ahead of such steps.
 void StepMachine::noteWaking(Value object, WakeKind waking) {
-  if (!mayPreferSleepers || (waking == WakeKind::Self && running->function != acquisition))
+  if (!mayPreferSleepers || (waking == WakeKind::Self && running->function != deferredLockFunction))
     return;
   auto kind = kindOfSleepers.find(object.bits);
-  bool areEqual = !changesOthers && (kind == kindOfSleepers.end() || kind->second);
+  bool areEqual = !hasForeignWrites && (kind == kindOfSleepers.end() || kind->second);
   bool isEarly = waking == WakeKind::All || (waking == WakeKind::One && areEqual);
   noteCounting(object, isEarly ? Step::Counting::SignalsEarly : Step::Counting::SleepsOrWakes);
 }
@@ -101,7 +101,7 @@ bool StepMachine::noteKinds(Word state, ArrayRef<uint64_t> kinds) {
     if (kind && kind == kinds[thread - 1])
       continue;
     Value object = store.decode(store.at(state, places.own(thread, ThreadPlace::Rest)));
-    if (!object.isAddress() || !store.at(state, places.own(thread, ThreadPlace::RestMutex)))
+    if (!object.isAddress() || !store.at(state, places.own(thread, ThreadPlace::SleepMutex)))
       continue;
     auto [entry, isFirst] = kindOfSleepers.try_emplace(object.bits, kind);
     if ((isFirst || entry->second) && (!kind || kind != entry->second)) {
@@ -112,8 +112,8 @@ bool StepMachine::noteKinds(Word state, ArrayRef<uint64_t> kinds) {
   return isNew;
 }
 
-void StepMachine::noteChangeOfOthers() {
-  if (mayPreferSleepers && !std::exchange(changesOthers, true))
+void StepMachine::noteForeignWrite() {
+  if (mayPreferSleepers && !std::exchange(hasForeignWrites, true))
     hasRefined = true;
 }
 

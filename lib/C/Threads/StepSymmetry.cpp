@@ -30,7 +30,7 @@ static Value ofRoutine(FunctionId routine, int64_t offset, Value::Kind kind) {
 }
 
 /// Returns the joinable threads with this start routine.
-SmallVector<ThreadId> StepMachine::membersOf(FunctionId routine) {
+SmallVector<ThreadId> StepMachine::joinableThreadsOf(FunctionId routine) {
   SmallVector<ThreadId> members;
   for (ThreadId thread = 2; thread <= places.lastThread(); ++thread)
     if (use(places.own(thread, ThreadPlace::Routine), Peeks).bits == routine + 1 &&
@@ -40,7 +40,7 @@ SmallVector<ThreadId> StepMachine::membersOf(FunctionId routine) {
 }
 
 /// Registers a new symmetric thread, and returns its handle. Handles of one routine differ only in a serial number.
-Value StepMachine::startMember(ThreadId thread, FunctionId routine) {
+Value StepMachine::startSymmetricThread(ThreadId thread, FunctionId routine) {
   use(places.own(thread, ThreadPlace::Routine), Commutes) = {routine + 1};
   if (isNextDetached) {
     use(places.own(thread, ThreadPlace::IsDetached), Commutes) = {1};
@@ -55,10 +55,10 @@ Value StepMachine::startMember(ThreadId thread, FunctionId routine) {
 }
 
 /// Returns true if the starting thread passes the new thread the only pointer to a heap block.
-bool StepMachine::handsOver(Value pointer) {
+bool StepMachine::passesOnlyPointer(Value pointer) {
   const Object &block = places.object(pointer.object());
   // Such a block is never reused, which a program that compares freed pointers could observe.
-  if (block.kind != Object::Kind::Heap || block.hasEscaped || pointer.offset() != 0 || comparesFreed)
+  if (block.kind != Object::Kind::Heap || block.hasEscapedThread || pointer.offset() != 0 || comparesFreed)
     return false;
   SmallVector<Frame> afterwards(frames.begin(), frames.end());
   ++afterwards.back().at;
@@ -72,7 +72,7 @@ bool StepMachine::handsOver(Value pointer) {
 /// Records that a pointer is stored where other threads may find it.
 void StepMachine::noteEscape(Value value) {
   if (value.kind == Kind::Pointer)
-    places.object(value.object()).hasEscaped = true;
+    places.object(value.object()).hasEscapedThread = true;
   if (value.kind == Kind::Argument)
     noteOnArguments(value.object(), &Routine::sharesArguments);
 }
@@ -80,28 +80,28 @@ void StepMachine::noteEscape(Value value) {
 void StepMachine::noteOnArguments(FunctionId routine, bool Routine::*fact) {
   Routine &known = routines[routine];
   known.*fact = true;
-  if (known.sharesArguments && known.freesArguments && !ignored.isKept(ignored.argumentsOf(routine)))
-    keep(ignored.argumentsOf(routine));
+  if (known.sharesArguments && known.freesArguments && !ignored.isConcrete(ignored.argumentsOf(routine)))
+    keepConcrete(ignored.argumentsOf(routine));
 }
 
-Value StepMachine::hideArgument(FunctionId routine, Value argument) {
+Value StepMachine::abstractArgument(FunctionId routine, Value argument) {
   Origin origin = ignored.argumentsOf(routine);
-  if (ignored.isKept(origin)) {
+  if (ignored.isConcrete(origin)) {
     noteEscape(argument);
     return argument;
   }
   if (argument.kind == Kind::Number) {
     ignored.noteValues(origin, ScalarType::wide(), intervalOf(argument, ScalarType::wide()));
-    return ignoring(origin);
+    return ignoredValueOf(origin);
   }
   if (argument.kind != Kind::Pointer)
     return argument;
   hasHiddenPointers = true;
-  if (!handsOver(argument)) {
+  if (!passesOnlyPointer(argument)) {
     noteEscape(argument);
     noteOnArguments(routine, &Routine::sharesArguments);
   }
-  PlaceId place = places.shared(Shared::FirstArguments, routine);
+  PlaceId place = places.shared(Shared::ThreadArguments, routine);
   SmallVector<Word> all(store.itemsOf(static_cast<Word>(peek(place).bits)));
   if (Word word = store.encode(argument); !is_contained(all, word))
     all.push_back(word);
@@ -113,12 +113,12 @@ Value StepMachine::hideArgument(FunctionId routine, Value argument) {
 bool StepMachine::mayChangeLater(Value value) const {
   if (value.kind == Kind::Pointer)
     return places.object(value.object()).kind != Object::Kind::Global;
-  return !is_contained(
-      {Kind::Number, Kind::Function, Kind::Unset, Kind::Open, Kind::Ignored, Kind::Forgotten, Kind::Argument},
-      value.kind);
+  return !is_contained({Kind::Number, Kind::Function, Kind::Unset, Kind::PlatformDependent, Kind::Ignored,
+                        Kind::Forgotten, Kind::Argument},
+                       value.kind);
 }
 
-void StepMachine::endMember() {
+void StepMachine::endSymmetricThread() {
   if (self == 1)
     return;
   use(places.own(self, ThreadPlace::HasEnded), QuietWrite) = {1};
@@ -137,18 +137,18 @@ void StepMachine::endMember() {
 
 /// Records whether a thread was looked up by its ID or by a handle. Using both for one routine cuts off the run, since
 /// any handle may stand for the thread that was named by ID.
-void StepMachine::noteFinding(ThreadId thread, bool byHandle) {
+void StepMachine::noteThreadLookup(ThreadId thread, bool byHandle) {
   Routine &routine = routines[static_cast<FunctionId>(peek(places.own(thread, ThreadPlace::Routine)).bits - 1)];
-  routine.isFound[byHandle] = true;
-  if (routine.isFound[!byHandle])
+  routine.wasLookedUp[byHandle] = true;
+  if (routine.wasLookedUp[!byHandle])
     cut(Gap::Kind::Identity);
 }
 
 /// Chooses the thread that a handle stands for.
-int64_t StepMachine::findMember(Value handle, bool joins) {
+int64_t StepMachine::resolveHandle(Value handle, bool joins) {
   FunctionId routine = handle.object();
-  SmallVector<ThreadId> members = membersOf(routine);
-  auto position = std::distance(program.pointedFunctions.begin(), find(program.pointedFunctions, routine));
+  SmallVector<ThreadId> members = joinableThreadsOf(routine);
+  auto position = std::distance(program.addressTakenFunctions.begin(), find(program.addressTakenFunctions, routine));
   if (self != 1 || atomicDepth > 1 || members.empty() || position >= 62) {
     cut(Gap::Kind::Identity);
     return 0;
@@ -158,18 +158,18 @@ int64_t StepMachine::findMember(Value handle, bool joins) {
   for (ThreadId member : members)
     if (use(places.own(member, ThreadPlace::HasEnded), isVarying ? QuietRead : Peeks).bits)
       ended.push_back(member);
-  step->joinsAny = joins;
+  step->joinsAnySymmetric = joins;
   // If this join blocks, an earlier join may really have been the one to block, had it picked another thread. So
   // include the unfinished threads of those routines.
   int64_t earlier = joins && ended.empty() ? use(places.own(self, ThreadPlace::Unjoined), Peeks).bits : 0;
-  for (auto [bit, other] : enumerate(ArrayRef(program.pointedFunctions).take_front(62)))
+  for (auto [bit, other] : enumerate(ArrayRef(program.addressTakenFunctions).take_front(62)))
     if (earlier >> bit & 1 && other != routine)
-      copy_if(membersOf(other), std::back_inserter(members),
+      copy_if(joinableThreadsOf(other), std::back_inserter(members),
               [&](ThreadId member) { return !use(places.own(member, ThreadPlace::HasEnded), Peeks).bits; });
   ArrayRef<ThreadId> candidates =
       joins && !ended.empty() ? ArrayRef(ended).take_front(isVarying ? ended.size() : 1) : members;
   ThreadId chosen = candidates[choose(candidates.size())];
-  noteFinding(chosen, /*byHandle=*/true);
+  noteThreadLookup(chosen, /*byHandle=*/true);
   if (joins && ended.empty())
     return chosen;
   replaceEverywhere(StateStore::ThreadTrait, [&](Value value) {
@@ -177,7 +177,7 @@ int64_t StepMachine::findMember(Value handle, bool joins) {
   });
   if (!joins) {
     use(places.own(chosen, ThreadPlace::IsDetached), Commutes) = {1};
-    noteChangeOfOthers();
+    noteForeignWrite();
     return chosen;
   }
   Value &unjoined = use(places.own(self, ThreadPlace::Unjoined), Commutes);
@@ -192,22 +192,22 @@ int64_t StepMachine::findMember(Value handle, bool joins) {
 bool StepMachine::isReachedByArgument(PlaceId id) {
   Place &place = places[id];
   if (place.argument.routine == None && !place.owner)
-    place.argument = *followedArgument;
-  return place.argument == *followedArgument;
+    place.argument = *dereferencedArgument;
+  return place.argument == *dereferencedArgument;
 }
 
-bool StepMachine::wasPassedToThread(HiddenArgument argument, Word state) {
-  Value row = store.decode(store.at(state, places.shared(Shared::FirstArguments, argument.routine)));
+bool StepMachine::wasPassedToThread(AbstractedArgument argument, Word state) {
+  Value row = store.decode(store.at(state, places.shared(Shared::ThreadArguments, argument.routine)));
   return is_contained(store.itemsOf(static_cast<Word>(row.bits)), argument.pointer);
 }
 
 /// Loads through the arguments of all threads of the routine started so far. The running thread's own argument is among
 /// them, so later ones do not matter.
 Value StepMachine::loadThroughArgument(const Instruction &now, Value argument) {
-  Value row = use(places.shared(Shared::FirstArguments, argument.object()), Peeks);
+  Value row = use(places.shared(Shared::ThreadArguments, argument.object()), Peeks);
   SmallVector<Value> values;
   for (Word word : SmallVector<Word>(store.itemsOf(static_cast<Word>(row.bits)))) {
-    SaveAndRestore outside(followedArgument, {{argument.object(), word}});
+    SaveAndRestore outside(dereferencedArgument, {{argument.object(), word}});
     // Give up on the abstraction if an argument is invalid or needs a choice, since it may belong to another thread.
     Value pointer = store.decode(word).movedBy(argument.offset());
     ObjectFacts facts = factsOf(pointer, /*isAccess=*/false);
@@ -223,23 +223,23 @@ Value StepMachine::loadThroughArgument(const Instruction &now, Value argument) {
     return now.isOutputOnly ? Value{0, Kind::Forgotten} : values.front();
   auto isIgnored = [](Value value) { return value.kind == Kind::Ignored; };
   if (const Value *unknown = find_if(values, isIgnored); areAllRead && unknown != values.end()) {
-    keep(static_cast<Origin>(unknown->bits));
-  } else if (areAllRead && !ignored.isKept(here()) &&
+    keepConcrete(static_cast<Origin>(unknown->bits));
+  } else if (areAllRead && !ignored.isConcrete(here()) &&
              all_of(values, [](Value value) { return value.kind == Kind::Number; })) {
     for (Value value : values)
       ignored.noteValues(here(), now.type, intervalOf(value, now.type));
-    return ignoring(here());
+    return ignoredValueOf(here());
   } else {
-    keep(ignored.argumentsOf(argument.object()));
+    keepConcrete(ignored.argumentsOf(argument.object()));
   }
   return {};
 }
 
 /// Whether a test holds for each pointer that an Argument may stand for.
 bool StepMachine::holdsForArguments(Value argument, function_ref<bool(Value)> test) {
-  Value row = use(places.shared(Shared::FirstArguments, argument.object()), Peeks);
+  Value row = use(places.shared(Shared::ThreadArguments, argument.object()), Peeks);
   return all_of(SmallVector<Word>(store.itemsOf(static_cast<Word>(row.bits))), [&](Word word) {
-    SaveAndRestore outside(followedArgument, {{argument.object(), word}});
+    SaveAndRestore outside(dereferencedArgument, {{argument.object(), word}});
     return test(store.decode(word).movedBy(argument.offset()));
   });
 }
@@ -288,7 +288,7 @@ bool StepMachine::runOnArgument(const Instruction &now) {
   else if (isAsGiven && frees && holdsForArguments(argument, fitsRelease))
     freeArgument(argument);
   else
-    keep(ignored.argumentsOf(argument.object()));
+    keepConcrete(ignored.argumentsOf(argument.object()));
   return true;
 }
 

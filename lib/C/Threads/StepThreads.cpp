@@ -21,11 +21,11 @@ bool StepMachine::exists(int64_t thread) {
 
 /// Picks the number for a new thread. It may reuse the ID of any thread that is gone, so those IDs can no longer be
 /// distinguished from it.
-int64_t StepMachine::admit() {
+int64_t StepMachine::pickThreadNumber() {
   use(places.shared(Shared::Threads), QuietWrite);
   isNextDetached = number(0);
-  if (int64_t stack = number(1); stack > 0 && stack < stackOfThreads) {
-    stackOfThreads = stack;
+  if (int64_t stack = number(1); stack > 0 && stack < minThreadStackBytes) {
+    minThreadStackBytes = stack;
     refine();
   }
   replaceEverywhere(StateStore::ThreadTrait, [&](Value value) {
@@ -44,21 +44,21 @@ Value StepMachine::start(const Instruction &now) {
   Value routine = decide(operand(1));
   FunctionId function = routine.kind == Kind::Function ? static_cast<FunctionId>(routine.bits) : program.entry;
   routines[function].threads.insert(thread);
-  Value identity = isSymmetric ? startMember(thread, function) : Value{thread, Kind::Thread};
-  Value argument = isSymmetric ? hideArgument(function, operand(2)) : operand(2);
+  Value identity = isSymmetric ? startSymmetricThread(thread, function) : Value{thread, Kind::Thread};
+  Value argument = isSymmetric ? abstractArgument(function, operand(2)) : operand(2);
   Frame first = newFrame(static_cast<FunctionId>(now.size));
   registers[first.base] = routine;
   registers[first.base + 1] = argument;
   suspend(thread, first);
   step->hasEffect = true;
   step->repeats |= Step::WithoutBound;
-  startsWithoutBound |= precision != Precision::Exact && (self != 1 || isInUnboundedLoop());
+  mayStartUnboundedly |= precision != Precision::Exact && (self != 1 || isInUnboundedLoop());
   return identity;
 }
 
 void StepMachine::halt() {
   if (isSymmetric && !isForgotten)
-    endMember();
+    endSymmetricThread();
   for (ObjectId local : places.localsOf(self))
     destroy(Value::pointer(local));
   if (peek(places.own(self, ThreadPlace::Locks)).bits)
@@ -72,12 +72,12 @@ void StepMachine::halt() {
 int64_t StepMachine::findThread() {
   Value identity = decide(operand(0));
   if (identity.kind == Kind::Handle)
-    return findMember(identity, number(1));
+    return resolveHandle(identity, number(1));
   int64_t thread = threadNumberAt(0);
   if (identity.kind != Kind::Thread || identity.isKernelThreadId())
     return 0;
   if (isSymmetric && thread > 1 && exists(thread))
-    noteFinding(static_cast<ThreadId>(thread), /*byHandle=*/false);
+    noteThreadLookup(static_cast<ThreadId>(thread), /*byHandle=*/false);
   return thread;
 }
 
@@ -111,10 +111,10 @@ SmallVector<ThreadId> StepMachine::sleepersAt(Value object) {
 
 /// Returns true if a thread sleeps on this object, or with it as its mutex. If so, the step depends on every step that
 /// wakes that thread. If not, the caller goes on to write the object, which conflicts with any thread falling asleep.
-bool StepMachine::isSleptAtOrWith(Value object) {
-  noteLookAtSleepers(object);
+bool StepMachine::isUsedBySleeper(Value object) {
+  noteSleeperQuery(object);
   for (ThreadId thread = 1; thread <= places.lastThread(); ++thread)
-    for (ThreadPlace which : {ThreadPlace::Rest, ThreadPlace::RestMutex})
+    for (ThreadPlace which : {ThreadPlace::Rest, ThreadPlace::SleepMutex})
       if (Value held = use(places.own(thread, which), Peeks); held.kind == Kind::Pointer && held.bits == object.bits) {
         use(places.own(thread, ThreadPlace::Rest), QuietRead);
         return true;
@@ -124,18 +124,18 @@ bool StepMachine::isSleptAtOrWith(Value object) {
 
 bool StepMachine::sleep() {
   Value object = operand(0), mutex = operand(1);
-  if (!reach(object, sizeof(int32_t), /*isWrite=*/true))
+  if (!checkAccess(object, sizeof(int32_t), /*isWrite=*/true))
     return false;
   sleptOnObjects.emplace(object.object(), object.offset());
-  if (followsWaiters)
+  if (tracksWaiters)
     use(places.own(self, ThreadPlace::Inside), QuietWrite) = Value::pointer(object.object(), object.offset());
   SmallVector<ThreadId> others = sleepersAt(object);
   bool hasOtherMutex =
-      !others.empty() && use(places.own(others.front(), ThreadPlace::RestMutex), Peeks).bits != mutex.bits;
+      !others.empty() && use(places.own(others.front(), ThreadPlace::SleepMutex), Peeks).bits != mutex.bits;
   write(object, sizeof(int32_t), {std::ssize(others) + 1});
   use(places.own(self, ThreadPlace::Rest), QuietWrite) = object;
   if (mutex.isAddress()) {
-    use(places.own(self, ThreadPlace::RestMutex), Commutes) = mutex;
+    use(places.own(self, ThreadPlace::SleepMutex), Commutes) = mutex;
     noteSleep(object, mutex);
   }
   return hasOtherMutex;
@@ -153,12 +153,12 @@ void StepMachine::checkWaiters(Value start, int64_t bytes) {
        at != sleptOnObjects.end() && *at < std::pair(id, start.offset() + bytes); ++at) {
     Value object = Value::pointer(id, at->second);
     auto wordAt = [&](Value pointer) {
-      PlaceId place = places.covering(pointer, sizeof(int32_t));
-      return peek(place).kind == Kind::Initial ? blankOf(place) : peek(place);
+      PlaceId place = places.placeCovering(pointer, sizeof(int32_t));
+      return peek(place).kind == Kind::Initial ? unwrittenValueOf(place) : peek(place);
     };
     if (wordAt(object) == Value{0} && wordAt(object.movedBy(sizeof(int32_t))) == Value{-1})
       continue;
-    if (!isSymmetric && !std::exchange(followsWaiters, true))
+    if (!isSymmetric && !std::exchange(tracksWaiters, true))
       return refine();
     use(places.shared(Shared::Threads), QuietWrite);
     for (ThreadId thread = 1; thread <= places.lastThread(); ++thread)
@@ -181,13 +181,13 @@ ThreadId StepMachine::chooseAmong(ArrayRef<ThreadId> sleepers) {
 void StepMachine::wake() {
   auto waking = static_cast<WakeKind>(number(1));
   if (waking == WakeKind::Destroys) {
-    for (ThreadId thread = 1; followsWaiters && thread <= places.lastThread(); ++thread)
+    for (ThreadId thread = 1; tracksWaiters && thread <= places.lastThread(); ++thread)
       if (Value &inside = use(places.own(thread, ThreadPlace::Inside), QuietWrite); inside.bits == operand(0).bits)
         inside = keptNumber(0);
     return;
   }
   Value object = waking == WakeKind::Self ? peek(places.own(self, ThreadPlace::Rest)) : operand(0);
-  if (!reach(object, sizeof(int32_t), /*isWrite=*/true))
+  if (!checkAccess(object, sizeof(int32_t), /*isWrite=*/true))
     return;
   bool hasSleepers = read(object, sizeof(int32_t)) != Value();
   noteWaking(object, waking);
@@ -204,13 +204,13 @@ void StepMachine::wake() {
   for (ThreadId thread : woken) {
     use(places.own(thread, ThreadPlace::Rest), QuietWrite) =
         keptNumber(static_cast<int64_t>(waking == WakeKind::Chosen ? Rest::Chosen : Rest::Awake));
-    use(places.own(thread, ThreadPlace::RestMutex), Commutes) = keptNumber(0);
+    use(places.own(thread, ThreadPlace::SleepMutex), Commutes) = keptNumber(0);
   }
   step->hasEffect |= waking != WakeKind::Self;
 }
 
 int64_t StepMachine::rest() {
-  if (followsWaiters)
+  if (tracksWaiters)
     use(places.own(self, ThreadPlace::Inside), QuietWrite) = keptNumber(0);
   Value rest = use(places.own(self, ThreadPlace::Rest), QuietRead);
   if (rest.isAddress())
@@ -234,7 +234,7 @@ void StepMachine::pause() {
 PlaceId StepMachine::placeOfObject(Value object) {
   if (!isSymmetric || object.kind != Kind::Pointer || step->fault)
     return None;
-  PlaceId place = places.covering(object, sizeof(int32_t));
+  PlaceId place = places.placeCovering(object, sizeof(int32_t));
   const Use *used = findUse(place);
   return used && !(used->modes & (PlainRead | PlainWrite)) ? place : None;
 }
@@ -246,10 +246,10 @@ void StepMachine::noteCounting(Value object, Step::Counting counting) {
 }
 
 void StepMachine::await() {
-  auto obstacle = static_cast<Obstacle>(number(1));
-  if (obstacle == Obstacle::Semaphore)
+  auto obstacle = static_cast<WaitReason>(number(1));
+  if (obstacle == WaitReason::Semaphore)
     noteCounting(operand(2), Step::Counting::Waits);
-  if (obstacle == Obstacle::Lock && step->awaitedLock == None)
+  if (obstacle == WaitReason::Lock && step->awaitedLock == None)
     if (PlaceId lock = placeOfObject(operand(2)); lock != None && !(findUse(lock)->modes & Writes)) {
       step->awaitedLock = lock;
       step->usesBeforeLock = step->uses.size();
@@ -262,14 +262,14 @@ void StepMachine::await() {
 }
 
 void StepMachine::hold() {
-  auto holding = static_cast<Holding>(number(1));
-  if (holding == Holding::Posted)
+  auto holding = static_cast<LockOperation>(number(1));
+  if (holding == LockOperation::Posted)
     noteCounting(operand(0), Step::Counting::Posts);
-  step->hasEffect |= holding == Holding::Posted;
-  if (!onLockRisk || holding > Holding::Taken)
+  step->hasEffect |= holding == LockOperation::Posted;
+  if (!onLockRisk || holding > LockOperation::Taken)
     return;
   Value &locks = use(places.own(self, ThreadPlace::Locks), Commutes);
-  locks = keptNumber(std::max<int64_t>(0, locks.bits + (holding == Holding::Taken ? 1 : -1)));
+  locks = keptNumber(std::max<int64_t>(0, locks.bits + (holding == LockOperation::Taken ? 1 : -1)));
 }
 
 /// Records an atomic access with a weak memory order, if the program chose that order. Orders that the C++ library
@@ -283,9 +283,9 @@ void StepMachine::noteWeakOrder() {
     if (callee && callee->forwardsMemoryOrder &&
         (call.code == Code::CallThrough || call.order != MemoryOrder::Sequential))
       break;
-    if (callee && !function.isSynchronized)
+    if (callee && !function.ignoresWeakOrders)
       return;
-    if (!function.isSynchronized)
+    if (!function.ignoresWeakOrders)
       break;
     callee = &function;
   }
@@ -315,7 +315,7 @@ Value StepMachine::performThread(const Instruction &now) {
   case ThreadPrimitive::Number:
     return {threadNumberAt(0)};
   case ThreadPrimitive::NewNumber:
-    return {admit()};
+    return {pickThreadNumber()};
   case ThreadPrimitive::Start:
     return start(now);
   case ThreadPrimitive::Halt:
@@ -334,12 +334,12 @@ Value StepMachine::performThread(const Instruction &now) {
   case ThreadPrimitive::Rest:
     return {rest()};
   case ThreadPrimitive::Sleepers:
-    return {isSleptAtOrWith(operand(0))};
+    return {isUsedBySleeper(operand(0))};
   case ThreadPrimitive::IsHeld:
-    return {reach(decide(operand(0)), sizeof(int32_t), /*isWrite=*/false) &&
+    return {checkAccess(decide(operand(0)), sizeof(int32_t), /*isWrite=*/false) &&
             read(operand(0), sizeof(int32_t)).kind == Kind::Thread};
   case ThreadPrimitive::Spurious:
-    couldBeSpurious = true;
+    hasSpuriousChoice = true;
     step->isSpurious = allowsSpurious && choose(2);
     return {step->isSpurious};
   case ThreadPrimitive::AttemptFails:
@@ -347,12 +347,12 @@ Value StepMachine::performThread(const Instruction &now) {
       return {options.attemptsMayFail && choose(2)};
     hasFailedAttempt = true;
     return {1};
-  case ThreadPrimitive::AnyUpTo:
+  case ThreadPrimitive::ArbitraryUpTo:
     if (now.from.size() > 1)
-      return anyOf(now.type, number(1), number(0));
-    return number(0) < FewChoices ? Value{choose(number(0) + 1)} : anyOf(now.type, 0, number(0));
+      return arbitraryInRange(now.type, number(1), number(0));
+    return number(0) < FewChoices ? Value{choose(number(0) + 1)} : arbitraryInRange(now.type, 0, number(0));
   case ThreadPrimitive::Clock:
-    return now.from.size() > 3 ? Value{hasPassed()} : readClock();
+    return now.from.size() > 3 ? Value{hasDeadlinePassed()} : readClock();
   case ThreadPrimitive::Pause:
     pause();
     break;

@@ -21,8 +21,8 @@ size_t StubbornSets::bitOf(PlaceId id, ThreadId user) const {
 uint32_t StubbornSets::pointFor(Point point) {
   auto [entry, isNew] = pointIds.try_emplace(point, pointIds.size());
   if (isNew)
-    for (FutureTable &view : futureTables)
-      view.points.emplace_back();
+    for (FutureTable &table : futureTables)
+      table.points.emplace_back();
   return entry->second;
 }
 
@@ -41,9 +41,9 @@ void StubbornSets::FutureTable::propagateNew(uint32_t point, size_t bit) {
 /// Adds a FutureTable for a lock, and returns true if it did. Each table costs as much as the first, so their number is
 /// limited. A lock that a thread owns gets none.
 bool StubbornSets::addFutureTable(PlaceId lock) {
-  constexpr size_t MostViews = 8;
-  if (lock == None || futureTables.size() == MostViews || machine.places[lock].owner > 1 ||
-      any_of(futureTables, [&](const FutureTable &view) { return view.lock == lock; }))
+  constexpr size_t MaxFutureTables = 8;
+  if (lock == None || futureTables.size() == MaxFutureTables || machine.places[lock].owner > 1 ||
+      any_of(futureTables, [&](const FutureTable &table) { return table.lock == lock; }))
     return false;
   futureTables.push_back({lock, std::vector<Future>(pointIds.size())});
   return true;
@@ -52,57 +52,57 @@ bool StubbornSets::addFutureTable(PlaceId lock) {
 /// Returns true if this access of a join only collects the joined thread's bookkeeping. That thread's end enables the
 /// join, but never conflicts with it.
 bool StubbornSets::isPartOfJoin(const Step &step, const Use &used) const {
-  if (!step.joinsAny)
+  if (!step.joinsAnySymmetric)
     return false;
   const Place &place = machine.places[used.place];
   bool isLocalVariable = place.object && machine.places.object(place.object).kind != Object::Kind::Global;
   return place.owner && !isLocalVariable && !(used.modes & QuietRead);
 }
 
-bool StubbornSets::learn(FutureTable &view, const Step &step, bool isAlone) {
-  bool isNew = false, isHeldUp = view.lock != None && step.awaitedLock == view.lock;
+bool StubbornSets::learn(FutureTable &table, const Step &step, bool isAlone) {
+  bool isNew = false, isHeldUp = table.lock != None && step.awaitedLock == table.lock;
   uint32_t point = pointFor(step.point);
   for (const Use &used : ArrayRef(step.uses).take_front(isAlone ? 0 : isHeldUp ? step.usesBeforeLock : SIZE_MAX)) {
-    if (used.modes == Peeks || isPartOfJoin(step, used) || (isHeldUp && used.place == view.lock))
+    if (used.modes == Peeks || isPartOfJoin(step, used) || (isHeldUp && used.place == table.lock))
       continue;
     size_t bit = bitOf(used.place, step.thread);
-    isNew |= view.spread(point, bit + (used.isThroughArgument ? ReadThroughArgument : AnyUse));
+    isNew |= table.addFutureAccess(point, bit + (used.isThroughArgument ? ReadThroughArgument : AnyUse));
     if (used.modes & Writes)
-      isNew |= view.spread(point, bit + Write);
+      isNew |= table.addFutureAccess(point, bit + Write);
     if (machine.isSymmetric && used.place != step.counter)
-      isNew |= view.spread(point, bit + OtherThanCounting);
+      isNew |= table.addFutureAccess(point, bit + OtherThanCounting);
     if (machine.isSymmetric && used.modes & (PlainRead | PlainWrite) && machine.places[used.place].isHidden)
-      isNew |= view.spread(point, bit + PlainUseOfHidden);
+      isNew |= table.addFutureAccess(point, bit + PlainUseOfHidden);
   }
   for (Point row : isHeldUp ? ArrayRef<Point>() : ArrayRef(step.nextPoints)) {
-    if (!view.edges.insert({step.point, row}).second)
+    if (!table.edges.insert({step.point, row}).second)
       continue;
     uint32_t next = pointFor(row);
-    view.points[next].predecessors.push_back(point);
-    for (unsigned bit : view.points[next].future.set_bits())
-      isNew |= view.spread(point, bit);
+    table.points[next].predecessors.push_back(point);
+    for (unsigned bit : table.points[next].future.set_bits())
+      isNew |= table.addFutureAccess(point, bit);
   }
   return isNew;
 }
 
 bool StubbornSets::learn(const Step &step, bool isAlone) {
   bool isNew = addFutureTable(step.awaitedLock);
-  for (FutureTable &view : futureTables)
-    isNew |= learn(view, step, isAlone);
+  for (FutureTable &table : futureTables)
+    isNew |= learn(table, step, isAlone);
   return isNew;
 }
 
-bool StubbornSets::learn(const NextSteps &outlook) {
+bool StubbornSets::learn(const NextSteps &nextSteps) {
   bool isNew = false;
-  present.clear();
-  presentState = outlook.state();
+  currentPoints.clear();
+  lastLearnedState = nextSteps.state();
   // Steps that `main` takes after joining all threads cannot precede a step of another thread, so they cause no
   // conflict.
-  bool isAlone = outlook.isMainAlone();
-  for (const Step &step : outlook.steps()) {
+  bool isAlone = nextSteps.isMainAlone();
+  for (const Step &step : nextSteps.steps()) {
     if (step.variant == 0)
-      present.push_back(pointFor(step.point));
-    if (!step.isRepeated)
+      currentPoints.push_back(pointFor(step.point));
+    if (!step.isFromCache)
       isNew |= learn(step, isAlone);
   }
   return isNew;
@@ -110,28 +110,28 @@ bool StubbornSets::learn(const NextSteps &outlook) {
 
 /// Returns the table of a lock that the thread holds before this step, or else the general table.
 const StubbornSets::FutureTable &StubbornSets::futureTableFor(const Step &step) const {
-  for (const FutureTable &view : drop_begin(futureTables))
-    if (machine.store.decode(machine.store.at(step.base, view.lock)) == Value{step.thread, Value::Kind::Thread})
-      return view;
+  for (const FutureTable &table : drop_begin(futureTables))
+    if (machine.store.decode(machine.store.at(step.base, table.lock)) == Value{step.thread, Value::Kind::Thread})
+      return table;
   return futureTables.front();
 }
 
 /// Returns true if `main` writes a place that threads read through an argument which no thread has received yet, and
 /// only `main` can still start threads.
 bool StubbornSets::preparesArgument(const Step &step, PlaceId place) const {
-  if (step.thread != 1 || machine.wasPassedToThread(machine.places[place].argument, presentState))
+  if (step.thread != 1 || machine.wasPassedToThread(machine.places[place].argument, lastLearnedState))
     return false;
   size_t startsThread = bitOf(machine.places.shared(Shared::Threads), step.thread) + Write;
   uint32_t own = pointIds.lookup(step.point);
-  return none_of(present,
+  return none_of(currentPoints,
                  [&](uint32_t point) { return point != own && futureTables.front().points[point].has(startsThread); });
 }
 
 /// Returns true if the thread at `position` may ever affect these steps, or observe their effect.
-bool StubbornSets::mayConflict(const FutureTable &view, size_t position, ThreadId thread, ArrayRef<Step> steps,
+bool StubbornSets::mayConflict(const FutureTable &table, size_t position, ThreadId thread, ArrayRef<Step> steps,
                                bool waitsCommute) const {
-  const Future &point = view.points[present[position]];
-  if (view.lock != None && point.has(bitOf(view.lock, thread) + Write))
+  const Future &point = table.points[currentPoints[position]];
+  if (table.lock != None && point.has(bitOf(table.lock, thread) + Write))
     return true;
   for (const Step &step : steps)
     for (const Use &used : step.uses) {
@@ -151,16 +151,16 @@ bool StubbornSets::mayConflict(const FutureTable &view, size_t position, ThreadI
   return false;
 }
 
-bool StubbornSets::conflictsOnlyOnSemaphore(const NextSteps &outlook, size_t position) const {
-  for (size_t other = 0; other < outlook.threadCount(); ++other)
-    if (other != position && mayConflict(futureTables.front(), other, outlook.stepsOf(other).front().thread,
-                                         outlook.stepsOf(position), /*waitsCommute=*/true))
+bool StubbornSets::conflictsOnlyOnSemaphore(const NextSteps &nextSteps, size_t position) const {
+  for (size_t other = 0; other < nextSteps.threadCount(); ++other)
+    if (other != position && mayConflict(futureTables.front(), other, nextSteps.stepsOf(other).front().thread,
+                                         nextSteps.stepsOf(position), /*waitsCommute=*/true))
       return false;
   return true;
 }
 
 bool StubbornSets::mayRaceForLock(const Step &step) const {
-  return any_of(present, [&](uint32_t point) {
+  return any_of(currentPoints, [&](uint32_t point) {
     const Future &future = futureTables.front().points[point];
     return any_of(step.uses, [&](const Use &used) {
       return future.has(bitOf(used.place, /*user=*/0) + PlainUseOfHidden) ||
@@ -169,47 +169,48 @@ bool StubbornSets::mayRaceForLock(const Step &step) const {
   });
 }
 
-bool StubbornSets::isStubbornAlone(const NextSteps &outlook, ArrayRef<uint32_t> twins, size_t position,
+bool StubbornSets::isStubbornAlone(const NextSteps &nextSteps, ArrayRef<uint32_t> twins, size_t position,
                                    ArrayRef<Step> steps) const {
-  const FutureTable &view = futureTableFor(steps.front());
-  for (size_t other = 0; other < outlook.threadCount(); ++other) {
-    ThreadId thread = outlook.stepsOf(other).front().thread;
+  const FutureTable &table = futureTableFor(steps.front());
+  for (size_t other = 0; other < nextSteps.threadCount(); ++other) {
+    ThreadId thread = nextSteps.stepsOf(other).front().thread;
     do {
-      if (thread != outlook.stepsOf(position).front().thread && mayConflict(view, other, thread, steps))
+      if (thread != nextSteps.stepsOf(position).front().thread && mayConflict(table, other, thread, steps))
         return false;
     } while (++thread < twins.size() && twins[thread] > 1);
   }
   return true;
 }
 
-StubbornSets::Stubborn StubbornSets::choose(const NextSteps &outlook, bool byNumber) {
-  size_t count = outlook.threadCount();
+StubbornSets::StubbornSet StubbornSets::choose(const NextSteps &nextSteps, bool byNumber) {
+  size_t count = nextSteps.threadCount();
   auto moves = [](const Step &step) { return step.end == Step::End::Moves; };
   BitVector movers(count), tried(count);
   for (size_t position = 0; position < count; ++position)
-    movers[position] = any_of(outlook.stepsOf(position), moves);
-  Stubborn best{movers, std::nullopt};
+    movers[position] = any_of(nextSteps.stepsOf(position), moves);
+  StubbornSet best{movers, std::nullopt};
   size_t first = 0;
-  while (byNumber && first < count && outlook.stepsOf(first).front().thread > outlook.stepsOf(count - 1).front().thread)
+  while (byNumber && first < count &&
+         nextSteps.stepsOf(first).front().thread > nextSteps.stepsOf(count - 1).front().thread)
     ++first;
   for (size_t i = 0, fewest = movers.count(); i < count && fewest > 1; ++i) {
     size_t key = (first + i) % count;
-    if (!all_of(outlook.stepsOf(key), moves))
+    if (!all_of(nextSteps.stepsOf(key), moves))
       continue;
-    const FutureTable &view = futureTableFor(outlook.stepsOf(key).front());
+    const FutureTable &table = futureTableFor(nextSteps.stepsOf(key).front());
     BitVector members(count);
     members.set(key);
     size_t moving = 1;
     for (SmallVector<size_t> pending{key}; !pending.empty() && moving < fewest;) {
-      ArrayRef<Step> steps = outlook.stepsOf(pending.pop_back_val());
+      ArrayRef<Step> steps = nextSteps.stepsOf(pending.pop_back_val());
       for (size_t other = 0; other < count && moving < fewest; ++other) {
-        if (members[other] || !mayConflict(view, other, outlook.stepsOf(other).front().thread, steps))
+        if (members[other] || !mayConflict(table, other, nextSteps.stepsOf(other).front().thread, steps))
           continue;
         members.set(other);
         pending.push_back(other);
         // A set that includes an earlier key contains that key's whole set, so it cannot be smaller, unless a held lock
         // excludes threads.
-        moving = tried[other] && view.lock == None ? fewest : moving + movers.test(other);
+        moving = tried[other] && table.lock == None ? fewest : moving + movers.test(other);
       }
     }
     tried.set(key);

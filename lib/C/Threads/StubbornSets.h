@@ -36,28 +36,28 @@ public:
 
   void clear();
   /// Records the accesses of the steps, and returns true if any of them is new.
-  bool learn(const NextSteps &outlook);
+  bool learn(const NextSteps &nextSteps);
   bool learn(const Step &step, bool isAlone = false);
   /// Returns true if no other thread can conflict with the steps of the thread at `position`, except by waiting for or
-  /// posting the same semaphore. `outlook` must be the last one passed to learn().
-  bool conflictsOnlyOnSemaphore(const NextSteps &outlook, size_t position) const;
+  /// posting the same semaphore. `nextSteps` must be the last one passed to learn().
+  bool conflictsOnlyOnSemaphore(const NextSteps &nextSteps, size_t position) const;
   /// Returns true if a thread of the last learned state may ever copy, initialize or overwrite the lock that this step
   /// takes.
   bool mayRaceForLock(const Step &step) const;
   /// Returns true if `steps` are a stubborn set by themselves. They are all steps of the thread at `position` after it
-  /// has run alone from the state of `outlook`, which must be the last one passed to learn(). `twins` identifies the
-  /// symmetric threads that `outlook` omits.
-  bool isStubbornAlone(const NextSteps &outlook, llvm::ArrayRef<uint32_t> twins, size_t position,
+  /// has run alone from the state of `nextSteps`, which must be the last one passed to learn(). `twins` identifies the
+  /// symmetric threads that `nextSteps` omits.
+  bool isStubbornAlone(const NextSteps &nextSteps, llvm::ArrayRef<uint32_t> twins, size_t position,
                        llvm::ArrayRef<Step> steps) const;
 
-  struct Stubborn {
-    llvm::BitVector threads; ///< The members, by their positions in NextSteps.
+  struct StubbornSet {
+    llvm::BitVector threads;   ///< The members, by their positions in NextSteps.
     std::optional<size_t> key; ///< A member that is sure to be enabled, or none if the set has all enabled threads.
   };
-  /// Returns a stubborn set with the fewest enabled threads. `outlook` must be the last one passed to learn(). Ties go
-  /// to the set of its first thread, which makes runs easy to read. With `byNumber`, they go to the lowest thread
+  /// Returns a stubborn set with the fewest enabled threads. `nextSteps` must be the last one passed to learn(). Ties
+  /// go to the set of its first thread, which makes runs easy to read. With `byNumber`, they go to the lowest thread
   /// number, so that runs which have diverged meet again.
-  Stubborn choose(const NextSteps &outlook, bool byNumber);
+  StubbornSet choose(const NextSteps &nextSteps, bool byNumber);
 
 private:
   /// The kinds of access. Each role of a place has one bit for each.
@@ -73,7 +73,7 @@ private:
     std::vector<Future> points = {};
     llvm::DenseSet<std::pair<Point, Point>> edges = {};
     /// Adds an access to the future of a point and of all its predecessors. Returns true if it is new.
-    bool spread(uint32_t point, size_t bit) {
+    bool addFutureAccess(uint32_t point, size_t bit) {
       bool isNew = !points[point].has(bit);
       if (isNew)
         propagateNew(point, bit);
@@ -85,17 +85,17 @@ private:
   size_t bitOf(PlaceId place, ThreadId user) const;
   bool addFutureTable(PlaceId lock);
   bool isPartOfJoin(const Step &step, const Use &used) const;
-  bool learn(FutureTable &view, const Step &step, bool isAlone);
+  bool learn(FutureTable &table, const Step &step, bool isAlone);
   const FutureTable &futureTableFor(const Step &step) const;
   bool preparesArgument(const Step &step, PlaceId place) const;
-  bool mayConflict(const FutureTable &view, size_t position, ThreadId thread, llvm::ArrayRef<Step> steps,
+  bool mayConflict(const FutureTable &table, size_t position, ThreadId thread, llvm::ArrayRef<Step> steps,
                    bool waitsCommute = false) const;
 
   StepMachine &machine;
   std::vector<FutureTable> futureTables = {FutureTable()};
   llvm::DenseMap<Point, uint32_t> pointIds;
-  std::vector<uint32_t> present; ///< The threads' program points in the last learned state.
-  Word presentState = 0;
+  std::vector<uint32_t> currentPoints; ///< The threads' program points in the last learned state.
+  Word lastLearnedState = 0;
 };
 
 } // namespace tenon::seq::threads

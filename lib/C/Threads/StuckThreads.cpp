@@ -6,36 +6,37 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-/// Describes the threads that are stuck in a trap. `outlook` must hold the state at the end of the path. Returns
+/// Describes the threads that are stuck in a trap. `nextSteps` must hold the state at the end of the path. Returns
 /// nothing if the threads only run server loops, or the user allows them to be stuck.
-std::optional<Finding> InterleavingSearch::describeStuck(const Trap &trap, function_ref<std::vector<Turn>()> path) {
+std::optional<Finding> InterleavingSearch::describeStuck(const Trap &trap,
+                                                         function_ref<std::vector<ScheduledStep>()> path) {
   auto blocks = [](const Step &step) { return step.end == Step::End::Blocks; };
-  if (trap.spinners.empty() && none_of(outlook.steps(), blocks))
+  if (trap.spinningThreads.empty() && none_of(nextSteps.steps(), blocks))
     return std::nullopt;
-  Finding finding = describeTrap(machine, sources, path(), outlook, trap);
+  Finding finding = describeTrap(machine, sources, path(), nextSteps, trap);
   return finding.run.leaves.empty() ? std::nullopt : std::optional(std::move(finding));
 }
 
 /// Follows all steps from the state at the end of a path, without any reduction, and looks for a trap among the first
 /// `most` states. It gives up if one of them can end the program.
-void InterleavingSearch::findStuckAfter(Word start, std::vector<Turn> path, size_t most) {
+void InterleavingSearch::findStuckAfter(Word start, std::vector<ScheduledStep> path, size_t most) {
   struct Visit {
     Word state;
     uint32_t parent;
-    Turn turn;
+    ScheduledStep turn;
   };
   TransitionGraph closure;
   std::vector<Visit> visits{{start, 0, {}}};
   DenseMap<Word, uint32_t, RowKey> positions{{start, 0}};
   for (uint32_t next = 0; next < std::min(visits.size(), most); ++next) {
-    outlook.look(visits[next].state, 1);
-    countLook();
+    nextSteps.look(visits[next].state, 1);
+    chargeStepWork();
     auto stops = [](const Step &step) { return step.end == Step::End::Stops; };
-    isOutdated = machine.hasRefined || outlook.markRaces();
-    if (isOutdated || !hasExactGraph() || any_of(outlook.steps(), stops))
+    needsRestart = machine.hasRefined || nextSteps.markRaces();
+    if (needsRestart || !hasExactGraph() || any_of(nextSteps.steps(), stops))
       return;
-    closure.beginNode(next, outlook, /*hasExactChoices=*/true);
-    for (const Step &step : outlook.steps()) {
+    closure.beginNode(next, nextSteps, /*hasExactChoices=*/true);
+    for (const Step &step : nextSteps.steps()) {
       if (step.end != Step::End::Moves || step.isSpurious)
         continue;
       auto [entry, isNew] = positions.try_emplace(machine.successor(step), visits.size());
@@ -51,7 +52,7 @@ void InterleavingSearch::findStuckAfter(Word start, std::vector<Turn> path, size
   for (uint32_t at = traps.front().node; at != 0; at = visits[at].parent)
     path.push_back(visits[at].turn);
   std::ranges::reverse(MutableArrayRef(path).drop_front(known));
-  outlook.look(visits[traps.front().node].state, 1);
+  nextSteps.look(visits[traps.front().node].state, 1);
   stuck = describeStuck(traps.front(), [&] { return path; });
 }
 
@@ -59,7 +60,7 @@ void InterleavingSearch::findStuckAfter(Word start, std::vector<Turn> path, size
 /// the candidate is confirmed without reduction.
 void InterleavingSearch::findStuckEarly() {
   for (const Trap &candidate : graph.findTraps(machine.code, machine.program)) {
-    outlook.look(nodes[candidate.node].state, 1);
+    nextSteps.look(nodes[candidate.node].state, 1);
     if (describeStuck(candidate, [&] { return pathTo(candidate.node); }))
       return findStuckAfter(nodes[candidate.node].state, pathTo(candidate.node), nodes.size());
   }
@@ -74,12 +75,12 @@ void InterleavingSearch::findStuck() {
         !machine.program.allows(Warning::StuckThread,
                                 *trap.busyLoop == None ? SMRange() : sourceOfLoop(machine, *trap.busyLoop)))
       busyLoop = trap.busyLoop;
-    outlook.look(nodes[trap.node].state, 1);
+    nextSteps.look(nodes[trap.node].state, 1);
     // The trap is inconclusive if an enabled thread never moves in it. The search may have postponed that thread to
     // runs that end at a false assumption, and then does not know what it would release. A thread at a false assumption
     // may also either be waiting or be discarding the run.
-    if (any_of(outlook.steps(), [&](const Step &step) {
-          return step.end != Step::End::Blocks && !step.isSpurious && !trap.movers.contains(step.thread);
+    if (any_of(nextSteps.steps(), [&](const Step &step) {
+          return step.end != Step::End::Blocks && !step.isSpurious && !trap.movingThreads.contains(step.thread);
         })) {
       busyLoop = busyLoop.value_or(None);
       continue;
@@ -87,7 +88,7 @@ void InterleavingSearch::findStuck() {
     if (!stuck)
       stuck = describeStuck(trap, [&] { return pathTo(trap.node); });
     if (watcher)
-      watcher->trapped(nodes[trap.node].state, outlook, trap);
+      watcher->onTrapFound(nodes[trap.node].state, nextSteps, trap);
     else if (stuck)
       return;
   }
@@ -96,15 +97,15 @@ void InterleavingSearch::findStuck() {
 void InterleavingSearch::findAbandoned() {
   auto exits = [](const Step &step) { return step.end == Step::End::Stops && step.stop == Stop::Exit; };
   for (const Trap &trap : graph.findTraps(machine.code, machine.program, /*ignoresEnds=*/true)) {
-    outlook.look(nodes[trap.node].state, 1);
-    if (any_of(outlook.steps(), exits))
-      watcher->abandoned(nodes[trap.node].state, outlook, trap);
+    nextSteps.look(nodes[trap.node].state, 1);
+    if (any_of(nextSteps.steps(), exits))
+      watcher->abandoned(nodes[trap.node].state, nextSteps, trap);
   }
 }
 
 bool InterleavingSearch::excludesTraps() const {
   return isComplete && !machine.gap && !deadlock && !machine.mayHideDeadlock &&
-         !graph.mayHideTrap(machine.startsWithoutBound);
+         !graph.mayContainTrapImage(machine.mayStartUnboundedly);
 }
 
 } // namespace tenon::seq::threads

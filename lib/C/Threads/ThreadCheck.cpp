@@ -39,10 +39,10 @@ static std::string obstacleOf(const threads::InterleavingSearch &search, const t
          std::string(optionAdvice("; with --timeout it goes on"));
 }
 
-static std::string explainBusyLoop(bytecode::Address round, const threads::StepMachine &machine,
+static std::string explainBusyLoop(bytecode::Address backJump, const threads::StepMachine &machine,
                                    const SourceMgr &sources) {
   std::string loop =
-      round == None ? "its loop" : "the loop at " + placeOf(sources, threads::sourceOfLoop(machine, round));
+      backJump == None ? "its loop" : "the loop at " + placeOf(sources, threads::sourceOfLoop(machine, backJump));
   return "a thread never leaves " + loop + ", and it is not known whether it works or only waits there";
 }
 
@@ -129,7 +129,7 @@ ProgramAnswers searchThreads(const Program &program, const SourceMgr &sources, c
     answer(CheckKind::Stuck, search.deadlock ? search.deadlock : search.stuck);
   if (options.wantsCoverage) {
     Coverage &coverage = result.coverage.emplace();
-    coverage.gaps = statementsNeverRun(machine, sources);
+    coverage.gaps = findUnreachedCode(machine, sources);
     if (!obstacle.empty())
       coverage.obstacles = {machine.gap ? explainGap(*machine.gap, sources, options) : obstacle};
   }

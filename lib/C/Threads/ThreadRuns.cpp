@@ -8,7 +8,8 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-Finding describeFault(StepMachine &machine, const SourceMgr &sources, ArrayRef<Turn> path, const Step &faulty) {
+Finding describeFault(StepMachine &machine, const SourceMgr &sources, ArrayRef<ScheduledStep> path,
+                      const Step &faulty) {
   TraceRecorder recorder(machine, sources, path);
   recorder.runToFault(faulty);
   Failure fault = faulty.fault.value_or(Failure());
@@ -19,7 +20,8 @@ Finding describeFault(StepMachine &machine, const SourceMgr &sources, ArrayRef<T
   return finding;
 }
 
-Finding describeRace(StepMachine &machine, const SourceMgr &sources, ArrayRef<Turn> path, const NextSteps::Race &race) {
+Finding describeRace(StepMachine &machine, const SourceMgr &sources, ArrayRef<ScheduledStep> path,
+                     const NextSteps::Race &race) {
   TraceRecorder recorder(machine, sources, path);
   std::vector accesses{recorder.runToAccess(*race.first, race.firstAccess),
                        recorder.runToAccess(*race.second, race.secondAccess)};
@@ -28,33 +30,33 @@ Finding describeRace(StepMachine &machine, const SourceMgr &sources, ArrayRef<Tu
   return finding;
 }
 
-static std::string describeObstacle(Obstacle obstacle, const std::string &name) {
+static std::string describeObstacle(WaitReason obstacle, const std::string &name) {
   switch (obstacle) {
-  case Obstacle::Lock:
+  case WaitReason::Lock:
     return name;
-  case Obstacle::Thread:
+  case WaitReason::Thread:
     return "the end of " + name;
-  case Obstacle::Signal:
+  case WaitReason::Signal:
     return "a signal on " + name;
-  case Obstacle::Semaphore:
+  case WaitReason::Semaphore:
     return name + ", which is 0";
-  case Obstacle::Barrier:
+  case WaitReason::Barrier:
     return "more threads at " + name;
   }
   llvm_unreachable("all obstacles are listed");
 }
 
-/// Finishes the run, and describes what each blocked thread outside `movers` waits for.
-static Finding describeWaits(TraceRecorder &recorder, const SourceMgr &sources, const NextSteps &outlook,
-                             const std::set<ThreadId> &movers) {
+/// Finishes the run, and describes what each blocked thread outside `movingThreads` waits for.
+static Finding describeWaits(TraceRecorder &recorder, const SourceMgr &sources, const NextSteps &nextSteps,
+                             const std::set<ThreadId> &movingThreads) {
   std::map<ThreadId, const Step *> blocked;
-  for (const Step &step : outlook.steps())
-    if (step.end == Step::End::Blocks && !movers.contains(step.thread))
+  for (const Step &step : nextSteps.steps())
+    if (step.end == Step::End::Blocks && !movingThreads.contains(step.thread))
       blocked.emplace(step.thread, &step);
   std::vector<Run::Leaf> leaves;
   std::vector<Run::Wait> waits;
   DenseMap<ThreadId, size_t> waitOf;
-  std::vector<ThreadId> cycle = outlook.waitCycle();
+  std::vector<ThreadId> cycle = nextSteps.waitCycle();
   for (auto [thread, step] : blocked) {
     auto [obstacle, object, range] = recorder.runToWait(*step);
     std::string name = recorder.threadName(thread),
@@ -67,8 +69,8 @@ static Finding describeWaits(TraceRecorder &recorder, const SourceMgr &sources, 
                       .source = sourcePlaceOf(sources, range)});
     Run::Wait wait{name, resource, {}, range.Start};
     // Do not list a thread as a holder of the semaphore that it waits for, since it is not using it as a lock.
-    for (const TraceRecorder::Hold &hold : recorder.holds())
-      if (hold.lock == object && (obstacle == Obstacle::Lock || hold.name != name))
+    for (const TraceRecorder::HeldLock &hold : recorder.holds())
+      if (hold.lock == object && (obstacle == WaitReason::Lock || hold.name != name))
         wait.holders.push_back({hold.name, hold.line});
     waitOf[thread] = waits.size();
     if (!wait.holders.empty() || is_contained(cycle, thread))
@@ -82,31 +84,31 @@ static Finding describeWaits(TraceRecorder &recorder, const SourceMgr &sources, 
   return finding;
 }
 
-Finding describeDeadlock(StepMachine &machine, const SourceMgr &sources, ArrayRef<Turn> path,
-                         const NextSteps &outlook) {
+Finding describeDeadlock(StepMachine &machine, const SourceMgr &sources, ArrayRef<ScheduledStep> path,
+                         const NextSteps &nextSteps) {
   TraceRecorder recorder(machine, sources, path);
-  Finding finding = describeWaits(recorder, sources, outlook, {});
+  Finding finding = describeWaits(recorder, sources, nextSteps, {});
   finding.run.ending = Run::Ending::Deadlock;
   return finding;
 }
 
-SMRange sourceOfLoop(const StepMachine &machine, Address round) {
-  const Stmt &loop = machine.program.stmt(machine.code.instructions[round].within);
+SMRange sourceOfLoop(const StepMachine &machine, Address backJump) {
+  const Stmt &loop = machine.program.stmt(machine.code.instructions[backJump].within);
   return loop.expr == None ? loop.range : machine.program.expr(loop.expr).source.range;
 }
 
-Finding describeTrap(StepMachine &machine, const SourceMgr &sources, ArrayRef<Turn> path, const NextSteps &outlook,
-                     const Trap &trap) {
+Finding describeTrap(StepMachine &machine, const SourceMgr &sources, ArrayRef<ScheduledStep> path,
+                     const NextSteps &nextSteps, const Trap &trap) {
   TraceRecorder recorder(machine, sources, path);
   // Report a thread that waits in a join only if the joined thread is not stuck itself.
-  std::set<ThreadId> others = trap.movers;
-  for (const Step &step : outlook.steps())
-    if (step.end == Step::End::Blocks && step.obstacle == Obstacle::Thread &&
-        (!trap.movers.contains(step.holder) || trap.spinners.contains(step.holder)))
+  std::set<ThreadId> others = trap.movingThreads;
+  for (const Step &step : nextSteps.steps())
+    if (step.end == Step::End::Blocks && step.obstacle == WaitReason::Thread &&
+        (!trap.movingThreads.contains(step.holder) || trap.spinningThreads.contains(step.holder)))
       others.insert(step.thread);
-  Finding finding = describeWaits(recorder, sources, outlook, others);
-  for (auto [thread, round] : trap.spinners) {
-    SMRange range = sourceOfLoop(machine, round);
+  Finding finding = describeWaits(recorder, sources, nextSteps, others);
+  for (auto [thread, backJump] : trap.spinningThreads) {
+    SMRange range = sourceOfLoop(machine, backJump);
     finding.run.leaves.push_back({.name = recorder.threadName(thread),
                                   .standing = Run::Leaf::Standing::Spins,
                                   .statement = StringRef(textOf(range)).split('{').first.trim().str(),

@@ -9,7 +9,7 @@
 namespace tenon::seq::threads {
 
 /// Identifies one of a thread's steps in a state. A path is a sequence of these.
-struct Turn {
+struct ScheduledStep {
   ThreadId thread = 1;
   uint32_t variant = 0;
 };
@@ -21,16 +21,16 @@ struct Finding {
 };
 
 // These replay a path from the initial state. No place may have become racy since the path was found.
-Finding describeFault(StepMachine &machine, const llvm::SourceMgr &sources, llvm::ArrayRef<Turn> path,
+Finding describeFault(StepMachine &machine, const llvm::SourceMgr &sources, llvm::ArrayRef<ScheduledStep> path,
                       const Step &faulty);
-Finding describeRace(StepMachine &machine, const llvm::SourceMgr &sources, llvm::ArrayRef<Turn> path,
+Finding describeRace(StepMachine &machine, const llvm::SourceMgr &sources, llvm::ArrayRef<ScheduledStep> path,
                      const NextSteps::Race &race);
-Finding describeDeadlock(StepMachine &machine, const llvm::SourceMgr &sources, llvm::ArrayRef<Turn> path,
-                         const NextSteps &outlook);
-Finding describeTrap(StepMachine &machine, const llvm::SourceMgr &sources, llvm::ArrayRef<Turn> path,
-                     const NextSteps &outlook, const Trap &trap);
+Finding describeDeadlock(StepMachine &machine, const llvm::SourceMgr &sources, llvm::ArrayRef<ScheduledStep> path,
+                         const NextSteps &nextSteps);
+Finding describeTrap(StepMachine &machine, const llvm::SourceMgr &sources, llvm::ArrayRef<ScheduledStep> path,
+                     const NextSteps &nextSteps, const Trap &trap);
 /// Returns the condition of the loop that a back jump repeats, or else the whole statement.
-llvm::SMRange sourceOfLoop(const StepMachine &machine, Address round);
+llvm::SMRange sourceOfLoop(const StepMachine &machine, Address backJump);
 
 } // namespace tenon::seq::threads
 

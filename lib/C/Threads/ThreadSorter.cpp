@@ -83,7 +83,7 @@ Word ThreadSorter::exchange(Word state, ArrayRef<ThreadId> targets) {
     const Object &object = places.object(value.object());
     if (object.kind != Object::Kind::Heap && object.thread > 1 && targets[object.thread] != object.thread) {
       ObjectId other = places.counterpartOfObject(value.object(), targets[object.thread]);
-      places.object(other).isOrdered |= object.isOrdered;
+      places.object(other).isAddressCompared |= object.isAddressCompared;
       value.bits = Value::pointer(other, value.offset()).bits;
     }
     return value;

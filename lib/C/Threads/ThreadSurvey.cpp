@@ -60,24 +60,25 @@ private:
 };
 
 /// Replays a polling step to find the call stack of the loop that it repeats.
-class RoundLocator final : public StepObserver {
+class LoopCallLocator final : public StepObserver {
 public:
-  RoundLocator(StepMachine &machine, const Poll &poll) : machine(machine), round(poll.step.round), calls{round} {
+  LoopCallLocator(StepMachine &machine, const Poll &poll)
+      : machine(machine), backJump(poll.step.backJump), calls{backJump} {
     Step again;
     machine.replay(poll.state, poll.step.thread, poll.step.variant, *this, again);
   }
 
   StepMachine &machine;
-  const Address round;
+  const Address backJump;
   std::vector<Address> calls; ///< The loop's back jump, followed by its callers.
 
 private:
   void runs(const Instruction &instruction) override {
-    if (&instruction != &machine.code.instructions[round])
+    if (&instruction != &machine.code.instructions[backJump])
       return;
     calls = ownCalls(machine);
     if (!instruction.range.isValid())
-      calls.insert(calls.begin(), round);
+      calls.insert(calls.begin(), backJump);
   }
 };
 
@@ -89,16 +90,16 @@ public:
     };
   }
 
-  void examined(Word state, NextSteps &outlook, ArrayRef<NextSteps::Race> races) override;
-  void trapped(Word state, const NextSteps &outlook, const Trap &trap) override;
-  void abandoned(Word state, const NextSteps &outlook, const Trap &trap) override;
+  void onStateExamined(Word state, NextSteps &nextSteps, ArrayRef<NextSteps::Race> races) override;
+  void onTrapFound(Word state, const NextSteps &nextSteps, const Trap &trap) override;
+  void abandoned(Word state, const NextSteps &nextSteps, const Trap &trap) override;
   /// Records the polling loops. Requires a complete search. Returns false if the budget runs out.
   bool findPolls(const Budget &budget);
 
 private:
   void note(Word state, const Step &step, CheckKind goal, Use used = {None});
   void noteEnd(Word state);
-  void noteJoined(Word state, const NextSteps &outlook);
+  void noteJoined(Word state, const NextSteps &nextSteps);
   LockRisk &noteLockRisk(LockRisk::Kind kind, std::vector<Address> calls, unsigned locks);
 
   StepMachine &machine;
@@ -108,7 +109,7 @@ private:
   std::set<std::tuple<CheckKind, std::vector<Address>, VarId>> knownSymptoms;
   std::map<std::vector<Address>, size_t> knownExposures;
   std::set<Point> knownJoined;
-  std::set<std::pair<Point, Obstacle>> knownAbandoned;
+  std::set<std::pair<Point, WaitReason>> knownAbandoned;
   Word firstEnd = 0;
   size_t restartsAtFirstEnd = 0;
 };
@@ -143,7 +144,7 @@ void Surveyor::noteEnd(Word state) {
     Value first = machine.store.decode(atFirst), now = machine.store.decode(here);
     if (object.kind == Object::Kind::Global && object.variable != None &&
         std::max<Value::Kind>({first.kind, now.kind}) == Value::Kind::Number)
-      survey.varying.insert(object.variable);
+      survey.varyingGlobals.insert(object.variable);
   });
 }
 
@@ -154,17 +155,17 @@ static std::string routineOf(const StepMachine &machine, ArrayRef<Address> calls
 
 /// Records the routines of blocked threads that another thread waits to join. The blocked threads of this state must be
 /// blocked forever.
-void Surveyor::noteJoined(Word state, const NextSteps &outlook) {
-  for (const Step &join : outlook.steps())
-    for (const Step &step : outlook.steps())
-      if (join.end == Step::End::Blocks && join.obstacle == Obstacle::Thread && join.holder == step.thread &&
+void Surveyor::noteJoined(Word state, const NextSteps &nextSteps) {
+  for (const Step &join : nextSteps.steps())
+    for (const Step &step : nextSteps.steps())
+      if (join.end == Step::End::Blocks && join.obstacle == WaitReason::Thread && join.holder == step.thread &&
           step.end == Step::End::Blocks && knownJoined.insert(step.point).second)
-        survey.hungWhileJoined.insert(
+        survey.routinesHungInJoin.insert(
             routineOf(machine, SymptomLocator(machine, state, step, CheckKind::Stuck, None).calls));
 }
 
-void Surveyor::abandoned(Word state, const NextSteps &outlook, const Trap &trap) {
-  for (const Step &step : outlook.steps()) {
+void Surveyor::abandoned(Word state, const NextSteps &nextSteps, const Trap &trap) {
+  for (const Step &step : nextSteps.steps()) {
     if (!trap.waitsForever(step) || step.isSpurious || !knownAbandoned.emplace(step.point, step.obstacle).second)
       continue;
     std::vector<Address> calls = SymptomLocator(machine, state, step, CheckKind::Stuck, None).calls;
@@ -186,41 +187,41 @@ bool Surveyor::findPolls(const Budget &budget) {
   if (!found)
     return false;
   for (const Poll &poll : *found)
-    noteLockRisk(LockRisk::Kind::Wait, RoundLocator(machine, poll).calls, poll.locks).calls.front() =
-        sourceOfLoop(machine, poll.step.round);
+    noteLockRisk(LockRisk::Kind::Wait, LoopCallLocator(machine, poll).calls, poll.locks).calls.front() =
+        sourceOfLoop(machine, poll.step.backJump);
   return true;
 }
 
-void Surveyor::examined(Word state, NextSteps &outlook, ArrayRef<NextSteps::Race> races) {
-  bool isDeadlock = outlook.isDeadlock();
-  if (outlook.steps().empty())
+void Surveyor::onStateExamined(Word state, NextSteps &nextSteps, ArrayRef<NextSteps::Race> races) {
+  bool isDeadlock = nextSteps.isDeadlock();
+  if (nextSteps.steps().empty())
     noteEnd(state);
-  for (const Step &step : outlook.steps()) {
+  for (const Step &step : nextSteps.steps()) {
     if (step.fault)
       note(state, step, CheckKind::Safety);
     else if (step.end == Step::End::Stops && step.stop == Stop::Exit)
       noteEnd(machine.successor(step));
     if (isDeadlock && step.end == Step::End::Blocks && !step.isSpurious)
       note(state, step, CheckKind::Deadlock);
-    if (!step.isRepeated)
+    if (!step.isFromCache)
       polls.note(step);
   }
   if (isDeadlock)
-    noteJoined(state, outlook);
+    noteJoined(state, nextSteps);
   for (const NextSteps::Race &race : races)
     for (const Step *step : {race.first, race.second})
       note(state, *step, CheckKind::Race,
            *find_if(step->uses, [&](const Use &used) { return used.place == race.place(); }));
 }
 
-void Surveyor::trapped(Word state, const NextSteps &outlook, const Trap &trap) {
-  noteJoined(state, outlook);
-  for (const Step &step : outlook.steps())
+void Surveyor::onTrapFound(Word state, const NextSteps &nextSteps, const Trap &trap) {
+  noteJoined(state, nextSteps);
+  for (const Step &step : nextSteps.steps())
     if (trap.waitsForever(step) && !step.isSpurious)
       note(state, step, CheckKind::Stuck);
-  for (Address round : make_second_range(trap.spinners))
-    if (knownSymptoms.emplace(CheckKind::Stuck, std::vector{round}, None).second)
-      survey.stuck.push_back({CheckKind::Stuck, {sourceOfLoop(machine, round)}});
+  for (Address backJump : make_second_range(trap.spinningThreads))
+    if (knownSymptoms.emplace(CheckKind::Stuck, std::vector{backJump}, None).second)
+      survey.stuck.push_back({CheckKind::Stuck, {sourceOfLoop(machine, backJump)}});
 }
 
 } // namespace tenon::seq::threads
@@ -246,7 +247,7 @@ ThreadSurvey surveyThreads(const Program &program, const SourceMgr &sources, Thr
     for (const auto &[goal, proof] : searchInTurns(search, machine, sources, budget)) {
       survey.proved.insert(goal);
       if (goal == CheckKind::Safety)
-        survey.widest = {proof.reached, proof.mayEnd};
+        survey.abstractReach = {proof.reached, proof.mayEnd};
     }
   }
   // Add a symptom for each violation that the search found but the surveyor did not record.

@@ -22,21 +22,21 @@ static Run::Use useOfThread(ThreadId thread) {
   return {.object = Run::Use::All - 1, .element = thread, .isChange = true};
 }
 
-TraceRecorder::TraceRecorder(StepMachine &machine, const SourceMgr &sources, ArrayRef<Turn> path)
+TraceRecorder::TraceRecorder(StepMachine &machine, const SourceMgr &sources, ArrayRef<ScheduledStep> path)
     : machine(machine), program(machine.program), sources(sources), state(machine.initialState()) {
   threadNames[1] = program.functions[program.entry].name;
-  for (Turn turn : path) {
+  for (ScheduledStep turn : path) {
     replay(turn);
     state = machine.successor(last);
     shorten();
   }
 }
 
-void TraceRecorder::replay(Turn turn) {
-  isMuted = false;
+void TraceRecorder::replay(ScheduledStep turn) {
+  isRecordingOff = false;
   machine.replay(state, turn.thread, turn.variant, *this, last);
   if (Line *line = last.isSpurious ? currentLine() : nullptr)
-    line->asides.emplace_back("spurious");
+    line->traceNotes.emplace_back("spurious");
   noteUses();
 }
 
@@ -67,10 +67,10 @@ void TraceRecorder::noteUses() {
 /// Records an access to a variable. A write belongs to the line that it has started. A read starts no line, so it goes
 /// to the next one.
 void TraceRecorder::noteVariable(ThreadId thread, uint32_t variable, bool isWrite) {
-  if (isMuted || (isWrite && lines.empty()))
+  if (isRecordingOff || (isWrite && lines.empty()))
     return;
   uint32_t number = variableNumbers.try_emplace({thread, variable}, variableNumbers.size()).first->second;
-  std::vector<Run::Use> &uses = isWrite ? lines.back().variables : unplacedReads;
+  std::vector<Run::Use> &uses = isWrite ? lines.back().variables : pendingReads;
   if (Run::Use use{.object = number, .isChange = isWrite}; !is_contained(uses, use))
     uses.push_back(use);
 }
@@ -93,9 +93,9 @@ Run::Access TraceRecorder::runToAccess(const Step &step, RacyAccess access) {
 TraceRecorder::Wait TraceRecorder::runToWait(const Step &step) {
   replay({step.thread, step.variant});
   if (Line *line = currentLine()) {
-    line->onlyWaits = line->asides.empty() && line->items.empty() &&
-                      none_of(held, [&](const Hold &hold) { return hold.line == lines.size() - 1; });
-    line->asides.emplace_back("waits");
+    line->onlyWaits = line->traceNotes.empty() && line->items.empty() &&
+                      none_of(held, [&](const HeldLock &hold) { return hold.line == lines.size() - 1; });
+    line->traceNotes.emplace_back("waits");
     line->uses = {{.isChange = true}};
   }
   firstLineOfStep = SIZE_MAX;
@@ -141,20 +141,20 @@ static std::string statementText(SMRange range) {
 }
 
 TraceRecorder::Line *TraceRecorder::lineAt(SMRange range) {
-  if (isMuted || !range.isValid())
+  if (isRecordingOff || !range.isValid())
     return nullptr;
   std::string thread = threadName(last.thread);
   if (!std::exchange(isLineOpen, true) || lines.back().thread != thread || lines.back().range.Start != range.Start) {
-    dropRepetition();
+    dropRepeatedLine();
     lines.push_back({thread, range, statementText(range)});
   }
   firstLineOfStep = std::min(firstLineOfStep, lines.size() - 1);
-  append_range(lines.back().variables, std::exchange(unplacedReads, {}));
+  append_range(lines.back().variables, std::exchange(pendingReads, {}));
   return &lines.back();
 }
 
 /// Drops the last line if it repeats the reads of the previous one, as each iteration of a busy wait does.
-void TraceRecorder::dropRepetition() {
+void TraceRecorder::dropRepeatedLine() {
   if (lines.size() < 2)
     return;
   const Line &before = lines.end()[-2], &now = lines.back();
@@ -162,8 +162,8 @@ void TraceRecorder::dropRepetition() {
     return !a.isWrite && !b.isWrite && a.name == b.name && a.value == b.value;
   };
   if (now.thread == before.thread && now.range.Start == before.range.Start && now.text == before.text &&
-      now.asides.empty() && !now.items.empty() && std::ranges::equal(now.items, before.items, isSameRead) &&
-      none_of(held, [&](const Hold &hold) { return hold.line == lines.size() - 1; }))
+      now.traceNotes.empty() && !now.items.empty() && std::ranges::equal(now.items, before.items, isSameRead) &&
+      none_of(held, [&](const HeldLock &hold) { return hold.line == lines.size() - 1; }))
     lines.pop_back();
 }
 
@@ -172,9 +172,9 @@ void TraceRecorder::shorten() {
   size_t count = omitMiddle(lines);
   if (count == 0)
     return;
-  linesLeftOut += count;
-  lines[KeptSteps] = {lines[KeptSteps].thread, {}, textOfOmission(linesLeftOut)};
-  for (Hold &hold : held)
+  omittedLineCount += count;
+  lines[KeptSteps] = {lines[KeptSteps].thread, {}, textOfOmission(omittedLineCount)};
+  for (HeldLock &hold : held)
     hold.line = hold.line > KeptSteps + count ? hold.line - count : std::min(hold.line, KeptSteps);
 }
 
@@ -205,15 +205,15 @@ void TraceRecorder::add(std::string name, Value value, ScalarType type, bool isW
     item.target = "NULL";
 }
 
-void TraceRecorder::runsPrimitive(ThreadPrimitive primitive) {
-  bool isShown = shownCalls.contains(last.thread);
-  bool needsLine = (primitive == ThreadPrimitive::End && shownCalls.insert(last.thread).second) ||
+void TraceRecorder::recordPrimitive(ThreadPrimitive primitive) {
+  bool isShown = threadsInShownCall.contains(last.thread);
+  bool needsLine = (primitive == ThreadPrimitive::End && threadsInShownCall.insert(last.thread).second) ||
                    primitive == ThreadPrimitive::Start || primitive == ThreadPrimitive::Holds;
   Line *line = needsLine ? currentLine() : nullptr;
   if (line)
     line->isShared = true;
   if (primitive == ThreadPrimitive::Await)
-    wait = {static_cast<Obstacle>(machine.operand(1).bits), machine.operand(2), machine.where()};
+    wait = {static_cast<WaitReason>(machine.operand(1).bits), machine.operand(2), machine.where()};
   if (primitive == ThreadPrimitive::Start && line) {
     Value routine = machine.operand(1);
     bool hasName = routine.kind == Value::Kind::Function && !program.functions[routine.bits].isSystem;
@@ -223,33 +223,34 @@ void TraceRecorder::runsPrimitive(ThreadPrimitive primitive) {
     erase_if(line->items, std::mem_fn(&Item::isOfLibrary));
     line->startsThread = true;
     pendingUses.push_back(useOfThread(static_cast<ThreadId>(machine.operand(0).bits)));
-    line->asides.push_back("starts " + name);
+    line->traceNotes.push_back("starts " + name);
   }
   if (primitive != ThreadPrimitive::Holds || !line)
     return;
   Value lock = machine.operand(0);
   if (isShown)
-    line->asides.push_back("wakes, and takes " + nameAt(lock));
-  auto own = find_if(held, [&](const Hold &hold) { return hold.lock == lock && hold.thread == last.thread; });
-  bool takes = is_contained({Holding::Taken, Holding::CountedDown}, static_cast<Holding>(machine.operand(1).bits));
+    line->traceNotes.push_back("wakes, and takes " + nameAt(lock));
+  auto own = find_if(held, [&](const HeldLock &hold) { return hold.lock == lock && hold.thread == last.thread; });
+  bool takes = is_contained({LockOperation::Taken, LockOperation::CountedDown},
+                            static_cast<LockOperation>(machine.operand(1).bits));
   if (takes && own == held.end())
     held.push_back({lock, last.thread, line->thread, lines.size() - 1});
   else if (!takes && own != held.end())
     held.erase(own);
   else if (!takes)
-    erase_if(held, [&](const Hold &hold) { return hold.lock == lock; });
+    erase_if(held, [&](const HeldLock &hold) { return hold.lock == lock; });
 }
 
 void TraceRecorder::runs(const Instruction &instruction) {
   if (instruction.code == Code::Thread)
-    return runsPrimitive(static_cast<ThreadPrimitive>(instruction.constant));
+    return recordPrimitive(static_cast<ThreadPrimitive>(instruction.constant));
   if (instruction.code == Code::Primitive && static_cast<Primitive>(instruction.constant) == Primitive::Free)
     if (Line *line = currentLine())
       line->isShared = true;
   if (!program.functions[instruction.function].isOwn())
     return;
-  shownCalls.erase(last.thread);
-  if (instruction.code == Code::Round)
+  threadsInShownCall.erase(last.thread);
+  if (instruction.code == Code::BackJump)
     isLineOpen = false;
   if (instruction.code == Code::Write && !program.variables[instruction.constant].isHidden)
     add(program.variables[instruction.constant].name, machine.operand(0), program.variables[instruction.constant].type,
@@ -267,9 +268,9 @@ void TraceRecorder::runs(const Instruction &instruction) {
 
 void TraceRecorder::accessed(PlaceId id, Mode mode) {
   bool isWrite = mode & Writes;
-  if (isMuted || id != wanted.place || mode != wanted.mode || machine.site() != wanted.site)
+  if (isRecordingOff || id != wanted.place || mode != wanted.mode || machine.site() != wanted.site)
     return;
-  isMuted = true;
+  isRecordingOff = true;
   const Place &place = machine.places[id];
   // Report a store as a write, although the access that races with `free` is its read of the object's lifetime.
   isWrite |= place.offset == Place::Life &&
@@ -288,16 +289,16 @@ void TraceRecorder::accessed(PlaceId id, Mode mode) {
     if (SMRange call = machine.code.instructions[frames[i - 1].at].range; function.isOwn() && call.isValid())
       found.calls.push_back(function.name + ", called at " + sourcePlaceOf(sources, call).text());
   }
-  for (const Hold &hold : held)
+  for (const HeldLock &hold : held)
     if (hold.name == found.thread)
       found.locks.push_back(nameAt(hold.lock));
 }
 
 /// Adds a loaded or stored value to the trace, which shows all writes, and the reads that another thread could have
 /// affected.
-void TraceRecorder::passed(Value pointer, unsigned size, Value value, bool isWrite) {
+void TraceRecorder::transferredValue(Value pointer, unsigned size, Value value, bool isWrite) {
   const Instruction &instruction = machine.instruction();
-  const PlaceId id = machine.places.covering(pointer, size);
+  const PlaceId id = machine.places.placeCovering(pointer, size);
   const Place &place = machine.places[id];
   const Object &object = machine.places.object(place.object);
   bool isInLibrary = !program.functions[instruction.function].isOwn();
@@ -310,7 +311,7 @@ void TraceRecorder::passed(Value pointer, unsigned size, Value value, bool isWri
   // Prefer the declared type for code from Clang, whose accesses have no signedness, and use integers for atomic
   // pointers and Booleans.
   bool fits = !own.isTruth() && own.bytes() == instruction.type.bytes() && own.isFloat == instruction.type.isFloat;
-  ScalarType type = isAccess && !(program.translated && fits) ? instruction.type : own;
+  ScalarType type = isAccess && !(program.clangBytecode && fits) ? instruction.type : own;
   bool isCell = own.isLike(type) && std::min(own.bytes(), MaxValueBytes) == size;
   if (value.kind == Value::Kind::Number || (value.kind == Value::Kind::Extended && !exceedsDouble(value)))
     value = {type == ScalarType::floating(32) ? bitsOf(std::bit_cast<float>(static_cast<int32_t>(value.bits)))
@@ -327,7 +328,7 @@ void TraceRecorder::passed(Value pointer, unsigned size, Value value, bool isWri
     add(nameAt(pointer), value, type, isWrite);
 }
 
-void TraceRecorder::decided(bool isTrue) {
+void TraceRecorder::branchTaken(bool isTrue) {
   const Instruction &instruction = machine.instruction();
   if (instruction.statement == None || !program.functions[instruction.function].isOwn())
     return;
@@ -348,7 +349,7 @@ void TraceRecorder::narrowed(InputRange range, bool isNew) {
 
 void TraceRecorder::failed() {
   currentLine();
-  isMuted |= endsAtFault;
+  isRecordingOff |= endsAtFault;
 }
 
 /// Returns true if the innermost parentheses around a location belong to a `for`. It scans the text, since a program
@@ -373,14 +374,14 @@ static bool isInHeadOfLoop(SMLoc place, const SourceMgr &sources) {
 Run::Bookkeeping TraceRecorder::bookkeepingOf(const Line &line) const {
   if (line.onlyWaits || (line.startsThread && line.items.empty()))
     return Run::Bookkeeping::Thread;
-  if (line.isShared || !line.asides.empty() || !isInHeadOfLoop(line.range.Start, sources))
+  if (line.isShared || !line.traceNotes.empty() || !isInHeadOfLoop(line.range.Start, sources))
     return Run::Bookkeeping::None;
   return line.isFalseTest ? Run::Bookkeeping::LoopExit : Run::Bookkeeping::Counter;
 }
 
 Run::Step TraceRecorder::stepOf(const Line &line) const {
   std::vector<Valuation> values;
-  std::vector<std::string> reads, asides = line.asides;
+  std::vector<std::string> reads, traceNotes = line.traceNotes;
   for (const Item &item : line.items) {
     int64_t bits = item.value.bits;
     if (item.value.kind == Value::Kind::Arbitrary)
@@ -390,25 +391,25 @@ Run::Step TraceRecorder::stepOf(const Line &line) const {
     if (item.isWrite && item.target.empty()) {
       erase_if(values, [&](const Valuation &earlier) { return earlier.variable == item.name; });
       values.push_back({item.name, DataValue{Sort::integer(), {Rational(number)}}});
-    } else if (auto &texts = item.isWrite ? asides : reads; !is_contained(texts, text) && text != line.text) {
+    } else if (auto &texts = item.isWrite ? traceNotes : reads; !is_contained(texts, text) && text != line.text) {
       texts.push_back(text);
     }
   }
   if (!reads.empty())
-    asides.push_back("reads " + join(reads, ", "));
-  Run::Step step =
-      stepAt(sources, line.range, line.text + (asides.empty() ? "" : " (" + join(asides, "; ") + ")"), line.thread);
+    traceNotes.push_back("reads " + join(reads, ", "));
+  Run::Step step = stepAt(sources, line.range,
+                          line.text + (traceNotes.empty() ? "" : " (" + join(traceNotes, "; ") + ")"), line.thread);
   step.values = std::move(values);
   step.uses = line.uses;
   // Do not mark the step as foldable if its text shows extra values, such as a pointer counter, which folding would
   // lose.
-  step.bookkeeping = asides.size() == line.asides.size() ? bookkeepingOf(line) : Run::Bookkeeping::None;
+  step.bookkeeping = traceNotes.size() == line.traceNotes.size() ? bookkeepingOf(line) : Run::Bookkeeping::None;
   return step;
 }
 
 Run TraceRecorder::finish() {
   Run run;
-  run.areInputs = true;
+  run.initialValuesAreInputs = true;
   for (const Line &line : lines)
     run.trace.push_back(stepOf(line));
   unfoldFinalCounters(run.trace, to_vector<0>(map_range(lines, std::mem_fn(&Line::variables))), {});

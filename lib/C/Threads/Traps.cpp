@@ -17,25 +17,25 @@ void TransitionGraph::clear() {
   edges.clear();
 }
 
-void TransitionGraph::beginNode(uint32_t node, const NextSteps &outlook, bool hasExactChoices) {
+void TransitionGraph::beginNode(uint32_t node, const NextSteps &nextSteps, bool hasExactChoices) {
   nodes.resize(std::max<size_t>(nodes.size(), node + 1));
-  bool hasEnded = outlook.steps().empty();
+  bool hasEnded = nextSteps.steps().empty();
   nodes[current = node] = {static_cast<uint32_t>(edges.size()), 0, hasEnded, hasEnded};
-  auto ends = [](const Step &step) { return step.end == Step::End::Stops && !step.isRefuted(); };
-  auto mayBlock = [](const Step &step) { return step.end == Step::End::Blocks || step.isRefuted(); };
-  for (size_t position = 0; position < outlook.threadCount(); ++position) {
-    auto steps = make_filter_range(outlook.stepsOf(position), std::not_fn(&Step::isSpurious));
-    ThreadId thread = outlook.stepsOf(position).front().thread;
+  auto ends = [](const Step &step) { return step.end == Step::End::Stops && !step.hitsFalseAssumption(); };
+  auto mayBlock = [](const Step &step) { return step.end == Step::End::Blocks || step.hitsFalseAssumption(); };
+  for (size_t position = 0; position < nextSteps.threadCount(); ++position) {
+    auto steps = make_filter_range(nextSteps.stepsOf(position), std::not_fn(&Step::isSpurious));
+    ThreadId thread = nextSteps.stepsOf(position).front().thread;
     certainties.resize(std::max<size_t>(certainties.size(), thread + 1));
     certainties[thread] = steps.empty() || any_of(steps, mayBlock)                             ? Certainty::MayBlock
                           : hasExactChoices && none_of(steps, std::mem_fn(&Step::mayBeUnreal)) ? Certainty::TakesAny
                                                                                                : Certainty::TakesSome;
-    nodes[node].mayEnd |= any_of(outlook.stepsOf(position), ends);
+    nodes[node].mayEnd |= any_of(nextSteps.stepsOf(position), ends);
     nodes[node].mustEnd |=
         certainties[thread] == Certainty::TakesAny ? any_of(steps, ends) : !steps.empty() && all_of(steps, ends);
   }
-  for (const Step &step : outlook.steps())
-    if (step.isRefuted()) {
+  for (const Step &step : nextSteps.steps())
+    if (step.hitsFalseAssumption()) {
       nodes[node].assumes = true;
       if (!step.isSpurious && !step.mayWaitByAssumption())
         add(step, node, {});
@@ -44,13 +44,13 @@ void TransitionGraph::beginNode(uint32_t node, const NextSteps &outlook, bool ha
 
 void TransitionGraph::add(const Step &step, uint32_t target, Step::Repeats repeats) {
   nodes.resize(std::max<size_t>(nodes.size(), target + 1));
-  edges.push_back(Edge{target, step.round, static_cast<uint16_t>(step.thread), step.isRefuted(),
+  edges.push_back(Edge{target, step.backJump, static_cast<uint16_t>(step.thread), step.hitsFalseAssumption(),
                        step.isSpurious ? Certainty::MayBlock : certainties[step.thread],
-                       static_cast<uint16_t>(step.depthOfLoop), repeats});
+                       static_cast<uint16_t>(step.loopCallDepth), repeats});
   ++nodes[current].count;
 }
 
-void TransitionGraph::addReplacement(uint32_t node, uint32_t other) {
+void TransitionGraph::addSubsumption(uint32_t node, uint32_t other) {
   nodes.resize(std::max<size_t>(nodes.size(), std::max(node, other) + 1));
   nodes[node] = {static_cast<uint32_t>(edges.size()), 1, false, false};
   edges.push_back(Edge{other, None, 0, false, Certainty::TakesAny, 0, 0});
@@ -80,7 +80,7 @@ std::vector<bool> TransitionGraph::findEndless(const Components &components, boo
     for (uint32_t node : members)
       for (const Edge &edge : edgesOf(node)) {
         able.insert(edge.thread);
-        if (!edge.isRefuted && components.of[edge.target] == own)
+        if (!edge.hitsFalseAssumption && components.of[edge.target] == own)
           staying.insert(edge.thread);
       }
     hasRuns[own] = isEndless[own] = able == staying && !(staying.empty() && nodes[members.front()].assumes);
@@ -109,11 +109,11 @@ std::vector<Trap> TransitionGraph::findTraps(const Bytecode &code, const Program
       loops.emplace_back();
     }
     for (const Edge &edge : edgesOf(node)) {
-      if (edge.isRefuted || components.of[edge.target] != components.of[node])
+      if (edge.hitsFalseAssumption || components.of[edge.target] != components.of[node])
         continue;
       Loop &loop = loops[entry->second].try_emplace(edge.thread, INT_MIN, None).first->second;
-      if (edge.round != None)
-        loop = std::max(loop, {-int(edge.depthOfLoop), edge.round});
+      if (edge.backJump != None)
+        loop = std::max(loop, {-int(edge.loopCallDepth), edge.backJump});
     }
   }
   if (traps.empty())
@@ -122,14 +122,14 @@ std::vector<Trap> TransitionGraph::findTraps(const Bytecode &code, const Program
   std::map<Address, LoopExits::Exit> known{{None, LoopExits::Exit::InCallee}};
   for (auto [trap, byThread] : zip(traps, loops))
     for (auto [thread, loop] : byThread) {
-      trap.movers.insert(thread);
-      auto round = static_cast<Address>(loop.second);
-      if (!known.contains(round))
-        known[round] = exits.exitOf(round);
-      if (known[round] == LoopExits::Exit::Own)
-        trap.spinners[thread] = round;
-      else if (known[round] == LoopExits::Exit::InCallee)
-        trap.busyLoop = round;
+      trap.movingThreads.insert(thread);
+      auto backJump = static_cast<Address>(loop.second);
+      if (!known.contains(backJump))
+        known[backJump] = exits.exitOf(backJump);
+      if (known[backJump] == LoopExits::Exit::Own)
+        trap.spinningThreads[thread] = backJump;
+      else if (known[backJump] == LoopExits::Exit::InCallee)
+        trap.busyLoop = backJump;
     }
   return traps;
 }
@@ -146,9 +146,9 @@ bool TransitionGraph::mayStay(uint32_t node, function_ref<bool(const Edge &)> st
   return true;
 }
 
-bool TransitionGraph::mayHideTrap(bool startsWithoutBound) const {
+bool TransitionGraph::mayContainTrapImage(bool mayStartUnboundedly) const {
   auto mayRecur = [&](const Edge &edge) {
-    return !edge.isRefuted && !(edge.repeats & Step::Finitely && (edge.thread == 1 || !startsWithoutBound));
+    return !edge.hitsFalseAssumption && !(edge.repeats & Step::Finitely && (edge.thread == 1 || !mayStartUnboundedly));
   };
   std::vector<uint32_t> left, positions(nodes.size(), None);
   copy_if(llvm::seq<uint32_t>(nodes.size()), std::back_inserter(left),

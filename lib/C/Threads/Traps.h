@@ -22,10 +22,10 @@ namespace tenon::seq::threads {
 
 /// A set of states that no run leaves, and in which no run ends.
 struct Trap {
-  uint32_t node = 0;         ///< The first of these states.
-  std::set<ThreadId> movers; ///< The threads that take steps in the trap. All others wait forever.
+  uint32_t node = 0;                ///< The first of these states.
+  std::set<ThreadId> movingThreads; ///< The threads that take steps in the trap. All others wait forever.
   /// The threads that never leave a loop that has an exit, each with the address of its back jump.
-  std::map<ThreadId, Address> spinners;
+  std::map<ThreadId, Address> spinningThreads;
   /// A loop that another thread never leaves, and whose only exit is in a callee. So it may be a hang or a server loop.
   /// The address is None for a loop in a system header.
   std::optional<Address> busyLoop = {};
@@ -33,7 +33,7 @@ struct Trap {
   /// Returns true if the step blocks forever. A join does not count, since the joined thread is stuck itself or runs
   /// forever.
   bool waitsForever(const Step &step) const {
-    return step.end == Step::End::Blocks && step.obstacle != Obstacle::Thread && !movers.contains(step.thread);
+    return step.end == Step::End::Blocks && step.obstacle != WaitReason::Thread && !movingThreads.contains(step.thread);
   }
 };
 
@@ -43,27 +43,27 @@ public:
   void clear();
   /// Starts the outgoing transitions of a node, which add() appends. A node that has not been started may lead
   /// anywhere.
-  void beginNode(uint32_t node, const NextSteps &outlook, bool hasExactChoices);
+  void beginNode(uint32_t node, const NextSteps &nextSteps, bool hasExactChoices);
   void add(const Step &step, uint32_t target, Step::Repeats repeats);
   /// Records that a node has no steps of its own, because `other` subsumes it.
-  void addReplacement(uint32_t node, uint32_t other);
+  void addSubsumption(uint32_t node, uint32_t other);
 
   /// Returns the traps, in linear time. With `ignoresEnds`, a thread that would end the program stays where it is.
   std::vector<Trap> findTraps(const Bytecode &code, const Program &program, bool ignoresEnds = false) const;
-  /// Returns true if the graph contains a possible image of a trap. With `startsWithoutBound`, there may be infinitely
+  /// Returns true if the graph contains a possible image of a trap. With `mayStartUnboundedly`, there may be infinitely
   /// many threads. Each iteration takes time linear in the remaining graph, and most graphs need two.
-  bool mayHideTrap(bool startsWithoutBound) const;
+  bool mayContainTrapImage(bool mayStartUnboundedly) const;
 
 private:
   /// What the real program is known to do where the search has steps of a thread.
   enum class Certainty : uint8_t { MayBlock, TakesSome, TakesAny };
   struct Edge {
     uint32_t target;
-    Address round;
+    Address backJump;
     uint16_t thread : 13;
-    bool isRefuted : 1; ///< True for a false assumption: a self-loop that represents no run.
+    bool hitsFalseAssumption : 1; ///< True for a false assumption: a self-loop that represents no run.
     Certainty certainty : 2;
-    uint16_t depthOfLoop : 14;
+    uint16_t loopCallDepth : 14;
     uint8_t repeats : 2;
   };
   struct Node {

@@ -111,7 +111,7 @@ void CommandCertifier::addRule(const Command &command) {
 /// With `Having`, returns the states of the set in which the cell has the value. With `Assigned`, returns all its
 /// states with the cell set to the value.
 SimpleMdd::Set CommandCertifier::atCell(Kind kind, uint32_t cell, uint32_t value, uint32_t level, Set set) {
-  return sets.once({kind, cell, value, set}, [&] {
+  return sets.memoized({kind, cell, value, set}, [&] {
     if (level != levelOf[cell])
       return sets.map(set, [&](uint32_t, Set rest) { return atCell(kind, cell, value, level + 1, rest); });
     if (kind == Having)
@@ -188,7 +188,7 @@ SimpleMdd::Set CommandCertifier::image(ArrayRef<Write> writes, uint32_t level, S
 
 /// Checks the commands that begin at the level or below, and returns the states in which none of them is enabled.
 SimpleMdd::Set CommandCertifier::stuck(uint32_t level, Set set) {
-  return level == depth ? set : sets.once({Stuck, set, None, None}, [&] {
+  return level == depth ? set : sets.memoized({Stuck, set, None, None}, [&] {
     Set left = sets.map(set, [&](uint32_t, Set rest) { return stuck(level + 1, rest); });
     for (const auto &[command, writes] : rulesFrom[level]) {
       Set enabled = where(command->guard, level, set);

@@ -180,7 +180,7 @@ DiagramCertifier::Successors DiagramCertifier::successors(uint32_t rule, uint32_
 SimpleMdd::Set DiagramCertifier::after(uint32_t rule, uint32_t level, Set set) {
   if (set == None || rules[rule].endsAbove(level))
     return set;
-  return sets.once({After, rule, set, None}, [&] {
+  return sets.memoized({After, rule, set, None}, [&] {
     SimpleMdd::Branches image;
     for (auto [value, rest] : sets.branches(set))
       for (uint32_t target : successors(rule, level, value).values)
@@ -193,7 +193,7 @@ SimpleMdd::Set DiagramCertifier::after(uint32_t rule, uint32_t level, Set set) {
 SimpleMdd::Set DiagramCertifier::before(uint32_t rule, uint32_t level, Set set, Set within) {
   if (set == None || within == None || rules[rule].endsAbove(level))
     return sets.intersect(set, within);
-  return sets.once({Before, rule, set, within}, [&] {
+  return sets.memoized({Before, rule, set, within}, [&] {
     return sets.map(within, [&](uint32_t value, Set rest) {
       Set sources = None;
       for (uint32_t target : successors(rule, level, value).values)
@@ -207,7 +207,7 @@ SimpleMdd::Set DiagramCertifier::before(uint32_t rule, uint32_t level, Set set, 
 SimpleMdd::Set DiagramCertifier::blocked(uint32_t rule, uint32_t level, Set set) {
   if (set == None || rules[rule].endsAbove(level))
     return None;
-  return sets.once({Blocked, rule, set, None}, [&] {
+  return sets.memoized({Blocked, rule, set, None}, [&] {
     return sets.map(set, [&](uint32_t value, Set rest) {
       return successors(rule, level, value).isEnabled ? blocked(rule, level + 1, rest) : rest;
     });
@@ -218,7 +218,7 @@ SimpleMdd::Set DiagramCertifier::blocked(uint32_t rule, uint32_t level, Set set)
 SimpleMdd::Set DiagramCertifier::stuck(Set set, llvm::function_ref<bool(const Rule &)> isMeant) {
   uint32_t query = ++queries;
   auto visit = [&](auto &self, uint32_t level, Set node) -> Set {
-    return level == depth ? node : sets.once({Stuck, query, node, None}, [&] {
+    return level == depth ? node : sets.memoized({Stuck, query, node, None}, [&] {
       Set left = sets.map(node, [&](uint32_t, Set rest) { return self(self, level + 1, rest); });
       for (uint32_t rule : rulesFrom[level])
         if (left != None && isMeant(rules[rule]))
@@ -234,7 +234,7 @@ SimpleMdd::Set DiagramCertifier::stuck(Set set, llvm::function_ref<bool(const Ru
 SimpleMdd::Set DiagramCertifier::sweep(Kind direction, uint32_t level, Set set, Set within, Set calm) {
   if (level == depth)
     return set;
-  return sets.once({direction, set, within, calm}, [&] {
+  return sets.memoized({direction, set, within, calm}, [&] {
     Set grown = sets.map(set, [&](uint32_t value, Set rest) {
       return sweep(direction, level + 1, rest, sets.after(within, value), sets.after(calm, value));
     });
@@ -265,7 +265,7 @@ bool DiagramCertifier::mayRest(Set dead) {
   auto isCovered = [&](llvm::ArrayRef<std::pair<uint32_t, unsigned>> cover) {
     uint32_t query = ++queries;
     auto uncovered = [&](auto &self, uint32_t level, Set node) -> Set {
-      return level == depth ? node : sets.once({Uncovered, query, node, None}, [&] {
+      return level == depth ? node : sets.memoized({Uncovered, query, node, None}, [&] {
         return sets.map(node, [&](uint32_t value, Set below) {
           for (auto [component, standings] : cover)
             if (places[component].first == level &&
@@ -333,8 +333,8 @@ bool DiagramCertifier::makesProgress(llvm::ArrayRef<ProgressRequirement> require
   if (!isInvariant(ReplayOutcome::Error))
     return false;
   Set terminal = None, others = all;
-  if (diagram.recurring.size() == places.size()) {
-    Set state = sets.intersect(singleton(diagram.recurring), all), sources = closure(Backward, state, all);
+  if (diagram.terminalSetState.size() == places.size()) {
+    Set state = sets.intersect(singleton(diagram.terminalSetState), all), sources = closure(Backward, state, all);
     terminal = closure(Forward, state, all);
     if (sets.subtract(terminal, sources) != None)
       return false;

@@ -64,9 +64,9 @@ bool WaysOut::addBeyondBound(uint32_t thread, uint32_t state, bool isLenient, st
   if (isFree[state])
     return true;
   llvm::BitVector waiting(threads.names.size());
-  std::optional<ThreadRoles::Freed> freed =
+  std::optional<ThreadRoles::FreedThreads> freed =
       threads.freedBeyond(graph.configuration(state).front(), waiting.set(thread), budget);
-  bool isFreed = freed && (freed->surely.any() || (isLenient && freed->perhaps.any()));
+  bool isFreed = freed && (freed->certainlyFreed.any() || (isLenient && freed->possiblyFreed.any()));
   for (std::vector<uint32_t> pending(isFreed ? 1 : 0, state); !pending.empty();) {
     uint32_t c = pending.back();
     pending.pop_back();

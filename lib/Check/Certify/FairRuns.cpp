@@ -44,7 +44,7 @@ private:
   unsigned threadCount;
   llvm::BitVector strong;
   std::map<LabelId, size_t> letters{{LabelTable::Tau, 0}};
-  std::vector<size_t> letterOf; ///< The letter of each action.
+  std::vector<size_t> letterOf;          ///< The letter of each action.
   std::vector<ThreadRoles::Role> roleOf; ///< The role of each action.
   std::vector<Atom> atoms;
   Rows atomsAt; ///< The atoms of each node.

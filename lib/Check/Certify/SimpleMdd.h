@@ -50,7 +50,7 @@ public:
     return numbers[all.back()] = static_cast<Set>(all.size() - 1);
   }
 
-  template <typename Compute> Set once(Key key, Compute compute) {
+  template <typename Compute> Set memoized(Key key, Compute compute) {
     if (auto known = results.find(key); known != results.end())
       return known->second;
     if (++steps % 1024 == 0 &&
@@ -73,7 +73,7 @@ public:
   Set unite(Set a, Set b) {
     if (a == None || b == None || a == b)
       return std::max(a, b);
-    return once({Union, std::min(a, b), std::max(a, b), None}, [&] {
+    return memoized({Union, std::min(a, b), std::max(a, b), None}, [&] {
       Branches both(branches(a));
       llvm::append_range(both, branches(b));
       return make(std::move(both));
@@ -82,14 +82,14 @@ public:
   Set intersect(Set a, Set b) {
     if (a == None || b == None || a == b)
       return std::min(a, b);
-    return once({Intersection, a, b, None},
-                [&] { return map(a, [&](uint32_t value, Set rest) { return intersect(rest, after(b, value)); }); });
+    return memoized({Intersection, a, b, None},
+                    [&] { return map(a, [&](uint32_t value, Set rest) { return intersect(rest, after(b, value)); }); });
   }
   Set subtract(Set a, Set b) {
     if (a == None || b == None || a == b)
       return a == b ? None : a;
-    return once({Difference, a, b, None},
-                [&] { return map(a, [&](uint32_t value, Set rest) { return subtract(rest, after(b, value)); }); });
+    return memoized({Difference, a, b, None},
+                    [&] { return map(a, [&](uint32_t value, Set rest) { return subtract(rest, after(b, value)); }); });
   }
 
 private:

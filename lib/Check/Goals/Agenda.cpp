@@ -19,7 +19,7 @@ struct Agenda::Guest {
     budget.inherit(host.lowering.theBudget(), SpareMemory);
     budget.isConcurrent = true;
     budget.onWork = [this](Work work) { return (spent += work) <= allowance; };
-    checker.compiles = host.compiles;
+    checker.compilesCleanly = host.compilesCleanly;
     checker.detail = host.detail;
   }
 
@@ -62,39 +62,39 @@ std::vector<Answer> Agenda::answerAll() {
   // those that a guest builds would be missing from the report.
   std::optional<Budget::Interludes> interludes;
   if (host.options.review && host.lowering.theModel().specs.empty() && !host.options.engines->isOnCluster)
-    interludes.emplace(host.lowering.theBudget(), [this](Work work) { interlude(work); });
+    interludes.emplace(host.lowering.theBudget(), [this](Work work) { runDueTurns(work); });
 
   bool isWanted = true;
   for (Entry &entry : entries) {
     if (listener.onQuestion && !entry.isPart)
-      listener.onQuestion(entry.question, host.outlineOf(entry.question));
+      listener.onQuestion(entry.question, host.placeholderFor(entry.question));
     if (listener.wants && !entry.isPart)
       isWanted = listener.wants(entry.question);
     if (!isWanted)
       entry.answers.emplace();
-    hasUnwanted |= !isWanted;
+    hasSkipped |= !isWanted;
   }
   std::vector<Answer> all;
-  for (present = 0; present < entries.size(); ++present) {
-    Entry &entry = entries[present];
+  for (currentIndex = 0; currentIndex < entries.size(); ++currentIndex) {
+    Entry &entry = entries[currentIndex];
     if (entry.isPart)
       continue;
     if (!entry.answers)
-      keepWithParts(answer(entry, host));
+      storeMergedAnswers(answer(entry, host));
     llvm::move(*entry.answers, std::back_inserter(all));
   }
   return all;
 }
 
 void Agenda::forEachLater(function_ref<bool(const Question &)> visit) const {
-  const std::vector<size_t> &numbers = bySystem.at(entries[present].question.system);
-  for (size_t number : make_range(upper_bound(numbers, present), numbers.end()))
+  const std::vector<size_t> &numbers = bySystem.at(entries[currentIndex].question.system);
+  for (size_t number : make_range(upper_bound(numbers, currentIndex), numbers.end()))
     if (!entries[number].answers && !visit(entries[number].question))
       return;
 }
 
-void Agenda::setWatched(ArrayRef<const Question *> questions) {
-  watched = questions;
+void Agenda::setCoveredQuestions(ArrayRef<const Question *> questions) {
+  coveredQuestions = questions;
   nextTurnDue = 0;
 }
 
@@ -107,7 +107,7 @@ void Agenda::answerNow(const Question &question) {
 // Turns
 //===----------------------------------------------------------------------===//
 
-void Agenda::interlude(Work work) {
+void Agenda::runDueTurns(Work work) {
   constexpr Work Patience = 250 * WorkPerMillisecond, WorkOfHostForOne = 5;
   hostWork += work;
   while (hostWork >= std::max(Patience, nextTurnDue) && host.lowering.theBudget().exceeded() == Budget::Limit::None) {
@@ -122,8 +122,8 @@ void Agenda::interlude(Work work) {
 /// Returns the first unanswered later question among those whose next turn is the shortest, or null.
 Agenda::Entry *Agenda::nextGuest() {
   Entry *best = nullptr;
-  for (Entry &entry : drop_begin(entries, present + 1))
-    if (!entry.answers && entry.turn < (best ? best->turn : NoTurn) && !is_contained(watched, &entry.question))
+  for (Entry &entry : drop_begin(entries, currentIndex + 1))
+    if (!entry.answers && entry.turn < (best ? best->turn : NoTurn) && !is_contained(coveredQuestions, &entry.question))
       best = &entry;
   return best;
 }
@@ -157,7 +157,7 @@ void Agenda::giveTurn(Entry &entry, Work allowance) {
                    none_of(answers, [](const Answer &answer) { return answer.verdict == Verdict::Unknown; }) &&
                    (!entry.isPart || showsOwnFault(answers.front()));
   if (isDecided && limit != Budget::Limit::States)
-    return keep(entry, std::move(answers));
+    return storeAnswers(entry, std::move(answers));
 
   diagnostics.takeSince(mark);
   guest.reset();
@@ -171,7 +171,7 @@ void Agenda::giveTurn(Entry &entry, Work allowance) {
 // Answers
 //===----------------------------------------------------------------------===//
 
-void Agenda::keep(Entry &entry, std::vector<Answer> answers) {
+void Agenda::storeAnswers(Entry &entry, std::vector<Answer> answers) {
   if (listener.onAnswers)
     listener.onAnswers(entry.question, answers);
   entry.answers = std::move(answers);
@@ -180,9 +180,9 @@ void Agenda::keep(Entry &entry, std::vector<Answer> answers) {
 
 /// Stores the answers to the current question. Parts that a guest has already answered replace their counterparts in
 /// `answers`, and are not sent to the listener again.
-void Agenda::keepWithParts(std::vector<Answer> answers) {
+void Agenda::storeMergedAnswers(std::vector<Answer> answers) {
   std::vector<Answer> unheard;
-  ArrayRef<Entry> parts = ArrayRef(entries).drop_front(present + 1).take_while(std::mem_fn(&Entry::isPart));
+  ArrayRef<Entry> parts = ArrayRef(entries).drop_front(currentIndex + 1).take_while(std::mem_fn(&Entry::isPart));
   for (Answer &answer : answers) {
     const Entry *same = find_if(parts, [&](const Entry &part) {
       return part.answers && part.answers->front().kind == answer.kind &&
@@ -193,8 +193,8 @@ void Agenda::keepWithParts(std::vector<Answer> answers) {
     else
       unheard.push_back(answer);
   }
-  keep(entries[present], std::move(unheard));
-  entries[present].answers = std::move(answers);
+  storeAnswers(entries[currentIndex], std::move(unheard));
+  entries[currentIndex].answers = std::move(answers);
 }
 
 void Agenda::notifyOfDelay() {
@@ -203,9 +203,9 @@ void Agenda::notifyOfDelay() {
     return;
 
   std::vector<Answer> open;
-  for (const Entry &entry : drop_begin(entries, present))
+  for (const Entry &entry : drop_begin(entries, currentIndex))
     if (!entry.answers)
-      open.push_back(host.outlineOf(entry.question));
+      open.push_back(host.placeholderFor(entry.question));
   listener.onDelay(open);
 }
 

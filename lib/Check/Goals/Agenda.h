@@ -26,14 +26,14 @@ public:
   /// Answers all questions, and returns the answers in the order of the questions.
   std::vector<Answer> answerAll();
   /// Whether answerAll() has skipped a question that the listener does not want.
-  bool hasSkippedQuestions() const { return hasUnwanted; }
+  bool hasSkippedQuestions() const { return hasSkipped; }
 
   /// Visits the unanswered questions about the same system that follow the current one or are parts of it, until
   /// `visit` returns false.
   void forEachLater(llvm::function_ref<bool(const Question &)> visit) const;
   /// Names the later questions that need no turns, because the current search answers them too. Replaces the previous
   /// list.
-  void setWatched(llvm::ArrayRef<const Question *> questions);
+  void setCoveredQuestions(llvm::ArrayRef<const Question *> questions);
   /// Answers a later question now. The question must be known to be violated, so that its search ends.
   void answerNow(const Question &question);
 
@@ -52,11 +52,11 @@ private:
   static constexpr Work FirstTurn = 10 * WorkPerMillisecond, NoTurn = UINT64_MAX;
 
   std::vector<Answer> answer(const Entry &entry, Checker &checker) const;
-  void interlude(Work work);
+  void runDueTurns(Work work);
   Entry *nextGuest();
   void giveTurn(Entry &entry, Work allowance);
-  void keep(Entry &entry, std::vector<Answer> answers);
-  void keepWithParts(std::vector<Answer> answers);
+  void storeAnswers(Entry &entry, std::vector<Answer> answers);
+  void storeMergedAnswers(std::vector<Answer> answers);
   void notifyOfDelay();
 
   Checker &host;
@@ -64,13 +64,13 @@ private:
   std::vector<Entry> entries;
   llvm::StringMap<std::vector<size_t>> bySystem;
   /// The index of the current question in `entries`.
-  size_t present = 0;
+  size_t currentIndex = 0;
   /// The later questions that the current search answers too.
-  std::vector<const Question *> watched;
+  std::vector<const Question *> coveredQuestions;
   std::unique_ptr<Guest> guest;
   Work hostWork = 0, guestWork = 0;
   Work nextTurnDue = 0; ///< No turn is due until `hostWork` reaches this.
-  bool hasUnwanted = false;
+  bool hasSkipped = false;
   bool hasNewAnswers = false; ///< True if an answer has arrived since the last call of Listener::onDelay.
 };
 

@@ -24,7 +24,7 @@ static Verdict isNeverMet(const SystemModel &system, Work spent, Lowering &lower
   programs->cuts = CutSteps::FailAlone;
   Budget share;
   share.inherit(lowering.theBudget());
-  share.limitWork(2 * spent + options.engines->schedule().openingWork);
+  share.limitWork(2 * spent + options.engines->schedule().headStartWork);
   return known = decide({.aim = SafetyAim(), .programs = &*programs, .jobs = options.jobs, .wantsOnlyProof = true},
                         *options.engines, share)
                      .verdict();
@@ -49,12 +49,12 @@ void Checker::noteBound(const Question &question) {
     if (!system || !system->hasBound())
       continue;
     // These searches omit failing steps, and so would miss a step that exceeds both a range and the bound.
-    if ((result.kind == CheckKind::Reachability || result.kind == CheckKind::Race) && result.meetsBound == false)
-      result.meetsBound.reset();
-    Verdict isIdle = !result.meetsBound || system->name != question.system
+    if ((result.kind == CheckKind::Reachability || result.kind == CheckKind::Race) && result.hitsBound == false)
+      result.hitsBound.reset();
+    Verdict isIdle = !result.hitsBound || system->name != question.system
                          ? isNeverMet(*system, result.work, lowering, options)
-                     : *result.meetsBound ? Verdict::Violated
-                                          : Verdict::Holds;
+                     : *result.hitsBound ? Verdict::Violated
+                                         : Verdict::Holds;
     if (isIdle != Verdict::Holds)
       result.reason += std::string(result.reason.empty() ? "" : "; ") + "within the bound" +
                        (system->name == question.system ? "" : " of " + system->name) +

@@ -124,7 +124,7 @@ static std::optional<bool> missesGoal(Network loop, const ControlTask &task, uns
   return finding.limit == Budget::Limit::None ? std::optional(finding.verdict() == Verdict::Violated) : std::nullopt;
 }
 
-std::string flawOfController(const ControlTask &task, const Lts &controller, unsigned jobs, const Budget &budget) {
+std::string findControllerFlaw(const ControlTask &task, const Lts &controller, unsigned jobs, const Budget &budget) {
   static constexpr const char *Unsafe = "it lets the plant reach ERROR, or blocks an action that it may not";
   const ControlProblem &problem = task.problem;
   Network loop = gameNetwork(problem);

@@ -10,7 +10,7 @@
 
 #include "tenon/Check/Goals/FormulaOverValues.h"
 #include "tenon/Check/Goals/ImpliedGoals.h"
-#include "tenon/Check/Goals/LiveSystem.h"
+#include "tenon/Check/Goals/LivenessSystem.h"
 #include "tenon/Check/Goals/ProgramGoals.h"
 #include "tenon/Check/Goals/SearchEngines.h"
 #include "tenon/Check/Goals/SimulationCheck.h"
@@ -122,8 +122,8 @@ static DenseSet<const char *> componentsOfFirstGoal(Lowering &lowering) {
 /// nothing for LTSA and MTSA models, since those tools compile only what the target needs.
 bool Checker::compileEverything() {
   Activity activity("translating", &lowering.theDiagnostics().sourceManager());
-  if (compiles || lowering.language().ltsa || !lowering.theModel().specs.empty())
-    return compiles.value_or(true);
+  if (compilesCleanly || lowering.language().ltsa || !lowering.theModel().specs.empty())
+    return compilesCleanly.value_or(true);
   unsigned errors = lowering.theDiagnostics().errorCount();
   const Model &model = lowering.theModel();
   StringSet<> used;
@@ -144,7 +144,7 @@ bool Checker::compileEverything() {
   for (const ComponentModel &component : lowering.theModel().components)
     if (component.extended.isValid() && !lowered.contains(component.range.Start.getPointer()))
       reportErrorsOf(component, lowering);
-  return compiles.emplace(lowering.theDiagnostics().errorCount() == errors);
+  return compilesCleanly.emplace(lowering.theDiagnostics().errorCount() == errors);
 }
 
 Lowered<Network> Checker::networkOf(std::optional<DefinitionRef> definition) {
@@ -163,7 +163,7 @@ Lowered<Network> Checker::networkOf(std::optional<DefinitionRef> definition) {
 
 /// Returns the network with the question's property added as the first component, so that the property is blamed if
 /// several components fail at once. Labels of the property that the system hides or lacks never occur.
-Lowered<Network> Checker::watchedNetwork(const Question &question, std::optional<DefinitionRef> definition) {
+Lowered<Network> Checker::networkWithProperty(const Question &question, std::optional<DefinitionRef> definition) {
   Lowered<Network> network = networkOf(definition);
   if (!network || question.property.empty())
     return network;
@@ -201,7 +201,7 @@ Task Checker::taskFor(const Question &question, decltype(Task::aim) aim, const N
           .certify = options.certify,
           .needsCertificate = options.certify && options.maxCertifiedMoves == UINT64_MAX && isSafety,
           .detail = detailFor(question),
-          .notesBound = options.review,
+          .reportsBoundHit = options.review,
           .showsInvariant = options.review && options.showsInvariants};
 }
 
@@ -216,12 +216,12 @@ std::string Checker::limitReason(const Task &task, const Finding &finding) const
       options.engines->isOnCluster)
     return reason;
   // A goal's `using` overrides --method, so the advice must name the right one.
-  bool isNamedByGoal = question.goal && question.method.isBinding;
+  bool isNamedByGoal = question.goal && question.method.isRequired;
   return reason +
          (isNamedByGoal ? ", the goal may need less without `using`" : optionAdvice(", --method=auto may need less"));
 }
 
-void Checker::credit(Answer &result, const Finding &finding) const {
+void Checker::recordEngine(Answer &result, const Finding &finding) const {
   result.answeredBy = finding.engine;
   bool readsNetworks = finding.engine && finding.engine->input == Engine::Input::Network;
   result.networkEngine = readsNetworks ? finding.engine->name.str() : "";
@@ -232,8 +232,8 @@ void Checker::credit(Answer &result, const Finding &finding) const {
   if (result.verdict == Verdict::Unknown)
     result.attempts = finding.attempts;
   result.work = finding.work;
-  if (finding.meetsBound)
-    result.meetsBound = finding.meetsBound;
+  if (finding.hitsBound)
+    result.hitsBound = finding.hitsBound;
 }
 
 void Checker::setCertified(Answer &result, std::optional<bool> certified) const {
@@ -272,7 +272,7 @@ void Checker::certifyInSource(Answer &result, const Question &question) const {
   case CheckKind::Repair:
     return; // These kinds were checked against the source when they were decided.
   default:
-    result.isAfterTranslation = model.hasData(question.system) || model.hasData(question.property);
+    result.trustsTranslation = model.hasData(question.system) || model.hasData(question.property);
   }
 }
 
@@ -315,7 +315,7 @@ Answer Checker::safetyResult(const Task &task, const Finding &whole, bool isDead
       setCertified(result, finding.certificate(lowering.theBudget()));
   }
   result.kind = isDeadlock ? CheckKind::Deadlock : CheckKind::Safety;
-  credit(result, finding);
+  recordEngine(result, finding);
   result.work = whole.work;
   result.hasCountsOfOtherGoal |= whole.hasCountsOfOtherGoal;
   result.isAboutPrograms = task.programs && !(finding.network && finding.engine == named);
@@ -354,7 +354,7 @@ void Checker::add(const Question &question, Answer result) {
       (fair == Choice::Weak || (question.goal && question.goal->fairness != Goal::Fairness::Default)))
     result.fairness = fair == Choice::Weak ? "weak" : fair == Choice::Fair ? "on" : "off";
   result.expectation = question.expectation;
-  result.seconds = std::exchange(watch, {}).seconds();
+  result.seconds = std::exchange(stopwatch, {}).seconds();
   if (result.kind == CheckKind::Safety && result.verdict == Verdict::Holds && question.property.empty())
     errorFreeSystems.insert(question.system);
   cacheDeadlock(result, lowering);
@@ -367,7 +367,7 @@ void Checker::addUnknown(const Question &question, CheckKind kind, StringRef pro
   result.kind = kind;
   result.property = property;
   result.reason = std::move(reason);
-  if (question.method.isBinding)
+  if (question.method.isRequired)
     result.method = options.engines->labelOf(*question.method.engine);
   add(question, std::move(result));
 }
@@ -389,7 +389,7 @@ void Checker::addLimit(const Question &question, CheckKind kind, StringRef prope
 // Questions
 //===----------------------------------------------------------------------===//
 
-bool Checker::refusesGoals(StringRef system) {
+bool Checker::rejectsGoals(StringRef system) {
   const Model &model = lowering.theModel();
   if (!options.review || options.each)
     return false;
@@ -403,7 +403,7 @@ bool Checker::refusesGoals(StringRef system) {
   else
     for (const Goal &goal : model.goals)
       questions.emplace_back(options, goal);
-  return review->refusesQuestions(questions, /*isWholeFile=*/system.empty());
+  return review->rejectsQuestions(questions, /*isWholeFile=*/system.empty());
 }
 
 void Checker::diagnose() {
@@ -415,12 +415,12 @@ void Checker::diagnose() {
   lowering.warnOfDeferred();
   if (!compileEverything())
     return;
-  refusesGoals();
+  rejectsGoals();
   for (const Goal &goal : model.goals)
-    if (Question question(options, goal); question.isAboutClosedSystem() && isAsked(goal, lowering))
+    if (Question question(options, goal); question.isAboutClosedSystem() && goalApplies(goal, lowering))
       review->warnWithoutAnswer(question);
   if (model.goals.empty())
-    requireInvariantsToFit(targets());
+    reportUnusedInvariants(targets());
   if (model.goals.empty())
     for (std::optional<DefinitionRef> target : targets())
       review->warnWithoutAnswer({options, nameOfTarget(model, target)});
@@ -438,15 +438,15 @@ std::vector<Answer> Checker::run(StringRef system, Listener listener) {
   if (options.review)
     compileEverything();
   if (!useGoals && system.empty())
-    requireInvariantsToFit(chosen);
-  if (refusesGoals(system))
+    reportUnusedInvariants(chosen);
+  if (rejectsGoals(system))
     return {};
   Agenda questions(*this, listener);
   SaveAndRestore running(agenda, &questions);
   SaveAndRestore detailed(detail, listener.detail);
   for (const Goal &goal : useGoals ? ArrayRef(model.goals) : ArrayRef<Goal>()) {
     Question question(options, goal);
-    if (isAsked(goal, lowering))
+    if (goalApplies(goal, lowering))
       questions.add(question, model.findDefinition(question.system));
   }
   for (std::optional<DefinitionRef> target : chosen)
@@ -478,7 +478,7 @@ std::vector<Answer> Checker::ask(const Question &question) {
   return answerAllParts(question, lowering.theModel().findDefinition(question.system));
 }
 
-Answer Checker::outlineOf(const Question &question) const {
+Answer Checker::placeholderFor(const Question &question) const {
   const ObserverModel *observer = lowering.theModel().findObserver(question.property);
   Answer outline;
   outline.kind = observer && observer->isInvariant ? CheckKind::Invariant : kindOf(question);
@@ -489,7 +489,7 @@ Answer Checker::outlineOf(const Question &question) const {
 }
 
 std::vector<Answer> Checker::answerAllParts(const Question &question, std::optional<DefinitionRef> definition) {
-  if (question.goal && !isAsked(*question.goal, lowering))
+  if (question.goal && !goalApplies(*question.goal, lowering))
     return {};
   std::vector<Answer> all;
   if (!question.goal || !question.goal->isPart || question.expectation != Expectation::Violated) {
@@ -503,7 +503,7 @@ std::vector<Answer> Checker::answerAllParts(const Question &question, std::optio
   // `check S expect violated;` is met if any of its parts is violated, so the goal's first part answers all of them.
   for (const Goal *part : lowering.theModel().goalsAbout(question.system)) {
     if (part->range.Start != question.goal->range.Start || question.goal->kind != Goal::Kind::ErrorFree ||
-        !isAsked(*part, lowering))
+        !goalApplies(*part, lowering))
       continue;
     std::vector<Answer> own = answer(Question(options, *part), definition);
     if (any_of(own, [](const Answer &one) { return one.verdict == Verdict::Violated; }))
@@ -523,9 +523,9 @@ std::vector<Answer> Checker::answer(const Question &question, std::optional<Defi
     return {};
   // Warn before the search, because the mistake that a warning names may be why the search exhausts the budget.
   if (options.review && question.isAboutClosedSystem())
-    review->warnAbout(question.system);
-  watch = {};
-  translate(question, definition);
+    review->warnAboutSystem(question.system);
+  stopwatch = {};
+  checkQuestion(question, definition);
   if (onViolation && any_of(results, [](const Answer &result) { return result.verdict == Verdict::Violated; }))
     onViolation(results);
   for (Answer &result : results)
@@ -603,7 +603,7 @@ void Checker::dispatch(const Question &question, std::optional<DefinitionRef> de
     }
   }
   if (StringRef own = ownMethodOf(kind);
-      !own.empty() && question.method.isBinding && question.method.engine->name != own)
+      !own.empty() && question.method.isRequired && question.method.engine->name != own)
     return fallBack(
         question, definition,
         question.method.engine->refusal(createStringError("this kind of goal has an algorithm of its own")));
@@ -647,7 +647,7 @@ static void reviewUnsearched(Answer &result, const Question &asked, Reviewer &re
   if (!network)
     return;
   const AssertionModel &assertion = *lowering.theModel().findAssertion(asked.property);
-  LiveSystem system(std::move(*network));
+  LivenessSystem system(std::move(*network));
   FormulaOverValues over(*assertion.formula, system.network, nullptr, lowering);
   FormulaQuestion question{over.model, *over.formula, Choice::Fair, /*byPrefix=*/true, &system.threads};
   CheckedFormula checked{asked, assertion, system, question, &over, over.occurring, /*hasConditions=*/false};
@@ -667,12 +667,12 @@ void Checker::checkFromSource(const Question &question, std::optional<Definition
   Expected<Finding> finding = engine ? engine->attempt(task, lowering.theBudget()) : decide(task, nullptr);
   if (finding.errorIsA<InternalError>())
     return addUnknown(question, kind, "", toString(finding.takeError()));
-  if (finding.errorIsA<UnsuitableSystem>() && question.method.isBinding) {
+  if (finding.errorIsA<UnsuitableSystem>() && question.method.isRequired) {
     lowering.theDiagnostics().error(question.range(), toString(finding.takeError()));
     return;
   }
   // A part of `check S;` falls back to `auto`, because no engine that reads the source handles all of its parts.
-  if (!finding && question.method.isBinding && !(question.goal && question.goal->isPart))
+  if (!finding && question.method.isRequired && !(question.goal && question.goal->isPart))
     return addUnknown(question, kind, "", engine->refusal(finding.takeError()));
   if (!finding)
     return fallBack(question, definition, engine->refusal(finding.takeError()));
@@ -705,7 +705,7 @@ void Checker::checkContract(Question question, std::optional<DefinitionRef> defi
     if (options.review && !report->whyVacuous.empty())
       result.setVacuous(report->whyVacuous);
     // A single premise is the contract itself, and is shown like any search.
-    if (report->premises.size() == 1 && !report->gap) {
+    if (report->premises.size() == 1 && !report->unmetAssumption) {
       result.statistics = report->premises.front().statistics;
       result.searched = result.verdict != Verdict::Unknown || result.statistics.depth > 0;
       result.method = report->premises.front().engine;
@@ -721,16 +721,16 @@ void Checker::fallBack(Question question, std::optional<DefinitionRef> definitio
     results.front().notes.push_back(std::move(why));
 }
 
-/// Sets Task::followsFrom if the task asks about ERROR or a property of the unmodified system. Skips unreviewed checks,
-/// such as the many within a repair.
+/// Sets Task::impliedByProperties if the task asks about ERROR or a property of the unmodified system. Skips unreviewed
+/// checks, such as the many within a repair.
 static void noteAsWritten(Task &task, const CheckOptions &options) {
   const Question &question = *task.question;
   bool isPlain = !question.aim || question.aim == Goal::Kind::ErrorFree || question.aim == Goal::Kind::Satisfies;
   if (!isPlain || !options.review || isTarget(question.property) || !isUnmodifiedLowering(*task.lowering))
     return;
-  task.followsFrom.emplace();
+  task.impliedByProperties.emplace();
   if (!question.property.empty())
-    task.followsFrom->push_back(question.property);
+    task.impliedByProperties->push_back(question.property);
 }
 
 void Checker::checkSafetyGoal(const Question &question, std::optional<DefinitionRef> definition) {
@@ -742,12 +742,12 @@ void Checker::checkSafetyGoal(const Question &question, std::optional<Definition
   if (shouldUsePrograms(question, lowering))
     programs = lowerPrograms(question, lowering, /*isHasty=*/true);
   else
-    network = isDeadlock ? networkOf(definition) : watchedNetwork(question, definition);
+    network = isDeadlock ? networkOf(definition) : networkWithProperty(question, definition);
   if (!network && !programs) {
     const LoweringFailure &failure = programs.failure().isLimit() ? programs.failure() : network.failure();
     // Fall back, so that a goal that names its method is still answered when its components have grown too large for
     // it.
-    if (question.goal && question.method.isBinding && failure.hasTooManyStates())
+    if (question.goal && question.method.isRequired && failure.hasTooManyStates())
       return fallBack(question, definition, question.method.engine->refusal(createStringError(failure.reason)));
     return addLimit(question, failure);
   }
@@ -758,7 +758,8 @@ void Checker::checkSafetyGoal(const Question &question, std::optional<Definition
   if (std::holds_alternative<LoweringFailure>(finding.found))
     return;
   Answer result = programs ? programResult(task, finding, definition) : safetyResult(task, finding, isDeadlock);
-  if (question.method.mayDivide && !isDeadlock && network && !network->priority && network->components.size() > 2) {
+  if (question.method.isExplicitAuto && !isDeadlock && network && !network->priority &&
+      network->components.size() > 2) {
     result.method = AutoMethod;
     result.engine = finding.engine->name;
   }
@@ -811,7 +812,7 @@ void Checker::checkDefaults(const Question &question, std::optional<DefinitionRe
   results.back().seconds = 0;
   if (model.hasData(question.system))
     return checkDataLiveness(question, definition, &finding);
-  checkLiveness(question, LiveSystem(*network), finding, "");
+  checkLiveness(question, LivenessSystem(*network), finding, "");
 }
 
 void Checker::checkDataDefaults(const Question &question, std::optional<DefinitionRef> definition) {

@@ -23,9 +23,9 @@ struct NamesOfSide : ValueNames {
 
   bool has(LabelId label) const { return signatures.contains(label) || actions.contains(label); }
   /// Whether the label names a message of this side that fails before its values are computed, such as `c.undefined`.
-  bool isFailure(LabelId label) const {
+  bool isFailedMessage(LabelId label) const {
     std::optional<ChannelNames::Suffix> suffix = channels->suffixOf(label);
-    return suffix && suffix->isFailure();
+    return suffix && suffix->isFailedMessage();
   }
   std::vector<LabelId> all() const {
     std::vector<LabelId> labels(actions.begin(), actions.end());
@@ -64,7 +64,7 @@ static DenseSet<LabelId> bareActionsOf(const ProgramSystem &programs) {
 
 static Lowered<NamesOfSide> namesOf(const ComparedSystem &side, ValueNames values) {
   const Model &model = side.lowering.theModel();
-  Lowered<Alphabet> actions = watchedLabels(side.name, {model.labels, {}}, side.lowering);
+  Lowered<Alphabet> actions = specificationAlphabet(side.name, {model.labels, {}}, side.lowering);
   if (!actions)
     return actions.failure();
   DenseSet<LabelId> bare;
@@ -113,8 +113,8 @@ findNameSpelledUnlike(const ValueNames &left, const ValueNames &right,
 /// Whether two signatures have the same container types. The label of a set, for example, has one flag for each value
 /// of its element type. So if the types differ, even a difference between two labels proves nothing.
 static bool haveSameContainers(const LabelSignature &one, const LabelSignature &other) {
-  auto areSame = [](DataType a, DataType b) { return a == b || !(hasOtherSpelling(a) || hasOtherSpelling(b)); };
-  return (none_of(one, hasOtherSpelling) && none_of(other, hasOtherSpelling)) ||
+  auto areSame = [](DataType a, DataType b) { return a == b || !(hasFlattenedLabel(a) || hasFlattenedLabel(b)); };
+  return (none_of(one, hasFlattenedLabel) && none_of(other, hasFlattenedLabel)) ||
          std::ranges::equal(one, other, areSame);
 }
 
@@ -154,7 +154,7 @@ static bool resembleValues(LabelPath parts, const LabelSignature &signature, boo
 static std::string whyLabelIsNoValue(const NamesOfSide &side, const NamesOfSide &other, const LabelTable &labels) {
   for (LabelId label : side.all()) {
     bool isPlain = !side.signatures.contains(label);
-    if (other.has(label) || (isPlain && other.isFailure(label)))
+    if (other.has(label) || (isPlain && other.isFailedMessage(label)))
       continue;
     for (LabelId name : labels.prefixes(label))
       for (const LabelSignature &signature : other.signatures.lookup(name))
@@ -184,9 +184,9 @@ static std::string whyValuesMayBeMissed(const NamesOfSide &left, const NamesOfSi
 //===----------------------------------------------------------------------===//
 
 /// Returns the names that are followed by values on this side. Adds its other labels that begin with a step's name to
-/// `unrelated`.
+/// `nonValueLabels`.
 static DenseSet<LabelId> namesWithValues(const NamesOfSide &side, const NamesOfSide &other, const LabelTable &labels,
-                                         DenseSet<LabelId> &unrelated) {
+                                         DenseSet<LabelId> &nonValueLabels) {
   DenseSet<LabelId> names;
   for (LabelId name : make_first_range(side.signatures))
     names.insert(name);
@@ -200,7 +200,7 @@ static DenseSet<LabelId> namesWithValues(const NamesOfSide &side, const NamesOfS
           any_of(other.signatures.lookup(name), isSpelled))
         names.insert(name);
       else
-        unrelated.insert(label);
+        nonValueLabels.insert(label);
     }
   return names;
 }
@@ -212,27 +212,27 @@ static LoweringFailure refusalToCompare(const Twine &reason) {
 static Lowered<ComparedSteps> comparedSteps(const NamesOfSide &left, const NamesOfSide &right, ComparisonKind kind,
                                             const LabelTable &labels) {
   ComparedSteps named;
-  DenseSet<LabelId> valuesOnLeft = namesWithValues(left, right, labels, named.unrelated);
-  DenseSet<LabelId> valuesOnRight = namesWithValues(right, left, labels, named.unrelated);
+  DenseSet<LabelId> valuesOnLeft = namesWithValues(left, right, labels, named.nonValueLabels);
+  DenseSet<LabelId> valuesOnRight = namesWithValues(right, left, labels, named.nonValueLabels);
   for (const NamesOfSide *side : {&left, &right})
     for (LabelId name : make_first_range(side->signatures))
       if (side->steps.contains(name) && valuesOnLeft.contains(name) && valuesOnRight.contains(name) &&
           left.actions.contains(name) != right.actions.contains(name))
         return refusalToCompare("only one side has '" + labels.text(name) +
                                 "' both with and without values; give one of the two another name");
-  named.left = set_intersection(left.unspelled, valuesOnRight);
-  named.right = set_intersection(right.unspelled, valuesOnLeft);
+  named.left = set_intersection(left.stepsWithBareLabels, valuesOnRight);
+  named.right = set_intersection(right.stepsWithBareLabels, valuesOnLeft);
   auto meetingBareNames = [](const NamesOfSide &side, const NamesOfSide &other, const DenseSet<LabelId> &withValues) {
     DenseSet<LabelId> steps;
     for (LabelId name : side.steps)
-      if (!side.unspelled.contains(name) && other.actions.contains(name) && !withValues.contains(name))
+      if (!side.stepsWithBareLabels.contains(name) && other.actions.contains(name) && !withValues.contains(name))
         steps.insert(name);
     return steps;
   };
-  named.bareRight = meetingBareNames(right, left, valuesOnLeft);
+  named.stepsToStripRight = meetingBareNames(right, left, valuesOnLeft);
   if (kind != ComparisonKind::Specification) // The bare name of a specification matches all values anyway.
-    named.bareLeft = meetingBareNames(left, right, valuesOnRight);
-  named.doubt = whyValuesMayBeMissed(left, right, kind, labels);
+    named.stepsToStripLeft = meetingBareNames(left, right, valuesOnRight);
+  named.whyInexact = whyValuesMayBeMissed(left, right, kind, labels);
   return named;
 }
 
@@ -256,10 +256,10 @@ Lowered<ComparedSteps> comparedSteps(const ComparedSystem &left, const ComparedS
 
 std::optional<LabelId> ComparedSteps::stepOf(LabelId label, const DenseSet<LabelId> &steps,
                                              const LabelTable &labels) const {
-  if (unrelated.contains(label))
+  if (nonValueLabels.contains(label))
     return std::nullopt;
   for (LabelId name : labels.prefixes(label))
-    if (steps.contains(name) || unrelated.contains(name))
+    if (steps.contains(name) || nonValueLabels.contains(name))
       return steps.contains(name) ? std::optional(name) : std::nullopt;
   return std::nullopt;
 }
@@ -274,11 +274,11 @@ Lts ComparedSteps::withoutArguments(Lts behavior, const DenseSet<LabelId> &steps
   return mapLabels(behavior, bareName, std::vector(steps.begin(), steps.end()));
 }
 
-Lts ComparedSteps::watchingValues(Lts behavior, const Alphabet &occurring) const {
+Lts ComparedSteps::withValuesInAlphabet(Lts behavior, const Alphabet &occurring) const {
   std::vector<LabelId> values;
   copy_if(occurring.labels(), std::back_inserter(values),
           [&](LabelId label) { return stepOf(label, right, *occurring.table()).has_value(); });
-  return values.empty() ? std::move(behavior) : blocking(behavior, values);
+  return values.empty() ? std::move(behavior) : withBlockedLabels(behavior, values);
 }
 
 } // namespace tenon

@@ -15,17 +15,17 @@ struct ComparedSteps {
   /// the same name.
   llvm::DenseSet<LabelId> left, right;
   /// The reverse: these steps have their arguments in their labels, and the other side has only the bare name.
-  llvm::DenseSet<LabelId> bareLeft = {}, bareRight = {};
+  llvm::DenseSet<LabelId> stepsToStripLeft = {}, stepsToStripRight = {};
   /// The labels that start with a step's name but continue with something other than its arguments, such as `pay.done`.
-  llvm::DenseSet<LabelId> unrelated = {};
+  llvm::DenseSet<LabelId> nonValueLabels = {};
   /// Why the comparison may overlook values, so that it can refute but not prove. Empty if no value can be missed.
-  std::string doubt = {};
+  std::string whyInexact = {};
 
-  bool empty() const { return left.empty() && right.empty() && bareLeft.empty() && bareRight.empty(); }
+  bool empty() const { return left.empty() && right.empty() && stepsToStripLeft.empty() && stepsToStripRight.empty(); }
   /// Returns the behavior with the arguments removed from the labels of these steps.
   Lts withoutArguments(Lts behavior, const llvm::DenseSet<LabelId> &steps) const;
   /// Adds all `occurring` values of the right side's steps to its alphabet, including those that it never uses.
-  Lts watchingValues(Lts behavior, const Alphabet &occurring) const;
+  Lts withValuesInAlphabet(Lts behavior, const Alphabet &occurring) const;
 
 private:
   /// Returns the step among `steps` of which the label is a value, if any.
@@ -33,7 +33,7 @@ private:
 };
 
 /// Determines which step arguments a comparison counts. Values count only if both sides spell them alike, and otherwise
-/// `doubt` is set. This lowers the sides only if one has values, and visits no state. It fails if a side cannot be
+/// `whyInexact` is set. This lowers the sides only if one has values, and visits no state. It fails if a side cannot be
 /// lowered, if equal values could have different labels, or if just one side has a name both with and without values.
 Lowered<ComparedSteps> comparedSteps(const ComparedSystem &left, const ComparedSystem &right, ComparisonKind kind);
 

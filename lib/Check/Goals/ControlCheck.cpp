@@ -50,7 +50,7 @@ static void reportController(const ControlTask &task, Lowering &lowering, uint64
     report.abandoned.push_back(task.problem.liveness[goal].name);
   result.reason = (report.isMostPermissive ? "the most permissive controller has " : "a controller has ") +
                   std::to_string(lts.stateCount()) + (lts.stateCount() == 1 ? " state" : " states");
-  if (!report.isMostPermissive && !task.goal && !task.problem.wantsDirector)
+  if (!report.isMostPermissive && !task.goal && !task.problem.wantsSingleAction)
     result.notes.emplace_back("it forbids more than it has to, because the plant is too large to explore in full");
   if (lts.stateCount() > maxWrittenStates)
     return;
@@ -160,7 +160,7 @@ static Answer openControlQuestion(const CompositeModel &composite) {
 static std::string doubtAbout(const ControlTask &task, unsigned jobs, const Budget &budget) {
   const Synthesis &solution = *task.solution;
   if (solution.controller) {
-    std::string flaw = flawOfController(task, *solution.controller, jobs, budget);
+    std::string flaw = findControllerFlaw(task, *solution.controller, jobs, budget);
     return flaw.empty() ? "" : "the controller that was found is not certified: " + flaw;
   }
   if (!solution.play)

@@ -50,7 +50,7 @@ private:
 
   Lowering &lowering;
   const Model &model;
-  RunPlaces places;
+  CoveredPositions places;
   StringSet<> listed, skipped;
   std::vector<std::string> obstacles;
 };
@@ -92,7 +92,7 @@ void CoverageSearch::listDefinitions(const SystemModel &system) {
 }
 
 void CoverageSearch::note(const reference::Step &step) {
-  for (SMRange range : step.ran)
+  for (SMRange range : step.executedRanges)
     places.insert(range.Start.getPointer());
 }
 
@@ -100,7 +100,7 @@ std::string CoverageSearch::search(const SystemModel &system, const Network *pri
   constexpr size_t MaxStates = 1'000'000, StatesBetweenLooks = 1024;
   constexpr Work WorkPerStep = 20'000;
   std::unique_ptr<reference::System> source;
-  if (Error obstacle = interpret(system, lowering, {.notesStatements = true}).moveInto(source))
+  if (Error obstacle = createInterpreter(system, lowering, {.recordsStatements = true}).moveInto(source))
     return toString(std::move(obstacle));
   Alphabet named = prioritized ? prioritized->alphabet() : Alphabet();
   auto isLow = [&](const reference::Step &step) {
@@ -110,7 +110,7 @@ std::string CoverageSearch::search(const SystemModel &system, const Network *pri
     return prioritized->priority->isLow(label, model.labels->text(label));
   };
   auto noteOthers = [&] {
-    for (SMRange range : source->codeRunOutsideSteps())
+    for (SMRange range : source->initializationCode())
       places.insert(range.Start.getPointer());
   };
   SetVector<reference::State> states;
@@ -197,7 +197,7 @@ void CoverageSearch::addRuns(const SystemModel &system, const ProgramSystem &pro
   auto noteStep = [&](const reference::Step &step) { note(step); };
   size_t followed = count_if(runs, [&](const RawRun &run) {
     std::optional<reference::Replay> replayed =
-        replayInSource(system, lowering, programs, run, {.notesStatements = true}, noteStep);
+        replayInSource(system, lowering, programs, run, {.recordsStatements = true}, noteStep);
     return replayed && replayed->outcome == reference::Replay::Outcome::Followed;
   });
   obstacles.push_back("this counts " + countOf(followed, "run") +

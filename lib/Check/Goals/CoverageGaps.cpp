@@ -24,7 +24,7 @@ class GapFinder {
 public:
   using GapKind = Coverage::Gap::Kind;
 
-  GapFinder(StringRef definition, const RunPlaces &places) : definition(definition), places(places) {}
+  GapFinder(StringRef definition, const CoveredPositions &places) : definition(definition), places(places) {}
 
   bool hasRun(SMRange range) const {
     auto first = places.lower_bound(range.Start.getPointer());
@@ -40,11 +40,11 @@ public:
   std::vector<Coverage::Gap> gaps;
 
 private:
-  void add(GapKind kind, SMRange range) { gaps.push_back({kind, definition.str(), quoteOf(range), {range}}); }
+  void add(GapKind kind, SMRange range) { gaps.push_back({kind, definition.str(), shortSourceText(range), {range}}); }
   void visit(const ast::Alternative &alternative);
 
   StringRef definition;
-  const RunPlaces &places;
+  const CoveredPositions &places;
 };
 
 } // namespace
@@ -94,7 +94,7 @@ void GapFinder::visit(const ast::ProcessBody &body) {
   });
 }
 
-std::vector<Coverage::Gap> gapsOf(const ast::Definition &definition, const RunPlaces &places) {
+std::vector<Coverage::Gap> gapsOf(const ast::Definition &definition, const CoveredPositions &places) {
   GapFinder finder(definition.name.name, places);
   ArrayRef<ast::LocalProcess> locals;
   if (const auto *component = dyn_cast<ast::ComponentDefinition>(&definition)) {

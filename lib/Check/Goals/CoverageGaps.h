@@ -13,11 +13,11 @@
 namespace tenon {
 
 /// The source positions at which something has run.
-using RunPlaces = std::set<const char *>;
+using CoveredPositions = std::set<const char *>;
 
 /// Returns the coverage gaps of a process, component or function, without line numbers. A top-level function that never
 /// ran has none, since constants and conditions may use it. The time is O(size of the definition × log places).
-std::vector<Coverage::Gap> gapsOf(const ast::Definition &definition, const RunPlaces &places);
+std::vector<Coverage::Gap> gapsOf(const ast::Definition &definition, const CoveredPositions &places);
 
 /// Adds the names of the processes that a process runs in sequence, as in `P;Q`.
 void collectSequencedProcesses(const ast::ProcessDefinition &process, llvm::StringSet<> &names);

@@ -20,7 +20,7 @@ void Checker::announceViolation(const Question &question, CheckKind kind, String
   if (!onViolation)
     return;
   std::vector<Answer> known = results;
-  Answer &violation = known.emplace_back(outlineOf(question));
+  Answer &violation = known.emplace_back(placeholderFor(question));
   violation.kind = kind;
   if (!property.empty())
     violation.property = property;
@@ -38,7 +38,7 @@ static bool countsErrorAgainstInvariant(const Question &question) {
 void Checker::announceFault(const Question &question, bool isDeadlock) const {
   if (!onViolation)
     return;
-  CheckKind kind = question.aim ? outlineOf(question).kind : isDeadlock ? CheckKind::Deadlock : CheckKind::Safety;
+  CheckKind kind = question.aim ? placeholderFor(question).kind : isDeadlock ? CheckKind::Deadlock : CheckKind::Safety;
   // For other kinds, only the run tells whether the goal has failed or the system has reached ERROR.
   bool isOwnFault = countsErrorAgainstInvariant(question) || errorFreeSystems.contains(question.system);
   if (is_contained({CheckKind::Deadlock, CheckKind::Safety, CheckKind::Race}, kind) ||
@@ -55,7 +55,7 @@ void Checker::setViolationCallback(Task &task) const {
     if (&violated != programs)
       return false;
     announceFault(question, isDeadlock);
-    return outlineOf(question).kind != CheckKind::Invariant || countsErrorAgainstInvariant(question) ||
+    return placeholderFor(question).kind != CheckKind::Invariant || countsErrorAgainstInvariant(question) ||
            errorFreeSystems.contains(question.system);
   };
 }

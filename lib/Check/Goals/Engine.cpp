@@ -39,14 +39,14 @@ FeatureSet featuresOf(const Task &task, Engine::Input input) {
   return task.programs && !readsNetwork ? featuresOf(*task.programs) : FeatureSet();
 }
 
-std::string Engine::objection(const Task &task, bool isInSchedule) const {
+std::string Engine::whyUnsupported(const Task &task, bool isInSchedule) const {
   std::string why = isInSchedule ? obstacleInSchedule(task) : obstacle(task);
   return why.empty() ? whyDeclined(featuresOf(task, input), features(task)) : why;
 }
 
 Expected<Finding> Engine::attempt(const Task &task, const Budget &budget) const {
   Activity activity("searching");
-  if (std::string why = objection(task); !why.empty())
+  if (std::string why = whyUnsupported(task); !why.empty())
     return problem(why);
   Expected<Finding> finding = run(task, budget);
   if (finding)
@@ -68,27 +68,27 @@ Error Engine::replayError() const {
                                        .str());
 }
 
-bool replays(const ProgramRun &run, bool isDeadlock) {
+bool isConfirmedByReplay(const ProgramRun &run, bool isDeadlock) {
   return !run.replay.problem && (isDeadlock || run.replay.isViolation);
 }
 
 void EngineTable::add(std::unique_ptr<const Engine> engine, std::optional<Turn> turn) {
   if (turn)
     plan.turns.emplace_back(*turn).engine = engine.get();
-  rows.push_back(std::move(engine));
+  allEngines.push_back(std::move(engine));
 }
 
-const Engine *EngineTable::searchOfPrograms() const {
-  auto found = find_if(rows, [](const auto &engine) { return engine->input == Engine::Input::Programs; });
-  return found == rows.end() ? nullptr : found->get();
+const Engine *EngineTable::explicitStateEngine() const {
+  auto found = find_if(allEngines, [](const auto &engine) { return engine->input == Engine::Input::Programs; });
+  return found == allEngines.end() ? nullptr : found->get();
 }
 
 std::optional<Method> EngineTable::findMethod(StringRef name) const {
   if (name == AutoMethod)
-    return Method{.mayDivide = true};
+    return Method{.isExplicitAuto = true};
   for (const Engine &engine : engines())
     if (!name.empty() && engine.name == name)
-      return Method{.engine = &engine, .isBinding = true};
+      return Method{.engine = &engine, .isRequired = true};
   return std::nullopt;
 }
 

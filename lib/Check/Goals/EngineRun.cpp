@@ -9,11 +9,11 @@ using namespace llvm;
 namespace tenon::detail {
 
 EngineRun::~EngineRun() {
-  std::unique_lock lock(venue.mutex);
-  isDismissed = true;
-  outer.cancel();
+  std::unique_lock lock(turnSync.mutex);
+  isCancelled = true;
+  parentBudget.cancel();
   lock.unlock();
-  venue.change.notify_all();
+  turnSync.stateChanged.notify_all();
   thread.clear();
 }
 
@@ -29,7 +29,7 @@ void EngineRun::resume(Work share, std::unique_lock<std::mutex> &lock) {
     spent = 0;
     thread = startThreads(2, [this](unsigned) { run(/*canWait=*/true); });
   }
-  venue.change.notify_all();
+  turnSync.stateChanged.notify_all();
   if (!thread.empty())
     return;
   lock.unlock();
@@ -38,47 +38,47 @@ void EngineRun::resume(Work share, std::unique_lock<std::mutex> &lock) {
 }
 
 bool EngineRun::spend(Work work, bool canWait) {
-  std::unique_lock lock(venue.mutex);
+  std::unique_lock lock(turnSync.mutex);
   spent += work;
   if (spent > allowance && canWait) {
     state = State::Waiting;
     seconds += sinceResumed.seconds();
-    --venue.working;
-    venue.change.notify_all();
-    venue.change.wait(lock, [this] { return isRunning() || isDismissed; });
-    ++venue.working;
+    --turnSync.runningCount;
+    turnSync.stateChanged.notify_all();
+    turnSync.stateChanged.wait(lock, [this] { return isRunning() || isCancelled; });
+    ++turnSync.runningCount;
   }
-  return spent <= allowance && !isDismissed;
+  return spent <= allowance && !isCancelled;
 }
 
 /// Forks a worker once all other engines are paused. Otherwise the child could wait forever for a lock that another
 /// thread held during the fork.
 std::unique_ptr<Worker> EngineRun::startWorker(function_ref<std::string()> work) {
-  std::unique_lock lock(venue.mutex);
-  --venue.working;
-  venue.change.wait(lock, [this] { return venue.working == 0 || isDismissed; });
-  ++venue.working;
-  return isDismissed ? nullptr : Worker::start(work);
+  std::unique_lock lock(turnSync.mutex);
+  --turnSync.runningCount;
+  turnSync.stateChanged.wait(lock, [this] { return turnSync.runningCount == 0 || isCancelled; });
+  ++turnSync.runningCount;
+  return isCancelled ? nullptr : Worker::start(work);
 }
 
 void EngineRun::run(bool canWait) {
-  std::unique_lock lock(venue.mutex);
-  ++venue.working;
+  std::unique_lock lock(turnSync.mutex);
+  ++turnSync.runningCount;
   lock.unlock();
   Task own = task;
   if (turn.engine->needsProcess() && hasWorkers())
     own.startWorker = [this](function_ref<std::string()> work) { return startWorker(work); };
   Budget budget;
-  budget.inherit(outer, memoryShare);
+  budget.inherit(parentBudget, memoryShare);
   budget.onWork = [&](Work work) { return spend(work, canWait); };
   budget.onProgress = [this](const SearchProgress &now) {
-    std::lock_guard telling(venue.mutex);
+    std::lock_guard telling(turnSync.mutex);
     progress = now;
-    venue.onProgress();
+    turnSync.onProgress();
   };
   std::optional<Finding> result;
   std::string mistake, hindrance;
-  runGuarded([&] {
+  runCatchingExceptions([&] {
     handleAllErrors(
         turn.engine->attempt(own, budget).moveInto(result),
         [&](const InternalError &error) { mistake = error.message(); },
@@ -90,7 +90,7 @@ void EngineRun::run(bool canWait) {
     result->programs = programs;
   }
   lock.lock();
-  --venue.working;
+  --turnSync.runningCount;
   seconds += sinceResumed.seconds();
   // A result that was found after the allowance was used up does not count yet.
   state = spent > allowance ? State::Waiting : State::Ended;
@@ -99,7 +99,7 @@ void EngineRun::run(bool canWait) {
     obstacle = std::move(hindrance);
     internalError = std::move(mistake);
   }
-  venue.change.notify_all();
+  turnSync.stateChanged.notify_all();
 }
 
 } // namespace tenon::detail

@@ -15,9 +15,9 @@ namespace tenon::detail {
 /// The synchronization state that the engines of one task share. The mutex guards the members of each `EngineRun`.
 struct TurnSync {
   std::mutex mutex;
-  std::condition_variable change;
+  std::condition_variable stateChanged;
   std::function<void()> onProgress; ///< Called with the mutex held, in any thread.
-  unsigned working = 0;             ///< The number of engines that are running and not paused.
+  unsigned runningCount = 0;        ///< The number of engines that are running and not paused.
 };
 
 /// One run of an engine, divided into turns. Between turns it waits inside Budget::spend(), so it keeps its state. If
@@ -26,9 +26,9 @@ class EngineRun {
 public:
   /// The engine stops with Limit::Memory when the whole process uses more than `share` of the memory.
   EngineRun(const Turn &given, Task own, const Budget &budget, double share, TurnSync &shared)
-      : turn(given), task(std::move(own)), memoryShare(share), venue(shared) {
-    outer.inherit(budget);
-    outer.isConcurrent = true;
+      : turn(given), task(std::move(own)), memoryShare(share), turnSync(shared) {
+    parentBudget.inherit(budget);
+    parentBudget.isConcurrent = true;
   }
   /// Stops the engine and waits for it. The caller must not hold the mutex.
   ~EngineRun();
@@ -61,13 +61,14 @@ private:
   bool spend(Work work, bool canWait);
   std::unique_ptr<Worker> startWorker(llvm::function_ref<std::string()> work);
 
-  Budget outer; ///< The parent of the engine's budget. Cancelling it also stops a solver that does not call spend().
+  Budget parentBudget; ///< The parent of the engine's budget. Cancelling it also stops a solver that does not call
+                       ///< spend().
   Stopwatch sinceResumed;
   double memoryShare;
-  TurnSync &venue;
+  TurnSync &turnSync;
   State state = State::Waiting;
   Work allowance = 0, spent = 0;
-  bool isDismissed = false;
+  bool isCancelled = false;
   std::vector<Thread> thread;
 };
 

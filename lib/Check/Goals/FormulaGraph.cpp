@@ -2,8 +2,8 @@
 
 #include "FormulaGraph.h"
 
-#include "FormulaJudge.h"
 #include "InitialChoice.h"
+#include "ViolationAutomaton.h"
 
 #include "tenon/Check/Goals/FormulaOverValues.h"
 #include "tenon/Check/Goals/SearchEngines.h"
@@ -21,16 +21,16 @@ public:
                   const CheckOptions &options)
       : question(question), formula(formula), view(std::move(view)), lowering(lowering), options(options) {}
 
-  Lowered<LiveSystem> run();
+  Lowered<LivenessSystem> run();
 
 private:
-  Lowered<LiveSystem> wholeGraph(uint64_t maxStates, StepPasses passes = {}) const;
-  Lowered<LiveSystem> graphToCertify();
-  Lowered<LiveSystem> growingGraph();
-  bool hasViolation(const LiveSystem &part);
+  Lowered<LivenessSystem> wholeGraph(uint64_t maxStates, StepPasses passes = {}) const;
+  Lowered<LivenessSystem> graphToCertify();
+  Lowered<LivenessSystem> growingGraph();
+  bool hasViolation(const LivenessSystem &part);
   bool allowsPasses();
-  Lowered<LiveSystem> searchOnTheFly(const TemporalFormula &asked, RunSearch &search);
-  bool mayBeVacuous(const LiveSystem &part);
+  Lowered<LivenessSystem> searchOnTheFly(const TemporalFormula &asked, RunSearch &search);
+  bool mayBeVacuous(const LivenessSystem &part);
 
   const Question &question;
   const TemporalFormula &formula;
@@ -44,15 +44,15 @@ private:
 
 } // namespace
 
-Lowered<LiveSystem> FormulaExplorer::wholeGraph(uint64_t maxStates, StepPasses passes) const {
+Lowered<LivenessSystem> FormulaExplorer::wholeGraph(uint64_t maxStates, StepPasses passes) const {
   GraphOptions limited = view;
   limited.maxStates = maxStates;
   limited.passes = passes;
-  return graphWithView(question, limited, lowering);
+  return graphWithOptions(question, limited, lowering);
 }
 
-Lowered<LiveSystem> FormulaExplorer::graphToCertify() {
-  Lowered<LiveSystem> plain = wholeGraph(MaxCertifiedGraph);
+Lowered<LivenessSystem> FormulaExplorer::graphToCertify() {
+  Lowered<LivenessSystem> plain = wholeGraph(MaxCertifiedGraph);
   if (plain.failure().hasTooManyStates() && allowsPasses())
     return wholeGraph(MaxCertifiedGraph, StepPasses::all(options.engines->allowsPartialOrder));
   return plain;
@@ -66,7 +66,7 @@ bool FormulaExplorer::allowsPasses() {
 
 /// Whether a partial graph has a violation. Returns false for a formula that depends on steps that it does not name,
 /// since a prefix may then look bad only because the part lacks its continuations.
-bool FormulaExplorer::hasViolation(const LiveSystem &part) {
+bool FormulaExplorer::hasViolation(const LivenessSystem &part) {
   if (!allowsPasses())
     return false;
   FormulaOverValues known(formula, part.network, part.graph.get(), lowering);
@@ -79,9 +79,9 @@ bool FormulaExplorer::hasViolation(const LiveSystem &part) {
   return finding.verdict() == Verdict::Violated;
 }
 
-Lowered<LiveSystem> FormulaExplorer::growingGraph() {
-  auto isViolated = [this](const LiveSystem &part) { return hasViolation(part); };
-  return graphFor(question, view, lowering, options, isViolated, [&](const LiveSystem &reduced) {
+Lowered<LivenessSystem> FormulaExplorer::growingGraph() {
+  auto isViolated = [this](const LivenessSystem &part) { return hasViolation(part); };
+  return graphFor(question, view, lowering, options, isViolated, [&](const LivenessSystem &reduced) {
     // Omit the graph if there are no conditions. It could add an `X` for the initial choice, a step that the reductions
     // keep anyway.
     FormulaOverValues known(formula, reduced.network, view.conditions.empty() ? nullptr : reduced.graph.get(),
@@ -92,27 +92,27 @@ Lowered<LiveSystem> FormulaExplorer::growingGraph() {
 
 /// Searches for a violation on the fly, and returns the part of the graph that contains it. Without a violation, the
 /// part is a single placeholder state, but its alphabet still lists the system's actions.
-Lowered<LiveSystem> FormulaExplorer::searchOnTheFly(const TemporalFormula &asked, RunSearch &search) {
+Lowered<LivenessSystem> FormulaExplorer::searchOnTheFly(const TemporalFormula &asked, RunSearch &search) {
   GraphOptions own = view;
   if (allowsPasses())
     own.passes = StepPasses::all(options.engines->allowsPartialOrder);
-  own.choosePart = [&](LivenessSteps &steps) {
+  own.exploreSubgraph = [&](LivenessSteps &steps) {
     bool isWeak = question.meaning.fair == Choice::Weak;
     bool skipsChoice = view.conditions.empty() && steps.compiled->initialCount() > 1 && !allowsPasses();
     FormulaOverSteps judged(lowering.theModel(), skipsChoice ? afterInitialChoice(asked) : asked);
-    FormulaJudge judge(judged, steps, isWeak, budget);
+    ViolationAutomaton judge(judged, steps, isWeak, budget);
     search = searchRun(*steps.compiled, judge, {isWeak, view.conditions.empty() && !skipsChoice, options.jobs}, budget);
     if (search.isFound)
       return std::move(search.part);
     size_t words = steps.compiled->endsOfFields().size();
     return StateGraph{words, std::vector<uint64_t>(words), {0, 0}, {}, Budget::Limit::None, /*isPart=*/true};
   };
-  return graphWithView(question, own, lowering);
+  return graphWithOptions(question, own, lowering);
 }
 
 /// Whether the formula may hold vacuously, because it names an action that the system lacks or the system has no
 /// infinite run. The review then needs the whole graph.
-bool FormulaExplorer::mayBeVacuous(const LiveSystem &part) {
+bool FormulaExplorer::mayBeVacuous(const LivenessSystem &part) {
   Alphabet occurring = part.network.visibleAlphabet();
   if (any_of(lowering.channelsOf(question.system).expandChannels(view.labels, occurring),
              [&](LabelId label) { return !occurring.contains(label); }))
@@ -126,7 +126,7 @@ bool FormulaExplorer::mayBeVacuous(const LiveSystem &part) {
   return !anyRun.isFound;
 }
 
-Lowered<LiveSystem> FormulaExplorer::run() {
+Lowered<LivenessSystem> FormulaExplorer::run() {
   // Building this many states costs about as much as running the reduction passes.
   constexpr uint64_t FewStates = uint64_t(1) << 11;
   const SystemModel &system = *lowering.theModel().findSystem(question.system);
@@ -135,16 +135,16 @@ Lowered<LiveSystem> FormulaExplorer::run() {
                     });
   if (question.meaning.fair == Choice::Fair || needsGraph || question.method.engine || over.isSafety())
     return growingGraph();
-  uint64_t opening = options.engines->schedule().openingStates;
-  if (Lowered<LiveSystem> small = wholeGraph(std::min(FewStates, opening)); !small.failure().hasTooManyStates())
+  uint64_t opening = options.engines->schedule().smallSystemStates;
+  if (Lowered<LivenessSystem> small = wholeGraph(std::min(FewStates, opening)); !small.failure().hasTooManyStates())
     return small;
   RunSearch search;
-  Lowered<LiveSystem> part = searchOnTheFly(formula, search);
+  Lowered<LivenessSystem> part = searchOnTheFly(formula, search);
   if (!part)
     return part;
   if (search.isFound) {
     // Prefer the whole graph if it is small. It has shorter counterexamples, and a diagnosis can follow them in it.
-    Lowered<LiveSystem> whole = wholeGraph(opening);
+    Lowered<LivenessSystem> whole = wholeGraph(opening);
     part->searched = search.statistics;
     return whole ? whole : part;
   }
@@ -153,19 +153,19 @@ Lowered<LiveSystem> FormulaExplorer::run() {
       (holds && (search.reachesError || (options.review && mayBeVacuous(*part)))))
     return growingGraph();
   if (holds && options.certify)
-    if (Lowered<LiveSystem> whole = graphToCertify()) {
+    if (Lowered<LivenessSystem> whole = graphToCertify()) {
       whole->isSearchReduced = part->isReduced();
       part = std::move(whole);
     }
   part->searched = search.statistics;
-  part->endOfSearch = search.limit;
-  part->isErrorFree = holds && search.hasSeenAll;
+  part->onTheFlyLimit = search.limit;
+  part->isErrorFree = holds && search.exploredAllStates;
   return part;
 }
 
-Lowered<LiveSystem> graphForFormula(const Question &question, const TemporalFormula &formula,
-                                    std::vector<ir::ExprRef> conditions, Lowering &lowering,
-                                    const CheckOptions &options) {
+Lowered<LivenessSystem> graphForFormula(const Question &question, const TemporalFormula &formula,
+                                        std::vector<ir::ExprRef> conditions, Lowering &lowering,
+                                        const CheckOptions &options) {
   GraphOptions view{.conditions = std::move(conditions), .jobs = options.jobs};
   if (question.meaning.fair == Choice::Weak)
     view.threads = GraphOptions::Threads::Fair;

@@ -3,15 +3,15 @@
 #ifndef TENON_LIB_CHECK_GOALS_FORMULAGRAPH_H
 #define TENON_LIB_CHECK_GOALS_FORMULAGRAPH_H
 
-#include "tenon/Check/Goals/LiveSystem.h"
+#include "tenon/Check/Goals/LivenessSystem.h"
 
 namespace tenon {
 
 /// Builds the state graph on which a formula about finite data is checked. `conditions` are those of its fluents. For a
 /// large system, the result may be only a part that has a violation, or may carry the result of an on-the-fly search.
-Lowered<LiveSystem> graphForFormula(const Question &question, const TemporalFormula &formula,
-                                    std::vector<ir::ExprRef> conditions, Lowering &lowering,
-                                    const CheckOptions &options);
+Lowered<LivenessSystem> graphForFormula(const Question &question, const TemporalFormula &formula,
+                                        std::vector<ir::ExprRef> conditions, Lowering &lowering,
+                                        const CheckOptions &options);
 
 } // namespace tenon
 

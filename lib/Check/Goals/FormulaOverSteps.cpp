@@ -11,7 +11,7 @@ using namespace llvm;
 
 namespace tenon {
 
-static constexpr SeenStep UnnamedStep{LabelTable::Tau, LabelTable::Tau};
+static constexpr VisibleStepLabel UnnamedStep{LabelTable::Tau, LabelTable::Tau};
 
 FormulaOverSteps::FormulaOverSteps(const Model &source, const TemporalFormula &written, bool combines) {
   std::vector<uint32_t> fluents = fluentsOf(written);
@@ -25,14 +25,14 @@ FormulaOverSteps::FormulaOverSteps(const Model &source, const TemporalFormula &w
   std::vector<LabelId> named;
   collectLabels(source, written, named);
   llvm::erase(named, LabelTable::Tau);
-  addKind(UnnamedStep, combines);
+  addStepKind(UnnamedStep, combines);
   for (LabelId label : named)
-    addKind({label, label}, combines);
+    addStepKind({label, label}, combines);
   // The formula may name both a channel and one of its values.
   for (LabelId label : named)
     for (LabelId channel : source.labels->prefixes(label))
-      if (standIns.contains(channel))
-        addKind({label, channel}, combines);
+      if (abstractLabels.contains(channel))
+        addStepKind({label, channel}, combines);
   auto replace = [this](std::vector<LabelId> &labels) { labels = expand(labels); };
   for (uint32_t number : fluents)
     if (const Fluent &fluent = source.fluents[number]; !fluent.condition)
@@ -40,17 +40,17 @@ FormulaOverSteps::FormulaOverSteps(const Model &source, const TemporalFormula &w
   formula = withLabels(&written, replace);
 }
 
-LabelId FormulaOverSteps::addLabel(SeenStep step) {
+LabelId FormulaOverSteps::addLabel(VisibleStepLabel step) {
   LabelId label = model.labels->intern("step." + std::to_string(labelCount++));
   if (step.label != LabelTable::Tau)
-    standIns[step.label].push_back(label);
+    abstractLabels[step.label].push_back(label);
   if (step.channel != step.label)
-    standIns[step.channel].push_back(label);
+    abstractLabels[step.channel].push_back(label);
   return label;
 }
 
-void FormulaOverSteps::addKind(SeenStep step, bool combines) {
-  auto [entry, isNew] = kinds.try_emplace({step.label, step.channel}, LabelTable::Tau);
+void FormulaOverSteps::addStepKind(VisibleStepLabel step, bool combines) {
+  auto [entry, isNew] = labelOfStepKind.try_emplace({step.label, step.channel}, LabelTable::Tau);
   if (isNew && step.label != LabelTable::Tau)
     entry->second = addLabel(step);
   for (unsigned holding = 0; isNew && combines && holding >> conditions.size() == 0; ++holding) {
@@ -65,13 +65,14 @@ void FormulaOverSteps::addKind(SeenStep step, bool combines) {
 std::vector<LabelId> FormulaOverSteps::expand(ArrayRef<LabelId> labels) const {
   std::vector<LabelId> all;
   for (LabelId label : labels)
-    append_range(all, standIns.lookup(label));
+    append_range(all, abstractLabels.lookup(label));
   return all;
 }
 
-LabelId FormulaOverSteps::labelOf(SeenStep step) const {
-  for (SeenStep named : {step, SeenStep{step.label, step.label}, SeenStep{step.channel, step.channel}})
-    if (auto kind = kinds.find({named.label, named.channel}); kind != kinds.end())
+LabelId FormulaOverSteps::labelOf(VisibleStepLabel step) const {
+  for (VisibleStepLabel named :
+       {step, VisibleStepLabel{step.label, step.label}, VisibleStepLabel{step.channel, step.channel}})
+    if (auto kind = labelOfStepKind.find({named.label, named.channel}); kind != labelOfStepKind.end())
       return kind->second;
   return LabelTable::Tau;
 }

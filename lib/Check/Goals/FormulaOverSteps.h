@@ -16,7 +16,7 @@ public:
   FormulaOverSteps(const Model &source, const TemporalFormula &written, bool combines = false);
 
   /// Returns the abstract label of a step, or tau if the formula does not name the step.
-  LabelId labelOf(SeenStep step) const;
+  LabelId labelOf(VisibleStepLabel step) const;
   /// Whether the formula is a safety formula, whichever steps occur.
   bool isSafety() const;
 
@@ -25,12 +25,12 @@ public:
   std::vector<uint32_t> conditions; ///< The fluents that have a condition, in the order of fluentsOf().
 
 private:
-  LabelId addLabel(SeenStep step);
-  void addKind(SeenStep step, bool combines);
+  LabelId addLabel(VisibleStepLabel step);
+  void addStepKind(VisibleStepLabel step, bool combines);
   std::vector<LabelId> expand(llvm::ArrayRef<LabelId> labels) const;
 
-  llvm::DenseMap<std::pair<LabelId, LabelId>, LabelId> kinds;
-  llvm::DenseMap<LabelId, std::vector<LabelId>> standIns; ///< The abstract labels for each label in the source.
+  llvm::DenseMap<std::pair<LabelId, LabelId>, LabelId> labelOfStepKind;
+  llvm::DenseMap<LabelId, std::vector<LabelId>> abstractLabels; ///< The abstract labels for each label in the source.
   unsigned labelCount = 0;
 };
 

@@ -94,26 +94,26 @@ static std::unique_ptr<FluentValuations> valuationsOfProjection(const Network &n
 
 /// Calls `translate` while searching for the reachable valuations. If the search ends first, aborts that call and makes
 /// another, which can use them.
-void FormulaTranslator::race(function_ref<void(const Budget &)> translate) {
+void FormulaTranslator::raceWithValuationSearch(function_ref<void(const Budget &)> translate) {
   StepAlphabet steps(model, formula, &occurring);
-  if (!possible && steps.trackedCount() > 1 && !network.components.empty()) {
+  if (!reachableValuations && steps.trackedCount() > 1 && !network.components.empty()) {
     std::optional<ValuationSearch> search;
     Work total = 0, nextProjection = 2 * headStart;
     Budget share;
     share.inherit(budget);
     share.onWork = [&](Work work) {
       total += work;
-      if (!possible && total >= headStart)
-        possible = (search ? *search : search.emplace(network, steps, budget)).advance(work);
-      if (!possible && total >= nextProjection) {
-        possible = valuationsOfProjection(network, steps, total / 2, budget);
+      if (!reachableValuations && total >= headStart)
+        reachableValuations = (search ? *search : search.emplace(network, steps, budget)).advance(work);
+      if (!reachableValuations && total >= nextProjection) {
+        reachableValuations = valuationsOfProjection(network, steps, total / 2, budget);
         nextProjection = 2 * total;
       }
-      return !possible;
+      return !reachableValuations;
     };
     if (headStart != 0 || share.onWork(WorkPerMillisecond))
       translate(share);
-    if (!possible)
+    if (!reachableValuations)
       return;
   }
   translate(budget);
@@ -121,26 +121,29 @@ void FormulaTranslator::race(function_ref<void(const Budget &)> translate) {
 
 std::optional<Lts> FormulaTranslator::monitor() {
   std::optional<Lts> result;
-  race([&](const Budget &share) { result = safetyMonitor(model, formula, share, &occurring, possible.get()); });
+  raceWithValuationSearch([&](const Budget &share) {
+    result = safetyMonitor(model, formula, share, &occurring, reachableValuations.get());
+  });
   return result;
 }
 
 std::optional<BuchiAutomaton> FormulaTranslator::automaton(bool negate, bool acceptsStrays) {
   std::optional<BuchiAutomaton> result;
-  race([&](const Budget &share) {
-    result = buchiAutomaton(model, formula, share, {negate, &occurring}, possible.get(), acceptsStrays);
+  raceWithValuationSearch([&](const Budget &share) {
+    result = buchiAutomaton(model, formula, share, {negate, &occurring}, reachableValuations.get(), acceptsStrays);
   });
   return result;
 }
 
-std::optional<BuchiAutomaton> FormulaTranslator::forChoice(std::optional<BuchiAutomaton> bad, Choice choice) const {
+std::optional<BuchiAutomaton> FormulaTranslator::adaptToFairness(std::optional<BuchiAutomaton> bad,
+                                                                 Choice choice) const {
   return bad && !bad->isEmpty() && choice == Choice::Fair ? limitDeterministic(*bad, budget) : std::move(bad);
 }
 
 /// The automaton accepts runs with unreachable valuations, because an empty automaton would mean that the formula holds
 /// in every system.
 std::optional<BuchiAutomaton> FormulaTranslator::violations(Choice choice) {
-  return forChoice(automaton(/*negate=*/true, /*acceptsStrays=*/true), choice);
+  return adaptToFairness(automaton(/*negate=*/true, /*acceptsStrays=*/true), choice);
 }
 
 /// Extends an observer to a larger alphabet. It treats each new action like a silent step.
@@ -157,12 +160,12 @@ static Lts observerOver(const Alphabet &alphabet, const Lts &observer) {
 }
 
 std::optional<FormulaTranslator::Reducible> FormulaTranslator::reducibleViolations(Choice choice) {
-  std::optional<BuchiAutomaton> bad = forChoice(automaton(/*negate=*/true, /*acceptsStrays=*/false), choice);
+  std::optional<BuchiAutomaton> bad = adaptToFairness(automaton(/*negate=*/true, /*acceptsStrays=*/false), choice);
   std::optional<BuchiAutomaton> good = automaton(/*negate=*/false, /*acceptsStrays=*/false);
   if (!bad || !good)
     return std::nullopt;
   // Both automata ignore runs with unreachable valuations, so a reduction must keep every step that changes a fluent.
-  if (possible)
+  if (reachableValuations)
     bad->lts =
         observerOver(Alphabet(model.labels, labelsOfLetters(StepAlphabet(model, formula, &occurring))), bad->lts);
   std::optional<bool> notices = acceptAlike(*bad, *good, budget);

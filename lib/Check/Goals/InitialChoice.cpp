@@ -11,7 +11,7 @@ using namespace llvm;
 namespace tenon {
 
 bool noticesInitialChoice(const TemporalFormula &formula, const Network &network, const Lowering &lowering) {
-  return any_of(network.components, choosesValues) &&
+  return any_of(network.components, hasInitialChoice) &&
          !ignoresOtherSteps(lowering.theModel(), formula, lowering.theBudget());
 }
 

@@ -28,16 +28,16 @@ struct ShortBudget : Budget {
 static std::optional<Finding> violationFromSample(Task task, const EngineTable &engines, const Budget &budget,
                                                   Work turn) {
   constexpr Work PartOfSampling = 4, WorkOfSample = 10 * WorkPerMillisecond;
-  const Engine *search = engines.searchOfPrograms();
+  const Engine *search = engines.explicitStateEngine();
   ProgramSystem sampled = *task.programs;
-  if (!search || !search->objection(task).empty())
+  if (!search || !search->whyUnsupported(task).empty())
     return std::nullopt;
   sampled.initialRows = sampleInitialRows(sampled, turn / WorkOfSample, ShortBudget(budget, turn / PartOfSampling));
   if (!sampled.initialRows)
     return std::nullopt;
 
   task.programs = &sampled;
-  task.followsFrom.reset();
+  task.impliedByProperties.reset();
   task.engines = &engines;
   std::optional<Finding> finding = llvm::expectedToStdOptional(search->attempt(task, ShortBudget(budget, turn)));
   return finding && finding->verdict() == Verdict::Violated ? finding : std::nullopt;

@@ -27,7 +27,7 @@ struct Checker::SystemProofs {
   const Engine *method = nullptr;
   std::optional<Finding> noError = {}, noDeadlock = {};
   StringMap<Finding> properties{};
-  StringSet<> violated{}; ///< The properties known to be violated. They would end a joint search early.
+  StringSet<> violated{};  ///< The properties known to be violated. They would end a joint search early.
   bool hasGivenUp = false; ///< True if a joint search has failed, so that each goal is searched by itself.
 
   void keep(Finding finding, bool isDeadlock, ArrayRef<const Question *> watching) {
@@ -37,9 +37,9 @@ struct Checker::SystemProofs {
 
     finding.work = 0;
     finding.notes.clear();
-    if (!noError && (!isDeadlock || finding.isFaultless))
+    if (!noError && (!isDeadlock || finding.isErrorAndDeadlockFree))
       noError = finding;
-    if (!noDeadlock && (isDeadlock || finding.isFaultless))
+    if (!noDeadlock && (isDeadlock || finding.isErrorAndDeadlockFree))
       noDeadlock = finding;
     for (const Question *question : watching)
       properties.try_emplace(question->property, finding);
@@ -49,7 +49,7 @@ struct Checker::SystemProofs {
 struct Checker::LaterGoals {
   std::vector<const Question *> questions;
   std::vector<Monitor> monitors; ///< The monitor of each of the `questions`.
-  bool hasDeadlock = false; ///< True if a later goal asks about deadlock.
+  bool hasDeadlock = false;      ///< True if a later goal asks about deadlock.
 };
 
 static bool addsStates(const Monitor &monitor) {
@@ -65,8 +65,8 @@ Checker::LaterGoals Checker::laterGoals(const Task &task, const SystemProofs &pr
   const ProgramSystem &system = *task.programs;
   StringSet<> seen{task.question->property};
   auto add = [&](const Question &other) {
-    if (other.system != task.question->system || other.expectation == Expectation::Violated || other.method.isBinding ||
-        other.method.mayDivide)
+    if (other.system != task.question->system || other.expectation == Expectation::Violated ||
+        other.method.isRequired || other.method.isExplicitAuto)
       return true;
     later.hasDeadlock |= other.aim == Goal::Kind::DeadlockFree;
     if (!asksAboutProperty(other) || proofs.violated.contains(other.property) ||
@@ -106,12 +106,14 @@ Finding Checker::decidePrograms(Task task, ProgramSystem &programs, std::optiona
   if (std::optional<Finding> early = decideBeforeEnumerating(task, programs))
     return std::move(*early);
 
-  auto lowerNetwork = [&] { return system.monitor ? watchedNetwork(question, definition) : networkOf(definition); };
+  auto lowerNetwork = [&] {
+    return system.monitor ? networkWithProperty(question, definition) : networkOf(definition);
+  };
   task.engines = options.engines.get();
   // A method that cannot take the programs may still take the transition systems of their components.
   if (const Engine *named = question.method.engine;
       named && (named->alsoReadsPrograms() || named == &options.engines->direct()) &&
-      hasEqualNetwork(question, system, lowering) && !named->objection(task).empty()) {
+      hasEqualNetwork(question, system, lowering) && !named->whyUnsupported(task).empty()) {
     if (std::optional<Network> network = lowerNetwork()) {
       auto parts = std::make_shared<const Network>(std::move(*network));
       Finding finding = decide(taskFor(question, task.aim, parts.get()));
@@ -133,7 +135,7 @@ Finding Checker::decideJointly(const Task &task, StringRef variant) {
   const ProgramSystem &system = *task.programs;
   // Do not share the search if a certificate is wanted, if the goal names its method, or if the monitor restricts the
   // system.
-  if (task.certify || question.method.isBinding || (system.monitor && !onlyWatches(*system.monitor, system)))
+  if (task.certify || question.method.isRequired || (system.monitor && !onlyWatches(*system.monitor, system)))
     return decide(task);
 
   SystemProofs &proofs = lowering.memo<StringMap<SystemProofs>>()[question.system + "\n" + variant.str()];
@@ -160,11 +162,11 @@ Finding Checker::decideJointly(const Task &task, StringRef variant) {
 
 std::optional<Finding> Checker::decideWithLaterGoals(const Task &task, SystemProofs &proofs) {
   constexpr uint64_t FewStates = 20'000;
-  const Engine *named = task.question->method.engine, *search = options.engines->searchOfPrograms();
+  const Engine *named = task.question->method.engine, *search = options.engines->explicitStateEngine();
   // Threads usually keep an `int` within small bounds, so the explicit-state search handles them despite its objection.
   bool hasFewNumbers = hasThreads(*task.programs) && FiniteStates::canEnumerate(*task.programs);
   if (task.question->expectation == Expectation::Violated || proofs.violated.contains(task.question->property) ||
-      !search || !(search->objection(task).empty() || hasFewNumbers) ||
+      !search || !(search->whyUnsupported(task).empty() || hasFewNumbers) ||
       (named && named != &options.engines->direct() && named->input != Engine::Input::Programs))
     return std::nullopt;
 
@@ -186,8 +188,8 @@ std::optional<Finding> Checker::decideWithLaterGoals(const Task &task, SystemPro
     return std::nullopt;
 
   LaterGoals later = laterGoals(task, proofs);
-  std::optional<Finding> finding = searchWith(task, later, proofs);
-  agenda->setWatched({});
+  std::optional<Finding> finding = searchJointly(task, later, proofs);
+  agenda->setCoveredQuestions({});
   return finding;
 }
 
@@ -203,7 +205,7 @@ static SmallVector<size_t, 2> suspectsOf(const Finding &finding, ArrayRef<Monito
   return monitorsViolatedBy(run->trace.back().inPrograms.movers, *run->programs, monitors);
 }
 
-std::optional<Finding> Checker::searchWith(const Task &task, LaterGoals &later, SystemProofs &proofs) {
+std::optional<Finding> Checker::searchJointly(const Task &task, LaterGoals &later, SystemProofs &proofs) {
   constexpr size_t MaxTransitions = 20'000;
   std::vector<Monitor> monitors = later.monitors;
   if (task.programs->monitor)
@@ -219,13 +221,13 @@ std::optional<Finding> Checker::searchWith(const Task &task, LaterGoals &later, 
   Task joint = task;
   joint.programs = &*watched;
   joint.needsShortRun = false;
-  joint.isKnownNotTiny = true;
-  if (joint.followsFrom)
+  joint.skipsQuickSearch = true;
+  if (joint.impliedByProperties)
     for (const Question *question : later.questions)
-      joint.followsFrom->push_back(question->property);
+      joint.impliedByProperties->push_back(question->property);
   auto &aim = std::get<SafetyAim>(joint.aim);
   aim.wantError |= !monitors.empty();
-  agenda->setWatched(later.questions);
+  agenda->setCoveredQuestions(later.questions);
   Finding finding = decide(joint);
 
   // Another engine has answered only the current goal: it got that goal's network, or looked for deadlock without the
@@ -244,7 +246,7 @@ std::optional<Finding> Checker::searchWith(const Task &task, LaterGoals &later, 
     later.monitors.erase(later.monitors.begin() + ptrdiff_t(suspects.front()));
     proofs.violated.insert(violated.property);
     agenda->answerNow(violated);
-    return searchWith(task, later, proofs);
+    return searchJointly(task, later, proofs);
   }
 
   bool hasForeignStates = any_of(later.monitors, addsStates);
@@ -254,7 +256,7 @@ std::optional<Finding> Checker::searchWith(const Task &task, LaterGoals &later, 
     proofs.hasGivenUp = true;
     return finding;
   }
-  if (aim.wantDeadlock ? !finding.isFaultless : finding.verdict() != Verdict::Holds) {
+  if (aim.wantDeadlock ? !finding.isErrorAndDeadlockFree : finding.verdict() != Verdict::Holds) {
     proofs.hasGivenUp = true;
     return is_contained({Budget::Limit::Time, Budget::Limit::Cancelled}, finding.limit) ? std::optional(finding)
                                                                                         : std::nullopt;

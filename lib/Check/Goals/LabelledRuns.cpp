@@ -22,19 +22,19 @@ static bool speaksInLabels(const Question &question, const SystemModel &data, Lo
     return false;
   if (named && !named->alsoReadsPrograms())
     return named->input == Engine::Input::Network && !named->needsComponentLts();
-  if (question.method.mayDivide && question.aim != Goal::Kind::DeadlockFree && data.leaves.size() > 1)
+  if (question.method.isExplicitAuto && question.aim != Goal::Kind::DeadlockFree && data.leaves.size() > 1)
     return true;
   LtsRef watcher;
   if (std::optional<DefinitionRef> property = model.findDefinition(question.property))
     watcher = lowering.lts(*property);
-  return !data.isFlat && namesValues(data, lowering, watcher.get());
+  return !data.hasProvidersOrBuffers && namesValues(data, lowering, watcher.get());
 }
 
 Answer Checker::programResult(const Task &task, const Finding &finding, std::optional<DefinitionRef> definition) {
   const Question &question = *task.question;
   const SystemModel &data = *lowering.theModel().findSystem(question.system);
   bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
-  uint64_t few = options.engines->schedule().openingStates;
+  uint64_t few = options.engines->schedule().smallSystemStates;
   // The direct method shows labels even if only the whole system is small, and its components are not. The work is
   // limited, since a component may have a label for each value of a container.
   constexpr Work MostWorkOfParts = 200 * WorkPerMillisecond;
@@ -42,13 +42,13 @@ Answer Checker::programResult(const Task &task, const Finding &finding, std::opt
     if (hasLongLists(task.programs->variables) && staysWhole(data.name, lowering, few))
       return false;
     return lowering.hasSmallParts(data, few) ||
-           (question.method.engine == &options.engines->direct() && data.isFlat &&
+           (question.method.engine == &options.engines->direct() && data.hasProvidersOrBuffers &&
             lowering.graph(data, {.maxStates = few}) && lowering.hasQuickParts(data, MostWorkOfParts));
   };
   std::optional<Network> network;
   if (finding.verdict() == Verdict::Violated && !finding.network && speaksInLabels(question, data, lowering) &&
       isSmall())
-    network = watchedNetwork(question, definition);
+    network = networkWithProperty(question, definition);
   if (network) {
     Task again = taskFor(question, task.aim, &*network);
     again.maxStates = few;

@@ -176,7 +176,7 @@ static std::optional<Lts> partOfPrograms(const ComparedSystem &side, const Alpha
 std::optional<Lts> specificationReachedBy(const ComparedSystem &specification, const Lts &system,
                                           const ChannelNames &channels, uint64_t few) {
   Lowering &lowering = specification.lowering;
-  std::optional<Alphabet> watched = watchedLabels(specification.name, system.alphabet(), lowering);
+  std::optional<Alphabet> watched = specificationAlphabet(specification.name, system.alphabet(), lowering);
   // Give up if a label stands for all values of a channel, since only the composed specification expands such labels.
   if (!watched || channels.expandChannels(watched->labels(), system.alphabet()) != watched->labels())
     return std::nullopt;
@@ -186,13 +186,13 @@ std::optional<Lts> specificationReachedBy(const ComparedSystem &specification, c
       return part;
   std::optional<Network> network = lowering.networkNamed(specification.name);
   std::optional<Lts> part = network ? partReachedBy(*network, system, lowering.theBudget()) : std::nullopt;
-  return part ? std::optional(blocking(*part, watched->labels())) : std::nullopt;
+  return part ? std::optional(withBlockedLabels(*part, watched->labels())) : std::nullopt;
 }
 
 LoweredLts behaviorOfSide(const ComparedSystem &side) {
   Lowering &lowering = side.lowering;
   const SystemModel *data = lowering.theModel().findSystem(side.name);
-  uint64_t few = Schedule().openingStates;
+  uint64_t few = Schedule().smallSystemStates;
   if (data && isPlainProduct(side.name, lowering.theModel()) &&
       (staysWhole(side.name, lowering, few) || (whyNotExplicit(*data).empty() && !lowering.hasSmallParts(*data, few))))
     if (std::optional<ProgramSystem> programs = lowerSystem(*data, lowering, {.keepsChoices = true})) {
@@ -205,15 +205,15 @@ LoweredLts behaviorOfSide(const ComparedSystem &side) {
   return lowering.ltsNamed(side.name);
 }
 
-std::optional<ComparisonResult> differenceOnDemand(const ComparedSystem &left, const ComparedSystem &right) {
+std::optional<ComparisonResult> findDifferenceOnTheFly(const ComparedSystem &left, const ComparedSystem &right) {
   // Keep the search for a difference short, since equivalent systems have to be composed anyway.
   const Schedule schedule;
-  bool isLeftLarge = isLargeSide(left, schedule.openingStates);
-  if (isLeftLarge == isLargeSide(right, schedule.openingStates))
+  bool isLeftLarge = isLargeSide(left, schedule.smallSystemStates);
+  if (isLeftLarge == isLargeSide(right, schedule.smallSystemStates))
     return std::nullopt;
   const ComparedSystem &large = isLeftLarge ? left : right, &small = isLeftLarge ? right : left;
   const SystemModel *data = large.lowering.theModel().findSystem(large.name);
-  if (data && !large.lowering.hasSmallParts(*data, schedule.openingStates))
+  if (data && !large.lowering.hasSmallParts(*data, schedule.smallSystemStates))
     return std::nullopt;
   LtsRef guide = small.lowering.ltsNamed(small.name);
   std::optional<Network> network = large.lowering.networkNamed(large.name);
@@ -221,7 +221,7 @@ std::optional<ComparisonResult> differenceOnDemand(const ComparedSystem &left, c
     return std::nullopt;
   Budget glance;
   glance.inherit(large.lowering.theBudget());
-  glance.limitWork(schedule.openingWork);
+  glance.limitWork(schedule.headStartWork);
   std::optional<Lts> part = partReachedBy(*network, *guide, glance);
   if (!part)
     return std::nullopt;

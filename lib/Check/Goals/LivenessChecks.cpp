@@ -11,7 +11,7 @@
 #include "tenon/Check/Certify/Obstacles.h"
 #include "tenon/Check/Goals/Checker.h"
 #include "tenon/Check/Goals/FormulaOverValues.h"
-#include "tenon/Check/Goals/LiveSystem.h"
+#include "tenon/Check/Goals/LivenessSystem.h"
 #include "tenon/Check/Goals/ProgramGoals.h"
 #include "tenon/Check/Goals/SearchEngines.h"
 #include "tenon/Check/Runs/OmittedSteps.h"
@@ -36,7 +36,7 @@ static constexpr const char *ReachesError =
     "no violation was found, but the system can reach ERROR; `check errorfree` shows how";
 
 /// Returns the system as liveness checks observe it. LTSA ignores the target's outermost hiding, so its mode does too.
-static LiveSystem watched(LiveSystem system, const LanguageOptions &language) {
+static LivenessSystem watched(LivenessSystem system, const LanguageOptions &language) {
   if (language.ltsa)
     system.network.hiding.reset();
   return system;
@@ -123,7 +123,7 @@ static void noteDirectSearch(Finding &finding, const Engine *method, const Engin
     finding.notes.push_back(method->refusal(createStringError("it does not know of bounds and spurious wakeups")));
 }
 
-Finding Checker::decideOn(const LiveSystem &system, const Question &question, decltype(Task::aim) aim) const {
+Finding Checker::decideOn(const LivenessSystem &system, const Question &question, decltype(Task::aim) aim) const {
   const Engine *method = methodFor(system, question, *options.engines);
   const auto *formula = std::get_if<FormulaAim>(&aim);
   if (!formula || !needsEndComponents(formula->question))
@@ -133,7 +133,7 @@ Finding Checker::decideOn(const LiveSystem &system, const Question &question, de
   return finding;
 }
 
-Finding Checker::decideProgress(const LiveSystem &system, const Task &task, const Engine *method) const {
+Finding Checker::decideProgress(const LivenessSystem &system, const Task &task, const Engine *method) const {
   if (!system.threads.changesTerminalSets())
     return decide(task, method);
   ProgressSearch search = searchStarvation(system.network, system.threads, std::get<ProgressAim>(task.aim),
@@ -144,12 +144,12 @@ Finding Checker::decideProgress(const LiveSystem &system, const Task &task, cons
   return finding;
 }
 
-void Checker::checkProgress(const Question &question, const LiveSystem &whole, ArrayRef<const ProgressTest *> tests,
+void Checker::checkProgress(const Question &question, const LivenessSystem &whole, ArrayRef<const ProgressTest *> tests,
                             const Finding *known) {
   StringRef system = question.system;
   const SafetySearch *faults = known ? &std::get<SafetySearch>(known->found) : nullptr;
   bool hasDeadlock = faults && faults->deadlock;
-  LiveSystem seen = watched(whole, lowering.language());
+  LivenessSystem seen = watched(whole, lowering.language());
   const Network &network = seen.network;
   Alphabet occurring = seen.actions();
   std::vector<ProgressRequirement> requirements =
@@ -165,7 +165,7 @@ void Checker::checkProgress(const Question &question, const LiveSystem &whole, A
   bool isDecided = hasDeadlock && !lowering.language().ltsa && none_of(requirements, holdsInDeadlock);
   if (!isDecided && faults && faults->error) {
     for (size_t i = 0; i < requirements.size(); ++i)
-      addUnknown(question, CheckKind::Progress, tests.empty() ? "" : tests[i]->name, SettledByError);
+      addUnknown(question, CheckKind::Progress, tests.empty() ? "" : tests[i]->name, SkippedForErrorReason);
     return;
   }
   const Engine *direct = &options.engines->direct();
@@ -209,7 +209,7 @@ void Checker::checkProgress(const Question &question, const LiveSystem &whole, A
     Answer result = progressResult(seen, requirements[i], search, i);
     result.system = system.str();
     result.property = tests.empty() ? "" : tests[i]->name;
-    credit(result, finding);
+    recordEngine(result, finding);
     if (!finding.reason.empty())
       result.reason = finding.reason;
     seen.noteReduction(result);
@@ -241,7 +241,7 @@ void Checker::checkProgress(const Question &question, const LiveSystem &whole, A
   }
 }
 
-Answer Checker::progressResult(const LiveSystem &system, const ProgressRequirement &requirement,
+Answer Checker::progressResult(const LivenessSystem &system, const ProgressRequirement &requirement,
                                const ProgressSearch &search, size_t number) const {
   Answer result;
   result.kind = CheckKind::Progress;
@@ -270,7 +270,7 @@ Answer Checker::progressResult(const LiveSystem &system, const ProgressRequireme
     const TerminalSet &set = search.sets[index];
     TerminalSetReport &report = sets.listed.emplace_back();
     report.run = runOf(shared, set.run.prefix.steps, set.run.cycle, detail);
-    system.tidy(report.run);
+    system.removeArtificialSteps(report.run);
     report.states = system.isReduced() ? 0 : set.states;
     report.actions = lowering.memo<LastTexts>().textsOf(*network.table, set.actions);
     std::vector<LabelId> missing;
@@ -294,7 +294,8 @@ static bool notesObstacle(Answer &result, const FormulaCertificate &certificate)
   return !certificate.obstacle.empty();
 }
 
-void Checker::explain(Answer &result, const LiveSystem &system, const FormulaQuestion &question, Lasso run) const {
+void Checker::explainViolation(Answer &result, const LivenessSystem &system, const FormulaQuestion &question,
+                               Lasso run) const {
   const Model &model = question.model;
   result.verdict = Verdict::Violated;
   if (options.certify)
@@ -317,11 +318,12 @@ void Checker::explain(Answer &result, const LiveSystem &system, const FormulaQue
   Run &counterexample = result.counterexample.emplace(system.runAlong(std::move(run), detail));
   counterexample.starving = std::move(starving);
   auto describeFluents = [&](std::vector<Run::Step> &steps, size_t first) {
-    markSteps(steps, [fluents, first](Run::Step &step, size_t number) { step.fluents = (*fluents)[first + number]; });
+    annotateSteps(steps,
+                  [fluents, first](Run::Step &step, size_t number) { step.fluents = (*fluents)[first + number]; });
   };
   describeFluents(counterexample.trace, 0);
   describeFluents(counterexample.cycle, secondPass);
-  system.tidy(counterexample);
+  system.removeArtificialSteps(counterexample);
 }
 
 /// Returns the conditions of a formula's fluents, or nullopt if the system lacks a variable that they name.
@@ -345,7 +347,7 @@ static std::optional<std::vector<ir::ExprRef>> conditionsOf(const TemporalFormul
 
 /// Whether the graph is too large for the reference interpreter. When certifying, only a graph that is too large is
 /// reduced.
-static bool isBeyondInterpreter(const LiveSystem &system) {
+static bool isBeyondInterpreter(const LivenessSystem &system) {
   return system.isReduced() ||
          (system.graph && system.network.components.front().lts->stateCount() > MaxCertifiedConfigurations);
 }
@@ -382,10 +384,10 @@ static bool needsGraphForFairChoice(const Question &question, const Lowering &lo
 }
 
 /// Returns the network of the components if that can answer the question, and otherwise the state graph.
-static Lowered<LiveSystem> systemForFormula(const Question &asked, const TemporalFormula &formula,
-                                            const std::vector<ir::ExprRef> &conditions,
-                                            function_ref<Lowered<Network>()> parts, Lowering &lowering,
-                                            const CheckOptions &options) {
+static Lowered<LivenessSystem> systemForFormula(const Question &asked, const TemporalFormula &formula,
+                                                const std::vector<ir::ExprRef> &conditions,
+                                                function_ref<Lowered<Network>()> parts, Lowering &lowering,
+                                                const CheckOptions &options) {
   bool hasData = lowering.theModel().hasData(asked.system), isWeak = asked.meaning.fair == Choice::Weak;
   bool needsRoles = hasData && asked.meaning.fair == Choice::Fair && needsGraphForFairChoice(asked, lowering) &&
                     !FormulaOverSteps(lowering.theModel(), formula).isSafety();
@@ -399,9 +401,9 @@ static Lowered<LiveSystem> systemForFormula(const Question &asked, const Tempora
   // that choice.
   if (hasData && noticesInitialChoice(formula, *network, lowering))
     return graphForFormula(asked, formula, conditions, lowering, options);
-  LiveSystem live = watched(LiveSystem(std::move(*network)), lowering.language());
+  LivenessSystem live = watched(LivenessSystem(std::move(*network)), lowering.language());
   if (isWeak)
-    live.separate(lowering.theModel());
+    live.identifyThreads(lowering.theModel());
   return live;
 }
 
@@ -417,7 +419,8 @@ static Lowered<Answer> decideAsInvariant(const Question &asked, const AssertionM
     addInvariantMonitor(watchedPrograms, data, assertion, role, lowering);
     Answer answer = decideSafety(watchedPrograms);
     if (answer.counterexample)
-      answer.counterexample = unwatchedRun(*answer.counterexample, std::make_shared<const ProgramSystem>(*programs));
+      answer.counterexample =
+          runWithoutMonitor(*answer.counterexample, std::make_shared<const ProgramSystem>(*programs));
     return answer;
   };
   Answer result = ask(Monitor::Role::Invariant);
@@ -505,7 +508,7 @@ void Checker::checkFormula(const Question &given, const AssertionModel &assertio
       (asked.meaning.fair == Choice::Fair && model.hasData(system) &&
        !FormulaOverSteps(model, *assertion.formula).isSafety() && refusesUnfair(asked, assertion.name.text, lowering)))
     return;
-  Lowered<LiveSystem> live = systemForFormula(asked, *assertion.formula, *conditions, parts, lowering, options);
+  Lowered<LivenessSystem> live = systemForFormula(asked, *assertion.formula, *conditions, parts, lowering, options);
   if (!live)
     return addLimit(asked, CheckKind::Ltl, assertion.name.text, live.failure());
   const Network &network = live->network;
@@ -522,8 +525,8 @@ void Checker::checkFormula(const Question &given, const AssertionModel &assertio
                       isDecidedByPrefix(question.model, question.formula, occurring, question.choice) &&
                       (!live->isPart() || FormulaOverSteps(model, *assertion.formula).isSafety());
   Finding finding{.found = AcceptanceSearch(), .engine = &options.engines->direct()};
-  if (live->endOfSearch)
-    std::get<AcceptanceSearch>(finding.found).limit = finding.limit = *live->endOfSearch;
+  if (live->onTheFlyLimit)
+    std::get<AcceptanceSearch>(finding.found).limit = finding.limit = *live->onTheFlyLimit;
   else
     finding = decideFormula(network, question, lowering.theBudget(),
                             [&](FormulaAim aim) { return decideOn(*live, asked, std::move(aim)); });
@@ -540,7 +543,7 @@ void Checker::checkFormula(const Question &given, const AssertionModel &assertio
     result.reason = lowering.theBudget().describe(search.limit);
   } else if (search.found) {
     announceViolation(asked, CheckKind::Ltl, assertion.name.text);
-    explain(result, *live, question, *search.found);
+    explainViolation(result, *live, question, *search.found);
   } else if (search.reachesError) {
     result.searched = false;
     result.reason = ReachesError;
@@ -555,7 +558,7 @@ void Checker::checkFormula(const Question &given, const AssertionModel &assertio
     if (afterCuts->verdict != Verdict::Holds)
       return add(asked, std::move(*afterCuts));
   }
-  credit(result, finding);
+  recordEngine(result, finding);
   live->noteReduction(result);
   if (options.certify && result.verdict == Verdict::Holds)
     if (auto found =
@@ -608,7 +611,7 @@ static AssertionModel assertionOf(ArrayRef<const ProgressTest *> tests, StringRe
 
 /// Whether a partial graph violates every test. Returns false if the part lacks an action of a test, which the review
 /// would report as a typo.
-static bool violatesAll(const LiveSystem &part, ArrayRef<const ProgressTest *> tests, const Lowering &lowering) {
+static bool violatesAll(const LivenessSystem &part, ArrayRef<const ProgressTest *> tests, const Lowering &lowering) {
   Alphabet occurring = part.network.visibleAlphabet();
   std::vector<ProgressRequirement> requirements =
       requirementsOf(tests, occurring, lowering.channelsOf(part.network.name));
@@ -639,12 +642,12 @@ void Checker::checkLivenessGoal(const Question &question, std::optional<Definiti
     return checkFormula(question, assertionOf(tests, question.property), parts);
   if (!tests.empty() && refusesUnfair(question, question.property, lowering))
     return;
-  auto isViolated = [&](const LiveSystem &part) { return violatesAll(part, tests, lowering); };
+  auto isViolated = [&](const LivenessSystem &part) { return violatesAll(part, tests, lowering); };
   GraphOptions view{.crashesAreSpurious = data && canCrash(*data)};
   bool needsGraph = view.crashesAreSpurious || needsGraphForFairChoice(question, lowering);
-  Lowered<LiveSystem> system = !needsGraph && usesComponentLts(question, lowering, options)
-                                   ? liveSystemOf(parts())
-                                   : graphFor(question, view, lowering, options, isViolated);
+  Lowered<LivenessSystem> system = !needsGraph && usesComponentLts(question, lowering, options)
+                                       ? livenessSystemOf(parts())
+                                       : graphFor(question, view, lowering, options, isViolated);
   system ? checkProgress(question, *system, tests) : addLimit(question, system.failure());
 }
 
@@ -665,7 +668,7 @@ void Checker::checkDataLiveness(const Question &question, std::optional<Definiti
 
   // Without progress tests, nobody has asked for the graph, so limit its size in proportion to the safety search.
   constexpr uint64_t PatientStates = uint64_t(1) << 21, StatesOfMergedState = 4, LeastWorkOfState = 50;
-  Lowered<LiveSystem> graph;
+  Lowered<LivenessSystem> graph;
   if (isFinite && !hasParts && (!isUnsafe || !model.progressTests.empty())) {
     if (uint64_t visited = std::min(results[1].statistics.states, results[1].work / LeastWorkOfState);
         model.progressTests.empty())
@@ -675,7 +678,7 @@ void Checker::checkDataLiveness(const Question &question, std::optional<Definiti
       unasked.method = {};
     graph = graphFor(unasked, view, lowering, options);
   }
-  Lowered<LiveSystem> system = hasParts ? liveSystemOf(networkOf(definition)) : std::move(graph);
+  Lowered<LivenessSystem> system = hasParts ? livenessSystemOf(networkOf(definition)) : std::move(graph);
 
   Finding explored{SafetySearch()};
   explored.engine = &options.engines->direct();
@@ -686,7 +689,7 @@ void Checker::checkDataLiveness(const Question &question, std::optional<Definiti
   else if (system && (hasParts || deadlock != Verdict::Holds))
     explored = decideOn(*system, question, SafetyAim{/*wantError=*/false, /*wantDeadlock=*/true});
   if (!system && isFinite)
-    obstacle = isUnsafe ? SettledByError : system.failure().reason;
+    obstacle = isUnsafe ? SkippedForErrorReason : system.failure().reason;
   if (!byTypes.empty() && model.progressTests.empty())
     results[1].notes.push_back("progress of every action was not checked: " + byTypes);
   else if (!system && model.progressTests.empty())
@@ -716,7 +719,7 @@ static void refuseIfUnfit(const AssertionModel &assertion, ArrayRef<std::optiona
 }
 
 /// Checks the file's progress tests, or else the default test, and then its assertions.
-void Checker::checkLiveness(const Question &question, const std::optional<LiveSystem> &system, const Finding &known,
+void Checker::checkLiveness(const Question &question, const std::optional<LivenessSystem> &system, const Finding &known,
                             const std::string &obstacle) {
   const Model &model = lowering.theModel();
   const SystemModel *data = model.findSystem(question.system);
@@ -728,7 +731,7 @@ void Checker::checkLiveness(const Question &question, const std::optional<LiveSy
     if (!takesFormulas)
       addUnknown(question, CheckKind::Ltl, assertion.name.text, obstacle);
     else if (isSettled && !isSafety(model, *assertion.formula))
-      addUnknown(question, CheckKind::Ltl, assertion.name.text, SettledByError);
+      addUnknown(question, CheckKind::Ltl, assertion.name.text, SkippedForErrorReason);
     else
       checkFormula(question, assertion, [&]() -> Lowered<Network> {
         return system && !system->graph ? Lowered<Network>(system->network) : lowering.networkNamed(question.system);

@@ -13,9 +13,9 @@ static constexpr uint32_t Lost = 1;
 
 /// The subset construction on the specification. The *image* of a state is the values of its mapped variables. All
 /// states of a set have the same image.
-class MappedSteps::Follower {
+class MappedSteps::SubsetConstruction {
 public:
-  Follower(const CompiledSteps &steps, ArrayRef<Term> targets, const Budget &budget)
+  SubsetConstruction(const CompiledSteps &steps, ArrayRef<Term> targets, const Budget &budget)
       : words(steps.endsOfFields().size()), generator(steps.generator()), buffer(words), spell(steps.keyOf(targets)),
         budget(budget) {
     numberOf(std::vector<uint64_t>(words).data());
@@ -108,7 +108,7 @@ private:
 class MappedSteps::Expander final : public Generator {
 public:
   explicit Expander(const MappedSteps &source)
-      : follower(*source.follower), words(source.ends.size() - 1), inner(source.system.generator()), buffer(words),
+      : subsets(*source.subsets), words(source.ends.size() - 1), inner(source.system.generator()), buffer(words),
         spell(source.system.keyOf(source.values)), isDefined(source.system.testOf(source.isDefined)) {}
 
   void expand(const uint64_t *state, SuccessorBuffer &out) override {
@@ -125,13 +125,13 @@ public:
       SmallString<128> key;
       spell(buffer.vector(i), key);
       *std::copy_n(buffer.vector(i), words, next) =
-          isDefined(buffer.vector(i)) ? follower.after(state[words], key) : Lost;
+          isDefined(buffer.vector(i)) ? subsets.after(state[words], key) : Lost;
     }
     out.reductionWork += std::exchange(buffer.reductionWork, 0);
   }
 
 private:
-  Follower &follower;
+  SubsetConstruction &subsets;
   size_t words;
   std::unique_ptr<Generator> inner;
   SuccessorBuffer buffer;
@@ -142,7 +142,7 @@ private:
 MappedSteps::MappedSteps(const CompiledSteps &system, ArrayRef<Term> values, Term isDefined,
                          const CompiledSteps &specification, ArrayRef<Term> targets, const Budget &budget)
     : system(system), values(values), isDefined(isDefined), ends(system.endsOfFields()),
-      follower(std::make_unique<Follower>(specification, targets, budget)) {
+      subsets(std::make_unique<SubsetConstruction>(specification, targets, budget)) {
   ends.push_back(uint64_t(1) << 31);
 }
 
@@ -153,7 +153,7 @@ std::unique_ptr<NextState::Generator> MappedSteps::generator() const {
 }
 
 bool MappedSteps::isCutShort() const {
-  return follower->isCutShort;
+  return subsets->isCutShort;
 }
 
 StatePath MappedSteps::pathOfSystem(StatePath path) {

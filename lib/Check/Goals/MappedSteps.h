@@ -40,14 +40,14 @@ public:
   static StatePath pathOfSystem(StatePath path);
 
 private:
-  class Follower;
+  class SubsetConstruction;
   class Expander;
 
   const CompiledSteps &system;
   std::vector<Term> values;
   Term isDefined;
   std::vector<uint64_t> ends;
-  std::unique_ptr<Follower> follower;
+  std::unique_ptr<SubsetConstruction> subsets;
 };
 
 } // namespace tenon

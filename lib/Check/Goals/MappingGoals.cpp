@@ -21,7 +21,7 @@ namespace {
 
 struct MappedSide {
   ProgramSystem programs;
-  std::vector<Term> terms = {}; ///< The mappedTerms() of all mapped variables, concatenated.
+  std::vector<Term> terms = {};                   ///< The mappedTerms() of all mapped variables, concatenated.
   Term isDefined = programs.terms->boolean(true); ///< The condition that all mapped values are defined.
 };
 
@@ -46,7 +46,7 @@ struct CompiledSide {
   }
 
   void add(DataType type, ArrayRef<Term> scalars) {
-    if (!type.isPadded())
+    if (!type.mayHaveUnusedSlots())
       return append_range(compared, scalars);
     uint32_t count = type.partCount();
     if (type.isSequence() && type.size() > places) {
@@ -71,13 +71,13 @@ struct CompiledSide {
 struct MappedSearch {
   struct Room {
     ListRoom system, specification;
-    unsigned places = system.ofStates().items;
+    unsigned places = system.stateRoom().items;
   };
 
   MappedSearch(const MappedSide &own, const MappedSide &allowed, const Goal &goal, const Room &room,
                const Budget &budget)
-      : system(own, goal, room.system.ofStates(), room.places),
-        specification(allowed, goal, room.specification.ofStates(), room.places),
+      : system(own, goal, room.system.stateRoom(), room.places),
+        specification(allowed, goal, room.specification.stateRoom(), room.places),
         both(system.steps, system.compared, system.terms.andOf({own.isDefined, system.fits}), specification.steps,
              specification.compared, budget),
         search(both, {.wantError = true, .wantDeadlock = false}, budget), status(search.advance(UINT64_MAX)),
@@ -205,7 +205,7 @@ void Checker::checkMapping(const Question &question) {
                                             : whyNotFollowed(question, own->terms, run->replay);
     shown.leaves.clear();
     if (!run->replay.isViolation)
-      shown.ending = Run::Ending::Open;
+      shown.ending = Run::Ending::Unfinished;
   }
   if (options.certify && result.verdict != Verdict::Unknown) {
     std::optional<bool> isConfirmed = SourceCertifier(source, question, lowering, options).certifyMapping(result);

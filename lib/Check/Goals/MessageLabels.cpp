@@ -19,7 +19,7 @@ std::vector<DataType> typesInLabel(const ChannelModel &channel) {
   return types;
 }
 
-bool hasOtherSpelling(DataType type) {
+bool hasFlattenedLabel(DataType type) {
   return any_of(type.columns(), [](const Column &column) { return column.isInVariant || column.item.isSet(); });
 }
 
@@ -42,7 +42,7 @@ static bool areOtherValues(LabelPath parts, const ChannelModel &channel) {
 }
 
 static bool isMisspeltMessage(LabelPath parts, const ChannelModel &channel) {
-  return any_of(typesInLabel(channel), hasOtherSpelling) && areOtherValues(parts, channel);
+  return any_of(typesInLabel(channel), hasFlattenedLabel) && areOtherValues(parts, channel);
 }
 
 /// Whether the parts are too few values for a message, as in `vote[0]` for a step with two arguments.
@@ -106,13 +106,13 @@ public:
   bool run(const Question &question) {
     auto isConcerned = [](const ChannelModel *channel) {
       return channel->message &&
-             (channel->message->scalars.size() > 1 || any_of(typesInLabel(*channel), hasOtherSpelling));
+             (channel->message->scalars.size() > 1 || any_of(typesInLabel(*channel), hasFlattenedLabel));
     };
     if (watchesSteps(question, system, model))
       for (const SystemLeaf &leaf : system.leaves)
         if (leaf.component && !checkSteps(leaf))
           return true;
-    if (unspelled.empty() && none_of(make_second_range(channels.all()), isConcerned))
+    if (stepsWithBareLabels.empty() && none_of(make_second_range(channels.all()), isConcerned))
       return false;
     for (const SystemLeaf &leaf : system.leaves)
       if (leaf.component)
@@ -146,7 +146,7 @@ private:
         }
       for (LabelId name : labelsInSystem(step.label, leaf, labels))
         if (!channels.find(name))
-          unspelled.try_emplace(name, step);
+          stepsWithBareLabels.try_emplace(name, step);
     }
     return true;
   }
@@ -154,8 +154,9 @@ private:
   void checkValueOfStep(LabelId label, function_ref<SMRange()> place) {
     const LabelTable &labels = *model.labels;
     for (LabelId name : labels.prefixes(label)) {
-      auto step = unspelled.find(name);
-      if (step == unspelled.end() || actions.contains(label) || !step->second.valuesNamed(labels.after(name, label)))
+      auto step = stepsWithBareLabels.find(name);
+      if (step == stepsWithBareLabels.end() || actions.contains(label) ||
+          !step->second.valuesNamed(labels.after(name, label)))
         continue;
       lowering.theDiagnostics()
           .error(place(), "'" + sourceName(labels.path(label)) +
@@ -163,7 +164,7 @@ private:
           .note(step->second.range, "write such a label in a property, or let `" + sourceName(labels.path(name)) +
                                         "` stand for every value");
       hasReportedStep = true;
-      unspelled.erase(step);
+      stepsWithBareLabels.erase(step);
     }
   }
 
@@ -217,7 +218,7 @@ private:
   DenseSet<LabelId> actions;
   DenseSet<const ChannelModel *> reported;
   /// The steps whose labels lack their arguments, by their names in the system.
-  DenseMap<LabelId, ChannelModel> unspelled;
+  DenseMap<LabelId, ChannelModel> stepsWithBareLabels;
   bool hasReportedStep = false;
 };
 

@@ -12,7 +12,7 @@ namespace tenon {
 std::vector<DataType> typesInLabel(const ChannelModel &channel);
 
 /// Whether a label spells a value of this type, scalar by scalar, differently from how source code writes it.
-bool hasOtherSpelling(DataType type);
+bool hasFlattenedLabel(DataType type);
 
 /// Returns a component's steps with arguments, including those in dead code, as channels whose message is the
 /// arguments. A name has one entry for each list of argument types.

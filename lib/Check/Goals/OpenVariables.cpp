@@ -53,7 +53,7 @@ using SharedUses = std::map<std::string, SharedUse>;
 /// A variable that components other than the two sides can access.
 struct OpenVariable {
   const VariableModel *model;
-  bool isSeen; ///< True if the variable's values are compared.
+  bool isSeen;    ///< True if the variable's values are compared.
   bool isChanged; ///< True if other components may write the variable.
 
   ProgramVariable declared() const { return variableOf(model->name, model->type); }
@@ -77,8 +77,8 @@ struct OpenRestriction {
 /// The open restrictions of one side that the other lacks.
 struct LackingRestrictions {
   std::vector<OpenRestriction> ofTypes; ///< Implicit restrictions, which only keep an initial value within its type.
-  const Restriction *partly = nullptr; ///< A restriction in the source, if the side uses only some of its variables.
-  const Restriction *wholly = nullptr; ///< A restriction in the source, if the side uses none of its variables.
+  const Restriction *partly = nullptr;  ///< A restriction in the source, if the side uses only some of its variables.
+  const Restriction *wholly = nullptr;  ///< A restriction in the source, if the side uses none of its variables.
 };
 
 /// How the two sides, and the components that run beside them, use shared variables.
@@ -108,7 +108,7 @@ static void addSharedUses(const ComponentModel &component, const Model &model, S
   if (component.shared.empty())
     return;
   for (const VariableModel &variable : component.shared)
-    if (!variable.linksThreads && !isView(variable))
+    if (!variable.linksThreads && !isMirror(variable))
       uses[variable.name].variable = &variable;
   TermContext terms;
   Program program = lowerAsPartner(component, model, terms);
@@ -445,7 +445,7 @@ static OutsideStep::Values valuesAfter(const OutsideStep &step) {
 /// changes one column, which overapproximates the values. Returns false if there are still too many steps.
 static bool addUnseenStores(ArrayRef<const OpenVariable *> columns, size_t most, std::vector<OutsideStep> &steps) {
   DataType type = columns.front()->model->written.type;
-  bool changesWhole = columns.size() == 1 || type.isPadded() || type.is(DataType::Kind::Queue);
+  bool changesWhole = columns.size() == 1 || type.mayHaveUnusedSlots() || type.is(DataType::Kind::Queue);
   auto values = changesWhole ? valuationsOf(columns, most - steps.size()) : std::nullopt;
   if (!values)
     return columns.size() > 1 &&
@@ -710,11 +710,11 @@ static Expected<Answer> compareBesideOthers(const ComparedSystem &left, const Co
       besideOthers(*ofRight, open, *steps, rightLacks.ofTypes, named->right, right.lowering.theBudget());
   if (!other)
     return other.takeError();
-  LtsRef system = std::make_shared<const Lts>(named->withoutArguments(std::move(*one), named->bareLeft));
-  Lts behavior = named->withoutArguments(std::move(*other), named->bareRight).renamed(right.name.str());
+  LtsRef system = std::make_shared<const Lts>(named->withoutArguments(std::move(*one), named->stepsToStripLeft));
+  Lts behavior = named->withoutArguments(std::move(*other), named->stepsToStripRight).renamed(right.name.str());
   LoweredLts watcher = kind == ComparisonKind::Specification
-                           ? asSpecification(named->watchingValues(std::move(behavior), system->alphabet()), right.name,
-                                             channels, system->alphabet(), right.lowering)
+                           ? asSpecification(named->withValuesInAlphabet(std::move(behavior), system->alphabet()),
+                                             right.name, channels, system->alphabet(), right.lowering)
                            : LoweredLts(std::make_shared<const Lts>(std::move(behavior)));
   if (!watcher)
     return problem(watcher.failure().reason);
@@ -748,23 +748,24 @@ void compareInEnvironment(Answer &result, const ComparedSystem &left, const Comp
   if (result.verdict == Verdict::Unknown)
     return;
   Lowered<ComparedSteps> named = comparedSteps(left, right, kind);
-  auto compareAgain = [&](ArrayRef<OpenVariable> open, const std::string &doubt) {
+  auto compareAgain = [&](ArrayRef<OpenVariable> open, const std::string &whyInexact) {
     Error error = compareBesideOthers(left, right, open, named, compare, kind).moveInto(result);
     if (!error)
       return true;
-    leaveUndecided(result, doubt + ", but " + toString(std::move(error)));
+    leaveUndecided(result, whyInexact + ", but " + toString(std::move(error)));
     return false;
   };
   // Arguments usually only distinguish steps. But they can make a step match an action or message of the other side,
   // which can undo a violation.
-  bool mayMatchMore = named && (named->left != named->right || !named->bareLeft.empty() || !named->bareRight.empty());
+  bool mayMatchMore =
+      named && (named->left != named->right || !named->stepsToStripLeft.empty() || !named->stepsToStripRight.empty());
   const std::string valuesCount = "the values of steps and messages count";
   if (result.verdict == Verdict::Holds ? !named || !named->empty() : mayMatchMore)
     compareAgain({}, valuesCount);
   if (result.verdict != Verdict::Holds)
     return;
-  if (!named->doubt.empty())
-    return leaveUndecided(result, valuesCount + ", but " + named->doubt);
+  if (!named->whyInexact.empty())
+    return leaveUndecided(result, valuesCount + ", but " + named->whyInexact);
   Surroundings around = surroundingsOf(left, right);
   std::vector<OpenVariable> open = openVariablesOf(around, kind == ComparisonKind::Equivalence);
   for (const std::string &why : {whyTypesDiffer(around), whyBoundsMove(left, right, around)})

@@ -12,7 +12,7 @@ namespace tenon {
 
 bool isProtocol(const Model &model, StringRef system) {
   const SystemModel *data = model.findSystem(system);
-  return data && (data->isFlat || any_of(data->leaves, [](const SystemLeaf &leaf) {
+  return data && (data->hasProvidersOrBuffers || any_of(data->leaves, [](const SystemLeaf &leaf) {
                     return leaf.component && leaf.component->extended.isValid();
                   }));
 }
@@ -72,7 +72,7 @@ bool shouldUsePrograms(const Question &question, Lowering &lowering) {
   // Use a network if the property names a value that a buffer or operation lacks. `verify` accepts that, and
   // addMonitor() does not.
   std::optional<DefinitionRef> property = model.findDefinition(question.property);
-  if (!property || !question.method.mayDivide || !data->isFlat || !whyNotExplicit(*data).empty())
+  if (!property || !question.method.isExplicitAuto || !data->hasProvidersOrBuffers || !whyNotExplicit(*data).empty())
     return true;
   LtsRef watcher = lowering.lts(*property);
   return !watcher || !namesMissingValue(*watcher, *data, model);
@@ -94,7 +94,7 @@ Lowered<ProgramSystem> lowerPrograms(const Question &question, Lowering &lowerin
 }
 
 const SourceMgr *sourcesOf(const Task &task) {
-  return task.lowering && !task.hasRivals ? &task.lowering->theDiagnostics().sourceManager() : nullptr;
+  return task.lowering && !task.runsBesideOthers ? &task.lowering->theDiagnostics().sourceManager() : nullptr;
 }
 
 } // namespace tenon

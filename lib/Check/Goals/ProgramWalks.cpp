@@ -68,7 +68,7 @@ private:
   FiniteStates::UnstoredState now{initialPlace(system), {}}, next;
   std::vector<FiniteStates::Offer> offers;
   std::vector<uint32_t> offered{Start}; ///< The rule of each offer.
-  std::vector<DataValue> inputs; ///< The inputs of the last step.
+  std::vector<DataValue> inputs;        ///< The inputs of the last step.
 };
 
 } // namespace detail
@@ -89,14 +89,14 @@ WalkedPrograms::WalkedPrograms(const ProgramSystem &system, bool wantsDeadlock, 
 }
 
 void WalkedPrograms::update() {
-  if (stale.empty())
+  if (changedCells.empty())
     return;
-  for (uint32_t cell : stale)
+  for (uint32_t cell : changedCells)
     if (cell > now.place.size())
       now.row[cell - 1 - now.place.size()] = static_cast<int32_t>(state()[cell]);
     else if (cell > 0)
       now.place[cell - 1] = state()[cell];
-  stale.clear();
+  changedCells.clear();
   offered.assign(state().front() == 0, Start);
   if (!offered.empty())
     return offers.clear();
@@ -161,7 +161,7 @@ bool WalkedPrograms::isDeadlock() {
   update();
   // Assume that a step is enabled if it has too many inputs to try them all.
   auto isOpen = [](const FiniteStates::Offer &offer) {
-    return !offer.isFiltered || countValues(offer.inputs) > FewInputs;
+    return !offer.mayRejectInputs || countValues(offer.inputs) > FewInputs;
   };
   if (any_of(offers, isOpen) || states.hasOverflowed())
     return false;
@@ -355,7 +355,7 @@ std::optional<Walkable::Path> ProgramWalks::Walks::steer(Work until) {
   if (system.mostChoices() > SteeredWalks::MaxSuccessors || system.work() >= until || !system.goesOn())
     return std::nullopt;
   SteeredWalks &course = steered ? *steered : steered.emplace(programs, wantsDeadlock, seed);
-  while (!course.haveEnded() && system.work() < until && system.goesOn()) {
+  while (!course.isFinished() && system.work() < until && system.goesOn()) {
     system.count(course.advance(steeredCounts));
     if (const std::optional<StatePath> &fault = course.fault())
       return system.pathOf(course.steps(), *fault);

@@ -53,7 +53,7 @@ static void replaceWord(Run &word, std::optional<Run> run) {
   // The last action is the violation, so do not report that the system is blocked after it.
   run->leaves.clear();
   if (run->ending != Run::Ending::Error)
-    run->ending = Run::Ending::Open;
+    run->ending = Run::Ending::Unfinished;
   word = std::move(*run);
 }
 
@@ -94,7 +94,7 @@ static std::optional<ProgramSystem> watchedByTraces(const Question &question, Wo
   if (!programs)
     return std::nullopt;
   Monitor &monitor = programs->monitor.emplace(monitorOf(*property, *programs->terms));
-  followValues(monitor.program, *data, model, *programs->terms);
+  matchMessageEvents(monitor.program, *data, model, *programs->terms);
   return programs;
 }
 
@@ -103,11 +103,12 @@ static Run runOfSystem(const Finding &finding, const Network *watched) {
   if (const Claim *claim = finding.claim()) {
     auto programs = std::make_shared<ProgramSystem>(*claim->counterexample->programs);
     programs->monitor.reset();
-    return unwatchedRun(*claim->counterexample, std::move(programs));
+    return runWithoutMonitor(*claim->counterexample, std::move(programs));
   }
   Network system = *watched;
   system.components.erase(system.components.begin());
-  return unwatchedRun(runOf(*watched, std::get<SafetySearch>(finding.found).error->trace.steps), std::move(system));
+  return runWithoutMonitor(runOf(*watched, std::get<SafetySearch>(finding.found).error->trace.steps),
+                           std::move(system));
 }
 
 /// Builds the answer for a run that an engine has found. It compares the run with the specification as if it were the
@@ -153,11 +154,11 @@ static Answer refinementAnswer(const Finding &finding, const Network *watched, c
 }
 
 std::optional<Answer> Checker::refinesAsSafety(const Question &question) {
-  Work most = options.engines->schedule().openingWork;
+  Work most = options.engines->schedule().headStartWork;
   if (std::optional<ProgramSystem> programs = watchedByTraces(question, most, lowering)) {
     // A counterexample should consist of labels, so take it from the network if that is small enough to build.
     bool hasNetwork = lowering.hasSmallParts(*lowering.theModel().findSystem(question.system),
-                                             options.engines->schedule().openingStates);
+                                             options.engines->schedule().smallSystemStates);
     Finding finding = decide(
         {.aim = SafetyAim(), .programs = &*programs, .jobs = options.jobs, .wantsOnlyProof = hasNetwork}, nullptr);
     if (finding.verdict() == Verdict::Holds || (finding.verdict() == Verdict::Violated && !hasNetwork) ||
@@ -180,12 +181,12 @@ std::optional<Answer> Checker::refinesAsSafety(const Question &question) {
 }
 
 static LoweredLts behaviorOfSystem(StringRef system, Lowering &lowering, const Schedule &schedule) {
-  return staysWhole(system, lowering, schedule.openingStates) ? behaviorOfSide({lowering, system})
-                                                              : lowering.ltsNamed(system);
+  return staysWhole(system, lowering, schedule.smallSystemStates) ? behaviorOfSide({lowering, system})
+                                                                  : lowering.ltsNamed(system);
 }
 
-std::optional<Answer> Checker::refinesOnDemand(const Question &question) {
-  uint64_t few = options.engines->schedule().openingStates;
+std::optional<Answer> Checker::refinesOnTheFly(const Question &question) {
+  uint64_t few = options.engines->schedule().smallSystemStates;
   auto isLarge = [&](StringRef side) { return !staysWhole(side, lowering, few) && isLargeSide({lowering, side}, few); };
   bool isSystemLarge = isLarge(question.system);
   if (isSystemLarge == isLarge(question.property))
@@ -219,7 +220,7 @@ void Checker::checkRefines(const Question &question) {
   };
   unsigned errors = lowering.theDiagnostics().errorCount();
   // Certification needs both sides composed.
-  std::optional<Answer> result = options.certify ? std::nullopt : refinesOnDemand(question);
+  std::optional<Answer> result = options.certify ? std::nullopt : refinesOnTheFly(question);
   if (lowering.theDiagnostics().errorCount() != errors)
     return;
   if (!result) {

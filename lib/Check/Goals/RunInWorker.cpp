@@ -17,8 +17,8 @@ struct WorkerNews {
   std::string progress;
 };
 
-void carryMembers(Parcel &parcel, WorkerNews &news) {
-  parcel.carry(news.counted, news.progress);
+void serializeMembers(Parcel &parcel, WorkerNews &news) {
+  parcel.serialize(news.counted, news.progress);
 }
 
 } // namespace
@@ -81,7 +81,7 @@ std::string runInWorker(const Task &task, const Budget &budget, function_ref<std
   constexpr double ShareOfRival = 0.6;
   std::unique_ptr<Worker> worker;
   if (task.startWorker)
-    worker = task.startWorker([&] { return workAndReport(work, budget, task.hasRivals ? ShareOfRival : 1); });
+    worker = task.startWorker([&] { return workAndReport(work, budget, task.runsBesideOthers ? ShareOfRival : 1); });
   return worker ? superviseWorker(*worker, budget) : work(budget, false);
 }
 

@@ -107,7 +107,7 @@ public:
   Tournament(Task given, const Engine &first, const Engine *failed, const Budget &limits, const ScheduleLog &taskLog)
       : task(std::move(given)), schedule(task.engines->schedule()), budget(limits), log(taskLog), host(&first),
         excluded(failed), termCount(task.programs ? task.programs->terms->size() : 0) {
-    venue.onProgress = [this] { showProgress(); };
+    turnSync.onProgress = [this] { showProgress(); };
   }
 
   /// Runs the schedule. Fails if the host meets an obstacle, or if any engine has an InternalError.
@@ -127,10 +127,12 @@ private:
   Work nextClock() const { return clock + std::max(schedule.firstRound, clock / 4); }
   double workOfStates(double count) const;
   double need() const;
-  bool isLastResort(const Turn &turn) const { return turn.suits && !host->isOpenEnded() && !turn.suits(task); }
+  bool isLastResort(const Turn &turn) const {
+    return turn.suitsTask && !host->handlesInfiniteStates() && !turn.suitsTask(task);
+  }
   bool isWaiting(const Turn &turn) const { return !isHopeless && isLastResort(turn); }
   bool hasSuitedRival() const {
-    return any_of(turns, [this](const Turn &turn) { return turn.suits && !isLastResort(turn); });
+    return any_of(turns, [this](const Turn &turn) { return turn.suitsTask && !isLastResort(turn); });
   }
   bool awaitsHandover(const EngineRun &contestant) const;
   void handOver();
@@ -168,19 +170,19 @@ private:
   Work hostWork = 0, totalWork = 0;
   uint64_t statesInMemory = 0;
   const std::vector<Turn> &turns = schedule.turns;
-  Work clock = 0; ///< The total work of all rounds since the engines last started.
+  Work clock = 0;       ///< The total work of all rounds since the engines last started.
   double reachable = 0; ///< A lower bound on the number of states of the system.
   bool isOpening = true, isHopeless = false;
   /// The direct search does not report an ERROR while it still looks for a deadlock, or vice versa. So it is stopped
   /// once, when the system turns out to be large and a restart is still cheap.
   enum class Halt { Needless, Due, Now } halt = Halt::Needless;
-  std::optional<Finding> winner, uncertified, earlier;
+  std::optional<Finding> winner, uncertified, earlierFinding;
   /// A verdict that a secondary engine has found, but without its run or certificate.
   std::optional<Unconfirmed> unconfirmed;
   SmallVector<const Engine *> handedOver;
   SafetyAim winnersAim;
   std::string internalError; ///< The InternalError of a secondary engine, which stops all engines.
-  detail::TurnSync venue;
+  detail::TurnSync turnSync;
   std::list<EngineRun> contestants;
 };
 
@@ -214,20 +216,20 @@ std::string Tournament::obstacleOf(const Turn &turn, const Task &own) const {
     return "it has tried already";
   if (engine.title() == host->title())
     return "it runs already";
-  if (host->isOpenEnded() && (task.maxStates != 0 || task.maxSets != 0))
+  if (host->handlesInfiniteStates() && (task.maxStates != 0 || task.maxSets != 0))
     return "only a short look is wanted";
   // Random walks may still run on threads. They need no bounds, and find faults that are too deep for a search or a
   // solver.
   bool walksThreads = turn.onlyRefutes && own.programs && hasThreads(*own.programs);
-  if (host->isOpenEnded() && engine.input != Engine::Input::Programs && !walksThreads)
+  if (host->handlesInfiniteStates() && engine.input != Engine::Input::Programs && !walksThreads)
     return "the data is too large for it";
-  return engine.objection(own, /*isInSchedule=*/true);
+  return engine.whyUnsupported(own, /*isInSchedule=*/true);
 }
 
 void Tournament::enter(const Turn &turn, Task own) {
   own.maxStates = own.maxStatesOfPrimary = 0;
   own.jobs = 1;
-  own.hasRivals = true;
+  own.runsBesideOthers = true;
   own.shorteningBudget = own.lowering ? &own.lowering->theBudget() : nullptr;
   auto *aim = std::get_if<SafetyAim>(&own.aim);
   bool ignoresMonitor = own.programs && aim && aim->wantError && aim->wantDeadlock;
@@ -258,7 +260,7 @@ void Tournament::enter(const Turn &turn, Task own) {
                             const ProgramSystem &violated) { return tell(&violated == copy ? *original : violated); };
     own.programs = programs.get();
   }
-  EngineRun &contestant = contestants.emplace_back(turn, std::move(own), budget, contestantsMemory, venue);
+  EngineRun &contestant = contestants.emplace_back(turn, std::move(own), budget, contestantsMemory, turnSync);
   contestant.network = programs ? nullptr : parts;
   contestant.programs = programs;
   // Create the engine's own TermContext at its first turn, since many engines never get one.
@@ -272,7 +274,7 @@ void Tournament::enter(const Turn &turn, Task own) {
 /// because lowering changes the label table.
 void Tournament::lowerParts() {
   constexpr unsigned Growth = 4;
-  if (!task.lowerParts || parts || clock < 2 * loweringWork || Growth * loweringWork > schedule.hopelessWork)
+  if (!task.lowerParts || parts || clock < 2 * loweringWork || Growth * loweringWork > schedule.lastResortWork)
     return;
   std::optional<Network> network = task.lowerParts(loweringWork);
   log.write([&] {
@@ -291,7 +293,8 @@ void Tournament::lowerParts() {
 
 bool Tournament::awaitsHandover(const EngineRun &contestant) const {
   return any_of(contestants, [&](const EngineRun &other) {
-    return other.turn.engine == contestant.turn.follows && !other.hasEnded() && other.workAllowed() < schedule.patience;
+    return other.turn.engine == contestant.turn.follows && !other.hasEnded() &&
+           other.workAllowed() < schedule.handoverWaitWork;
   });
 }
 
@@ -324,7 +327,7 @@ void Tournament::handOver() {
 void Tournament::dismissAll() {
   // Empty the list before destroying the engines, since they may still report progress, which reads the list.
   std::list<EngineRun> leaving;
-  std::lock_guard lock(venue.mutex);
+  std::lock_guard lock(turnSync.mutex);
   leaving.swap(contestants);
 }
 
@@ -338,8 +341,9 @@ double Tournament::workOfStates(double count) const {
 /// Whether the system is known to be large. For programs the work counts too, since few states can have very many
 /// transitions.
 bool Tournament::isLarge() const {
-  return std::max(reachable, double(hostProgress.states)) > double(schedule.openingStates) ||
-         (task.programs && hostWork > (host->isOpenEnded() ? schedule.openingWork : schedule.breakEvenWork));
+  return std::max(reachable, double(hostProgress.states)) > double(schedule.smallSystemStates) ||
+         (task.programs &&
+          hostWork > (host->handlesInfiniteStates() ? schedule.headStartWork : schedule.breakEvenWork));
 }
 
 /// Returns the work that the direct search is known to need.
@@ -355,11 +359,11 @@ double Tournament::lead() const {
   if (!task.programs || hasSuitedRival())
     return schedule.maxWorkRatio;
   return std::min<double>(schedule.maxWorkRatio,
-                          std::max(schedule.initialShare, need() / double(2 * schedule.hopelessWork)));
+                          std::max(schedule.initialShare, need() / double(2 * schedule.lastResortWork)));
 }
 
 bool Tournament::isRoundDue() const {
-  if (host->isOpenEnded()) {
+  if (host->handlesInfiniteStates()) {
     double shares = 0;
     for (const EngineRun &contestant : contestants)
       shares += weightOf(contestant);
@@ -387,7 +391,7 @@ double Tournament::weightOf(const EngineRun &contestant) const {
   if (contestant.hasEnded() || isWaiting(contestant.turn) || awaitsHandover(contestant))
     return 0;
   double fading = std::sqrt(std::min(1.0, double(schedule.breakEvenWork) / double(clock)));
-  if (host->isOpenEnded())
+  if (host->handlesInfiniteStates())
     return contestant.turn.onlyRefutes ? fading : 1;
   // Random walks of programs learn from earlier walks, so they keep their full share if the direct search is hopeless.
   if (contestant.turn.onlyRefutes)
@@ -435,11 +439,11 @@ bool Tournament::isWorthWaitingFor(const EngineRun &contestant) const {
 /// Gives each secondary engine one turn. Returns true if the task is undecided and some engine could still prove it.
 bool Tournament::playRound() {
   lowerParts();
-  isHopeless |= need() > double(schedule.hopelessWork);
+  isHopeless |= need() > double(schedule.lastResortWork);
   Work round = nextClock() - clock;
   clock += round;
   logRound(round);
-  std::unique_lock lock(venue.mutex);
+  std::unique_lock lock(turnSync.mutex);
   std::vector<double> weights;
   for (const EngineRun &contestant : contestants)
     weights.push_back(weightOf(contestant));
@@ -453,7 +457,7 @@ bool Tournament::playRound() {
       next->resume(static_cast<Work>(unit * *weight++), lock);
       ++next;
     } else if (std::any_of(contestants.begin(), first, isRunning)) {
-      venue.change.wait(lock);
+      turnSync.stateChanged.wait(lock);
     } else {
       break;
     }
@@ -496,8 +500,8 @@ bool Tournament::hostMayGoOn(Work work) {
   }
   // Start no round during the opening, or while the primary engine reports text instead of counts. It is then planning
   // its search or improving its answer.
-  if ((isOpening && !isLarge() && hostWork <= schedule.openingWork) ||
-      (!hostProgress.text.empty() && !host->isOpenEnded()))
+  if ((isOpening && !isLarge() && hostWork <= schedule.headStartWork) ||
+      (!hostProgress.text.empty() && !host->handlesInfiniteStates()))
     return true;
   if (std::exchange(isOpening, false)) {
     log.write([&] {
@@ -520,14 +524,14 @@ bool Tournament::hostMayGoOn(Work work) {
 void Tournament::goOnWithoutHost(Limit limit) {
   bool lacksMemory =
       limit == Limit::Memory && (!isOpening || isLarge() || task.maxStatesOfPrimary != 0 || task.programs);
-  if (!lacksMemory && !(limit == Limit::States && host->isOpenEnded() && internalError.empty()))
+  if (!lacksMemory && !(limit == Limit::States && host->handlesInfiniteStates() && internalError.empty()))
     return;
   isHopeless = true;
   auto isShortEnough = [&] {
     // Cap the primary engine's work by its state limit, so that compiling and planning do not count.
     constexpr double WorkOfSlowState = 20'000;
     double searched = std::min(double(hostWork), double(budget.stateLimit()) * WorkOfSlowState);
-    Work least = hasSuitedRival() ? schedule.hopelessWork : task.programs ? schedule.breakEvenWork : 0;
+    Work least = hasSuitedRival() ? schedule.lastResortWork : task.programs ? schedule.breakEvenWork : 0;
     return !lacksMemory || budget.stateLimit() == UINT64_MAX || nextClock() <= least ||
            double(nextClock()) <= searched * lead();
   };
@@ -544,7 +548,7 @@ void Tournament::goOnWithoutHost(Limit limit) {
 void Tournament::explainUnknown(Finding &finding) const {
   finding.attempts = attempts();
   auto *evidence = std::get_if<ProgramEvidence>(&finding.found);
-  if (!evidence || !host->isOpenEnded())
+  if (!evidence || !host->handlesInfiniteStates())
     return;
   for (const Attempt &attempt : std::exchange(finding.attempts, {}))
     evidence->notes.push_back(attempt.engine + ": " + attempt.progress);
@@ -556,7 +560,8 @@ void Tournament::explainUnknown(Finding &finding) const {
   }
   if (unconfirmed)
     markUnconfirmed(*evidence, unconfirmed->verdict,
-                    unconfirmed->lack + (unconfirmed->verdict == Verdict::Violated ? ": " + evidence->reason : ""));
+                    unconfirmed->missingEvidence +
+                        (unconfirmed->verdict == Verdict::Violated ? ": " + evidence->reason : ""));
 }
 
 /// Runs the engines until one has decided at least a part of the task, or all have stopped.
@@ -575,7 +580,7 @@ Expected<Finding> Tournament::contest() {
   log.write([&] { return host->title().str() + " begins, for " + describeAim(task); });
   Task hosted = task;
   hosted.onSymmetry = [this](double states) { mergedStates = states; };
-  if (!task.hasRivals)
+  if (!task.runsBesideOthers)
     hosted.shorteningBudget = &budget;
   if (host->needsProcess() && hasWorkers())
     hosted.startWorker = Worker::start; // Forking is safe, since no other engine runs at the same time.
@@ -613,7 +618,7 @@ bool Tournament::settles(Finding &finding, SafetyAim asked) {
     return true;
   }
   if (open.wantError != aim.wantError || open.wantDeadlock != aim.wantDeadlock)
-    earlier = finding;
+    earlierFinding = finding;
   aim = open;
   return false;
 }
@@ -621,12 +626,12 @@ bool Tournament::settles(Finding &finding, SafetyAim asked) {
 Finding Tournament::conclude(Finding finding) const {
   finding.work = totalWork;
   finding.statesInMemory = statesInMemory;
-  if (!earlier)
+  if (!earlierFinding)
     return finding;
-  finding.earlier = std::make_shared<const Finding>(*earlier);
+  finding.earlierFinding = std::make_shared<const Finding>(*earlierFinding);
   finding.isDeadlockEarlier = !std::get<SafetyAim>(task.aim).wantDeadlock;
   auto fault = finding.isDeadlockEarlier ? &SafetySearch::deadlock : &SafetySearch::error;
-  std::get<SafetySearch>(finding.found).*fault = std::get<SafetySearch>(earlier->found).*fault;
+  std::get<SafetySearch>(finding.found).*fault = std::get<SafetySearch>(earlierFinding->found).*fault;
   return finding;
 }
 
@@ -714,7 +719,7 @@ Finding followSchedule(const Task &task, const Engine *failed, const Budget &bud
   for (const Engine &host : task.engines->engines()) {
     if (is_contained(map_range(task.engines->schedule().turns, std::mem_fn(&Turn::engine)), &host))
       continue;
-    if (std::string obstacle = host.objection(task, /*isInSchedule=*/true); !obstacle.empty()) {
+    if (std::string obstacle = host.whyUnsupported(task, /*isInSchedule=*/true); !obstacle.empty()) {
       // Do not log an engine that merely reads another form of system.
       if (task.programs && host.input == Engine::Input::Programs)
         log.write([&] { return formatv("{0} does not begin: {1}", host.title(), obstacle).str(); });

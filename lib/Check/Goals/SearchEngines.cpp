@@ -292,7 +292,7 @@ Finding decideFormula(const Network &network, const FormulaQuestion &question, c
   Finding finding = translateAndSearch(
       network, {question.model, truncated.formula(), question.choice, byPrefix, question.threads}, budget, search);
   if (std::optional<Lasso> &run = std::get<AcceptanceSearch>(finding.found).found)
-    run = truncated.withinBound(std::move(*run));
+    run = truncated.truncateAtBound(std::move(*run));
   return finding;
 }
 
@@ -322,14 +322,14 @@ public:
       : Engine(name, summary, Input::Network), technique(technique), options(std::move(options)) {}
 
   bool needsComponentLts() const override { return technique == Technique::Compositional; }
-  bool usesPasses() const override { return technique == Technique::Reduced; }
+  bool usesReductions() const override { return technique == Technique::Reduced; }
   bool alsoReadsPrograms() const override {
     return technique == Technique::Reduced || (technique == Technique::Direct && options.sharedSteps);
   }
 
   std::string obstacle(const Task &task) const override {
     if (!task.network)
-      return searchOfPrograms(task) ? "" : whyNoNetwork(task);
+      return explicitStateEngine(task) ? "" : whyNoNetwork(task);
     bool isSafety = std::holds_alternative<SafetyAim>(task.aim);
     if (technique == Technique::Direct || (technique == Technique::Reduced && isSafety))
       return "";
@@ -344,7 +344,7 @@ public:
   }
 
   FeatureSet features(const Task &task) const override {
-    const Engine *search = task.engines ? task.engines->searchOfPrograms() : nullptr;
+    const Engine *search = task.engines ? task.engines->explicitStateEngine() : nullptr;
     return search ? search->features(task) : FeatureSet();
   }
 
@@ -375,16 +375,16 @@ public:
 
 private:
   /// Returns the engine to which a task on programs is delegated, or null.
-  const Engine *searchOfPrograms(const Task &task) const {
-    const Engine *search = task.engines ? task.engines->searchOfPrograms() : nullptr;
-    return !needsComponentLts() && search && search->objection(task).empty() ? search : nullptr;
+  const Engine *explicitStateEngine(const Task &task) const {
+    const Engine *search = task.engines ? task.engines->explicitStateEngine() : nullptr;
+    return !needsComponentLts() && search && search->whyUnsupported(task).empty() ? search : nullptr;
   }
 
   Expected<Finding> runOnPrograms(Task task, const Budget &budget) const {
-    task.wantsPasses = usesPasses();
-    Expected<Finding> finding = searchOfPrograms(task)->run(task, budget);
+    task.forcesReductions = usesReductions();
+    Expected<Finding> finding = explicitStateEngine(task)->run(task, budget);
     if (auto *evidence = finding ? std::get_if<ProgramEvidence>(&finding->found) : nullptr;
-        evidence && usesPasses() && !evidence->prover.empty())
+        evidence && usesReductions() && !evidence->prover.empty())
       evidence->prover = name;
     return finding;
   }
@@ -418,10 +418,10 @@ private:
       ReducedSearch reduced = searchReduced(network, how, budget, options.reductions);
       finding.notes = std::move(reduced.notes);
       search = std::move(reduced);
-    } else if (options.sharedSearch) {
+    } else if (options.distributedSearch) {
       // A liveness search also keeps a number for each state, and stacks that may hold most states.
       constexpr size_t LivenessFactor = 3;
-      search = options.sharedSearch(network, how, budget);
+      search = options.distributedSearch(network, how, budget);
       finding.exceedsOneProcess =
           search.limit == Budget::Limit::Memory || !budget.allows(LivenessFactor * search.statistics.storageBytes);
     } else {

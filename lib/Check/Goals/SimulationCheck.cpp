@@ -73,9 +73,9 @@ static Lowered<Network> networkOf(const ComparedSystem &side, const SimulationOp
   bool isComposed =
       definition && (definition->kind != DefinitionKind::Composite || !composite || composite->modifiers.property ||
                      composite->modifiers.deterministic || (composite->modifiers.minimal && !options.weak));
-  bool isWhole = staysWhole(side.name, lowering, Schedule().openingStates);
+  bool isWhole = staysWhole(side.name, lowering, Schedule().smallSystemStates);
   if (!isComposed && !isWhole)
-    return withChoiceAtStart(lowering.networkNamed(side.name), lowering.theBudget());
+    return withInitialChoiceFirst(lowering.networkNamed(side.name), lowering.theBudget());
   LoweredLts whole = isWhole ? behaviorOfSide(side) : lowering.lts(*definition);
   if (!whole)
     return whole.failure();

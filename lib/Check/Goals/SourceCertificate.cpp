@@ -24,14 +24,14 @@ SourceCertifier::SourceCertifier(const SystemModel &system, const Question &ques
 
 void noteSourceCheck(Answer &answer, std::optional<bool> isConfirmed) {
   answer.certified = isConfirmed.value_or(true);
-  answer.isAfterTranslation = !isConfirmed;
+  answer.trustsTranslation = !isConfirmed;
   if (isConfirmed == false)
     answer.notes.emplace_back("the reference interpreter gives the source another meaning than its translation has; "
                               "this is a fault in Tenon");
 }
 
 /// Describes the states and steps whose reachability an answer is about.
-struct SourceCertifier::Sought {
+struct SourceCertifier::ReachabilityTarget {
   CheckKind kind;
   reference::SystemOptions options;
   bool countsError = false;
@@ -52,22 +52,23 @@ struct SourceCertifier::Sought {
     case CheckKind::Invariant:
       return !state.conditions.all();
     case CheckKind::Reachability:
-      return state.conditions.any() || state.watcherFails;
+      return state.conditions.any() || state.monitorFails;
     default:
-      return state.allAccept && state.watcherFails;
+      return state.allAccept && state.monitorFails;
     }
   }
   bool isIn(const reference::Step &step, bool isSure) const {
     if (step.breaksInvariant)
       return true;
     return step.target == ErrorState && !(isSure && step.isDoubtful) &&
-           (countsError || (kind == CheckKind::Reachability && step.breaksWatcher));
+           (countsError || (kind == CheckKind::Reachability && step.violatesMonitor));
   }
 };
 
-std::optional<SourceCertifier::Sought> SourceCertifier::soughtBy(const Answer &answer) const {
+std::optional<SourceCertifier::ReachabilityTarget> SourceCertifier::targetOf(const Answer &answer) const {
   const Model &model = lowering.theModel();
-  Sought sought{answer.kind, {.areConstraintsUrgent = question.meaning.reading == ConstraintReading::Urgent}};
+  ReachabilityTarget sought{answer.kind,
+                            {.areConstraintsUrgent = question.meaning.reading == ConstraintReading::Urgent}};
   sought.countsError =
       answer.kind == CheckKind::Safety || (answer.kind == CheckKind::Invariant && !question.leavesErrorToSafety());
   sought.options.findsRaces = answer.kind == CheckKind::Race;
@@ -92,16 +93,16 @@ std::optional<reference::Replay> SourceCertifier::replay(const Run &run, referen
   return replayInSource(system, lowering, *run.programs, bare, std::move(options));
 }
 
-bool SourceCertifier::mayHaveRun(const Answer &answer) const {
+bool SourceCertifier::mayBeReplayable(const Answer &answer) const {
   std::optional<reference::Replay> followed = answer.counterexample ? replay(*answer.counterexample, {}) : std::nullopt;
   return !followed || followed->outcome == reference::Replay::Outcome::Followed;
 }
 
 /// Whether the interpreter reaches what is sought, or nullopt if its search is incomplete. With `isSure`, cases that
 /// the language manual leaves unspecified do not count.
-std::optional<bool> SourceCertifier::isReached(const Sought &sought, bool isSure) const {
+std::optional<bool> SourceCertifier::isReached(const ReachabilityTarget &sought, bool isSure) const {
   std::unique_ptr<reference::System> source;
-  if (errorToBool(interpret(system, lowering, sought.options).moveInto(source)))
+  if (errorToBool(createInterpreter(system, lowering, sought.options).moveInto(source)))
     return std::nullopt;
   if (source->initial() == ErrorState)
     return sought.countsError;
@@ -117,14 +118,14 @@ std::optional<bool> SourceCertifier::isReached(const Sought &sought, bool isSure
 }
 
 std::optional<bool> SourceCertifier::certifyMapping(const Answer &answer) const {
-  if (!mayHaveRun(answer))
+  if (!mayBeReplayable(answer))
     return false;
   const Model &model = lowering.theModel();
   std::unique_ptr<reference::System> source, specification;
   if (answer.statistics.states > maxStates ||
-      errorToBool(interpret(system, lowering, {.choosesAtOnce = true}).moveInto(source)) ||
-      errorToBool(
-          interpret(*model.findSystem(question.property), lowering, {.choosesAtOnce = true}).moveInto(specification)))
+      errorToBool(createInterpreter(system, lowering, {.choosesValuesEagerly = true}).moveInto(source)) ||
+      errorToBool(createInterpreter(*model.findSystem(question.property), lowering, {.choosesValuesEagerly = true})
+                      .moveInto(specification)))
     return std::nullopt;
   const ast::Definition *goal = *find_if(model.source.definitions, [&](const ast::Definition *one) {
     return one->range.Start == question.goal->range.Start;
@@ -135,7 +136,7 @@ std::optional<bool> SourceCertifier::certifyMapping(const Answer &answer) const 
 }
 
 std::optional<bool> SourceCertifier::certifyStates(const Answer &answer) const {
-  std::optional<Sought> sought = soughtBy(answer);
+  std::optional<ReachabilityTarget> sought = targetOf(answer);
   if (!sought)
     return std::nullopt;
   bool claimsRun = (answer.verdict == Verdict::Violated) != (answer.kind == CheckKind::Reachability);
@@ -148,7 +149,7 @@ std::optional<bool> SourceCertifier::certifyStates(const Answer &answer) const {
         any_of(followed->ends, [](const reference::Expansion &end) { return end.isPartial && end.mayBeDeadlock; }))
       return std::nullopt;
     if (followed->ends.empty())
-      return sought->countsError || followed->breaksWatcher;
+      return sought->countsError || followed->violatesMonitor;
     return followed->breaksInvariant ||
            any_of(followed->ends, [&](const reference::Expansion &end) { return sought->isIn(end, /*isSure=*/false); });
   }

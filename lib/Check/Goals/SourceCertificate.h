@@ -37,14 +37,14 @@ public:
   std::optional<bool> certifyStuck(const Answer &answer) const;
 
 private:
-  struct Sought;
+  struct ReachabilityTarget;
   struct Graph;
 
-  std::optional<Sought> soughtBy(const Answer &answer) const;
+  std::optional<ReachabilityTarget> targetOf(const Answer &answer) const;
   std::optional<reference::Replay> replay(const Run &run, reference::SystemOptions options) const;
-  std::optional<bool> isReached(const Sought &sought, bool isSure) const;
+  std::optional<bool> isReached(const ReachabilityTarget &sought, bool isSure) const;
   /// Returns false only if the answer has a run that the interpreter shows to be impossible.
-  bool mayHaveRun(const Answer &answer) const;
+  bool mayBeReplayable(const Answer &answer) const;
   std::optional<Graph> graphOf(const Answer &answer, const Alphabet &occurring,
                                std::vector<reference::Condition> conditions = {}) const;
 

@@ -95,8 +95,8 @@ LabelId SourceGraphBuilder::ruleOf(const reference::Step &step, const BitVector 
   for (const reference::FairnessConstraint &duty : step.duties)
     if (isWeak && step.changesState)
       served.push_back(duties.try_emplace(duty, leaves + duties.size()).first->second);
-  append_range(key, concat<const uint32_t>(step.explicitlyFair, served));
-  key.push_back(step.explicitlyFair.size());
+  append_range(key, concat<const uint32_t>(step.explicitlyFairLeaves, served));
+  key.push_back(step.explicitlyFairLeaves.size());
   auto [entry, isNew] = rules.try_emplace(std::move(key));
   if (!isNew)
     return entry->second;
@@ -115,14 +115,14 @@ LabelId SourceGraphBuilder::ruleOf(const reference::Step &step, const BitVector 
     graph.threads.byRule[rule].due.reset();
     graph.threads.byRule[rule].moves.reset(setOf(step.unfair));
   }
-  if (ThreadRoles::Role &role = graph.threads.byRule[rule]; isWeak && !step.explicitlyFair.empty()) {
+  if (ThreadRoles::Role &role = graph.threads.byRule[rule]; isWeak && !step.explicitlyFairLeaves.empty()) {
     auto isOnDuty = [&](uint32_t leaf) {
       return step.changesState &&
              is_contained(map_range(step.duties, std::mem_fn(&reference::FairnessConstraint::leaf)), leaf);
     };
-    role.moves.reset(setOf(step.explicitlyFair)) |= setOf(served);
+    role.moves.reset(setOf(step.explicitlyFairLeaves)) |= setOf(served);
     if (step.unfair.empty())
-      role.due = all_of(step.explicitlyFair, isOnDuty) ? role.moves : setOf(served);
+      role.due = all_of(step.explicitlyFairLeaves, isOnDuty) ? role.moves : setOf(served);
   }
   return rule;
 }
@@ -131,7 +131,7 @@ SystemGraph SourceGraphBuilder::build(size_t conditions, bool errorIsHarmless, s
   isWeak = fairness == Choice::Weak;
   crashesAreSpurious = fairness && !isWeak;
   auto isOptional = [&](const reference::Step &step) {
-    bool isOffDuty = !step.explicitlyFair.empty() && (step.duties.empty() || !step.changesState);
+    bool isOffDuty = !step.explicitlyFairLeaves.empty() && (step.duties.empty() || !step.changesState);
     return step.isCrash || (isWeak && (!step.unfair.empty() || isOffDuty));
   };
   builder.reserveStates(states.size());
@@ -198,7 +198,7 @@ std::optional<SourceCertifier::Graph> SourceCertifier::graphOf(const Answer &ans
                                                                std::vector<reference::Condition> conditions) const {
   size_t conditionCount = conditions.size();
   std::unique_ptr<reference::System> source;
-  if (errorToBool(interpret(system, lowering, {.conditions = std::move(conditions)}).moveInto(source)) ||
+  if (errorToBool(createInterpreter(system, lowering, {.conditions = std::move(conditions)}).moveInto(source)) ||
       source->initial() == ErrorState)
     return std::nullopt;
   std::vector<reference::Expansion> states;
@@ -226,8 +226,8 @@ std::optional<SourceCertifier::Graph> SourceCertifier::graphOf(const Answer &ans
                                                                  const Budget &budget) {
     constexpr size_t FewStates = 1000;
     BitVector freed =
-        reference::freedBeyondBound(*interpreter, order[s], waiting, std::max(order.size(), FewStates), budget);
-    return ThreadRoles::Freed{freed, BitVector(waiting).reset(freed)};
+        reference::unblockedBeyondBound(*interpreter, order[s], waiting, std::max(order.size(), FewStates), budget);
+    return ThreadRoles::FreedThreads{freed, BitVector(waiting).reset(freed)};
   };
   return Graph{std::move(graph), isExact, std::move(values), beginsWithChoice};
 }
@@ -238,7 +238,7 @@ static std::optional<bool> agrees(const Answer &answer, std::optional<bool> hold
 
 std::optional<bool> SourceCertifier::certifyProgress(const Answer &answer, const ProgressRequirement &requirement,
                                                      const Alphabet &occurring) const {
-  if (!mayHaveRun(answer))
+  if (!mayBeReplayable(answer))
     return false;
   std::optional<Graph> graph = graphOf(answer, occurring);
   if (!graph)
@@ -262,7 +262,7 @@ std::optional<bool> SourceCertifier::certifyProgress(const Answer &answer, const
 }
 
 std::optional<bool> SourceCertifier::certifyStuck(const Answer &answer) const {
-  if (!mayHaveRun(answer))
+  if (!mayBeReplayable(answer))
     return false;
   Alphabet none(lowering.theModel().labels, {});
   std::optional<Graph> graph = graphOf(answer, none);
@@ -272,8 +272,8 @@ std::optional<bool> SourceCertifier::certifyStuck(const Answer &answer) const {
   // it stays stuck.
   ThreadRoles threads = graph->threads;
   threads.freedBeyond = [&](StateId s, const BitVector &waiting, const Budget &budget) {
-    std::optional<ThreadRoles::Freed> freed = graph->threads.freedBeyond(s, waiting, budget);
-    return freed && freed->perhaps.none() ? freed : std::nullopt;
+    std::optional<ThreadRoles::FreedThreads> freed = graph->threads.freedBeyond(s, waiting, budget);
+    return freed && freed->possiblyFreed.none() ? freed : std::nullopt;
   };
   return agrees(answer, tenon::certifyStuck(graph->network, threads, {}, lowering.theBudget()));
 }
@@ -365,7 +365,7 @@ static Expected<reference::Formula> formulaInSource(const AssertionModel &assert
 
 std::optional<bool> SourceCertifier::certifyFormula(const Answer &answer, const AssertionModel &assertion,
                                                     bool byPrefix, const Alphabet &occurring) const {
-  if (!mayHaveRun(answer))
+  if (!mayBeReplayable(answer))
     return false;
   reference::Formula written;
   if (errorToBool(formulaInSource(assertion, lowering).moveInto(written)))

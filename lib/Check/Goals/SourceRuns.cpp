@@ -25,7 +25,7 @@ std::optional<reference::Replay> replayInSource(const SystemModel &system, Lower
     return values;
   };
   std::unique_ptr<reference::System> source;
-  if (errorToBool(interpret(system, lowering, std::move(options)).moveInto(source)))
+  if (errorToBool(createInterpreter(system, lowering, std::move(options)).moveInto(source)))
     return std::nullopt;
 
   SourceVariables variables(programs);
@@ -74,7 +74,7 @@ std::optional<reference::Replay> replayInSource(const SystemModel &system, Lower
   reference::Replay result = reference::replay(*source, next, lowering.theBudget(), onStep);
   if (onStep) {
     reference::Step beginning;
-    beginning.ran = source->codeRunOutsideSteps();
+    beginning.executedRanges = source->initializationCode();
     onStep(beginning);
   }
   return isLost || result.outcome == reference::Replay::Outcome::GivenUp ? std::nullopt : std::optional(result);

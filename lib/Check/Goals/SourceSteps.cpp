@@ -10,8 +10,8 @@ using namespace llvm;
 
 namespace tenon {
 
-Expected<std::unique_ptr<reference::System>> interpret(const SystemModel &system, Lowering &lowering,
-                                                       reference::SystemOptions options) {
+Expected<std::unique_ptr<reference::System>> createInterpreter(const SystemModel &system, Lowering &lowering,
+                                                               reference::SystemOptions options) {
   const Model &model = lowering.theModel();
   const ast::Definition *definition = definitionAt(system.range, model);
   if (!definition && model.findDefinition(system.name))
@@ -64,7 +64,7 @@ reference::SeenStep seenStepOf(const ProgramSystem &system, const SystemStep &st
   for (const DataValue &input : inputs)
     append_range(seen.inputs, input.elements);
   for (auto mover : step.movers)
-    if (mover.first < leaves && !transitionAt(system, mover).isBystander)
+    if (mover.first < leaves && !transitionAt(system, mover).onlyPassesValue)
       seen.leaves.push_back(mover.first);
   llvm::sort(seen.leaves);
   const ProgramAction &action = transitionAt(system, step.movers.front()).action;

@@ -12,7 +12,7 @@ using namespace llvm;
 
 namespace tenon {
 
-Lts blocking(const Lts &lts, ArrayRef<LabelId> labels) {
+Lts withBlockedLabels(const Lts &lts, ArrayRef<LabelId> labels) {
   LtsBuilder builder(lts.alphabet().table());
   for (LabelId label : lts.alphabet().labels())
     builder.addLabel(label);
@@ -55,7 +55,7 @@ static Alphabet labelsOfPrograms(const ProgramSystem &programs, const ChannelNam
   return {programs.labels, std::move(labels)};
 }
 
-Lowered<Alphabet> watchedLabels(StringRef specification, const Alphabet &occurring, Lowering &lowering) {
+Lowered<Alphabet> specificationAlphabet(StringRef specification, const Alphabet &occurring, Lowering &lowering) {
   if (const SystemModel *data = lowering.theModel().findSystem(specification)) {
     Lowered<ProgramSystem> programs = lowerSystem(*data, lowering);
     if (!programs)
@@ -70,12 +70,12 @@ Lowered<Alphabet> watchedLabels(StringRef specification, const Alphabet &occurri
 
 LoweredLts asSpecification(const Lts &behavior, StringRef specification, const ChannelNames &channels,
                            const Alphabet &occurring, Lowering &lowering) {
-  Lowered<Alphabet> watched = watchedLabels(specification, occurring, lowering);
+  Lowered<Alphabet> watched = specificationAlphabet(specification, occurring, lowering);
   if (!watched)
     return watched.failure();
   std::vector<LabelId> missing = watched->labels();
   erase_if(missing, [&](LabelId label) { return behavior.alphabet().contains(label); });
-  Lts watcher = missing.empty() ? behavior : blocking(behavior, missing);
+  Lts watcher = missing.empty() ? behavior : withBlockedLabels(behavior, missing);
   return std::make_shared<const Lts>(channels.empty() ? std::move(watcher)
                                                       : channels.expandChannels(watcher, occurring));
 }
@@ -91,7 +91,7 @@ static bool mayNameChannel(StringRef specification, const ChannelNames &channels
 LoweredLts lowerSpecification(const DefinitionRef &specification, const ChannelNames &channels,
                               const Alphabet &occurring, Lowering &lowering) {
   StringRef name = lowering.theModel().definitionName(specification);
-  bool isWhole = staysWhole(name, lowering, Schedule().openingStates) && !mayNameChannel(name, channels, lowering);
+  bool isWhole = staysWhole(name, lowering, Schedule().smallSystemStates) && !mayNameChannel(name, channels, lowering);
   LoweredLts whole = isWhole ? behaviorOfSide({lowering, name}) : lowering.lts(specification, channels);
   if (!whole)
     return whole;

@@ -17,7 +17,7 @@ using namespace llvm;
 
 namespace tenon {
 
-void Checker::translate(const Question &question, std::optional<DefinitionRef> definition) {
+void Checker::checkQuestion(const Question &question, std::optional<DefinitionRef> definition) {
   const Model &model = lowering.theModel();
   const ObserverModel *observer = question.aim == Goal::Kind::Refines ? nullptr : model.findObserver(question.property);
   if (observer && question.isAboutClosedSystem() && !model.hasData(question.system)) {
@@ -63,7 +63,7 @@ Answer *Checker::askWithMonitor(const Question &question, std::optional<Definiti
   if (!isProbed && !(run.network && run.ending == Run::Ending::Error && model.hasData(question.system)))
     return &results.back();
   Question exact = question;
-  exact.method = {options.engines->searchOfPrograms()};
+  exact.method = {options.engines->explicitStateEngine()};
   Answer first = std::move(results.back());
   results.pop_back();
   Answer *second = askWithMonitor(exact, definition);
@@ -88,10 +88,10 @@ void Checker::removeMonitor(Answer &result, std::optional<DefinitionRef> definit
         written && std::ranges::equal(written->components, own.components, {}, &Component::name, &Component::name) &&
         written->priority.has_value() == own.priority.has_value())
       own = std::move(*written);
-    run = unwatchedRun(run, std::move(own));
+    run = runWithoutMonitor(run, std::move(own));
   } else if (auto system = lowerSystem(*lowering.theModel().findSystem(result.system), lowering,
                                        {.keepsChoices = true, .isHasty = true})) {
-    run = unwatchedRun(run, std::make_shared<const ProgramSystem>(std::move(*system)));
+    run = runWithoutMonitor(run, std::make_shared<const ProgramSystem>(std::move(*system)));
   }
   if (run.condition)
     result.reason.clear();
@@ -135,12 +135,12 @@ void Checker::recheckIgnoringErrors(const Question &question, std::optional<Defi
   Answer &result = results.back();
   result.kind = CheckKind::Invariant;
   result.seconds += seconds;
-  if (result.meetsBound == false) // A step that exceeds both a range and the bound was blocked as a failing step.
-    result.meetsBound.reset();
+  if (result.hitsBound == false) // A step that exceeds both a range and the bound was blocked as a failing step.
+    result.hitsBound.reset();
   if (result.counterexample)
     removeMonitor(result, definition);
   else if (result.verdict == Verdict::Holds)
-    result.reason = EndsInError;
+    result.reason = EndsInErrorRemark;
   else if (maxStates != 0)
     result.reason = "not searched to the end, because the system can reach ERROR; see its safety";
 }
@@ -159,7 +159,7 @@ void Checker::checkDefaultInvariants(const Question &question, std::optional<Def
   }
 }
 
-void Checker::requireInvariantsToFit(ArrayRef<std::optional<DefinitionRef>> systems) {
+void Checker::reportUnusedInvariants(ArrayRef<std::optional<DefinitionRef>> systems) {
   const Model &model = lowering.theModel();
   std::vector<StringRef> names;
   for (const std::optional<DefinitionRef> &system : systems)

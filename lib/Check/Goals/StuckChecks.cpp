@@ -4,7 +4,7 @@
 #include "SourceCertificate.h"
 
 #include "tenon/Check/Goals/Checker.h"
-#include "tenon/Check/Goals/LiveSystem.h"
+#include "tenon/Check/Goals/LivenessSystem.h"
 #include "tenon/Check/Goals/MethodNames.h"
 #include "tenon/Check/Goals/ProgramGoals.h"
 #include "tenon/Check/Runs/Exchange.h"
@@ -21,21 +21,21 @@ namespace tenon {
 
 static constexpr StringLiteral SaturationMethod = "saturation";
 
-static Answer proofOfNoStuckThread(StringRef method, SearchStatistics statistics, std::optional<bool> meetsBound) {
+static Answer proofOfNoStuckThread(StringRef method, SearchStatistics statistics, std::optional<bool> hitsBound) {
   Answer result;
   result.kind = CheckKind::Stuck;
   result.verdict = Verdict::Holds;
   result.method = method;
   result.statistics = std::move(statistics);
   result.searched = true;
-  result.meetsBound = meetsBound;
+  result.hitsBound = hitsBound;
   return result;
 }
 
 /// Tries a proof by saturation while the state graph is being built. `part` is the graph so far. Saturation gets little
 /// work, unless it finds that the graph will have far more states.
-static std::optional<Answer> proofBySaturation(const SystemModel &system, const LiveSystem &part, Lowering &lowering,
-                                               const EngineTable &engines) {
+static std::optional<Answer> proofBySaturation(const SystemModel &system, const LivenessSystem &part,
+                                               Lowering &lowering, const EngineTable &engines) {
   constexpr double WorkOfTransition = 200, LeastShare = 0.3, WorkOfUnreducedState = 10;
   double graphWork = WorkOfTransition * double(part.network.components.front().lts->transitionCount());
   double spent = 0, reachable = 0;
@@ -57,7 +57,7 @@ static bool spawnsThreads(const SystemModel &system) {
 
 /// Allows a graph's FSP processes to stop anywhere, and its server components to stop once their clients have ended, as
 /// the deadlock check does (docs/semantics.md, Idle states).
-static void excuseServers(LiveSystem &system, const SystemModel &data) {
+static void excuseServers(LivenessSystem &system, const SystemModel &data) {
   const Component &whole = system.network.components.front();
   std::vector<RestProfile> profiles;
   for (uint32_t leaf = 0; leaf < data.leaves.size(); ++leaf)
@@ -71,7 +71,7 @@ static void excuseServers(LiveSystem &system, const SystemModel &data) {
     };
     const RestProfile &own = profiles[thread];
     return !data.leaves[thread].component || lts->mayRest(states.front()) || rests(thread, states) ||
-           (!own.hasEnd && !own.hasIdle && !own.needsMark && !own.awaited.empty() &&
+           (!own.hasEnd && !own.hasIdle && !own.needsIdleState && !own.awaited.empty() &&
             all_of(own.awaited, hasLostItsClient));
   };
 }
@@ -111,7 +111,7 @@ void Checker::checkDefaultStuck(const Question &question, std::optional<Definiti
     return;
   Verdict deadlock = results[0].verdict, safety = results[1].verdict;
   if (spawnsThreads(*data))
-    return safety == Verdict::Violated ? addUnknown(question, CheckKind::Stuck, "", SettledByError)
+    return safety == Verdict::Violated ? addUnknown(question, CheckKind::Stuck, "", SkippedForErrorReason)
                                        : checkStuck(question, definition);
 
   // A composition gets LTSA's default checks, and this result is shown only if it finds a problem that they miss. With
@@ -166,14 +166,14 @@ void Checker::checkStuck(const Question &question, std::optional<DefinitionRef> 
       return true;
     if (options.engines->allowsSymmetry && !options.certify)
       if (auto free = proveNoneStuck(*data, lowering, StepPasses::all(options.engines->allowsPartialOrder))) {
-        proof = proofOfNoStuckThread(ReducedMethod, free->statistics, free->meetsBound);
+        proof = proofOfNoStuckThread(ReducedMethod, free->statistics, free->hitsBound);
         if (free->reachesError)
-          proof->reason = EndsInError;
+          proof->reason = EndsInErrorRemark;
       }
     return proof.has_value();
   };
   bool excusesServers = !question.aim && !spawnsThreads(*data);
-  auto isSettledBy = [&](LiveSystem part) {
+  auto isSettledBy = [&](LivenessSystem part) {
     if (excusesServers)
       excuseServers(part, *data);
     if (searchStuck(part.network, part.threads, lowering.theBudget(), {.jobs = options.jobs}).found)
@@ -182,9 +182,9 @@ void Checker::checkStuck(const Question &question, std::optional<DefinitionRef> 
       proof = proofBySaturation(*data, part, lowering, *options.engines);
     return proof.has_value();
   };
-  Lowered<LiveSystem> system =
+  Lowered<LivenessSystem> system =
       data ? graphFor(question, {GraphOptions::Threads::Stuck}, lowering, options, isSettledBy, {}, isDecided)
-           : liveSystemOf(networkOf(definition));
+           : livenessSystemOf(networkOf(definition));
   if (proof)
     return add(question, std::move(*proof));
   if (!system && byDeadlock)
@@ -192,7 +192,7 @@ void Checker::checkStuck(const Question &question, std::optional<DefinitionRef> 
   if (!system)
     return addLimit(question, system.failure());
   if (!data)
-    system->separate(lowering.theModel());
+    system->identifyThreads(lowering.theModel());
   if (excusesServers)
     excuseServers(*system, *data);
   StuckSearch search = searchStuck(system->network, system->threads, lowering.theBudget(), {.jobs = options.jobs});
@@ -217,9 +217,9 @@ void Checker::checkStuck(const Question &question, std::optional<DefinitionRef> 
   result.verdict = search.found ? Verdict::Violated : Verdict::Holds;
   if (search.found) {
     announceViolation(question, CheckKind::Stuck);
-    system->tidy(result.counterexample.emplace(system->runAlong(*search.found, detail, search.stuck)));
+    system->removeArtificialSteps(result.counterexample.emplace(system->runAlong(*search.found, detail, search.stuck)));
   } else if (search.reachesError) {
-    result.reason = EndsInError;
+    result.reason = EndsInErrorRemark;
   }
   if (options.certify)
     setCertified(result, certifyStuck(system->network, system->threads, search, lowering.theBudget()));

@@ -14,37 +14,39 @@ static TemporalFormulaRef applied(TemporalFormula::Op op, TemporalFormulaRef lhs
   return std::make_shared<const TemporalFormula>(TemporalFormula{op, {}, 0, std::move(lhs), std::move(rhs)});
 }
 
-TruncatedFormula::TruncatedFormula(const Model &model, const TemporalFormula &written, LabelId beyond,
+TruncatedFormula::TruncatedFormula(const Model &model, const TemporalFormula &written, LabelId beyondLabel,
                                    const Alphabet &occurring)
-    : model(model), beyond(beyond), root(relaxed(written, /*isWanted=*/true, occurring)) {}
+    : model(model), beyondLabel(beyondLabel), root(weakened(written, /*isWanted=*/true, occurring)) {}
 
-TemporalFormulaRef TruncatedFormula::relaxedAtom(const TemporalFormula &atom, bool isWanted,
-                                                 const Alphabet &occurring) const {
+TemporalFormulaRef TruncatedFormula::weakenedAtom(const TemporalFormula &atom, bool isWanted,
+                                                  const Alphabet &occurring) const {
   using Op = TemporalFormula::Op;
   auto occurs = [&](LabelId label) { return occurring.contains(label); };
   auto same = std::make_shared<TemporalFormula>(atom);
-  if (isWanted && any_of(atom.labels, occurs) && !is_contained(atom.labels, beyond))
-    same->labels.push_back(beyond);
+  if (isWanted && any_of(atom.labels, occurs) && !is_contained(atom.labels, beyondLabel))
+    same->labels.push_back(beyondLabel);
   if (atom.op != Op::Fluent)
     return same;
   const Fluent &fluent = model.fluents[atom.fluent];
   if (none_of(fluent.initially ? fluent.ending : fluent.starting, occurs))
     return same;
-  auto isBeyond = std::make_shared<const TemporalFormula>(TemporalFormula{Op::Action, {beyond}, 0, nullptr, nullptr});
+  auto isBeyond =
+      std::make_shared<const TemporalFormula>(TemporalFormula{Op::Action, {beyondLabel}, 0, nullptr, nullptr});
   return isWanted ? applied(Op::Or, same, isBeyond) : applied(Op::And, same, applied(Op::Not, isBeyond));
 }
 
 /// Rewrites a subformula for the weak view. `isWanted` is true if it is under an even number of negations.
-TemporalFormulaRef TruncatedFormula::relaxed(const TemporalFormula &formula, bool isWanted, const Alphabet &occurring) {
+TemporalFormulaRef TruncatedFormula::weakened(const TemporalFormula &formula, bool isWanted,
+                                              const Alphabet &occurring) {
   using Op = TemporalFormula::Op;
-  TemporalFormulaRef &result = done[{&formula, isWanted}];
+  TemporalFormulaRef &result = rewriteCache[{&formula, isWanted}];
   if (result)
     return result;
   auto part = [&](const TemporalFormulaRef &operand, bool isNegated) {
-    return operand ? relaxed(*operand, isWanted != isNegated, occurring) : nullptr;
+    return operand ? weakened(*operand, isWanted != isNegated, occurring) : nullptr;
   };
   if (!formula.lhs)
-    return result = relaxedAtom(formula, isWanted, occurring);
+    return result = weakenedAtom(formula, isWanted, occurring);
   if (formula.op == Op::Iff)
     return result = applied(Op::And, applied(Op::Implies, part(formula.lhs, true), part(formula.rhs, false)),
                             applied(Op::Implies, part(formula.rhs, true), part(formula.lhs, false)));
@@ -52,15 +54,15 @@ TemporalFormulaRef TruncatedFormula::relaxed(const TemporalFormula &formula, boo
   return result = applied(formula.op, part(formula.lhs, negatesLeft), part(formula.rhs, false));
 }
 
-Lasso TruncatedFormula::withinBound(Lasso run) const {
+Lasso TruncatedFormula::truncateAtBound(Lasso run) const {
   std::vector<LabelId> labels;
   append_range(labels, map_range(run.prefix.steps, std::mem_fn(&Step::label)));
-  auto cut = static_cast<size_t>(find(labels, beyond) - labels.begin());
+  auto cut = static_cast<size_t>(find(labels, beyondLabel) - labels.begin());
   if (cut == labels.size())
     return run;
   SmallVector<size_t> lengths = to_vector(seq_inclusive<size_t>(0, cut));
   size_t length = *partition_point(lengths, [&](size_t steps) {
-    return steps < cut && satisfies(model, *root, ArrayRef(labels).take_front(steps), beyond);
+    return steps < cut && satisfies(model, *root, ArrayRef(labels).take_front(steps), beyondLabel);
   });
   run.prefix.steps.resize(length);
   return {std::move(run.prefix), {}};

@@ -21,22 +21,22 @@ namespace tenon {
 class TruncatedFormula {
 public:
   /// The time is linear in the shared nodes of the formula. The model must outlive this.
-  TruncatedFormula(const Model &model, const TemporalFormula &written, LabelId beyond, const Alphabet &occurring);
+  TruncatedFormula(const Model &model, const TemporalFormula &written, LabelId beyondLabel, const Alphabet &occurring);
 
-  /// Returns the rewritten formula, which agrees with the original on each run without `beyond`. An action that does
-  /// not occur stays false beyond the bound, and a fluent that cannot change keeps its value.
+  /// Returns the rewritten formula, which agrees with the original on each run without `beyondLabel`. An action that
+  /// does not occur stays false beyond the bound, and a fluent that cannot change keeps its value.
   const TemporalFormula &formula() const { return *root; }
   /// Takes a run that violates formula(). If it exceeds the bound, returns its shortest violating prefix, and otherwise
   /// the run itself.
-  Lasso withinBound(Lasso run) const;
+  Lasso truncateAtBound(Lasso run) const;
 
 private:
-  TemporalFormulaRef relaxed(const TemporalFormula &formula, bool isWanted, const Alphabet &occurring);
-  TemporalFormulaRef relaxedAtom(const TemporalFormula &atom, bool isWanted, const Alphabet &occurring) const;
+  TemporalFormulaRef weakened(const TemporalFormula &formula, bool isWanted, const Alphabet &occurring);
+  TemporalFormulaRef weakenedAtom(const TemporalFormula &atom, bool isWanted, const Alphabet &occurring) const;
 
   const Model &model;
-  LabelId beyond;
-  std::map<std::pair<const TemporalFormula *, bool>, TemporalFormulaRef> done;
+  LabelId beyondLabel;
+  std::map<std::pair<const TemporalFormula *, bool>, TemporalFormulaRef> rewriteCache;
   TemporalFormulaRef root;
 };
 

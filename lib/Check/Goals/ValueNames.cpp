@@ -11,7 +11,7 @@ namespace tenon {
 static LabelSignature labelSignatureOf(const ChannelModel &channel) {
   LabelSignature signature;
   for (DataType type : channel.message ? typesInLabel(channel) : std::vector{channel.type})
-    append_range(signature, hasOtherSpelling(type) ? std::vector{type} : type.scalars());
+    append_range(signature, hasFlattenedLabel(type) ? std::vector{type} : type.scalars());
   return signature;
 }
 
@@ -45,7 +45,7 @@ ValueNames valueNamesOf(StringRef system, const Lowering &lowering) {
           continue;
         names.steps.insert(name);
         if (!channels.find(name))
-          names.unspelled.insert(name);
+          names.stepsWithBareLabels.insert(name);
       }
   }
   return names;

@@ -9,7 +9,7 @@
 
 namespace tenon {
 
-/// The types of the scalars that follow a name in its labels, in order. A type that hasOtherSpelling() is not split.
+/// The types of the scalars that follow a name in its labels, in order. A type that hasFlattenedLabel() is not split.
 /// Never empty.
 using LabelSignature = std::vector<DataType>;
 
@@ -18,7 +18,7 @@ using LabelSignature = std::vector<DataType>;
 struct ValueNames {
   llvm::MapVector<LabelId, std::vector<LabelSignature>> signatures; ///< The distinct signatures of each name.
   llvm::DenseSet<LabelId> steps;                                    ///< The names in `signatures` that belong to steps.
-  llvm::DenseSet<LabelId> unspelled;                                ///< The steps whose labels lack their arguments.
+  llvm::DenseSet<LabelId> stepsWithBareLabels;                      ///< The steps whose labels lack their arguments.
 };
 
 /// Collects the names that carry values, without lowering. The time is linear in the steps and channels of all

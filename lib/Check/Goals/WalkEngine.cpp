@@ -41,7 +41,7 @@ public:
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
     constexpr Work Patience = 3000 * WorkPerMillisecond;
-    WalkOptions how{seed, task.hasRivals ? UINT64_MAX : Patience, /*stopsWhenStale=*/!task.hasRivals};
+    WalkOptions how{seed, task.runsBesideOthers ? UINT64_MAX : Patience, /*stopsWhenStale=*/!task.runsBesideOthers};
     if (task.maxStates != 0)
       how.maxWork = std::min(how.maxWork, SaturatingMultiply(task.maxStates, WorkPerLimitState));
     if (task.programs)
@@ -87,7 +87,7 @@ private:
     // Charge for compiling in advance. Both kinds of walk compile the steps, and one does so lazily, which takes
     // longer.
     constexpr Work Compilations = 4, Trifle = 50 * WorkPerMillisecond;
-    if (Work compiling = Compilations * workOfCompiling(system); task.hasRivals && compiling > Trifle)
+    if (Work compiling = Compilations * workOfCompiling(system); task.runsBesideOthers && compiling > Trifle)
       if (Budget::Limit limit = budget.spend(compiling - Trifle); limit != Budget::Limit::None)
         return problem(budget.describe(limit));
     ProgramWalks walks(system, isDeadlock, seed, budget);
@@ -101,7 +101,7 @@ private:
       finding.found = std::move(result);
       return finding;
     }
-    if (!replays(*found, isDeadlock))
+    if (!isConfirmedByReplay(*found, isDeadlock))
       return replayError();
     result.verdict = Verdict::Violated;
     result.counterexample = runOf(system, *found, task.detail);

@@ -25,7 +25,7 @@ public:
   Ports leaf(const ast::Definition &definition, ArrayRef<Words> arguments);
   Ports everything();
   void addBuffers();
-  void followLooks(const Ports &looks);
+  void connectBufferReads(const Ports &bufferReads);
   bool hasIdleState(const ast::Definition &definition);
 
   Assembly result;
@@ -79,7 +79,7 @@ Ports Assembler::composition(const ast::CompositeDefinition &definition, ArrayRe
 }
 
 Ports Assembler::body(const ast::CompositeBody *body, const PlainScope &scope) {
-  if (!body || !file.goesOn(result.parts.size()))
+  if (!body || !file.canContinue(result.parts.size()))
     return {};
   if (const auto *conditional = dyn_cast<ast::CompositeIf>(body))
     return this->body(scope.branchOf(*conditional), scope);
@@ -217,10 +217,12 @@ Ports Assembler::component(const ast::ComponentDefinition &definition, ArrayRef<
     ports.emplace_back(Port{number, Port::Owner::Component, Role::Joins, action}).isStep = uses.steps.contains(action);
     if (!file.isClearing(action))
       continue;
-    const Channel *cleared = ports.back().cleared = file.channel(WordsRef(*action).drop_back());
+    const Channel *clearedChannel = ports.back().clearedChannel = file.channel(WordsRef(*action).drop_back());
     ports.back().isClearing = true;
-    ports.emplace_back(Port{number, Port::Owner::Buffer, Role::Writes, file.nameOf(cleared->name), cleared}).isCleared =
-        true;
+    ports
+        .emplace_back(
+            Port{number, Port::Owner::Buffer, Role::Writes, file.nameOf(clearedChannel->name), clearedChannel})
+        .tracksClearedChannel = true;
   }
   for (Role role : {Role::Reads, Role::Writes})
     for (auto [name, channel] : role == Role::Reads ? uses.reads : uses.writes) {
@@ -229,16 +231,17 @@ Ports Assembler::component(const ast::ComponentDefinition &definition, ArrayRef<
         continue;
       ports.push_back({number, Port::Owner::Buffer, Role::Reads, file.nameOf(channel->input->name), channel->input});
       ports.push_back({number, Port::Owner::Buffer, Role::Writes, file.nameOf(channel->output->name), channel->output});
-      ports.push_back({number, Port::Owner::Buffer, Role::Joins, file.clearingOf(*channel)});
-      ports.back().cleared = channel->input;
+      ports.push_back({number, Port::Owner::Buffer, Role::Joins, file.clearLabelOf(*channel)});
+      ports.back().clearedChannel = channel->input;
       ports.back().isClearing = true;
       for (Port &port : MutableArrayRef(ports).take_back(3))
         port.candidate = {role, number, channel->position};
     }
   for (const auto &[name, queues] : file.queues)
-    for (const Channel *channel : uses.shared.contains(name) ? ArrayRef(queues.viewed) : ArrayRef<const Channel *>())
-      ports.emplace_back(Port{number, Port::Owner::Buffer, Role::Writes, file.nameOf(channel->name), channel}).isLook =
-          true;
+    for (const Channel *channel :
+         uses.shared.contains(name) ? ArrayRef(queues.unsharedBuffers) : ArrayRef<const Channel *>())
+      ports.emplace_back(Port{number, Port::Owner::Buffer, Role::Writes, file.nameOf(channel->name), channel})
+          .isBufferRead = true;
   ++counted[{prefix, definition.name.name}];
   addThreadsOfLast(ports);
   return ports;
@@ -253,12 +256,12 @@ void Assembler::addThreadsOfLast(Ports &ports) {
   auto plan = file.source.plans.find({result.parts.back().component->name.name.str(), arguments});
   if (plan == file.source.plans.end())
     return;
-  for (const ThreadPlan::Entry &planned : plan->second.threads) {
-    Words name{planned.component};
-    if (expected[{prefix, planned.component}] > 1)
-      name.push_back(std::to_string(numbered[{prefix, planned.component}]++));
+  for (const ThreadPlan::Entry &planEntry : plan->second.threads) {
+    Words name{planEntry.component};
+    if (expected[{prefix, planEntry.component}] > 1)
+      name.push_back(std::to_string(numbered[{prefix, planEntry.component}]++));
     size_t leaf = result.parts.size();
-    for (Port &port : component(*file.find<ast::ComponentDefinition>(planned.component), planned.arguments)) {
+    for (Port &port : component(*file.find<ast::ComponentDefinition>(planEntry.component), planEntry.arguments)) {
       if (port.leaf == leaf && !port.channel && !file.isClearing(port.own))
         port.name = followedBy(name, port.name);
       ports.push_back(std::move(port));
@@ -266,7 +269,7 @@ void Assembler::addThreadsOfLast(Ports &ports) {
     Assembly::Part &part = result.parts[leaf];
     append_range(part.prefix, name);
     part.parent = parent;
-    part.planned = &planned;
+    part.planEntry = &planEntry;
     part.isJoined = plan->second.joins;
   }
 }
@@ -300,12 +303,12 @@ static bool isSameBuffer(Port::Candidate one, Port::Candidate other) {
 void Assembler::addBuffers() {
   std::map<uint32_t, Ports> brought;
   std::map<Port::Candidate, Ports> inputs;
-  Ports looks;
+  Ports bufferReads;
   for (Port &port : std::exchange(result.ports, {})) {
-    if (port.isCleared)
+    if (port.tracksClearedChannel)
       continue;
-    if (port.isLook) {
-      looks.push_back(std::move(port));
+    if (port.isBufferRead) {
+      bufferReads.push_back(std::move(port));
       continue;
     }
     if (port.owner == Port::Owner::Buffer && port.role == Port::Role::Reads)
@@ -326,19 +329,19 @@ void Assembler::addBuffers() {
       continue;
     append_range(result.ports, buffer);
     result.parts.push_back(
-        {.kind = Port::Owner::Buffer, .prefix = names.front().name, .buffered = names.front().channel});
+        {.kind = Port::Owner::Buffer, .prefix = names.front().name, .bufferedChannel = names.front().channel});
   }
-  followLooks(looks);
+  connectBufferReads(bufferReads);
 }
 
 /// Connects each read of a buffer's contents, such as `c.length`, to the buffer that a send of the same component would
 /// use.
-void Assembler::followLooks(const Ports &looks) {
-  for (const Port &look : looks)
+void Assembler::connectBufferReads(const Ports &bufferReads) {
+  for (const Port &bufferRead : bufferReads)
     for (const Port &input : result.ports)
-      if (input.owner == Port::Owner::Buffer && input.role == Port::Role::Reads && input.scope == look.scope &&
-          input.name == look.name)
-        result.parts[look.leaf].looks.emplace_back(look.channel, input.leaf);
+      if (input.owner == Port::Owner::Buffer && input.role == Port::Role::Reads && input.scope == bufferRead.scope &&
+          input.name == bufferRead.name)
+        result.parts[bufferRead.leaf].bufferReads.emplace_back(bufferRead.channel, input.leaf);
 }
 
 Assembly assemble(const ast::Definition *definition, bool isAlone, Definitions &file) {

@@ -19,13 +19,13 @@ struct Assembly {
     Bindings parameters = {};
     Uses uses = {};
     /// The buffered channels whose contents the part reads, each with its buffer's leaf.
-    std::vector<std::pair<const Channel *, uint32_t>> looks = {};
+    std::vector<std::pair<const Channel *, uint32_t>> bufferReads = {};
 
     /// For a spawned thread, the leaf that starts it, and its entry in that leaf's ThreadPlan.
     uint32_t parent = 0;
-    const ThreadPlan::Entry *planned = nullptr;
+    const ThreadPlan::Entry *planEntry = nullptr;
     bool isJoined = false;
-    const Channel *buffered = nullptr;
+    const Channel *bufferedChannel = nullptr;
 
     const ast::Definition *definition = nullptr;
     std::vector<Words> arguments = {};

@@ -42,13 +42,15 @@ void Machine::assume(Frame &frame, const ast::Expr &condition) {
     firstAssume = std::min(firstAssume, thread.frames.size());
     Effects effects = isWithinStep() || ignoresValues ? Effects() : effectsOf(condition);
     bool mayVary = effects.mayVary || (effects.readsOwn && (effects.writesOwn || !instance->operations.empty()));
-    frame.phase = !effects.acts || !needsOldValues(condition) ? WaitsInPlace : mayVary ? TriesAgain : NotesReadings;
+    frame.phase = !effects.hasSideEffects || !needsOldValues(condition) ? WaitsInPlace
+                  : mayVary                                             ? TriesAgain
+                                                                        : NotesReadings;
     return evaluate(condition);
   }
   const Datum &value = frame.values.front();
   if (frame.phase != WaitsInPlace && thread.frames.size() < firstAssume && !hasFailed &&
       value.kind == Datum::Kind::Number && !isTrue(value.number))
-    return startOver(frame);
+    return restartAssume(frame);
   if (!waitsUntil(value))
     return;
   drop();
@@ -57,44 +59,44 @@ void Machine::assume(Frame &frame, const ast::Expr &condition) {
 
 /// Ends the step, so that the condition is evaluated again later. The statement is not done, so it keeps its `idle`
 /// mark.
-void Machine::startOver(Frame &frame) {
+void Machine::restartAssume(Frame &frame) {
   frame.phase = frame.phase == NotesReadings ? AwaitsChange : NotBegun;
   if (frame.phase == NotBegun)
-    frame.readings.clear();
+    frame.recordedReads.clear();
   frame.count = 0;
   frame.values.clear();
-  isOver = true;
+  isStepOver = true;
   rounds.clear();
 }
 
-void Machine::noteReading(Reading reading) {
-  if (reading.cell.leaf != Cell::Shared || isAnswering)
+void Machine::recordRead(RecordedRead reading) {
+  if (reading.cell.leaf != Cell::Shared || isInOperation)
     return;
   auto noting = find_if(thread.frames, [](const Frame &frame) {
     return frame.asStatement<ast::ClaimStatement>() && frame.phase == NotesReadings;
   });
   if (noting != thread.frames.end())
-    noting->readings.push_back(std::move(reading));
+    noting->recordedReads.push_back(std::move(reading));
 }
 
 /// Waits until one of the condition's recorded reads or calls would give another value. Repeating that one is a step.
 void Machine::awaitChange(Frame &frame) {
   if (frame.count == 0) {
-    if (beginsStep() && waitsUntil(Datum::ofBool(!frame.readings.empty())))
-      frame.count = 1 + choose(frame.readings.size());
+    if (beginsStep() && waitsUntil(Datum::ofBool(!frame.recordedReads.empty())))
+      frame.count = 1 + choose(frame.recordedReads.size());
     return;
   }
-  const Reading &old = frame.readings[frame.count - 1];
+  const RecordedRead &old = frame.recordedReads[frame.count - 1];
   std::optional<Datum> now =
       old.cell.name ? load({const_cast<Variable *>(findShared(old.cell.name->name)), old.cell, old.value.type})
                     : communicate({Communication::Kind::Call, old.operation, old.arguments});
   if (now && waitsUntil(*apply(ast::BinaryOperator::NotEqual, *now, old.value)))
-    startOver(frame);
+    restartAssume(frame);
 }
 
 /// Adds the paths on which a partly evaluated `assume` is tested again as a whole, in one step. This applies only to a
 /// condition that just reads (rule 1).
-void Machine::retest(StepPaths &ways) const {
+void Machine::retestAssume(StepPaths &ways) const {
   for (size_t depth = thread.frames.size() - 1; depth-- > 0;) {
     const auto *statement = thread.frames[depth].asStatement<ast::ClaimStatement>();
     if (!statement || statement->isAssert)
@@ -102,15 +104,15 @@ void Machine::retest(StepPaths &ways) const {
     Machine again = *this;
     while (again.thread.frames.size() > depth + 1)
       again.drop();
-    again.ran = ran;
+    again.executedRanges = executedRanges;
     again.thread.frames.back().isAtomic = true;
-    if (Effects effects = again.effectsOf(*statement->condition); !effects.readsShared || effects.acts)
+    if (Effects effects = again.effectsOf(*statement->condition); !effects.readsShared || effects.hasSideEffects)
       return;
     StepPaths more = std::move(again).runAll();
     llvm::move(more.done, std::back_inserter(ways.done));
     append_range(ways.reads, more.reads);
-    if (!ways.missing)
-      ways.missing = more.missing;
+    if (!ways.missingCell)
+      ways.missingCell = more.missingCell;
     return;
   }
 }

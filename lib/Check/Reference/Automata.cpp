@@ -34,13 +34,13 @@ void Machine::run(Frame &frame, const ast::ProcessBody &body) {
 }
 
 /// Clears the `accept` or `reject` mark, unless the STOP or END being entered is the whole body of the local process.
-void Machine::leaveMarks() {
+void Machine::clearAcceptMark() {
   if (thread.frames.size() > 2)
     thread.mark = ast::LocalProcess::Mark::None;
 }
 
 void Machine::stop() {
-  leaveMarks();
+  clearAcceptMark();
   if (beginsStep()) {
     found->hasStopped = true;
     status = Status::Blocked;
@@ -52,7 +52,7 @@ void Machine::goTo(const ast::ReferenceBody &reference) {
   StringRef name = reference.target.name;
   if (name == "STOP")
     return stop();
-  leaveMarks();
+  clearAcceptMark();
   std::vector<Datum> indices;
   for (const ast::Expr *index : reference.indices)
     indices.push_back(compute(*index));
@@ -84,7 +84,7 @@ void Machine::goTo(const ast::ReferenceBody &reference) {
 /// "`when e a -> P`: an alternative that exists only if e is not 0." With variables, "a `when` guard is one step"
 /// together with the first action, or with the first step of an action that calls a function with steps.
 void Machine::run(Frame &frame, const ast::Alternative &alternative) {
-  bool hasDataGuard = frame.count == 0 && alternative.guard && !isPlain(*alternative.guard);
+  bool hasDataGuard = frame.count == 0 && alternative.guard && !isPlainFsp(*alternative.guard);
   const ast::Action &first = *alternative.actions.front();
   if (hasDataGuard && !isa_and_nonnull<ast::AtomicStatement>(first.statement) && !constraintOf(first) &&
       effectsOfCode(&first).callsSteps) {
@@ -113,7 +113,7 @@ void Machine::run(Frame &frame, const ast::Alternative &alternative) {
 /// Returns the condition of an action `[e]`, or null if the action is not a constraint. With only integer constants and
 /// FSP indices, `[e]` is an ordinary label.
 const ast::Expr *Machine::constraintOf(const ast::Action &action) const {
-  if (action.kind != ast::Action::Kind::Label || action.label->parts.size() != 1 || isPlain(*action.label))
+  if (action.kind != ast::Action::Kind::Label || action.label->parts.size() != 1 || isPlainFsp(*action.label))
     return nullptr;
   return action.label->parts.front().index.low;
 }
@@ -138,7 +138,7 @@ void Machine::run(Frame &frame, const ast::Action &action) {
     if (frame.count == 0 && !beginsStep())
       return;
     // "Each [action] takes at least one step."
-    if (frame.count == 1 && !isOver)
+    if (frame.count == 1 && !isStepOver)
       endStep();
     return sequence(frame, action.statement);
   }
@@ -169,11 +169,11 @@ void Machine::otherwise(Frame &frame) {
     return pop();
   const ast::Alternative &rival = *choice.alternatives[frame.count];
   const ast::Expr *constraint = constraintOf(*rival.actions.front());
-  bool competes =
-      rival.actions.front()->kind != ast::Action::Kind::Else && (constraint || (rival.guard && !isPlain(*rival.guard)));
+  bool competes = rival.actions.front()->kind != ast::Action::Kind::Else &&
+                  (constraint || (rival.guard && !isPlainFsp(*rival.guard)));
   SmallVector<const ast::Expr *, 2> conditions{rival.guard, constraint};
   llvm::erase(conditions, nullptr);
-  if (!competes || (!frame.values.empty() && !holds(frame.values.back()))) {
+  if (!competes || (!frame.values.empty() && !testCondition(frame.values.back()))) {
     frame.values.clear();
     ++frame.count;
   } else if (frame.values.size() < conditions.size()) {

@@ -15,8 +15,8 @@ using namespace llvm;
 namespace tenon::reference {
 
 /// "A waiting thread is stuck unless the steps beyond the bound could free it."
-BitVector freedBeyondBound(System &system, State state, const BitVector &waiting, size_t maxStates,
-                           const Budget &budget) {
+BitVector unblockedBeyondBound(System &system, State state, const BitVector &waiting, size_t maxStates,
+                               const Budget &budget) {
   BitVector left = waiting;
   SetVector<State> reached;
   reached.insert(state);

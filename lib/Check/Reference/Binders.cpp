@@ -15,7 +15,7 @@ SmallVector<const ast::Expr *, 2> operandsOf(const ast::IndexSpec &index) {
 }
 
 /// Returns the type of the set or list that an index ranges over. For a set in braces, it is inferred from the members.
-const Type *Machine::typeOfWhole(const ast::IndexSpec &index) const {
+const Type *Machine::containerTypeOf(const ast::IndexSpec &index) const {
   const auto *listed = dyn_cast<ast::ListExpr>(index.low);
   if (!listed)
     return stripOption(typeOf(*index.low));
@@ -24,7 +24,7 @@ const Type *Machine::typeOfWhole(const ast::IndexSpec &index) const {
   for (const ast::Expr *item : listed->items) {
     const Type *own = typeOf(*item);
     if (!own && isa<ast::NameExpr>(item))
-      own = numbered(compute(*item), item->range.Start).type;
+      own = resolveLabel(compute(*item), item->range.Start).type;
     mayBeNone |= isOption(own) || (!own && isa<ast::NameExpr>(item));
     member = member ? member : stripOption(own);
   }
@@ -35,16 +35,16 @@ const Type *Machine::typeOfWhole(const ast::IndexSpec &index) const {
 
 /// Returns true if the frame has the values of the index's bounds or set, and otherwise starts to evaluate the next
 /// one. They are evaluated once, before the index takes its values.
-bool Machine::hasOperands(Frame &frame, const ast::IndexSpec &index, bool isOneStep) {
+bool Machine::evaluateIndexOperands(Frame &frame, const ast::IndexSpec &index, bool isOneStep) {
   SmallVector<const ast::Expr *, 2> operands = operandsOf(index);
   if (frame.values.size() >= operands.size()) {
-    if (const Type *set = index.setVariable() && !frame.values.front().type ? typeOfWhole(index) : nullptr)
+    if (const Type *set = index.setVariable() && !frame.values.front().type ? containerTypeOf(index) : nullptr)
       frame.values.front() = Datum::filled(*set, Datum::Kind::Undefined);
     return true;
   }
   // A machine with `ignoresValues` still knows a constant, even one that a function computes with local variables.
   const ast::Expr *next = operands[frame.values.size()];
-  const Type *listed = isa<ast::ListExpr>(next) ? typeOfWhole(index) : nullptr;
+  const Type *listed = isa<ast::ListExpr>(next) ? containerTypeOf(index) : nullptr;
   if (std::optional<Datum> value = ignoresValues && !listed ? constant(*next) : std::nullopt) {
     frame.values.push_back(std::move(*value));
   } else {
@@ -92,8 +92,8 @@ Domain Machine::domainOf(const ast::IndexSpec &index, ArrayRef<Datum> operands) 
 
 /// Whether an index fetches its values by position from a list or a `set<T, N>`. False for braces and for the subsets
 /// of a `set<T>`, whose values are enumerated directly.
-bool Machine::goesByPosition(const ast::IndexSpec &index) const {
-  const Type *whole = index.setVariable() && !isa<ast::ListExpr>(index.low) ? typeOfWhole(index) : nullptr;
+bool Machine::iteratesByPosition(const ast::IndexSpec &index) const {
+  const Type *whole = index.setVariable() && !isa<ast::ListExpr>(index.low) ? containerTypeOf(index) : nullptr;
   if (!whole || !whole->isSequence())
     return false;
   const ast::LabelElement *callee = calleeOf(*index.low, file());
@@ -103,7 +103,7 @@ bool Machine::goesByPosition(const ast::IndexSpec &index) const {
 /// Returns the variable of an index. A value that is fetched by position is not a constant, so testing it in a function
 /// takes a step.
 Variable Machine::variableOf(const ast::IndexSpec &index, Datum value) const {
-  bool isConstant = !value.has(Datum::Kind::Undefined) && !goesByPosition(index);
+  bool isConstant = !value.has(Datum::Kind::Undefined) && !iteratesByPosition(index);
   return {&*index.variable, std::move(value), isConstant ? Variable::Lifetime::Constant : Variable::Lifetime::Scoped};
 }
 
@@ -130,12 +130,12 @@ static Datum accumulated(ast::QuantifierExpr::Word word, Datum before, const Dat
 
 /// Whether the frame's newest variable has the tag of its index and passes the filter. Returns nullopt while the filter
 /// is being evaluated. `earlier` is the number of frame values before the filter's.
-std::optional<Datum> Machine::passes(Frame &frame, const ast::IndexSpec &index, size_t earlier, bool isOneStep) {
+std::optional<Datum> Machine::passesFilter(Frame &frame, const ast::IndexSpec &index, size_t earlier, bool isOneStep) {
   Datum tagged = index.tag.name.empty() ? Datum::ofBool(true) : hasTag(frame.locals.back().value, index.tag.name);
   if (!index.filter || !isTrue(tagged.number))
     return tagged;
   if (frame.values.size() > earlier)
-    return valueIn(frame.values[earlier]);
+    return unwrapOption(frame.values[earlier]);
   push(index.filter).isAtomic = isOneStep;
   return std::nullopt;
 }
@@ -148,7 +148,7 @@ const Type *Machine::typeOfOperand(const ast::QuantifierExpr &e) const {
   scope.oldSurroundings = oldSurroundings;
   Frame &frame = scope.push(static_cast<const ast::Expr *>(&e));
   for (const ast::IndexSpec &index : e.indices) {
-    const Type *whole = index.setVariable() ? scope.typeOfWhole(index) : nullptr;
+    const Type *whole = index.setVariable() ? scope.containerTypeOf(index) : nullptr;
     const Type *type = whole ? &whole->element() : index.setVariable() ? &intType() : nullptr;
     if (Domain all = type || index.high ? Domain::unknown() : domainOf(index, {}); !type && all.size() > 0)
       type = all[0].type;
@@ -165,8 +165,9 @@ const Type *Machine::typeOfOperand(const ast::QuantifierExpr &e) const {
 /// division by zero", unless it has an `else`.
 void Machine::finishIndex(Frame &frame, const ast::QuantifierExpr &e, const Datum &soFar) {
   if (frame.phase == 0 && e.word == ast::QuantifierExpr::Word::Set && soFar.kind == Datum::Kind::Parts)
-    return yield(loose(Type::Shape::SortedSet,
-                       isContainer(frame.expected) ? frame.expected->element() : *typeOfOperand(e), soFar.parts));
+    return yield(looseContainer(Type::Shape::SortedSet,
+                                isContainer(frame.expected) ? frame.expected->element() : *typeOfOperand(e),
+                                soFar.parts));
   if (frame.phase > 0 || !isNothing(soFar))
     return yield(Datum(soFar));
   if (!e.otherwise)
@@ -186,12 +187,12 @@ void Machine::finishIndex(Frame &frame, const ast::QuantifierExpr &e, const Datu
 /// result so far, whether the candidate has passed the filter, and the candidate's result.
 void Machine::quantifier(Frame &frame, const ast::QuantifierExpr &e) {
   const ast::IndexSpec &index = e.indices[frame.phase];
-  if (!hasOperands(frame, index, /*isOneStep=*/false))
+  if (!evaluateIndexOperands(frame, index, /*isOneStep=*/false))
     return;
   size_t operands = operandsOf(index).size();
   if (frame.values.size() == operands) {
     for (const ast::Expr *operand : operandsOf(index))
-      if (mayMeetMark())
+      if (mayReachMark())
         noteBranch(*operand, effectsOf(*e.operand));
     frame.values.push_back(!e.isAggregate()                          ? Datum::ofBool(e.isUniversal())
                            : e.word < ast::QuantifierExpr::Word::Min ? Datum::ofInt(0)
@@ -210,15 +211,15 @@ void Machine::quantifier(Frame &frame, const ast::QuantifierExpr &e) {
     if (e.word == ast::QuantifierExpr::Word::First)
       return yield(soFar.kind == Datum::Kind::Undefined ? Datum() : Datum(given));
     if (e.word == ast::QuantifierExpr::Word::Set && frame.phase + 1 == e.indices.size())
-      given = Datum::ofParts({!member ? numbered(given, e.range.Start)
+      given = Datum::ofParts({!member ? resolveLabel(given, e.range.Start)
                               : given.kind == Datum::Kind::Number || (isOption(given.type) && isOption(member))
                                   ? given
-                                  : fitted(given, *member)});
-    if (!e.isAggregate() && frame.phase + 1 == e.indices.size() && mayMeetMark())
+                                  : convertOrFail(given, *member)});
+    if (!e.isAggregate() && frame.phase + 1 == e.indices.size() && mayReachMark())
       noteBranch(*e.operand, effectsOf(*e.operand));
     if (e.isAggregate())
       soFar = accumulated(e.word, soFar, frame.values.back());
-    else if (holds(frame.values.back()) != e.isUniversal())
+    else if (testCondition(frame.values.back()) != e.isUniversal())
       return yield(Datum::ofBool(!e.isUniversal()));
     return goOn();
   }
@@ -227,12 +228,12 @@ void Machine::quantifier(Frame &frame, const ast::QuantifierExpr &e) {
       frame.count == domain.emplace(domainOf(index, ArrayRef(frame.values).take_front(operands))).size())
     return finishIndex(frame, e, soFar);
   std::optional<Datum> counts =
-      domain ? domain->has(frame.count) : passes(frame, index, operands + 1, /*isOneStep=*/false);
+      domain ? domain->has(frame.count) : passesFilter(frame, index, operands + 1, /*isOneStep=*/false);
   if (!counts)
     return;
   if (e.isAggregate() && counts->kind == Datum::Kind::Undefined)
     soFar = {};
-  if (!holds(*counts))
+  if (!testCondition(*counts))
     return goOn();
   if (domain)
     return frame.locals.push_back(variableOf(index, (*domain)[frame.count]));
@@ -258,10 +259,10 @@ static bool mayHaveMarks(const ast::Statement &statement) {
 }
 
 /// Forks a copy of the machine that continues with this value for the current index of a `choose`.
-void Machine::branchOff(const ast::IndexSpec &index, Datum value, bool isMember) {
-  Machine &copy = others->emplace_back(*this);
-  copy.isRuledOut |= !isMember;
-  copy.hasChosen = true;
+void Machine::forkWithValue(const ast::IndexSpec &index, Datum value, bool isMember) {
+  Machine &copy = pendingCopies->emplace_back(*this);
+  copy.isInfeasible |= !isMember;
+  copy.hasTakenBranch = true;
   copy.thread.frames.back().locals.push_back(variableOf(index, std::move(value)));
 }
 
@@ -271,14 +272,14 @@ bool Machine::filterChoice(Frame &frame, const ast::ChooseStatement &statement) 
   if (frame.locals.size() == frame.phase || frame.phase == statement.indices.size())
     return true;
   std::optional<Datum> counts =
-      isRuledOut ? Datum::ofBool(true) : passes(frame, statement.indices[frame.phase], 0, /*isOneStep=*/true);
+      isInfeasible ? Datum::ofBool(true) : passesFilter(frame, statement.indices[frame.phase], 0, /*isOneStep=*/true);
   if (!counts)
     return false;
   frame.values.clear();
   ++frame.phase;
   if (!waitsUntil(*counts) && beginsStep() && !isWithinStep() && mayHaveMarks(*statement.body)) {
     status = Status::Running;
-    isRuledOut = true;
+    isInfeasible = true;
   }
   return false;
 }
@@ -305,7 +306,7 @@ void Machine::forEach(Frame &frame, const ast::ForEachStatement &statement) {
     frame.count = 1;
     return endStep();
   }
-  if (!hasOperands(frame, index, /*isOneStep=*/false))
+  if (!evaluateIndexOperands(frame, index, /*isOneStep=*/false))
     return;
   if (frame.values.size() == operands) {
     frame.values.emplace_back();
@@ -322,15 +323,15 @@ void Machine::forEach(Frame &frame, const ast::ForEachStatement &statement) {
     bool isSkipped = !index.tag.name.empty() && operands == 1 && frame.values.front().type->setOf &&
                      !isOption(frame.values.front().type->setOf) && !domain[frame.count].has(Datum::Kind::Undefined) &&
                      !isTrue(hasTag(domain[frame.count], index.tag.name).number);
-    if (!isSkipped && holds(domain.has(frame.count)))
+    if (!isSkipped && testCondition(domain.has(frame.count)))
       frame.locals.push_back({&*index.variable, domain[frame.count]});
     ++frame.count;
     return !frame.locals.empty() && takesSteps(index.filter) ? endStep() : void();
   }
-  std::optional<Datum> counts = passes(frame, index, operands + 1, /*isOneStep=*/false);
+  std::optional<Datum> counts = passesFilter(frame, index, operands + 1, /*isOneStep=*/false);
   if (!counts)
     return;
-  bool runs = holds(*counts);
+  bool runs = testCondition(*counts);
   frame.values.resize(operands + 3);
   endStep();
   if (uint32_t next = frame.phase + 1; runs && next < statement.indices.size())
@@ -350,33 +351,33 @@ void Machine::choose(Frame &frame, const ast::ChooseStatement &statement) {
     return sequence(frame, statement.body);
   }
   const ast::IndexSpec &index = statement.indices[frame.phase];
-  if (!leadsToStep() || !hasOperands(frame, index, /*isOneStep=*/true))
+  if (!leadsToStep() || !evaluateIndexOperands(frame, index, /*isOneStep=*/true))
     return;
   std::vector<Datum> operands = std::exchange(frame.values, {});
   const Type *sequence = index.setVariable() && operands.front().type->isSequence() ? operands.front().type : nullptr;
   bool varies = sequence || hasVariableBounds(index);
   Domain domain =
       varies && hasFailed ? Domain::unknown(sequence ? sequence->element() : intType()) : domainOf(index, operands);
-  hasGuessed |= domain.size() > 0 && domain.has(0).kind == Datum::Kind::Undefined;
-  size_t before = others->size();
+  branchedOnUndefined |= domain.size() > 0 && domain.has(0).kind == Datum::Kind::Undefined;
+  size_t before = pendingCopies->size();
   // "The … marks of the branches count for all values that the types allow."
   bool hasMarks = !isWithinStep() && mayHaveMarks(*statement.body);
   if (varies && hasMarks) {
-    Domain allowed = UseFinder(*this).allowedBy(index);
+    Domain allowed = UseFinder(*this).domainByTypes(index);
     for (uint32_t i = 0; i < allowed.size(); ++i)
-      branchOff(index, allowed[i], /*isMember=*/false);
+      forkWithValue(index, allowed[i], /*isMember=*/false);
   }
   file().isPartial |= domain.size() > MaxStepPaths;
   for (uint32_t i = std::min<uint32_t>(domain.size(), MaxStepPaths); i-- > 0;) {
     Datum flag = domain.has(i);
-    bool isMember = hasFailed || failsLate || flag.kind == Datum::Kind::Undefined || isTrue(flag.number);
+    bool isMember = hasFailed || failsUnlessCut || flag.kind == Datum::Kind::Undefined || isTrue(flag.number);
     if (isMember || hasMarks)
-      branchOff(index, domain[i], isMember);
+      forkWithValue(index, domain[i], isMember);
   }
   // If the step has failed, the undefined bounds would decide whether it needs a partner, so it may also end alone.
   if (varies && hasFailed)
     status = Status::Done;
-  else if (others->size() != before)
+  else if (pendingCopies->size() != before)
     status = Status::Blocked;
   else if (beginsStep() && waitsUntil(Datum::ofBool(false)))
     pop();

@@ -13,9 +13,9 @@ bool Machine::UseFinder::expandsMacro(const ast::CallExpr &call, function_ref<vo
   const auto *macro = file.find<ast::MacroDefinition>(call.callee.name);
   if (!macro)
     return false;
-  Frame frame{.node = macro->value, .sight = Frame::Visibility::File};
+  Frame frame{.node = macro->value, .visibility = Frame::Visibility::File};
   for (auto [formal, argument] : zip(macro->formals, call.arguments))
-    frame.locals.push_back(standingFor(*argument, formal, *commonType(&intType(), typeOf(*argument))));
+    frame.locals.push_back(boundedVariable(*argument, formal, *commonType(&intType(), typeOf(*argument))));
   within([&] {
     machine.thread.frames.back() = std::move(frame);
     visit(*macro->value);
@@ -32,7 +32,7 @@ const Type *Machine::UseFinder::typeOf(const ast::Expr &e) {
     return commonType(typeOf(*choice->whenTrue), typeOf(*choice->whenFalse));
   const Type *type = stripOption(machine.typeOf(e));
   if (!type && isa<ast::NameExpr, ast::LabelConstantExpr>(e))
-    return machine.numbered(machine.compute(e), e.range.Start).type;
+    return machine.resolveLabel(machine.compute(e), e.range.Start).type;
   if (const auto *call = dyn_cast<ast::CallExpr>(&e))
     expandsMacro(*call, [&](const ast::Expr &body) { type = typeOf(body); });
   return type && type->kind == Type::Kind::Int && !isa<ast::NameExpr, ast::PathExpr, ast::PartExpr>(e) ? &intType()
@@ -56,9 +56,9 @@ std::vector<Datum> Machine::UseFinder::valuesOf(const ast::Expr &index, bool isC
   return values;
 }
 
-Domain Machine::UseFinder::allowedBy(const ast::IndexSpec &index) {
+Domain Machine::UseFinder::domainByTypes(const ast::IndexSpec &index) {
   if (const auto *listed = dyn_cast_or_null<ast::ListExpr>(index.setVariable())) {
-    const Type &member = machine.typeOfWhole(index)->element();
+    const Type &member = machine.containerTypeOf(index)->element();
     Bounds all = hull(to_vector(map_range(listed->items, [&](const ast::Expr *item) { return boundsOf(*item); })));
     return all && member.kind == Type::Kind::Int ? Domain(file.rangeType(all->first, all->second))
                                                  : Domain::unknown(member);
@@ -84,7 +84,7 @@ Machine::UseFinder::Bounds Machine::UseFinder::hull(ArrayRef<Bounds> all) {
 }
 
 Machine::UseFinder::Bounds Machine::UseFinder::boundsOf(const ast::Expr &e) {
-  if (Datum value = machine.numbered(machine.constant(e).value_or(Datum()), e.range.Start);
+  if (Datum value = machine.resolveLabel(machine.constant(e).value_or(Datum()), e.range.Start);
       value.kind == Datum::Kind::Number)
     return std::pair(value.number.numerator, value.number.numerator);
   if (const Type *type = typeOf(e);
@@ -225,7 +225,7 @@ Variable Machine::UseFinder::unknown(const ast::Identifier &name, const Type &ty
 
 /// Returns a variable of this type that holds what is known about the expression: its constant value, or else its
 /// bounds.
-Variable Machine::UseFinder::standingFor(const ast::Expr &e, const ast::Identifier &name, const Type &type) {
+Variable Machine::UseFinder::boundedVariable(const ast::Expr &e, const ast::Identifier &name, const Type &type) {
   if (type.isCompound())
     return unknown(name, type);
   if (std::optional<Datum> value = machine.constant(e, &type); value && convert(*value, type))
@@ -246,7 +246,7 @@ void Machine::UseFinder::followAssignment(const ast::SimpleStatement &assignment
     Bounds bounds = assignment.value ? boundsOf(*assignment.value) : std::pair(Integer(1), Integer(1));
     if (assignment.op)
       bounds = boundsOf(*assignment.op, old, bounds);
-    if (&machine.thread.frames.end()[-2] != machine.activation())
+    if (&machine.thread.frames.end()[-2] != machine.innermostCall())
       bounds = hull({old, bounds});
     type = bounds ? &file.rangeType(bounds->first, bounds->second) : &intType();
   }
@@ -278,7 +278,7 @@ bool Machine::UseFinder::mayFail(const ast::Expr &e) {
 
 /// Whether an argument cannot fail, and keeps its value during a call. A provider's top-level variables do not, since
 /// its operations may change them between its steps.
-bool Machine::UseFinder::isSteady(const ast::Expr &e, const Effects &during) {
+bool Machine::UseFinder::isStableDuringCall(const ast::Expr &e, const Effects &during) {
   if (machine.constant(e))
     return true;
   const auto *name = dyn_cast<ast::NameExpr>(&e);
@@ -293,7 +293,7 @@ bool Machine::UseFinder::isSteady(const ast::Expr &e, const Effects &during) {
   if (mayFail(e))
     return false;
   return isa<ast::QuantifierExpr>(e) ||
-         all_of(subexpressionsOf(e), [&](const ast::Expr *operand) { return isSteady(*operand, during); });
+         all_of(subexpressionsOf(e), [&](const ast::Expr *operand) { return isStableDuringCall(*operand, during); });
 }
 
 } // namespace tenon::reference

@@ -26,8 +26,8 @@ public:
   BufferLeaf(const Channel &channel, Definitions &file, ThreadStore &store)
       : file(file), store(store), names{{"length", channel.range}, {"item", channel.range}, {"twice", channel.range}},
         definition(channel.definition), input(file.nameOf(channel.name)), output(file.nameOf(channel.output->name)),
-        clear(file.clearingOf(channel)), type(channel.type) {
-    capacity = static_cast<int64_t>(Machine(file.outside).compute(*definition->capacity).number.numerator);
+        clear(file.clearLabelOf(channel)), type(channel.type) {
+    capacity = static_cast<int64_t>(Machine(file.globalScope).compute(*definition->capacity).number.numerator);
   }
 
   Outcome start(const LeafContext &) override { return {stateOf({})}; }

@@ -70,17 +70,17 @@ void Machine::callBuiltin(Frame &frame, const ast::LabelElement &callee, ArrayRe
     return;
   }
   const auto *expression = cast_or_null<ast::CallExpr>(frame.as<ast::Expr>());
-  if (!expression && (frame.values.empty() || isOver) && !beginsStep())
+  if (!expression && (frame.values.empty() || isStepOver) && !beginsStep())
     return;
   Builtin builtin = builtinAt(callee);
-  SmallVector<Written, 2> written;
+  SmallVector<LvalueSyntax, 2> written;
   if (callee.parts.size() > 1)
     written.push_back(
         {{callee.parts.front().name, callee.parts.front().range}, pathOf({{}, callee.parts.drop_back()})});
   if (!arguments.empty() && (builtin <= Builtin::Count || builtin == Builtin::Wait))
-    written.push_back(lentBy(*std::exchange(arguments, arguments.drop_front()).front()));
+    written.push_back(lvalueOf(*std::exchange(arguments, arguments.drop_front()).front()));
   Operands operands;
-  for (const Written &place : written)
+  for (const LvalueSyntax &place : written)
     addIndices(place, operands);
   for (auto [position, argument] : enumerate(arguments))
     if (builtin == Builtin::Spawn)
@@ -99,32 +99,33 @@ void Machine::callBuiltin(Frame &frame, const ast::LabelElement &callee, ArrayRe
   if (builtin == Builtin::Join && frame.values.size() == operands.size())
     return frame.values.push_back(
         load(locate(written.front().root, written.front().steps, frame.values)).value_or(Datum()));
-  if (!decision && !beginsAccess())
+  if (!forcedChoice && !beginsAccess())
     return;
-  hasGuessed |= ignoresValues;
+  branchedOnUndefined |= ignoresValues;
   ArrayRef<Datum> values = frame.values;
   SmallVector<Place, 2> places;
-  for (const Written &place : drop_begin(written, builtin == Builtin::Count ? 1 : 0)) // countOne() locates its own.
+  for (const LvalueSyntax &place :
+       drop_begin(written, builtin == Builtin::Count ? 1 : 0)) // incrementOrDecrement() locates its own.
     places.push_back(locateNext(place, values));
   std::optional<Datum> value = Datum();
   if (builtin < Builtin::Store) {
     bool hadRead = hasReadShared;
-    value = update(builtin, places.front(), values);
+    value = atomicUpdate(builtin, places.front(), values);
     if (builtin == Builtin::Exchange && !expression) // "Without a use of its result, `exchange` is a plain write."
       hasReadShared = hadRead;
   } else if (builtin == Builtin::Store) { // "`x = y = e` stores into y, and then the same value into x."
     store(places.front(), values.front());
     // store() has decided this: a variable that the bound reads may return to its range.
-    SaveAndRestore decidedByStore(failsLate);
-    value = fitted(values.front(), *places.front().type);
+    SaveAndRestore decidedByStore(failsUnlessCut);
+    value = convertOrFail(values.front(), *places.front().type);
   } else if (builtin == Builtin::Count)
-    value = countOne(frame, callee, written.front());
+    value = incrementOrDecrement(frame, callee, written.front());
   else if (builtin == Builtin::Any)
     value = anyValue(expression, values);
   else if (builtin == Builtin::Spawn)
     value = spawn(callee, values);
   else if (builtin >= Builtin::Signal)
-    wake(condAt(places.front()), builtin == Builtin::Broadcast);
+    wakeSleepers(condAt(places.front()), builtin == Builtin::Broadcast);
   else if (builtin == Builtin::Wait ? !wait(frame, condAt(places.front()), places.back())
                                     : !awaitEnd(values.empty() ? nullptr : &values.front()))
     return;
@@ -138,18 +139,18 @@ void Machine::callBuiltin(Frame &frame, const ast::LabelElement &callee, ArrayRe
 
 /// Runs `cas`, `exchange` or `fetchAdd`. `cas(x, old, new)` stores `new` if x equals `old`, and returns whether it has.
 /// The other two return the old value.
-std::optional<Datum> Machine::update(Builtin builtin, const Place &place, ArrayRef<Datum> operands) {
-  SaveAndRestore atomically(isUpdating, true);
+std::optional<Datum> Machine::atomicUpdate(Builtin builtin, const Place &place, ArrayRef<Datum> operands) {
+  SaveAndRestore atomically(isInAtomicUpdate, true);
   std::optional<Datum> old = load(place);
   if (!old)
     return std::nullopt;
   if (builtin != Builtin::Cas) {
-    store(place,
-          builtin == Builtin::Exchange ? operands.front() : combined(ast::BinaryOperator::Add, *old, operands.front()));
+    store(place, builtin == Builtin::Exchange ? operands.front()
+                                              : applyBinary(ast::BinaryOperator::Add, *old, operands.front()));
     return old;
   }
   Datum isSame =
-      combined(ast::BinaryOperator::Equal, *old, convert(operands.front(), *place.type).value_or(operands.front()));
+      applyBinary(ast::BinaryOperator::Equal, *old, convert(operands.front(), *place.type).value_or(operands.front()));
   if (isSame.kind == Datum::Kind::Undefined || isTrue(isSame.number))
     store(place, isSame.kind == Datum::Kind::Undefined ? Datum() : operands.back());
   return isSame;
@@ -157,22 +158,23 @@ std::optional<Datum> Machine::update(Builtin builtin, const Place &place, ArrayR
 
 /// Runs `++` or `--` within an expression. A shared variable is read in one step and written in another, and the frame
 /// keeps the old value in between.
-std::optional<Datum> Machine::countOne(Frame &frame, const ast::LabelElement &sign, const Written &written) {
+std::optional<Datum> Machine::incrementOrDecrement(Frame &frame, const ast::LabelElement &sign,
+                                                   const LvalueSyntax &written) {
   Place place =
       frame.count == 0 ? locate(written.root, written.steps, frame.values) : locateAgain(written, frame.values.back());
   std::optional<Datum> old = frame.count == 0 ? load(place) : frame.values.back().parts.front();
   if (!old)
     return std::nullopt;
-  old = valueIn(*old);
+  old = unwrapOption(*old);
   if (frame.count == 0 && place.cell.leaf == Cell::Shared) {
     frame.count = 1;
-    frame.values.push_back(withItsIndices(*old, written, frame.values));
+    frame.values.push_back(packWithIndices(*old, written, frame.values));
     return std::nullopt;
   }
-  Datum counted =
-      fitted(combined(sign.parts.front().name == "++" ? ast::BinaryOperator::Add : ast::BinaryOperator::Subtract, *old,
-                      Datum::ofInt(1)),
-             *place.type);
+  Datum counted = convertOrFail(
+      applyBinary(sign.parts.front().name == "++" ? ast::BinaryOperator::Add : ast::BinaryOperator::Subtract, *old,
+                  Datum::ofInt(1)),
+      *place.type);
   store(place, counted);
   return sign.form == ast::CallForm::Postfix ? *old : counted;
 }

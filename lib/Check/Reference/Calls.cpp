@@ -31,7 +31,7 @@ const ast::FunctionStatement *functionCalled(const ast::LabelElement &callee,
 }
 
 /// Returns the frame of the innermost call, or null. That frame's first value is the label prefix of the call.
-const Frame *Machine::activation() const {
+const Frame *Machine::innermostCall() const {
   for (const Frame &frame : reverse(thread.frames))
     if (frame.as<ast::FunctionStatement>())
       return &frame;
@@ -40,7 +40,7 @@ const Frame *Machine::activation() const {
 
 /// Whether the innermost call is to a library function, from a `select` with a default. Such a call never waits.
 bool Machine::isPolling() const {
-  const Frame *called = activation();
+  const Frame *called = innermostCall();
   if (!called || called == thread.frames.data() ||
       !file().source.library.contains(called->as<ast::FunctionStatement>()->name.name))
     return false;
@@ -54,7 +54,7 @@ SmallVector<const ast::FunctionStatement *, 4> Machine::callers() const {
   SmallVector<const ast::FunctionStatement *, 4> all;
   if (outer)
     all = outer->callers();
-  for (const Frame &frame : drop_begin(thread.frames, floor))
+  for (const Frame &frame : drop_begin(thread.frames, baseDepth))
     if (const auto *function = frame.as<ast::FunctionStatement>())
       all.push_back(function);
   return all;
@@ -76,7 +76,7 @@ SmallVector<bool, 4> Machine::constantsAmong(ArrayRef<const ast::Expr *> argumen
   const Type &types = parametersOf(function);
   for (auto [i, argument] : enumerate(arguments)) {
     if (file().isReference(function.formals[i])) {
-      isConstant[i] = all_of(referredBy(*argument).steps,
+      isConstant[i] = all_of(referenceTargetOf(*argument).steps,
                              [&](const ast::PathStep &step) { return !step.index || constant(*step.index); });
       continue;
     }
@@ -98,13 +98,13 @@ void Machine::call(Frame &frame, const ast::LabelElement &callee, ArrayRef<const
   if (frame.values.empty()) {
     // "A call is constant if its arguments are, and the function and those that it calls only compute, with no
     // variables but their own, and no ranges, arrays, records or sets."
-    if (Effects effects = function && wantsConstant ? effectsOf(*function, callers()) : Effects{.acts = true};
+    if (Effects effects = function && wantsConstant ? effectsOf(*function, callers()) : Effects{.hasSideEffects = true};
         wantsConstant && (!effects.onlyComputes() || effects.readsShared || effects.hasRanges))
       status = Status::Blocked;
     // "Calling a function is not a step by itself. The arguments are evaluated and copied as a part of the body's first
     // step."
     else if (!isStatement ||
-             (function && isPlain(callee) && !is_contained(constantsAmong(arguments, *function), false)) ||
+             (function && isPlainFsp(callee) && !is_contained(constantsAmong(arguments, *function), false)) ||
              leadsToStep())
       push(&callee);
     return;
@@ -123,10 +123,10 @@ void Machine::call(Frame &frame, const ast::LabelElement &callee, ArrayRef<const
     // "A component goes to ERROR when it … passes … a value out of range."
     Datum values = Datum::ofParts({frame.values.begin() + 1, frame.values.end()});
     if (SaveAndRestore atOnce(file().hasBound, false); !hasAccessed || isAtomic())
-      values = fitted(values, parametersOf(signature));
+      values = convertOrFail(values, parametersOf(signature));
     std::optional<Datum> reply = communicate({Communication::Kind::Call, frame.values.front(), std::move(values)});
     if (reply && !isStatement)
-      noteReading({*reply, {}, communication.label, communication.message});
+      recordRead({*reply, {}, communication.label, communication.message});
     if (reply)
       frame.values.push_back(std::move(*reply));
     return;
@@ -145,8 +145,8 @@ void Machine::noteBranch(const ast::Expr &condition, const Effects &dependent) {
 }
 
 /// Whether this step could still enter a function that begins with an `idle` or `accept` mark.
-bool Machine::mayMeetMark() const {
-  return !hasBranched && !hasAccessed && !isOver && !isAtomic();
+bool Machine::mayReachMark() const {
+  return !hasBranched && !hasAccessed && !isStepOver && !isAtomic();
 }
 
 void Machine::enter(Frame &frame, const ast::FunctionStatement &function, ArrayRef<const ast::Expr *> arguments) {
@@ -160,11 +160,11 @@ void Machine::enter(Frame &frame, const ast::FunctionStatement &function, ArrayR
   for (auto [formal, argument, value] : zip(function.formals, arguments, values.parts))
     if (!file().isReference(formal))
       value = std::exchange(given, given.drop_front()).front();
-    else if (std::optional<Variable> reference = referenceTo(referredBy(*argument), formal.name, given))
+    else if (std::optional<Variable> reference = referenceTo(referenceTargetOf(*argument), formal.name, given))
       references.push_back(std::move(*reference));
     else
       return;
-  values = fitted(values, parametersOf(function));
+  values = convertOrFail(values, parametersOf(function));
   SmallVector<bool, 4> isConstant = constantsAmong(arguments, function);
   bool isInExpression = frame.as<ast::Expr>() != nullptr;
   bool onlyComputes = isInExpression && effectsOf(function, callers()).onlyComputes();
@@ -173,12 +173,12 @@ void Machine::enter(Frame &frame, const ast::FunctionStatement &function, ArrayR
     // argument has made an access, the step ends here.
     if (hasFailed)
       status = Status::Done;
-    hasBadArgument = failsLate;
-    isOver |= hasAccessed;
+    hasBadArgument = failsUnlessCut;
+    isStepOver |= hasAccessed;
     if (hasAccessed)
       rounds.clear();
   }
-  bool followsTest = !onlyComputes && !isWithinStep() && !isOver && !hasFailed && hasBranched, wasIdle = isIdle();
+  bool followsTest = !onlyComputes && !isWithinStep() && !isStepOver && !hasFailed && hasBranched, wasIdle = isIdle();
   Frame &called = push(&function);
   called.isInExpression = isInExpression;
   called.onlyComputes = onlyComputes;
@@ -189,7 +189,7 @@ void Machine::enter(Frame &frame, const ast::FunctionStatement &function, ArrayR
       called.locals.push_back({&formal.name, ignoresValues && !isFixed ? *convert({}, *value.type) : std::move(value),
                                isFixed ? Variable::Lifetime::Constant : Variable::Lifetime::Scoped});
   // An `accept` at the start of the function marks the state before the call, even if an argument does not fit.
-  if (hasFailed && !onlyComputes && !isWithinStep() && !isOver && !hasBranched) {
+  if (hasFailed && !onlyComputes && !isWithinStep() && !isStepOver && !hasBranched) {
     Machine rest = *this;
     rest.hasFailed = false;
     rest.status = Status::Running;
@@ -199,7 +199,7 @@ void Machine::enter(Frame &frame, const ast::FunctionStatement &function, ArrayR
     return;
   // "If `f` begins with the mark `idle` or `accept`, the test of `a` in `a && f()` is a step of its own."
   if (StepPaths first = Machine(*this).runAll(); (first.isIdle && !wasIdle) || first.accepts) {
-    isOver = true;
+    isStepOver = true;
     rounds.clear();
   }
 }
@@ -209,7 +209,7 @@ void Machine::run(Frame &frame, const ast::FunctionStatement &function) {
   enum { Guard, Body, End };
   switch (frame.phase++) {
   case Guard:
-    frame.sight = instance->defines(function) ? Frame::Visibility::Component : Frame::Visibility::File;
+    frame.visibility = instance->defines(function) ? Frame::Visibility::Component : Frame::Visibility::File;
     if (function.guard)
       evaluate(*function.guard);
     return;
@@ -226,21 +226,21 @@ void Machine::run(Frame &frame, const ast::FunctionStatement &function) {
 /// Outside a function, `return` ends the component.
 void Machine::runReturn(Frame &frame, const ast::ReturnStatement &statement) {
   if (!statement.value) {
-    leave(Exit::Return);
+    unwindTo(Exit::Return);
     if (!isWithinStep())
-      useMarks();
+      consumeIdleMarks();
     return;
   }
-  const Type &type = *resultOf(*activation()->as<ast::FunctionStatement>());
+  const Type &type = *resultOf(*innermostCall()->as<ast::FunctionStatement>());
   if (frame.values.empty())
     return beginsStep() ? evaluate(*statement.value, &type) : void();
-  Datum value = fitted(frame.values.front(), type);
+  Datum value = convertOrFail(frame.values.front(), type);
   if (!returnsUnderLock(value))
-    handOver(std::move(value));
+    returnFromCall(std::move(value));
 }
 
 /// Returns from the innermost call with this value.
-void Machine::handOver(Datum value) {
+void Machine::returnFromCall(Datum value) {
   while (!thread.frames.back().as<ast::FunctionStatement>())
     drop();
   if (!isWithinStep())

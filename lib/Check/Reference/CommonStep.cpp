@@ -9,24 +9,24 @@ using namespace llvm;
 namespace tenon::reference {
 
 ArrayRef<Offer> CommonStep::offersOf(uint32_t leaf, const Memory &memory) {
-  if (!memory || !prospects[leaf].after)
-    return prospects[leaf].offers;
-  const LeafOffers &later = found.later.emplace_back(prospects[leaf].after(memory));
-  if (!found.missing)
-    found.missing = later.missing;
+  if (!memory || !leafOffers[leaf].after)
+    return leafOffers[leaf].offers;
+  const LeafOffers &recomputedOffers = found.recomputedOffers.emplace_back(leafOffers[leaf].after(memory));
+  if (!found.missingCell)
+    found.missingCell = recomputedOffers.missingCell;
   // "If an undefined value would decide whether the step has to wait, or for whom, the ERROR may come."
-  for (const Offer &offer : later.offers)
+  for (const Offer &offer : recomputedOffers.offers)
     if (offer.kind != Offer::Kind::Alone && !offer.label)
       found.all.push_back({.parts = {{leaf, &offer, {.hasFailed = true}}}, .isDoubtful = true});
-  return later.offers;
+  return recomputedOffers.offers;
 }
 
 /// If a party's partner has failed, the party must still be ready, but gets no value. Its outcomes are doubtful if that
 /// value could make it wait.
-std::vector<Outcome> CommonStep::finish(const Party &party, const Memory &memory) {
+std::vector<Outcome> CommonStep::finish(const StepParticipant &party, const Memory &memory) {
   Outcomes outcomes = party.offer->finish(party.given, memory);
-  if (!found.missing)
-    found.missing = outcomes.missing;
+  if (!found.missingCell)
+    found.missingCell = outcomes.missingCell;
   if (party.lacksValue) {
     for (Outcome &outcome : outcomes.all) {
       outcome.isDoubtful |= outcomes.isBlocked || outcomes.mayWait;
@@ -50,8 +50,8 @@ SmallVector<const Offer *, 2> CommonStep::actionsAt(Joiners ports, const Memory 
 }
 
 /// Returns the positions of the joining leaves whose order can matter, because they use shared variables.
-SmallVector<size_t> CommonStep::rivalsAmong(ArrayRef<Joiners> joiners, const Memory &memory) {
-  if (count_if(joiners, [&](Joiners ports) { return prospects[ports.front()->leaf].mayShare; }) < 2)
+SmallVector<size_t> CommonStep::orderSensitiveJoiners(ArrayRef<Joiners> joiners, const Memory &memory) {
+  if (count_if(joiners, [&](Joiners ports) { return leafOffers[ports.front()->leaf].mayUseShared; }) < 2)
     return {};
   bool someStoresFirst = any_of(joiners, [&](Joiners ports) {
     return any_of(actionsAt(ports, memory), [](const Offer *offer) { return offer->shared != nullptr; });
@@ -59,7 +59,7 @@ SmallVector<size_t> CommonStep::rivalsAmong(ArrayRef<Joiners> joiners, const Mem
   auto sharesLater = [&](const Offer *offer) { return offer->finish({}, memory).usesShared; };
   SmallVector<size_t> rivals;
   for (auto [position, ports] : enumerate(joiners))
-    if ((someStoresFirst && prospects[ports.front()->leaf].after) || any_of(actionsAt(ports, memory), sharesLater))
+    if ((someStoresFirst && leafOffers[ports.front()->leaf].after) || any_of(actionsAt(ports, memory), sharesLater))
       rivals.push_back(position);
   return rivals;
 }
@@ -67,17 +67,17 @@ SmallVector<size_t> CommonStep::rivalsAmong(ArrayRef<Joiners> joiners, const Mem
 /// "A plain action synchronizes all components and processes that have it." "An FSP action with the name and indices of
 /// a channel joins every communication on that channel." The joining leaves run last, and each of their orders is a
 /// possible step.
-void CommonStep::complete(const CombinedStep &meeting, Parties parties, Joiners joiners) {
+void CommonStep::completeSteps(const CombinedStep &meeting, Parties parties, Joiners joiners) {
   constexpr size_t MaxRivals = 7;
   SmallVector<Joiners> byLeaf;
   while (!joiners.empty()) {
     uint32_t leaf = joiners.front()->leaf;
     Joiners own = joiners.take_while([&](const Port *port) { return port->leaf == leaf; });
     joiners = joiners.drop_front(own.size());
-    if (none_of(parties, [&](const Party &party) { return party.leaf == leaf; }))
+    if (none_of(parties, [&](const StepParticipant &party) { return party.leaf == leaf; }))
       byLeaf.push_back(own);
   }
-  SmallVector<size_t> rivals = rivalsAmong(byLeaf, meeting.shared), order = rivals;
+  SmallVector<size_t> rivals = orderSensitiveJoiners(byLeaf, meeting.shared), order = rivals;
   found.isPartial |= rivals.size() > MaxRivals;
   SmallVector<Joiners> ordered = byLeaf;
   do {
@@ -100,12 +100,12 @@ void CommonStep::runUpToCommunication(const CombinedStep &meeting, Parties &part
   }
 }
 
-void CommonStep::runAfterCommunication(CombinedStep meeting, ArrayRef<Party> parties) {
+void CommonStep::runAfterCommunication(CombinedStep meeting, ArrayRef<StepParticipant> parties) {
   if (parties.empty()) {
     bool isStep = none_of(meeting.parts, [](const CombinedStep::Part &part) { return part.outcome.onlyReads; });
     return (isStep ? found.all : found.unfinished).push_back(std::move(meeting));
   }
-  const Party &party = parties.front();
+  const StepParticipant &party = parties.front();
   std::vector<Outcome> outcomes;
   if (party.outcome)
     outcomes.push_back(*party.outcome);

@@ -13,7 +13,7 @@
 namespace tenon::reference {
 
 /// A participant of a synchronized step: a leaf (an instance in the system) that has run up to the communication.
-struct Party {
+struct StepParticipant {
   uint32_t leaf = 0;
   const Offer *offer = nullptr;
   const Composition::Member *port = nullptr;
@@ -26,24 +26,24 @@ struct Party {
 class CommonStep {
 public:
   using Joiners = llvm::ArrayRef<const Composition::Member *>;
-  using Parties = llvm::SmallVector<Party, 2>;
+  using Parties = llvm::SmallVector<StepParticipant, 2>;
 
   /// The resulting steps are added to `found`.
-  CommonStep(llvm::ArrayRef<LeafOffers> prospects, CombinedSteps &found) : prospects(prospects), found(found) {}
+  CommonStep(llvm::ArrayRef<LeafOffers> leafOffers, CombinedSteps &found) : leafOffers(leafOffers), found(found) {}
 
   llvm::ArrayRef<Offer> offersOf(uint32_t leaf, const Memory &memory);
   /// Runs the part of a party's step that follows the communication.
-  std::vector<Outcome> finish(const Party &party, const Memory &memory);
+  std::vector<Outcome> finish(const StepParticipant &party, const Memory &memory);
   /// Finds all steps that these parties take together with the leaves of `joiners`. `meeting` must have no parts yet.
-  void complete(const CombinedStep &meeting, Parties parties, Joiners joiners);
+  void completeSteps(const CombinedStep &meeting, Parties parties, Joiners joiners);
 
 private:
   llvm::SmallVector<const Offer *, 2> actionsAt(Joiners ports, const Memory &memory);
-  llvm::SmallVector<size_t> rivalsAmong(llvm::ArrayRef<Joiners> joiners, const Memory &memory);
+  llvm::SmallVector<size_t> orderSensitiveJoiners(llvm::ArrayRef<Joiners> joiners, const Memory &memory);
   void runUpToCommunication(const CombinedStep &meeting, Parties &parties, llvm::ArrayRef<Joiners> joiners);
-  void runAfterCommunication(CombinedStep meeting, llvm::ArrayRef<Party> parties);
+  void runAfterCommunication(CombinedStep meeting, llvm::ArrayRef<StepParticipant> parties);
 
-  llvm::ArrayRef<LeafOffers> prospects;
+  llvm::ArrayRef<LeafOffers> leafOffers;
   CombinedSteps &found;
 };
 

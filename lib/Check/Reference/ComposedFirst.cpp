@@ -48,7 +48,7 @@ public:
   std::optional<Process> run() {
     rows.numberOf(std::vector<State>(leaves.size()));
     while (result.states.size() < rows.order.size()) {
-      if (rows.order.size() > MaxComposedStates || !file.goesOn())
+      if (rows.order.size() > MaxComposedStates || !file.canContinue())
         return std::nullopt;
       result.states.push_back(placeOf(*rows.order[result.states.size()]));
     }
@@ -67,10 +67,10 @@ private:
   }
 
   Process::Place placeOf(const std::vector<State> &row) {
-    std::vector<LeafOffers> prospects;
+    std::vector<LeafOffers> leafOffers;
     for (auto [leaf, state] : zip(leaves, row))
-      prospects.push_back(leaf->offersAt(state, {}));
-    std::vector<CombinedStep> meetings = meet(prospects, composition, /*isAlone=*/false, std::nullopt).all;
+      leafOffers.push_back(leaf->offersAt(state, {}));
+    std::vector<CombinedStep> meetings = combineOffers(leafOffers, composition, /*isAlone=*/false, std::nullopt).all;
     if (auto yields = std::bind_front(&ProductWriter::isLow, this); !all_of(meetings, yields))
       llvm::erase_if(meetings, yields);
     Process::Place place;
@@ -82,8 +82,8 @@ private:
       if (meeting.event && meeting.event->junction->scope == 0)
         place.transitions.back().action = lower_bound(result.alphabet, *meeting.event->label) - result.alphabet.begin();
     }
-    if (mayRest(assembly, composition, profiles, prospects)) {
-      place.isEnd = meetings.empty() && isEnd(composition, profiles, prospects);
+    if (mayRest(assembly, composition, profiles, leafOffers)) {
+      place.isEnd = meetings.empty() && isEnd(composition, profiles, leafOffers);
       place.isIdle = !place.isEnd && any_of(profiles, std::mem_fn(&LeafSummary::hasIdle));
     }
     return place;
@@ -123,7 +123,7 @@ std::optional<Process> determinized(const Process &product, Definitions &file) {
   if (merged.numberOf(afterSilentSteps(product, {0})) == ErrorState)
     result.states.emplace_back().transitions.push_back({Process::Silent, ErrorState});
   while (result.states.size() < merged.order.size()) {
-    if (merged.order.size() > MaxComposedStates || !file.goesOn())
+    if (merged.order.size() > MaxComposedStates || !file.canContinue())
       return std::nullopt;
     std::map<uint32_t, SmallVector<State>> targets;
     SmallVector<const Process::Place *> members;

@@ -26,7 +26,7 @@ public:
     std::vector<Members> ways(1);
     std::map<uint32_t, Members> nested;
     for (const Composition::Member *port : ports)
-      if (port->borders.size() > depth)
+      if (port->enclosingScopes.size() > depth)
         nested[borderOf(*port, depth).first].push_back(port);
       else if (!message || port->carries(*message))
         ways.front().push_back(port);
@@ -45,14 +45,14 @@ private:
   };
 
   static const std::pair<uint32_t, Words> &borderOf(const Port &port, size_t depth) {
-    return port.borders[port.borders.size() - 1 - depth];
+    return port.enclosingScopes[port.enclosingScopes.size() - 1 - depth];
   }
 
   Words innerLabelOf(const Composition::Member &port, size_t depth) const {
     WordsRef name = borderOf(port, depth).second;
     if (message)
-      return port.message || port.only ? name.vec() : followedBy(name, values);
-    for (const std::optional<Message> &one : {port.only, port.message})
+      return port.message || port.onlyMessage ? name.vec() : followedBy(name, values);
+    for (const std::optional<Message> &one : {port.onlyMessage, port.message})
       if (one && name.take_back(one->values.size()).equals(one->values))
         return name.drop_back(one->values.size());
     return name;
@@ -123,7 +123,7 @@ private:
 /// channel.
 void Composition::addRenamedValue(const Port &port) {
   WordsRef name = port.name;
-  size_t count = port.only->values.size();
+  size_t count = port.onlyMessage->values.size();
   if (labelOf(name, channels[port.scope]).channel || name.size() <= count)
     return;
   if (std::optional<Message> end = port.channel->read(name.take_back(count));
@@ -141,14 +141,14 @@ static bool isPassed(const Port &value, const Ports &ports) {
 Composition::Composition(const Ports &ports, const Channels &outer, Definitions &file)
     : file(file), channels{{0, outer}} {
   for (const Port &port : ports)
-    if (port.channel && !port.only)
+    if (port.channel && !port.onlyMessage)
       channels[port.scope][port.name] = port.channel;
   for (const Port &port : ports)
-    if (port.channel && port.only)
+    if (port.channel && port.onlyMessage)
       addRenamedValue(port);
   for (const Port &port : ports) {
     Label label = labelOf(port.name, channels[port.scope]);
-    if (port.only && !label.channel && !isPassed(port, ports))
+    if (port.onlyMessage && !label.channel && !isPassed(port, ports))
       continue;
     Junction &junction =
         junctions.try_emplace({port.scope, label.path}, Junction{file.nameOf(label.path), port.scope, label.channel})
@@ -158,10 +158,10 @@ Composition::Composition(const Ports &ports, const Channels &outer, Definitions 
     junction.named.insert(label.message.value_or(Message()));
     junction.hasEnds |= port.channel != nullptr;
     byLeaf[{port.leaf, port.own}].push_back(&member);
-    if (label.channel && !label.message && !port.channel && !port.only)
+    if (label.channel && !label.message && !port.channel && !port.onlyMessage)
       joined[port.leaf][*port.own] = label.channel;
     bool isValue = label.message && label.message->failure == Message::Failure::None;
-    if (port.channel && port.only && (port.channel->isOperation() || (label.channel && !isValue)))
+    if (port.channel && port.onlyMessage && (port.channel->isOperation() || (label.channel && !isValue)))
       file.giveUp("one value takes the place of a whole channel or operation");
   }
   for (const Port &step : make_filter_range(ports, std::mem_fn(&Port::isStep)))
@@ -171,10 +171,10 @@ Composition::Composition(const Ports &ports, const Channels &outer, Definitions 
   if (hasUnspecifiedCase())
     file.giveUp("it is unclear who takes part in a value that is renamed");
   for (Junction &junction : make_second_range(junctions))
-    junction.partners = WayFinder(file).inParallel(junction.members);
+    junction.partnerGroups = WayFinder(file).inParallel(junction.members);
   for (Member &end : all)
     end.isOnlyUser =
-        end.channel && any_of(end.junction->partners, [&](const Members &way) {
+        end.channel && any_of(end.junction->partnerGroups, [&](const Members &way) {
           return none_of(way, [&](const Member *other) { return other->channel && other->leaf != end.leaf; }) &&
                  is_contained(way, &end);
         });
@@ -251,7 +251,7 @@ const Composition::Event &Composition::eventOf(Junction &junction, const Message
   // the channel.
   Members ports;
   copy_if(junction.members, std::back_inserter(ports),
-          [&](const Member *port) { return port->carries(message) || (port->channel && !port->only); });
+          [&](const Member *port) { return port->carries(message) || (port->channel && !port->onlyMessage); });
   for (const Members &way : WayFinder(file, &message, values).inParallel(ports))
     addWay(combinationOf(way), event.ways);
   return event;

@@ -24,7 +24,9 @@ public:
     bool isOnlyUser = false; ///< True if the port is an end of a channel, and may have the environment as its partner.
 
     /// Whether the port takes part in this message of its junction.
-    bool carries(const Message &passed) const { return message ? passed == *message : !exceptions.contains(passed); }
+    bool carries(const Message &passed) const {
+      return message ? passed == *message : !excludedMessages.contains(passed);
+    }
   };
   using Members = llvm::SmallVector<const Member *, 2>;
 
@@ -52,7 +54,7 @@ public:
     bool hasEnds = false;
     Members members = {};
     std::set<Message> named = {}; ///< The messages that the members name. A member without one adds the empty message.
-    std::vector<Members> partners = {}; ///< The groups of ports that can synchronize, whatever the message.
+    std::vector<Members> partnerGroups = {}; ///< The groups of ports that can synchronize, whatever the message.
     std::map<Message, Event> events = {};
   };
 

@@ -24,7 +24,7 @@ namespace tenon::reference {
 using IndexNames = SmallVector<StringRef, 4>;
 
 static bool isAboutData(const ast::Expr &e, const IndexNames &indices, const Definitions &file) {
-  return ast::anyPart(e, [&](const ast::Expr &part) {
+  return ast::anySubexpression(e, [&](const ast::Expr &part) {
     if (const auto *name = dyn_cast<ast::NameExpr>(&part))
       return !file.mayBeConstant(name->name) && !is_contained(indices, name->name);
     const auto *call = dyn_cast<ast::CallExpr>(&part);
@@ -233,7 +233,7 @@ std::vector<Fluent> targetsOf(const ast::GoalDefinition &goal, Definitions &file
   return std::move(writer.fluents);
 }
 
-Process watcherOf(ArrayRef<Fluent> targets, const Channels &channels) {
+Process monitorOfTargets(ArrayRef<Fluent> targets, const Channels &channels) {
   std::set<Words> named;
   for (const Fluent &target : targets)
     for (const Words &label : concat<const Words>(target.starting, target.ending))

@@ -15,7 +15,7 @@ std::vector<Fluent> targetsOf(const ast::GoalDefinition &goal, Definitions &file
 
 /// Returns a process that goes to ERROR as soon as one of these action fluents is true, in a system with these
 /// channels.
-Process watcherOf(llvm::ArrayRef<Fluent> targets, const Channels &channels);
+Process monitorOfTargets(llvm::ArrayRef<Fluent> targets, const Channels &channels);
 
 } // namespace tenon::reference
 

@@ -13,14 +13,14 @@ using namespace llvm;
 namespace tenon::reference {
 
 /// Unwraps an option, and returns any other value unchanged. "Using `none` as a T fails."
-Datum Machine::valueIn(const Datum &value) {
+Datum Machine::unwrapOption(const Datum &value) {
   return isNone(value) ? *convert(fail(), value.type->part(1)) : payloadOf(value);
 }
 
 /// Whether the context of the innermost frame accepts an option, so that its value is not unwrapped.
-bool Machine::takesOption() const {
+bool Machine::acceptsOption() const {
   const Frame &own = thread.frames.back();
-  if (!own.as<ast::Expr>() || thread.frames.size() == floor + 1 ||
+  if (!own.as<ast::Expr>() || thread.frames.size() == baseDepth + 1 ||
       (own.expected && isOption(&own.expected->innermost())))
     return true;
   const Frame &user = thread.frames.end()[-2];
@@ -37,7 +37,7 @@ bool Machine::takesOption() const {
   return e ? isa<ast::ConditionalExpr>(e) && !user.values.empty() : user.asStatement<ast::AtomicStatement>() != nullptr;
 }
 
-Datum Machine::loose(Type::Shape shape, const Type &element, std::vector<Datum> members) const {
+Datum Machine::looseContainer(Type::Shape shape, const Type &element, std::vector<Datum> members) const {
   if (shape == Type::Shape::SortedSet)
     sortAsSet(members);
   return {Datum::Kind::Parts, &file().sequenceType(shape, element, 0), {}, {}, std::move(members)};
@@ -48,12 +48,12 @@ static Type::Shape shapeOfResult(const Type &container) {
 }
 
 /// "`l + m` joins two lists, and `l <= m` says whether l is a prefix of m."
-Datum Machine::combinedContainers(ast::BinaryOperator op, const Datum &left, const Datum &right) const {
+Datum Machine::applyToContainers(ast::BinaryOperator op, const Datum &left, const Datum &right) const {
   using Op = ast::BinaryOperator;
   if (left.has(Datum::Kind::Undefined) || right.has(Datum::Kind::Undefined))
     return {};
   if (op == Op::Greater || op == Op::GreaterEqual)
-    return combinedContainers(op == Op::Greater ? Op::Less : Op::LessEqual, right, left);
+    return applyToContainers(op == Op::Greater ? Op::Less : Op::LessEqual, right, left);
   std::vector<Datum> own = membersIn(left), others = membersIn(right);
   auto isInOther = [&](const Datum &member) { return any_of(others, std::bind_front(areEqual, member)); };
   if (op == Op::Less || op == Op::LessEqual)
@@ -72,13 +72,13 @@ Datum Machine::combinedContainers(ast::BinaryOperator op, const Datum &left, con
                                                 std::max(element->bounds->second, other.bounds->second));
   else if (isOption(&other) && !isOption(element))
     element = &other;
-  return loose(shapeOfResult(*left.type), *element, std::move(own));
+  return looseContainer(shapeOfResult(*left.type), *element, std::move(own));
 }
 
 /// "`l += x` appends, and `l -= x` removes the first x."
 Datum Machine::withElement(const Datum &sequence, const Datum &value, bool adds) {
   const Type &element = sequence.type->element();
-  Datum given = adds ? fitted(value, element) : value;
+  Datum given = adds ? convertOrFail(value, element) : value;
   if (sequence.has(Datum::Kind::Undefined) || given.has(Datum::Kind::Undefined))
     return {};
   std::vector<Datum> members = membersIn(sequence);
@@ -86,7 +86,7 @@ Datum Machine::withElement(const Datum &sequence, const Datum &value, bool adds)
     members.push_back(given);
   else if (auto first = find_if(members, std::bind_front(areEqual, given)); first != members.end())
     members.erase(first);
-  return loose(sequence.type->shape, element, std::move(members));
+  return looseContainer(sequence.type->shape, element, std::move(members));
 }
 
 const Type *Machine::unionWith(StringRef tag, const Type *expected) const {
@@ -107,13 +107,13 @@ static Datum withTag(const Type &type, StringRef tag) {
 
 /// Evaluates a name that is not a variable or constant. It can be `none`, a union tag, the set of all values of a range
 /// or enumeration, or a plain label.
-Datum Machine::undeclared(const ast::Identifier &name, const Type *expected) const {
+Datum Machine::valueOfUndeclared(const ast::Identifier &name, const Type *expected) const {
   Datum label = Datum::ofLabel(name.name);
   const Type *tagged = unionWith(name.name, expected);
   if ((tagged || name.name == "none") && !isOption(expected) && tagged != expected &&
-      numbered(label, name.range.Start).type)
+      resolveLabel(label, name.range.Start).type)
     return label;
-  if (tagged && (expected || !numbered(label, name.range.Start).type))
+  if (tagged && (expected || !resolveLabel(label, name.range.Start).type))
     return withTag(*tagged, name.name);
   if (name.name == "none" && expected)
     return Datum::filled(file().optionType(*stripOption(expected)), Datum::Kind::Number);
@@ -161,7 +161,7 @@ void Machine::container(Frame &frame, const ast::ContainerExpr &e) {
       return yield(fail());
     part.push_back(all[static_cast<int64_t>(at)]);
   }
-  yield(loose(Type::Shape::List, values[0].type->element(), std::move(part)));
+  yield(looseContainer(Type::Shape::List, values[0].type->element(), std::move(part)));
 }
 
 /// Evaluates `min` or `max` of two values, or the list of all subsets or permutations. Only an index can use such a
@@ -173,7 +173,7 @@ void Machine::callPure(Frame &frame, const ast::CallExpr &e) {
   if (first.has(Datum::Kind::Undefined) || last.has(Datum::Kind::Undefined))
     return yield({});
   if (builtinAt(*e.label) == Builtin::Extreme) {
-    Datum a = numbered(first, e.range.Start, last), b = numbered(last, e.range.Start, first);
+    Datum a = resolveLabel(first, e.range.Start, last), b = resolveLabel(last, e.range.Start, first);
     const Datum &extreme = std::is_lt(orderOf(a, b)) == (e.callee.name == "min") ? a : b;
     // An integer takes the numeric type of the other value.
     bool areNumbers = a.kind == Datum::Kind::Number && b.kind == Datum::Kind::Number;
@@ -189,15 +189,16 @@ void Machine::callPure(Frame &frame, const ast::CallExpr &e) {
     for (size_t i : order)
       if (permutes || (all.size() >> (members.size() - 1 - i)) % 2 != 0)
         some.push_back(members[i]);
-    all.push_back(loose(permutes ? Type::Shape::List : Type::Shape::SortedSet, first.type->element(), std::move(some)));
+    all.push_back(
+        looseContainer(permutes ? Type::Shape::List : Type::Shape::SortedSet, first.type->element(), std::move(some)));
     if (!permutes && first.type->setOf)
-      all.back() = fitted(all.back(), *first.type);
+      all.back() = convertOrFail(all.back(), *first.type);
   } while (permutes ? std::ranges::next_permutation(order).found : all.size() >> members.size() == 0);
-  yield(loose(Type::Shape::List, *all.front().type, all));
+  yield(looseContainer(Type::Shape::List, *all.front().type, all));
 }
 
 /// Moves a place to one of its members or elements. "An index outside of the list, and a member of another tag, fail."
-void Machine::descend(Place &place, const ast::PathStep &step, const Datum &index) {
+void Machine::selectPart(Place &place, const ast::PathStep &step, const Datum &index) {
   const Datum *value =
       place.exists && (!ignoresValues || place.variable->isConstant()) ? &place.variable->value : nullptr;
   for (uint32_t position : place.cell.path)
@@ -215,17 +216,18 @@ void Machine::descend(Place &place, const ast::PathStep &step, const Datum &inde
   };
   const Type &type = *place.type;
   if (isOption(&type)) {
-    enter(1, !value || isReferring || !isNone(*value));
-    return descend(place, step, index);
+    enter(1, !value || isBindingReference || !isNone(*value));
+    return selectPart(place, step, index);
   }
   if (!step.index && !type.isSequence()) {
     for (uint32_t field : value ? ArrayRef(type.fields[variantOf(*value)]) : ArrayRef<uint32_t>())
       if (type.members[field] == step.name.name)
         return enter(field, true);
-    return enter(llvm::find(type.members, step.name.name) - type.members.begin(), !value || isReferring);
+    return enter(llvm::find(type.members, step.name.name) - type.members.begin(), !value || isBindingReference);
   }
-  int64_t length = value && !isReferring ? std::ssize(membersIn(*value)) : type.size;
-  Datum given = step.index ? numbered(index, step.range.Start, Datum{.type = type.index}) : Datum::ofInt(length - 1);
+  int64_t length = value && !isBindingReference ? std::ssize(membersIn(*value)) : type.size;
+  Datum given =
+      step.index ? resolveLabel(index, step.range.Start, Datum{.type = type.index}) : Datum::ofInt(length - 1);
   Integer position = given.number.numerator - (type.index ? type.index->bounds->first : Integer(0));
   bool isKnown = given.kind == Datum::Kind::Number && (value || !type.isSequence()),
        isInside = position >= 0 && position < length;

@@ -57,8 +57,8 @@ bool areEqual(const Datum &left, const Datum &right) {
 }
 
 /// The slots beyond a list's length are not part of the state, so they get the value nearest to zero.
-std::optional<Datum> reshaped(const Datum &value, const Type &type,
-                              function_ref<std::optional<Datum>(const Datum &, const Type &)> fit) {
+std::optional<Datum> convertContainer(const Datum &value, const Type &type,
+                                      function_ref<std::optional<Datum>(const Datum &, const Type &)> fit) {
   if (value.has(Datum::Kind::Undefined))
     return Datum::filled(type, Datum::Kind::Undefined);
   Datum result = Datum::filled(type, Datum::Kind::Number);

@@ -41,8 +41,8 @@ void sortAsSet(std::vector<Datum> &members);
 bool areEqual(const Datum &left, const Datum &right);
 
 /// Converts a value to a container, option or union type. `fit` converts its parts and its length.
-std::optional<Datum> reshaped(const Datum &value, const Type &type,
-                              llvm::function_ref<std::optional<Datum>(const Datum &, const Type &)> fit);
+std::optional<Datum> convertContainer(const Datum &value, const Type &type,
+                                      llvm::function_ref<std::optional<Datum>(const Datum &, const Type &)> fit);
 /// Returns the type of the member or element that a path step selects, or null if there is none.
 const Type *typeOfPathStep(const Type *whole, const ast::PathStep &step);
 

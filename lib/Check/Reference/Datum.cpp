@@ -112,7 +112,7 @@ std::optional<Datum> convert(const Datum &value, const Type &type) {
   if (isOption(value.type) && !isOption(&type.innermost()))
     return isNone(value) ? std::nullopt : convert(payloadOf(value), type);
   if (type.shape != Type::Shape::Plain || (type.setOf && isContainer(value.type) && value.type != &type))
-    return reshaped(value, type, convert);
+    return convertContainer(value, type, convert);
   if (type.isCompound()) {
     bool isForAll = type.kind == Type::Kind::Array && depthOf(value) < depthOf(type);
     // "The elements that an initializer leaves out are zero."

@@ -45,13 +45,13 @@ const ast::Definition *definitionNamed(StringRef name, ArrayRef<const ast::Defin
   return other;
 }
 
-Definitions::Definitions(const Source &source) : source(source), outside(*this) {
+Definitions::Definitions(const Source &source) : source(source), globalScope(*this) {
   for (const ast::Definition *definition : source.definitions) {
     byName[definition->name.name].push_back(definition);
     positions.try_emplace(definition, positions.size());
     ast::walk(definition, [&](ast::Node node) {
       if (const auto *select = node.as<ast::SelectStatement>())
-        chanPolls.insert_range(ast::pollsOf(*select));
+        chanPolls.insert_range(ast::nonblockingCallsOf(*select));
       return true;
     });
     if (const auto *shared = dyn_cast<ast::SharedDefinition>(definition); shared && shared->isMutex)
@@ -79,8 +79,8 @@ Definitions::Definitions(const Source &source) : source(source), outside(*this) 
       addChannels(cast<ast::ChannelDefinition>(*definition));
   for (const auto &[name, operation] : operations)
     signatures[name] = {
-        {name.str()}, &Machine(outside).parametersOf(*operation), Machine(outside).resultOf(*operation)};
-  addViews();
+        {name.str()}, &Machine(globalScope).parametersOf(*operation), Machine(globalScope).resultOf(*operation)};
+  addReadableBuffers();
   addSharedVariables();
   noteCallsOfThreads();
 }
@@ -89,7 +89,7 @@ Definitions::Definitions(const Source &source) : source(source), outside(*this) 
 /// another width than the constant's, the constant keeps the value that FSP gives it.
 void Definitions::addTypedConstant(const ast::ConstDefinition &definition) {
   StringRef name = definition.name.name;
-  Machine evaluator(outside);
+  Machine evaluator(globalScope);
   const Type *type = definition.type ? &evaluator.typeOf(*definition.type) : nullptr;
   if (type && type->kind == Type::Kind::Enum)
     return;
@@ -185,7 +185,7 @@ void Definitions::noteCallsOfThreads() {
 
 /// "Properties see a write [to a buffer] as `c` and a read as `c.out`."
 void Definitions::addChannels(const ast::ChannelDefinition &definition) {
-  Machine evaluator(outside);
+  Machine evaluator(globalScope);
   const Type &type = evaluator.typeOf(definition.type);
   for (const ast::LabelElement *label : definition.names)
     for (const Words &name : PlainScope(*this, definition).labelsOf(*label)) {
@@ -197,7 +197,7 @@ void Definitions::addChannels(const ast::ChannelDefinition &definition) {
         sharedChannels[name] = input;
       if (!definition.capacity)
         continue;
-      Channel *output = add(followedBy(name, {input->freeWord("out")}));
+      Channel *output = add(followedBy(name, {input->escapedWord("out")}));
       input->input = output->input = input;
       input->output = output->output = output;
     }
@@ -219,10 +219,10 @@ static StringSet<> namesLookedInto(ArrayRef<const ast::Definition *> definitions
 
 /// Registers the unshared buffers whose contents are read, as in `c.length`. To a thread, the buffers of an indexed
 /// channel look like one array.
-void Definitions::addViews() {
+void Definitions::addReadableBuffers() {
   StringSet<> names = namesLookedInto(source.definitions);
   auto isIndex = [&](const ast::LabelPart &part) {
-    std::vector<Datum> values = part.index.low ? Machine(outside).valuesOf(part.index) : std::vector<Datum>();
+    std::vector<Datum> values = part.index.low ? Machine(globalScope).valuesOf(part.index) : std::vector<Datum>();
     return !values.empty() && all_of(values, [](const Datum &value) {
       return value.kind == Datum::Kind::Number && value.number.numerator >= 0 && value.number.numerator < UINT16_MAX;
     });
@@ -236,7 +236,7 @@ void Definitions::addViews() {
         queues
             .try_emplace(root.name,
                          SharedChannel{{root.name, root.range}, label->parts.drop_front(), channel.definition})
-            .first->second.viewed.push_back(&channel);
+            .first->second.unsharedBuffers.push_back(&channel);
   }
 }
 
@@ -246,13 +246,12 @@ void Definitions::addSharedVariables() {
   for (const ast::Definition *definition : source.definitions)
     if (const auto *declared = dyn_cast<ast::SharedDefinition>(definition))
       for (const ast::Declarator &item : declared->declaration.items) {
-        Variable &variable = shared->emplace_back(Machine(outside).initially(declared->declaration.type, item));
-        if (declared->isMutex ||
-            isBuiltin(declared->declaration.type.name.name, ast::CondWord)) // Starts free.
+        Variable &variable = shared->emplace_back(Machine(globalScope).initially(declared->declaration.type, item));
+        if (declared->isMutex || isBuiltin(declared->declaration.type.name.name, ast::CondWord)) // Starts free.
           variable.value = Datum::filled(*variable.value.type, Datum::Kind::Number);
       }
   for (const SharedChannel &channel : make_second_range(queues))
-    shared->push_back(Machine(outside).initially(channel));
+    shared->push_back(Machine(globalScope).initially(channel));
 }
 
 const Channel *Definitions::channel(const Words &name) const {
@@ -265,8 +264,8 @@ bool Definitions::clearsUndeclared(WordsRef action, bool mayHaveComputedWords) {
     return false;
   auto isNumber = [](const std::string &word) { return Datum::ofIndex(word).kind == Datum::Kind::Number; };
   bool isUnclear = false;
-  for (const Channel &buffered : make_second_range(channels)) {
-    WordsRef declared = buffered.input ? WordsRef(*clearingOf(buffered)) : WordsRef();
+  for (const Channel &bufferedChannel : make_second_range(channels)) {
+    WordsRef declared = bufferedChannel.input ? WordsRef(*clearLabelOf(bufferedChannel)) : WordsRef();
     if (declared.size() != action.size() || declared.back() != action.back())
       continue;
     bool differsInWords = false, differsInKind = false;
@@ -312,11 +311,11 @@ void Definitions::giveUp(StringRef reason) {
     obstacle = reason;
 }
 
-bool Definitions::goesOn(size_t size) {
+bool Definitions::canContinue(size_t size) {
   constexpr size_t MaxSize = 4'000'000, MaxDepth = 2048, PollsBetweenLooks = 4096;
   if (size > MaxSize || depth > MaxDepth)
     giveUp("a definition is too large to be written out");
-  if (source.budget && ++polls % PollsBetweenLooks == 0)
+  if (source.budget && ++budgetPollCount % PollsBetweenLooks == 0)
     if (Budget::Limit limit = source.budget->exceeded(); limit != Budget::Limit::None)
       giveUp(source.budget->describe(limit));
   return obstacle.empty();
@@ -353,7 +352,7 @@ const Type &Definitions::rangeType(const Integer &low, const Integer &high) {
 /// "An arbitrary value of an `enum` with numbers, and an index over it, is one of its members."
 const Type &Definitions::rangeType(StringRef name) {
   if (const ast::TypedefDefinition *named = typedefNamed(name))
-    return Machine(outside).typeOf(*named->type);
+    return Machine(globalScope).typeOf(*named->type);
   auto [low, high] = source.ranges.at(name);
   Type range{Type::Kind::Int, std::pair(Integer(low), Integer(high))};
   std::set<Integer> numbers;

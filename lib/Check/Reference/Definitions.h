@@ -26,7 +26,7 @@ using Name = const Words *;
 /// The actions, channels and shared variables that a component or observer mentions, even in dead code.
 struct Uses {
   llvm::SetVector<Name> actions;
-  llvm::SetVector<Name> steps;                          ///< The actions that are names of steps.
+  llvm::SetVector<Name> steps; ///< The actions that are names of steps.
   /// The channels and operations that are read and written. A provider reads its operations, and callers write them.
   llvm::MapVector<Name, const Channel *> reads, writes;
   llvm::StringSet<> shared;
@@ -35,7 +35,8 @@ struct Uses {
 
 /// The effects of a function, including those of its callees (docs/semantics.md, Functions).
 struct Effects {
-  bool acts = false; ///< True if it communicates, has `idle` or `accept`, or assigns a variable that is not its own.
+  bool hasSideEffects =
+      false; ///< True if it communicates, has `idle` or `accept`, or assigns a variable that is not its own.
   bool hasSteps = false;    ///< Has statements other than initialized declarations, assignments, `if` and `return`.
   bool readsShared = false; ///< Reads a shared variable.
   bool hasRanges = false;   ///< Has ranges, arrays or records of its own.
@@ -47,7 +48,7 @@ struct Effects {
   llvm::SmallVector<llvm::StringRef, 2> assigned = {};
   std::set<llvm::StringRef> changed = {}; ///< The other variables that it assigns.
 
-  bool onlyComputes() const { return !acts && !hasSteps; }
+  bool onlyComputes() const { return !hasSideEffects && !hasSteps; }
 };
 
 enum ThreadStatus { Unstarted, Started, Ended };
@@ -62,7 +63,7 @@ struct Instance {
   llvm::StringMap<const ast::FunctionStatement *> functions = {}, operations = {};
   /// A spawned thread. Its hidden shared record holds its ThreadStatus and its arguments.
   struct Child {
-    const ThreadPlan::Entry *planned;
+    const ThreadPlan::Entry *planEntry;
     const ast::Identifier *record;
   };
   std::vector<Child> children = {};
@@ -71,7 +72,7 @@ struct Instance {
   bool isJoined = false;
   bool hasFairness = false; ///< True if the component has a `weak` or `strong` statement.
   /// Copies the contents of the buffers with this name into a value that holds empty queues.
-  std::function<void(llvm::StringRef, Datum &)> look = {};
+  std::function<void(llvm::StringRef, Datum &)> readBuffers = {};
   /// A cache, keyed by function and by the number of the component's variables that the function sees.
   mutable std::map<std::pair<const ast::FunctionStatement *, uint32_t>, Effects> effects = {};
 
@@ -86,7 +87,7 @@ struct SharedChannel {
   const ast::ChannelDefinition *definition;
   /// The underlying channels, if this one is not shared. Its variable then stays empty, and a read gets the buffers'
   /// contents.
-  std::vector<const Channel *> viewed = {};
+  std::vector<const Channel *> unsharedBuffers = {};
 };
 
 /// The definitions of a model by name. This object also owns the interned types and labels, and records the *obstacle*:
@@ -144,11 +145,14 @@ public:
                                   llvm::SMRange last);
   /// The implicit condition variable of each mutex.
   llvm::StringMap<const ast::Identifier *> condsOfMutexes;
-  llvm::DenseSet<const ast::LabelElement *> chanPolls; ///< The labels that ast::pollsOf() finds in any `select`.
+  llvm::DenseSet<const ast::LabelElement *>
+      chanPolls;             ///< The labels that ast::nonblockingCallsOf() finds in any `select`.
   llvm::StringSet<> spawned; ///< The names of the components that another component spawns.
   bool isMutex(llvm::StringRef name) const { return mutexes.contains(name); }
   /// Whether the name is that of unshared buffers whose contents a component may read.
-  bool isViewed(llvm::StringRef name) const { return queues.contains(name) && !queues.at(name).viewed.empty(); }
+  bool isReadableBuffer(llvm::StringRef name) const {
+    return queues.contains(name) && !queues.at(name).unsharedBuffers.empty();
+  }
 
   /// Returns the members of a named set. They are values of an enumeration if all of them are plain names.
   std::vector<Datum> membersOf(llvm::ArrayRef<Words> set);
@@ -167,15 +171,15 @@ public:
   llvm::ArrayRef<Datum> candidatesOf(const Type &set) const { return candidates.at(set.setOf); }
   Name nameOf(const Words &label) { return &*labels.insert(label).first; }
   /// Returns the label `c.clear`, for either end of a buffer.
-  Name clearingOf(const Channel &channel) {
-    return nameOf(followedBy(channel.input->name, {channel.freeWord("clear")}));
+  Name clearLabelOf(const Channel &channel) {
+    return nameOf(followedBy(channel.input->name, {channel.escapedWord("clear")}));
   }
-  /// Whether an action is the clearingOf() some channel.
+  /// Whether an action is the clearLabelOf() some channel.
   bool isClearing(Name action) {
-    const Channel *cleared = channel(WordsRef(*action).drop_back());
-    return cleared && cleared->input && clearingOf(*cleared) == action;
+    const Channel *clearedChannel = channel(WordsRef(*action).drop_back());
+    return clearedChannel && clearedChannel->input && clearLabelOf(*clearedChannel) == action;
   }
-  /// Whether an action is the clearingOf() a channel but for a number that is no declared index, as in `c.7.clear`.
+  /// Whether an action is the clearLabelOf() a channel but for a number that is no declared index, as in `c.7.clear`.
   /// Records an obstacle if a computed word may be a wrong index.
   bool clearsUndeclared(WordsRef action, bool mayHaveComputedWords = false);
   const Process &keep(Process process) { return kept.emplace_back(std::move(process)); }
@@ -186,7 +190,7 @@ public:
   void giveUp(llvm::StringRef reason);
   /// Returns true if there is no obstacle. First records one if the budget has ended, or if `size` or `depth` is too
   /// large.
-  bool goesOn(size_t size = 0);
+  bool canContinue(size_t size = 0);
   llvm::Error takeObstacle();
 
   const Source &source;
@@ -202,14 +206,14 @@ public:
   bool isBeyondBound = false;      ///< If true, the bound cuts no step, and numbers may leave their ranges.
   /// The buffered channels that are shared or whose contents are read, by name.
   std::map<llvm::StringRef, SharedChannel> queues;
-  const Instance outside; ///< The scope of code outside all components.
+  const Instance globalScope; ///< The scope of code outside all components.
   /// The statements that have run to compute constants, keyed by their start.
-  llvm::DenseMap<const char *, llvm::SMRange> computed;
+  llvm::DenseMap<const char *, llvm::SMRange> constantStatements;
 
 private:
   void addChannels(const ast::ChannelDefinition &definition);
   void addTypedConstant(const ast::ConstDefinition &definition);
-  void addViews();
+  void addReadableBuffers();
   void addSharedVariables();
   void noteCallsOfThreads();
 
@@ -230,7 +234,7 @@ private:
   llvm::BumpPtrAllocator nodes;
   llvm::DenseMap<const char *, const ast::Expr *> lastPositions;
   std::string obstacle;
-  size_t polls = 0;
+  size_t budgetPollCount = 0;
 };
 
 } // namespace tenon::reference

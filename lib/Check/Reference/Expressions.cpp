@@ -122,7 +122,7 @@ static Datum adapted(Datum value, const Type &type) {
 
 /// Gives a label or a value in braces the type of `other`, with which it is compared. Without such a type, a label gets
 /// the first visible enumeration that has it as a member.
-Datum Machine::numbered(const Datum &value, SMLoc place, const Datum &other) const {
+Datum Machine::resolveLabel(const Datum &value, SMLoc place, const Datum &other) const {
   if (value.kind == Datum::Kind::Parts && !value.type && other.type)
     return convert(value, *stripOption(other.type)).value_or(value);
   if (value.kind != Datum::Kind::Label)
@@ -167,7 +167,7 @@ bool Machine::wantsNumberFor(const Type &own) const {
 /// "A component's own variable hides a shared variable of the same name. So does the member of an enumeration, where
 /// such a member is expected." "A whole record or array is read in one step."
 void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::PathStep> steps) {
-  if (!hasQueueIndices(frame, root.name, steps) || !hasIndices(frame, steps, 0))
+  if (!evaluateQueueIndices(frame, root.name, steps) || !evaluateIndices(frame, steps, 0))
     return;
   const Variable *own = find(root.name);
   if (steps.empty() && (!own || own->isConstant())) {
@@ -175,7 +175,7 @@ void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::Path
     while (expected && expected->kind == Type::Kind::Array)
       expected = &expected->part(0);
     if (own)
-      return yield(own->life == Variable::Lifetime::Index ? asLabel(own->value) : own->value);
+      return yield(own->lifetime == Variable::Lifetime::Index ? asLabel(own->value) : own->value);
     if (const Type *plain = stripOption(expected);
         plain && plain->kind == Type::Kind::Enum && is_contained(plain->members, root.name))
       return yield(Datum::ofLabel(root.name));
@@ -184,10 +184,11 @@ void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::Path
     if (auto typed = file().typedConstants.find(root.name); typed != file().typedConstants.end())
       return yield(wantsNumberFor(*typed->second.type) ? wrap(typed->second.number, intType()) : typed->second);
     if (auto constant = file().source.constants.find(root.name); constant != file().source.constants.end())
-      return yield(isEnumerator(constant->second, file()) ? numbered(Datum::ofIndex(constant->second), root.range.Start)
-                                                          : Datum::ofIndex(constant->second));
-    if (!findShared(root.name) || file().isViewed(root.name))
-      return yield(undeclared(root, frame.expected));
+      return yield(isEnumerator(constant->second, file())
+                       ? resolveLabel(Datum::ofIndex(constant->second), root.range.Start)
+                       : Datum::ofIndex(constant->second));
+    if (!findShared(root.name) || file().isReadableBuffer(root.name))
+      return yield(valueOfUndeclared(root, frame.expected));
   }
   // Only the variables of the functions that a constant calls have values.
   if (wantsConstant &&
@@ -202,7 +203,7 @@ void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::Path
   if (!place.variable) // "It fails if there is no such component."
     return yield(fail());
   if (std::optional<Datum> value = load(place)) {
-    noteReading({*value, place.cell});
+    recordRead({*value, place.cell});
     yield(std::move(*value));
   }
 }
@@ -220,11 +221,11 @@ void Machine::part(Frame &frame, const ast::PartExpr &e) {
   for (const ast::PathStep &step : e.steps) {
     if (!place.exists || (step.index && next == frame.values.size()))
       break;
-    descend(place, step, step.index ? frame.values[next++] : Datum());
+    selectPart(place, step, step.index ? frame.values[next++] : Datum());
   }
   if (!place.exists)
     frame.values.front() = {};
-  if (hasIndices(frame, e.steps, 1))
+  if (evaluateIndices(frame, e.steps, 1))
     yield(place.exists ? *load(place) : Datum());
 }
 
@@ -234,7 +235,7 @@ Datum Machine::asBitsIf(const Type *expected, const Datum &value) {
   while (expected && expected->kind == Type::Kind::Array)
     expected = &expected->part(0);
   bool adapts = expected && expected->kind == Type::Kind::Bits && value.type && value.type->kind == Type::Kind::Int;
-  return adapts ? fitted(value, *expected) : value;
+  return adapts ? convertOrFail(value, *expected) : value;
 }
 
 void Machine::unary(Frame &frame, const ast::UnaryExpr &e) {
@@ -259,28 +260,28 @@ static bool outgrowsNumbers(ast::BinaryOperator op, const Datum &left, const Dat
 
 /// Applies a binary operator. "A component goes to ERROR when it divides by zero." A path on which numbers grow too
 /// long is dropped, and the state is marked as partial.
-Datum Machine::combined(ast::BinaryOperator op, const Datum &left, const Datum &right) {
+Datum Machine::applyBinary(ast::BinaryOperator op, const Datum &left, const Datum &right) {
   bool isEquality = op == ast::BinaryOperator::Equal || op == ast::BinaryOperator::NotEqual;
   if ((isOption(left.type) || isOption(right.type)) &&
       (op < ast::BinaryOperator::Equal || op > ast::BinaryOperator::GreaterEqual))
-    return combined(op, valueIn(left), valueIn(right));
+    return applyBinary(op, unwrapOption(left), unwrapOption(right));
   if (!isEquality && isContainer(left.type) && (left.type->isSequence() || left.type != right.type))
-    return combinedContainers(op, left, valueIn(right));
-  if (others && outgrowsNumbers(op, left, right)) {
-    file().isPartial = isRuledOut = true;
+    return applyToContainers(op, left, unwrapOption(right));
+  if (pendingCopies && outgrowsNumbers(op, left, right)) {
+    file().isPartial = isInfeasible = true;
     return {};
   }
   if (op >= ast::BinaryOperator::Add && op != ast::BinaryOperator::In &&
       (promoted(left.type) != left.type || promoted(right.type) != right.type))
-    return combined(op, {left.kind, promoted(left.type), left.number},
-                    {right.kind, promoted(right.type), right.number});
+    return applyBinary(op, {left.kind, promoted(left.type), left.number},
+                       {right.kind, promoted(right.type), right.number});
   const Type *type = takesCount(op) ? nullptr : commonType(left.type, right.type);
   std::optional<Datum> value = apply(op, asBitsIf(type, left), asBitsIf(type, right));
   return value ? std::move(*value) : fail();
 }
 
 /// Widens the integer range of a set or list type to include the elements of `other`. Returns any other type unchanged.
-const Type *Machine::withMembersOf(const Type *other, const Type *type) const {
+const Type *Machine::widenedToElementsOf(const Type *other, const Type *type) const {
   if (!isContainer(type) || !isContainer(other = stripOption(other)))
     return type;
   const Type &own = type->element(), &more = other->element();
@@ -294,17 +295,17 @@ const Type *Machine::withMembersOf(const Type *other, const Type *type) const {
 
 /// Returns the expected type for an operand. A `{}` takes the declared type of the other operand, unless its own
 /// operand already has a type.
-const Type *Machine::typeBeside(const ast::Expr &operand, const ast::Expr &neighbor, const Type *type) const {
+const Type *Machine::typeFromNeighbor(const ast::Expr &operand, const ast::Expr &neighbor, const Type *type) const {
   auto isEmpty = [](const ast::Expr &e) { return isa<ast::ListExpr>(e) && cast<ast::ListExpr>(e).items.empty(); };
-  if (!type || type->kind != Type::Kind::Int || !anyPart(operand, isEmpty))
+  if (!type || type->kind != Type::Kind::Int || !anySubexpression(operand, isEmpty))
     return type;
   if (typeOf(operand))
     return nullptr;
   if (const auto *paren = dyn_cast<ast::ParenExpr>(&neighbor))
-    return typeBeside(operand, *paren->inner, type);
+    return typeFromNeighbor(operand, *paren->inner, type);
   const auto *name = dyn_cast<ast::NameExpr>(&neighbor);
   if (const auto *constant = name && !find(name->name) ? file().find<ast::ConstDefinition>(name->name) : nullptr)
-    return constant->type ? &Machine(file().outside).typeOf(*constant->type) : type;
+    return constant->type ? &Machine(file().globalScope).typeOf(*constant->type) : type;
   const Type *declared = isa<ast::UnaryExpr, ast::BinaryExpr>(neighbor) ? nullptr : typeOf(neighbor);
   return declared ? stripOption(declared) : &intType();
 }
@@ -323,28 +324,28 @@ void Machine::binary(Frame &frame, const ast::BinaryExpr &e) {
   bool sharesType = !takesCount(e.op) && e.op != Op::And && e.op != Op::Or;
   const Type *whole = stripOption(frame.expected);
   if (frame.values.empty() && isContainer(whole))
-    return evaluate(*e.lhs, withMembersOf(typeOf(*e.rhs), whole));
+    return evaluate(*e.lhs, widenedToElementsOf(typeOf(*e.rhs), whole));
   if (frame.values.empty() && frame.expected && e.op == Op::ShiftLeft)
     return evaluate(*e.lhs, frame.expected);
   if (frame.values.empty())
-    return evaluate(*e.lhs, sharesType ? typeBeside(*e.lhs, *e.rhs, typeOf(*e.rhs)) : nullptr);
+    return evaluate(*e.lhs, sharesType ? typeFromNeighbor(*e.lhs, *e.rhs, typeOf(*e.rhs)) : nullptr);
   if (frame.values.size() == 2) {
     for (size_t side = 0; side < 2; ++side) {
       Datum &own = frame.values[side], &other = frame.values[1 - side];
       // FSP indices and parameters hold a member of an `enum` as a label. Beside an integer, convert it to its number.
       if (own.kind == Datum::Kind::Label && isEnumerator(own.label, file()) && other.type &&
           other.type->kind == Type::Kind::Int)
-        own = numbered(own, e.range.Start);
+        own = resolveLabel(own, e.range.Start);
       else if (orders)
-        own = numbered(own, e.range.Start, other);
+        own = resolveLabel(own, e.range.Start, other);
     }
     if (e.op == Op::ShiftLeft)
       frame.values[0] = asBitsIf(frame.expected, frame.values[0]);
-    return yield(combined(e.op, frame.values[0], frame.values[1]));
+    return yield(applyBinary(e.op, frame.values[0], frame.values[1]));
   }
   if (e.op == Op::And || e.op == Op::Or) {
-    bool left = holds(frame.values.front());
-    if (mayMeetMark())
+    bool left = testCondition(frame.values.front());
+    if (mayReachMark())
       noteBranch(*e.lhs, effectsOf(*e.rhs));
     // "Outside of a quantifier, `&&` and `||` are constant only if both operands are."
     if (left == (e.op == Op::Or) && (!wantsConstant || isWithinQuantifier()))
@@ -353,7 +354,7 @@ void Machine::binary(Frame &frame, const ast::BinaryExpr &e) {
       frame.values.front() = Datum::ofBool(left);
   }
   const Type *left = frame.values.front().type ? frame.values.front().type : typeOf(*e.lhs);
-  evaluate(*e.rhs, sharesType ? withMembersOf(whole, typeBeside(*e.rhs, *e.lhs, left)) : nullptr);
+  evaluate(*e.rhs, sharesType ? widenedToElementsOf(whole, typeFromNeighbor(*e.rhs, *e.lhs, left)) : nullptr);
 }
 
 /// Whether the current expression is inside `e % 1`, which reads nothing. So `i = (i + 1) % N` with N = 1 is a plain
@@ -364,7 +365,7 @@ bool Machine::isWithinRemainderByOne() const {
     if (!frame.as<ast::Expr>())
       break;
     const auto *e = dyn_cast<ast::BinaryExpr>(frame.as<ast::Expr>());
-    if (!e || e->op != ast::BinaryOperator::Remainder || anyPart(*e, isCall))
+    if (!e || e->op != ast::BinaryOperator::Remainder || anySubexpression(*e, isCall))
       continue;
     if (std::optional<Datum> divisor = constant(*e->rhs); divisor && divisor->number == Rational(Integer(1)))
       return true;
@@ -374,8 +375,8 @@ bool Machine::isWithinRemainderByOne() const {
 
 bool Machine::isWithinQuantifier() const {
   for (const Frame &frame : reverse(thread.frames))
-    if (frame.sight != Frame::Visibility::All || isa_and_nonnull<ast::QuantifierExpr>(frame.as<ast::Expr>()))
-      return frame.sight == Frame::Visibility::All;
+    if (frame.visibility != Frame::Visibility::All || isa_and_nonnull<ast::QuantifierExpr>(frame.as<ast::Expr>()))
+      return frame.visibility == Frame::Visibility::All;
   return false;
 }
 
@@ -385,12 +386,12 @@ void Machine::conditional(Frame &frame, const ast::ConditionalExpr &e) {
     return evaluate(*e.condition);
   const Type *type = typeOf(e);
   if (frame.values.size() == 1) {
-    bool isFirst = holds(frame.values.front());
+    bool isFirst = testCondition(frame.values.front());
     for (const ast::Expr *side : {e.whenTrue, e.whenFalse})
-      if (mayMeetMark())
+      if (mayReachMark())
         noteBranch(*e.condition, effectsOf(*side));
     const ast::Expr &taken = isFirst ? *e.whenTrue : *e.whenFalse, &other = isFirst ? *e.whenFalse : *e.whenTrue;
-    return evaluate(taken, frame.expected ? frame.expected : typeBeside(taken, other, type));
+    return evaluate(taken, frame.expected ? frame.expected : typeFromNeighbor(taken, other, type));
   }
   Datum value = asBitsIf(type, frame.values.back());
   yield(type ? adapted(value, *commonType(type, value.type)) : value);
@@ -421,7 +422,7 @@ void Machine::list(Frame &frame, const ast::ListExpr &e) {
 void Machine::conversion(Frame &frame, const ast::CallExpr &e) {
   if (frame.values.empty())
     return evaluate(*e.arguments.front());
-  Datum value = numbered(frame.values.front(), e.range.Start);
+  Datum value = resolveLabel(frame.values.front(), e.range.Start);
   yield(value.kind == Datum::Kind::Undefined ? Datum() : wrap(value.number, *typeOf(e)));
 }
 
@@ -431,7 +432,7 @@ void Machine::macro(Frame &frame, const ast::MacroDefinition &definition, const 
     return evaluate(*e.arguments[frame.values.size()], &intType());
   if (frame.values.size() > e.arguments.size())
     return yield(Datum(frame.values.back()));
-  frame.sight = Frame::Visibility::File;
+  frame.visibility = Frame::Visibility::File;
   for (auto [formal, value] : zip(definition.formals, frame.values))
     frame.locals.push_back({&formal, value, Variable::Lifetime::Index});
   evaluate(*definition.value);

@@ -27,10 +27,10 @@ std::optional<Datum> Machine::constant(const ast::Expr &e, const Type *expected)
 }
 
 /// Whether an expression mentions the variable of an enclosing `choose`. Quantifiers shadow the `hidden` names.
-bool Machine::namesChosen(const ast::Expr &e, ArrayRef<StringRef> hidden) const {
+bool Machine::mentionsChooseVariable(const ast::Expr &e, ArrayRef<StringRef> hidden) const {
   if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&e)) {
     SmallVector<StringRef> inner(hidden);
-    auto names = [&](const ast::Expr *part) { return part && namesChosen(*part, inner); };
+    auto names = [&](const ast::Expr *part) { return part && mentionsChooseVariable(*part, inner); };
     bool isNamed = names(quantifier->otherwise);
     for (const ast::IndexSpec &index : quantifier->indices) {
       isNamed |= any_of(operandsOf(index), names);
@@ -48,31 +48,32 @@ bool Machine::namesChosen(const ast::Expr &e, ArrayRef<StringRef> hidden) const 
       for (const ast::IndexSpec &index : chosen->indices)
         if (&*index.variable == named->name)
           return true;
-  return any_of(subexpressionsOf(e), [&](const ast::Expr *operand) { return namesChosen(*operand, hidden); });
+  return any_of(subexpressionsOf(e),
+                [&](const ast::Expr *operand) { return mentionsChooseVariable(*operand, hidden); });
 }
 
 /// Whether an expression is plain FSP, which has only numbers, constants, parameters and indices.
-bool Machine::isPlain(const ast::Expr &e) const {
+bool Machine::isPlainFsp(const ast::Expr &e) const {
   if (const auto *name = dyn_cast<ast::NameExpr>(&e)) {
     const Variable *own = find(name->name);
-    return own ? own->life == Variable::Lifetime::Index : file().mayBeConstant(name->name);
+    return own ? own->lifetime == Variable::Lifetime::Index : file().mayBeConstant(name->name);
   }
   return !isa<ast::PathExpr, ast::QuantifierExpr, ast::ConditionalExpr, ast::ListExpr, ast::ContainerExpr>(e) &&
          !calleeOf(e, file()) &&
-         all_of(subexpressionsOf(e), [&](const ast::Expr *operand) { return isPlain(*operand); });
+         all_of(subexpressionsOf(e), [&](const ast::Expr *operand) { return isPlainFsp(*operand); });
 }
 
-bool Machine::isPlain(const ast::LabelElement &label) const {
+bool Machine::isPlainFsp(const ast::LabelElement &label) const {
   return all_of(label.parts, [&](const ast::LabelPart &part) {
-    return !part.index.low || part.index.high || isPlain(*part.index.low);
+    return !part.index.low || part.index.high || isPlainFsp(*part.index.low);
   });
 }
 
 /// Collects the Effects of a function or an expression, and tracks the names that are declared within it.
 class Machine::EffectFinder {
 public:
-  EffectFinder(const Machine &machine, ArrayRef<const ast::FunctionStatement *> callers, Frame::Visibility sight)
-      : machine(machine), callers(callers), sight(sight) {}
+  EffectFinder(const Machine &machine, ArrayRef<const ast::FunctionStatement *> callers, Frame::Visibility visibility)
+      : machine(machine), callers(callers), visibility(visibility) {}
 
   void visit(const ast::FunctionStatement &function) {
     found.hasSteps |= function.result.kind == ast::TypeName::Kind::Void;
@@ -106,7 +107,7 @@ public:
     if (const auto *formal = node.as<ast::Formal>()) {
       locals.push_back(formal->name.name);
       if (machine.file().isReference(*formal))
-        found.acts = found.hasSteps = found.mayVary = true;
+        found.hasSideEffects = found.hasSteps = found.mayVary = true;
     }
     if (const auto *index = node.as<ast::IndexSpec>(); index && index->variable)
       locals.push_back(index->variable->name);
@@ -118,7 +119,7 @@ private:
   /// Whether a declaration has only scalars whose initializers consist of numbers and constants.
   bool isFixed(const ast::Declaration &declaration) const {
     return all_of(declaration.items, [&](const ast::Declarator &item) {
-      return item.sizes.empty() && !ast::anyPart(*item.initial, [&](const ast::Expr &part) {
+      return item.sizes.empty() && !ast::anySubexpression(*item.initial, [&](const ast::Expr &part) {
                const auto *name = dyn_cast<ast::NameExpr>(&part);
                return name ? !machine.file().mayBeConstant(name->name)
                            : isa<ast::PathExpr, ast::CallExpr, ast::ListExpr>(part);
@@ -170,8 +171,8 @@ private:
     if (!quantifier || quantifier->otherwise || !quantifier->indices.front().high)
       return false;
     auto valueOf = [&](const ast::Expr &bound) {
-      return sight == Frame::Visibility::All ? constantIn(machine, bound)
-                                             : constantIn(machine.atHeadOf(*callers.back()), bound);
+      return visibility == Frame::Visibility::All ? constantIn(machine, bound)
+                                                  : constantIn(machine.signatureScopeOf(*callers.back()), bound);
     };
     std::optional<Datum> low = valueOf(*quantifier->indices.front().low),
                          high = valueOf(*quantifier->indices.front().high);
@@ -179,12 +180,12 @@ private:
   }
 
   bool isAtTop(StringRef name) const {
-    const Variable *own = is_contained(locals, name) ? nullptr : machine.find(name, sight);
+    const Variable *own = is_contained(locals, name) ? nullptr : machine.find(name, visibility);
     return own && !own->isConstant() && own == machine.find(name, Frame::Visibility::Component);
   }
 
   void read(StringRef name) {
-    bool isShared = machine.findShared(name) && !is_contained(locals, name) && !machine.find(name, sight);
+    bool isShared = machine.findShared(name) && !is_contained(locals, name) && !machine.find(name, visibility);
     found.readsShared |= isShared;
     found.accesses += isShared;
     found.readsOwn |= isAtTop(name);
@@ -200,13 +201,13 @@ private:
       Machine answering(provider);
       EffectFinder finder(answering, operation, Frame::Visibility::Component);
       finder.visit(*operation);
-      return finder.found.acts;
+      return finder.found.hasSideEffects;
     });
   }
 
   /// Records an argument that is passed by reference as assigned.
   void lend(const ast::Expr &argument) {
-    StringRef root = lentBy(argument).root.name;
+    StringRef root = lvalueOf(argument).root.name;
     if (count(locals, root) == 1)
       found.assigned.push_back(root);
     else if (!is_contained(locals, root))
@@ -217,21 +218,21 @@ private:
     if (Builtin builtin = machine.builtinAt(callee); builtin != Builtin::None) {
       if (builtin >= Builtin::Extreme)
         return;
-      found.acts = found.hasSteps = found.mayVary = true;
+      found.hasSideEffects = found.hasSteps = found.mayVary = true;
       found.callsSteps |= builtin == Builtin::Wait;
       found.accesses += 2;
       return builtin <= Builtin::Count ? lend(*arguments.front()) : void();
     }
     StringRef root = callee.parts.front().name;
-    bool isMutex = machine.file().isMutex(root) && !is_contained(locals, root) && !machine.find(root, sight);
+    bool isMutex = machine.file().isMutex(root) && !is_contained(locals, root) && !machine.find(root, visibility);
     const ast::FunctionStatement *function =
         isMutex && callee.parts.size() > 1 ? nullptr : functionCalled(callee, callers, *machine.instance);
-    Effects more = function ? machine.effectsOf(*function, callers) : Effects{.acts = true};
+    Effects more = function ? machine.effectsOf(*function, callers) : Effects{.hasSideEffects = true};
     for (auto [formal, argument] : zip(function ? function->formals : ArrayRef<ast::Formal>(), arguments))
       if (machine.file().isReference(formal))
         lend(*argument);
     found.callsSteps |= function && (!usesResult || !more.onlyComputes() || more.readsShared);
-    found.acts |= more.acts;
+    found.hasSideEffects |= more.hasSideEffects;
     found.changed.merge(more.changed);
     found.hasSteps |= more.hasSteps;
     found.readsShared |= more.readsShared;
@@ -239,9 +240,9 @@ private:
     found.readsOwn |= more.readsOwn;
     found.writesOwn |= more.writesOwn;
     found.accesses += !function ? 1 : more.onlyComputes() && !more.readsShared ? 0 : 2;
-    bool isAnswering = !callers.empty() && callers.front()->isOperation;
+    bool isInOperation = !callers.empty() && callers.front()->isOperation;
     found.mayVary |=
-        more.mayVary || (!function && usesResult && !isAnswering && changesProvider(callee.parts.back().name));
+        more.mayVary || (!function && usesResult && !isInOperation && changesProvider(callee.parts.back().name));
   }
 
   void visit(const ast::TypeName &type) {
@@ -277,7 +278,7 @@ private:
       found.assigned.push_back(changed->parts.front().name);
     else if (changed && !isOwn)
       found.changed.insert(changed->parts.front().name);
-    found.acts |= !assigns || !isOwn;
+    found.hasSideEffects |= !assigns || !isOwn;
     found.mayVary |= simple.kind == Kind::Read;
     if (assigns && isAtTop(changed->parts.front().name)) {
       found.writesOwn = true;
@@ -293,7 +294,7 @@ private:
     found.mayVary |=
         (claim && !claim->isAssert) || isa<ast::LoopStatement, ast::ForEachStatement, ast::SelectStatement,
                                            ast::ChooseStatement, ast::AtomicStatement, ast::WhenStatement>(statement);
-    found.acts |=
+    found.hasSideEffects |=
         (jump && jump->word == ast::JumpStatement::Word::Accept) ||
         (isa<ast::AtomicStatement>(statement) && cast<ast::AtomicStatement>(statement).name) ||
         isa<ast::UnfairStatement, ast::FairStatement, ast::IdleStatement, ast::SynchronizedStatement>(statement);
@@ -325,7 +326,7 @@ private:
 
   const Machine &machine;
   ArrayRef<const ast::FunctionStatement *> callers;
-  Frame::Visibility sight;
+  Frame::Visibility visibility;
   SmallVector<StringRef, 8> locals;
 };
 
@@ -359,16 +360,16 @@ bool Machine::isOneStep(const ast::WhenStatement &statement) const {
 
 /// Whether a declaration shares a step with what follows it in a branch: "A declaration with a constant initializer
 /// does not choose a branch." Function parameters and the variable of a `choose` do not count as constants here.
-bool Machine::joinsBranch(const ast::Expr &initializer, const Type &type) const {
-  const Frame *called = activation();
+bool Machine::sharesStepWithBranch(const ast::Expr &initializer, const Type &type) const {
+  const Frame *called = innermostCall();
   auto isParameter = [&](const ast::Expr &part) {
     const auto *name = dyn_cast<ast::NameExpr>(&part);
     const Variable *named = name && called ? find(name->name) : nullptr;
     return named && is_contained(make_pointer_range(called->locals), named);
   };
-  if (!hasChosen || namesChosen(initializer) || ast::anyPart(initializer, isParameter))
+  if (!hasTakenBranch || mentionsChooseVariable(initializer) || ast::anySubexpression(initializer, isParameter))
     return false;
-  std::optional<Datum> value = constant(initializer, &typeGiven(initializer, type));
+  std::optional<Datum> value = constant(initializer, &initializerType(initializer, type));
   return value && convert(*value, type);
 }
 

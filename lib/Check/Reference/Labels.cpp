@@ -13,7 +13,7 @@ static Datum asIndex(const Datum &constant) {
   return constant.type == &boolType() ? Datum::ofNumber(constant.number, intType()) : constant;
 }
 
-Datum Machine::joined(const Datum &before, const Datum &after) {
+Datum Machine::joinLabels(const Datum &before, const Datum &after) {
   if (before.kind == Datum::Kind::Undefined || after.kind == Datum::Kind::Undefined)
     return {};
   return Datum::ofPath(followedBy(before.label, after.words()));
@@ -23,19 +23,19 @@ Datum Machine::joined(const Datum &before, const Datum &after) {
 /// value of the current index.
 void Machine::run(Frame &frame, const ast::LabelElement &label) {
   if (frame.values.empty()) {
-    const Frame *called = activation();
+    const Frame *called = innermostCall();
     frame.values.push_back(called ? called->values.front() : Datum::ofPath({}));
     return;
   }
   if (frame.values.size() == 2) {
-    frame.values = {joined(frame.values[0], frame.values[1])};
+    frame.values = {joinLabels(frame.values[0], frame.values[1])};
     ++frame.count;
     return;
   }
   if (frame.count == label.parts.size())
     return yield(Datum(frame.values.front()));
   const ast::LabelPart &part = label.parts[frame.count];
-  if (part.kind == ast::LabelPart::Kind::Index && !standsForSeveral(part.index) && !isPlain(*part.index.low))
+  if (part.kind == ast::LabelPart::Kind::Index && !isSetOrRange(part.index) && !isPlainFsp(*part.index.low))
     return evaluate(*part.index.low);
 
   // "`put[0..1]` and `{a, b}.c` each stand for two labels. `put[i:R]` also binds `i` for the rest of the alternative."
@@ -54,18 +54,18 @@ void Machine::run(Frame &frame, const ast::LabelElement &label) {
 
 /// Whether an index is a set or range, and not one value. A name that the component does not declare is looked up as
 /// "set, range, parameter, constant".
-bool Machine::standsForSeveral(const ast::IndexSpec &index) const {
+bool Machine::isSetOrRange(const ast::IndexSpec &index) const {
   if (index.kind != ast::IndexSpec::Kind::Expression)
     return true;
   const auto *name = dyn_cast<ast::NameExpr>(index.low);
-  if (const Variable *own = name ? find(name->name) : nullptr; own && own->life != Variable::Lifetime::Index)
+  if (const Variable *own = name ? find(name->name) : nullptr; own && own->lifetime != Variable::Lifetime::Index)
     return false;
   return name && (isDefinedAt(file().setNamed(name->name), name->range.Start) ||
                   isDefinedAt(file().rangeNamed(name->name), name->range.Start));
 }
 
 std::vector<Datum> Machine::valuesOf(const ast::IndexSpec &index) const {
-  if (!standsForSeveral(index))
+  if (!isSetOrRange(index))
     return {asIndex(compute(*index.low))};
   if (index.kind == ast::IndexSpec::Kind::Set)
     return membersOf(*index.set);
@@ -119,7 +119,7 @@ void Machine::expand(ArrayRef<ast::LabelPart> parts, const Datum &before, std::v
     Machine within = inner();
     if (part.kind == ast::LabelPart::Kind::Index && part.index.variable)
       within.push(part.index.low).locals.push_back({&*part.index.variable, value, Variable::Lifetime::Index});
-    within.expand(parts.drop_front(), joined(before, value), labels);
+    within.expand(parts.drop_front(), joinLabels(before, value), labels);
   }
 }
 

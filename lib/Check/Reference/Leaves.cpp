@@ -49,15 +49,15 @@ private:
     if (thread.isUnstarted || (isAtEnd && !staysOn && instance.isJoined && !thread.hasFinished))
       return atStartOrFinish(thread, scene);
     StepPaths ways = machineAt(thread, scene, memory).step();
-    if (scene.notesAccesses)
+    if (scene.recordsAccesses)
       addReadsOfNamedSteps(ways);
-    LeafOffers prospect{{}, ways.missing, isAtEnd && !staysOn, ways.isIdle || (isAtEnd && staysOn)};
+    LeafOffers prospect{{}, ways.missingCell, isAtEnd && !staysOn, ways.isIdle || (isAtEnd && staysOn)};
     prospect.accepts = thread.mark == ast::LocalProcess::Mark::Accept || ways.accepts ||
                        (thread.mark == ast::LocalProcess::Mark::None && !hasAccept);
-    if (ways.missing)
+    if (ways.missingCell)
       return prospect;
     prospect.reads = std::move(ways.reads);
-    prospect.mayShare = !scene.shared->empty();
+    prospect.mayUseShared = !scene.shared->empty();
     if (ways.usesShared)
       prospect.after = [this, state, &scene](const Memory &stored) { return prospectWith(stored, state, scene); };
     for (Machine &machine : ways.done)
@@ -72,14 +72,15 @@ private:
     // its END and offers no operations."
     if (canCrash() && (isProvider || (!isAtEnd && !ways.hasStopped))) {
       Thread crashed{.variables = thread.variables, .declared = thread.declared, .hasCrashed = true};
-      prospect.offers.push_back(
-          {Offer::Kind::Action,
-           instance.file->nameOf({"crash"}),
-           {},
-           nullptr,
-           nullptr,
-           false,
-           always({.state = store.numberOf(std::move(crashed)), .ran = {instance.component->crash}, .isCrash = true})});
+      prospect.offers.push_back({Offer::Kind::Action,
+                                 instance.file->nameOf({"crash"}),
+                                 {},
+                                 nullptr,
+                                 nullptr,
+                                 false,
+                                 always({.state = store.numberOf(std::move(crashed)),
+                                         .executedRanges = {instance.component->crash},
+                                         .isCrash = true})});
     }
     if (canRestart() && (isProvider || !ways.hasStopped))
       prospect.offers.push_back(
@@ -96,7 +97,7 @@ private:
     LeafOffers prospect{.isIdle = thread.isUnstarted,
                         .accepts = mark == ast::LocalProcess::Mark::Accept ||
                                    (mark == ast::LocalProcess::Mark::None && !hasAccept),
-                        .mayShare = true};
+                        .mayUseShared = true};
     StepPaths ways = machineAt(thread, scene).startOrFinish();
     for (Machine &machine : ways.done)
       prospect.offers.push_back({.finish = always(outcomeOf(std::move(machine)))});
@@ -137,7 +138,7 @@ private:
   Outcomes restarted(const Thread &old, const LeafContext &scene) {
     std::vector<Machine> machines{machineAt({.hasRestarted = true}, scene)};
     machines.front().start();
-    machines.front().ran = {instance.component->crash};
+    machines.front().executedRanges = {instance.component->crash};
     for (auto [number, variable] : enumerate(old.variables)) {
       std::vector<Datum> values = isDurable(variable) ? std::vector{variable.value}
                                                       : completionsOf(machines.front().thread.variables[number].value);
@@ -169,8 +170,8 @@ private:
   Machine machineAt(const Thread &thread, const LeafContext &scene, const Memory &memory = nullptr) const {
     Machine machine(instance, thread, memory ? memory : scene.shared);
     machine.surroundings = instance.component ? nullptr : scene.surroundings;
-    machine.notesStatements = scene.notesStatements;
-    machine.notesAccesses = scene.notesAccesses;
+    machine.recordsStatements = scene.recordsStatements;
+    machine.recordsAccesses = scene.recordsAccesses;
     return machine;
   }
 
@@ -181,7 +182,7 @@ private:
   }
 
   Outcome outcomeOf(Machine machine) {
-    bool failsLate = machine.failsLate || (machine.hasOverflowed && machine.isOutOfRange());
+    bool failsUnlessCut = machine.failsUnlessCut || (machine.hasOverflowed && machine.isOutOfRange());
     bool isError = machine.hasFailed || machine.entersError;
     return {isError ? ErrorState : store.numberOf(std::move(machine.thread)),
             machine.hasFailed,
@@ -189,10 +190,10 @@ private:
             std::move(machine.result),
             storedBy(machine),
             machine.hasReadShared,
-            std::move(machine.ran),
+            std::move(machine.executedRanges),
             machine.isUnfair,
             /*isCrash=*/false,
-            failsLate,
+            failsUnlessCut,
             machine.isExplicitlyFair,
             std::move(machine.duties),
             std::move(machine.accesses),
@@ -201,11 +202,11 @@ private:
 
   Outcomes outcomesOf(StepPaths ways, bool listsReads = false) {
     assert(ways.waiting.empty() && "a step has one communication");
-    Outcomes outcomes{.missing = ways.missing, .isBlocked = ways.isBlocked, .usesShared = ways.usesShared};
+    Outcomes outcomes{.missingCell = ways.missingCell, .isBlocked = ways.isBlocked, .usesShared = ways.usesShared};
     if (listsReads)
       outcomes.reads = std::move(ways.reads);
     for (Machine &machine : ways.done) {
-      outcomes.mayWait |= machine.hasGuessed;
+      outcomes.mayWait |= machine.branchedOnUndefined;
       outcomes.all.push_back(outcomeOf(std::move(machine)));
     }
     return outcomes;
@@ -226,14 +227,14 @@ private:
                                                             : Offer::Kind::Call,
                 labelOf(wanted), machine.hasFailed ? Datum() : wanted.message, wanted.takes};
     if (offer.kind == Offer::Kind::Call && offer.label)
-      offer.gives = instance.file->signature(offer.label->back()).result;
+      offer.resultType = instance.file->signature(offer.label->back()).result;
     offer.shared = storedBy(machine);
     offer.finish = [this, machine = std::make_shared<Machine>(std::move(machine))](const Datum &value,
                                                                                    const Memory &memory) {
-      Outcomes outcomes = outcomesOf(machine->resume(value, memory), machine->notesAccesses && !machine->hasFailed);
+      Outcomes outcomes = outcomesOf(machine->resume(value, memory), machine->recordsAccesses && !machine->hasFailed);
       // Add the reads before the communication. They may depend on a partner's stores, so LeafOffers::reads may lack
       // them.
-      if (outcomes.reads && !machine->failsLate)
+      if (outcomes.reads && !machine->failsUnlessCut)
         copy_if(machine->accesses, std::back_inserter(*outcomes.reads), std::not_fn(&Access::isWrite));
       return outcomes;
     };
@@ -252,12 +253,12 @@ private:
                                                   {},
                                                   &machine.parametersOf(*function),
                                                   machine.resultOf(*function),
-                                                  machine.effectsOf(*function).acts});
+                                                  machine.effectsOf(*function).hasSideEffects});
         }
     for (const auto &[function, offer] : operations)
       offers.emplace_back(offer).finish = [this, state, &scene, operation = function](const Datum &arguments,
                                                                                       const Memory &memory) {
-        return outcomesOf(machineAt(store[state], scene, memory).answer(*operation, arguments), scene.notesAccesses);
+        return outcomesOf(machineAt(store[state], scene, memory).answer(*operation, arguments), scene.recordsAccesses);
       };
   }
 
@@ -278,7 +279,7 @@ LeafSummary ThreadLeaf::profile(bool isSure, const LeafContext &scene) {
   SetVector<uint32_t> reached;
   auto arrive = [&](Machine &machine) {
     profile.usesShared |= machine.hasReadShared || machine.hasWrittenShared;
-    if (!machine.entersError && !(isSure && machine.hasGuessed))
+    if (!machine.entersError && !(isSure && machine.branchedOnUndefined))
       reached.insert(places.numberOf(std::move(machine.thread)));
   };
   auto blindAt = [&](const Thread &thread) {
@@ -297,7 +298,7 @@ LeafSummary ThreadLeaf::profile(bool isSure, const LeafContext &scene) {
     profile.hasIdle |= ways.isIdle || (thread.frames.empty() && staysOn);
     for (const Machine &waiting : ways.waiting) {
       StepPaths rest = waiting.resume({});
-      if (!isSure || !all_of(rest.done, std::mem_fn(&Machine::hasGuessed)))
+      if (!isSure || !all_of(rest.done, std::mem_fn(&Machine::branchedOnUndefined)))
         profile.channels.insert(labelOf(waiting.communication));
       llvm::move(rest.done, std::back_inserter(ways.done));
     }
@@ -327,9 +328,10 @@ public:
     LeafOffers prospect{{}, std::nullopt, place.isEnd, isIdle || place.isIdle};
     for (const Process::Transition &transition : place.transitions) {
       Offer &offer = prospect.offers.emplace_back();
-      offer.finish = [&transition, notes = scene.notesStatements && transition.range.isValid()](const Datum &,
-                                                                                                const Memory &) {
-        return Outcomes{{{.state = transition.target, .ran = std::vector<SMRange>(notes ? 1 : 0, transition.range)}}};
+      offer.finish = [&transition, notes = scene.recordsStatements && transition.range.isValid()](const Datum &,
+                                                                                                  const Memory &) {
+        return Outcomes{
+            {{.state = transition.target, .executedRanges = std::vector<SMRange>(notes ? 1 : 0, transition.range)}}};
       };
       if (transition.action == Process::Silent)
         continue;

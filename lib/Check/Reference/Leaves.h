@@ -34,9 +34,10 @@ struct Outcome {
   Datum result = {};  ///< The return value of an operation.
   Memory shared = {}; ///< The new shared variables. Null unless the leaf has written one and has not failed.
   bool hasReadShared = false;
-  std::vector<llvm::SMRange> ran = {};
+  std::vector<llvm::SMRange> executedRanges = {};
   bool isUnfair = false, isCrash = false;
-  bool failsLate = false, isExplicitlyFair = false; ///< Copies of Machine::failsLate and Machine::isExplicitlyFair.
+  bool failsUnlessCut = false,
+       isExplicitlyFair = false; ///< Copies of Machine::failsUnlessCut and Machine::isExplicitlyFair.
   std::vector<FairnessConstraint> duties = {};
   std::vector<Access> accesses = {};
   bool isSpurious = false;
@@ -47,7 +48,7 @@ struct Outcome {
 struct Outcomes {
   std::vector<Outcome> all = {};
   /// An initial value that must be chosen first. If set, the other members are meaningless.
-  std::optional<Cell> missing = {};
+  std::optional<Cell> missingCell = {};
   bool isBlocked = false;
   bool mayWait = false;    ///< True if an undefined value decided whether the step continues.
   bool usesShared = false; ///< True if some path reads or writes a shared variable.
@@ -60,11 +61,11 @@ struct Outcomes {
 struct Offer {
   enum class Kind { Alone, Action, Write, Read, Call, Answer };
   Kind kind = Kind::Alone;
-  Name label = nullptr;        ///< Null for a step that is taken alone, and if an index is undefined.
-  Datum message = {};          ///< The written value, or the arguments. Undefined if the step has already failed.
-  const Type *takes = nullptr; ///< The type that a Read can store, or the parameter types of an operation.
-  const Type *gives = nullptr; ///< The result type of an operation, if it has one.
-  bool assigns = false; ///< True if the operation assigns a variable of its provider.
+  Name label = nullptr;             ///< Null for a step that is taken alone, and if an index is undefined.
+  Datum message = {};               ///< The written value, or the arguments. Undefined if the step has already failed.
+  const Type *takes = nullptr;      ///< The type that a Read can store, or the parameter types of an operation.
+  const Type *resultType = nullptr; ///< The result type of an operation, if it has one.
+  bool assigns = false;             ///< True if the operation assigns a variable of its provider.
   /// Runs the rest of the step, given the value that is read, the arguments or the result.
   std::function<Outcomes(const Datum &, const Memory &)> finish = {};
   Memory shared = {}; ///< The shared variables at the communication, or null if the step has not written any so far.
@@ -73,9 +74,9 @@ struct Offer {
 /// The offers and status of a leaf in one state.
 struct LeafOffers {
   std::vector<Offer> offers = {};
-  std::optional<Cell> missing = {};
+  std::optional<Cell> missingCell = {};
   bool hasEnded = false, isIdle = false, accepts = true;
-  bool mayShare = false; ///< True for a component of a model with shared variables.
+  bool mayUseShared = false; ///< True for a component of a model with shared variables.
   /// Recomputes the offers after a partner has written shared variables. Empty if the offers do not depend on those.
   std::function<LeafOffers(const Memory &)> after = {};
   std::vector<Access> reads = {}; ///< What any path reads before it waits or fails, if accesses are recorded.
@@ -91,7 +92,7 @@ struct LeafSummary {
 struct LeafContext {
   std::shared_ptr<Variables> shared;
   const Surroundings *surroundings = nullptr;
-  bool notesStatements = false, notesAccesses = false;
+  bool recordsStatements = false, recordsAccesses = false;
 };
 
 class Leaf {

@@ -23,7 +23,7 @@ bool Machine::isMutex(const ast::LabelElement &lock) const {
 /// it". "Unlocking a free mutex is an ERROR." The frame's first values are the mutex's indices.
 bool Machine::useMutex(Frame &frame, const ast::LabelElement &mutex, bool takes) {
   Path steps = pathOf(mutex);
-  if (!hasIndices(frame, steps, 0) || !beginsAccess())
+  if (!evaluateIndices(frame, steps, 0) || !beginsAccess())
     return false;
   Place place = locate({mutex.parts.front().name, mutex.parts.front().range}, steps, frame.values);
   Datum isHeld = load(place).value_or(Datum());
@@ -31,7 +31,7 @@ bool Machine::useMutex(Frame &frame, const ast::LabelElement &mutex, bool takes)
     return false;
   if (!takes && isHeld.kind == Datum::Kind::Number && !isTrue(isHeld.number))
     fail();
-  hasGuessed |= ignoresValues;
+  branchedOnUndefined |= ignoresValues;
   store(place, Datum::ofBool(takes));
   return true;
 }
@@ -55,8 +55,8 @@ bool Machine::useLock(Frame &frame, const ast::LabelElement *lock, bool takes) {
     return false;
   }
   StringRef name = takes ? "lock" : "unlock";
-  Datum arguments = fitted(Datum::ofParts({}), parametersOf(*file().operation(name)));
-  Datum label = joined(frame.values.front(), Datum::ofLabel(name));
+  Datum arguments = convertOrFail(Datum::ofParts({}), parametersOf(*file().operation(name)));
+  Datum label = joinLabels(frame.values.front(), Datum::ofLabel(name));
   return communicate({Communication::Kind::Call, std::move(label), std::move(arguments)}).has_value();
 }
 
@@ -87,17 +87,17 @@ void Machine::synchronize(Frame &frame, const ast::SynchronizedStatement &statem
   default:
     if (exit != Exit::ReturnValue) {
       drop();
-      return exit == Exit::End ? void() : leave(exit);
+      return exit == Exit::End ? void() : unwindTo(exit);
     }
     // A `return` "hands the value to the caller in one more step".
     if (Datum value = frame.values.back(); !returnsUnderLock(value) && beginsStep())
-      handOver(std::move(value));
+      returnFromCall(std::move(value));
   }
 }
 
 /// If the innermost frame is a `synchronized`, passes the jump on to it and returns true. "A jump releases the locks of
 /// all `synchronized` statements that it leaves, the innermost first."
-bool Machine::releasesFirst(Exit exit) {
+bool Machine::defersJumpToLock(Exit exit) {
   Frame &frame = thread.frames.back();
   if (!frame.asStatement<ast::SynchronizedStatement>())
     return false;
@@ -108,12 +108,12 @@ bool Machine::releasesFirst(Exit exit) {
 /// If a `synchronized` of the current function encloses this `return`, passes the value on to it, ends the step and
 /// returns true. "A `return` with a value computes it in a step under the locks, then releases them."
 bool Machine::returnsUnderLock(const Datum &value) {
-  const Frame *called = activation(), *innermost = &thread.frames.back();
+  const Frame *called = innermostCall(), *innermost = &thread.frames.back();
   if (std::none_of(called, innermost,
                    [](const Frame &frame) { return frame.asStatement<ast::SynchronizedStatement>(); }))
     return false;
   drop();
-  while (!releasesFirst(Exit::ReturnValue))
+  while (!defersJumpToLock(Exit::ReturnValue))
     drop();
   const Type &type = *resultOf(*called->as<ast::FunctionStatement>());
   thread.frames.back().values.push_back(ignoresValues ? Datum::filled(type, Datum::Kind::Undefined) : value);

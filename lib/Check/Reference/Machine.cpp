@@ -38,7 +38,7 @@ void Machine::start() {
       if (index.variable)
         thread.frames.back().locals.push_back({&*index.variable, valuesOf(index).front(), Variable::Lifetime::Index});
   }
-  isOver = true;
+  isStepOver = true;
   while (status == Status::Running)
     advance();
 }
@@ -49,11 +49,11 @@ StepPaths Machine::step() && {
   if (instance->locals.empty())
     thread.mark = ast::LocalProcess::Mark::None;
   for (const Frame &frame : thread.frames)
-    note(frame);
+    recordExecution(frame);
   isUnfair = any_of(thread.frames, [](const Frame &frame) { return frame.asStatement<ast::UnfairStatement>(); });
   isExplicitlyFair = instance->hasFairness;
   StepPaths ways = Machine(*this).runAll();
-  retest(ways);
+  retestAssume(ways);
   return ways;
 }
 
@@ -61,7 +61,7 @@ StepPaths Machine::resume(Datum value, const Memory &memory) const {
   Machine rest = *this;
   if (memory)
     rest.shared = memory;
-  rest.received = std::move(value);
+  rest.receivedValue = std::move(value);
   rest.hasCommunicated = true;
   rest.status = Status::Running;
   return std::move(rest).runAll();
@@ -69,8 +69,8 @@ StepPaths Machine::resume(Datum value, const Memory &memory) const {
 
 /// "The body of an operation runs in one step."
 StepPaths Machine::answer(const ast::FunctionStatement &operation, const Datum &arguments) && {
-  floor = thread.frames.size();
-  isAnswering = true;
+  baseDepth = thread.frames.size();
+  isInOperation = true;
   hasCommunicated = true;
   Frame &frame = push(&operation);
   frame.isAtomic = true;
@@ -102,22 +102,22 @@ StepPaths Machine::runAll() && {
   StepPaths ways;
   std::vector<Machine> pending;
   StringSet<> guessedAt;
-  guesses = &guessedAt;
+  forkPoints = &guessedAt;
   found = &ways;
-  others = &pending;
+  pendingCopies = &pending;
   pending.push_back(std::move(*this));
-  for (size_t count = 0; !pending.empty() && !ways.missing && count < MaxStepPaths; ++count) {
+  for (size_t count = 0; !pending.empty() && !ways.missingCell && count < MaxStepPaths; ++count) {
     Machine machine = std::move(pending.back());
     pending.pop_back();
     while (machine.status == Status::Running)
       machine.advance();
     machine.found = nullptr;
-    machine.others = nullptr;
-    machine.guesses = nullptr;
-    if (machine.status != Status::Blocked && !machine.isRuledOut)
+    machine.pendingCopies = nullptr;
+    machine.forkPoints = nullptr;
+    if (machine.status != Status::Blocked && !machine.isInfeasible)
       (machine.status == Status::Done ? ways.done : ways.waiting).push_back(std::move(machine));
   }
-  file().isPartial |= !pending.empty() && !ways.missing;
+  file().isPartial |= !pending.empty() && !ways.missingCell;
   markDoubts(ways);
   return ways;
 }
@@ -127,17 +127,17 @@ StepPaths Machine::runAll() && {
 void Machine::markDoubts(StepPaths &ways) const {
   std::set<std::string> partners;
   for (const Machine &machine : concat<Machine>(ways.done, ways.waiting))
-    if (machine.hasGuessed)
+    if (machine.branchedOnUndefined)
       partners.insert(machine.status == Status::Waiting ? machine.communication.label.text() : "");
   for (Machine &machine : concat<Machine>(ways.done, ways.waiting))
-    machine.isDoubtful |= machine.hasGuessed && partners.size() > 1;
+    machine.isDoubtful |= machine.branchedOnUndefined && partners.size() > 1;
 }
 
 /// Advances the innermost frame once. A step that has failed continues only to find its communication, because it
 /// "reaches ERROR only when its partners are ready".
 void Machine::advance() {
-  bool mayCommunicate = !hasCommunicated && !isOver && (!hasAccessed || isAtomic());
-  if (thread.frames.size() == floor || (hasFailed && !mayCommunicate && !received)) {
+  bool mayCommunicate = !hasCommunicated && !isStepOver && (!hasAccessed || isAtomic());
+  if (thread.frames.size() == baseDepth || (hasFailed && !mayCommunicate && !receivedValue)) {
     status = Status::Done;
     return;
   }
@@ -152,8 +152,8 @@ void Machine::advance() {
 /// Pushes a frame, which invalidates all references to other frames.
 Frame &Machine::push(Frame::Node node) {
   Frame &frame = thread.frames.emplace_back(Frame{node});
-  if (!isOver)
-    note(frame);
+  if (!isStepOver)
+    recordExecution(frame);
   return frame;
 }
 
@@ -166,7 +166,7 @@ void Machine::pop() {
 }
 
 void Machine::drop() {
-  note(thread.frames.back());
+  recordExecution(thread.frames.back());
   endScope(thread.frames.back());
   thread.frames.pop_back();
 }
@@ -174,31 +174,31 @@ void Machine::drop() {
 /// "A variable without an initializer … keeps its value when its declaration runs again."
 void Machine::endScope(Frame &frame) {
   for (Variable &variable : frame.locals)
-    if (variable.life == Variable::Lifetime::Kept && variable.value.has(Datum::Kind::Number))
+    if (variable.lifetime == Variable::Lifetime::Kept && variable.value.has(Datum::Kind::Number))
       thread.keep(std::move(variable));
   frame.locals.clear();
 }
 
 /// Removes the innermost frame, and appends its value to those of the enclosing frame.
 void Machine::yield(Datum value) {
-  if (isOption(value.type) && !takesOption())
-    value = valueIn(value);
+  if (isOption(value.type) && !acceptsOption())
+    value = unwrapOption(value);
   drop();
-  if (thread.frames.size() == floor)
+  if (thread.frames.size() == baseDepth)
     result = std::move(value);
   else
     thread.frames.back().values.push_back(std::move(value));
 }
 
-void Machine::note(const Frame &frame) {
+void Machine::recordExecution(const Frame &frame) {
   if (const auto *statement = outer ? frame.as<ast::Statement>() : nullptr)
-    file().computed.try_emplace(statement->range.Start.getPointer(), statement->range);
-  if (!notesStatements)
+    file().constantStatements.try_emplace(statement->range.Start.getPointer(), statement->range);
+  if (!recordsStatements)
     return;
   if (const auto *statement = frame.as<ast::Statement>())
-    ran.push_back(statement->range);
+    executedRanges.push_back(statement->range);
   if (const auto *action = frame.as<ast::Action>())
-    ran.push_back(action->range);
+    executedRanges.push_back(action->range);
 }
 
 //===----------------------------------------------------------------------===//
@@ -208,31 +208,31 @@ void Machine::note(const Frame &frame) {
 /// Makes a nondeterministic choice among `count` alternatives. Each other alternative gets a copy of the machine, which
 /// runs the current frame's code again. So the caller must not have changed anything yet.
 size_t Machine::choose(size_t count) {
-  if (decision)
-    return *std::exchange(decision, std::nullopt);
+  if (forcedChoice)
+    return *std::exchange(forcedChoice, std::nullopt);
   for (size_t way = count; way-- > 1;)
-    others->emplace_back(*this).decision = way;
+    pendingCopies->emplace_back(*this).forcedChoice = way;
   return 0;
 }
 
 /// Returns the value of a condition, and forks if it is undefined. A path that arrives where another has already forked
 /// is dropped.
-bool Machine::holds(const Datum &condition) {
+bool Machine::testCondition(const Datum &condition) {
   if (condition.kind != Datum::Kind::Undefined)
     return isTrue(condition.number);
-  if (!decision && !guesses->insert(thread.key() + (hasAccessed ? "a" : "")).second) {
+  if (!forcedChoice && !forkPoints->insert(thread.key() + (hasAccessed ? "a" : "")).second) {
     status = Status::Blocked;
     return false;
   }
-  hasGuessed = true;
+  branchedOnUndefined = true;
   return choose(2) == 0;
 }
 
 /// Blocks the path and returns false if the condition is false. A step that has failed, or that will fail unless the
 /// bound cuts it off, waits for nothing but its partner.
 bool Machine::waitsUntil(const Datum &condition) {
-  hasGuessed |= condition.kind == Datum::Kind::Undefined;
-  if (hasFailed || failsLate || condition.kind == Datum::Kind::Undefined || isTrue(condition.number))
+  branchedOnUndefined |= condition.kind == Datum::Kind::Undefined;
+  if (hasFailed || failsUnlessCut || condition.kind == Datum::Kind::Undefined || isTrue(condition.number))
     return true;
   found->isBlocked = true;
   status = Status::Blocked;
@@ -265,9 +265,9 @@ bool Machine::isIdle() const {
 /// Stops the machine and returns false if the current step is over. A `select` or a call asks this first, because it
 /// belongs to the step that follows.
 bool Machine::leadsToStep() {
-  if (isOver && !isWithinStep())
+  if (isStepOver && !isWithinStep())
     status = Status::Done;
-  return !isOver || isWithinStep();
+  return !isStepOver || isWithinStep();
 }
 
 /// Like leadsToStep(), but also records whether the step begins at an idle location. Each construct that is a step
@@ -296,22 +296,22 @@ bool Machine::beginsAccess() {
 void Machine::endStep() {
   if (isWithinStep())
     return;
-  isOver = true;
+  isStepOver = true;
   rounds.clear();
-  useMarks();
+  consumeIdleMarks();
 }
 
 /// Ends the step when control leaves a `choose`, `when`, `unfair`, `weak` or `strong` statement, unless it has already
 /// ended.
 void Machine::endOpenStep() {
-  if (!isOver && beginsStep())
+  if (!isStepOver && beginsStep())
     endStep();
   else if (!isWithinStep())
-    useMarks();
+    consumeIdleMarks();
 }
 
 /// Clears the `idle` marks that are used up. A mark covers the next statement, including all that its expressions call.
-void Machine::useMarks() {
+void Machine::consumeIdleMarks() {
   for (Frame &frame : reverse(thread.frames)) {
     if (frame.isInExpression)
       return;
@@ -321,8 +321,8 @@ void Machine::useMarks() {
 
 /// Returns the value that the partner has delivered, or nullopt if the machine must first stop and wait for a partner.
 std::optional<Datum> Machine::communicate(Communication wanted) {
-  if (received)
-    return std::exchange(received, std::nullopt);
+  if (receivedValue)
+    return std::exchange(receivedValue, std::nullopt);
   // "An argument that does not fit its parameter leads to ERROR, even if the first step would have to wait."
   if (hasBadArgument && !thread.frames.back().asStatement<ast::AtomicStatement>()) {
     hasFailed = true;

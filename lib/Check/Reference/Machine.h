@@ -29,7 +29,7 @@ class Machine;
 struct Communication {
   enum class Kind { Action, Write, Read, Call };
   Kind kind = Kind::Action;
-  Datum label; ///< The label. Undefined if one of its indices is undefined.
+  Datum label;                 ///< The label. Undefined if one of its indices is undefined.
   Datum message = {};          ///< The value that is written, or the arguments.
   const Type *takes = nullptr; ///< The type of the variable that a Read fills.
 };
@@ -48,13 +48,13 @@ struct StepPaths {
   std::vector<Machine> done;    ///< The machines that have finished the step, or have failed in it.
   std::vector<Machine> waiting; ///< The machines that have reached their communication.
   /// An initial value that the step needs first. If set, the other members are meaningless.
-  std::optional<Cell> missing;
+  std::optional<Cell> missingCell;
   bool isBlocked = false;    ///< True if some path has to wait.
   bool isIdle = false;       ///< True if the step begins at an idle location.
-  bool hasStopped = false; ///< True if the thread is at STOP.
+  bool hasStopped = false;   ///< True if the thread is at STOP.
   bool accepts = false;      ///< True if the step begins at an `accept`.
   bool usesShared = false;   ///< True if some path reads or writes a shared variable.
-  std::vector<Access> reads; ///< With `notesAccesses`, what any path reads before it waits or fails.
+  std::vector<Access> reads; ///< With `recordsAccesses`, what any path reads before it waits or fails.
 };
 
 /// Access to the variables of other components, for properties and conditions.
@@ -114,24 +114,25 @@ public:
   const Surroundings *oldSurroundings = nullptr;
   /// If true, the machine treats all variables as unknown, and takes every path that constants allow.
   bool ignoresValues = false;
-  bool notesStatements = false, notesAccesses = false;
+  bool recordsStatements = false, recordsAccesses = false;
 
   Communication communication; ///< The communication that the machine waits for.
   Datum result;                ///< The result of answer() or test().
-  bool hasFailed = false; ///< True if the step goes to ERROR.
-  bool entersError = false; ///< True if the step completes, and the local process after it is ERROR.
-  /// `hasGuessed` is true if an undefined value has decided a branch. A failed step `isDoubtful` if that has also
-  /// decided its partner.
-  bool hasGuessed = false, isDoubtful = false;
+  bool hasFailed = false;      ///< True if the step goes to ERROR.
+  bool entersError = false;    ///< True if the step completes, and the local process after it is ERROR.
+  /// `branchedOnUndefined` is true if an undefined value has decided a branch. A failed step `isDoubtful` if that has
+  /// also decided its partner.
+  bool branchedOnUndefined = false, isDoubtful = false;
   bool hasReadShared = false, hasWrittenShared = false;
   bool isUnfair = false; ///< True if the step enters an `unfair` statement, or begins within one.
-  std::vector<llvm::SMRange> ran; ///< With `notesStatements`, the statements and actions that the step has run.
-  bool isExplicitlyFair = false;  ///< True if the step's only fairness is that of its `duties`.
+  std::vector<llvm::SMRange>
+      executedRanges;            ///< With `recordsStatements`, the statements and actions that the step has run.
+  bool isExplicitlyFair = false; ///< True if the step's only fairness is that of its `duties`.
   std::vector<FairnessConstraint> duties;
-  std::vector<Access> accesses; ///< With `notesAccesses`, the step's accesses so far.
-  /// Under a bound, a step continues after a value has left its range. If `failsLate` is set, the step goes to ERROR
-  /// unless the bound cuts it off.
-  bool hasOverflowed = false, failsLate = false;
+  std::vector<Access> accesses; ///< With `recordsAccesses`, the step's accesses so far.
+  /// Under a bound, a step continues after a value has left its range. If `failsUnlessCut` is set, the step goes to
+  /// ERROR unless the bound cuts it off.
+  bool hasOverflowed = false, failsUnlessCut = false;
   /// Whether a variable is still outside its range.
   bool isOutOfRange() const;
   bool hasBadArgument = false; ///< True if a value left its range before a function whose statements are steps.
@@ -159,9 +160,9 @@ private:
   void drop();
   void endScope(Frame &frame);
   void yield(Datum value);
-  void note(const Frame &frame);
+  void recordExecution(const Frame &frame);
   size_t choose(size_t count);
-  bool holds(const Datum &condition);
+  bool testCondition(const Datum &condition);
   bool waitsUntil(const Datum &condition);
   Datum fail();
   bool isAtomic() const;
@@ -172,7 +173,7 @@ private:
   bool beginsStep();
   bool beginsAccess();
   void endStep();
-  void useMarks();
+  void consumeIdleMarks();
   void markDoubts(StepPaths &ways) const;
   std::optional<Datum> communicate(Communication wanted);
 
@@ -182,41 +183,41 @@ private:
   void run(Frame &frame, const ast::SimpleStatement &simple);
   void run(Frame &frame, const ast::Declaration &declaration);
   void sequence(Frame &frame, llvm::ArrayRef<const ast::Statement *> items);
-  std::optional<bool> decide(Frame &frame, const ast::Expr &condition);
+  std::optional<bool> evaluateTest(Frame &frame, const ast::Expr &condition);
   void branch(Frame &frame, const ast::IfStatement &statement);
   void loop(Frame &frame, const ast::LoopStatement &statement);
   bool continuesLoop(Frame &frame, const ast::LoopStatement &statement);
   void select(Frame &frame, const ast::SelectStatement &statement);
-  void dispatch(Frame &frame, const ast::SwitchStatement &statement);
+  void runSwitch(Frame &frame, const ast::SwitchStatement &statement);
   void jump(const ast::JumpStatement &statement);
-  void leave(Exit exit);
-  void claim(Frame &frame, const ast::ClaimStatement &statement);
+  void unwindTo(Exit exit);
+  void runAssertOrAssume(Frame &frame, const ast::ClaimStatement &statement);
   void when(Frame &frame, const ast::WhenStatement &statement);
   void idle(Frame &frame, const ast::IdleStatement &statement);
   void endOpenStep();
-  bool namesChosen(const ast::Expr &e, llvm::ArrayRef<llvm::StringRef> hidden = {}) const;
+  bool mentionsChooseVariable(const ast::Expr &e, llvm::ArrayRef<llvm::StringRef> hidden = {}) const;
   void unfair(Frame &frame, const ast::UnfairStatement &statement);
   void assign(Frame &frame, const ast::SimpleStatement &simple);
   void send(Frame &frame, const ast::SimpleStatement &simple);
   void receive(Frame &frame, const ast::SimpleStatement &simple);
-  void act(Frame &frame, const ast::SimpleStatement &simple);
+  void runAction(Frame &frame, const ast::SimpleStatement &simple);
 
   // StepMarks.cpp
-  bool hasName(Frame &frame, const ast::AtomicStatement &statement);
+  bool emitStepName(Frame &frame, const ast::AtomicStatement &statement);
   void fair(Frame &frame, const ast::FairStatement &statement);
   bool passesGuard(Frame &frame, const ast::Expr &condition);
   void old(Frame &frame, const ast::CallExpr &e);
-  bool defersRanges() const;
-  bool mayComeBack(const Place &place) const;
-  Datum overflown(const Datum &value, const Type &type);
+  bool defersRangeChecks() const;
+  bool mayLeaveRangeInStep(const Place &place) const;
+  Datum keepOutOfRange(const Datum &value, const Type &type);
 
   // Assumptions.cpp
   void assume(Frame &frame, const ast::Expr &condition);
   bool needsOldValues(const ast::Expr &condition) const;
-  void noteReading(Reading reading);
+  void recordRead(RecordedRead reading);
   void awaitChange(Frame &frame);
-  void startOver(Frame &frame);
-  void retest(StepPaths &ways) const;
+  void restartAssume(Frame &frame);
+  void retestAssume(StepPaths &ways) const;
 
   // Automata.cpp
   void run(Frame &frame, const ast::LocalProcess &local);
@@ -224,7 +225,7 @@ private:
   void run(Frame &frame, const ast::Alternative &alternative);
   void run(Frame &frame, const ast::Action &action);
   void goTo(const ast::ReferenceBody &reference);
-  void leaveMarks();
+  void clearAcceptMark();
   void stop();
   void otherwise(Frame &frame);
   const ast::Expr *constraintOf(const ast::Action &action) const;
@@ -237,16 +238,16 @@ private:
   void part(Frame &frame, const ast::PartExpr &e);
   Datum asBitsIf(const Type *expected, const Datum &value);
   void unary(Frame &frame, const ast::UnaryExpr &e);
-  Datum combined(ast::BinaryOperator op, const Datum &left, const Datum &right);
-  const Type *withMembersOf(const Type *other, const Type *type) const;
-  const Type *typeBeside(const ast::Expr &operand, const ast::Expr &neighbor, const Type *type) const;
+  Datum applyBinary(ast::BinaryOperator op, const Datum &left, const Datum &right);
+  const Type *widenedToElementsOf(const Type *other, const Type *type) const;
+  const Type *typeFromNeighbor(const ast::Expr &operand, const ast::Expr &neighbor, const Type *type) const;
   void binary(Frame &frame, const ast::BinaryExpr &e);
   bool isWithinQuantifier() const;
   bool isWithinRemainderByOne() const;
   void conditional(Frame &frame, const ast::ConditionalExpr &e);
   void fitLastPart(Frame &frame, const Type &part);
   void list(Frame &frame, const ast::ListExpr &e);
-  Datum numbered(const Datum &value, llvm::SMLoc place, const Datum &other = {}) const;
+  Datum resolveLabel(const Datum &value, llvm::SMLoc place, const Datum &other = {}) const;
   static Datum asLabel(const Datum &value);
   void conversion(Frame &frame, const ast::CallExpr &e);
   void macro(Frame &frame, const ast::MacroDefinition &definition, const ast::CallExpr &e);
@@ -255,9 +256,9 @@ private:
   void call(Frame &frame, const ast::LabelElement &callee, llvm::ArrayRef<const ast::Expr *> arguments);
   void run(Frame &frame, const ast::FunctionStatement &function);
   void runReturn(Frame &frame, const ast::ReturnStatement &statement);
-  void handOver(Datum value);
-  const Frame *activation() const;
-  bool mayMeetMark() const;
+  void returnFromCall(Datum value);
+  const Frame *innermostCall() const;
+  bool mayReachMark() const;
   void noteBranch(const ast::Expr &condition, const Effects &dependent);
   void enter(Frame &frame, const ast::FunctionStatement &function, llvm::ArrayRef<const ast::Expr *> arguments);
   llvm::SmallVector<bool, 4> constantsAmong(llvm::ArrayRef<const ast::Expr *> arguments,
@@ -268,18 +269,18 @@ private:
   // References.cpp
   using Operands = llvm::SmallVector<std::pair<const ast::Expr *, const Type *>, 4>;
   /// A variable or a part of one, as written in the source.
-  struct Written {
+  struct LvalueSyntax {
     ast::Identifier root;
     Path steps;
   };
-  static Written lentBy(const ast::Expr &argument);
-  Written withLastAsIndex(const Written &written) const;
-  Written referredBy(const ast::Expr &argument) const;
-  Datum withItsIndices(const Datum &old, const Written &written, llvm::ArrayRef<Datum> indices);
-  Place locateAgain(const Written &written, const Datum &read);
-  static void addIndices(const Written &place, Operands &operands);
-  Place locateNext(const Written &place, llvm::ArrayRef<Datum> &indices);
-  std::optional<Variable> referenceTo(const Written &place, const ast::Identifier &name,
+  static LvalueSyntax lvalueOf(const ast::Expr &argument);
+  LvalueSyntax withLastAsIndex(const LvalueSyntax &written) const;
+  LvalueSyntax referenceTargetOf(const ast::Expr &argument) const;
+  Datum packWithIndices(const Datum &old, const LvalueSyntax &written, llvm::ArrayRef<Datum> indices);
+  Place locateAgain(const LvalueSyntax &written, const Datum &read);
+  static void addIndices(const LvalueSyntax &place, Operands &operands);
+  Place locateNext(const LvalueSyntax &place, llvm::ArrayRef<Datum> &indices);
+  std::optional<Variable> referenceTo(const LvalueSyntax &place, const ast::Identifier &name,
                                       llvm::ArrayRef<Datum> &indices);
   const Variable *variableAt(const Cell &cell) const;
   Operands operandsOfCall(const ast::FunctionStatement &function, llvm::ArrayRef<const ast::Expr *> arguments) const;
@@ -306,8 +307,8 @@ private:
   Builtin builtinAt(const ast::LabelElement &callee) const;
   const Type *resultOf(Builtin builtin, const ast::CallExpr &call) const;
   void callBuiltin(Frame &frame, const ast::LabelElement &callee, llvm::ArrayRef<const ast::Expr *> arguments);
-  std::optional<Datum> update(Builtin builtin, const Place &place, llvm::ArrayRef<Datum> operands);
-  std::optional<Datum> countOne(Frame &frame, const ast::LabelElement &sign, const Written &written);
+  std::optional<Datum> atomicUpdate(Builtin builtin, const Place &place, llvm::ArrayRef<Datum> operands);
+  std::optional<Datum> incrementOrDecrement(Frame &frame, const ast::LabelElement &sign, const LvalueSyntax &written);
   std::optional<Datum> anyValue(const ast::CallExpr *call, llvm::ArrayRef<Datum> bounds);
 
   // Threads.cpp
@@ -317,7 +318,7 @@ private:
   bool awaitEnd(const Datum *handle);
   Place condAt(const Place &object);
   bool wait(Frame &frame, const Place &cond, const Place &mutex);
-  void wake(const Place &cond, bool wakesAll);
+  void wakeSleepers(const Place &cond, bool wakesAll);
 
   // Locks.cpp
   bool isMutex(const ast::LabelElement &lock) const;
@@ -329,7 +330,7 @@ private:
   void callMutex(Frame &frame, const ast::LabelElement &callee);
   bool useLock(Frame &frame, const ast::LabelElement *lock, bool takes);
   void synchronize(Frame &frame, const ast::SynchronizedStatement &statement);
-  bool releasesFirst(Exit exit);
+  bool defersJumpToLock(Exit exit);
   bool returnsUnderLock(const Datum &value);
 
   // Races.cpp
@@ -339,63 +340,63 @@ private:
   Datum withMember(Datum set, const Datum &value, bool isMember);
   void setLiteral(Frame &frame, const ast::ListExpr &e);
   void membership(Frame &frame, const ast::BinaryExpr &e);
-  const Type &typeGiven(const ast::Expr &initializer, const Type &declared) const;
+  const Type &initializerType(const ast::Expr &initializer, const Type &declared) const;
 
   // ContainerOperators.cpp
-  Datum valueIn(const Datum &value);
-  bool takesOption() const;
-  Datum loose(Type::Shape shape, const Type &element, std::vector<Datum> members) const;
-  Datum combinedContainers(ast::BinaryOperator op, const Datum &left, const Datum &right) const;
+  Datum unwrapOption(const Datum &value);
+  bool acceptsOption() const;
+  Datum looseContainer(Type::Shape shape, const Type &element, std::vector<Datum> members) const;
+  Datum applyToContainers(ast::BinaryOperator op, const Datum &left, const Datum &right) const;
   Datum withElement(const Datum &sequence, const Datum &value, bool adds);
   const Type *unionWith(llvm::StringRef tag, const Type *expected) const;
-  Datum undeclared(const ast::Identifier &name, const Type *expected) const;
+  Datum valueOfUndeclared(const ast::Identifier &name, const Type *expected) const;
   static Datum hasTag(const Datum &value, llvm::StringRef tag);
   void container(Frame &frame, const ast::ContainerExpr &e);
   void callPure(Frame &frame, const ast::CallExpr &e);
-  void descend(Place &place, const ast::PathStep &step, const Datum &index);
+  void selectPart(Place &place, const ast::PathStep &step, const Datum &index);
 
   // Binders.cpp
-  std::optional<Datum> passes(Frame &frame, const ast::IndexSpec &index, size_t earlier, bool isOneStep);
+  std::optional<Datum> passesFilter(Frame &frame, const ast::IndexSpec &index, size_t earlier, bool isOneStep);
   void finishIndex(Frame &frame, const ast::QuantifierExpr &e, const Datum &soFar);
   const Type *typeOfOperand(const ast::QuantifierExpr &e) const;
   bool filterChoice(Frame &frame, const ast::ChooseStatement &statement);
   bool takesSteps(const ast::Expr *part) const;
   void forEach(Frame &frame, const ast::ForEachStatement &statement);
-  bool hasOperands(Frame &frame, const ast::IndexSpec &index, bool isOneStep);
+  bool evaluateIndexOperands(Frame &frame, const ast::IndexSpec &index, bool isOneStep);
   bool hasVariableBounds(const ast::IndexSpec &index) const;
-  bool goesByPosition(const ast::IndexSpec &index) const;
+  bool iteratesByPosition(const ast::IndexSpec &index) const;
   Variable variableOf(const ast::IndexSpec &index, Datum value) const;
   Domain domainOf(const ast::IndexSpec &index, llvm::ArrayRef<Datum> operands) const;
   void quantifier(Frame &frame, const ast::QuantifierExpr &e);
   void choose(Frame &frame, const ast::ChooseStatement &statement);
-  void branchOff(const ast::IndexSpec &index, Datum value, bool isMember);
+  void forkWithValue(const ast::IndexSpec &index, Datum value, bool isMember);
 
   // Queues.cpp
   const SharedChannel *queueOf(const ast::LabelElement &label) const;
-  bool hasQueueIndices(Frame &frame, llvm::StringRef name, llvm::ArrayRef<ast::PathStep> steps);
+  bool evaluateQueueIndices(Frame &frame, llvm::StringRef name, llvm::ArrayRef<ast::PathStep> steps);
   Place locateQueue(const SharedChannel &channel, llvm::ArrayRef<ast::PathStep> steps, llvm::ArrayRef<Datum> indices);
-  bool lacksMessage(const Place &place) const;
+  bool isBeyondQueueLength(const Place &place) const;
   void useQueue(Frame &frame, const ast::SimpleStatement &simple, const SharedChannel &channel);
   void enqueue(const Place &place, const Datum &value, const ast::ChannelDefinition &channel);
   void dequeue(const Place &place, const Place &target, const ast::ChannelDefinition &channel);
 
   // Labels.cpp
   void run(Frame &frame, const ast::LabelElement &label);
-  bool standsForSeveral(const ast::IndexSpec &index) const;
+  bool isSetOrRange(const ast::IndexSpec &index) const;
   std::vector<Datum> valuesOf(const ast::LabelPart &part) const;
   std::vector<Datum> membersOf(const ast::LabelSet &set) const;
   void expand(llvm::ArrayRef<ast::LabelPart> parts, const Datum &before, std::vector<Datum> &labels) const;
-  static Datum joined(const Datum &before, const Datum &after);
+  static Datum joinLabels(const Datum &before, const Datum &after);
 
   // Names.cpp
   Machine inner() const;
-  Machine atHeadOf(const ast::FunctionStatement &function) const;
-  const Variable *find(llvm::StringRef name, Frame::Visibility sight = Frame::Visibility::All) const;
+  Machine signatureScopeOf(const ast::FunctionStatement &function) const;
+  const Variable *find(llvm::StringRef name, Frame::Visibility visibility = Frame::Visibility::All) const;
   bool isDefinedAt(const ast::Definition *sought, llvm::SMLoc place) const;
   uint32_t visibleCount() const;
   const Variable *findShared(llvm::StringRef name) const;
   static Path pathOf(const ast::LabelElement &place);
-  bool hasIndices(Frame &frame, llvm::ArrayRef<ast::PathStep> steps, size_t first);
+  bool evaluateIndices(Frame &frame, llvm::ArrayRef<ast::PathStep> steps, size_t first);
   Place locate(const ast::Identifier &root, llvm::ArrayRef<ast::PathStep> steps, llvm::ArrayRef<Datum> indices);
   Place rootOf(const ast::Identifier &root, llvm::ArrayRef<ast::PathStep> &steps, llvm::ArrayRef<Datum> &indices) const;
   bool isShared(const ast::Identifier &root) const;
@@ -403,12 +404,12 @@ private:
   std::optional<Variable> asConstant(const ast::Declaration &declaration, const ast::Declarator &item) const;
   std::optional<Datum> load(const Place &place);
   void store(const Place &place, const Datum &value);
-  Datum fitted(const Datum &value, const Type &type);
+  Datum convertOrFail(const Datum &value, const Type &type);
   const Type &namedType(llvm::StringRef name) const;
   /// Returns the range or enumeration with this name, or null if the name is that of a value.
   const Type *valuesNamed(const ast::Identifier &name) const;
   bool isOverSets(const ast::BinaryExpr &e) const;
-  const Type *typeOfWhole(const ast::IndexSpec &index) const;
+  const Type *containerTypeOf(const ast::IndexSpec &index) const;
   const Type *typeOf(const ast::Expr &e) const;
   const Type *typeOf(const ast::Identifier &root, llvm::ArrayRef<ast::PathStep> steps) const;
 
@@ -416,12 +417,12 @@ private:
   class EffectFinder;
   class UseFinder;
   std::optional<Datum> constant(const ast::Expr &e, const Type *expected = nullptr) const;
-  bool isPlain(const ast::Expr &e) const;
-  bool isPlain(const ast::LabelElement &label) const;
+  bool isPlainFsp(const ast::Expr &e) const;
+  bool isPlainFsp(const ast::LabelElement &label) const;
   Effects effectsOfCode(ast::Node code) const;
   Effects effectsOf(const ast::Expr &e) const { return effectsOfCode(&e); }
   bool isOneStep(const ast::WhenStatement &statement) const;
-  bool joinsBranch(const ast::Expr &initializer, const Type &type) const;
+  bool sharesStepWithBranch(const ast::Expr &initializer, const Type &type) const;
 
   Definitions &file() const { return *instance->file; }
 
@@ -429,24 +430,26 @@ private:
   const Machine *outer = nullptr; ///< The machine for which this one computes a constant.
   Status status = Status::Running;
   StepPaths *found = nullptr;
-  std::vector<Machine> *others = nullptr; ///< The worklist of copies that have yet to run.
-  llvm::StringSet<> *guesses = nullptr;   ///< The program points at which some copy has branched on an undefined value.
-  std::optional<size_t> decision;         ///< The alternative that this copy takes at the choice where it was forked.
-  std::optional<Datum> received;
-  size_t floor = 0; ///< The stack depth at which the machine stops. It leaves the frames below alone.
+  std::vector<Machine> *pendingCopies = nullptr; ///< The worklist of copies that have yet to run.
+  llvm::StringSet<> *forkPoints =
+      nullptr;                        ///< The program points at which some copy has branched on an undefined value.
+  std::optional<size_t> forcedChoice; ///< The alternative that this copy takes at the choice where it was forked.
+  std::optional<Datum> receivedValue;
+  size_t baseDepth = 0;          ///< The stack depth at which the machine stops. It leaves the frames below alone.
   size_t firstAssume = SIZE_MAX; ///< The depth of the outermost `assume` that has begun in this step.
 
-  bool isOver = false; ///< True once the step has done its work. Control then moves on to where the next one begins.
-  bool hasAccessed = false; ///< True once the step has made its one access outside of `atomic`.
-  bool hasChosen = false; ///< True if the step has taken a branch of a `select`, or passed a guard.
-  bool hasBranched = false; ///< True if, within an expression, a value has decided whether an operand with steps runs.
-  bool isDeclaring = false; ///< True while the component has only declared variables with constant values.
-  bool isRuledOut = false; ///< True if this path is infeasible, and continues only to find `idle` and `accept` marks.
-  bool isAnswering = false; ///< True while the machine runs an operation.
-  bool isUpdating = false; ///< True while the machine runs `cas`, `exchange` or `fetchAdd`.
+  bool isStepOver =
+      false; ///< True once the step has done its work. Control then moves on to where the next one begins.
+  bool hasAccessed = false;    ///< True once the step has made its one access outside of `atomic`.
+  bool hasTakenBranch = false; ///< True if the step has taken a branch of a `select`, or passed a guard.
+  bool hasBranched = false;  ///< True if, within an expression, a value has decided whether an operand with steps runs.
+  bool isDeclaring = false;  ///< True while the component has only declared variables with constant values.
+  bool isInfeasible = false; ///< True if this path is infeasible, and continues only to find `idle` and `accept` marks.
+  bool isInOperation = false;    ///< True while the machine runs an operation.
+  bool isInAtomicUpdate = false; ///< True while the machine runs `cas`, `exchange` or `fetchAdd`.
   /// True while the machine creates a reference, whose target need not exist until it is used.
-  bool isReferring = false;
-  bool wantsConstant = false; ///< True if the machine evaluates a constant, and so gives up at the first variable.
+  bool isBindingReference = false;
+  bool wantsConstant = false;   ///< True if the machine evaluates a constant, and so gives up at the first variable.
   bool hasCommunicated = false; ///< True if the step is past its communication, or cannot have one.
   llvm::SmallVector<const ast::LoopStatement *, 2> rounds; ///< The loops whose heads were passed without a step.
 };

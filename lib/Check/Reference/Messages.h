@@ -36,7 +36,7 @@ struct Channel {
 
   bool isOperation() const { return !definition; }
   /// Whether this is a buffer or an operation. Those that get the same name are joined even inside a named composition.
-  bool isOnePerName() const { return isOperation() || input; }
+  bool isJoinedByName() const { return isOperation() || input; }
 
   /// Returns the types of the scalars of a whole message.
   std::vector<const Type *> scalars() const;
@@ -45,7 +45,7 @@ struct Channel {
   Words spell(const Message &message) const;
   /// Returns the word, with `_` prepended until it is not a message. So a buffer for an enumeration with the member
   /// `out` has `c._out`.
-  std::string freeWord(const std::string &word) const { return read(word) ? freeWord("_" + word) : word; }
+  std::string escapedWord(const std::string &word) const { return read(word) ? escapedWord("_" + word) : word; }
   /// Returns the value of a message that is not a failure. It may not fit the type. Must not be called for an
   /// operation.
   Datum valueOf(const Message &message) const;

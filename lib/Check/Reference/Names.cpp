@@ -54,15 +54,15 @@ bool Machine::isDefinedAt(const ast::Definition *sought, SMLoc place) const {
 
 /// Returns the innermost variable, parameter or index of this name, or null. Shared variables are not searched. A
 /// function does not see its caller's blocks, and a top-level function sees none of its caller's variables.
-const Variable *Machine::find(StringRef name, Frame::Visibility sight) const {
+const Variable *Machine::find(StringRef name, Frame::Visibility visibility) const {
   for (const Frame &frame : reverse(thread.frames)) {
-    if (sight != Frame::Visibility::All)
+    if (visibility != Frame::Visibility::All)
       break;
     if (const Variable *local = lastNamed(frame.locals, name))
       return local;
-    sight = frame.sight;
+    visibility = frame.visibility;
     // "A function of the file can use a parameter of the calling component only if no constant [has] that name."
-    if (const auto *function = sight == Frame::Visibility::File ? frame.as<ast::FunctionStatement>() : nullptr;
+    if (const auto *function = visibility == Frame::Visibility::File ? frame.as<ast::FunctionStatement>() : nullptr;
         function && instance->component &&
         !isDefinedAt(file().find<ast::ConstDefinition>(name), function->name.range.Start))
       return any_of(instance->component->parameters,
@@ -70,10 +70,10 @@ const Variable *Machine::find(StringRef name, Frame::Visibility sight) const {
                  ? nullptr
                  : lastNamed(instance->parameters, name);
   }
-  if (sight == Frame::Visibility::File)
+  if (visibility == Frame::Visibility::File)
     return nullptr;
   if (outer)
-    return outer->find(name, sight);
+    return outer->find(name, visibility);
   const Variable *own = lastNamed(ArrayRef(thread.variables).take_front(visibleCount()), name);
   return own ? own : lastNamed(instance->parameters, name);
 }
@@ -83,7 +83,7 @@ const Variable *Machine::find(StringRef name, Frame::Visibility sight) const {
 uint32_t Machine::visibleCount() const {
   if (outer)
     return outer->visibleCount();
-  return isAnswering ? static_cast<uint32_t>(thread.variables.size()) : thread.declared;
+  return isInOperation ? static_cast<uint32_t>(thread.variables.size()) : thread.declared;
 }
 
 bool Machine::isShared(const ast::Identifier &root) const {
@@ -94,8 +94,9 @@ bool Machine::isShared(const ast::Identifier &root) const {
 std::optional<Variable> Machine::asConstant(const ast::Declaration &declaration, const ast::Declarator &item) const {
   const Type *type = declaration.isConst ? &typeOf(declaration.type, item.sizes) : nullptr;
   // A declaration takes a step to copy the variable of a `choose`, as an `if` does to test it.
-  std::optional<Datum> value =
-      type && !type->isCompound() && !namesChosen(*item.initial) ? constant(*item.initial, type) : std::nullopt;
+  std::optional<Datum> value = type && !type->isCompound() && !mentionsChooseVariable(*item.initial)
+                                   ? constant(*item.initial, type)
+                                   : std::nullopt;
   value = value ? convert(*value, *type) : std::nullopt;
   return value ? std::optional(Variable{&item.name, *value, Variable::Lifetime::Constant}) : std::nullopt;
 }
@@ -103,7 +104,7 @@ std::optional<Variable> Machine::asConstant(const ast::Declaration &declaration,
 /// Returns the shared variable of this name, or null. A condition does not find an unshared buffer here, but among the
 /// leaves, under its name in the system.
 const Variable *Machine::findShared(StringRef name) const {
-  return shared && (instance->component || !file().isViewed(name)) ? lastNamed(*shared, name) : nullptr;
+  return shared && (instance->component || !file().isReadableBuffer(name)) ? lastNamed(*shared, name) : nullptr;
 }
 
 /// "The variables of a component's outermost block exist from the start … Those with a constant initializer start with
@@ -112,9 +113,9 @@ Variable Machine::initially(const ast::TypeName &type, const ast::Declarator &it
   const Type &declared = typeOf(type, item.sizes);
   std::optional<Datum> value;
   if (item.initial && instance->component && !instance->component->isAutomaton)
-    value = constant(*item.initial, &typeGiven(*item.initial, declared));
+    value = constant(*item.initial, &initializerType(*item.initial, declared));
   else if (item.initial) // No step could run this initializer, so evaluate it now.
-    value = compute(*item.initial, &typeGiven(*item.initial, declared));
+    value = compute(*item.initial, &initializerType(*item.initial, declared));
   if (value)
     value = convert(*value, declared);
   // "A shared variable of these types needs no initializer."
@@ -140,7 +141,7 @@ Machine::Path Machine::pathOf(const ast::LabelElement &place) {
 
 /// Returns true if the frame has the values of all indices, from position `first` on. Otherwise starts to evaluate the
 /// next one.
-bool Machine::hasIndices(Frame &frame, ArrayRef<ast::PathStep> steps, size_t first) {
+bool Machine::evaluateIndices(Frame &frame, ArrayRef<ast::PathStep> steps, size_t first) {
   for (const ast::PathStep &step : steps)
     if (step.index && first++ == frame.values.size()) {
       evaluate(*step.index);
@@ -164,7 +165,8 @@ Machine::Place Machine::rootOf(const ast::Identifier &root, ArrayRef<ast::PathSt
     return Place{const_cast<Variable *>(variable), {leaf, variable->name, variable->value.type}, variable->value.type};
   };
   const Variable *own = find(root.name);
-  if (own && own->life == Variable::Lifetime::Index) // "An index hides a variable only where a single value is read."
+  if (own &&
+      own->lifetime == Variable::Lifetime::Index) // "An index hides a variable only where a single value is read."
     own = find(root.name, Frame::Visibility::Component);
   if (const Referent *referent = own ? own->referent.get() : nullptr)
     return {const_cast<Variable *>(variableAt(referent->cell)), referent->cell, own->value.type, referent->exists,
@@ -208,7 +210,7 @@ Machine::Place Machine::locate(const ast::Identifier &root, ArrayRef<ast::PathSt
   assert((place.variable || surroundings) && "Sema has resolved all names");
   if (!place.variable)
     return place;
-  if (place.exists && !ignoresValues && !isReferring) // The path is empty here, except for a reference.
+  if (place.exists && !ignoresValues && !isBindingReference) // The path is empty here, except for a reference.
     place.exists = isInUse(place.variable->value, place.cell.path);
   if (!place.exists)
     fail();
@@ -218,19 +220,20 @@ Machine::Place Machine::locate(const ast::Identifier &root, ArrayRef<ast::PathSt
   // Fetch the contents of an unshared buffer, since they decide which parts of its messages exist.
   Variable *variable = place.variable;
   std::optional<Variable> looked;
-  if (place.cell.leaf == Cell::Shared && instance && instance->look && file().isViewed(place.cell.name->name)) {
+  if (place.cell.leaf == Cell::Shared && instance && instance->readBuffers &&
+      file().isReadableBuffer(place.cell.name->name)) {
     place.variable = &looked.emplace(*variable);
-    instance->look(place.cell.name->name, looked->value);
+    instance->readBuffers(place.cell.name->name, looked->value);
   }
   for (const ast::PathStep &step : steps) {
     Datum index = step.index ? std::exchange(indices, indices.drop_front()).front() : Datum();
     if (size_t depth = place.cell.path.size(); depth < declared.size() && index.kind == Datum::Kind::Number &&
-                                               none_of(Machine(file().outside).valuesOf(declared[depth]),
+                                               none_of(Machine(file().globalScope).valuesOf(declared[depth]),
                                                        [&](const Datum &one) { return one.number == index.number; }))
       index = Datum::ofInt(-1);
-    descend(place, step, index);
+    selectPart(place, step, index);
   }
-  if (place.exists && !ignoresValues && !isReferring && lacksMessage(place)) {
+  if (place.exists && !ignoresValues && !isBindingReference && isBeyondQueueLength(place)) {
     fail();
     place.exists = false;
   }
@@ -252,15 +255,15 @@ std::optional<Datum> Machine::load(const Place &place) {
   }
   if (!place.exists || (ignoresValues && !place.variable->isConstant()))
     return Datum::filled(*place.type, Datum::Kind::Undefined);
-  if (place.cell.leaf == Cell::Shared && instance->look && file().isViewed(place.cell.name->name)) {
+  if (place.cell.leaf == Cell::Shared && instance->readBuffers && file().isReadableBuffer(place.cell.name->name)) {
     Datum queues = place.variable->value;
-    instance->look(place.cell.name->name, queues);
+    instance->readBuffers(place.cell.name->name, queues);
     return partAt(queues, place.cell.path);
   }
   const Datum *value = &partAt(place.variable->value, place.cell.path);
   if (!value->has(Datum::Kind::Unset))
     return *value;
-  Cell &cell = found->missing.emplace(place.cell);
+  Cell &cell = found->missingCell.emplace(place.cell);
   while (value->kind == Datum::Kind::Parts) {
     auto part = find_if(value->parts, [](const Datum &one) { return one.has(Datum::Kind::Unset); });
     cell.path.push_back(part - value->parts.begin());
@@ -272,10 +275,10 @@ std::optional<Datum> Machine::load(const Place &place) {
 
 /// "A component goes to ERROR when it stores a value out of range."
 void Machine::store(const Place &place, const Datum &value) {
-  bool hadFailed = failsLate;
-  Datum stored = fitted(value, *place.type);
-  if (failsLate && mayComeBack(place))
-    failsLate = hadFailed;
+  bool hadFailed = failsUnlessCut;
+  Datum stored = convertOrFail(value, *place.type);
+  if (failsUnlessCut && mayLeaveRangeInStep(place))
+    failsUnlessCut = hadFailed;
   if (!place.variable || ignoresValues)
     return;
   noteAccess(place, /*isWrite=*/true);
@@ -293,9 +296,9 @@ void Machine::store(const Place &place, const Datum &value) {
     variable->value = Datum::filled(*variable->value.type, Datum::Kind::Undefined);
 }
 
-Datum Machine::fitted(const Datum &value, const Type &type) {
+Datum Machine::convertOrFail(const Datum &value, const Type &type) {
   std::optional<Datum> converted = convert(value, type);
-  return converted ? std::move(*converted) : defersRanges() ? overflown(value, type) : *convert(fail(), type);
+  return converted ? std::move(*converted) : defersRangeChecks() ? keepOutOfRange(value, type) : *convert(fail(), type);
 }
 
 //===----------------------------------------------------------------------===//
@@ -353,7 +356,7 @@ const Type &Machine::namedType(StringRef name) const {
     if (file().isBuiltin(name, word))
       return word == ast::ThreadWord ? file().threadType() : word == ast::CondWord ? file().condType() : boolType();
   if (const ast::TypedefDefinition *named = file().typedefNamed(name))
-    return Machine(file().outside).typeOf(*named->type, named->sizes);
+    return Machine(file().globalScope).typeOf(*named->type, named->sizes);
   const Source &source = file().source;
   if (source.ranges.contains(name))
     return file().rangeType(name);
@@ -366,7 +369,7 @@ const Type &Machine::namedType(StringRef name) const {
     std::vector<uint32_t> positions;
     for (const ast::Declaration &declaration : members)
       for (const ast::Declarator &item : declaration.items) {
-        const Type *type = &Machine(file().outside).typeOf(declaration.type, item.sizes);
+        const Type *type = &Machine(file().globalScope).typeOf(declaration.type, item.sizes);
         uint32_t &at = positions.emplace_back(0);
         while (at < record.parts.size() && (record.members[at] != item.name.name || record.parts[at] != type))
           ++at;
@@ -389,14 +392,15 @@ const Type &Machine::namedType(StringRef name) const {
 }
 
 /// Returns a machine that sees the names that are in scope in a function's signature.
-Machine Machine::atHeadOf(const ast::FunctionStatement &function) const {
-  Machine scope(function.isOperation ? file().outside : *instance);
-  scope.push(&function).sight = instance->defines(function) ? Frame::Visibility::Component : Frame::Visibility::File;
+Machine Machine::signatureScopeOf(const ast::FunctionStatement &function) const {
+  Machine scope(function.isOperation ? file().globalScope : *instance);
+  scope.push(&function).visibility =
+      instance->defines(function) ? Frame::Visibility::Component : Frame::Visibility::File;
   return scope;
 }
 
 const Type &Machine::parametersOf(const ast::FunctionStatement &function) const {
-  Machine scope = atHeadOf(function);
+  Machine scope = signatureScopeOf(function);
   Type parameters{Type::Kind::Record};
   for (const ast::Formal &formal : function.formals)
     parameters.parts.push_back(&scope.typeOf(formal.type));
@@ -404,7 +408,7 @@ const Type &Machine::parametersOf(const ast::FunctionStatement &function) const 
 }
 
 const Type *Machine::resultOf(const ast::FunctionStatement &function) const {
-  Machine scope = atHeadOf(function);
+  Machine scope = signatureScopeOf(function);
   return function.result.kind == ast::TypeName::Kind::Void ? nullptr : &scope.typeOf(function.result);
 }
 
@@ -413,7 +417,7 @@ const Type *Machine::typeOf(const ast::Expr &e) const {
   using Op = ast::BinaryOperator;
   if (const auto *name = dyn_cast<ast::NameExpr>(&e)) {
     const Variable *own = find(name->name), *variable = own ? own : findShared(name->name);
-    return variable && variable->life != Variable::Lifetime::Index ? variable->value.type : compute(e).type;
+    return variable && variable->lifetime != Variable::Lifetime::Index ? variable->value.type : compute(e).type;
   }
   if (const auto *path = dyn_cast<ast::PathExpr>(&e))
     return typeOf(path->root, path->steps);

@@ -28,7 +28,7 @@ std::vector<Words> Renaming::imagesOf(WordsRef label) const {
 bool HidingSet::hides(Words label) const {
   while (!label.empty() && !listed.contains(label))
     label.pop_back();
-  return label.empty() == exposes;
+  return label.empty() == isInterface;
 }
 
 Variables variablesOf(const Bindings &bindings) {
@@ -157,7 +157,7 @@ std::vector<Words> PlainScope::domainOf(const ast::IndexSpec &index) const {
     return {valueOf(*index.low)};
   Domain all = arbitraryValuesOf(*range);
   std::vector<Words> values;
-  for (uint32_t position = 0, count = all.size(); position < count && file->goesOn(values.size()); ++position)
+  for (uint32_t position = 0, count = all.size(); position < count && file->canContinue(values.size()); ++position)
     values.push_back(all[position].words());
   return values;
 }
@@ -166,7 +166,7 @@ void PlainScope::forEach(ArrayRef<ast::IndexSpec> indices, Visitor visit, const 
   if (indices.empty())
     return visit(before, *this);
   for (const Words &value : domainOf(indices.front())) {
-    if (!file->goesOn())
+    if (!file->canContinue())
       return;
     PlainScope within = *this;
     if (indices.front().variable)
@@ -179,7 +179,7 @@ void PlainScope::forEach(ArrayRef<ast::LabelPart> parts, Visitor visit, const Wo
   if (parts.empty())
     return visit(before, *this);
   auto goOn = [&](const Words &words, const PlainScope &within) {
-    if (file->goesOn())
+    if (file->canContinue())
       within.forEach(parts.drop_front(), visit, followedBy(before, words));
   };
   const ast::LabelPart &part = parts.front();
@@ -194,7 +194,7 @@ void PlainScope::forEach(ArrayRef<ast::LabelPart> parts, Visitor visit, const Wo
 std::vector<Words> PlainScope::labelsOf(const ast::LabelElement &label) const {
   std::vector<Words> labels;
   forEach(label.parts, [&](const Words &words, const PlainScope &) {
-    if (file->goesOn(labels.size()))
+    if (file->canContinue(labels.size()))
       labels.push_back(words);
   });
   return labels;

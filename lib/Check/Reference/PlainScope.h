@@ -20,7 +20,7 @@ struct Renaming {
 /// A hiding `\ S`, or an interface `@ S`.
 struct HidingSet {
   std::set<Words> listed;
-  bool exposes = false;
+  bool isInterface = false;
   bool hides(Words label) const;
 };
 

@@ -46,7 +46,7 @@ bool mayPoll(const Uses &uses, Definitions &file) {
          });
 }
 
-bool isQuiet(const Offer &offer, const Uses &uses) {
+bool isNonProgressOffer(const Offer &offer, const Uses &uses) {
   return offer.label &&
          (offer.kind == Offer::Kind::Call ? callsLock(*offer.label, uses) : uses.steps.contains(offer.label));
 }

@@ -15,7 +15,7 @@ namespace tenon::reference {
 bool mayPoll(const Uses &uses, Definitions &file);
 
 /// Whether an offer only names a step or calls a lock. For a component that can poll, that is not progress.
-bool isQuiet(const Offer &offer, const Uses &uses);
+bool isNonProgressOffer(const Offer &offer, const Uses &uses);
 
 /// Returns the shared variables `after` a step, with the locks reset to their values `before` it.
 Variables withLocksOf(const Variables &before, Variables after, Definitions &file);

@@ -31,7 +31,7 @@ struct ListedValues {
 static std::map<Words, ListedValues> valuesAmong(const auto &labels, const Ports &ports) {
   Channels channels;
   for (const Port &port : ports)
-    if (port.channel && port.scope == 0 && !port.only)
+    if (port.channel && port.scope == 0 && !port.onlyMessage)
       channels[port.name] = port.channel;
   std::map<Words, ListedValues> values;
   for (const Words &words : labels)
@@ -48,20 +48,21 @@ static void separate(Ports &ports, const std::map<Words, ListedValues> &values) 
   Ports singles;
   for (Port &port : ports) {
     auto listed = values.find(port.name);
-    if (listed == values.end() || port.scope != 0 || port.only)
+    if (listed == values.end() || port.scope != 0 || port.onlyMessage)
       continue;
     for (const Message &message : listed->second.messages) {
       Words name = followedBy(port.name, message.values);
       auto namesIt = [&](const Port &other) {
-        return other.leaf == port.leaf && !other.channel && other.scope == 0 && !other.only && other.name == name;
+        return other.leaf == port.leaf && !other.channel && other.scope == 0 && !other.onlyMessage &&
+               other.name == name;
       };
-      if (!port.exceptions.insert(message).second || (!port.channel && any_of(ports, namesIt)))
+      if (!port.excludedMessages.insert(message).second || (!port.channel && any_of(ports, namesIt)))
         continue;
       Port &single = singles.emplace_back(port);
       single.name = name;
-      single.only = message;
-      single.exceptions.clear();
-      for (Words &inner : make_second_range(single.borders))
+      single.onlyMessage = message;
+      single.excludedMessages.clear();
+      for (Words &inner : make_second_range(single.enclosingScopes))
         append_range(inner, message.values);
     }
   }
@@ -77,14 +78,14 @@ void applyRenaming(Ports &ports, const Renaming &renaming) {
       ports.emplace_back(port).name = std::move(image);
   // Update whether each `c.clear` still has the name of its channel. That can change only while neither is hidden.
   for (Port &port : ports) {
-    if (port.role != Port::Role::Joins || port.scope != 0 || !port.cleared)
+    if (port.role != Port::Role::Joins || port.scope != 0 || !port.clearedChannel)
       continue;
     bool isVisible = false, isAlong = false;
     for (const Port &input : ports) {
       bool isOwn = port.owner == Port::Owner::Buffer
                        ? input.owner == Port::Owner::Buffer && input.role == Port::Role::Reads &&
                              input.candidate == port.candidate
-                       : input.isCleared && input.leaf == port.leaf && input.channel == port.cleared;
+                       : input.tracksClearedChannel && input.leaf == port.leaf && input.channel == port.clearedChannel;
       isVisible |= isOwn && input.scope == 0;
       isAlong |= isOwn && input.scope == 0 && port.name == followedBy(input.name, port.own->back());
     }
@@ -108,12 +109,12 @@ void applyDefinition(Ports &ports, uint32_t number, HidingSet concealment) {
   for (Port &port : ports) {
     if (port.scope != 0)
       continue;
-    if (labelOf(port.name, whole).channel ? !concealment.exposes : concealment.hides(port.name))
+    if (labelOf(port.name, whole).channel ? !concealment.isInterface : concealment.hides(port.name))
       port.scope = number;
-    else if ((port.isClearing && port.owner == Port::Owner::Buffer) || (port.channel && port.channel->isOnePerName()))
-      port.borders.clear();
+    else if ((port.isClearing && port.owner == Port::Owner::Buffer) || (port.channel && port.channel->isJoinedByName()))
+      port.enclosingScopes.clear();
     else
-      port.borders.emplace_back(number, port.name);
+      port.enclosingScopes.emplace_back(number, port.name);
   }
 }
 

@@ -25,11 +25,11 @@ struct Port {
   Words name = *own;
   uint32_t scope = 0; ///< The named composition that hides the port, or 0. No operator changes a hidden port.
   /// The enclosing named compositions, innermost first, each with the port's name there.
-  std::vector<std::pair<uint32_t, Words>> borders = {};
-  /// A message that a relabelling or hiding names gets its own port, with `only` set. The port for the remaining
-  /// messages lists it in `exceptions`.
-  std::optional<Message> only = {};
-  std::set<Message> exceptions = {};
+  std::vector<std::pair<uint32_t, Words>> enclosingScopes = {};
+  /// A message that a relabelling or hiding names gets its own port, with `onlyMessage` set. The port for the remaining
+  /// messages lists it in `excludedMessages`.
+  std::optional<Message> onlyMessage = {};
+  std::set<Message> excludedMessages = {};
 
   /// Each user of a buffered channel carries the ports of a candidate buffer, until the whole system is known.
   struct Candidate {
@@ -41,14 +41,17 @@ struct Port {
     friend auto operator<=>(const Candidate &, const Candidate &) = default;
   };
   Candidate candidate = {};
-  const Channel *cleared = nullptr; ///< The channel whose `clear` action this is, in a buffer or a component.
-  bool isClearing = false;          ///< True for such a `clear` that was renamed only together with its channel.
-  bool isCleared = false; ///< True for a pseudo-port that tracks the name of a channel which its component clears.
-  bool isStep = false;    ///< True if the port is the name of a `step`.
-  bool isLook = false;    ///< True for a pseudo-port that locates a buffer whose contents the leaf reads.
+  const Channel *clearedChannel = nullptr; ///< The channel whose `clear` action this is, in a buffer or a component.
+  bool isClearing = false;                 ///< True for such a `clear` that was renamed only together with its channel.
+  bool tracksClearedChannel =
+      false;                 ///< True for a pseudo-port that tracks the name of a channel which its component clears.
+  bool isStep = false;       ///< True if the port is the name of a `step`.
+  bool isBufferRead = false; ///< True for a pseudo-port that locates a buffer whose contents the leaf reads.
 
   /// Whether the port passes this message of its leaf.
-  bool passes(const Message &message) const { return only ? message == *only : !exceptions.contains(message); }
+  bool passes(const Message &message) const {
+    return onlyMessage ? message == *onlyMessage : !excludedMessages.contains(message);
+  }
 };
 using Ports = std::vector<Port>;
 

@@ -73,7 +73,7 @@ void ProcessWriter::forEachLocal(function_ref<void(const ast::LocalProcess &, St
       auto [entry, isNew] = locals.try_emplace({local.name.name, indices});
       if (isNew)
         entry->second = addState();
-      if (file.goesOn(states.size()))
+      if (file.canContinue(states.size()))
         visit(local, entry->second, scope);
     });
 }
@@ -96,7 +96,7 @@ void ProcessWriter::add(State from, const Words &label, State to, SMRange range)
 }
 
 void ProcessWriter::followChains() {
-  while (!chains.empty() && file.goesOn(states.size())) {
+  while (!chains.empty() && file.canContinue(states.size())) {
     Chain chain = std::move(chains.back());
     chains.pop_back();
     const ast::Action &action = *chain.actions.front();
@@ -169,7 +169,7 @@ State ProcessWriter::runBefore(State next, const Process &first) {
 /// Follows aliases to the actual state. `P = Q` makes both the same state.
 State ProcessWriter::resolved(State state) {
   SmallVector<State> names;
-  for (; aliases.contains(state) && file.goesOn(names.size()); state = aliases.at(state))
+  for (; aliases.contains(state) && file.canContinue(names.size()); state = aliases.at(state))
     names.push_back(state);
   for (State name : names)
     aliases[name] = state;
@@ -240,7 +240,7 @@ const Process &processOf(const ast::Definition &definition, ArrayRef<Words> argu
     return process;
   process.states.resize(1);
   SaveAndRestore deeper(file.depth, file.depth + 1);
-  if (!file.goesOn())
+  if (!file.canContinue())
     return process;
   const auto *written = dyn_cast<ast::ProcessDefinition>(&definition);
   std::optional<Process> own;

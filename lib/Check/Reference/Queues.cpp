@@ -36,26 +36,27 @@ Variable Machine::initially(const SharedChannel &channel) const {
 
 const SharedChannel *Machine::queueOf(const ast::LabelElement &label) const {
   auto channel = file().queues.find(label.parts.front().name);
-  return channel == file().queues.end() || !channel->second.viewed.empty() || find(channel->first) ? nullptr
-                                                                                                   : &channel->second;
+  return channel == file().queues.end() || !channel->second.unsharedBuffers.empty() || find(channel->first)
+             ? nullptr
+             : &channel->second;
 }
 
-/// Like hasIndices(), but evaluates the indices of a shared channel with their declared types, so that a member of an
-/// enumeration hides a shared variable. Returns true at once for any other name.
-bool Machine::hasQueueIndices(Frame &frame, StringRef name, ArrayRef<ast::PathStep> steps) {
+/// Like evaluateIndices(), but evaluates the indices of a shared channel with their declared types, so that a member of
+/// an enumeration hides a shared variable. Returns true at once for any other name.
+bool Machine::evaluateQueueIndices(Frame &frame, StringRef name, ArrayRef<ast::PathStep> steps) {
   auto channel = file().queues.find(name);
-  if (channel == file().queues.end() || find(name) || (file().isViewed(name) && !findShared(name)))
+  if (channel == file().queues.end() || find(name) || (file().isReadableBuffer(name) && !findShared(name)))
     return true;
   ArrayRef<ast::LabelPart> indices = channel->second.indices;
   for (size_t i = 0; i < std::min(indices.size(), steps.size()); ++i) {
     if (i < frame.values.size() && frame.values[i].kind != Datum::Kind::Label)
       continue;
-    const Type *type = Machine(file().outside).valuesOf(indices[i]).front().type;
+    const Type *type = Machine(file().globalScope).valuesOf(indices[i]).front().type;
     if (i == frame.values.size()) {
       evaluate(*steps[i].index, type);
       return false;
     }
-    frame.values[i] = fitted(frame.values[i], *type);
+    frame.values[i] = convertOrFail(frame.values[i], *type);
   }
   return true;
 }
@@ -65,7 +66,7 @@ Machine::Place Machine::locateQueue(const SharedChannel &channel, ArrayRef<ast::
                                     ArrayRef<Datum> indices) {
   std::vector<Datum> positions;
   for (auto [part, index] : zip(channel.indices, indices)) {
-    std::vector<Datum> all = Machine(file().outside).valuesOf(part);
+    std::vector<Datum> all = Machine(file().globalScope).valuesOf(part);
     auto same = find_if(all, [text = index.text()](const Datum &one) { return one.text() == text; });
     positions.push_back(same != all.end() ? *same : index.kind == Datum::Kind::Undefined ? index : fail());
   }
@@ -73,7 +74,7 @@ Machine::Place Machine::locateQueue(const SharedChannel &channel, ArrayRef<ast::
 }
 
 /// Whether a place is an item at or after the length of its buffer. Reading such an item is an ERROR.
-bool Machine::lacksMessage(const Place &place) const {
+bool Machine::isBeyondQueueLength(const Place &place) const {
   ArrayRef<uint32_t> path = place.cell.path;
   if (place.variable->messages)
     return !path.empty() && path.front() >= *place.variable->messages;
@@ -95,7 +96,7 @@ void Machine::useQueue(Frame &frame, const ast::SimpleStatement &simple, const S
   size_t indices = channel.indices.size();
   Path steps = pathOf(*simple.target), into = simple.place ? pathOf(*simple.place) : Path();
   steps.resize(indices);
-  if (!hasQueueIndices(frame, channel.name.name, steps) || !hasIndices(frame, into, indices))
+  if (!evaluateQueueIndices(frame, channel.name.name, steps) || !evaluateIndices(frame, into, indices))
     return;
   if (simple.value && frame.values.size() == indices)
     return evaluate(*simple.value, &typeOf(channel.name, steps)->part(QueueItems).part(0));
@@ -108,7 +109,7 @@ void Machine::useQueue(Frame &frame, const ast::SimpleStatement &simple, const S
                      ? locate({simple.place->parts.front().name, {}}, into, ArrayRef(frame.values).drop_front(indices))
                      : Place();
   if (simple.value)
-    enqueue(place, fitted(frame.values.back(), place.type->part(QueueItems).part(0)), *channel.definition);
+    enqueue(place, convertOrFail(frame.values.back(), place.type->part(QueueItems).part(0)), *channel.definition);
   else if (simple.place)
     dequeue(place, target, *channel.definition);
   else

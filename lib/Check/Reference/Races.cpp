@@ -35,26 +35,26 @@ static bool isOrder(const Cell &cell) {
 }
 
 void Machine::noteAccess(const Place &place, bool isWrite) {
-  if (!notesAccesses || place.cell.leaf != Cell::Shared || isRuledOut || (hasFailed && !place.isInContainer))
+  if (!recordsAccesses || place.cell.leaf != Cell::Shared || isInfeasible || (hasFailed && !place.isInContainer))
     return;
   // "Mutexes, condition variables, shared channels, `spawn` and the joins never race."
   const ast::Identifier &variable = *place.cell.name;
   if (file().isMutex(variable.name) || &place.cell.type->innermost() == &file().condType() ||
       file().queues.contains(variable.name) || !variable.range.isValid())
     return;
-  accesses.push_back(
-      {withoutPartsOfContainers(place.cell), isWrite, (isAtomic() || isUpdating) && (isWrite || !isOrder(place.cell))});
-  if (!isWrite && !failsLate)
+  accesses.push_back({withoutPartsOfContainers(place.cell), isWrite,
+                      (isAtomic() || isInAtomicUpdate) && (isWrite || !isOrder(place.cell))});
+  if (!isWrite && !failsUnlessCut)
     found->reads.push_back(accesses.back());
 }
 
 void addReadsOfNamedSteps(StepPaths &ways) {
   for (const Machine &machine : ways.waiting) {
-    if (ways.missing || !machine.thread.frames.back().asStatement<ast::AtomicStatement>())
+    if (ways.missingCell || !machine.thread.frames.back().asStatement<ast::AtomicStatement>())
       continue;
     StepPaths rest = machine.resume({});
     append_range(ways.reads, rest.reads);
-    ways.missing = rest.missing;
+    ways.missingCell = rest.missingCell;
   }
 }
 
@@ -92,7 +92,7 @@ static std::optional<NextAccesses> accessesIn(const CombinedStep &meeting) {
       none_of(meeting.parts, [&](const CombinedStep::Part &part) { return comesFirst(part) && onlyReads(part); });
   NextAccesses next;
   for (const CombinedStep::Part &part : meeting.parts) {
-    if (!onlyReads(part) && (part.outcome.hasFailed || part.outcome.failsLate))
+    if (!onlyReads(part) && (part.outcome.hasFailed || part.outcome.failsUnlessCut))
       return std::nullopt;
     // "An operation runs for its caller", so it can race with the next access of its own provider.
     if (!isAnswer(part))
@@ -106,10 +106,10 @@ static std::optional<NextAccesses> accessesIn(const CombinedStep &meeting) {
 /// "A thread can next make each access of a step that is possible and does not fail", and "each read that it gets to
 /// before it has to wait or fails". It gets past a communication if all partners arrive there, and those that run
 /// before it finish.
-bool isRace(ArrayRef<LeafOffers> prospects, const CombinedSteps &meetings) {
+bool isRace(ArrayRef<LeafOffers> leafOffers, const CombinedSteps &meetings) {
   std::vector<NextAccesses> all;
-  for (uint32_t leaf = 0; leaf < prospects.size(); ++leaf)
-    all.push_back({{leaf}, prospects[leaf].reads});
+  for (uint32_t leaf = 0; leaf < leafOffers.size(); ++leaf)
+    all.push_back({{leaf}, leafOffers[leaf].reads});
   for (const CombinedStep &meeting : concat<const CombinedStep>(meetings.all, meetings.unfinished))
     if (std::optional<NextAccesses> next = accessesIn(meeting))
       all.push_back(std::move(*next));

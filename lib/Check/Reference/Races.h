@@ -11,7 +11,7 @@ namespace tenon::reference {
 void addReadsOfNamedSteps(StepPaths &ways);
 
 /// Whether the state with these offers and steps has a data race. The time is quadratic in their accesses.
-bool isRace(llvm::ArrayRef<LeafOffers> prospects, const CombinedSteps &meetings);
+bool isRace(llvm::ArrayRef<LeafOffers> leafOffers, const CombinedSteps &meetings);
 
 } // namespace tenon::reference
 

@@ -13,16 +13,16 @@ using namespace llvm;
 
 namespace tenon::reference {
 
-Machine::Written Machine::lentBy(const ast::Expr &argument) {
+Machine::LvalueSyntax Machine::lvalueOf(const ast::Expr &argument) {
   if (const auto *name = dyn_cast<ast::NameExpr>(&argument))
     return {{name->name, name->range}, {}};
   if (const auto *path = dyn_cast<ast::PathExpr>(&argument))
     return {path->root, Path(path->steps)};
-  return lentBy(*subexpressionsOf(argument).front()); // Strip parentheses or `&`.
+  return lvalueOf(*subexpressionsOf(argument).front()); // Strip parentheses or `&`.
 }
 
-Machine::Written Machine::withLastAsIndex(const Written &written) const {
-  Written place = written;
+Machine::LvalueSyntax Machine::withLastAsIndex(const LvalueSyntax &written) const {
+  LvalueSyntax place = written;
   for (auto [i, step] : enumerate(place.steps)) {
     ArrayRef<ast::PathStep> before = ArrayRef(written.steps).take_front(i);
     const Type *whole = step.name.name == "last" ? stripOption(typeOf(written.root, before)) : nullptr;
@@ -34,16 +34,16 @@ Machine::Written Machine::withLastAsIndex(const Written &written) const {
 
 /// Returns the lvalue that a reference argument denotes. A reference stays bound to its element, so `l.last` becomes
 /// `l[#l-1]`.
-Machine::Written Machine::referredBy(const ast::Expr &argument) const {
-  return withLastAsIndex(lentBy(argument));
+Machine::LvalueSyntax Machine::referenceTargetOf(const ast::Expr &argument) const {
+  return withLastAsIndex(lvalueOf(argument));
 }
 
 /// Packs a value that was read with all indices of its place, including the position of each `last`. That lets
 /// `l.last++` write the element that it has read.
-Datum Machine::withItsIndices(const Datum &old, const Written &written, ArrayRef<Datum> indices) {
+Datum Machine::packWithIndices(const Datum &old, const LvalueSyntax &written, ArrayRef<Datum> indices) {
   std::vector<Datum> all{old};
   ArrayRef<Datum> left = indices;
-  for (Written fixed = withLastAsIndex(written); auto [i, step] : enumerate(fixed.steps)) {
+  for (LvalueSyntax fixed = withLastAsIndex(written); auto [i, step] : enumerate(fixed.steps)) {
     if (written.steps[i].index) {
       all.push_back(std::exchange(left, left.drop_front()).front());
     } else if (step.index) {
@@ -54,12 +54,12 @@ Datum Machine::withItsIndices(const Datum &old, const Written &written, ArrayRef
   return Datum::ofParts(std::move(all));
 }
 
-/// Returns the place of an earlier read. `read` must come from withItsIndices().
-Machine::Place Machine::locateAgain(const Written &written, const Datum &read) {
+/// Returns the place of an earlier read. `read` must come from packWithIndices().
+Machine::Place Machine::locateAgain(const LvalueSyntax &written, const Datum &read) {
   return locate(written.root, withLastAsIndex(written).steps, ArrayRef(read.parts).drop_front());
 }
 
-void Machine::addIndices(const Written &place, Operands &operands) {
+void Machine::addIndices(const LvalueSyntax &place, Operands &operands) {
   for (const ast::PathStep &step : place.steps)
     if (step.index)
       operands.emplace_back(step.index, nullptr);
@@ -72,28 +72,28 @@ Machine::Operands Machine::operandsOfCall(const ast::FunctionStatement &function
   Operands operands;
   for (auto [formal, argument, type] : zip(function.formals, arguments, parametersOf(function).parts))
     if (file().isReference(formal))
-      addIndices(referredBy(*argument), operands);
+      addIndices(referenceTargetOf(*argument), operands);
     else
       operands.emplace_back(argument, type);
   return operands;
 }
 
 /// Locates an lvalue, and consumes its indices from the front of `indices`.
-Machine::Place Machine::locateNext(const Written &place, ArrayRef<Datum> &indices) {
+Machine::Place Machine::locateNext(const LvalueSyntax &place, ArrayRef<Datum> &indices) {
   size_t count = count_if(place.steps, [](const ast::PathStep &step) { return step.index; });
   return locate(place.root, place.steps, std::exchange(indices, indices.drop_front(count)));
 }
 
 /// Creates a reference parameter. An index that is out of bounds fails only where the function uses the reference. A
 /// condition cannot change the system, so it gets a copy. Returns nullopt if that copy needs an initial value.
-std::optional<Variable> Machine::referenceTo(const Written &written, const ast::Identifier &name,
+std::optional<Variable> Machine::referenceTo(const LvalueSyntax &written, const ast::Identifier &name,
                                              ArrayRef<Datum> &indices) {
   if (const Variable *own = find(written.root.name); surroundings && !own) {
     Place place = locateNext(written, indices);
     std::optional<Datum> value = place.variable ? load(place) : fail();
     return value ? std::optional(Variable{&name, *value}) : std::nullopt;
   }
-  SaveAndRestore unchanged(hasFailed), referring(isReferring, true);
+  SaveAndRestore unchanged(hasFailed), referring(isBindingReference, true);
   Place place = locateNext(written, indices);
   return Variable{&name, Datum::filled(*place.type, Datum::Kind::Undefined), Variable::Lifetime::Scoped,
                   std::make_shared<const Referent>(Referent{place.cell, place.exists, place.isInContainer})};

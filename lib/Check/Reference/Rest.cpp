@@ -35,20 +35,20 @@ static DenseSet<uint32_t> serversIn(const Assembly &assembly, ArrayRef<LeafSumma
 /// Whether each group of server processes that hidden actions connect has one that waits for an action that is not
 /// hidden.
 static bool areServersReady(const DenseSet<uint32_t> &servers, const Composition &composition,
-                            ArrayRef<LeafOffers> prospects) {
-  IntEqClasses connected(prospects.size());
+                            ArrayRef<LeafOffers> leafOffers) {
+  IntEqClasses connected(leafOffers.size());
   std::set<uint32_t> within, ready;
   for (const Composition::Member &port : composition.members()) {
-    if (!servers.contains(port.scope) || prospects[port.leaf].isIdle)
+    if (!servers.contains(port.scope) || leafOffers[port.leaf].isIdle)
       continue;
     within.insert(port.leaf);
-    for (const Composition::Members &way : port.junction->partners)
+    for (const Composition::Members &way : port.junction->partnerGroups)
       for (const Port *partner : is_contained(way, &port) ? way : Composition::Members())
-        if (!prospects[partner->leaf].isIdle)
+        if (!leafOffers[partner->leaf].isIdle)
           connected.join(port.leaf, partner->leaf);
   }
   for (uint32_t leaf : within)
-    for (const Offer &offer : prospects[leaf].offers)
+    for (const Offer &offer : leafOffers[leaf].offers)
       for (const Port *port : composition.membersOf(leaf, offer.label))
         if (port->owner == Port::Owner::Process && !servers.contains(port->scope))
           ready.insert(connected.findLeader(leaf));
@@ -57,10 +57,10 @@ static bool areServersReady(const DenseSet<uint32_t> &servers, const Composition
 
 /// Whether every combination with this port needs a leaf that has ended. Named steps do not synchronize, so they are
 /// not partners. Nor are two components that clear the same buffer.
-static bool hasEndedPartner(const Composition::Member &port, ArrayRef<LeafOffers> prospects) {
-  auto hasEnded = [&](const Port *partner) { return !partner->isStep && prospects[partner->leaf].hasEnded; };
+static bool hasEndedPartner(const Composition::Member &port, ArrayRef<LeafOffers> leafOffers) {
+  auto hasEnded = [&](const Port *partner) { return !partner->isStep && leafOffers[partner->leaf].hasEnded; };
   auto isComponent = [](const Port *one) { return one->owner == Port::Owner::Component; };
-  return all_of(port.junction->partners, [&](const Composition::Members &way) {
+  return all_of(port.junction->partnerGroups, [&](const Composition::Members &way) {
     if (!is_contained(way, &port))
       return true;
     if (!Composition::isClearing(way) || none_of(way, isComponent))
@@ -75,35 +75,35 @@ static bool hasEndedPartner(const Composition::Member &port, ArrayRef<LeafOffers
 /// state anywhere, at least one leaf has ended, and each of its actions also belongs to a leaf that has ended. This
 /// case does not apply to a component that uses shared variables, buffers or operations."
 bool mayRest(const Assembly &assembly, const Composition &composition, ArrayRef<LeafSummary> profiles,
-             ArrayRef<LeafOffers> prospects) {
+             ArrayRef<LeafOffers> leafOffers) {
   auto rests = [](const LeafOffers &prospect) { return prospect.hasEnded || prospect.isIdle; };
-  if (all_of(prospects, rests))
-    return !prospects.empty();
-  if (none_of(prospects, std::mem_fn(&LeafOffers::hasEnded)))
+  if (all_of(leafOffers, rests))
+    return !leafOffers.empty();
+  if (none_of(leafOffers, std::mem_fn(&LeafOffers::hasEnded)))
     return false;
-  for (auto [profile, prospect] : zip(profiles, prospects))
+  for (auto [profile, prospect] : zip(profiles, leafOffers))
     if (!rests(prospect) && (profile.hasEnd || profile.hasIdle || profile.usesShared))
       return false;
   DenseSet<uint32_t> servers = serversIn(assembly, profiles);
   for (const Composition::Member &port : composition.members()) {
-    if (rests(prospects[port.leaf]) || servers.contains(port.scope) ||
+    if (rests(leafOffers[port.leaf]) || servers.contains(port.scope) ||
         (port.channel && !profiles[port.leaf].channels.contains(port.own)))
       continue;
-    if ((port.channel && port.channel->isOnePerName()) || !hasEndedPartner(port, prospects))
+    if ((port.channel && port.channel->isJoinedByName()) || !hasEndedPartner(port, leafOffers))
       return false;
   }
-  return areServersReady(servers, composition, prospects);
+  return areServersReady(servers, composition, leafOffers);
 }
 
 /// A composition has not ended, but is only idle, if some of its parts have ended while another idly waits for an
 /// action that they do not have.
-bool isEnd(const Composition &composition, ArrayRef<LeafSummary> profiles, ArrayRef<LeafOffers> prospects) {
-  for (auto [profile, prospect] : zip(profiles, prospects))
+bool isEnd(const Composition &composition, ArrayRef<LeafSummary> profiles, ArrayRef<LeafOffers> leafOffers) {
+  for (auto [profile, prospect] : zip(profiles, leafOffers))
     if (profile.hasEnd && !prospect.hasEnded)
       return false;
-  return any_of(prospects, std::mem_fn(&LeafOffers::hasEnded)) &&
+  return any_of(leafOffers, std::mem_fn(&LeafOffers::hasEnded)) &&
          all_of(composition.members(), [&](const Composition::Member &port) {
-           return !prospects[port.leaf].isIdle || hasEndedPartner(port, prospects);
+           return !leafOffers[port.leaf].isIdle || hasEndedPartner(port, leafOffers);
          });
 }
 

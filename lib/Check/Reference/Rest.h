@@ -10,12 +10,12 @@
 namespace tenon::reference {
 
 /// Whether a state without steps is a valid end state, and so not a deadlock (docs/semantics.md, Idle states).
-/// `profiles` and `prospects` have one entry for each leaf. The time is linear in the partners of all ports.
+/// `profiles` and `leafOffers` have one entry for each leaf. The time is linear in the partners of all ports.
 bool mayRest(const Assembly &assembly, const Composition &composition, llvm::ArrayRef<LeafSummary> profiles,
-             llvm::ArrayRef<LeafOffers> prospects);
+             llvm::ArrayRef<LeafOffers> leafOffers);
 
 /// Whether a state for which mayRest() holds is also the END state of the whole system.
-bool isEnd(const Composition &composition, llvm::ArrayRef<LeafSummary> profiles, llvm::ArrayRef<LeafOffers> prospects);
+bool isEnd(const Composition &composition, llvm::ArrayRef<LeafSummary> profiles, llvm::ArrayRef<LeafOffers> leafOffers);
 
 } // namespace tenon::reference
 

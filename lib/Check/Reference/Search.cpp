@@ -88,7 +88,7 @@ Replay replay(System &system, function_ref<std::optional<SeenStep>()> next, cons
         if (!fits(system, step, *seen))
           continue;
         hasFailed = seen->fails;
-        result.breaksWatcher |= step.breaksWatcher;
+        result.violatesMonitor |= step.violatesMonitor;
         result.breaksInvariant |= step.breaksInvariant;
         if (!seen->fails && states.insert({step.target, taken.size() + 1}).second && onStep)
           taken.emplace_back(step, origin);

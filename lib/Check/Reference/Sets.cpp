@@ -16,7 +16,7 @@ namespace tenon::reference {
 Datum Machine::withMember(Datum set, const Datum &value, bool isMember) {
   if (set.type->isSequence())
     return withElement(set, value, isMember);
-  if (isMember && fitted(value, *set.type->setOf).has(Datum::Kind::Undefined))
+  if (isMember && convertOrFail(value, *set.type->setOf).has(Datum::Kind::Undefined))
     return *convert({}, *set.type);
   if (value.has(Datum::Kind::Undefined))
     return *convert({}, *set.type);
@@ -44,11 +44,12 @@ void Machine::setLiteral(Frame &frame, const ast::ListExpr &e) {
   auto isNumber = [](const Datum &value) { return value.kind == Datum::Kind::Number; };
   if (element.kind == Type::Kind::Int && all_of(frame.values, isNumber) &&
       any_of(frame.values, [&](const Datum &value) { return !convert(value, element); }) &&
-      thread.frames.size() > floor + 1 && onlyLooksAtOperand(thread.frames.end()[-2])) {
+      thread.frames.size() > baseDepth + 1 && onlyLooksAtOperand(thread.frames.end()[-2])) {
     std::vector<Datum> members;
     for (const Datum &value : frame.values)
       members.push_back(*convert(value, intType()));
-    return yield(loose(frame.expected->setOf ? Type::Shape::SortedSet : frame.expected->shape, intType(), members));
+    return yield(
+        looseContainer(frame.expected->setOf ? Type::Shape::SortedSet : frame.expected->shape, intType(), members));
   }
   Datum set = Datum::filled(*frame.expected, Datum::Kind::Number);
   for (const Datum &value : frame.values)
@@ -64,13 +65,14 @@ void Machine::membership(Frame &frame, const ast::BinaryExpr &e) {
     const Type *set = stripOption(typeOf(*e.rhs));
     for (const ast::Expr *item : listed ? operands : ArrayRef<const ast::Expr *>())
       if (isa<ast::ListExpr>(e.lhs) && typeOf(*item))
-        return evaluate(*e.lhs, typeBeside(*e.lhs, *item, typeOf(*item)));
+        return evaluate(*e.lhs, typeFromNeighbor(*e.lhs, *item, typeOf(*item)));
     return evaluate(*e.lhs, set ? &set->element() : nullptr);
   }
   if (size_t next = frame.values.size() - 1; next < operands.size())
-    return evaluate(*operands[next], listed ? typeBeside(*operands[next], *e.lhs, frame.values.front().type) : nullptr);
+    return evaluate(*operands[next],
+                    listed ? typeFromNeighbor(*operands[next], *e.lhs, frame.values.front().type) : nullptr);
   Datum members = Datum::ofParts({frame.values.begin() + 1, frame.values.end()});
-  if (Datum set = listed ? Datum() : valueIn(frame.values.back()); !listed)
+  if (Datum set = listed ? Datum() : unwrapOption(frame.values.back()); !listed)
     members.parts = set.has(Datum::Kind::Undefined) ? std::vector<Datum>(1) : membersIn(set);
   yield(*apply(e.op, frame.values.front(), members));
 }
@@ -88,7 +90,7 @@ static size_t bracesOf(const Type *type) {
 
 /// Returns the type that an initializer has: the declared array type, or an element type if one value stands for all
 /// elements. Braces can mean a set or an array, so with sets this must be known before evaluation.
-const Type &Machine::typeGiven(const ast::Expr &initializer, const Type &declared) const {
+const Type &Machine::initializerType(const ast::Expr &initializer, const Type &declared) const {
   if (declared.kind != Type::Kind::Array || declared.setOf || !hasSets(declared))
     return declared;
   size_t braces = 0;
@@ -104,7 +106,7 @@ const Type &Machine::typeGiven(const ast::Expr &initializer, const Type &declare
   braces += bracesOf(isa<ast::ListExpr>(first)                       ? (set->isCompound() ? set : &declared)
                      : name && name->name == "none" && isOption(set) ? set
                                                                      : typeOf(*first));
-  return braces < bracesOf(&declared) ? typeGiven(initializer, declared.part(0)) : declared;
+  return braces < bracesOf(&declared) ? initializerType(initializer, declared.part(0)) : declared;
 }
 
 } // namespace tenon::reference

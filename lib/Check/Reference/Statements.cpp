@@ -33,7 +33,7 @@ void Machine::run(Frame &frame, const ast::Statement &statement) {
   case Kind::Empty:
     return pop();
   case Kind::Declare:
-    note(frame);
+    recordExecution(frame);
     frame.node = &cast<ast::DeclareStatement>(statement).declaration;
     return;
   case Kind::If:
@@ -43,13 +43,13 @@ void Machine::run(Frame &frame, const ast::Statement &statement) {
   case Kind::Select:
     return select(frame, cast<ast::SelectStatement>(statement));
   case Kind::Switch:
-    return dispatch(frame, cast<ast::SwitchStatement>(statement));
+    return runSwitch(frame, cast<ast::SwitchStatement>(statement));
   case Kind::Jump:
     return jump(cast<ast::JumpStatement>(statement));
   case Kind::Return:
     return runReturn(frame, cast<ast::ReturnStatement>(statement));
   case Kind::Claim:
-    return claim(frame, cast<ast::ClaimStatement>(statement));
+    return runAssertOrAssume(frame, cast<ast::ClaimStatement>(statement));
   case Kind::Step:
     return run(frame, cast<ast::StepStatement>(statement).step);
   case Kind::Synchronized:
@@ -58,7 +58,7 @@ void Machine::run(Frame &frame, const ast::Statement &statement) {
     if (!beginsStep())
       return;
     frame.isAtomic = true;
-    if (!hasName(frame, cast<ast::AtomicStatement>(statement)))
+    if (!emitStepName(frame, cast<ast::AtomicStatement>(statement)))
       return;
     return sequence(frame, cast<ast::AtomicStatement>(statement).body->items);
   case Kind::When:
@@ -106,7 +106,7 @@ void Machine::run(Frame &frame, const ast::Declaration &declaration) {
     return;
   }
   // "An initializer takes no step if it is one of the constant ones at the very beginning of a component."
-  isDeclaring = isDeclaring && (!item.initial || constant(*item.initial, &typeGiven(*item.initial, type)));
+  isDeclaring = isDeclaring && (!item.initial || constant(*item.initial, &initializerType(*item.initial, type)));
   if (isAtTop && (isDeclaring || !item.initial)) {
     ++thread.declared;
     ++frame.count;
@@ -135,16 +135,16 @@ void Machine::run(Frame &frame, const ast::Declaration &declaration) {
     frame.values.push_back(Datum::ofBool(true));
   // Any other initializer "is an assignment that runs whenever control reaches it."
   if (frame.values.empty())
-    return beginsStep() ? evaluate(*item.initial, &typeGiven(*item.initial, type)) : void();
-  Datum value = ignoresValues ? Datum::filled(type, Datum::Kind::Undefined) : fitted(frame.values.front(), type);
-  bool goesOn = !isAtTop && !isWithinStep() && joinsBranch(*item.initial, type);
+    return beginsStep() ? evaluate(*item.initial, &initializerType(*item.initial, type)) : void();
+  Datum value = ignoresValues ? Datum::filled(type, Datum::Kind::Undefined) : convertOrFail(frame.values.front(), type);
+  bool canContinue = !isAtTop && !isWithinStep() && sharesStepWithBranch(*item.initial, type);
   if (isAtTop)
     thread.variables[thread.declared++].value = std::move(value);
   else
     block.locals.push_back({&item.name, std::move(value)});
   frame.values.clear();
   ++frame.count;
-  goesOn ? useMarks() : endStep();
+  canContinue ? consumeIdleMarks() : endStep();
 }
 
 //===----------------------------------------------------------------------===//
@@ -153,11 +153,11 @@ void Machine::run(Frame &frame, const ast::Declaration &declaration) {
 
 /// Evaluates the condition of an `if` or a loop, and returns nullopt until that is done. "`if (x > 0)` takes the step
 /// `[x > 0]` or its negation", and "a constant condition is no step".
-std::optional<bool> Machine::decide(Frame &frame, const ast::Expr &condition) {
+std::optional<bool> Machine::evaluateTest(Frame &frame, const ast::Expr &condition) {
   if (frame.values.empty()) {
     if (std::optional<Datum> value = isWithinStep() ? std::nullopt : constant(condition)) {
       // "The variable [of a choose] is a constant in each branch, but … an `if` still takes a step to test it."
-      if (frame.asStatement<ast::IfStatement>() && namesChosen(condition)) {
+      if (frame.asStatement<ast::IfStatement>() && mentionsChooseVariable(condition)) {
         if (!beginsStep())
           return std::nullopt;
         endStep();
@@ -168,11 +168,11 @@ std::optional<bool> Machine::decide(Frame &frame, const ast::Expr &condition) {
       evaluate(condition);
     return std::nullopt;
   }
-  bool outcome = holds(frame.values.front());
+  bool outcome = testCondition(frame.values.front());
   if (frame.rounds > 0 && frame.values.front().kind == Datum::Kind::Number && !constant(condition))
     ++frame.testedIterations;
-  if (isWithinStep() && mayMeetMark())
-    noteBranch(condition, effectsOf(*activation()->as<ast::FunctionStatement>(), callers()));
+  if (isWithinStep() && mayReachMark())
+    noteBranch(condition, effectsOf(*innermostCall()->as<ast::FunctionStatement>(), callers()));
   frame.values.clear();
   endStep();
   return outcome;
@@ -184,7 +184,7 @@ void Machine::branch(Frame &frame, const ast::IfStatement &statement) {
     return pop();
   const ast::Statement *body = statement.otherwise;
   if (frame.count < statement.branches.size()) {
-    std::optional<bool> outcome = decide(frame, *statement.branches[frame.count].condition);
+    std::optional<bool> outcome = evaluateTest(frame, *statement.branches[frame.count].condition);
     if (outcome != true) {
       if (outcome)
         ++frame.count;
@@ -218,9 +218,10 @@ void Machine::loop(Frame &frame, const ast::LoopStatement &statement) {
     return;
   case Test:
   case Repeat:
-    if (std::optional<bool> goesOn = statement.condition ? decide(frame, *statement.condition) : true; goesOn == false)
+    if (std::optional<bool> canContinue = statement.condition ? evaluateTest(frame, *statement.condition) : true;
+        canContinue == false)
       pop();
-    else if (goesOn)
+    else if (canContinue)
       frame.phase = frame.phase == Test ? Body : Head;
     return;
   case Body:
@@ -241,7 +242,7 @@ bool Machine::continuesLoop(Frame &frame, const ast::LoopStatement &statement) {
   constexpr uint32_t MaxOpenRounds = 256, MaxRounds = 1 << 16;
   frame.isIdle = frame.hasIdleHead;
   if (isWithinStep()) {
-    if (!ignoresValues && (hasFailed || hasGuessed) &&
+    if (!ignoresValues && (hasFailed || branchedOnUndefined) &&
         (frame.rounds++ > frame.testedIterations + MaxOpenRounds || frame.rounds > MaxRounds))
       status = Status::Blocked;
     return true;
@@ -250,7 +251,7 @@ bool Machine::continuesLoop(Frame &frame, const ast::LoopStatement &statement) {
     rounds.push_back(&statement);
     return true;
   }
-  if (beginsStep() && hasChosen)
+  if (beginsStep() && hasTakenBranch)
     status = Status::Blocked;
   endStep();
   return false;
@@ -262,17 +263,17 @@ void Machine::select(Frame &frame, const ast::SelectStatement &statement) {
   if (frame.phase == 0) {
     if (leadsToStep())
       frame.phase = 1 + choose(statement.branches.size());
-    hasChosen = true;
+    hasTakenBranch = true;
     return;
   }
   ArrayRef<const ast::Statement *> items = statement.branches[frame.phase - 1];
   if (frame.count == items.size() && !isWithinStep())
-    useMarks();
+    consumeIdleMarks();
   sequence(frame, items);
 }
 
 /// "A `switch` takes one step to find its case." After that, the frame's count is the index of the next case to run.
-void Machine::dispatch(Frame &frame, const ast::SwitchStatement &statement) {
+void Machine::runSwitch(Frame &frame, const ast::SwitchStatement &statement) {
   enum { Testing, Found };
   ArrayRef<ast::SwitchStatement::Case> cases = statement.cases;
   if (frame.phase == Found) {
@@ -283,18 +284,18 @@ void Machine::dispatch(Frame &frame, const ast::SwitchStatement &statement) {
   }
   if (frame.values.empty())
     return beginsStep() ? evaluate(*statement.value) : void();
-  Datum value = numbered(frame.values.front(), statement.range.Start);
+  Datum value = resolveLabel(frame.values.front(), statement.range.Start);
   const auto *taken = find_if(cases, [](const auto &one) { return !one.value; });
   if (value.kind == Datum::Kind::Undefined) {
     const Type *type = typeOf(*statement.value);
     bool coversAll =
         taken != cases.end() || (type && type->kind != Type::Kind::Int && Domain(*type).size() == cases.size());
-    hasGuessed = true;
+    branchedOnUndefined = true;
     taken = cases.begin() + choose(cases.size() + !coversAll);
   }
   for (const ast::SwitchStatement::Case &one : cases)
     if (one.value && value.kind == Datum::Kind::Number &&
-        numbered(compute(*one.value, value.type), one.head.Start, value).number == value.number)
+        resolveLabel(compute(*one.value, value.type), one.head.Start, value).number == value.number)
       taken = &one;
   frame.phase = Found;
   frame.count = taken - cases.begin();
@@ -305,20 +306,20 @@ void Machine::dispatch(Frame &frame, const ast::SwitchStatement &statement) {
 void Machine::jump(const ast::JumpStatement &statement) {
   if (statement.word == ast::JumpStatement::Word::Accept) {
     // "`accept;` marks an accepting state", which is the one where the next step begins.
-    if (instance->locals.empty() && isOver)
+    if (instance->locals.empty() && isStepOver)
       thread.mark = ast::LocalProcess::Mark::Accept;
     else if (instance->locals.empty())
       found->accepts = true;
     return pop();
   }
-  leave(statement.word == ast::JumpStatement::Word::Break ? Exit::Break : Exit::Continue);
+  unwindTo(statement.word == ast::JumpStatement::Word::Break ? Exit::Break : Exit::Continue);
   if (!isWithinStep())
-    useMarks();
+    consumeIdleMarks();
 }
 
 /// Unwinds the stack for a `break`, `continue` or `return` without a value, up to its target or to the next lock that
 /// it must release.
-void Machine::leave(Exit exit) {
+void Machine::unwindTo(Exit exit) {
   auto isTarget = [&](const Frame &frame) {
     if (exit == Exit::Return)
       return frame.as<ast::FunctionStatement>() != nullptr;
@@ -326,7 +327,7 @@ void Machine::leave(Exit exit) {
            (exit == Exit::Break && frame.asStatement<ast::SwitchStatement>());
   };
   while (!thread.frames.empty() && !isTarget(thread.frames.back())) {
-    if (releasesFirst(exit))
+    if (defersJumpToLock(exit))
       return;
     if (const Frame &left = thread.frames.back();
         !left.isAtomic &&
@@ -349,7 +350,7 @@ void Machine::leave(Exit exit) {
 //===----------------------------------------------------------------------===//
 
 /// "`assert(e);` goes to ERROR unless e holds."
-void Machine::claim(Frame &frame, const ast::ClaimStatement &statement) {
+void Machine::runAssertOrAssume(Frame &frame, const ast::ClaimStatement &statement) {
   if (!statement.isAssert)
     return assume(frame, *statement.condition);
   if (frame.values.empty())
@@ -358,7 +359,7 @@ void Machine::claim(Frame &frame, const ast::ClaimStatement &statement) {
   if (value.kind == Datum::Kind::Number && !isTrue(value.number))
     fail();
   // The code after an `assert` is reached only if the condition holds, so without values that is a guess.
-  hasGuessed |= ignoresValues && (value.kind == Datum::Kind::Undefined || !isTrue(value.number));
+  branchedOnUndefined |= ignoresValues && (value.kind == Datum::Kind::Undefined || !isTrue(value.number));
   drop();
   endStep();
 }
@@ -401,7 +402,7 @@ void Machine::unfair(Frame &frame, const ast::UnfairStatement &statement) {
   isUnfair |= frame.count == 0;
   // "That [silent] step is unfair if it jumps out, reads a shared variable, takes a branch of a `select` or `choose`,
   // or lies within another `unfair`. Otherwise fairness forces it."
-  if (frame.count == 1 && !isOver && !hasChosen && !hasAccessed)
+  if (frame.count == 1 && !isStepOver && !hasTakenBranch && !hasAccessed)
     isUnfair =
         any_of(drop_end(thread.frames), [](const Frame &outer) { return outer.asStatement<ast::UnfairStatement>(); });
   if (frame.count == 1) // "The last step ends with the statement."
@@ -427,7 +428,7 @@ void Machine::run(Frame &frame, const ast::SimpleStatement &simple) {
   if (const SharedChannel *channel = queueOf(*simple.target))
     return useQueue(frame, simple, *channel);
   if (simple.kind == Kind::Label)
-    return act(frame, simple);
+    return runAction(frame, simple);
   if (simple.kind == Kind::Write)
     return send(frame, simple);
   if (simple.kind == Kind::Read)
@@ -447,7 +448,7 @@ static size_t indexCount(ArrayRef<ast::PathStep> steps) {
 void Machine::assign(Frame &frame, const ast::SimpleStatement &simple) {
   ast::Identifier root = rootName(*simple.target);
   Path steps = pathOf(*simple.target);
-  if (!hasIndices(frame, steps, 0))
+  if (!evaluateIndices(frame, steps, 0))
     return;
   size_t indices = indexCount(steps), operands = frame.values.size() - indices;
   const Type *whole = simple.op >= ast::BinaryOperator::Add ? stripOption(typeOf(root, steps)) : nullptr;
@@ -461,7 +462,7 @@ void Machine::assign(Frame &frame, const ast::SimpleStatement &simple) {
     if (!set)
       return;
     hasReadShared = hadRead;
-    store(place, withMember(valueIn(*set), frame.values.back(), simple.op == ast::BinaryOperator::Add));
+    store(place, withMember(unwrapOption(*set), frame.values.back(), simple.op == ast::BinaryOperator::Add));
     drop();
     return endStep();
   }
@@ -470,8 +471,8 @@ void Machine::assign(Frame &frame, const ast::SimpleStatement &simple) {
       return;
     Place place = locate(root, steps, frame.values);
     if (std::optional<Datum> old = load(place)) {
-      noteReading({*old, place.cell});
-      frame.values.push_back(withItsIndices(valueIn(*old), {root, steps}, frame.values));
+      recordRead({*old, place.cell});
+      frame.values.push_back(packWithIndices(unwrapOption(*old), {root, steps}, frame.values));
     }
     return;
   }
@@ -486,14 +487,14 @@ void Machine::assign(Frame &frame, const ast::SimpleStatement &simple) {
   if (isContainer(whole))
     value = withMember(frame.values[indices].parts.front(), value, simple.op == ast::BinaryOperator::Add);
   else if (simple.op)
-    value = combined(*simple.op, frame.values[indices].parts.front(), value);
+    value = applyBinary(*simple.op, frame.values[indices].parts.front(), value);
   store(simple.op ? locateAgain({root, steps}, frame.values[indices]) : locate(root, steps, frame.values), value);
   drop();
   endStep();
 }
 
 /// "A plain action synchronizes all components and processes that have it."
-void Machine::act(Frame &frame, const ast::SimpleStatement &simple) {
+void Machine::runAction(Frame &frame, const ast::SimpleStatement &simple) {
   if (frame.values.empty()) {
     push(simple.target);
     return;
@@ -521,7 +522,7 @@ void Machine::send(Frame &frame, const ast::SimpleStatement &simple) {
     push(simple.target);
     return;
   }
-  Datum name = channelNamed(frame.values.front(), activation(), file());
+  Datum name = channelNamed(frame.values.front(), innermostCall(), file());
   const Channel *channel = file().channel(name.label);
   const Type *type = channel ? channel->type : nullptr;
   if (frame.values.size() == 1)
@@ -529,7 +530,7 @@ void Machine::send(Frame &frame, const ast::SimpleStatement &simple) {
   // Check the value's range in the step of the communication, and no sooner.
   bool isNow = !hasAccessed || isAtomic();
   SaveAndRestore atOnce(file().hasBound, false);
-  Datum message = type && isNow ? fitted(frame.values.back(), *type) : Datum();
+  Datum message = type && isNow ? convertOrFail(frame.values.back(), *type) : Datum();
   if (!communicate({Communication::Kind::Write, name, std::move(message)}))
     return;
   drop();
@@ -544,14 +545,14 @@ void Machine::receive(Frame &frame, const ast::SimpleStatement &simple) {
   }
   ast::Identifier root = rootName(*simple.place);
   Path steps = pathOf(*simple.place);
-  if (!hasIndices(frame, steps, 1))
+  if (!evaluateIndices(frame, steps, 1))
     return;
   if (frame.values.size() == 1 + indexCount(steps)) {
     const Type *type = typeOf(root, steps);
-    Datum name = channelNamed(frame.values.front(), activation(), file());
+    Datum name = channelNamed(frame.values.front(), innermostCall(), file());
     // Check the value's range in the step that receives it. If that step also stores it, store() does the check.
     if (std::optional<Datum> value = communicate({Communication::Kind::Read, name, {}, type}))
-      frame.values.push_back(isShared(root) && !isAtomic() ? fitted(*value, *type) : *value);
+      frame.values.push_back(isShared(root) && !isAtomic() ? convertOrFail(*value, *type) : *value);
     return;
   }
   if (isShared(root) && !beginsAccess())

@@ -17,7 +17,7 @@ namespace tenon::reference {
 
 /// Evaluates and emits the name and arguments of a `step`, before its body. Returns true once that is done, or if there
 /// is no name.
-bool Machine::hasName(Frame &frame, const ast::AtomicStatement &statement) {
+bool Machine::emitStepName(Frame &frame, const ast::AtomicStatement &statement) {
   if (!statement.name || frame.phase == 1)
     return true;
   if (frame.values.empty())
@@ -47,7 +47,7 @@ void Machine::fair(Frame &frame, const ast::FairStatement &statement) {
   }
   if (!leadsToStep())
     return;
-  hasChosen = true;
+  hasTakenBranch = true;
   FairnessConstraint &duty = duties.emplace_back(FairnessConstraint{instance->leaf, &statement});
   for (const Frame &outer : reverse(thread.frames)) {
     const auto *function = outer.as<ast::FunctionStatement>();
@@ -68,11 +68,11 @@ bool Machine::passesGuard(Frame &frame, const ast::Expr &condition) {
       push(&condition).isAtomic = true;
     return false;
   }
-  hasChosen = true;
+  hasTakenBranch = true;
   // Continue even if the guard is false, since the `idle` and `accept` marks after it still count.
   if (!waitsUntil(std::exchange(frame.values, {}).front())) {
     status = Status::Running;
-    isRuledOut = true;
+    isInfeasible = true;
   }
   return true;
 }
@@ -90,7 +90,7 @@ void Machine::old(Frame &frame, const ast::CallExpr &e) {
 
 /// Whether range errors are deferred to the end of the step, since a step that the bound cuts off is no ERROR. They are
 /// not deferred in a function that only computes.
-bool Machine::defersRanges() const {
+bool Machine::defersRangeChecks() const {
   return file().hasBound && instance->component && !outer && !ignoresValues && !hasFailed &&
          none_of(thread.frames, std::mem_fn(&Frame::onlyComputes));
 }
@@ -101,23 +101,25 @@ static bool isPlainType(const Type &type) {
 
 /// Whether a place may leave its range and return to it within a step. That is allowed for a variable that a bound
 /// reads.
-bool Machine::mayComeBack(const Place &place) const {
+bool Machine::mayLeaveRangeInStep(const Place &place) const {
   return isPlainType(*place.cell.type) && file().namedByBounds.contains(place.cell.name->name) &&
          (place.cell.leaf == Cell::Shared || is_contained(make_pointer_range(thread.variables), place.variable));
 }
 
 /// Gives a value that is out of range this type anyway, and marks the step as overflowed.
-Datum Machine::overflown(const Datum &value, const Type &type) {
+Datum Machine::keepOutOfRange(const Datum &value, const Type &type) {
   // Beyond the bound, numbers may leave their ranges, but a container still cannot exceed its capacity.
   if (!file().isBeyondBound || type.shape != Type::Shape::Plain || type.setOf)
-    hasOverflowed = failsLate = true;
+    hasOverflowed = failsUnlessCut = true;
   if (!type.isCompound())
     return Datum::ofNumber(value.number, type);
   if (type.shape != Type::Shape::Plain || type.setOf)
-    return *reshaped(value, type, [&](const Datum &part, const Type &wanted) { return fitted(part, wanted); });
+    return *convertContainer(value, type,
+                             [&](const Datum &part, const Type &wanted) { return convertOrFail(part, wanted); });
   Datum result{Datum::Kind::Parts, &type};
   for (size_t i = 0; i < type.partCount(); ++i)
-    result.parts.push_back(fitted(value.parts.size() == type.partCount() ? value.parts[i] : value, type.part(i)));
+    result.parts.push_back(
+        convertOrFail(value.parts.size() == type.partCount() ? value.parts[i] : value, type.part(i)));
   return result;
 }
 

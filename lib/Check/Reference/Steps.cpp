@@ -48,13 +48,13 @@ namespace {
 
 class Matchmaker {
 public:
-  Matchmaker(ArrayRef<LeafOffers> prospects, Composition &composition, bool isAlone,
+  Matchmaker(ArrayRef<LeafOffers> leafOffers, Composition &composition, bool isAlone,
              std::optional<ArrayRef<Rational>> inputs)
-      : prospects(prospects), composition(composition), isAlone(isAlone), inputs(inputs) {}
+      : leafOffers(leafOffers), composition(composition), isAlone(isAlone), inputs(inputs) {}
 
   CombinedSteps run() {
-    for (uint32_t leaf = 0; leaf < prospects.size(); ++leaf)
-      for (const Offer &offer : prospects[leaf].offers)
+    for (uint32_t leaf = 0; leaf < leafOffers.size(); ++leaf)
+      for (const Offer &offer : leafOffers[leaf].offers)
         lead({leaf, &offer});
     return std::move(found);
   }
@@ -64,10 +64,10 @@ private:
   using Kind = Offer::Kind;
 
   /// Finds the steps that this offer initiates. Each step is found only once.
-  void lead(const Party &party) {
+  void lead(const StepParticipant &party) {
     const Offer &offer = *party.offer;
     if (offer.kind == Kind::Alone)
-      return step.complete({}, {party}, {});
+      return step.completeSteps({}, {party}, {});
     ArrayRef<const Member *> ports = composition.membersOf(party.leaf, offer.label);
     // "If no channel or provider has the index that comes out, the component goes to ERROR."
     if (!offer.label || (offer.kind != Kind::Action && none_of(ports, std::mem_fn(&Port::channel))))
@@ -87,13 +87,13 @@ private:
 
   /// Finds the steps of a plain action. In a composition that is composed first, the messages of a channel are plain
   /// actions too. The lowest leaf normally initiates, but so does one that stores, since that may enable the others.
-  void synchronize(const Party &party) {
+  void synchronize(const StepParticipant &party) {
     for (const Message &message : party.port->junction->named) {
       const Composition::Event &event = composition.eventOf(*party.port->junction, message);
       for (const Composition::PortCombination &way : event.ways)
         if ((way.joiners.front()->leaf == party.leaf || party.offer->shared) && is_contained(way.joiners, party.port) &&
             tried.insert(&way).second)
-          step.complete({&event}, {}, way.joiners);
+          step.completeSteps({&event}, {}, way.joiners);
     }
   }
 
@@ -103,27 +103,27 @@ private:
     return offer.kind == Kind::Action ? Port::Role::Joins : Port::Role::Reads;
   }
 
-  void failLate(const Party &party) {
+  void failLate(const StepParticipant &party) {
     size_t before = found.all.size();
-    step.complete({}, {party}, {});
+    step.completeSteps({}, {party}, {});
     for (CombinedStep &meeting : drop_begin(found.all, before))
-      meeting.parts.front().outcome.failsLate = true;
+      meeting.parts.front().outcome.failsUnlessCut = true;
   }
 
-  void failAlone(const Party &party, bool isDoubtful) {
+  void failAlone(const StepParticipant &party, bool isDoubtful) {
     std::vector<Outcome> outcomes = step.finish(party, nullptr);
     erase_if(outcomes, std::mem_fn(&Outcome::onlyReads));
     Outcome failed{ErrorState, /*hasFailed=*/true, isDoubtful};
     if (!outcomes.empty()) {
-      failed.ran = outcomes.front().ran;
-      failed.isDoubtful |= outcomes.front().failsLate;
+      failed.executedRanges = outcomes.front().executedRanges;
+      failed.isDoubtful |= outcomes.front().failsUnlessCut;
     }
     found.all.push_back({nullptr, {{party.leaf, party.offer, failed}}, outcomes.empty()});
   }
 
   /// "`c!e` sends a value to one reader." "The only user of a channel without a buffer has the environment as its
   /// partner." An operation has the environment for a partner only if "you check a component alone".
-  void communicate(const Party &party) {
+  void communicate(const StepParticipant &party) {
     const Member &port = *party.port;
     bool isOperation = port.channel->isOperation(), isOpen = port.isOnlyUser && (!isOperation || isAlone);
     if (port.role == Port::Role::Reads)
@@ -132,7 +132,7 @@ private:
     Message message = messageOf(value);
     if (!port.passes(message))
       return;
-    if (port.only)
+    if (port.onlyMessage)
       message = port.message.value_or(Message());
     if (isOpen)
       pass(party, std::nullopt, value, message);
@@ -143,8 +143,9 @@ private:
       isProvided = true;
       for (const Offer &other : step.offersOf(end->leaf, party.offer->shared))
         if (other.label == end->own && roleOf(other) == Port::Role::Reads)
-          pass(party, Party{end->leaf, &other, end},
-               port.only || end->only ? end->channel->valueOf(end->only.value_or(message)) : value, message);
+          pass(party, StepParticipant{end->leaf, &other, end},
+               port.onlyMessage || end->onlyMessage ? end->channel->valueOf(end->onlyMessage.value_or(message)) : value,
+               message);
     }
     if (isOperation && !isProvided)
       failAlone(party, /*isDoubtful=*/false);
@@ -168,11 +169,11 @@ private:
     return convert(value, other) && isArbitraryValue(value) ? std::vector{value} : std::vector<Datum>();
   }
 
-  void takeFromEnvironment(const Party &reader) {
+  void takeFromEnvironment(const StepParticipant &reader) {
     const Member &port = *reader.port;
     const Type &type = *port.channel->type, &takes = *reader.offer->takes;
-    if (port.only) {
-      if (Datum value = port.channel->valueOf(*port.only); convert(value, takes) && isArbitraryValue(value))
+    if (port.onlyMessage) {
+      if (Datum value = port.channel->valueOf(*port.onlyMessage); convert(value, takes) && isArbitraryValue(value))
         pass(std::nullopt, reader, value, port.message.value_or(Message()));
       return;
     }
@@ -183,7 +184,7 @@ private:
 
   /// Passes a message from a writer to a reader. The environment replaces whichever is missing. The reader gets
   /// `value`, and the label shows `message`.
-  void pass(const std::optional<Party> &writer, std::optional<Party> reader, const Datum &value,
+  void pass(const std::optional<StepParticipant> &writer, std::optional<StepParticipant> reader, const Datum &value,
             const Message &message) {
     Memory memory = reader && reader->offer->shared ? reader->offer->shared : writer ? writer->offer->shared : nullptr;
     if (reader) {
@@ -197,34 +198,35 @@ private:
   }
 
   /// "An operation runs whole at the place of its call."
-  void call(std::optional<Party> caller, std::optional<Party> provider, const Message &message, const Memory &memory) {
-    const Type *gives =
-        message.failure == Message::Failure::Undefined ? nullptr : (provider ? provider : caller)->offer->gives;
+  void call(std::optional<StepParticipant> caller, std::optional<StepParticipant> provider, const Message &message,
+            const Memory &memory) {
+    const Type *resultType =
+        message.failure == Message::Failure::Undefined ? nullptr : (provider ? provider : caller)->offer->resultType;
     std::vector<Outcome> answers;
     if (provider)
       answers = step.finish(*provider, memory);
     else
-      for (Datum &result : gives ? sentBy(*gives, *gives) : std::vector<Datum>(1))
+      for (Datum &result : resultType ? sentBy(*resultType, *resultType) : std::vector<Datum>(1))
         answers.push_back({.state = 0, .result = std::move(result)});
     for (const Outcome &answer : answers) {
       Message whole = message;
-      if (gives && answer.hasFailed)
+      if (resultType && answer.hasFailed)
         whole.failure = Message::Failure::NoResult;
-      else if (gives)
+      else if (resultType)
         append_range(whole.values, answer.result.words());
       if (provider)
         provider->outcome = &answer;
       if (caller) {
         caller->given = answer.hasFailed ? Datum() : answer.result;
-        caller->lacksValue = gives && answer.hasFailed;
+        caller->lacksValue = resultType && answer.hasFailed;
       }
       connect(caller, provider, whole, answer.shared ? answer.shared : memory);
     }
   }
 
   /// "The writer comes before the reader."
-  void connect(const std::optional<Party> &writer, const std::optional<Party> &reader, const Message &message,
-               const Memory &memory) {
+  void connect(const std::optional<StepParticipant> &writer, const std::optional<StepParticipant> &reader,
+               const Message &message, const Memory &memory) {
     CommonStep::Parties parties;
     if (writer)
       parties.push_back(*writer);
@@ -233,29 +235,29 @@ private:
     const Composition::Event &event = composition.eventOf(*parties.back().port->junction, message);
     for (const Composition::PortCombination &way : event.ways)
       if (connects(way, parties.back(), reader ? writer : std::nullopt))
-        step.complete({.event = &event, .shared = memory}, parties, way.joiners);
+        step.completeSteps({.event = &event, .shared = memory}, parties, way.joiners);
   }
 
-  static bool connects(const Composition::PortCombination &way, const Party &party,
-                       const std::optional<Party> &partner) {
+  static bool connects(const Composition::PortCombination &way, const StepParticipant &party,
+                       const std::optional<StepParticipant> &partner) {
     return is_contained(way.ends, party.port) &&
            (partner ? is_contained(way.ends, partner->port) : all_equal(map_range(way.ends, std::mem_fn(&Port::leaf))));
   }
 
-  ArrayRef<LeafOffers> prospects;
+  ArrayRef<LeafOffers> leafOffers;
   Composition &composition;
   bool isAlone;
   std::optional<ArrayRef<Rational>> inputs;
   CombinedSteps found;
-  CommonStep step{prospects, found};
+  CommonStep step{leafOffers, found};
   SmallPtrSet<const Composition::PortCombination *, 8> tried;
 };
 
 } // namespace
 
-CombinedSteps meet(ArrayRef<LeafOffers> prospects, Composition &composition, bool isAlone,
-                   std::optional<ArrayRef<Rational>> inputs) {
-  return Matchmaker(prospects, composition, isAlone, inputs).run();
+CombinedSteps combineOffers(ArrayRef<LeafOffers> leafOffers, Composition &composition, bool isAlone,
+                            std::optional<ArrayRef<Rational>> inputs) {
+  return Matchmaker(leafOffers, composition, isAlone, inputs).run();
 }
 
 } // namespace tenon::reference

@@ -18,7 +18,7 @@ struct CombinedStep {
     Outcome outcome;
   };
   const Composition::Event *event = nullptr; ///< Null for a step that a leaf takes alone.
-  llvm::SmallVector<Part, 2> parts = {}; ///< The participants. A writer comes first, then its reader.
+  llvm::SmallVector<Part, 2> parts = {};     ///< The participants. A writer comes first, then its reader.
   bool isDoubtful = false;
   Memory shared = {};
 };
@@ -27,15 +27,15 @@ struct CombinedSteps {
   std::vector<CombinedStep> all;
   std::vector<CombinedStep> unfinished; ///< Incomplete steps, in which the outcome of some part has `onlyReads` set.
   /// An initial value that must be chosen first. If set, the other members are meaningless.
-  std::optional<Cell> missing;
+  std::optional<Cell> missingCell;
   bool isPartial = false; ///< True if not all inputs of the environment, or not all orders of partners, were tried.
-  std::list<LeafOffers> later; ///< Owns the offers that were recomputed after a partner's write.
+  std::list<LeafOffers> recomputedOffers; ///< Owns the offers that were recomputed after a partner's write.
 };
 
 /// Combines the offers of the leaves into steps (docs/semantics.md). With `isAlone`, the system is one component, whose
 /// operations the environment calls and answers. With `inputs`, the environment sends only these scalars.
-CombinedSteps meet(llvm::ArrayRef<LeafOffers> prospects, Composition &composition, bool isAlone,
-                   std::optional<llvm::ArrayRef<Rational>> inputs);
+CombinedSteps combineOffers(llvm::ArrayRef<LeafOffers> leafOffers, Composition &composition, bool isAlone,
+                            std::optional<llvm::ArrayRef<Rational>> inputs);
 
 /// Returns the values of a type that also fit `other`, which has the same shape. If there are too many, returns only
 /// one and sets `isPartial`.

@@ -57,7 +57,7 @@ public:
   Error begin();
 
   State initial() const override { return rows.empty() ? ErrorState : 0; }
-  std::vector<SMRange> codeRunOutsideSteps() const override;
+  std::vector<SMRange> initializationCode() const override;
   Words channelOf(WordsRef label) const override {
     auto step = spelled.find(label);
     return step != spelled.end() ? *step->second : labelOf(label, composition.visibleChannels()).path;
@@ -88,7 +88,7 @@ private:
   };
 
   std::optional<std::pair<Variable *, uint32_t>> find(const Row &row, const Words &key, StringRef name) const;
-  void look(const Assembly::Part &looker, StringRef name, Datum &queues);
+  void readBuffers(const Assembly::Part &looker, StringRef name, Datum &queues);
   std::unique_ptr<Leaf> leafOf(uint32_t position);
   std::unique_ptr<Leaf> watcherFor(const ast::Definition &property);
   std::unique_ptr<Leaf> watcherFor(const Process &process);
@@ -97,19 +97,20 @@ private:
   void forEachScalar(const Row &row, function_ref<void(const Datum &, const Slot &, const Cell &)> visit);
   Expansion choose(const Cell &cell);
   std::vector<Row> rowsWith(const Cell &cell, const Row &row, bool &isPartial);
-  bool holdsIn(const Row &row, const ast::Expr &condition, std::optional<Cell> &missing, bool ifUndefined = false,
+  bool holdsIn(const Row &row, const ast::Expr &condition, std::optional<Cell> &missingCell, bool ifUndefined = false,
                Instance *scope = nullptr);
-  bool isAllowed(const Row &row, bool isInitial, std::optional<Cell> &missing);
-  bool canStartIn(const Row &row, std::optional<Cell> &missing);
+  bool isAllowed(const Row &row, bool isInitial, std::optional<Cell> &missingCell);
+  bool canStartIn(const Row &row, std::optional<Cell> &missingCell);
   std::optional<Expansion> chooseInitial();
   Name labelFor(const CombinedStep &meeting);
   std::optional<Cell> testConditions(Expansion &expansion);
-  bool isSoughtAfterCut(const Row &row, std::optional<Cell> &missing);
+  bool isSoughtAfterCut(const Row &row, std::optional<Cell> &missingCell);
   bool isThread(uint32_t leaf) const;
   Step stepOf(const CombinedStep &meeting);
-  void add(const CombinedStep &meeting, const LeafOffers &watcher, Expansion &expansion, std::optional<Cell> &missing);
-  std::vector<uint32_t> watch(const CombinedStep &meeting, const LeafOffers &watcher, std::optional<Cell> &missing);
-  bool isDeadlock(ArrayRef<LeafOffers> prospects, bool isSure);
+  void add(const CombinedStep &meeting, const LeafOffers &watcher, Expansion &expansion,
+           std::optional<Cell> &missingCell);
+  std::vector<uint32_t> watch(const CombinedStep &meeting, const LeafOffers &watcher, std::optional<Cell> &missingCell);
+  bool isDeadlock(ArrayRef<LeafOffers> leafOffers, bool isSure);
 
   const Source source;
   SystemOptions options;
@@ -150,31 +151,32 @@ private:
 
 std::unique_ptr<Leaf> Interpreter::leafOf(uint32_t position) {
   const Assembly::Part &part = system.parts[position];
-  if (!part.component && !part.buffered)
+  if (!part.component && !part.bufferedChannel)
     return processLeaf(part, composition.channelsJoinedBy(position), file);
   // "The variable `pw` of `c[1]:Client` is called `c[1].pw`, or `c[1].Client.pw`."
   leavesNamed.emplace(part.prefix, position);
-  leavesNamed.emplace(
-      followedBy(part.prefix, part.buffered ? part.buffered->name : Words{part.component->name.name.str()}), position);
-  if (part.buffered)
-    return bufferLeaf(*part.buffered, file, store);
+  leavesNamed.emplace(followedBy(part.prefix, part.bufferedChannel ? part.bufferedChannel->name
+                                                                   : Words{part.component->name.name.str()}),
+                      position);
+  if (part.bufferedChannel)
+    return bufferLeaf(*part.bufferedChannel, file, store);
   for (StringRef name : part.uses.shared.keys())
-    if (!file.isViewed(name))
+    if (!file.isReadableBuffer(name))
       usedShared.insert(name);
   if (mayPoll(part.uses, file))
     pollers.insert(position);
   Instance instance(file, position, part.component);
-  instance.look = [this, &part](StringRef name, Datum &queues) { look(part, name, queues); };
+  instance.readBuffers = [this, &part](StringRef name, Datum &queues) { readBuffers(part, name, queues); };
   instance.parameters = variablesOf(part.parameters);
   instance.record = records[position];
   instance.isJoined = part.isJoined;
   instance.hasFairness = part.uses.hasFairness;
-  if (part.planned) // A single thread "also goes by `Worker[0]`".
+  if (part.planEntry) // A single thread "also goes by `Worker[0]`".
     leavesNamed.emplace(followedBy(part.prefix, {"0"}), position);
   for (auto [leaf, other] : enumerate(system.parts))
-    if (other.planned && other.parent == position)
+    if (other.planEntry && other.parent == position)
       instance.children.push_back(
-          {other.planned, records[leaf] = &file.addHidden(Machine(file.outside).recordOf(*other.component))});
+          {other.planEntry, records[leaf] = &file.addHidden(Machine(file.globalScope).recordOf(*other.component))});
   return threadLeaf(std::move(instance), part.uses.hasAccept, store);
 }
 
@@ -187,7 +189,7 @@ std::unique_ptr<Leaf> Interpreter::watcherFor(const Process &process) {
 /// Returns the monitor of a property, or null for an invariant or target that only adds conditions.
 std::unique_ptr<Leaf> Interpreter::watcherFor(const ast::Definition &property) {
   if (const auto *invariant = dyn_cast<ast::InvariantDefinition>(&property)) {
-    if (ast::anyPart(*invariant->condition, [&](const ast::Expr &part) { return file.isOld(part); }))
+    if (ast::anySubexpression(*invariant->condition, [&](const ast::Expr &part) { return file.isOld(part); }))
       stepInvariant = invariant->condition;
     else
       options.conditions.push_back({invariant->condition});
@@ -196,7 +198,7 @@ std::unique_ptr<Leaf> Interpreter::watcherFor(const ast::Definition &property) {
   if (const auto *goal = dyn_cast<ast::GoalDefinition>(&property)) {
     std::vector<Fluent> targets = targetsOf(*goal, file);
     if (targets.empty() || !targets.front().condition.expression)
-      return watcherFor(file.keep(watcherOf(targets, composition.visibleChannels())));
+      return watcherFor(file.keep(monitorOfTargets(targets, composition.visibleChannels())));
     append_range(options.conditions, map_range(targets, std::mem_fn(&Fluent::condition)));
     return nullptr;
   }
@@ -229,23 +231,23 @@ static void addNamesIn(ast::Node root, Definitions &file) {
 }
 
 Error Interpreter::begin() {
-  for (uint32_t position = 0; position < watcherPosition && file.goesOn(); ++position)
+  for (uint32_t position = 0; position < watcherPosition && file.canContinue(); ++position)
     leaves.push_back(leafOf(position));
   leaves.push_back(options.property ? watcherFor(*options.property) : nullptr);
   if (Error obstacle = file.takeObstacle())
     return obstacle;
-  file.computed.clear(); // Constants that were computed only for the alphabets do not count as executed.
+  file.constantStatements.clear(); // Constants that were computed only for the alphabets do not count as executed.
   for (const Condition &condition : options.conditions)
     conditionScopes.emplace_back(file).parameters = variablesOf(condition.bindings);
   file.hasBound = any_of(options.restrictions, std::mem_fn(&ast::RestrictionDefinition::isBound));
   for (const ast::RestrictionDefinition *one : options.restrictions)
     if (one->isBound)
       addNamesIn(one->condition, file);
-  scene = {file.shared, &present, options.notesStatements, options.findsRaces};
+  scene = {file.shared, &present, options.recordsStatements, options.findsRaces};
   Row row;
   for (const std::unique_ptr<Leaf> &leaf : leaves) {
     Outcome first = leaf ? leaf->start(scene) : Outcome{0};
-    append_range(passed, first.ran);
+    append_range(passed, first.executedRanges);
     row.push_back(first.state);
   }
   row.push_back(store.numberOf({.variables = *file.shared}));
@@ -253,9 +255,9 @@ Error Interpreter::begin() {
   return Error::success();
 }
 
-std::vector<SMRange> Interpreter::codeRunOutsideSteps() const {
+std::vector<SMRange> Interpreter::initializationCode() const {
   std::vector<SMRange> all = passed;
-  append_range(all, make_second_range(file.computed));
+  append_range(all, make_second_range(file.constantStatements));
   return all;
 }
 
@@ -302,13 +304,13 @@ std::optional<std::pair<Variable *, uint32_t>> Interpreter::find(const Row &row,
 }
 
 /// Copies the contents of the buffers with this name into `queues`, as they were before the current step.
-void Interpreter::look(const Assembly::Part &looker, StringRef name, Datum &queues) {
-  for (auto [channel, buffer] : looker.looks) {
+void Interpreter::readBuffers(const Assembly::Part &looker, StringRef name, Datum &queues) {
+  for (auto [channel, buffer] : looker.bufferReads) {
     if (channel->name.front() != name || now.empty())
       continue;
     Datum *queue = &queues;
     for (auto [part, word] : zip(file.queues.at(name).indices, drop_begin(channel->name))) {
-      std::vector<Datum> values = Machine(file.outside).valuesOf(part.index);
+      std::vector<Datum> values = Machine(file.globalScope).valuesOf(part.index);
       auto index = find_if(values, [text = word](const Datum &value) { return value.words().front() == text; });
       queue = &queue->parts[static_cast<size_t>(static_cast<int64_t>(index->number.numerator))];
     }
@@ -376,36 +378,37 @@ std::vector<Interpreter::Row> Interpreter::rowsWith(const Cell &cell, const Row 
 }
 
 /// Evaluates a condition in the state `row`. In it, `old` refers to the state that is being expanded.
-bool Interpreter::holdsIn(const Row &row, const ast::Expr &condition, std::optional<Cell> &missing, bool ifUndefined,
-                          Instance *scope) {
+bool Interpreter::holdsIn(const Row &row, const ast::Expr &condition, std::optional<Cell> &missingCell,
+                          bool ifUndefined, Instance *scope) {
   RowView view(*this, row);
-  Machine machine(scope ? *scope : file.outside, {}, std::make_shared<Variables>(store[row[sharedPosition]].variables));
+  Machine machine(scope ? *scope : file.globalScope, {},
+                  std::make_shared<Variables>(store[row[sharedPosition]].variables));
   machine.surroundings = &view;
   machine.oldShared = scene.shared;
   machine.oldSurroundings = &present;
   StepPaths ways = std::move(machine).test(condition);
-  if (ways.missing)
-    missing = ways.missing;
-  return !ways.missing && (ways.done.front().hasFailed ? ifUndefined : isTrue(ways.done.front().result.number));
+  if (ways.missingCell)
+    missingCell = ways.missingCell;
+  return !ways.missingCell && (ways.done.front().hasFailed ? ifUndefined : isTrue(ways.done.front().result.number));
 }
 
-bool Interpreter::isAllowed(const Row &row, bool isInitial, std::optional<Cell> &missing) {
+bool Interpreter::isAllowed(const Row &row, bool isInitial, std::optional<Cell> &missingCell) {
   return all_of(options.restrictions, [&](const ast::RestrictionDefinition *one) {
-    return (!one->isBound && !isInitial) || holdsIn(row, *one->condition, missing, /*ifUndefined=*/one->isBound);
+    return (!one->isBound && !isInitial) || holdsIn(row, *one->condition, missingCell, /*ifUndefined=*/one->isBound);
   });
 }
 
 /// Whether all lists, options and unions in a value are canonical. If one has an Unset part, returns false and sets
-/// `missing` to that part.
-static bool hasWholeVariants(const Datum &value, Cell &cell, bool isWithinOne, std::optional<Cell> &missing) {
+/// `missingCell` to that part.
+static bool hasWholeVariants(const Datum &value, Cell &cell, bool isWithinOne, std::optional<Cell> &missingCell) {
   if (value.kind == Datum::Kind::Unset && isWithinOne) {
-    missing = cell;
+    missingCell = cell;
     return false;
   }
   bool hasVariants = value.type && value.type->shape != Type::Shape::Plain;
   for (uint32_t position = 0; position < value.parts.size(); ++position) {
     cell.path.push_back(position);
-    if (!hasWholeVariants(value.parts[position], cell, isWithinOne || hasVariants, missing))
+    if (!hasWholeVariants(value.parts[position], cell, isWithinOne || hasVariants, missingCell))
       return false;
     cell.path.pop_back();
   }
@@ -414,28 +417,29 @@ static bool hasWholeVariants(const Datum &value, Cell &cell, bool isWithinOne, s
 
 /// Whether a state may be initial. Not every combination of scalars is a valid list, option or union, so an unspecified
 /// parameter of such a type is chosen up front.
-bool Interpreter::canStartIn(const Row &row, std::optional<Cell> &missing) {
+bool Interpreter::canStartIn(const Row &row, std::optional<Cell> &missingCell) {
   for (uint32_t leaf = 0; leaf < watcherPosition; ++leaf)
     for (const Variable &variable : leaves[leaf]->hasThreads() ? store[row[leaf]].variables : Variables())
-      if (Cell cell{leaf, variable.name, variable.value.type}; !hasWholeVariants(variable.value, cell, false, missing))
+      if (Cell cell{leaf, variable.name, variable.value.type};
+          !hasWholeVariants(variable.value, cell, false, missingCell))
         return false;
-  return isAllowed(row, /*isInitial=*/true, missing);
+  return isAllowed(row, /*isInitial=*/true, missingCell);
 }
 
 /// Returns the initial states that satisfy the restrictions. Returns nullopt if the first state does so without
 /// choosing any value.
 std::optional<Expansion> Interpreter::chooseInitial() {
-  if (std::optional<Cell> missing; canStartIn(now, missing))
+  if (std::optional<Cell> missingCell; canStartIn(now, missingCell))
     return std::nullopt;
   Expansion expansion;
   std::vector<Row> pending{now};
   for (size_t tries = 0; !pending.empty() && tries < MaxStepPaths; ++tries) {
     Row row = std::move(pending.back());
     pending.pop_back();
-    if (std::optional<Cell> missing; canStartIn(row, missing))
+    if (std::optional<Cell> missingCell; canStartIn(row, missingCell))
       expansion.choices.push_back(numberOf(row));
-    else if (missing)
-      append_range(pending, rowsWith(*missing, row, expansion.isPartial));
+    else if (missingCell)
+      append_range(pending, rowsWith(*missingCell, row, expansion.isPartial));
   }
   expansion.isPartial |= !pending.empty();
   return expansion;
@@ -462,19 +466,19 @@ std::vector<Datum> Interpreter::mappedValues(State state, const ast::GoalDefinit
       machine.surroundings = &present;
       const Type *type = like.empty() ? nullptr : &imported(*like[values.size()].type, file);
       StepPaths ways = std::move(machine).test(type ? *one.value : *one.target, type);
-      Datum value = ways.missing || ways.done.front().hasFailed ? Datum() : ways.done.front().result;
+      Datum value = ways.missingCell || ways.done.front().hasFailed ? Datum() : ways.done.front().result;
       values.push_back(type ? convert(value, *type).value_or(Datum()) : value);
     });
   return values;
 }
 
 /// Whether the state after a step that the bound cuts off violates the invariant, or is a target.
-bool Interpreter::isSoughtAfterCut(const Row &row, std::optional<Cell> &missing) {
+bool Interpreter::isSoughtAfterCut(const Row &row, std::optional<Cell> &missingCell) {
   if (stepInvariant)
-    return !holdsIn(row, *stepInvariant, missing);
+    return !holdsIn(row, *stepInvariant, missingCell);
   bool isTarget = isa_and_present<ast::GoalDefinition>(options.property);
   for (size_t i = givenConditions; i < options.conditions.size(); ++i)
-    if (holdsIn(row, *options.conditions[i].expression, missing, /*ifUndefined=*/false, &conditionScopes[i]) ==
+    if (holdsIn(row, *options.conditions[i].expression, missingCell, /*ifUndefined=*/false, &conditionScopes[i]) ==
         isTarget)
       return true;
   return false;
@@ -486,8 +490,8 @@ std::optional<Cell> Interpreter::testConditions(Expansion &expansion) {
     Machine machine(scope, {}, scene.shared);
     machine.surroundings = &present;
     StepPaths ways = std::move(machine).test(*condition.expression);
-    if (ways.missing)
-      return ways.missing;
+    if (ways.missingCell)
+      return ways.missingCell;
     expansion.conditions.push_back(!ways.done.front().hasFailed && isTrue(ways.done.front().result.number));
   }
   return std::nullopt;
@@ -543,16 +547,16 @@ Step Interpreter::stepOf(const CombinedStep &meeting) {
     if (outcome.isUnfair)
       step.unfair.push_back(leaf);
     if (outcome.isExplicitlyFair)
-      step.explicitlyFair.push_back(leaf);
+      step.explicitlyFairLeaves.push_back(leaf);
     append_range(step.duties, outcome.duties);
     if (offer->kind == Offer::Kind::Answer)
       onlyReads = leaf != meeting.parts.front().leaf && !(meeting.parts.front().outcome.shared && changesShared) &&
-                  (!offer->assigns || (offer->gives && outcome.state == now[leaf] && !changesShared));
+                  (!offer->assigns || (offer->resultType && outcome.state == now[leaf] && !changesShared));
     else if (isThread(leaf))
       step.movers.push_back(leaf);
     acts |= stores(outcome);
-    hasQuietLabel |= pollers.contains(leaf) && isQuiet(*offer, system.parts[leaf].uses);
-    append_range(step.ran, outcome.ran);
+    hasQuietLabel |= pollers.contains(leaf) && isNonProgressOffer(*offer, system.parts[leaf].uses);
+    append_range(step.executedRanges, outcome.executedRanges);
   }
   // A step without a thread is a move of its first leaf, because the environment is fair too.
   if (step.movers.empty())
@@ -570,7 +574,7 @@ Step Interpreter::stepOf(const CombinedStep &meeting) {
 /// Returns the states that the property's monitor can be in after a step. If its state lacks an action of its alphabet,
 /// a property goes to ERROR, and an observer blocks the action.
 std::vector<uint32_t> Interpreter::watch(const CombinedStep &meeting, const LeafOffers &watcher,
-                                         std::optional<Cell> &missing) {
+                                         std::optional<Cell> &missingCell) {
   const Composition::Event *event = meeting.event;
   Name seen = !event ? nullptr : watched.contains(labelFor(meeting)) ? labelFor(meeting) : event->junction->name;
   if (!event || event->junction->scope != 0 || !watched.contains(seen))
@@ -580,7 +584,7 @@ std::vector<uint32_t> Interpreter::watch(const CombinedStep &meeting, const Leaf
     if (offer.kind != Offer::Kind::Action || offer.label != seen)
       continue;
     Outcomes outcomes = offer.finish({}, nullptr);
-    missing = missing ? missing : outcomes.missing;
+    missingCell = missingCell ? missingCell : outcomes.missingCell;
     append_range(states, map_range(outcomes.all, std::mem_fn(&Outcome::state)));
   }
   if (states.empty() && !watcherBlocks)
@@ -589,7 +593,7 @@ std::vector<uint32_t> Interpreter::watch(const CombinedStep &meeting, const Leaf
 }
 
 void Interpreter::add(const CombinedStep &meeting, const LeafOffers &watcher, Expansion &expansion,
-                      std::optional<Cell> &missing) {
+                      std::optional<Cell> &missingCell) {
   Step step = stepOf(meeting);
   Row next = now;
   bool hasFailed = false;
@@ -605,32 +609,33 @@ void Interpreter::add(const CombinedStep &meeting, const LeafOffers &watcher, Ex
   bool hasFailedThread = any_of(meeting.parts, [&](const CombinedStep::Part &part) {
     return part.outcome.state == ErrorState && leaves[part.leaf]->hasThreads();
   });
-  if (!hasFailedThread && !file.isBeyondBound && !isAllowed(next, /*isInitial=*/false, missing)) {
+  if (!hasFailedThread && !file.isBeyondBound && !isAllowed(next, /*isInitial=*/false, missingCell)) {
     step.name = step.label = {};
     step.isCut = true;
     // Invariants and targets are also tested after a step that is cut off, unless it takes one of their variables out
     // of range. The interpreter does not know which variables those are, so any overflow makes the result doubtful.
-    step.breaksInvariant = !isError && isSoughtAfterCut(next, missing);
-    step.isDoubtful |= step.breaksInvariant &&
-                       any_of(meeting.parts, [](const CombinedStep::Part &part) { return part.outcome.failsLate; });
+    step.breaksInvariant = !isError && isSoughtAfterCut(next, missingCell);
+    step.isDoubtful |= step.breaksInvariant && any_of(meeting.parts, [](const CombinedStep::Part &part) {
+                         return part.outcome.failsUnlessCut;
+                       });
     return expansion.cutSteps.push_back(std::move(step));
   }
   for (const auto &[leaf, offer, outcome] : meeting.parts)
-    if (outcome.failsLate) {
+    if (outcome.failsUnlessCut) {
       next[leaf] = ErrorState;
       isError = hasFailed = step.changesState = true;
     }
-  step.breaksInvariant = stepInvariant && !isError && !holdsIn(next, *stepInvariant, missing);
-  for (uint32_t state : watch(meeting, watcher, missing)) {
+  step.breaksInvariant = stepInvariant && !isError && !holdsIn(next, *stepInvariant, missingCell);
+  for (uint32_t state : watch(meeting, watcher, missingCell)) {
     next[watcherPosition] = state;
     step.target = numberOf(next);
-    step.breaksWatcher = step.target == ErrorState && !hasFailed && state == ErrorState;
+    step.violatesMonitor = step.target == ErrorState && !hasFailed && state == ErrorState;
     expansion.steps.push_back(step);
   }
 }
 
 /// Whether a state without steps is a deadlock.
-bool Interpreter::isDeadlock(ArrayRef<LeafOffers> prospects, bool isSure) {
+bool Interpreter::isDeadlock(ArrayRef<LeafOffers> leafOffers, bool isSure) {
   std::vector<LeafSummary> &known = profiles[isSure ? 1 : 0];
   for (uint32_t leaf = known.size(); leaf < watcherPosition; ++leaf) {
     LeafSummary &profile = known.emplace_back(leaves[leaf]->profile(isSure, scene));
@@ -641,7 +646,7 @@ bool Interpreter::isDeadlock(ArrayRef<LeafOffers> prospects, bool isSure) {
           profile.channels.insert(channel);
     }
   }
-  return !mayRest(system, composition, known, prospects);
+  return !mayRest(system, composition, known, leafOffers);
 }
 
 Expansion Interpreter::expand(State state, std::optional<ArrayRef<Rational>> inputs) {
@@ -651,25 +656,25 @@ Expansion Interpreter::expand(State state, std::optional<ArrayRef<Rational>> inp
   if (std::optional<Expansion> first = state == 0 ? chooseInitial() : std::nullopt)
     return std::move(*first);
   Expansion expansion;
-  std::optional<Cell> missing;
-  if (options.choosesAtOnce)
+  std::optional<Cell> missingCell;
+  if (options.choosesValuesEagerly)
     forEachScalar(now, [&](const Datum &value, const Slot &, const Cell &cell) {
-      if (value.kind == Datum::Kind::Unset && !missing)
-        missing = cell;
+      if (value.kind == Datum::Kind::Unset && !missingCell)
+        missingCell = cell;
     });
-  if (!missing)
-    missing = testConditions(expansion);
-  std::vector<LeafOffers> prospects(leaves.size(), {.isIdle = true});
-  for (uint32_t leaf = 0; leaf < leaves.size() && !missing; ++leaf)
+  if (!missingCell)
+    missingCell = testConditions(expansion);
+  std::vector<LeafOffers> leafOffers(leaves.size(), {.isIdle = true});
+  for (uint32_t leaf = 0; leaf < leaves.size() && !missingCell; ++leaf)
     if (leaves[leaf] && now[leaf] != ErrorState)
-      missing = (prospects[leaf] = leaves[leaf]->offersAt(now[leaf], scene)).missing;
-  if (missing)
-    return choose(*missing);
+      missingCell = (leafOffers[leaf] = leaves[leaf]->offersAt(now[leaf], scene)).missingCell;
+  if (missingCell)
+    return choose(*missingCell);
 
-  const LeafOffers watcher = std::move(prospects.back());
-  prospects.pop_back();
-  expansion.watcherFails = now[watcherPosition] == ErrorState || !watcher.accepts;
-  for (auto [leaf, prospect] : enumerate(prospects)) {
+  const LeafOffers watcher = std::move(leafOffers.back());
+  leafOffers.pop_back();
+  expansion.monitorFails = now[watcherPosition] == ErrorState || !watcher.accepts;
+  for (auto [leaf, prospect] : enumerate(leafOffers)) {
     expansion.allAccept &= prospect.accepts;
     expansion.resting.push_back(prospect.hasEnded || prospect.isIdle || !isThread(leaf));
   }
@@ -685,19 +690,19 @@ Expansion Interpreter::expand(State state, std::optional<ArrayRef<Rational>> inp
   if (!expansion.steps.empty() && options.areConstraintsUrgent && now[watcherPosition] != rowOf(0)[watcherPosition])
     return expansion;
 
-  CombinedSteps meetings = meet(prospects, composition, system.isAlone, inputs);
-  missing = meetings.missing;
+  CombinedSteps meetings = combineOffers(leafOffers, composition, system.isAlone, inputs);
+  missingCell = meetings.missingCell;
   for (const CombinedStep &meeting : meetings.all)
-    if (!missing)
-      add(meeting, watcher, expansion, missing);
-  if (missing)
-    return choose(*missing);
-  expansion.hasRace = options.findsRaces && isRace(prospects, meetings);
+    if (!missingCell)
+      add(meeting, watcher, expansion, missingCell);
+  if (missingCell)
+    return choose(*missingCell);
+  expansion.hasRace = options.findsRaces && isRace(leafOffers, meetings);
   expansion.isPartial = meetings.isPartial || file.isPartial;
   if (!inputs && expansion.cutSteps.empty() && all_of(expansion.steps, std::mem_fn(&Step::isDoubtful))) {
-    expansion.mayBeDeadlock = isDeadlock(prospects, /*isSure=*/false);
+    expansion.mayBeDeadlock = isDeadlock(leafOffers, /*isSure=*/false);
     expansion.isDeadlock = expansion.mayBeDeadlock && expansion.steps.empty() && !expansion.isPartial &&
-                           isDeadlock(prospects, /*isSure=*/true);
+                           isDeadlock(leafOffers, /*isSure=*/true);
   }
   return expansion;
 }

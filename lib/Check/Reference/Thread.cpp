@@ -85,8 +85,8 @@ std::string Thread::key() const {
     for (const Datum &value : frame.values)
       appendKey(key, value);
     appendKey(key, frame.locals);
-    appendBytes(key, static_cast<uint32_t>(frame.readings.size()));
-    for (const Reading &reading : frame.readings) {
+    appendBytes(key, static_cast<uint32_t>(frame.recordedReads.size()));
+    for (const RecordedRead &reading : frame.recordedReads) {
       appendBytes(key, reinterpret_cast<uintptr_t>(reading.cell.name));
       for (uint32_t position : reading.cell.path)
         appendBytes(key, position);

@@ -42,18 +42,18 @@ struct Variable {
   /// The identifier in the declaration, whose address distinguishes equal names.
   const ast::Identifier *name = nullptr;
   Datum value;
-  Lifetime life = Lifetime::Scoped;
+  Lifetime lifetime = Lifetime::Scoped;
   std::shared_ptr<const Referent> referent = {}; ///< Set for a reference. Only the type of `value` matters then.
   std::optional<size_t> messages = {}; ///< For the items of an unshared buffer, the number of elements in use.
 
-  bool isConstant() const { return life == Lifetime::Index || life == Lifetime::Constant; }
+  bool isConstant() const { return lifetime == Lifetime::Index || lifetime == Lifetime::Constant; }
 };
 using Variables = std::vector<Variable>;
 /// The shared variables in the middle of a step, or null if none has been written yet.
 using Memory = std::shared_ptr<Variables>;
 
 /// A value that the condition of an `assume` has read from a shared variable or a call.
-struct Reading {
+struct RecordedRead {
   Datum value;
   Cell cell = {};
   Datum operation = {}, arguments = {};
@@ -76,9 +76,9 @@ struct Frame {
   uint32_t rounds = 0, testedIterations = 0;
   std::vector<Datum> values = {}; ///< The values of the operands evaluated so far.
   Variables locals = {};
-  std::vector<Reading> readings = {}; ///< The values whose change a blocked `assume` waits for.
-  const Type *expected = nullptr;     ///< The type that the context expects of an expression, or null.
-  Visibility sight = Visibility::All;
+  std::vector<RecordedRead> recordedReads = {}; ///< The values whose change a blocked `assume` waits for.
+  const Type *expected = nullptr;               ///< The type that the context expects of an expression, or null.
+  Visibility visibility = Visibility::All;
   bool isAtomic = false;       ///< True if everything inside the frame is one step.
   bool onlyComputes = false;   ///< True if only the frame's shared reads are steps, and its statements are not.
   bool isInExpression = false; ///< True for a call whose result is used.

@@ -36,7 +36,8 @@ static Datum openValueOf(const Type &type) {
 const Type &Machine::recordOf(const ast::ComponentDefinition &component) const {
   Type record{.kind = Type::Kind::Record, .parts = {&intType()}};
   for (const ast::Parameter &parameter : component.parameters)
-    record.parts.push_back(parameter.variable ? &Machine(file().outside).typeOf(parameter.variable->type) : &intType());
+    record.parts.push_back(parameter.variable ? &Machine(file().globalScope).typeOf(parameter.variable->type)
+                                              : &intType());
   return file().intern(std::move(record));
 }
 
@@ -49,7 +50,7 @@ void Machine::declareParameters() {
   for (auto [parameter, given] : zip(instance->component->parameters, instance->parameters)) {
     if (!parameter.variable)
       continue;
-    Machine evaluator(file().outside);
+    Machine evaluator(file().globalScope);
     const Type &type = evaluator.typeOf(parameter.variable->type);
     bool isAssigned = is_contained(file().source.assignedParameters, parameter.name.range.Start.getPointer());
     if (Words argument = given.value.words(); isOpen(argument))
@@ -80,17 +81,17 @@ Datum Machine::spawn(const ast::LabelElement &callee, ArrayRef<Datum> arguments)
   Datum empty = Datum::filled(type, Datum::Kind::Number), record = empty;
   record.parts.front() = Datum::ofInt(Started);
   for (auto [part, argument] : zip(drop_begin(record.parts), arguments))
-    part = fitted(argument, *part.type);
+    part = convertOrFail(argument, *part.type);
   hasWrittenShared = true;
   if (ignoresValues || hasFailed || record.has(Datum::Kind::Undefined))
     return {};
   for (auto [position, child] : enumerate(instance->children)) {
-    bool isMeant = child.planned->site == callee.range.Start && hasStatus(load(statusOf(*child.record)), Unstarted);
+    bool isMeant = child.planEntry->site == callee.range.Start && hasStatus(load(statusOf(*child.record)), Unstarted);
     Datum passed = record;
     for (size_t i = 0; isMeant && i < arguments.size(); ++i)
-      if (const Words &planned = child.planned->arguments[i]; !isOpen(planned))
+      if (const Words &planEntry = child.planEntry->arguments[i]; !isOpen(planEntry))
         isMeant = std::exchange(passed.parts[1 + i], empty.parts[1 + i]).number ==
-                  argumentAs(type.part(1 + i), planned).number;
+                  argumentAs(type.part(1 + i), planEntry).number;
     if (isMeant) {
       store(locate(*child.record, {}, {}), passed);
       return Datum::ofNumber(Integer(static_cast<int64_t>(position) + 1), file().threadType());
@@ -162,11 +163,11 @@ bool Machine::wait(Frame &frame, const Place &cond, const Place &mutex) {
     return false;
   isSpurious = frame.count == Releasing && !sleeps;
   if (frame.count == Sleeping)
-    woken = combined(Op::Subtract, woken, one);
+    woken = applyBinary(Op::Subtract, woken, one);
   else
     store(mutex, Datum::ofBool(frame.count == Taking));
   if (sleeps)
-    asleep = combined(Op::Add, asleep, one);
+    asleep = applyBinary(Op::Add, asleep, one);
   store(cond, counts);
   if (frame.count == Taking)
     return true;
@@ -177,12 +178,12 @@ bool Machine::wait(Frame &frame, const Place &cond, const Place &mutex) {
 }
 
 /// A signal "wakes any one of the threads that sleep, and is lost if there is none".
-void Machine::wake(const Place &cond, bool wakesAll) {
+void Machine::wakeSleepers(const Place &cond, bool wakesAll) {
   Datum counts = load(cond).value_or(Datum());
   Datum &asleep = counts.parts[0], &woken = counts.parts[1];
   Datum number = wakesAll ? asleep : Datum::ofInt(isTrue(asleep.number) ? 1 : 0);
-  woken = combined(ast::BinaryOperator::Add, woken, number);
-  asleep = combined(ast::BinaryOperator::Subtract, asleep, number);
+  woken = applyBinary(ast::BinaryOperator::Add, woken, number);
+  asleep = applyBinary(ast::BinaryOperator::Subtract, asleep, number);
   store(cond, counts);
 }
 

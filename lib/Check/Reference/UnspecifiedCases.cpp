@@ -12,7 +12,7 @@ namespace tenon::reference {
 
 /// Returns a port's name within a named composition. Empty if the port is outside it.
 static Words nameWithin(const Port &port, uint32_t border) {
-  for (const auto &[number, name] : port.borders)
+  for (const auto &[number, name] : port.enclosingScopes)
     if (number == border)
       return name;
   return {};
@@ -29,8 +29,8 @@ static bool regainsValue(const Composition::Member &port, const Composition &com
   };
   if (port.channel)
     return false;
-  if (port.only)
-    return !portsOf(*port.only).empty();
+  if (port.onlyMessage)
+    return !portsOf(*port.onlyMessage).empty();
   return !port.message && port.junction->channel && !port.junction->hasEnds &&
          any_of(port.junction->named, [&](const Message &value) {
            auto stays = [&](const Port &other) { return other.name == followedBy(port.name, value.values); };
@@ -40,7 +40,7 @@ static bool regainsValue(const Composition::Member &port, const Composition &com
 
 /// Whether a value of a process's plain `c` was renamed away, while some component still passes that value on `c`.
 static bool meetsLostValue(const Composition::Member &port) {
-  return !port.channel && any_of(port.exceptions, [&](const Message &value) {
+  return !port.channel && any_of(port.excludedMessages, [&](const Message &value) {
     auto passes = [&](const Composition::Member *end) { return end->channel && end->carries(value); };
     auto keeps = [&](const Composition::Member *own) { return own->leaf == port.leaf && own->carries(value); };
     return any_of(port.junction->members, passes) && none_of(port.junction->members, keeps);
@@ -49,15 +49,15 @@ static bool meetsLostValue(const Composition::Member &port) {
 
 /// Whether a process's plain `c` joins several channels, and a value of one of them is renamed or hidden separately.
 static bool joinsSeveralChannels(const Composition::Member &port, const Composition &composition) {
-  auto joinsChannel = [](const Composition::Member *other) { return !other->only && other->junction->channel; };
-  return !port.channel && !port.exceptions.empty() &&
+  auto joinsChannel = [](const Composition::Member *other) { return !other->onlyMessage && other->junction->channel; };
+  return !port.channel && !port.excludedMessages.empty() &&
          count_if(composition.membersOf(port.leaf, port.own), joinsChannel) > 1;
 }
 
 /// Whether a single value is merged with another label of a named composition, and not all users have both. It is
 /// unspecified whether a user that lacks one keeps the environment from being the partner.
 static bool hasUnevenUsers(const Composition::Member &value, uint32_t border) {
-  if (!value.channel || !value.only)
+  if (!value.channel || !value.onlyMessage)
     return false;
   std::map<uint32_t, std::set<Words>> byUser;
   std::set<Words> merged;
@@ -96,7 +96,7 @@ static bool hasMergedValues(const Composition::Member &plain, uint32_t border, c
 bool Composition::hasUnspecifiedCase() const {
   return any_of(all, [&](const Member &port) {
     return regainsValue(port, *this) || meetsLostValue(port) || joinsSeveralChannels(port, *this) ||
-           any_of(port.borders, [&](const auto &border) {
+           any_of(port.enclosingScopes, [&](const auto &border) {
              return hasUnevenUsers(port, border.first) || hasMergedValues(port, border.first, border.second);
            });
   });

@@ -20,7 +20,7 @@ public:
   Uses run(const ast::LabelSet *extension);
   /// Returns the values that the types allow for the variable of a quantifier or `choose`, or Domain::unknown() if
   /// there are too many.
-  Domain allowedBy(const ast::IndexSpec &index);
+  Domain domainByTypes(const ast::IndexSpec &index);
 
 private:
   using Bounds = std::optional<std::pair<Integer, Integer>>;
@@ -29,7 +29,7 @@ private:
   // Uses.cpp
   void within(llvm::function_ref<void()> visit);
   void declare(Variable variable) { machine.thread.frames.back().locals.push_back(std::move(variable)); }
-  void forEach(llvm::ArrayRef<ast::IndexSpec> indices, Variable::Lifetime life, llvm::function_ref<bool()> visit);
+  void forEach(llvm::ArrayRef<ast::IndexSpec> indices, Variable::Lifetime lifetime, llvm::function_ref<bool()> visit);
   void forEach(llvm::ArrayRef<ast::LabelPart> parts, Labels labels, llvm::function_ref<void(const Labels &)> visit,
                bool isChannel = false);
   void visit(const ast::ProcessBody *body);
@@ -64,18 +64,18 @@ private:
   Bounds boundsOf(const ast::QuantifierExpr &e);
   static Bounds hull(llvm::ArrayRef<Bounds> all);
   static Variable unknown(const ast::Identifier &name, const Type &type);
-  Variable standingFor(const ast::Expr &e, const ast::Identifier &name, const Type &type);
+  Variable boundedVariable(const ast::Expr &e, const ast::Identifier &name, const Type &type);
   bool mayFail(const ast::Expr &e);
-  bool isSteady(const ast::Expr &e, const Effects &during);
+  bool isStableDuringCall(const ast::Expr &e, const Effects &during);
 
   Machine machine;
   Definitions &file;
   Uses found;
   Labels prefixes{Words()}; ///< The possible label prefixes of the innermost call.
   bool isAtomic = false;
-  bool isInFormula = false; ///< True if the innermost called function is just an expression over its parameters.
-                            /// Collects the bounds of each `return`, inside a call whose bounds are wanted.
-  std::vector<Bounds> *returned = nullptr;
+  bool isInPureFunction = false; ///< True if the innermost called function is just an expression over its parameters.
+                                 /// Collects the bounds of each `return`, inside a call whose bounds are wanted.
+  std::vector<Bounds> *returnBounds = nullptr;
 };
 
 } // namespace tenon::reference

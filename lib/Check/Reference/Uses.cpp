@@ -60,25 +60,25 @@ void Machine::UseFinder::within(function_ref<void()> visit) {
 }
 
 /// Calls `visit` in the scope of each combination of index values, until it returns false.
-void Machine::UseFinder::forEach(ArrayRef<ast::IndexSpec> indices, Variable::Lifetime life,
+void Machine::UseFinder::forEach(ArrayRef<ast::IndexSpec> indices, Variable::Lifetime lifetime,
                                  function_ref<bool()> visit) {
   if (indices.empty())
     return within([&] { visit(); });
   const ast::IndexSpec &index = indices.front();
   for (const ast::Expr *operand : operandsOf(index))
     this->visit(operand);
-  Domain domain = life == Variable::Lifetime::Index ? Domain(machine.valuesOf(index)) : allowedBy(index);
-  if (life == Variable::Lifetime::Scoped) // The variable of a `for` is known only by its type.
+  Domain domain = lifetime == Variable::Lifetime::Index ? Domain(machine.valuesOf(index)) : domainByTypes(index);
+  if (lifetime == Variable::Lifetime::Scoped) // The variable of a `for` is known only by its type.
     domain = Domain::unknown(domain.size() > 0 ? *domain[0].type : intType());
-  bool goesOn = true;
+  bool canContinue = true;
   for (uint32_t i = 0, size = domain.size(); i < size; ++i) {
     within([&] {
       if (Datum value = domain[i]; index.variable)
-        declare({&*index.variable, value, value.has(Datum::Kind::Undefined) ? Variable::Lifetime::Scoped : life});
+        declare({&*index.variable, value, value.has(Datum::Kind::Undefined) ? Variable::Lifetime::Scoped : lifetime});
       this->visit(index.filter);
-      forEach(indices.drop_front(), life, [&] { return goesOn = visit(); });
+      forEach(indices.drop_front(), lifetime, [&] { return canContinue = visit(); });
     });
-    if (!goesOn || !file.goesOn())
+    if (!canContinue || !file.canContinue())
       return;
   }
 }
@@ -100,8 +100,8 @@ void Machine::UseFinder::forEach(ArrayRef<ast::LabelPart> parts, Labels labels,
   if (part.index.variable)
     forEach(part.index, Variable::Lifetime::Index,
             [&] { return goOn(machine.find(part.index.variable->name)->value); });
-  else if (part.kind == ast::LabelPart::Kind::Index && !machine.standsForSeveral(part.index) &&
-           !machine.isPlain(*part.index.low))
+  else if (part.kind == ast::LabelPart::Kind::Index && !machine.isSetOrRange(part.index) &&
+           !machine.isPlainFsp(*part.index.low))
     goOn(valuesOf(*part.index.low, isChannel));
   else
     goOn(machine.valuesOf(part));
@@ -161,7 +161,7 @@ void Machine::UseFinder::visit(const ast::ProcessBody *body) {
   if (const auto *choice = dyn_cast_or_null<ast::ChoiceBody>(body))
     for (const ast::Alternative *alternative : choice->alternatives) {
       const ast::Expr *guard = alternative->guard;
-      if (guard && machine.isPlain(*guard) && !ast::anyPart(*guard, isBeyondFsp) &&
+      if (guard && machine.isPlainFsp(*guard) && !ast::anySubexpression(*guard, isBeyondFsp) &&
           !isTrue(machine.compute(*guard).number))
         continue;
       visit(guard);
@@ -198,8 +198,8 @@ void Machine::UseFinder::visit(const ast::SimpleStatement &simple, function_ref<
     return visitCall(*simple.target, simple.arguments);
   }
   auto isComputed = [&](const ast::LabelPart &part) {
-    return part.kind == ast::LabelPart::Kind::Index && !machine.standsForSeveral(part.index) &&
-           !machine.isPlain(*part.index.low);
+    return part.kind == ast::LabelPart::Kind::Index && !machine.isSetOrRange(part.index) &&
+           !machine.isPlainFsp(*part.index.low);
   };
   auto finish = [&](const Labels &labels) {
     for (const Words &label : labels)
@@ -215,7 +215,7 @@ void Machine::UseFinder::visit(const ast::SimpleStatement &simple, function_ref<
     return forEach(simple.target->parts, Labels(1), finish, mayBeChannel);
   noteName(simple.target->parts.front().name);
   finish({});
-  if (isInFormula)
+  if (isInPureFunction)
     followAssignment(simple);
 }
 
@@ -231,7 +231,8 @@ void Machine::UseFinder::visit(const ast::Declaration &declaration) {
     } else if (fixed) {
       declare(std::move(*fixed));
     } else {
-      declare(isInFormula && item.initial ? standingFor(*item.initial, item.name, type) : unknown(item.name, type));
+      declare(isInPureFunction && item.initial ? boundedVariable(*item.initial, item.name, type)
+                                               : unknown(item.name, type));
     }
   }
 }
@@ -284,8 +285,8 @@ void Machine::UseFinder::visit(const ast::Statement *statement) {
     visitBlock(block->items);
   } else if (const auto *back = dyn_cast<ast::ReturnStatement>(statement)) {
     visit(back->value);
-    if (returned && back->value)
-      returned->push_back(boundsOf(*back->value));
+    if (returnBounds && back->value)
+      returnBounds->push_back(boundsOf(*back->value));
   } else if (isa<ast::LoopStatement>(statement)) {
     within([&] { visitChildren(*statement); });
   } else if (const auto *select = dyn_cast<ast::SelectStatement>(statement)) {
@@ -323,10 +324,11 @@ void Machine::UseFinder::visit(const ast::Expr *e) {
   const auto *quantifier = dyn_cast<ast::QuantifierExpr>(e);
   visit(quantifier ? quantifier->otherwise : nullptr);
   if (quantifier)
-    return forEach(quantifier->indices, Variable::Lifetime::Constant, [&, acts = machine.effectsOf(*e).acts] {
-      visit(quantifier->operand);
-      return acts;
-    });
+    return forEach(quantifier->indices, Variable::Lifetime::Constant,
+                   [&, hasSideEffects = machine.effectsOf(*e).hasSideEffects] {
+                     visit(quantifier->operand);
+                     return hasSideEffects;
+                   });
   if (const auto *name = dyn_cast<ast::NameExpr>(e))
     noteName(name->name);
   if (const auto *path = dyn_cast<ast::PathExpr>(e))
@@ -363,18 +365,19 @@ void Machine::UseFinder::visitCall(const ast::LabelElement &callee, ArrayRef<con
   Variables parameters;
   for (auto [formal, type, argument] : zip(function->formals, machine.parametersOf(*function).parts, arguments)) {
     if (file.isReference(formal)) {
-      std::vector<Datum> unknowns(lentBy(*argument).steps.size());
+      std::vector<Datum> unknowns(lvalueOf(*argument).steps.size());
       ArrayRef<Datum> indices = unknowns;
-      parameters.push_back(*machine.referenceTo(lentBy(*argument), formal.name, indices));
+      parameters.push_back(*machine.referenceTo(lvalueOf(*argument), formal.name, indices));
       continue;
     }
-    bool stands = isFormula || (!is_contained(effects.assigned, formal.name.name) && isSteady(*argument, effects));
-    parameters.push_back(stands ? standingFor(*argument, formal.name, *type) : unknown(formal.name, *type));
+    bool stands =
+        isFormula || (!is_contained(effects.assigned, formal.name.name) && isStableDuringCall(*argument, effects));
+    parameters.push_back(stands ? boundedVariable(*argument, formal.name, *type) : unknown(formal.name, *type));
   }
   forEach(callee.parts.drop_back(), prefixes, [&](const Labels &labels) {
     SaveAndRestore longer(prefixes, labels);
-    SaveAndRestore wanted(returned, results);
-    SaveAndRestore computing(isInFormula, isFormula);
+    SaveAndRestore wanted(returnBounds, results);
+    SaveAndRestore computing(isInPureFunction, isFormula);
     visitBody(*function, parameters);
   });
 }
@@ -384,8 +387,8 @@ void Machine::UseFinder::visitBody(const ast::FunctionStatement &function, Varia
     machine.thread.frames.back() = {.node = &function,
                                     .values = {Datum::ofPath({})},
                                     .locals = std::move(parameters),
-                                    .sight = machine.instance->defines(function) ? Frame::Visibility::Component
-                                                                                 : Frame::Visibility::File};
+                                    .visibility = machine.instance->defines(function) ? Frame::Visibility::Component
+                                                                                      : Frame::Visibility::File};
     visit(function.guard);
     visit(function.body);
   });

@@ -46,7 +46,7 @@ static void reportCoveredIn(ArrayRef<Participant> participants, bool areRequirem
     DenseSet<LabelId> covered = coveredChannels(named, channels);
     auto isCovered = [&](LabelId label) { return covered.contains(label); };
     for (const Participant::Part &part : who.parts)
-      if (part.isDone && any_of(labelsInSystem(part.written, who.leaf, *model.labels), isCovered))
+      if (part.hasTransition && any_of(labelsInSystem(part.written, who.leaf, *model.labels), isCovered))
         reportCovered(part.written, who.leaf.definition, areRequirements || who.isProperty,
                       placeOfAction(who, part.written, model), lowering);
   }

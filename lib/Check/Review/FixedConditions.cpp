@@ -99,16 +99,16 @@ static bool isAlwaysWithin(uint64_t &allowance, bool value, Term condition, cons
   return true;
 }
 
-bool isAlways(bool value, Term condition, const ProgramSystem &system) {
+bool hasFixedValue(bool value, Term condition, const ProgramSystem &system) {
   uint64_t allowance = MaxEvaluated;
   return isAlwaysWithin(allowance, value, condition, system);
 }
 
-bool isInitially(bool value, Term condition, const ProgramSystem &system) {
+bool hasInitialValue(bool value, Term condition, const ProgramSystem &system) {
   return evaluationCost(condition) <= MaxEvaluated &&
-         isAlways(value,
-                  system.terms->substitute(condition, [&](VariableId id) { return system.variables[id].initial; }),
-                  system);
+         hasFixedValue(value,
+                       system.terms->substitute(condition, [&](VariableId id) { return system.variables[id].initial; }),
+                       system);
 }
 
 } // namespace tenon

@@ -9,10 +9,10 @@ namespace tenon {
 
 /// Whether a condition has this value for all values of its variables' types. Tries at most a few thousand valuations,
 /// and returns false if that does not settle it.
-bool isAlways(bool value, Term condition, const ProgramSystem &system);
+bool hasFixedValue(bool value, Term condition, const ProgramSystem &system);
 
 /// Whether a condition has this value in the initial state, judging by the initializers of its variables.
-bool isInitially(bool value, Term condition, const ProgramSystem &system);
+bool hasInitialValue(bool value, Term condition, const ProgramSystem &system);
 
 } // namespace tenon
 

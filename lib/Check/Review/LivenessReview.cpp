@@ -10,7 +10,7 @@
 
 #include "tenon/Check/Certify/Lasso.h"
 #include "tenon/Check/Goals/FormulaOverValues.h"
-#include "tenon/Check/Goals/LiveSystem.h"
+#include "tenon/Check/Goals/LivenessSystem.h"
 #include "tenon/Check/Goals/SearchEngines.h"
 #include "tenon/Check/Review/Review.h"
 #include "tenon/Core/Ltl/SafetyMonitor.h"
@@ -63,9 +63,9 @@ static SMRange placeOf(LabelId label, const AssertionModel &assertion, Lowering 
 static std::string offerFor(ArrayRef<LabelId> absent, const SystemActions &actions) {
   std::vector<LabelId> moved;
   copy_if(absent, std::back_inserter(moved), [&](LabelId label) {
-    return actions.usesOf(label).empty() && !actions.reprefixed(actions.pathOf(label)).empty();
+    return actions.usesOf(label).empty() && !actions.withOtherPrefix(actions.pathOf(label)).empty();
   });
-  return moved.empty() ? "" : "; " + actions.describeLikely(moved);
+  return moved.empty() ? "" : "; " + actions.describeLikelyIntended(moved);
 }
 
 void Review::warnOfAbsentLabels(const CheckedFormula &formula) {
@@ -83,7 +83,7 @@ void Review::warnOfAbsentLabels(const CheckedFormula &formula) {
   std::vector<LabelId> labels;
   collectLabels(formula.question.model, formula.question.formula, labels);
   llvm::erase_if(labels, [&](LabelId label) { return occurring.contains(label); });
-  if (labels.empty() || !warned.insert(assertion.name.text).second)
+  if (labels.empty() || !warnedRequirements.insert(assertion.name.text).second)
     return;
   const LabelTable &table = *lowering.theModel().labels;
   std::vector<LabelId> absent = labels;
@@ -126,7 +126,7 @@ void Review::warnOfAbsentLabels(const ProgressTest &test, const Question &questi
     LabelPath named = isEmpty ? table.path(spelling.bestLabelToReport(sorted, table)) : LabelPath();
     std::string text = dottedText(named);
     if (isEmpty && !spelling.nearest(named).empty()) {
-      if (warned.insert("progress " + test.name).second)
+      if (warnedRequirements.insert("progress " + test.name).second)
         lowering.theDiagnostics().warning(Warning::AbsentAction, test.range,
                                           message(text) + spelling.suggestion(named));
       continue;
@@ -146,8 +146,8 @@ void Review::warnOfAbsentLabels(const ProgressTest &test, const Question &questi
 // Vacuous results
 //===----------------------------------------------------------------------===//
 
-void Review::markIfUnseen(Answer &result, ArrayRef<LabelId> watched, const Alphabet &occurring,
-                          const FormulaQuestion *formula) {
+void Review::markVacuousIfAbsent(Answer &result, ArrayRef<LabelId> watched, const Alphabet &occurring,
+                                 const FormulaQuestion *formula) {
   std::vector<LabelId> present;
   copy_if(watched, std::back_inserter(present), [&](LabelId label) { return occurring.contains(label); });
   if (watched.empty() || (!present.empty() && (!formula || result.verdict != Verdict::Holds)))
@@ -156,14 +156,14 @@ void Review::markIfUnseen(Answer &result, ArrayRef<LabelId> watched, const Alpha
     return;
   const SystemActions &actions = lowering.memo<LastActions>().actionsOf(result.system, lowering);
   // A goal about a value that a channel never carries still observes that channel, so it is not vacuous.
-  bool seesChannel = present.empty() && any_of(watched, [&](LabelId label) { return actions.isDone(label); });
+  bool seesChannel = present.empty() && any_of(watched, [&](LabelId label) { return actions.hasTransition(label); });
   if (!seesChannel && !(formula && onlyForbids(*formula, lowering.theBudget())))
-    result.setVacuous(actions.describeUnseen(result.property, watched));
+    result.setVacuous(actions.explainVacuity(result.property, watched));
 }
 
 std::string Review::whyFormulaIsVacuous(const CheckedFormula &checked, const Finding &finding) {
   const Question &asked = checked.asked;
-  const LiveSystem &system = checked.system;
+  const LivenessSystem &system = checked.system;
   const FormulaQuestion &formula = checked.question;
   const FormulaOverValues *over = checked.over;
   auto labelsOf = [&](ArrayRef<LabelId> actions) { return over ? over->expand(actions) : actions.vec(); };
@@ -186,23 +186,23 @@ std::string Review::whyFormulaIsVacuous(const CheckedFormula &checked, const Fin
   // result, and not vacuity.
   bool hasConditions = any_of(fluentsOf(formula.formula),
                               [&](uint32_t number) { return formula.model.fluents[number].condition != nullptr; });
-  HeldFormula held{formula,  checked.occurring, lowering.theBudget(), !finding.engine && !hasConditions,
-                   labelsOf, isViolated};
+  VacuityCheck held{formula,  checked.occurring, lowering.theBudget(), !finding.engine && !hasConditions,
+                    labelsOf, isViolated};
   const SystemActions &actions = lowering.memo<LastActions>().actionsOf(asked.system, lowering);
-  if (std::vector<LabelId> absent = held.absentCauses(actions); !absent.empty())
-    return actions.describeUnseen(checked.assertion.name.text.str(), absent);
+  if (std::vector<LabelId> absent = held.causesOfVacuity(actions); !absent.empty())
+    return actions.explainVacuity(checked.assertion.name.text.str(), absent);
   if (held.isBounded())
-    return finding.engine && held.hasNoRun() ? boundExceededReason(asked.system) : "";
-  return finding.engine && held.hasNoRun() ? "without fairness only infinite runs count, and " + asked.system +
-                                                 " has none; `fair weak` also counts the runs that end"
-                                           : "";
+    return finding.engine && held.hasNoRelevantRun() ? boundExceededReason(asked.system) : "";
+  return finding.engine && held.hasNoRelevantRun() ? "without fairness only infinite runs count, and " + asked.system +
+                                                         " has none; `fair weak` also counts the runs that end"
+                                                   : "";
 }
 
 void Review::reviewFormula(Answer &result, const CheckedFormula &formula, const Finding &finding) {
   if (!formula.hasConditions) {
     std::vector<LabelId> labels;
     collectLabels(formula.question.model, formula.question.formula, labels);
-    markIfUnseen(result, labels, formula.occurring, &formula.question);
+    markVacuousIfAbsent(result, labels, formula.occurring, &formula.question);
   }
   if (result.verdict == Verdict::Holds && !result.vacuous && !formula.system.isPart())
     if (std::string why = whyFormulaIsVacuous(formula, finding); !why.empty())
@@ -210,7 +210,7 @@ void Review::reviewFormula(Answer &result, const CheckedFormula &formula, const 
 }
 
 void Review::reviewProgress(Answer &result, ArrayRef<LabelId> watched, const Alphabet &occurring) {
-  markIfUnseen(result, watched, occurring, nullptr);
+  markVacuousIfAbsent(result, watched, occurring, nullptr);
 }
 
 } // namespace tenon

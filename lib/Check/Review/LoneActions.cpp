@@ -83,20 +83,21 @@ private:
   }
   bool isLone(LabelId label) const { return actions.usesOf(label).size() == 1; }
   bool does(const Participant *who, LabelId label) const {
-    return any_of(actions.usesOf(label), [&](const Use &use) { return use.who == who && use.part->isDone; });
+    return any_of(actions.usesOf(label), [&](const Use &use) { return use.who == who && use.part->hasTransition; });
   }
   /// Returns a participant of another definition that does `label`, or null. Copies of one process have similar actions
   /// by design.
   const Use *strangerIn(LabelId label, const Use &use) const {
     for (const Use &other : actions.usesOf(label))
-      if (other.who->leaf.definition != use.who->leaf.definition && other.part->isDone)
+      if (other.who->leaf.definition != use.who->leaf.definition && other.part->hasTransition)
         return &other;
     return nullptr;
   }
   /// Whether only one process can do the action, because no other has it or because the process of `use` blocks it.
   bool lacksPartner(LabelId label, const Use &use) const {
-    return isLone(label) ||
-           any_of(actions.usesOf(label), [&](const Use &other) { return other.who == use.who && !other.part->isDone; });
+    return isLone(label) || any_of(actions.usesOf(label), [&](const Use &other) {
+             return other.who == use.who && !other.part->hasTransition;
+           });
   }
   static bool isShared(const Use &use) {
     return any_of(use.who->leaf.operations,
@@ -126,7 +127,7 @@ private:
   void checkCall(const Use &use, ArrayRef<Use> uses) {
     auto withRole = [&](Role role) {
       return find_if(uses, [&](const Use &other) {
-        return other.who != use.who && other.part->role == role && other.part->isDone;
+        return other.who != use.who && other.part->role == role && other.part->hasTransition;
       });
     };
     if (use.part->role == Role::Call && !isSingle && uses.end() == withRole(Role::Offer) &&
@@ -174,9 +175,9 @@ private:
   }
 
   void misprefixed(const Use &use) {
-    if (!use.part->isDone && !isSpeltOut(use))
+    if (!use.part->hasTransition && !isSpeltOut(use))
       return; // blockingNobody() judges a named set as a whole.
-    for (LabelId label : actions.reprefixed(pathOf(use)))
+    for (LabelId label : actions.withOtherPrefix(pathOf(use)))
       if (const Use *other = strangerIn(label, use);
           other && !areThreadsOfOneModel(use, *other) &&
           (lacksPartner(label, use) || (does(use.who, label) && !joined.contains(familyOf(use)) && isSpeltOut(*other))))
@@ -185,9 +186,9 @@ private:
 
   /// Reports an action that has a partner if one of its indices is changed by one.
   void misindexed(const Use &use) {
-    if (!use.part->isDone)
+    if (!use.part->hasTransition)
       return;
-    for (LabelId label : actions.shifted(pathOf(use)))
+    for (LabelId label : actions.withIndexOffByOne(pathOf(use)))
       if (const Use *other = strangerIn(label, use);
           other && any_of(actions.usesOf(label), [&](const Use &own) { return familyOf(own) == familyOf(use); }))
         return found(use, *other, IndexAdvice);
@@ -199,7 +200,7 @@ private:
     // Skip a provider, which is shared for its operations and not for its actions.
     if (use.who->leaf.component && !use.who->leaf.component->operations.empty())
       return;
-    if (use.part->isDone && !isSingle && isShared(use) &&
+    if (use.part->hasTransition && !isSingle && isShared(use) &&
         endsWith(pathOf(use).drop_front(), actions.pathOf(use.part->written)))
       found(use, {}, SharingAdvice);
   }
@@ -244,7 +245,7 @@ private:
 
   void blockingNobody(const Use &use) {
     const ProcessModel *process = lowering.theModel().findProcess(use.who->leaf.definition);
-    if (use.part->isDone || isSingle || joined.contains(familyOf(use)) ||
+    if (use.part->hasTransition || isSingle || joined.contains(familyOf(use)) ||
         !(use.who->leaf.component || (process && process->extension)) || isWatched(use.part->label))
       return;
     // A named set serves several processes, so it is useful if any member has a partner. An action that is written
@@ -310,8 +311,8 @@ private:
       return;
     const std::string &who = finding.use.who->leaf.definition;
     std::string labels = actions.describe(finding.labels);
-    std::string text =
-        finding.use.part->isDone ? " does " + labels + " alone" : " blocks " + labels + ", which no process does";
+    std::string text = finding.use.part->hasTransition ? " does " + labels + " alone"
+                                                       : " blocks " + labels + ", which no process does";
     if (!finding.partnersOwn.empty())
       text +=
           ", and " + finding.partner.who->leaf.definition + " has " + actions.describe(finding.partnersOwn) + " alone";
@@ -338,7 +339,7 @@ private:
 
 StringSet<> warnOfLoneActions(const SystemActions &actions, Lowering &lowering,
                               function_ref<bool(ArrayRef<LabelId>)> neverDoes) {
-  return actions.isCompared() ? LoneActions(actions, lowering).run(neverDoes) : StringSet<>();
+  return actions.hasSimilarityIndex() ? LoneActions(actions, lowering).run(neverDoes) : StringSet<>();
 }
 
 } // namespace tenon

@@ -38,7 +38,7 @@ static std::vector<OpenEnd> openEndsOf(const SystemActions &actions, const Model
   for (const Participant &who : actions.participants)
     for (const Participant::Part &part : who.parts)
       if (std::optional<uint32_t> number = part.isChannel ? model.findChannel(part.written) : std::nullopt;
-          number && part.isDone && !model.channels[*number].isOperation() &&
+          number && part.hasTransition && !model.channels[*number].isOperation() &&
           !isRendezvous(model.channels[*number].type) && actions.usesOf(part.label).size() == 1)
         ends.push_back({{&who, &part}, &model.channels[*number], is_contained(who.leaf.component->reads, *number)});
   return ends;
@@ -88,8 +88,9 @@ static bool isOnlyNamed(const OpenEnd &end, bool isSure, const SystemActions &ac
       return startsWith(actions.pathOf(rule.first), actions.pathOf(end.use.part->label));
     });
   };
-  auto graph = lowering.graph(
-      system, {.firstPart = FewStates, .isEnough = [&](const SystemGraph &part) { return !isSure || isUsedIn(part); }});
+  auto graph = lowering.graph(system, {.firstSubgraphSize = FewStates, .acceptsSubgraph = [&](const SystemGraph &part) {
+                                         return !isSure || isUsedIn(part);
+                                       }});
   return graph && !isUsedIn(*graph);
 }
 
@@ -192,7 +193,7 @@ static bool sharesVariables(ArrayRef<Participant> participants) {
   });
 }
 
-void warnOfLooseEnds(const SystemActions &actions, const StringSet<> &lone, Lowering &lowering) {
+void warnOfUnconnectedParts(const SystemActions &actions, const StringSet<> &lone, Lowering &lowering) {
   size_t processes = 0;
   SetVector<StringRef> definitions;
   for (const Participant &who : actions.participants)

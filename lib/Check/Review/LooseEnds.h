@@ -9,7 +9,7 @@ namespace tenon {
 
 /// Warns of channels that only the environment serves in a system that looks closed, and of different processes that
 /// share no action (docs/warnings.md). `lone` names the actions that have a warning already. Nothing is composed.
-void warnOfLooseEnds(const SystemActions &actions, const llvm::StringSet<> &lone, Lowering &lowering);
+void warnOfUnconnectedParts(const SystemActions &actions, const llvm::StringSet<> &lone, Lowering &lowering);
 
 } // namespace tenon
 

@@ -20,7 +20,7 @@ static bool isJointBySlip(const Participant &who, const Participant::Part &part,
   const ComponentModel &component = *who.leaf.component;
   ArrayRef<SystemActions::Use> uses = actions.usesOf(part.label);
   LabelPath written = actions.pathOf(part.written);
-  if (uses.size() < 2 || part.isChannel || !part.isDone ||
+  if (uses.size() < 2 || part.isChannel || !part.hasTransition ||
       (component.crash && is_contained(component.crash->labels, part.written)) ||
       actions.pathOf(part.label) != LabelPath(joinedPath(who.leaf.prefix, written)) ||
       any_of(uses,
@@ -30,7 +30,7 @@ static bool isJointBySlip(const Participant &who, const Participant::Part &part,
   bool hasIndex = any_of(written, std::mem_fn(&PathPart::isNumber));
   return any_of(uses, [&](const SystemActions::Use &use) {
     const SystemLeaf &other = use.who->leaf;
-    return use.who != &who && other.component && other.definition == who.leaf.definition && use.part->isDone &&
+    return use.who != &who && other.component && other.definition == who.leaf.definition && use.part->hasTransition &&
            other.prefix == who.leaf.prefix && use.part->written == part.written &&
            (!hasIndex || other.component->name == component.name);
   });
@@ -110,19 +110,19 @@ void reviewSingleCopies(const SystemActions &actions, Lowering &lowering) {
     std::vector<const CompositeBodyModel *> namesakes = std::exchange((*operands)[word], {});
     if (namesakes.empty() || any_of(namesakes, [&](const CompositeBodyModel *body) {
           return body->prefix->parts.back().index.kind != IndexPattern::Kind::Expression ||
-                 quoteOf(body->prefix->range) != quoteOf(namesakes.front()->prefix->range);
+                 shortSourceText(body->prefix->range) != shortSourceText(namesakes.front()->prefix->range);
         }))
       continue;
     const CompositeBodyModel &body = *namesakes.front();
     bool isComponent = body.kind == CompositeBodyModel::Kind::Instance && body.target == DefinitionKind::Component;
     DiagnosticEngine &diagnostics = lowering.theDiagnostics();
     std::string text =
-        ("`" + quoteOf(body.prefix->range) + ":` makes one copy, which has the index " + Twine(number)).str();
+        ("`" + shortSourceText(body.prefix->range) + ":` makes one copy, which has the index " + Twine(number)).str();
     Diagnostic &finding = lowering.theModel().hasData(actions.system)
                               ? diagnostics.refuse(Warning::SingleCopy, body.prefix->range, text)
                               : diagnostics.remark(Warning::SingleCopy, body.prefix->range, text);
     finding.note("for " + Twine(number) + " copies, write `" + word + "[1.." +
-                 quoteOf(body.prefix->parts.back().index.range) + "]:`" +
+                 shortSourceText(body.prefix->parts.back().index.range) + "]:`" +
                  (isComponent ? ", or start each with `spawn`" : ""));
   }
 }

@@ -122,7 +122,7 @@ static void refuseOwnProviders(const SystemActions &actions, Lowering &lowering)
   }
 }
 
-void refuseOwnCopies(const SystemActions &actions, Lowering &lowering) {
+void refusePerPrefixCopies(const SystemActions &actions, Lowering &lowering) {
   refuseOwnChannels(actions, lowering);
   refuseOwnProviders(actions, lowering);
 }

@@ -9,7 +9,7 @@ namespace tenon {
 
 /// Reports an error for each channel or provider through which threads cannot communicate, because each prefix has its
 /// own copy.
-void refuseOwnCopies(const SystemActions &actions, Lowering &lowering);
+void refusePerPrefixCopies(const SystemActions &actions, Lowering &lowering);
 
 } // namespace tenon
 

@@ -83,7 +83,7 @@ void reviewPlainActions(const SystemActions &actions, Lowering &lowering) {
       continue;
     auto isStranger = [&](const SystemActions::Use &use) { return use.who->leaf.definition != who.leaf.definition; };
     for (const Participant::Part &part : who.parts) {
-      if (part.isChannel || !part.isDone || component->isStep(part.written))
+      if (part.isChannel || !part.hasTransition || component->isStep(part.written))
         continue;
       StringRef word = actions.pathOf(part.written).back().text();
       std::string name = plainSpellingOf(word);

@@ -42,7 +42,7 @@ using namespace llvm;
 namespace tenon {
 
 /// A property, with its actions as the system names them.
-struct Review::Watcher {
+struct Review::PropertyAlphabet {
   std::string name;
   SMRange place;
   /// True if the property is part of the system, and so does alone the actions that no process has.
@@ -52,10 +52,10 @@ struct Review::Watcher {
 };
 
 /// A reviewed system, with what is known about it.
-struct Review::Subject {
-  Subject(StringRef system, Lowering &lowering) : actions(system, lowering) {}
+struct Review::ReviewedSystem {
+  ReviewedSystem(StringRef system, Lowering &lowering) : actions(system, lowering) {}
   SystemActions actions;
-  std::vector<Watcher> watchers;
+  std::vector<PropertyAlphabet> watchers;
   StringSet<> lone;
   bool hasActiveWatcher = false;
   bool isSearched = false, hasUncheckedError = false;
@@ -69,19 +69,19 @@ std::unique_ptr<Reviewer> makeReview(Lowering &lowering, const CheckOptions &opt
   return std::make_unique<Review>(lowering, options);
 }
 
-Review::Subject &Review::subjectOf(StringRef system) {
-  std::unique_ptr<Subject> &subject = subjects[system.str()];
+Review::ReviewedSystem &Review::reviewedSystemOf(StringRef system) {
+  std::unique_ptr<ReviewedSystem> &subject = reviewedSystems[system.str()];
   if (subject)
     return *subject;
-  subject = std::make_unique<Subject>(system, lowering);
+  subject = std::make_unique<ReviewedSystem>(system, lowering);
   const SystemActions &actions = subject->actions;
   // Skip the systems that Tenon generates to isolate a contract, since their connections are not the user's mistakes.
   if (!lowering.theModel().isolated.contains(system)) {
     subject->lone = warnOfLoneActions(
         actions, lowering, [&](ArrayRef<LabelId> labels) { return neverDoes(actions.system, labels, nullptr); });
-    warnOfLooseEnds(actions, subject->lone, lowering);
+    warnOfUnconnectedParts(actions, subject->lone, lowering);
     reviewCoveredChannels(actions.participants, system, lowering);
-    refuseOwnCopies(actions, lowering);
+    refusePerPrefixCopies(actions, lowering);
     reviewJointActions(actions, lowering);
     reviewSingleCopies(actions, lowering);
     reviewPlainActions(actions, lowering);
@@ -89,9 +89,10 @@ Review::Subject &Review::subjectOf(StringRef system) {
   for (const Participant &who : actions.participants) {
     if (!who.isProperty || !actions.hasProcesses())
       continue;
-    Watcher &watcher = subject->watchers.emplace_back(Watcher{who.leaf.definition, {}, /*isComposed=*/true});
+    PropertyAlphabet &watcher =
+        subject->watchers.emplace_back(PropertyAlphabet{who.leaf.definition, {}, /*isComposed=*/true});
     for (const Participant::Part &part : who.parts) {
-      (part.isDone ? watcher.allowed : watcher.forbidden).push_back(part.label);
+      (part.hasTransition ? watcher.allowed : watcher.forbidden).push_back(part.label);
       if (!actions.usesOf(part.label).empty())
         continue;
       subject->hasActiveWatcher = true;
@@ -105,7 +106,7 @@ Review::Subject &Review::subjectOf(StringRef system) {
   return *subject;
 }
 
-bool Review::refusesQuestions(ArrayRef<Question> questions, bool isWholeFile) {
+bool Review::rejectsQuestions(ArrayRef<Question> questions, bool isWholeFile) {
   if (questions.empty())
     return false;
   bool refuses = isWholeFile && refuseUnusedProperties(questions, lowering);
@@ -114,7 +115,7 @@ bool Review::refusesQuestions(ArrayRef<Question> questions, bool isWholeFile) {
   // Check the connections of systems with data now, since an error in them prevents all verdicts.
   for (const Question &question : questions)
     if (question.isAboutClosedSystem() && lowering.theModel().hasData(question.system))
-      subjectOf(question.system);
+      reviewedSystemOf(question.system);
   return any_of(lowering.theDiagnostics().all(),
                 [](const Diagnostic &found) { return found.severity == Severity::Error && !found.name.empty(); });
 }
@@ -125,23 +126,23 @@ void Review::warnWithoutAnswer(const Question &question) {
 }
 
 void Review::warnOfPriorityMasking(const Question &question, const Answer *result) {
-  Subject &subject = subjectOf(question.system);
+  ReviewedSystem &subject = reviewedSystemOf(question.system);
   if (!std::exchange(subject.isSearched, true) && subject.actions.hasProcesses())
     warnOfMaskedFaults(question.system, result, lowering, options);
 }
 
-void Review::addUncheckedError(std::vector<Answer> &results, const Question &question, Subject &subject) {
+void Review::addUncheckedError(std::vector<Answer> &results, const Question &question, ReviewedSystem &subject) {
   // Skip a system that has only properties, which reach ERROR by design.
   ArrayRef<Participant> parts = subject.actions.participants;
   if (impliesErrorCheck(question, lowering) && (parts.empty() || !all_of(parts, std::mem_fn(&Participant::isProperty))))
-    if (std::optional<Answer> error = uncheckedError(results.front(), question.method, lowering, options)) {
+    if (std::optional<Answer> error = findUncheckedError(results.front(), question.method, lowering, options)) {
       subject.hasUncheckedError = error->verdict == Verdict::Violated;
       results.push_back(std::move(*error));
     }
   if (Answer &first = results.front(); subject.hasUncheckedError && first.verdict == Verdict::Holds &&
                                        is_contained({CheckKind::Deadlock, CheckKind::Race}, first.kind))
-    if (!StringRef(first.reason).contains(EndsInError))
-      first.reason += (first.reason.empty() ? "" : "; ") + std::string(EndsInError);
+    if (!StringRef(first.reason).contains(EndsInErrorRemark))
+      first.reason += (first.reason.empty() ? "" : "; ") + std::string(EndsInErrorRemark);
 }
 
 //===----------------------------------------------------------------------===//
@@ -153,14 +154,14 @@ static bool hasLargeParts(StringRef system, Lowering &lowering) {
   constexpr uint64_t FewTransitions = 10'000;
   const SystemModel *data = lowering.theModel().findSystem(system);
   return data && whyInfinite(*data).empty() &&
-         (staysWhole(system, lowering, Schedule().openingStates) || !lowering.hasSmallParts(*data, FewTransitions));
+         (staysWhole(system, lowering, Schedule().smallSystemStates) || !lowering.hasSmallParts(*data, FewTransitions));
 }
 
 /// Returns the property of a question with its alphabet, or nullopt if it cannot be lowered. The alphabet is empty for
 /// formulas and progress tests, which LivenessReview.cpp reviews.
-std::optional<Review::Watcher> Review::watcherOf(const Question &question) {
+std::optional<Review::PropertyAlphabet> Review::propertyAlphabetOf(const Question &question) {
   const Model &model = lowering.theModel();
-  Watcher watcher{question.property, question.goal ? question.goal->property.range : SMRange()};
+  PropertyAlphabet watcher{question.property, question.goal ? question.goal->property.range : SMRange()};
   if (const ProcessModel *process = model.findProcess(watcher.name); process && !watcher.place.isValid())
     watcher.place = process->name.range; // The property was named on the command line.
   std::vector<LabelId> alphabet;
@@ -192,18 +193,18 @@ std::optional<Review::Watcher> Review::watcherOf(const Question &question) {
   return watcher;
 }
 
-void Review::warnOfAbsentActions(const Watcher &watcher, const SystemActions &actions) {
+void Review::warnOfAbsentActions(const PropertyAlphabet &watcher, const SystemActions &actions) {
   std::vector<LabelId> absent = watcher.allowed;
   // An absent forbidden action is what the user wants, unless the system has it under a similar name.
   copy_if(watcher.forbidden, std::back_inserter(absent), [&](LabelId label) {
     LabelPath name = actions.pathOf(label);
     return watcher.isComposed || isTarget(watcher.name) || !actions.named(name).empty() ||
-           !actions.similarlySpelled(name).empty() || !actions.reprefixed(name).empty();
+           !actions.similarlySpelled(name).empty() || !actions.withOtherPrefix(name).empty();
   });
   erase_if(absent, [&](LabelId label) { return !actions.usesOf(label).empty(); });
   if (absent.empty())
     return;
-  std::string labels = actions.describe(absent), likely = actions.describeLikely(absent);
+  std::string labels = actions.describe(absent), likely = actions.describeLikelyIntended(absent);
   if (absent.size() == 1)
     labels = "'" + labels + "'";
   std::string text = watcher.isComposed
@@ -248,7 +249,7 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *r
     if (!system)
       return false;
     system->monitor = monitorOf(*forbidding(labels), *system->terms);
-    followValuesInMonitor(*system, *model.findSystem(name), model);
+    matchMessagesInMonitor(*system, *model.findSystem(name), model);
     auto look = [&](uint64_t maxStates, uint64_t maxSets) {
       Task task{
           .aim = SafetyAim(), .programs = &*system, .maxStates = maxStates, .maxSets = maxSets, .wantsOnlyProof = true};
@@ -305,32 +306,32 @@ static bool endsWithOneOf(const Answer &result, ArrayRef<LabelId> labels, const 
   // Either label may name a channel, and the other one of its values.
   return any_of(labels, [&](LabelId label) {
     LabelPath name = actions.pathOf(label);
-    return actions.isDone(label) && (startsWith(name, action) || startsWith(action, name));
+    return actions.hasTransition(label) && (startsWith(name, action) || startsWith(action, name));
   });
 }
 
-void Review::markIfVacuous(Answer &result, const Watcher &watcher, const SystemActions &actions) {
+void Review::markIfVacuous(Answer &result, const PropertyAlphabet &watcher, const SystemActions &actions) {
   if (result.vacuous || watcher.allowed.empty() || watcher.looksAtData ||
       endsWithOneOf(result, watcher.forbidden, actions))
     return;
   std::vector<LabelId> done;
-  copy_if(watcher.allowed, std::back_inserter(done), [&](LabelId label) { return actions.isDone(label); });
+  copy_if(watcher.allowed, std::back_inserter(done), [&](LabelId label) { return actions.hasTransition(label); });
   // An action that the system never reaches by itself may be enabled by a value that other components store.
   bool isClosed = (result.kind != CheckKind::Refinement && result.kind != CheckKind::Simulation) ||
                   !areChangedByOthers({lowering, actions.system}, {lowering, watcher.name});
   if (done.empty() || (result.verdict == Verdict::Holds && isClosed && neverDoes(actions.system, done, &result)))
-    result.setVacuous(actions.describeUnseen(watcher.name, watcher.allowed));
+    result.setVacuous(actions.explainVacuity(watcher.name, watcher.allowed));
 }
 
-/// Returns the watchedLabels() of a specification, plus the names of its channels, which stand for the messages of the
-/// system's components.
+/// Returns the specificationAlphabet() of a specification, plus the names of its channels, which stand for the messages
+/// of the system's components.
 static std::optional<Alphabet> comparedLabels(StringRef specification, const SystemActions &actions,
                                               Lowering &lowering) {
   const std::shared_ptr<LabelTable> &table = lowering.theModel().labels;
   std::vector<LabelId> labels;
   for (const Participant &who : actions.participants)
     append_range(labels, map_range(who.parts, std::mem_fn(&Participant::Part::label)));
-  std::optional<Alphabet> watched = watchedLabels(specification, {table, labels}, lowering);
+  std::optional<Alphabet> watched = specificationAlphabet(specification, {table, labels}, lowering);
   if (!watched)
     return std::nullopt;
   labels = watched->labels();
@@ -362,7 +363,7 @@ static bool meetWithoutArguments(StringRef specification, const SystemActions &a
         steps.insert(programs->visible(transition.action.label));
   return any_of(actions.participants, [&](const Participant &who) {
     return !who.isProperty && any_of(who.parts, [&](const Participant::Part &part) {
-      return part.isDone && part.label != LabelTable::Tau && steps.contains(part.label);
+      return part.hasTransition && part.label != LabelTable::Tau && steps.contains(part.label);
     });
   });
 }
@@ -378,7 +379,7 @@ static bool meetByArguments(StringRef specification, const Alphabet &watched, co
     DenseSet<LabelId> steps = stepsWithArguments(*programs);
     for (const Participant &who : actions.participants)
       for (const Participant::Part &part : who.parts)
-        if (part.isDone && !who.isProperty && isValueAmong(steps, part.label))
+        if (part.hasTransition && !who.isProperty && isValueAmong(steps, part.label))
           return true;
   }
   std::optional<ProgramSystem> programs = programsWithArguments(actions.system, lowering);
@@ -414,17 +415,17 @@ void Review::markIfNothingCompared(Answer &result, const std::string &specificat
     return;
   // A product may be too large to compose. So if it allows any action, all its actions count as allowed, whatever its
   // size.
-  std::optional<Watcher> watcher;
+  std::optional<PropertyAlphabet> watcher;
   if (!isPlainProduct(specification, lowering.theModel()))
-    watcher = watcherOf({options, actions.system, Goal::Kind::Refines, specification});
+    watcher = propertyAlphabetOf({options, actions.system, Goal::Kind::Refines, specification});
   else if (allowsSomeAction({lowering, specification}))
-    watcher = Watcher{.name = specification, .place = {}, .allowed = watched->labels()};
+    watcher = PropertyAlphabet{.name = specification, .place = {}, .allowed = watched->labels()};
   if (watcher)
     markIfVacuous(result, *watcher, actions);
   reviewNames(result, specification, watched->labels(), actions, lowering);
 }
 
-void Review::reviewNamesOf(Answer &result, const Watcher &watcher, const SystemActions &actions) {
+void Review::reviewNamesOf(Answer &result, const PropertyAlphabet &watcher, const SystemActions &actions) {
   reviewNames(result, watcher.name, to_vector(concat<const LabelId>(watcher.allowed, watcher.forbidden)), actions,
               lowering);
 }
@@ -435,7 +436,7 @@ void Review::reviewNamesOf(Answer &result, const Watcher &watcher, const SystemA
 
 /// Searches the system without its properties for a deadlock. A property can hide one by steps of its own, or by ending
 /// the run in ERROR first.
-std::optional<Answer> Review::hiddenDeadlock(const Subject &subject, bool mayReachError, double seconds) {
+std::optional<Answer> Review::findHiddenDeadlock(const ReviewedSystem &subject, bool mayReachError, double seconds) {
   if (lowering.language().ltsa || subject.watchers.empty() || !(subject.hasActiveWatcher || mayReachError))
     return std::nullopt;
   DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
@@ -453,7 +454,7 @@ std::optional<Answer> Review::hiddenDeadlock(const Subject &subject, bool mayRea
       Checker(unwatched, unreviewed).ask({options, subject.actions.system, Goal::Kind::DeadlockFree});
   if (found.empty() || found.front().verdict == Verdict::Holds)
     return std::nullopt;
-  for (const Watcher &watcher : subject.watchers)
+  for (const PropertyAlphabet &watcher : subject.watchers)
     if (!is_contained(found.front().without, watcher.name))
       found.front().without.push_back(watcher.name);
   return std::move(found.front());
@@ -469,7 +470,7 @@ static std::vector<std::string> componentNamesOf(StringRef system, Lowering &low
   const Model &model = lowering.theModel();
   if (const SystemModel *data = model.findSystem(system)) {
     for (const SystemLeaf &leaf : data->leaves)
-      names.push_back(data->isFlat ? leaf.name : leaf.machineName(*model.labels));
+      names.push_back(data->hasProvidersOrBuffers ? leaf.name : leaf.ltsaName(*model.labels));
   } else if (std::optional<Network> network = lowering.networkNamed(system)) {
     for (const Component &component : network->components)
       names.push_back(component.name);
@@ -477,7 +478,7 @@ static std::vector<std::string> componentNamesOf(StringRef system, Lowering &low
   return names;
 }
 
-void Review::annotate(Answer &result, Subject &subject) {
+void Review::annotateRuns(Answer &result, ReviewedSystem &subject) {
   if (!result.counterexample)
     return;
   // The engines for data already use the short names by which properties refer to components.
@@ -497,8 +498,8 @@ void Review::annotate(Answer &result, Subject &subject) {
     step.isAlone = lone.contains(labels->plainText(step.name));
   };
   for (Run *run : runs) {
-    markSteps(run->trace, markLone);
-    markSteps(run->cycle, markLone);
+    annotateSteps(run->trace, markLone);
+    annotateSteps(run->cycle, markLone);
     for (const Run::Step &step : concat<Run::Step>(run->trace, run->cycle))
       for (const std::string &mover : step.movers)
         if (auto known = subject.shortNames.find(mover); known != subject.shortNames.end() && result.engine.empty())
@@ -511,10 +512,10 @@ void Review::run(std::vector<Answer> &results, const Question &question) {
     return;
   reviewCoveredChannels(question, lowering);
   if (question.aim == Goal::Kind::Simulates)
-    markIfNothingCompared(results.front(), question.system, subjectOf(question.property).actions);
+    markIfNothingCompared(results.front(), question.system, reviewedSystemOf(question.property).actions);
   if (!question.isAboutClosedSystem())
     return;
-  Subject &subject = subjectOf(results.front().system);
+  ReviewedSystem &subject = reviewedSystemOf(results.front().system);
   if (subject.actions.participants.empty())
     return addUncheckedError(results, question, subject);
   // A system of nothing but properties, such as an assumption that is checked, has no actions of processes.
@@ -522,7 +523,8 @@ void Review::run(std::vector<Answer> &results, const Question &question) {
   if (question.aim == Goal::Kind::Refines) {
     if (!question.goal || question.goal->mapping.empty())
       markIfNothingCompared(results.front(), question.property, subject.actions);
-  } else if (std::optional<Watcher> watcher = question.aim && isWatchable ? watcherOf(question) : std::nullopt) {
+  } else if (std::optional<PropertyAlphabet> watcher =
+                 question.aim && isWatchable ? propertyAlphabetOf(question) : std::nullopt) {
     markIfVacuous(results.front(), *watcher, subject.actions);
     reviewNamesOf(results.front(), *watcher, subject.actions);
     // An observer has already got this warning, when it was bound to the system.
@@ -534,7 +536,7 @@ void Review::run(std::vector<Answer> &results, const Question &question) {
   for (Answer &result : results)
     if (result.kind == CheckKind::Safety) {
       mayReachError = result.verdict != Verdict::Holds;
-      for (const Watcher &watcher : subject.watchers)
+      for (const PropertyAlphabet &watcher : subject.watchers)
         if (question.aim != Goal::Kind::ErrorFree)
           markIfVacuous(result, watcher, subject.actions);
     }
@@ -543,11 +545,11 @@ void Review::run(std::vector<Answer> &results, const Question &question) {
       break;
     reviewNamesInFormula(result, question, subject.actions, lowering);
     if (result.kind == CheckKind::Safety && result.verdict == Verdict::Holds)
-      for (const Watcher &watcher : subject.watchers)
+      for (const PropertyAlphabet &watcher : subject.watchers)
         reviewNamesOf(result, watcher, subject.actions);
   }
   if (Answer &first = results.front(); first.kind == CheckKind::Deadlock && first.verdict == Verdict::Holds)
-    if (std::optional<Answer> hidden = hiddenDeadlock(subject, mayReachError, first.seconds)) {
+    if (std::optional<Answer> hidden = findHiddenDeadlock(subject, mayReachError, first.seconds)) {
       std::string names = join(hidden->without, ", ");
       if (hidden->verdict == Verdict::Unknown && lowering.theModel().hasData(first.system)) {
         first.verdict = Verdict::Unknown;
@@ -568,7 +570,7 @@ void Review::run(std::vector<Answer> &results, const Question &question) {
   reviewTrivialGoals(question, results, lowering);
   addUncheckedError(results, question, subject);
   for (Answer &result : results) {
-    annotate(result, subject);
+    annotateRuns(result, subject);
     if (result.kind == CheckKind::Invariant && result.verdict == Verdict::Holds)
       remarkOnUnsetVariables(result, lowering, options);
     if (result.expectation != Expectation::Vacuous || result.verdict != Verdict::Holds || result.vacuous)

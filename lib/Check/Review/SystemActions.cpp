@@ -29,7 +29,7 @@ SystemActions::SystemActions(StringRef system, Lowering &lowering)
       Uses &known = uses[part.label];
       if (known.empty() || known.back().who != &who)
         known.push_back({&who, &part});
-      else if (part.isDone)
+      else if (part.hasTransition)
         known.back().part = &part;
       if (part.isChannel)
         channels.insert(part.label);
@@ -40,10 +40,10 @@ SystemActions::SystemActions(StringRef system, Lowering &lowering)
   for (LabelId label : make_first_range(uses)) {
     spelling.add(pathOf(label));
     for (const Use &use : usesOf(label))
-      byWritten[use.part->written].push_back(label);
+      bySourceLabel[use.part->written].push_back(label);
     byName[nameOf(label)].push_back(label);
     for (const PathBuffer &shorter : shorteningsOf(pathOf(label)))
-      byShortening[dottedText(shorter)].push_back(label);
+      byShortenedName[dottedText(shorter)].push_back(label);
   }
 }
 
@@ -54,8 +54,8 @@ ArrayRef<SystemActions::Use> SystemActions::usesOf(LabelId label) const {
   return found == uses.end() ? ArrayRef<Use>() : found->second;
 }
 
-bool SystemActions::isDone(LabelId label) const {
-  return any_of(usesOf(label), [](const Use &use) { return use.part->isDone; });
+bool SystemActions::hasTransition(LabelId label) const {
+  return any_of(usesOf(label), [](const Use &use) { return use.part->hasTransition; });
 }
 
 ArrayRef<LabelId> SystemActions::named(LabelPath name) const {
@@ -71,9 +71,9 @@ std::vector<std::pair<LabelSpelling::Likeness, LabelId>> SystemActions::similarl
   return found;
 }
 
-std::vector<LabelId> SystemActions::reprefixed(LabelPath name) const {
+std::vector<LabelId> SystemActions::withOtherPrefix(LabelPath name) const {
   std::vector<LabelId> found;
-  append_range(found, byShortening.lookup(dottedText(name)));
+  append_range(found, byShortenedName.lookup(dottedText(name)));
   if (!byName.empty())
     for (const PathBuffer &shorter : shorteningsOf(name))
       append_range(found, named(shorter));
@@ -81,33 +81,33 @@ std::vector<LabelId> SystemActions::reprefixed(LabelPath name) const {
 }
 
 ArrayRef<LabelId> SystemActions::renamedFrom(LabelId written) const {
-  auto found = byWritten.find(written);
-  return found == byWritten.end() ? ArrayRef<LabelId>() : found->second;
+  auto found = bySourceLabel.find(written);
+  return found == bySourceLabel.end() ? ArrayRef<LabelId>() : found->second;
 }
 
-ArrayRef<LabelId> SystemActions::withVerb(StringRef verb) const {
-  if (byVerb.empty())
+ArrayRef<LabelId> SystemActions::withLastName(StringRef verb) const {
+  if (byLastName.empty())
     for (LabelId label : make_first_range(uses))
-      byVerb[lastWordOf(pathOf(label))].push_back(label);
-  return byVerb[verb];
+      byLastName[lastWordOf(pathOf(label))].push_back(label);
+  return byLastName[verb];
 }
 
-std::vector<LabelId> SystemActions::underKnownPrefixes(LabelPath name) const {
-  if (upToLastWord(name).size() < 2 || !isCompared())
+std::vector<LabelId> SystemActions::withKnownPrefix(LabelPath name) const {
+  if (upToLastWord(name).size() < 2 || !hasSimilarityIndex())
     return {};
   LabelPath prefix = upToLastWord(name).drop_back(), rest = name.drop_front(prefix.size());
   if (spelling.matches(prefix) ||
       any_of(participants, [&](const Participant &who) { return startsWith(who.leaf.prefix, prefix); }))
     return {};
   std::vector<LabelId> found;
-  copy_if(withVerb(lastWordOf(name)), std::back_inserter(found), [&](LabelId label) {
+  copy_if(withLastName(lastWordOf(name)), std::back_inserter(found), [&](LabelId label) {
     return endsWith(pathOf(label), rest) || (channels.contains(label) && pathOf(label).back() == rest.front());
   });
   return found;
 }
 
 std::vector<LabelId> SystemActions::likelyIntended(LabelId absent) const {
-  std::vector<LabelId> found = reprefixed(pathOf(absent));
+  std::vector<LabelId> found = withOtherPrefix(pathOf(absent));
   if (!found.empty())
     return found;
   if (auto near = similarlySpelled(pathOf(absent));
@@ -116,7 +116,7 @@ std::vector<LabelId> SystemActions::likelyIntended(LabelId absent) const {
   return found;
 }
 
-std::vector<LabelId> SystemActions::shifted(LabelPath name) const {
+std::vector<LabelId> SystemActions::withIndexOffByOne(LabelPath name) const {
   std::vector<LabelId> found;
   for (auto [at, part] : enumerate(name))
     if (std::optional<int64_t> index = part.number())
@@ -129,14 +129,14 @@ std::vector<LabelId> SystemActions::shifted(LabelPath name) const {
   return found;
 }
 
-std::string SystemActions::describeLikely(ArrayRef<LabelId> absent) const {
+std::string SystemActions::describeLikelyIntended(ArrayRef<LabelId> absent) const {
   constexpr size_t MaxNamed = 3;
   std::vector<LabelId> hidden;
   MapVector<StringRef, std::vector<LabelId>> likely; // Keyed by the last name in the absent label.
   for (LabelId label : absent) {
     append_range(hidden, named(pathOf(label)));
     std::vector<LabelId> &found = likely[lastWordOf(pathOf(label))];
-    append_range(found, reprefixed(pathOf(label)));
+    append_range(found, withOtherPrefix(pathOf(label)));
     if (auto near = similarlySpelled(pathOf(label)); !near.empty())
       found.push_back(near.front().second);
   }
@@ -144,7 +144,7 @@ std::string SystemActions::describeLikely(ArrayRef<LabelId> absent) const {
     return "the system hides " + describe(hidden);
   std::vector<std::string> sets;
   for (const auto &[verb, found] : likely)
-    if (ArrayRef<LabelId> labels = found.empty() ? withVerb(verb) : ArrayRef(found);
+    if (ArrayRef<LabelId> labels = found.empty() ? withLastName(verb) : ArrayRef(found);
         !labels.empty() && sets.size() < MaxNamed)
       sets.push_back(describe(labels));
   return sets.empty() ? "" : "the system does " + join(sets, ", ");
@@ -155,11 +155,12 @@ static bool hasMarks(const Participant &who) {
   return component && component->rejects;
 }
 
-std::string SystemActions::describeUnseen(const std::string &property, ArrayRef<LabelId> watched) const {
+std::string SystemActions::explainVacuity(const std::string &property, ArrayRef<LabelId> watched) const {
   std::vector<LabelId> absent;
   copy_if(watched, std::back_inserter(absent), [&](LabelId label) { return usesOf(label).empty(); });
-  std::string likely = describeLikely(absent);
-  bool mayBeRejected = any_of(participants, hasMarks) && any_of(watched, [&](LabelId label) { return isDone(label); });
+  std::string likely = describeLikelyIntended(absent);
+  bool mayBeRejected =
+      any_of(participants, hasMarks) && any_of(watched, [&](LabelId label) { return hasTransition(label); });
   std::string never = mayBeRejected ? "does in no run that it accepts" : "never does";
   return property + " watches " + describe(watched) +
          (likely.empty() ? ", which the system " + never : ", but " + likely);

@@ -37,43 +37,43 @@ public:
   /// count.
   llvm::ArrayRef<Use> usesOf(LabelId label) const;
   /// Whether some process or component has a transition with this label.
-  bool isDone(LabelId label) const;
+  bool hasTransition(LabelId label) const;
 
   // The next functions find the system's labels that resemble a name. They find none if the system has over 50,000
-  // labels, and isCompared() is then false.
-  bool isCompared() const { return !byName.empty(); }
+  // labels, and hasSimilarityIndex() is then false.
+  bool hasSimilarityIndex() const { return !byName.empty(); }
   llvm::ArrayRef<LabelId> named(LabelPath name) const;
   std::vector<std::pair<LabelSpelling::Likeness, LabelId>> similarlySpelled(LabelPath name) const;
   /// Returns the labels that have one prefix or index more, or one less.
-  std::vector<LabelId> reprefixed(LabelPath name) const;
+  std::vector<LabelId> withOtherPrefix(LabelPath name) const;
   /// Returns the system's names for an action that a definition calls `written`.
   llvm::ArrayRef<LabelId> renamedFrom(LabelId written) const;
   /// Returns the labels that differ only in the prefix, if nothing in the system has the prefix of this name.
-  std::vector<LabelId> underKnownPrefixes(LabelPath name) const;
-  /// Returns the likely intended labels for one that the system lacks: the result of reprefixed(), or else a similar
-  /// spelling.
+  std::vector<LabelId> withKnownPrefix(LabelPath name) const;
+  /// Returns the likely intended labels for one that the system lacks: the result of withOtherPrefix(), or else a
+  /// similar spelling.
   std::vector<LabelId> likelyIntended(LabelId absent) const;
   /// Returns the labels in which one number is off by one.
-  std::vector<LabelId> shifted(LabelPath name) const;
+  std::vector<LabelId> withIndexOffByOne(LabelPath name) const;
 
   /// Describes labels as in `p[1..2].enter`, shortened if that would fill more than a line.
   std::string describe(llvm::ArrayRef<LabelId> labels) const { return describeActions(labels, table); }
   /// Returns a hint such as `the system does p[1..2].enter` for absent labels, or an empty string if nothing resembles
   /// them.
-  std::string describeLikely(llvm::ArrayRef<LabelId> absent) const;
+  std::string describeLikelyIntended(llvm::ArrayRef<LabelId> absent) const;
   /// Explains why a property saw nothing, as in `MUTEX watches enter, but the system does p[1..2].enter`.
-  std::string describeUnseen(const std::string &property, llvm::ArrayRef<LabelId> watched) const;
+  std::string explainVacuity(const std::string &property, llvm::ArrayRef<LabelId> watched) const;
 
 private:
-  llvm::ArrayRef<LabelId> withVerb(llvm::StringRef verb) const;
+  llvm::ArrayRef<LabelId> withLastName(llvm::StringRef verb) const;
 
   const LabelTable &table;
   llvm::MapVector<LabelId, Uses> uses;
   llvm::DenseSet<LabelId> channels;
   LabelSpelling spelling;
-  llvm::StringMap<llvm::SmallVector<LabelId, 1>> byName, byShortening;
-  llvm::DenseMap<LabelId, llvm::SmallVector<LabelId, 1>> byWritten;
-  mutable llvm::StringMap<std::vector<LabelId>> byVerb; ///< The labels by their last name. Filled on first use.
+  llvm::StringMap<llvm::SmallVector<LabelId, 1>> byName, byShortenedName;
+  llvm::DenseMap<LabelId, llvm::SmallVector<LabelId, 1>> bySourceLabel;
+  mutable llvm::StringMap<std::vector<LabelId>> byLastName; ///< The labels by their last name. Filled on first use.
 };
 
 } // namespace tenon

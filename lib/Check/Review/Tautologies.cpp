@@ -82,10 +82,10 @@ bool isTautology(const TemporalFormula &formula, FluentTest isFixed, const Budge
   return violations && violations->isEmpty();
 }
 
-bool isSettledAtOnce(const TemporalFormula &formula, bool value, FluentTest isAtFirst) {
+bool isDecidedByFirstState(const TemporalFormula &formula, bool value, FluentTest isAtFirst) {
   using Op = TemporalFormula::Op;
-  auto left = [&](bool wanted) { return isSettledAtOnce(*formula.lhs, wanted, isAtFirst); };
-  auto right = [&](bool wanted) { return isSettledAtOnce(*formula.rhs, wanted, isAtFirst); };
+  auto left = [&](bool wanted) { return isDecidedByFirstState(*formula.lhs, wanted, isAtFirst); };
+  auto right = [&](bool wanted) { return isDecidedByFirstState(*formula.rhs, wanted, isAtFirst); };
   switch (formula.op) {
   case Op::True:
   case Op::False:

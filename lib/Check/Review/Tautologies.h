@@ -18,7 +18,7 @@ bool isShortFormula(const TemporalFormula &formula);
 bool isTautology(const TemporalFormula &formula, FluentTest isFixed, const Budget &budget);
 
 /// Whether the values of fluents in the first state give a formula this value, whatever follows.
-bool isSettledAtOnce(const TemporalFormula &formula, bool value, FluentTest isAtFirst);
+bool isDecidedByFirstState(const TemporalFormula &formula, bool value, FluentTest isAtFirst);
 
 } // namespace tenon
 

@@ -67,7 +67,7 @@ private:
   }
 
   /// Whether `test` finds that a condition is defined and has this value.
-  bool has(decltype(isAlways) test, bool value, const UnboundConstraint *condition) {
+  bool has(decltype(hasFixedValue) test, bool value, const UnboundConstraint *condition) {
     const SystemModel *data = condition ? model.findSystem(question.system) : nullptr;
     if (!data)
       return false;
@@ -98,11 +98,11 @@ private:
 
   void reviewConditions(const ObserverModel &observer) {
     const UnboundConstraint *condition = observer.conditions.front().get();
-    if (observer.isInvariant && has(isAlways, true, condition))
+    if (observer.isInvariant && has(hasFixedValue, true, condition))
       remark(observer.range, "'" + observer.name + "' is true for all values that its variables can have, whatever " +
                                  question.system + " does")
           .note("an invariant has to rule some values out; a value that leaves its range is an error without one");
-    else if (!observer.isInvariant && has(isInitially, true, condition))
+    else if (!observer.isInvariant && has(hasInitialValue, true, condition))
       remark(question.range(),
              "this target is true in the first state, so " + question.system + " reaches it without a step")
           .note(
@@ -129,8 +129,8 @@ private:
     using Op = TemporalFormula::Op;
     const TemporalFormula &formula = *assertion.formula;
     auto conditionOf = [&](uint32_t fluent) { return model.fluents[fluent].condition.get(); };
-    auto isFixed = [&](uint32_t fluent, bool value) { return has(isAlways, value, conditionOf(fluent)); };
-    auto isAtFirst = [&](uint32_t fluent, bool value) { return has(isInitially, value, conditionOf(fluent)); };
+    auto isFixed = [&](uint32_t fluent, bool value) { return has(hasFixedValue, value, conditionOf(fluent)); };
+    auto isAtFirst = [&](uint32_t fluent, bool value) { return has(hasInitialValue, value, conditionOf(fluent)); };
     SMRange place = assertion.name.range;
     std::string name = "'" + assertion.name.text.str() + "'";
     bool isWorthTrying = mayHold && isShortFormula(formula);
@@ -149,7 +149,7 @@ private:
             .note("put `[]` in front of the formula for `always`, or `<>` for `eventually`");
       return true;
     }
-    if (isWorthTrying && isSettledAtOnce(formula, true, isAtFirst)) {
+    if (isWorthTrying && isDecidedByFirstState(formula, true, isAtFirst)) {
       remark(place, "the first state makes " + name + " true, whatever " + question.system + " does afterwards")
           .note("to ask it of every state, put `[]` in front of the formula");
       return formula.op != Op::Eventually; // `<>p` is a sensible question even without `[]`.

@@ -28,12 +28,12 @@ static SafetySearch searchUnasked(const Network &network, bool wantDeadlock, con
   return searchSafety(network, safety, budget);
 }
 
-std::string traceNote(const Run &run) {
+std::string formatTraceNote(const Run &run) {
   constexpr ptrdiff_t AtEachEnd = 25;
   std::vector<std::string> steps;
   for (const Run::Step &step : run.trace) {
     std::string text = step.hiddenAction.empty() || !step.text.empty() ? step.shown() : step.hiddenAction;
-    std::vector<std::string> values = describeValues(step.values, /*withInner=*/false);
+    std::vector<std::string> values = describeValues(step.values, /*withInternal=*/false);
     steps.push_back(values.empty() ? text : text + " (" + join(values, ", ") + ")");
   }
   if (ptrdiff_t more = std::ssize(steps) - 2 * AtEachEnd; more > 1)
@@ -83,7 +83,7 @@ static void warnIfMasked(const CompositeModel &whole, StringRef part, const Answ
       .warning(Warning::MaskedByPriority, whole.name.range,
                part + " is checked only under the priority of " + whole.name.text + "; without it, the system " +
                    (isUnsafe ? "is unsafe: it reaches ERROR in " + run.culprit : "can deadlock"))
-      .note(traceNote(run));
+      .note(formatTraceNote(run));
 }
 
 void warnOfMaskedFaults(StringRef system, const Answer *checked, Lowering &lowering, const CheckOptions &options) {
@@ -116,8 +116,8 @@ static bool hasNoErrorState(StringRef system, Lowering &lowering) {
   return network && none_of(network->components, [](const Component &c) { return c.lts->hasError(); });
 }
 
-std::optional<Answer> uncheckedError(const Answer &checked, const Method &method, Lowering &lowering,
-                                     const CheckOptions &options) {
+std::optional<Answer> findUncheckedError(const Answer &checked, const Method &method, Lowering &lowering,
+                                         const CheckOptions &options) {
   // Only these two kinds of search can rule out ERROR, since the others omit the steps that fail.
   bool isRuledOut = is_contained({CheckKind::Deadlock, CheckKind::Ltl}, checked.kind) &&
                     checked.verdict == Verdict::Holds && checked.reachesError == false;

@@ -13,11 +13,11 @@ void warnOfMaskedFaults(llvm::StringRef system, const Answer *checked, Lowering 
 
 /// Checks whether the system of a result can reach ERROR, and returns that answer unless the system is safe. If
 /// `checked` already fails its expectation, the search is short and only a violation is returned.
-std::optional<Answer> uncheckedError(const Answer &checked, const Method &method, Lowering &lowering,
-                                     const CheckOptions &options);
+std::optional<Answer> findUncheckedError(const Answer &checked, const Method &method, Lowering &lowering,
+                                         const CheckOptions &options);
 
 /// Formats a run's trace on one line, for a note of a warning.
-std::string traceNote(const Run &run);
+std::string formatTraceNote(const Run &run);
 
 } // namespace tenon
 

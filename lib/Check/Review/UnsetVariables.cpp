@@ -62,7 +62,7 @@ void remarkOnUnsetVariables(const Answer &invariant, Lowering &lowering, const C
                                                             ", but no statement that sets its variables ever runs");
   constexpr size_t FewNotes = 3;
   for (SMRange setter : ArrayRef(setters).take_front(FewNotes))
-    remark.note(setter, "`" + quoteOf(setter) + "` never runs");
+    remark.note(setter, "`" + shortSourceText(setter) + "` never runs");
   if (userHasCommandLine)
     remark.note("`tenon check --coverage` lists all that no run reaches");
 }

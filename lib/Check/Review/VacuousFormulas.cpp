@@ -4,7 +4,7 @@
 
 #include "tenon/Check/Certify/Lasso.h"
 #include "tenon/Check/Goals/FormulaOverValues.h"
-#include "tenon/Check/Goals/LiveSystem.h"
+#include "tenon/Check/Goals/LivenessSystem.h"
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 
 using namespace llvm;
@@ -28,7 +28,7 @@ bool onlyForbids(const FormulaQuestion &question, const Budget &budget) {
   return !monitor || transitionLabelsOf(*monitor, /*isProperty=*/true).empty();
 }
 
-std::vector<LabelId> HeldFormula::absentCauses(const SystemActions &actions) const {
+std::vector<LabelId> VacuityCheck::causesOfVacuity(const SystemActions &actions) const {
   std::vector<LabelId> absent;
   collectLabels(question.model, question.formula, absent);
   erase_if(absent, [&](LabelId label) { return occurring.contains(label); });
@@ -69,11 +69,11 @@ std::vector<LabelId> HeldFormula::absentCauses(const SystemActions &actions) con
   return replaced;
 }
 
-bool HeldFormula::isBounded() const {
+bool VacuityCheck::isBounded() const {
   return question.threads && question.threads->beyond;
 }
 
-bool HeldFormula::hasNoRun() const {
+bool VacuityCheck::hasNoRelevantRun() const {
   if ((question.choice != Choice::Arbitrary && !isBounded()) || question.byPrefix)
     return false;
   // Build a formula that every relevant run violates.

@@ -14,7 +14,7 @@ namespace tenon {
 bool onlyForbids(const FormulaQuestion &question, const Budget &budget);
 
 /// A formula that holds for a system, with the callbacks to find out whether it does so vacuously.
-struct HeldFormula {
+struct VacuityCheck {
   const FormulaQuestion &question;
   const Alphabet &occurring;
   const Budget &budget;
@@ -28,12 +28,12 @@ struct HeldFormula {
   /// Returns the actions that the system lacks, if the formula holds only because of that: it would hold whatever the
   /// system did with its own actions, or it fails once the system's similar actions are substituted. Otherwise the
   /// result is empty.
-  std::vector<LabelId> absentCauses(const SystemActions &actions) const;
+  std::vector<LabelId> causesOfVacuity(const SystemActions &actions) const;
   /// Whether some runs exceed a `bound`.
   bool isBounded() const;
   /// Whether the formula is checked only on infinite runs, or only on runs within a bound, and the system has no such
   /// run.
-  bool hasNoRun() const;
+  bool hasNoRelevantRun() const;
 };
 
 } // namespace tenon

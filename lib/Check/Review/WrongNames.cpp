@@ -14,10 +14,10 @@ namespace tenon {
 /// Returns the system's actions that an absent one may have been meant to name.
 static std::vector<LabelId> lookalikesOf(LabelId absent, const SystemActions &actions) {
   LabelPath name = actions.pathOf(absent);
-  std::vector<LabelId> found = actions.reprefixed(name);
+  std::vector<LabelId> found = actions.withOtherPrefix(name);
   append_range(found, actions.named(name));
   append_range(found, actions.renamedFrom(absent));
-  append_range(found, actions.underKnownPrefixes(name));
+  append_range(found, actions.withKnownPrefix(name));
   for (auto [likeness, label] : actions.similarlySpelled(name))
     if (likeness != LabelSpelling::Likeness::Faint)
       found.push_back(label);
@@ -28,7 +28,7 @@ static std::vector<LabelId> lookalikesOf(LabelId absent, const SystemActions &ac
 static std::vector<LabelId> threadVersionsOf(LabelId present, const SystemActions &actions) {
   const Participant::Part &own = *actions.usesOf(present).front().part;
   LabelPath name = actions.pathOf(own.label);
-  std::vector<LabelId> found = actions.reprefixed(name);
+  std::vector<LabelId> found = actions.withOtherPrefix(name);
   erase_if(found, [&](LabelId other) {
     return actions.pathOf(other).size() < name.size() ||
            none_of(actions.usesOf(other), [&](const SystemActions::Use &use) {
@@ -49,7 +49,7 @@ static bool isAllowedFor(SMRange goal, StringRef requirement, Lowering &lowering
 namespace {
 struct WrongNames {
   std::string text; ///< What the goal observes and what it overlooks, as a sentence without its subject.
-  bool isAbsent; ///< True if the system lacks the observed actions. False if spawned threads do them too.
+  bool isAbsent;    ///< True if the system lacks the observed actions. False if spawned threads do them too.
 };
 } // namespace
 
@@ -75,7 +75,7 @@ static std::optional<WrongNames> findWrongNames(ArrayRef<LabelId> decisive,
     // A goal that names the action of one thread omits those of the others on purpose.
     if (!isAbsent && any_of(others, isWatched))
       continue;
-    erase_if(others, [&](LabelId other) { return !actions.isDone(other) || isWatched(other); });
+    erase_if(others, [&](LabelId other) { return !actions.hasTransition(other) || isWatched(other); });
     if (others.empty())
       continue;
     (isAbsent ? absent : inMain).push_back(label);

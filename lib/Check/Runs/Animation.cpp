@@ -58,7 +58,7 @@ public:
   const std::vector<Run::Step> &trace() const override { return recorder.run().trace; }
   const std::vector<Choice> &choices() const override { return taken; }
   std::string shown(const std::string &name) const override { return recorder.run().shown(name); }
-  Run run() const override { return recorder.endedBy(ending()); }
+  Run run() const override { return recorder.runWithEnding(ending()); }
 
 protected:
   /// Has the watchers begin again, in the present state.
@@ -410,7 +410,7 @@ private:
   Run::Ending ending() const override {
     const Place &place = recorder.state().place;
     return is_contained(place, ErrorLocation) ? Run::Ending::Error
-           : !possibleSteps().empty()         ? Run::Ending::Open
+           : !possibleSteps().empty()         ? Run::Ending::Unfinished
            : rest.contains(place)             ? Run::Ending::Ended
                                               : Run::Ending::Deadlock;
   }

@@ -54,8 +54,8 @@ static std::set<const char *> spawnsWithArguments(const Model &model) {
 
 /// Whether this test finds the loop's condition true. The text of such a test is the condition, and that of a failing
 /// test is its negation.
-static bool findsTrue(const ProgramTransition &test, const ast::LoopStatement &loop) {
-  const std::string condition = loop.condition ? quoteOf(loop.condition->range) : "";
+static bool isSuccessfulTest(const ProgramTransition &test, const ast::LoopStatement &loop) {
+  const std::string condition = loop.condition ? shortSourceText(loop.condition->range) : "";
   return test.text == condition || test.text == "[" + condition + "]";
 }
 
@@ -179,10 +179,10 @@ void markBookkeeping(Run &run, const Model &model) {
     if (transition.action.label != LabelTable::Tau || chooses)
       continue;
     if (startsOrEndsThread(system, programAt(system, step.inPrograms.movers.front().first), transition)) {
-      if (step.reads.empty() && describeValues(step.values, /*withInner=*/false).empty())
+      if (step.reads.empty() && describeValues(step.values, /*withInternal=*/false).empty())
         step.bookkeeping = Run::Bookkeeping::Thread;
     } else if (const auto *loop = loopWithHeadAround(transition.range, loops); loop && transition.memories.empty()) {
-      bool isExit = step.values.empty() && !findsTrue(transition, *loop);
+      bool isExit = step.values.empty() && !isSuccessfulTest(transition, *loop);
       step.bookkeeping = isExit ? Run::Bookkeeping::LoopExit : Run::Bookkeeping::Counter;
     }
   }

@@ -37,7 +37,7 @@ public:
   /// Finds the lost messages, by comparing the step with the other paths through its statement.
   void findLosses(const ConcreteMove &move);
   /// Returns remarks such as ` (lost)`. They name the queues if the step sends to several.
-  std::string asides() const;
+  std::string traceNotes() const;
 
 private:
   std::vector<std::string> messagesOf(Queue queue, const ConcreteState &state) const;
@@ -105,7 +105,7 @@ void SendingStep::findLosses(const ConcreteMove &move) {
     const ProgramTransition &taken = transitionAt(system, mover);
     for (const ProgramTransition &way : program.from(taken.from))
       if (&way != &taken && way.to == taken.to && way.range.Start == taken.range.Start && way.text == taken.text &&
-          way.chosen == taken.chosen && way.asides == taken.asides) {
+          way.chosen == taken.chosen && way.traceNotes == taken.traceNotes) {
         ConcreteMove other = move;
         other.movers[i].second = static_cast<uint32_t>(&way - program.transitions.data());
         compareWith(other);
@@ -122,7 +122,7 @@ void SendingStep::findLosses(const ConcreteMove &move) {
   }
 }
 
-std::string SendingStep::asides() const {
+std::string SendingStep::traceNotes() const {
   std::set<Queue> used = longer;
   used.insert(losing.begin(), losing.end());
   used.insert(duplicating.begin(), duplicating.end());
@@ -147,7 +147,7 @@ static std::vector<VariableId> channelsWithFaults(const ProgramSystem &system) {
 
 void markFaultsOfChannels(Run &run) {
   // Use the original system, because an excerpt lacks the paths that the run does not take.
-  const ProgramSystem &system = run.excerpted ? *run.excerpted : *run.programs;
+  const ProgramSystem &system = run.unexpandedSystem ? *run.unexpandedSystem : *run.programs;
   const std::vector<VariableId> channels = channelsWithFaults(system);
   if (channels.empty() || run.initialValues.empty())
     return;
@@ -158,15 +158,15 @@ void markFaultsOfChannels(Run &run) {
     if (step.inPrograms.movers.empty())
       continue;
     std::optional<ConcreteMove> move =
-        run.excerpted ? translateMove(system, *run.programs, step.inPrograms) : step.inPrograms;
+        run.unexpandedSystem ? translateMove(system, *run.programs, step.inPrograms) : step.inPrograms;
     std::optional<ConcreteState> after = move ? expectedToOptional(replayMove(system, now, *move)) : std::nullopt;
     if (!after)
       return;
     SendingStep sending(system, channels, now, *after);
     sending.findLosses(*move);
-    if (std::string asides = sending.asides(); !asides.empty()) {
+    if (std::string traceNotes = sending.traceNotes(); !traceNotes.empty()) {
       step.text = step.written();
-      step.asides = std::move(asides);
+      step.traceNotes = std::move(traceNotes);
     }
     now = std::move(*after);
   }

@@ -22,12 +22,12 @@ static std::optional<ProgramSystem> withFewCopies(ProgramSystem system) {
   return system;
 }
 
-Run runOfCopies(const ProgramSystem &system, const ProgramRun &run, Run::Detail detail) {
+Run runWithExpandedChoices(const ProgramSystem &system, const ProgramRun &run, Run::Detail detail) {
   if (std::optional<ProgramSystem> copies = run.replay.isViolation ? std::nullopt : withFewCopies(system))
     return runOf(*copies, translateRun(*copies, system, run), detail);
   ProgramSystem excerpt = withCopiesFor(system, system, run.moves.distinct());
   Run told = runOf(excerpt, translateRun(excerpt, system, run), detail);
-  told.excerpted = std::make_shared<const ProgramSystem>(system);
+  told.unexpandedSystem = std::make_shared<const ProgramSystem>(system);
   return told;
 }
 
@@ -44,7 +44,7 @@ public:
     if (from.locations.empty())
       return;
     std::vector<FiniteStates::Offer> offers;
-    states.offers(looseOf(from), offers);
+    states.offers(unstoredStateOf(from), offers);
     const SystemStep *settled = nullptr;
     for (const FiniteStates::Offer &offer : offers) {
       if (offer.chosen.empty() || offer.source == settled || !mayLeadTo(offer, to))
@@ -59,7 +59,7 @@ public:
   InternedVector<ConcreteMove> moves; ///< The moves found so far, without the values that the environment sends.
 
 private:
-  FiniteStates::UnstoredState looseOf(const StateMeaning &meaning) const {
+  FiniteStates::UnstoredState unstoredStateOf(const StateMeaning &meaning) const {
     FiniteStates::UnstoredState state{meaning.locations, {}};
     for (auto [id, value] : enumerate(meaning.values)) {
       SmallDomain domain = states.domain(id);
@@ -101,7 +101,7 @@ static ProgramSystem excerptAlong(const ComponentOrigin &graph, ArrayRef<Step> t
   return withCopiesFor(*graph.system, *graph.system, taken.moves.distinct());
 }
 
-Run runOfCopies(const Network &graph, ArrayRef<Step> trace, ArrayRef<Step> cycle, Run::Detail detail) {
+Run runWithExpandedChoices(const Network &graph, ArrayRef<Step> trace, ArrayRef<Step> cycle, Run::Detail detail) {
   const ComponentOrigin &whole = *graph.components.front().origin;
   std::optional<ProgramSystem> copies = withFewCopies(*whole.system);
   auto origin = std::make_shared<ComponentOrigin>(whole);
@@ -111,14 +111,14 @@ Run runOfCopies(const Network &graph, ArrayRef<Step> trace, ArrayRef<Step> cycle
   network.components.front().origin = std::move(origin);
   Run told = runOf(network, trace, cycle, detail);
   if (told.programs && !copies)
-    told.excerpted = whole.system;
+    told.unexpandedSystem = whole.system;
   return told;
 }
 
-std::optional<Run> withAllCopies(Run run, const Budget &budget) {
-  if (!run.excerpted)
+std::optional<Run> withChoicesExpanded(Run run, const Budget &budget) {
+  if (!run.unexpandedSystem)
     return run;
-  auto copies = std::make_shared<ProgramSystem>(*std::exchange(run.excerpted, nullptr));
+  auto copies = std::make_shared<ProgramSystem>(*std::exchange(run.unexpandedSystem, nullptr));
   if (expandBinders(*copies, budget, {.binders = false}))
     return std::nullopt;
   for (Run::Step &step : concat<Run::Step>(run.trace, run.cycle))

@@ -18,13 +18,13 @@ static constexpr Work EvaluationWork = 1000;
 ConcreteStates::ConcreteStates(const ProgramSystem &system, ValueSampler sampler, StateId first,
                                std::vector<ConcreteMove> known)
     : system(system), sampler(std::move(sampler)), first(first), known(std::move(known)),
-      watched(system.variables.size()), numbers(first) {
+      monitoredVariables(system.variables.size()), numbers(first) {
   for (uint32_t component = 0; component < system.components.size(); ++component)
     live.push_back(liveVariables(system, component));
   if (system.monitor)
     for (const ProgramTransition &transition : system.monitor->program.transitions)
       for (VariableId id : transition.action.variablesRead())
-        watched.set(id);
+        monitoredVariables.set(id);
 }
 
 //===----------------------------------------------------------------------===//
@@ -42,7 +42,7 @@ StateId ConcreteStates::numberOf(StateRow row) {
   Place place = steps.placeOf(row);
   StateKey key(place.begin(), place.end());
   for (VariableId id = 0; id < system.variables.size(); ++id)
-    if (watched[id] || isLive(place, id))
+    if (monitoredVariables[id] || isLive(place, id))
       append_range(key, steps.valuesIn(row).slice(layout.offset(id), layout.size(id)));
   StateId number = numbers.numberOf(key);
   if (number - first == states.size()) {
@@ -60,7 +60,7 @@ Extent ConcreteStates::initialStates(std::vector<ConcreteState> &found) const {
       continue;
     if (!variable.initial && isLive(state.place, id))
       open.push_back(id);
-    else if (!variable.initial && watched[id])
+    else if (!variable.initial && monitoredVariables[id])
       onlyWatched.push_back(id);
   }
   // Variables that only the property reads are sampled less, since they are nearly always assigned first.

@@ -130,12 +130,12 @@ MemberChanges::MemberChanges(const ContainerMembers &before, const ContainerMemb
     unmatched[member.value].push_back(position);
   for (auto [position, member] : enumerate(after.all))
     if (std::vector<size_t> &equal = unmatched[member.value]; equal.empty())
-      come.push_back(position);
+      addedAt.push_back(position);
     else
       equal.pop_back();
   for (const auto &[value, positions] : unmatched)
-    append_range(gone, positions);
-  llvm::sort(gone);
+    append_range(removedAt, positions);
+  llvm::sort(removedAt);
 }
 
 } // namespace tenon

@@ -62,7 +62,7 @@ std::vector<std::pair<Term, bool>> unmetConjunctsOf(Term guard, const ConcreteSt
 
 /// Describes what a conjunct of a guard needs from the queue of a shared channel, such as `room in c, which is full`.
 /// Returns an empty string if the conjunct is not about a queue.
-static std::string lackInQueue(Term part, bool wanted, const ProgramSystem &system, ConcreteState state) {
+static std::string queueObstacle(Term part, bool wanted, const ProgramSystem &system, ConcreteState state) {
   for (auto [id, element] : decisiveReadsOf(part, state.values)) {
     const ProgramVariable &lengths = system.variables[id];
     if (!lengths.queues)
@@ -84,7 +84,7 @@ static std::string lackInQueue(Term part, bool wanted, const ProgramSystem &syst
 }
 
 /// Whether the part of an action's guard that reads only the component's own variables holds.
-static bool isWilling(const ProgramAction &action, const ProgramSystem &system, const ConcreteState &state) {
+static bool ownGuardHolds(const ProgramAction &action, const ProgramSystem &system, const ConcreteState &state) {
   return holdsIn(state, splitBySharing(action.guard, system.variables, *system.terms).own);
 }
 
@@ -99,10 +99,10 @@ struct WaitReason {
 /// Returns what blocks an action of the program `own`, or nullopt if it is blocked by its own condition.
 static std::optional<WaitReason> obstacleTo(const ProgramAction &action, uint32_t own, const ProgramSystem &system,
                                             const ConcreteState &state, function_ref<std::string(uint32_t)> nameOf) {
-  if (!isWilling(action, system, state))
+  if (!ownGuardHolds(action, system, state))
     return std::nullopt;
   for (auto [part, wanted] : unmetConjunctsOf(action.guard, state))
-    if (std::string lack = lackInQueue(part, wanted, system, state); !lack.empty())
+    if (std::string lack = queueObstacle(part, wanted, system, state); !lack.empty())
       return WaitReason{lack};
   if (!holdsIn(state, action.guard) || action.label == LabelTable::Tau)
     return std::nullopt;
@@ -145,8 +145,8 @@ static std::optional<WaitReason> builtinObstacle(const ProgramTransition &step, 
   if (!step.isAccess() || !step.action.guard)
     return std::nullopt;
   auto isBuiltin = [](const ProgramVariable &variable) {
-    bool isView = variable.written && variable.written->type.innermost().is(DataType::Kind::Queue);
-    return variable.isShared && variable.isScratch && !isView;
+    bool isMirror = variable.written && variable.written->type.innermost().is(DataType::Kind::Queue);
+    return variable.isShared && variable.isScratch && !isMirror;
   };
   for (VariableId id : variablesOf(step.action.guard))
     if (id < system.variables.size() && isBuiltin(system.variables[id]))
@@ -172,7 +172,7 @@ std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState
     if (!program.process.empty()) {
       std::vector<std::string> offers;
       for (const ProgramTransition &t : transitions)
-        if (!t.isBystander)
+        if (!t.onlyPassesValue)
           offers.push_back(t.text.empty() ? system.labels->plainText(t.action.label).str() : t.text);
       leaf = processLeaf(nameOf(i), location.end, location.idle, offers);
       leaf.process = program.process;
@@ -187,7 +187,7 @@ std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState
          leaf.standing == Standing::Stopped ? transitions : ArrayRef<ProgramTransition>()) {
       // Skip transitions that are no waits, such as an operation that is merely offered, or a step that can only fail
       // while passing a function's arguments.
-      if (t.isBystander || t.isRestart || (t.action.kind == ActionKind::Read && t.action.isOperation()) ||
+      if (t.onlyPassesValue || t.isRestart || (t.action.kind == ActionKind::Read && t.action.isOperation()) ||
           (t.action.defined && t.action.guard == system.terms->boolean(false)))
         continue;
       if (isRendezvous(t.action.message.get())) // Another path of the same call shows what it waits for.
@@ -197,11 +197,11 @@ std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState
       bool isNew = same == leaves.end();
       // Among the paths through one statement, prefer one whose condition holds, since it explains the most.
       if (!isNew && !holdsIn(state, t.action.guard) &&
-          (!isWilling(t.action, system, state) || !same->waitsForCondition))
+          (!ownGuardHolds(t.action, system, state) || !same->waitsForCondition))
         continue;
       Run::Leaf &wait = isNew ? leaves.emplace_back(leaf) : *same;
       wait.standing = Standing::Waits;
-      wait.statement = quoteOf(t.range);
+      wait.statement = shortSourceText(t.range);
       std::optional<WaitReason> builtin = primitiveObstacle(t.action, system, state);
       builtin = builtin ? builtin : builtinObstacle(t, system);
       setObstacle(wait, builtin ? builtin : obstacleTo(t.action, i, system, state, nameOf));
@@ -209,7 +209,7 @@ std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState
     }
     // A statement whose condition is constantly false has no transition, so take it from the location's source range.
     // The brackets distinguish a statement from a local process, whose range is only a name.
-    if (std::string quote = quoteOf(location.range);
+    if (std::string quote = shortSourceText(location.range);
         leaf.standing == Standing::Stopped && quote.find_first_of("([{") != std::string::npos) {
       leaf.standing = Standing::Waits;
       leaf.statement = quote;
@@ -227,7 +227,7 @@ std::string awaitedValuesOf(const Run &run, const Run::Leaf &leaf) {
   if (!run.programs || !leaf.waitsForCondition)
     return {};
   const ProgramSystem &system = *run.programs;
-  const ConcreteState &state = run.stateOfLeaves;
+  const ConcreteState &state = run.stateAfterTrace;
   SetVector<std::string, std::vector<std::string>, std::set<std::string>> values;
   for (auto [program, location] : zip(system.components, state.place))
     for (const ProgramTransition &t :
@@ -250,7 +250,7 @@ void describeSpin(Run::Leaf &leaf, ArrayRef<Run::Step> cycle) {
           statement.component == leaf.name && (!first.isValid() || range.Start.getPointer() < first.Start.getPointer()))
         first = range;
   leaf.standing = Standing::Spins;
-  leaf.statement = first.isValid() ? quoteOf(first) : "";
+  leaf.statement = first.isValid() ? shortSourceText(first) : "";
   leaf.source.range = first;
   leaf.obstacle.clear();
   leaf.partners.clear();
@@ -276,7 +276,7 @@ Run::Failure failureOf(const ProgramSystem &system, const ProgramTransition &tra
     range = range.isValid() ? range : transition.range;
     if (kind == Kind::Undefined && detail.empty())
       detail = "a divisor is 0, or an index is out of bounds";
-    return Run::Failure{kind, quoteOf(range), std::move(detail), {range}};
+    return Run::Failure{kind, shortSourceText(range), std::move(detail), {range}};
   };
   // A step that fails before its communication has received nothing, so terms with inputs cannot be evaluated.
   auto isKnown = [&](Term term) { return received.size() >= action.inputs.size() || !mentionsInputs(term); };

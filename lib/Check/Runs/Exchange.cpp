@@ -47,7 +47,7 @@ static void describeCommunication(const ProgramSystem &system, const SystemStep 
     if (transition.action.kind != ActionKind::Read)
       continue;
     exchange.to = mover.first;
-    exchange.fate = transition.remark.str();
+    exchange.deliveryFault = transition.remark.str();
   }
   // If the values of the message are undefined, show their source text instead.
   MessageText passed = step.delivery == Delivery::Undefined ? MessageText{first.text, {}}
@@ -71,7 +71,7 @@ Exchange exchangeOf(const ProgramSystem &system, const SystemStep &step, const C
                     ArrayRef<DataValue> message) {
   Exchange exchange;
   for (auto mover : step.movers)
-    if (!transitionAt(system, mover).isBystander) {
+    if (!transitionAt(system, mover).onlyPassesValue) {
       exchange.lanes.push_back(mover.first);
       exchange.transitions.push_back(mover.second);
     }
@@ -104,8 +104,8 @@ Exchange exchangeOf(const ProgramSystem &system, const SystemStep &step, const C
       if (isCrash(programAt(system, mover.first), transitionAt(system, mover)))
         exchange.kind = Exchange::Kind::Crash;
   }
-  if (std::string asides = chosenRecordSuffix(system, step); !asides.empty())
-    exchange.text = first.text + asides;
+  if (std::string traceNotes = chosenRecordSuffix(system, step); !traceNotes.empty())
+    exchange.text = first.text + traceNotes;
   exchange.text = withWrittenIndices(std::move(exchange.text), system, step.movers);
   return exchange;
 }
@@ -163,8 +163,8 @@ json::Value toJSON(const Exchange &exchange) {
     object["from"] = *exchange.from;
   if (exchange.to)
     object["to"] = *exchange.to;
-  if (!exchange.fate.empty())
-    object["fate"] = exchange.fate;
+  if (!exchange.deliveryFault.empty())
+    object["fate"] = exchange.deliveryFault;
   if (exchange.position != 0)
     object["position"] = exchange.position;
   if (exchange.isHidden)

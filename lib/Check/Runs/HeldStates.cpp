@@ -50,7 +50,7 @@ private:
 
 HeldStates::HeldStates(const Parties &parties) : parties(parties), run(parties.run) {
   for (uint32_t party = 0; party < parties.all.size(); ++party) {
-    if (!parties.all[party].isActor)
+    if (!parties.all[party].canHoldResources)
       continue;
     for (LabelId label : run.programs ? run.programs->components[party].events
                                       : run.network->components[party].lts->alphabet().labels())
@@ -66,7 +66,7 @@ std::vector<HeldStates::Move> HeldStates::movesAt(uint32_t party, uint32_t state
   std::vector<Move> moves;
   if (run.programs) {
     for (const ProgramTransition &t : run.programs->components[party].from(state))
-      if (t.to != ErrorLocation && !t.isBystander && !t.isRestart)
+      if (t.to != ErrorLocation && !t.onlyPassesValue && !t.isRestart)
         moves.push_back({{t.action.label, t.action.kind}, t.to, t.range.Start, t.action.guard});
     return moves;
   }
@@ -129,7 +129,7 @@ std::optional<uint32_t> HeldStates::freeStateOf(uint32_t resource, Port wanted) 
 std::vector<Run::Wait::Holder> HeldStates::holdersOf(uint32_t resource, Port wanted, uint32_t thread) {
   const Parties::Party &own = parties.all[resource];
   std::optional<uint32_t> free =
-      own.movesOn || offers(resource, own.last, wanted) ? std::nullopt : freeStateOf(resource, wanted);
+      own.movesInCycle || offers(resource, own.last, wanted) ? std::nullopt : freeStateOf(resource, wanted);
   if (!free)
     return {};
   ArrayRef<int64_t> distance = distancesTo(resource, *free);
@@ -143,7 +143,7 @@ std::vector<Run::Wait::Holder> HeldStates::holdersOf(uint32_t resource, Port wan
   for (auto [step, next] : own.moves) {
     wasFree |= state == *free;
     if (run.trace[step].omitted)
-      ledger.forgetParties();
+      ledger.forgetHolders();
     std::optional<uint32_t> actor;
     for (uint32_t partner : parties.partnersIn(step, resource))
       if (!actor || (!givers.contains(*actor) && givers.contains(partner)))
@@ -165,7 +165,7 @@ std::vector<Run::Wait> HeldStates::waits() {
     const Parties::Party &own = parties.all[thread];
     for (const Move &move : own.waits ? movesAt(thread, own.last) : std::vector<Move>())
       for (uint32_t resource : users[opposite(move.port)])
-        if (resource != thread && holdsIn(run.stateOfLeaves, move.guard))
+        if (resource != thread && holdsIn(run.stateAfterTrace, move.guard))
           if (auto holders = holdersOf(resource, opposite(move.port), thread); !holders.empty())
             found.push_back({own.name, parties.all[resource].name, std::move(holders), move.statement});
   }

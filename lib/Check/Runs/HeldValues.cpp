@@ -23,13 +23,13 @@ public:
   HeldValue(const Parties &parties, VariableElement element)
       : parties(parties), run(parties.run), system(*run.programs), id(element.first), position(element.second),
         variable(system.variables[id]), owner(system.components[variable.component]),
-        now(run.stateOfLeaves.values[id].elements[position]) {}
+        now(run.stateAfterTrace.values[id].elements[position]) {}
 
   std::string name() const {
     if (variable.written && stepsToPrimitive(*variable.written))
       return primitiveAt(*variable.written, position);
     bool isOneOfMany = variable.sort.kind == SortKind::Array && !owner.isLibrary;
-    return owner.isShared || isOneOfMany ? valuationOf(system, id, run.stateOfLeaves.values[id]).shownName(position)
+    return owner.isShared || isOneOfMany ? valuationOf(system, id, run.stateAfterTrace.values[id]).shownName(position)
                                          : parties.all[variable.component].name;
   }
   /// Returns the holders of this element. `thread` is blocked until `part` of the guard of `blocked` has the value
@@ -39,15 +39,15 @@ public:
 private:
   const Rational *valueAfter(const Run::Step &step) const;
   std::optional<Rational> freeValue(Term part, bool wanted) const;
-  Rational takenBetween(const Rational &before, const Rational &after) const {
+  Rational acquiredBetween(const Rational &before, const Rational &after) const {
     return isTakenUpward ? after - before : before - after;
   }
   ResourceLedger ledger() const;
   bool wasGuarded(size_t step) const;
-  bool gives(const ProgramAction &action, ArrayRef<Term> arguments) const;
-  bool canGive(uint32_t party) const;
+  bool releases(const ProgramAction &action, ArrayRef<Term> arguments) const;
+  bool canRelease(uint32_t party) const;
   bool canChange(uint32_t party);
-  std::optional<Run::Wait::Holder> admittedBefore(uint32_t thread, const SystemStep &blocked);
+  std::optional<Run::Wait::Holder> ticketLockHolder(uint32_t thread, const SystemStep &blocked);
 
   const Parties &parties;
   const Run &run;
@@ -80,7 +80,7 @@ std::optional<Rational> HeldValue::freeValue(Term part, bool wanted) const {
   erase_if(history, [&](const Rational *value) { return *value == now; });
   if (history.empty())
     return std::nullopt;
-  ConcreteState tried = run.stateOfLeaves;
+  ConcreteState tried = run.stateAfterTrace;
   for (const Rational *value : reverse(history)) {
     tried.values[id].elements.edit()[position] = *value;
     if (holdsIn(tried, part) == wanted)
@@ -101,7 +101,7 @@ ResourceLedger HeldValue::ledger() const {
     if (run.trace[step].omitted) {
       served = {};
       if (valueAfter(run.trace[step]))
-        ledger.forgetParties();
+        ledger.forgetHolders();
     }
     ResourceLedger::Entry entry = served;
     if (auto partners = parties.partnersIn(step, variable.component); !partners.empty())
@@ -109,7 +109,7 @@ ResourceLedger HeldValue::ledger() const {
     if (std::exchange(location, next) != next)
       served = entry;
     if (const Rational *after = valueAfter(run.trace[step])) {
-      entry.amount = takenBetween(std::exchange(value, *after), *after);
+      entry.amount = acquiredBetween(std::exchange(value, *after), *after);
       ledger.recordChange(std::move(entry));
     }
   }
@@ -128,11 +128,11 @@ bool HeldValue::wasGuarded(size_t step) const {
 
 /// Whether an action would release the resource in the final state. If its store depends on a thread's variables, which
 /// may still change, then releasing any element of the array counts.
-bool HeldValue::gives(const ProgramAction &action, ArrayRef<Term> arguments) const {
+bool HeldValue::releases(const ProgramAction &action, ArrayRef<Term> arguments) const {
   auto store = find_if(action.stores, [&](const ProgramAction::Store &one) { return one.variable == id; });
   if (store == action.stores.end() || arguments.size() < action.inputs.size() || any_of(arguments, mentionsInputs))
     return false;
-  ConcreteState state = run.stateOfLeaves;
+  ConcreteState state = run.stateAfterTrace;
   std::vector<DataValue> inputs;
   for (Term argument : arguments)
     inputs.push_back(valueIn(state, {}, argument));
@@ -143,15 +143,15 @@ bool HeldValue::gives(const ProgramAction &action, ArrayRef<Term> arguments) con
   if (!isFixed)
     std::ranges::fill(state.values[id].elements.edit(), now);
   DataValue stored = valueIn(state, inputs, store->value);
-  auto isGiven = [&](const Rational &after) { return takenBetween(now, after) < Rational(); };
+  auto isGiven = [&](const Rational &after) { return acquiredBetween(now, after) < Rational(); };
   return isFixed ? isGiven(stored.elements[position]) : any_of(stored.elements, isGiven);
 }
 
 /// Whether any transition in a party's code makes the variable's owner release the resource.
-bool HeldValue::canGive(uint32_t party) const {
+bool HeldValue::canRelease(uint32_t party) const {
   if (owner.isShared)
     return any_of(system.components[party].transitions,
-                  [&](const ProgramTransition &t) { return gives(t.action, {}); });
+                  [&](const ProgramTransition &t) { return releases(t.action, {}); });
   SetVector<Location> afterwards;
   auto goesOn = [&](const ProgramTransition &t) {
     if (t.to != t.from && t.to != ErrorLocation)
@@ -161,7 +161,7 @@ bool HeldValue::canGive(uint32_t party) const {
     for (const ProgramTransition &served : owner.transitions) {
       if (call.action.label == LabelTable::Tau || served.action.label != call.action.label)
         continue;
-      if (gives(served.action, call.action.sent))
+      if (releases(served.action, call.action.sent))
         return true;
       goesOn(served);
     }
@@ -169,7 +169,7 @@ bool HeldValue::canGive(uint32_t party) const {
     for (const ProgramTransition &inner : owner.from(afterwards[done++])) {
       if (inner.action.label != LabelTable::Tau)
         continue;
-      if (gives(inner.action, {}))
+      if (releases(inner.action, {}))
         return true;
       goesOn(inner);
     }
@@ -179,7 +179,7 @@ bool HeldValue::canGive(uint32_t party) const {
 bool HeldValue::canChange(uint32_t party) {
   for (bool isUpward : {false, true}) {
     isTakenUpward = isUpward;
-    if (canGive(party))
+    if (canRelease(party))
       return true;
   }
   return false;
@@ -187,7 +187,7 @@ bool HeldValue::canChange(uint32_t party) {
 
 /// Finds the holder of a ticket lock, whose variable changes only on release. The holder is the party that, since the
 /// last change, has passed the test at which `thread` waits.
-std::optional<Run::Wait::Holder> HeldValue::admittedBefore(uint32_t thread, const SystemStep &blocked) {
+std::optional<Run::Wait::Holder> HeldValue::ticketLockHolder(uint32_t thread, const SystemStep &blocked) {
   auto testAmong = [&](ArrayRef<std::pair<uint32_t, uint32_t>> movers) {
     for (auto mover : movers)
       if (const ProgramTransition &t = transitionAt(system, mover);
@@ -202,7 +202,7 @@ std::optional<Run::Wait::Holder> HeldValue::admittedBefore(uint32_t thread, cons
   // A spinning party has also taken the test, but has not got past it.
   auto hasLeft = [&](uint32_t party, size_t step) {
     return any_of(run.trace[step].arrivals, [&](auto arrival) { return arrival.first == party; }) &&
-           !parties.all[party].movesOn;
+           !parties.all[party].movesInCycle;
   };
   for (size_t step = run.trace.size(); step-- > 0 && !run.trace[step].omitted && !valueAfter(run.trace[step]);)
     for (uint32_t party : parties.partnersIn(step, variable.component))
@@ -218,7 +218,7 @@ std::vector<Run::Wait::Holder> HeldValue::holdersFor(uint32_t thread, const Syst
   if (variable.component == thread || owner.isBuffer || belongsToQueue(id, system.variables) ||
       any_of(run.cycle, changes))
     return {};
-  if (std::optional<Run::Wait::Holder> admitted = admittedBefore(thread, blocked))
+  if (std::optional<Run::Wait::Holder> admitted = ticketLockHolder(thread, blocked))
     return {*admitted};
   std::optional<Rational> free = freeValue(part, wanted);
   if (!free)
@@ -226,7 +226,7 @@ std::vector<Run::Wait::Holder> HeldValue::holdersFor(uint32_t thread, const Syst
   isTakenUpward = *free < now;
   auto isGivenByNobody = [&] {
     return none_of(seq<uint32_t>(0, parties.all.size()), [&](uint32_t party) {
-      return party != variable.component && parties.all[party].isActor && canGive(party);
+      return party != variable.component && parties.all[party].canHoldResources && canRelease(party);
     });
   };
   return ledger().holders(parties, [&](uint32_t party, size_t step) {
@@ -234,8 +234,8 @@ std::vector<Run::Wait::Holder> HeldValue::holdersFor(uint32_t thread, const Syst
       return true;
     // A thread does not hold a resource on which it has blocked itself by an unguarded step.
     if (!wasGuarded(step))
-      return party != thread && canGive(party);
-    return canGive(party) || canGive(thread) ||
+      return party != thread && canRelease(party);
+    return canRelease(party) || canRelease(thread) ||
            (!owner.isShared && (party != thread || variable.sort.kind == SortKind::Bool) && isGivenByNobody());
   });
 }
@@ -245,7 +245,7 @@ std::vector<Run::Wait::Holder> HeldValue::holdersFor(uint32_t thread, const Syst
 static std::vector<Run::Wait> waitsInStep(const Parties &parties, const SystemStep &step,
                                           std::pair<uint32_t, uint32_t> mover) {
   const ProgramSystem &system = *parties.run.programs;
-  const ConcreteState &state = parties.run.stateOfLeaves;
+  const ConcreteState &state = parties.run.stateAfterTrace;
   std::vector<Run::Wait> found;
   for (auto [part, wanted] : unmetConjunctsOf(step.guard, state)) {
     std::set<VariableElement> reads = decisiveReadsOf(part, state.values);
@@ -264,12 +264,12 @@ static std::vector<Run::Wait> waitsInStep(const Parties &parties, const SystemSt
 std::vector<Run::Wait> waitsForValues(const Parties &parties) {
   const ProgramSystem &system = *parties.run.programs;
   std::vector<Run::Wait> found;
-  for (const SystemStep &step : stepsFrom(system, parties.run.stateOfLeaves.place)) {
+  for (const SystemStep &step : stepsFrom(system, parties.run.stateAfterTrace.place)) {
     if (!step.guard || mentionsInputs(step.guard) || is_contained(step.target, ErrorLocation))
       continue;
     for (auto mover : step.movers)
       if (mover.first < parties.all.size() && parties.all[mover.first].waits &&
-          !transitionAt(system, mover).isBystander)
+          !transitionAt(system, mover).onlyPassesValue)
         append_range(found, waitsInStep(parties, step, mover));
   }
   return found;

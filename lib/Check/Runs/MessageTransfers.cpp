@@ -37,8 +37,7 @@ struct Mailbox {
 
   const DeclaredVariable *variable;
   VariableCell cell;
-  std::vector<std::optional<Sending>>
-      sendings; ///< The sending of each member. Empty for an initial member.
+  std::vector<std::optional<Sending>> sendings; ///< The sending of each member. Empty for an initial member.
 };
 
 /// Finds the members of one mailbox that a step depends on, by retrying the step with members removed.
@@ -64,12 +63,12 @@ bool MailboxTrial::isSameFrom(const ConcreteState &fewer) const {
     // After the step, the container may lack only the members that were removed before the step.
     auto lacking = [&](const ConcreteState &full, const ConcreteState &other) {
       ContainerMembers members = box.membersIn(full), missing;
-      for (size_t position : MemberChanges(members, box.membersIn(other)).gone)
+      for (size_t position : MemberChanges(members, box.membersIn(other)).removedAt)
         missing.all.push_back(members.all[position]);
       return missing;
     };
     return lacking(*next, after).all.empty() &&
-           MemberChanges(lacking(before, fewer), lacking(after, *next)).come.empty();
+           MemberChanges(lacking(before, fewer), lacking(after, *next)).addedAt.empty();
   };
   // Removing a member shifts the later ones, except in a set of flags. Another copy of the step then chooses the same
   // member.
@@ -78,7 +77,7 @@ bool MailboxTrial::isSameFrom(const ConcreteState &fewer) const {
 
 std::vector<size_t> MailboxTrial::usedMembers(const Budget &budget) const {
   ContainerMembers members = box.membersIn(before);
-  std::vector<size_t> used, gone = MemberChanges(members, box.membersIn(after)).gone;
+  std::vector<size_t> used, removedAt = MemberChanges(members, box.membersIn(after)).removedAt;
   auto isForeign = [&](size_t i) { return box.sendings[i] && box.sendings[i]->thread != step.movers.front().first; };
   auto foreign = to_vector(make_filter_range(llvm::seq(members.all.size()), isForeign));
   ConcreteState fewer = before;
@@ -86,9 +85,9 @@ std::vector<size_t> MailboxTrial::usedMembers(const Budget &budget) const {
     box.remove(position, fewer);
   if (foreign.empty() || isSameFrom(fewer))
     return {};
-  if (members.isOrdered && !gone.empty()) {
-    llvm::erase_if(gone, std::not_fn(isForeign));
-    return gone;
+  if (members.isOrdered && !removedAt.empty()) {
+    llvm::erase_if(removedAt, std::not_fn(isForeign));
+    return removedAt;
   }
   fewer = before;
   for (size_t position : reverse(foreign)) {
@@ -126,7 +125,7 @@ static void noteSendings(Mailbox &box, Mailbox::Sending now, const ContainerMemb
   MemberChanges changes(before, after);
   std::map<std::vector<Rational>, SmallVector<std::optional<Mailbox::Sending>, 1>> kept;
   for (size_t i = before.all.size(); i-- > 0;)
-    if (!binary_search(changes.gone, i))
+    if (!binary_search(changes.removedAt, i))
       kept[before.all[i].value].push_back(box.sendings[i]);
   box.sendings.clear();
   for (const ContainerMembers::Member &member : after.all)
@@ -178,8 +177,7 @@ std::vector<MessageTransfer> threadTransfersOf(const Run &run) {
   std::vector<MessageTransfer> receipts;
   if (none_of(system.components, std::mem_fn(&Program::isSpawned)))
     return receipts;
-  std::map<VariableId, std::vector<MessageTransfer>>
-      signals; // The unread writes to each variable that links threads.
+  std::map<VariableId, std::vector<MessageTransfer>> signals; // The unread writes to each variable that links threads.
   forEachStepOf(
       run, [&](size_t position, const SystemStep &step, auto, const ConcreteState &before, const ConcreteState &after) {
         uint32_t thread = step.movers.front().first;

@@ -94,7 +94,7 @@ static void addMark(Run::Step &summary, std::function<void(Run &, size_t)> mark)
   summary.omitted = std::move(own);
 }
 
-void markSteps(MutableArrayRef<Run::Step> steps, const std::function<void(Run::Step &, size_t)> &mark) {
+void annotateSteps(MutableArrayRef<Run::Step> steps, const std::function<void(Run::Step &, size_t)> &mark) {
   size_t done = 0;
   for (Run::Step &step : steps) {
     if (step.omitted)
@@ -107,7 +107,7 @@ void markSteps(MutableArrayRef<Run::Step> steps, const std::function<void(Run::S
   }
 }
 
-void markPieces(Run &run, const std::function<void(Run &)> &mark) {
+void annotateOmittedPieces(Run &run, const std::function<void(Run &)> &mark) {
   for (Run::Step &step : concat<Run::Step>(run.trace, run.cycle))
     if (step.omitted)
       addMark(step, [mark](Run &piece, size_t) { mark(piece); });

@@ -128,7 +128,7 @@ private:
     for (int64_t count = originOf(claim).accesses.front().site->size; count > 1;) {
       SaveAndRestore whole(action);
       int64_t half = count / 2;
-      probed.narrow(action, originOf(probe), first, half);
+      probed.restrictProbe(action, originOf(probe), first, half);
       bool isBehind = errorToBool(replayMove(system, now, move).takeError());
       first += isBehind ? half : 0;
       count = isBehind ? count - half : half;
@@ -154,7 +154,7 @@ private:
                        site.placeAt(scalar),
                        made.isWrite,
                        site.isAtomic,
-                       quoteOf(site.statement),
+                       shortSourceText(site.statement),
                        {site.statement},
                        {},
                        {}};
@@ -187,7 +187,7 @@ Run runToRace(const Run &found, RaceSystem probed, const std::shared_ptr<const P
     if (std::optional<ConcreteMove> move = follower.take(probedMove, *found.programs))
       moves.append(*move);
   ArrayRef<Valuation> initial = ArrayRef(found.initialValues).take_front(system->variables.size());
-  Run run = unwatchedRun(*system, initial, moves, system, detailOf(found));
+  Run run = runWithoutMonitor(*system, initial, moves, system, detailOf(found));
   run.race = std::move(follower.race);
   assert(!run.race.empty() && "only a probe goes to ERROR");
   return run;

@@ -71,7 +71,7 @@ ConcreteState leastInitialState(const ProgramSystem &system) {
 std::vector<std::string> moversOf(const ProgramSystem &system, const SystemStep &step, const Place &from) {
   std::vector<std::string> names;
   for (auto mover : step.movers)
-    if (!transitionAt(system, mover).isBystander && !programAt(system, mover.first).isShared)
+    if (!transitionAt(system, mover).onlyPassesValue && !programAt(system, mover.first).isShared)
       names.push_back(programAt(system, mover.first).name);
   // A monitor that has no transition for the action goes to ERROR without being among the movers.
   if (system.monitor && step.target.back() == ErrorLocation && from.back() != ErrorLocation &&
@@ -124,7 +124,7 @@ Valuation Recorder::valuationOf(VariableId id, const ConcreteState &state) const
   if (!owner.isBuffer)
     return result;
   // Hide these flags, since the step already says `(duplicated)`.
-  result.isInner = variable.name == owner.name + ".twice";
+  result.isInternal = variable.name == owner.name + ".twice";
   VariableId length = id;
   while (length > 0 && variables[length - 1].component == variable.component)
     --length;
@@ -149,7 +149,7 @@ std::string Recorder::nameOf(uint32_t program) const {
 }
 
 std::string writtenStep(const ProgramSystem &system, const SystemStep &step) {
-  return asWritten(transitionAt(system, step.movers.front()), describeStep(system, step));
+  return transitionText(transitionAt(system, step.movers.front()), describeStep(system, step));
 }
 
 std::string hiddenNameOf(const ProgramSystem &system, const SystemStep &step) {
@@ -176,8 +176,8 @@ static Term withFewInstances(Term term, const ProgramSystem &system) {
 
 std::string chosenRecordSuffix(const ProgramSystem &system, const SystemStep &step) {
   const ProgramTransition &first = transitionAt(system, step.movers.front());
-  bool areShown = !first.namedAsides.empty() && writtenStep(system, step) == first.shownText();
-  return areShown ? " (" + join(first.namedAsides, ") (") + ")" : "";
+  bool areShown = !first.namedTraceNotes.empty() && writtenStep(system, step) == first.shownText();
+  return areShown ? " (" + join(first.namedTraceNotes, ") (") + ")" : "";
 }
 
 std::string joinFirstReads(ArrayRef<std::string> reads) {
@@ -264,8 +264,8 @@ void Recorder::describe(const SystemStep &step, ArrayRef<DataValue> inputs, Conc
   } else if (std::string text = writtenStep(system, step); text != describeStep(system, step)) {
     described.text = std::move(text);
   }
-  described.asides = chosenRecordSuffix(system, step);
-  if (!described.asides.empty())
+  described.traceNotes = chosenRecordSuffix(system, step);
+  if (!described.traceNotes.empty())
     described.text = transitionAt(system, step.movers.front()).text;
   if (transitionAt(system, step.movers.front()).isAccess()) { // In a network, an access has a hidden label.
     described.hiddenAction.clear();
@@ -339,7 +339,8 @@ void Recorder::add(const Step &step) {
   }
 }
 
-bool Recorder::standsFor(const ComponentOrigin &origin, const StateMeaning &meaning, const ConcreteState &state) const {
+bool Recorder::matchesMeaning(const ComponentOrigin &origin, const StateMeaning &meaning,
+                              const ConcreteState &state) const {
   const ProgramSystem &system = *recorded.programs;
   if (is_contained(state.place, ErrorLocation))
     return false;
@@ -372,7 +373,7 @@ bool Recorder::takeInPrograms(const Step &step, Run::Step &described) {
       failing.push_back(origin);
     else if (origin)
       targets.emplace_back(origin, origin->meaningOf(target));
-    if (!origin || target == ErrorState || !origin->meaningOf(states[mover]).isChoosing)
+    if (!origin || target == ErrorState || !origin->meaningOf(states[mover]).choosesInitialValues)
       continue;
     for (auto [i, value] : enumerate(targets.back().second.values))
       if (size_t id = origin->firstVariable + i; value)
@@ -396,7 +397,7 @@ bool Recorder::takeInPrograms(const Step &step, Run::Step &described) {
       return false;
     if (auto movers = named.find(step.visibleLabel); movers != named.end())
       return is_contained(movers->second, mover.first);
-    return transitionAt(system, mover).isBystander || is_contained(step.movers, componentOf[mover.first]);
+    return transitionAt(system, mover).onlyPassesValue || is_contained(step.movers, componentOf[mover.first]);
   };
   // Checks that a candidate ends in the right state. In the programs, only one component fails and the others do not
   // move. If the network fails in a provider of shared variables, the accessing component fails instead.
@@ -404,7 +405,7 @@ bool Recorder::takeInPrograms(const Step &step, Run::Step &described) {
     if (culprit)
       return culprit->leaf && !system.components[*culprit->leaf].isShared ? after.place[*culprit->leaf] == ErrorLocation
                                                                           : isViolation(system, after.place);
-    return all_of(targets, [&](const auto &target) { return standsFor(*target.first, target.second, after); });
+    return all_of(targets, [&](const auto &target) { return matchesMeaning(*target.first, target.second, after); });
   };
   if (failing.empty())
     failing.push_back(nullptr);
@@ -499,19 +500,19 @@ std::vector<std::string> Recorder::failingParts() const {
   return names;
 }
 
-Run Recorder::endedBy(Run::Ending ending) && {
+Run Recorder::runWithEnding(Run::Ending ending) && {
   std::vector<Run::Step> steps = std::exchange(recorded.trace, {});
-  Run run = endedBy(ending);
+  Run run = runWithEnding(ending);
   run.trace = std::move(steps);
   return run;
 }
 
-Run Recorder::endedBy(Run::Ending ending) const & {
+Run Recorder::runWithEnding(Run::Ending ending) const & {
   assert(!middle && "the last steps have been described");
   Run run = recorded;
   run.ending = ending;
   if (ending == Run::Ending::Deadlock) {
-    run.stateOfLeaves = now;
+    run.stateAfterTrace = now;
     run.leaves = run.programs ? leavesAt(*run.programs, now, [&](uint32_t program) { return nameOf(program); })
                               : leavesAt(*run.network, states);
   }
@@ -534,7 +535,7 @@ Run Recorder::endedBy(Run::Ending ending) const & {
 Run runOf(std::shared_ptr<const Network> network, ArrayRef<Step> trace, ArrayRef<Step> cycle, Run::Detail detail) {
   if (const ComponentOrigin *origin = network->components.empty() ? nullptr : network->components.front().origin.get();
       origin && !origin->leaf && hasChoices(*origin->system))
-    return runOfCopies(*network, trace, cycle, detail);
+    return runWithExpandedChoices(*network, trace, cycle, detail);
   Recorder recorder(std::move(network), detail);
   auto record = [&](ArrayRef<Step> part) {
     for (const Step &step : part)
@@ -546,7 +547,7 @@ Run runOf(std::shared_ptr<const Network> network, ArrayRef<Step> trace, ArrayRef
   bool goesOn = any_of(cycle, [](const Step &step) { return !step.movers.empty(); });
   ReplayOutcome outcome =
       goesOn ? ReplayOutcome::Running : Interpreter(*recorder.run().network).outcome(recorder.configuration());
-  Run run = std::move(recorder).endedBy(endingOf(outcome));
+  Run run = std::move(recorder).runWithEnding(endingOf(outcome));
   llvm::move(drop_begin(run.trace, traceSize), std::back_inserter(run.cycle));
   run.trace.resize(traceSize);
   return run;
@@ -559,8 +560,8 @@ Run stuckRunOf(const Network &network, const Lasso &lasso, ArrayRef<std::string>
     recorder.add(step);
   recorder.finishPart();
   run.leaves.clear();
-  run.stateOfLeaves = recorder.state();
-  for (Run::Leaf &leaf : recorder.endedBy(Run::Ending::Deadlock).leaves) {
+  run.stateAfterTrace = recorder.state();
+  for (Run::Leaf &leaf : recorder.runWithEnding(Run::Ending::Deadlock).leaves) {
     bool spins = any_of(run.cycle, [&](const Run::Step &step) { return is_contained(step.movers, leaf.name); });
     // A crashed component ends at `or crash`. The chance to crash is not reported as something that it waits for.
     bool isCrash = run.programs && any_of(run.programs->components, [&](const Program &program) {
@@ -583,21 +584,21 @@ Run runOf(const Network &network, ArrayRef<Step> trace, ArrayRef<Step> cycle, Ru
 
 Run runOf(const ProgramSystem &system, const ProgramRun &run, Run::Detail detail) {
   if (hasChoices(system))
-    return runOfCopies(system, run, detail);
+    return runWithExpandedChoices(system, run, detail);
   Recorder recorder(std::make_shared<const ProgramSystem>(system), run.replay.initial.values, detail);
   for (size_t i = 0; i < run.replay.length; ++i)
     recorder.add(run.steps[i], run.moves[i].inputs, cantFail(replayMove(system, recorder.state(), run.moves[i])));
   recorder.finishPart();
-  return std::move(recorder).endedBy(run.replay.problem       ? Run::Ending::Open
-                                     : run.replay.isViolation ? Run::Ending::Error
-                                                              : Run::Ending::Deadlock);
+  return std::move(recorder).runWithEnding(run.replay.problem       ? Run::Ending::Unfinished
+                                           : run.replay.isViolation ? Run::Ending::Error
+                                                                    : Run::Ending::Deadlock);
 }
 
 Run::Ending endingOf(ReplayOutcome outcome) {
   return outcome == ReplayOutcome::Error        ? Run::Ending::Error
          : outcome == ReplayOutcome::Deadlock   ? Run::Ending::Deadlock
          : outcome == ReplayOutcome::Terminated ? Run::Ending::Ended
-                                                : Run::Ending::Open;
+                                                : Run::Ending::Unfinished;
 }
 
 } // namespace tenon

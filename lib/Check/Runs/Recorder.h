@@ -76,12 +76,12 @@ public:
   const ConcreteState &state() const { return now; }
   std::vector<Valuation> values() const;
   /// Returns the run so far, with the explanation for this ending.
-  Run endedBy(Run::Ending ending) const &;
-  Run endedBy(Run::Ending ending) &&;
+  Run runWithEnding(Run::Ending ending) const &;
+  Run runWithEnding(Run::Ending ending) &&;
 
 private:
   /// A step of the programs with its values.
-  struct Taken {
+  struct TakenStep {
     SystemStep step;
     std::vector<DataValue> inputs;
     ConcreteState before;
@@ -89,9 +89,9 @@ private:
 
   /// The middle of a long run: the steps that are only logged, and the components, transitions and variables that they
   /// involve.
-  struct Middle {
+  struct LoggedMiddle {
     StepLog log;
-    StepLog::Checkpoint older, newer;
+    StepLog::Checkpoint olderCheckpoint, newerCheckpoint;
     std::set<uint32_t> components = {};
     std::set<std::pair<uint32_t, uint32_t>> transitions = {};
     std::set<VariableId> changed = {};
@@ -101,7 +101,7 @@ private:
   bool logsNextStep();
   /// Takes a step of the programs and logs it, without describing it.
   void pass(const SystemStep &step, ConcreteState after);
-  Run::Step summaryOf(Middle omitted) const;
+  Run::Step summaryOf(LoggedMiddle omitted) const;
   void addFromLog(const StepLog &log, StepLog::Checkpoint &at, size_t end);
 
   Run::Statement statementOf(std::pair<uint32_t, uint32_t> mover) const;
@@ -109,18 +109,18 @@ private:
   Valuation valuationOf(VariableId id, const ConcreteState &state) const;
   void describe(const SystemStep &step, llvm::ArrayRef<DataValue> inputs, ConcreteState after, Run::Step &described);
   bool takeInPrograms(const Step &step, Run::Step &described);
-  bool standsFor(const ComponentOrigin &origin, const StateMeaning &meaning, const ConcreteState &state) const;
+  bool matchesMeaning(const ComponentOrigin &origin, const StateMeaning &meaning, const ConcreteState &state) const;
   std::string nameOf(uint32_t program) const;
   std::optional<Run::Failure> failure() const;
   std::vector<std::string> failingParts() const;
 
   Run recorded;
   Run::Detail detail;
-  size_t startOfPart = 0; ///< The index at which the current trace or cycle begins.
-  std::optional<Middle> middle;
+  size_t startOfTraceOrCycle = 0; ///< The index at which the current trace or cycle begins.
+  std::optional<LoggedMiddle> middle;
   Configuration states;
   ConcreteState now;
-  std::optional<Taken> last;
+  std::optional<TakenStep> last;
   std::vector<uint32_t> componentOf; ///< For each program, the component of the network that it is in.
   std::map<Place, std::vector<SystemStep>> stepsAt;
 };
@@ -131,13 +131,14 @@ Run::Condition conditionOf(const Monitor &monitor, const ProgramTransition &cons
 
 /// These implement runOf() for a system with ProgramAction::choices, which they expand into copies, as a Recorder
 /// requires.
-Run runOfCopies(const ProgramSystem &system, const ProgramRun &run, Run::Detail detail);
-Run runOfCopies(const Network &graph, llvm::ArrayRef<Step> trace, llvm::ArrayRef<Step> cycle, Run::Detail detail);
+Run runWithExpandedChoices(const ProgramSystem &system, const ProgramRun &run, Run::Detail detail);
+Run runWithExpandedChoices(const Network &graph, llvm::ArrayRef<Step> trace, llvm::ArrayRef<Step> cycle,
+                           Run::Detail detail);
 
-/// Like unwatchedRun(), but for moves of the system `watched` that begin with these values.
-Run unwatchedRun(const ProgramSystem &watched, llvm::ArrayRef<Valuation> initialValues,
-                 const InternedVector<ConcreteMove> &moves, std::shared_ptr<const ProgramSystem> system,
-                 Run::Detail detail);
+/// Like runWithoutMonitor(), but for moves of the system `watched` that begin with these values.
+Run runWithoutMonitor(const ProgramSystem &watched, llvm::ArrayRef<Valuation> initialValues,
+                      const InternedVector<ConcreteMove> &moves, std::shared_ptr<const ProgramSystem> system,
+                      Run::Detail detail);
 /// Returns the detail with which to record a run that is derived from this one.
 Run::Detail detailOf(const Run &run);
 

@@ -20,14 +20,15 @@ namespace tenon {
 static constexpr size_t DescribedAtEachEnd = 1000;
 
 bool Recorder::logsNextStep() {
-  if (detail == Run::Detail::Whole || recorded.trace.size() < startOfPart + DescribedAtEachEnd)
+  if (detail == Run::Detail::Whole || recorded.trace.size() < startOfTraceOrCycle + DescribedAtEachEnd)
     return false;
   if (!middle) {
     StepLog::Checkpoint start{states, now};
-    middle = {.log = {recorded.network, recorded.programs, start}, .older = start, .newer = start};
+    middle = {.log = {recorded.network, recorded.programs, start}, .olderCheckpoint = start, .newerCheckpoint = start};
   }
-  if (size_t position = middle->log.moves.size(); position == middle->newer.position + DescribedAtEachEnd)
-    middle->older = std::exchange(middle->newer, {states, now, position, middle->log.inNetwork.size()});
+  if (size_t position = middle->log.moves.size(); position == middle->newerCheckpoint.position + DescribedAtEachEnd)
+    middle->olderCheckpoint =
+        std::exchange(middle->newerCheckpoint, {states, now, position, middle->log.inNetwork.size()});
   return true;
 }
 
@@ -40,9 +41,9 @@ void Recorder::pass(const SystemStep &step, ConcreteState after) {
 }
 
 /// Returns the summary step for the omitted steps. The recorder must be in the state after them.
-Run::Step Recorder::summaryOf(Middle omitted) const {
+Run::Step Recorder::summaryOf(LoggedMiddle omitted) const {
   Run::Step summary;
-  summary.action = "(" + std::to_string(omitted.older.position) + " steps are left out)";
+  summary.action = "(" + std::to_string(omitted.olderCheckpoint.position) + " steps are left out)";
   auto addMover = [&](const std::string &name) {
     if (!is_contained(summary.movers, name))
       summary.movers.push_back(name);
@@ -61,7 +62,7 @@ Run::Step Recorder::summaryOf(Middle omitted) const {
       moved.insert(mover.first);
       for (uint32_t memory : memoriesOf(*system, mover))
         moved.insert(memory);
-      if (!transition.isBystander && !programAt(*system, mover.first).isShared)
+      if (!transition.onlyPassesValue && !programAt(*system, mover.first).isShared)
         addMover(nameOf(mover.first));
       if (transition.range.isValid())
         summary.statements.push_back(statementOf(mover));
@@ -74,7 +75,7 @@ Run::Step Recorder::summaryOf(Middle omitted) const {
         summary.values.emplace_back(valuationOf(id, now)).compareWith(before.values[id]);
     describeQueues(summary.values, system->variables, now.values, before.values);
   }
-  summary.omitted = std::make_shared<const Run::Omission>(omitted.older.position, now,
+  summary.omitted = std::make_shared<const Run::Omission>(omitted.olderCheckpoint.position, now,
                                                           std::make_shared<const StepLog>(std::move(omitted.log)));
   return summary;
 }
@@ -91,8 +92,8 @@ void Recorder::addFromLog(const StepLog &log, StepLog::Checkpoint &at, size_t en
 }
 
 size_t Recorder::finishPart() {
-  if (std::optional<Middle> logged = std::exchange(middle, std::nullopt)) {
-    StepLog::Checkpoint at = logged->older;
+  if (std::optional<LoggedMiddle> logged = std::exchange(middle, std::nullopt)) {
+    StepLog::Checkpoint at = logged->olderCheckpoint;
     states = at.states;
     now = at.now;
     const StepLog *log = &logged->log;
@@ -102,7 +103,7 @@ size_t Recorder::finishPart() {
     addFromLog(*log, at, log->moves.size());
     detail = Run::Detail::Ends;
   }
-  return startOfPart = recorded.trace.size();
+  return startOfTraceOrCycle = recorded.trace.size();
 }
 
 Run Recorder::pieceOf(const StepLog &log, StepLog::Checkpoint &at, size_t end) {

@@ -23,7 +23,7 @@ struct Precedence {
   /// Returns the dependencies of the reversed trace.
   Precedence reversed() const;
 
-  std::vector<size_t> threads; ///< For each step, the number of the thread that takes it.
+  std::vector<size_t> threads;            ///< For each step, the number of the thread that takes it.
   std::vector<std::vector<size_t>> after; ///< For each step, the later steps that depend on it.
 };
 
@@ -34,7 +34,7 @@ public:
   StepOrder take() &&;
 
 private:
-  size_t stretchOf(size_t thread) const;
+  size_t runLengthOf(size_t thread) const;
 
   const Precedence &precedence;
   std::vector<size_t> unmet; ///< For each step, the number of other threads' steps that must still be placed before it.
@@ -61,7 +61,7 @@ GreedyOrder::GreedyOrder(const Precedence &precedence)
   }
 }
 
-size_t GreedyOrder::stretchOf(size_t thread) const {
+size_t GreedyOrder::runLengthOf(size_t thread) const {
   return find_if(reverse(left[thread]), [&](size_t step) { return unmet[step] != 0; }) - left[thread].rbegin();
 }
 
@@ -70,14 +70,14 @@ StepOrder GreedyOrder::take() && {
   while (order.size() < unmet.size()) {
     // Prefer a thread that can run to its end, since it needs no further context switch.
     auto worth = [&](size_t thread) {
-      size_t stretch = stretchOf(thread);
+      size_t stretch = runLengthOf(thread);
       return std::pair(stretch != 0 && stretch == left[thread].size(), stretch);
     };
     size_t thread = 0;
     for (size_t other = 1; other < left.size(); ++other)
       if (worth(other) > worth(thread))
         thread = other;
-    for (size_t count = stretchOf(thread); count > 0; --count) {
+    for (size_t count = runLengthOf(thread); count > 0; --count) {
       order.push_back(left[thread].back());
       left[thread].pop_back();
       for (size_t later : precedence.after[order.back()])
@@ -149,7 +149,7 @@ static bool hasWatchedStates(const Run &run) {
   return std::ranges::equal(usesOfSteps(run), order, {}, {}, [&](size_t step) { return before[step]; });
 }
 
-Run regrouped(Run run) {
+Run withFewerSwitches(Run run) {
   constexpr size_t MaxSteps = 1000;
   if (run.trace.empty() || run.trace.size() > MaxSteps || run.word || hasWatchedStates(run) ||
       any_of(run.trace, [](const Run::Step &step) { return step.movers.empty() || step.isInitialChoice; }))

@@ -41,7 +41,7 @@ std::string SourcePlace::text() const {
 
 std::string Run::Step::written() const {
   if (!text.empty())
-    return text + asides;
+    return text + traceNotes;
   return hiddenAction.empty() ? action : action + " (" + hiddenAction + ")";
 }
 
@@ -50,11 +50,11 @@ std::string Run::Step::shown() const {
 }
 
 std::string Run::Step::lines() const {
-  bool onlyInner = all_of(statements, std::mem_fn(&Statement::isInner));
+  bool onlyInner = all_of(statements, std::mem_fn(&Statement::isInternal));
   std::vector<std::string> places, numbers;
   bool isIncluded = false;
   for (const Statement &statement : ArrayRef(statements).take_front(onlyInner ? 1 : statements.size()))
-    if ((onlyInner || !statement.isInner) && statement.source.line != 0 &&
+    if ((onlyInner || !statement.isInternal) && statement.source.line != 0 &&
         !is_contained(places, statement.source.text())) {
       places.push_back(statement.source.text());
       numbers.push_back(std::to_string(statement.source.line));
@@ -113,10 +113,10 @@ std::string Run::Condition::describe() const {
                       : outcome == Outcome::Fails ? " is false"
                       : failure.empty()           ? " divides by 0 or has an index out of bounds"
                                                   : " is undefined";
-  std::string sentence = part.empty() || isPartOpposite
+  std::string sentence = part.empty() || isPartNegated
                              ? "`" + text + "`" + atPlace(source) + value
                              : "`" + part + "`" + atPlace(partSource.line == 0 ? source : partSource) + value;
-  if (isPartOpposite)
+  if (isPartNegated)
     sentence += ", because `" + part + (outcome == Outcome::Holds ? "` is false" : "` is true");
   return sentence + (indices.empty() ? "" : " for " + indices) + (failure.empty() ? "" : ", because " + failure) +
          (reads.empty() ? "" : (readsMutex ? ", where " : ", with ") + join(reads, ", "));
@@ -265,8 +265,8 @@ void locate(Run::Step &step, Lowering &lowering) {
     locate(statement.source, lowering);
 }
 
-/// Sets Valuation::isInner for the variables of library functions. They belong to the calling component, so only their
-/// source location identifies them.
+/// Sets Valuation::isInternal for the variables of library functions. They belong to the calling component, so only
+/// their source location identifies them.
 static void markInnerVariables(Run &run, const SourceMgr &sources) {
   StringSet<> inner;
   for (const ProgramVariable &variable : run.programs->variables) {
@@ -277,7 +277,7 @@ static void markInnerVariables(Run &run, const SourceMgr &sources) {
   }
   auto mark = [&](MutableArrayRef<Valuation> values) {
     for (Valuation &value : values)
-      value.isInner |= inner.contains(value.variable);
+      value.isInternal |= inner.contains(value.variable);
   };
   mark(run.initialValues);
   for (Run::Step &step : concat<Run::Step>(run.trace, run.cycle))
@@ -292,8 +292,8 @@ static void locateSteps(Run &run, const SourceMgr &sources) {
   if (!run.programs)
     return;
   markInnerVariables(run, sources);
-  nameValues(run);
-  writeAsInSource(run);
+  addMemberNames(run);
+  useSourceSpelling(run);
   markFaultsOfChannels(run);
 }
 
@@ -303,13 +303,13 @@ static void quoteWholeCall(Run &run, const Model &model) {
   SMRange argument = run.failure->source.range, call = callWithArgument(argument, model);
   if (!call.isValid())
     return;
-  run.failure->statement = quoteOf(call);
+  run.failure->statement = shortSourceText(call);
   if (!run.programs || run.trace.empty() || run.trace.back().inPrograms.movers.empty())
     return;
   const ProgramTransition &last = transitionAt(*run.programs, run.trace.back().inPrograms.movers.front());
   if (last.action.label == LabelTable::Tau && last.range.Start == argument.Start && last.range.End == argument.End) {
     Run::Step &step = run.trace.back();
-    step.text = step.asides.empty() ? last.withAsides(run.failure->statement) : run.failure->statement;
+    step.text = step.traceNotes.empty() ? last.withTraceNotes(run.failure->statement) : run.failure->statement;
   }
 }
 
@@ -319,8 +319,8 @@ void locate(ArrayRef<Run *> runs, Lowering &lowering) {
   StringMap<std::vector<SourceState>> processes;
   for (Run *run : runs) {
     locateSteps(*run, sources);
-    markPieces(*run, [&sources, excerpted = run->excerpted](Run &piece) {
-      piece.excerpted = excerpted;
+    annotateOmittedPieces(*run, [&sources, unexpandedSystem = run->unexpandedSystem](Run &piece) {
+      piece.unexpandedSystem = unexpandedSystem;
       locateSteps(piece, sources);
     });
     if (run->programs)

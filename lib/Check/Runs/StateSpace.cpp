@@ -279,11 +279,11 @@ private:
       for (const ProgramTransition &t : component.transitions) {
         ownerOf[&t.action] = number;
         if (!isQuiet(t.action)) {
-          sharers[t.action.label] |= bit;
+          threadsOfAction[t.action.label] |= bit;
           onlyCalls = false;
         }
       }
-      quietThreads |= onlyCalls ? bit : 0;
+      actionlessThreads |= onlyCalls ? bit : 0;
     }
   }
 
@@ -323,7 +323,7 @@ private:
   /// The cached data that is common to all edges with the same transitions.
   struct KnownStep {
     SmallVector<Mover, 2> movers = {};
-    Edge edge = {}; ///< The template for these edges, without a target or a label.
+    Edge edge = {};        ///< The template for these edges, without a target or a label.
     bool isSilent = false; ///< True if the label is tau.
     /// The labels, keyed by the delivery and the message's values.
     std::map<SmallVector<Rational, 2>, LabelId> labels = {};
@@ -339,7 +339,7 @@ private:
     known.edge.isSpurious = !step.movers.empty() && transitionAt(system, step.movers.front()).isSpurious;
     known.edge.isCrash = crashes.contains(action.label);
     if (auto owner = ownerOf.find(&action); owner != ownerOf.end())
-      known.edge.movers = bitOf[owner->second] | sharers.lookup(action.label);
+      known.edge.movers = bitOf[owner->second] | threadsOfAction.lookup(action.label);
     stepNumbers.try_emplace(known.movers, known.edge.step);
     return known;
   }
@@ -390,7 +390,7 @@ private:
                          printValue(layout.valueOf(id, after), system.variables[id].item));
     if (!queues.empty()) {
       describeQueues(queues, system.variables, valuesIn(after), valuesIn(before));
-      append_range(stores, describeValues(queues, /*withInner=*/true));
+      append_range(stores, describeValues(queues, /*withInternal=*/true));
     }
     return stores.empty() ? LabelTable::Tau
                           : labels->intern(join(stores, " and ") + " by " + threads[countr_zero(edge.movers)]);
@@ -477,14 +477,15 @@ private:
   /// Each component's bit in masks of threads and of providers, or 0 if it has none.
   std::vector<uint64_t> bitOf, providerBit;
   DenseMap<const ProgramAction *, uint32_t> ownerOf;
-  DenseMap<LabelId, uint64_t> sharers; ///< For each action that is not quiet, a mask of the threads that have it.
+  DenseMap<LabelId, uint64_t>
+      threadsOfAction;                      ///< For each action that is not quiet, a mask of the threads that have it.
   DenseSet<const ProgramAction *> accesses; ///< The actions that access shared variables and have no visible label.
   std::optional<FiniteStates> packed;
   std::optional<ConcreteStates> concrete; ///< Used instead of `packed` if the states cannot be packed.
-  BitVector violates; ///< For each packed state, whether it is a violation.
+  BitVector violates;                     ///< For each packed state, whether it is a violation.
   std::vector<int64_t> firstRow;
   BitVector hasVaried;
-  std::vector<Term> atoms; ///< The atoms of the monitored invariant.
+  std::vector<Term> atoms;        ///< The atoms of the monitored invariant.
   std::vector<BitVector> visited; ///< For each component, the locations that have been reached.
 };
 
@@ -502,8 +503,9 @@ std::unique_ptr<StateSpace> spaceOf(StringRef system, Lowering &lowering, const 
     if (!programs)
       return nullptr;
     if (options.formula)
-      followValues(programs->monitor.emplace(Monitor{programOf(*options.formula, options.formula->name())}).program,
-                   *data, lowering.theModel(), *programs->terms);
+      matchMessageEvents(
+          programs->monitor.emplace(Monitor{programOf(*options.formula, options.formula->name())}).program, *data,
+          lowering.theModel(), *programs->terms);
     programs->reading = options.reading;
     return std::make_unique<DataSpace>(std::move(*programs), data->leaves, options);
   }

@@ -28,7 +28,7 @@ struct StepLog {
   /// The encoded steps of the network. Each has its two labels, the number of participants, and then each participant
   /// with its target state.
   std::vector<uint32_t> inNetwork = {};
-  InternedVector<SystemStep> steps = {}; ///< The steps of the programs. Empty if there is a network.
+  InternedVector<SystemStep> steps = {};   ///< The steps of the programs. Empty if there is a network.
   InternedVector<ConcreteMove> moves = {}; ///< One entry for each step, which is empty if no program moves.
 };
 

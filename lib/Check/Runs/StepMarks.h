@@ -12,7 +12,7 @@ namespace tenon {
 
 /// Gives steps the text of the source where their labels differ from it: `jobs?j` for `jobs.out!1`, and
 /// `Guest[0].arrive` for `Guest.0.arrive`.
-void writeAsInSource(Run &run);
+void useSourceSpelling(Run &run);
 
 /// Adds `(lost)` or `(duplicated)` to the steps in which a shared channel loses or duplicates a message. The buffer of
 /// any other channel has its own transitions for this. If the system has such channels, all paths through each send are

@@ -122,7 +122,7 @@ void UseFinder::addChanges(const ConcreteState &after) {
 
 std::string threadOf(const Run::Step &step) {
   for (const Run::Statement &statement : step.statements)
-    if (!statement.isInner)
+    if (!statement.isInternal)
       return statement.component;
   return step.movers.empty() ? "" : step.movers.front();
 }
@@ -181,7 +181,7 @@ std::vector<std::vector<Run::Use>> usesOfSteps(const Run &run) {
 
 std::vector<VariableId> awaitedVariables(const Run &run) {
   std::vector<VariableId> awaited;
-  for (auto [program, location] : zip(run.programs->components, run.stateOfLeaves.place))
+  for (auto [program, location] : zip(run.programs->components, run.stateAfterTrace.place))
     for (const ProgramTransition &transition : program.from(location))
       if (transition.action.guard)
         append_range(awaited, variablesOf(transition.action.guard));

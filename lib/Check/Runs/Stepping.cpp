@@ -36,7 +36,7 @@ std::string packed(ArrayRef<uint32_t> numbers) {
   return std::to_string(width) + ":" + encodeBase64(bytes);
 }
 
-void noteShownValue(const Valuation &value, json::Object &shownValues) {
+void recordShownValue(const Valuation &value, json::Object &shownValues) {
   std::string plain = value.text(), shown = value.shownValue();
   if (value.isScratch || shown == plain)
     return;
@@ -94,7 +94,7 @@ struct TableStep {
 class SteppingTable final : public LazyGraph<TableStep> {
 public:
   SteppingTable(const ProgramSystem &source, ArrayRef<Watcher> watchers)
-      : system(keepingWatched(source, watchers)), width(initialPlace(source).size()), watchers(watchers),
+      : system(withWatchedKeptLive(source, watchers)), width(initialPlace(source).size()), watchers(watchers),
         states(system), layout(system.variables), columns(width + system.variables.size()), broken(watchers.size()),
         textsOfValues(system.variables.size()) {
     maxWork = MaxSteps - 1;
@@ -176,11 +176,11 @@ private:
 
   /// Adds a monitor that never moves but reads all variables that the watchers read. This keeps those variables live in
   /// the states.
-  static ProgramSystem keepingWatched(ProgramSystem system, ArrayRef<Watcher> watchers) {
+  static ProgramSystem withWatchedKeptLive(ProgramSystem system, ArrayRef<Watcher> watchers) {
     if (watchers.empty())
       return system;
     for (const Watcher &watcher : watchers)
-      if (watchesSteps(*watcher.programs))
+      if (hasStepInvariant(*watcher.programs))
         append_range(system.observed, observedVariables(*watcher.programs));
     Program &keeper = system.monitor.emplace().program;
     keeper.locations.resize(2);
@@ -233,7 +233,7 @@ private:
   /// Returns the plain text of a variable's value, and records its user-visible form.
   std::string noteValue(VariableId id, const Unpacked &state) {
     Valuation value = valuationOf(system, id, layout.valueOf(id, state.row));
-    noteShownValue(value, shownValues);
+    recordShownValue(value, shownValues);
     return value.text();
   }
 

@@ -19,7 +19,7 @@ namespace tenon {
 static void addReason(Run::Condition &condition, const ConditionReason &reason, ArrayRef<Valuation> values) {
   condition.part = reason.text;
   condition.partSource.range = reason.range;
-  condition.isPartOpposite = reason.isTrue != (condition.outcome == Run::Condition::Outcome::Holds);
+  condition.isPartNegated = reason.isTrue != (condition.outcome == Run::Condition::Outcome::Holds);
   condition.indices = join(reason.indices, ", ");
   condition.failure = reason.failure;
   condition.readElements = reason.reads;
@@ -37,7 +37,7 @@ Run::Condition conditionOf(const Monitor &monitor, const ProgramTransition &cons
   Outcome outcome = monitor.role == Monitor::Role::Target                  ? Outcome::Holds
                     : holdsIn(recorder.state(), constraint.action.defined) ? Outcome::Fails
                                                                            : Outcome::Undefined;
-  Run::Condition condition{outcome, quoteOf(constraint.range), {}, {constraint.range}};
+  Run::Condition condition{outcome, shortSourceText(constraint.range), {}, {constraint.range}};
   if (constraint.breach) // An invariant with `old` needs the previous state, so breachOf() explains it.
     return condition;
   std::vector<Valuation> all = recorder.values();
@@ -51,7 +51,7 @@ Run::Condition conditionOf(const Monitor &monitor, const ProgramTransition &cons
     addReason(condition, *reason, all);
     return condition;
   }
-  condition.reads = describeValues(condition.values, /*withInner=*/true);
+  condition.reads = describeValues(condition.values, /*withInternal=*/true);
   condition.readsMutex =
       any_of(condition.values, [](const Valuation &one) { return one.isMutex() && !one.changes().empty(); });
   return condition;
@@ -114,13 +114,13 @@ static bool addMove(Recorder &recorder, const ConcreteMove &move, std::map<Place
   report_fatal_error("a monitor has added a step");
 }
 
-Run unwatchedRun(const ProgramSystem &watched, ArrayRef<Valuation> initialValues,
-                 const InternedVector<ConcreteMove> &moves, std::shared_ptr<const ProgramSystem> system,
-                 Run::Detail detail) {
+Run runWithoutMonitor(const ProgramSystem &watched, ArrayRef<Valuation> initialValues,
+                      const InternedVector<ConcreteMove> &moves, std::shared_ptr<const ProgramSystem> system,
+                      Run::Detail detail) {
   if (hasChoices(*system)) {
     auto copies = std::make_shared<const ProgramSystem>(withCopiesFor(*system, watched, moves.distinct()));
-    Run told = unwatchedRun(watched, initialValues, moves, std::move(copies), detail);
-    told.excerpted = std::move(system);
+    Run told = runWithoutMonitor(watched, initialValues, moves, std::move(copies), detail);
+    told.unexpandedSystem = std::move(system);
     return told;
   }
   std::vector<DataValue> initial;
@@ -161,16 +161,16 @@ Run unwatchedRun(const ProgramSystem &watched, ArrayRef<Valuation> initialValues
   }
   recorder.finishPart();
   bool fails = is_contained(recorder.state().place, ErrorLocation);
-  Run result = std::move(recorder).endedBy(fails ? Run::Ending::Error : Run::Ending::Open);
+  Run result = std::move(recorder).runWithEnding(fails ? Run::Ending::Error : Run::Ending::Unfinished);
   result.condition = std::move(condition);
   return result;
 }
 
-Run unwatchedRun(const Run &run, std::shared_ptr<const ProgramSystem> system) {
-  return unwatchedRun(*run.programs, run.initialValues, movesOf(run.trace), std::move(system), detailOf(run));
+Run runWithoutMonitor(const Run &run, std::shared_ptr<const ProgramSystem> system) {
+  return runWithoutMonitor(*run.programs, run.initialValues, movesOf(run.trace), std::move(system), detailOf(run));
 }
 
-Run unwatchedRun(const Run &run, Network system) {
+Run runWithoutMonitor(const Run &run, Network system) {
   Recorder recorder(std::make_shared<const Network>(std::move(system)), detailOf(run));
   forEachNetworkStep(run.trace, [&](const Step &watched) {
     Step step{watched.label, watched.visibleLabel, {}};
@@ -184,7 +184,7 @@ Run unwatchedRun(const Run &run, Network system) {
     return !step.movers.empty();
   });
   recorder.finishPart();
-  return recorder.endedBy(isInError(recorder.configuration()) ? Run::Ending::Error : Run::Ending::Open);
+  return recorder.runWithEnding(isInError(recorder.configuration()) ? Run::Ending::Error : Run::Ending::Unfinished);
 }
 
 } // namespace tenon

@@ -106,7 +106,7 @@ Valuation valuationOf(const ProgramSystem &system, VariableId id, DataValue valu
   if (!owner.isBuffer)
     result.written = variable.written;
   if (result.written && isHiddenMember(*result.written)) {
-    result.isInner = true;
+    result.isInternal = true;
   } else if (auto outer = result.written ? stepsToPrimitive(*result.written) : std::nullopt) {
     // Show the visible member of a library primitive under the name of the primitive itself.
     auto shown = std::make_shared<ColumnPath>(*result.written);
@@ -177,7 +177,7 @@ void Valuation::compareWith(const DataValue &before) {
 
 std::vector<std::string> Valuation::describeElements(ArrayRef<size_t> elements) const {
   if (!written)
-    return describeValues(*this, /*withInner=*/true);
+    return describeValues(*this, /*withInternal=*/true);
   Items items(*this);
   std::vector<std::string> texts;
   size_t last = SIZE_MAX;
@@ -187,7 +187,7 @@ std::vector<std::string> Valuation::describeElements(ArrayRef<size_t> elements) 
   return orWhole(*this, std::move(texts));
 }
 
-std::vector<std::string> describeValues(ArrayRef<Valuation> values, bool withInner) {
+std::vector<std::string> describeValues(ArrayRef<Valuation> values, bool withInternal) {
   std::vector<std::string> parts;
   StringSet<> names;
   for (Valuation value : values) {
@@ -197,7 +197,7 @@ std::vector<std::string> describeValues(ArrayRef<Valuation> values, bool withInn
     }
     if (value.queues)
       append_range(parts, *value.queues);
-    if (value.queues || value.filled == 0U || value.isScratch || (value.isInner && !withInner))
+    if (value.queues || value.filled == 0U || value.isScratch || (value.isInternal && !withInternal))
       continue;
     if (value.filled)
       value.value.elements.edit().resize(*value.filled);

@@ -48,7 +48,7 @@ static std::vector<std::string> describeMembers(const std::string &name, DataTyp
                                                 const ContainerMembers &before, const ContainerMembers &after) {
   MemberChanges changes(before, after);
   for (size_t old = 0, kept = 0; before.isOrdered && old < before.all.size(); ++old)
-    if (!binary_search(changes.gone, old) && before.all[old].value != after.all[kept++].value)
+    if (!binary_search(changes.removedAt, old) && before.all[old].value != after.all[kept++].value)
       return {};
   std::vector<std::string> texts;
   auto add = [&](const char *sign, ArrayRef<size_t> positions, const ContainerMembers &members) {
@@ -60,8 +60,8 @@ static std::vector<std::string> describeMembers(const std::string &name, DataTyp
     for (const std::string &text : own)
       texts.push_back(join_items("", name, sign, text));
   };
-  add(" -= ", changes.gone, before);
-  add(" += ", changes.come, after);
+  add(" -= ", changes.removedAt, before);
+  add(" += ", changes.addedAt, after);
   return texts;
 }
 
@@ -121,7 +121,7 @@ ValueNamer::ValueNamer(const Run &run) : programs(run.programs), declared(*progr
 
 /// Sets the text of each buffer's first valuation to all its messages, as in `jobs = [1, 2]`, and hides its other
 /// valuations.
-void ValueNamer::nameBuffers(MutableArrayRef<Valuation> values, ArrayRef<DataValue> state, bool withEmpty) const {
+void ValueNamer::describeBuffers(MutableArrayRef<Valuation> values, ArrayRef<DataValue> state, bool withEmpty) const {
   DenseSet<uint32_t> named;
   for (Valuation &value : values) {
     uint32_t owner = programs->variables[ids.at(value.variable)].component;
@@ -129,7 +129,7 @@ void ValueNamer::nameBuffers(MutableArrayRef<Valuation> values, ArrayRef<DataVal
     if (!buffer.isBuffer || value.isScratch)
       continue;
     value.named.emplace();
-    if (value.isInner || !named.insert(owner).second)
+    if (value.isInternal || !named.insert(owner).second)
       continue;
     std::string name = buffer.shownName.empty() ? sourceName(readPath(buffer.name)) : buffer.shownName;
     if (std::vector<std::string> messages = bufferedMessages(*programs, owner, state); withEmpty || !messages.empty())
@@ -137,9 +137,9 @@ void ValueNamer::nameBuffers(MutableArrayRef<Valuation> values, ArrayRef<DataVal
   }
 }
 
-void ValueNamer::nameState(MutableArrayRef<Valuation> values) const {
+void ValueNamer::describeState(MutableArrayRef<Valuation> values) const {
   auto state = to_vector<0>(map_range(values, std::mem_fn(&Valuation::value)));
-  nameBuffers(values, state, /*withEmpty=*/false);
+  describeBuffers(values, state, /*withEmpty=*/false);
   for (const DeclaredVariable &variable : declared.all()) {
     bool isChosen = programs->variables[variable.columns.front()].written->isChosen;
     if (needsNoNames(variable.type.innermost()) && !isChosen)
@@ -149,7 +149,7 @@ void ValueNamer::nameState(MutableArrayRef<Valuation> values) const {
     std::vector<std::string> &texts = *values[variable.columns.front()].named;
     std::vector<Rational> value = variable.valueIn(state);
     if (isChosen)
-      values[variable.columns.front()].isInner = true;
+      values[variable.columns.front()].isInternal = true;
     else if (variable.type.innermost().is(DataType::Kind::Queue)) // An empty queue is omitted.
       texts = VariableChange{variable.type.leastValue(), value}.describe(variable.root, variable.type, 0);
     else
@@ -181,7 +181,7 @@ static bool someNeedNames(ArrayRef<VariableElement> elements, const DeclaredVari
   });
 }
 
-void ValueNamer::nameStep(Run::Step &step) {
+void ValueNamer::describeNextStep(Run::Step &step) {
   if (someNeedNames(step.readElements, declared)) {
     // Omit containers and queues, because their long texts would bury the values that matter.
     std::vector<VariableElement> elements = step.readElements;
@@ -198,7 +198,7 @@ void ValueNamer::nameStep(Run::Step &step) {
         variable && (!variable->type.innermost().isScalar() || programs->variables[id].written->isChosen)) {
       if (!changes.contains(variable))
         changes[variable] = {.before = variable->valueIn(now), .shown = &value};
-      if (changes[variable].shown->isInner && !value.isInner)
+      if (changes[variable].shown->isInternal && !value.isInternal)
         changes[variable].shown = &value;
       if (value.value.sort.kind != SortKind::Array)
         changes[variable].assigned.push_back(declared.cellOf({id, 0}).offset);
@@ -206,7 +206,7 @@ void ValueNamer::nameStep(Run::Step &step) {
     }
     now[id] = value.value;
   }
-  nameBuffers(step.values, now, /*withEmpty=*/true);
+  describeBuffers(step.values, now, /*withEmpty=*/true);
   for (auto &[variable, change] : changes) {
     change.after = variable->valueIn(now);
     // Show a chosen value as `with x = ...`, unless the step's name and arguments already show it.
@@ -218,20 +218,20 @@ void ValueNamer::nameStep(Run::Step &step) {
   }
 }
 
-void ValueNamer::nameCondition(Run::Condition &condition) const {
+void ValueNamer::describeConditionReads(Run::Condition &condition) const {
   if (someNeedNames(condition.readElements, declared))
     condition.reads = describeCells(condition.readElements);
 }
 
-void nameValues(Run &run) {
+void addMemberNames(Run &run) {
   if (run.initialValues.empty())
     return;
   ValueNamer namer(run);
-  namer.nameState(run.initialValues);
+  namer.describeState(run.initialValues);
   for (Run::Step &step : concat<Run::Step>(run.trace, run.cycle))
-    namer.nameStep(step);
+    namer.describeNextStep(step);
   if (run.condition)
-    namer.nameCondition(*run.condition);
+    namer.describeConditionReads(*run.condition);
 }
 
 } // namespace tenon

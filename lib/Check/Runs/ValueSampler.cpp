@@ -15,8 +15,8 @@ static void sortFromZero(std::vector<Rational> &integers) {
   integers.erase(llvm::unique(integers), integers.end());
 }
 
-ValueSampler::ValueSampler(ArrayRef<Rational> numbers, uint64_t maxWhole)
-    : samples{Rational(), Rational(DynamicAPInt(1))}, maxWhole(maxWhole) {
+ValueSampler::ValueSampler(ArrayRef<Rational> numbers, uint64_t maxExhaustive)
+    : samples{Rational(), Rational(DynamicAPInt(1))}, maxExhaustive(maxExhaustive) {
   for (const Rational &number : numbers)
     for (int64_t offset : {-1, 0, 1}) {
       samples.emplace_back(number.numerator / number.denominator + offset);
@@ -51,7 +51,7 @@ std::vector<DataValue> ValueSampler::samplesFor(const StepInput &input, TermCont
 ValueSampler::Choices ValueSampler::choicesFor(ArrayRef<StepInput> inputs, TermContext &terms, size_t important) const {
   constexpr size_t MaxCombined = 32;
   std::vector<Row> rows;
-  if (countValues(inputs) <= maxWhole) {
+  if (countValues(inputs) <= maxExhaustive) {
     forEachValue(inputs, [&](ArrayRef<DataValue> row) { rows.push_back(row.vec()); });
     return {std::move(rows), /*isSampled=*/false};
   }

@@ -26,7 +26,7 @@ static SmallVector<std::pair<uint32_t, uint32_t>, 2> arrivalsIn(const Run &run, 
             [&](auto arrival) { return arrival.first < run.programs->components.size(); });
   for (auto mover : step.inPrograms.movers)
     if (const ProgramTransition &taken = transitionAt(*run.programs, mover);
-        mover.first < run.programs->components.size() && !taken.isBystander)
+        mover.first < run.programs->components.size() && !taken.onlyPassesValue)
       arrivals.emplace_back(mover.first, taken.to);
   for (uint32_t memory : memoriesOf(*run.programs, step.inPrograms.movers))
     arrivals.emplace_back(memory, 0);
@@ -50,7 +50,7 @@ Parties::Parties(const Run &run, const Model &model) : run(run) {
     if (leaf.standing == Run::Leaf::Standing::Waits || leaf.standing == Run::Leaf::Standing::Spins)
       waiting.insert(leaf.name);
   for (Party &party : all)
-    party.waits = party.isActor && waiting.contains(party.name);
+    party.waits = party.canHoldResources && waiting.contains(party.name);
   for (size_t step = 0; step < run.trace.size(); ++step)
     for (auto [party, state] : arrivalsIn(run, run.trace[step])) {
       all[party].moves.emplace_back(step, state);
@@ -58,26 +58,26 @@ Parties::Parties(const Run &run, const Model &model) : run(run) {
     }
   for (const Run::Step &step : run.cycle)
     for (auto [party, state] : arrivalsIn(run, step))
-      all[party].movesOn |= state != all[party].last;
+      all[party].movesInCycle |= state != all[party].last;
 }
 
 SmallVector<uint32_t, 2> Parties::partnersIn(size_t step, uint32_t party) const {
   SmallVector<uint32_t, 2> partners;
   for (auto arrival : arrivalsIn(run, run.trace[step]))
-    if (!run.trace[step].omitted && arrival.first != party && all[arrival.first].isActor)
+    if (!run.trace[step].omitted && arrival.first != party && all[arrival.first].canHoldResources)
       partners.push_back(arrival.first);
   return partners;
 }
 
-void ResourceLedger::forgetParties() {
-  for (Entry &taken : open)
+void ResourceLedger::forgetHolders() {
+  for (Entry &taken : outstanding)
     taken.party.reset();
 }
 
 void ResourceLedger::recordChange(Entry entry) {
   if (Rational() < entry.amount) {
-    isSignal |= is_contained(donors, entry.party);
-    open.push_back(std::move(entry));
+    isSignal |= is_contained(unmatchedReleasers, entry.party);
+    outstanding.push_back(std::move(entry));
     return;
   }
   Rational rest = -entry.amount;
@@ -86,20 +86,20 @@ void ResourceLedger::recordChange(Entry entry) {
     rest = rest - part;
     taken.amount = taken.amount - part;
   };
-  for (Entry &taken : reverse(open))
+  for (Entry &taken : reverse(outstanding))
     if (taken.party == entry.party)
       settle(taken);
-  for_each(open, settle);
-  erase_if(open, [](const Entry &taken) { return taken.amount == Rational(); });
-  if (rest != Rational() && !is_contained(donors, entry.party))
-    donors.push_back(entry.party);
+  for_each(outstanding, settle);
+  erase_if(outstanding, [](const Entry &taken) { return taken.amount == Rational(); });
+  if (rest != Rational() && !is_contained(unmatchedReleasers, entry.party))
+    unmatchedReleasers.push_back(entry.party);
 }
 
 std::vector<Run::Wait::Holder> ResourceLedger::holders(const Parties &parties,
                                                        function_ref<bool(uint32_t, size_t)> accepts) const {
   std::vector<Run::Wait::Holder> found;
   DenseSet<uint32_t> seen;
-  for (const Entry &taken : open)
+  for (const Entry &taken : outstanding)
     if (!isSignal && taken.party && seen.insert(*taken.party).second && accepts(*taken.party, taken.step))
       found.push_back({parties.all[*taken.party].name, taken.step});
   return found;
@@ -146,7 +146,7 @@ static void addWait(std::vector<Run::Wait> &waits, const Run::Wait &wait) {
 
 void findWaits(Run &run, const Model &model) {
   if (run.leaves.empty() || run.trace.empty() || run.ending == Run::Ending::Error || !run.waits.empty() ||
-      (run.programs ? run.stateOfLeaves.place.empty() : !run.network))
+      (run.programs ? run.stateAfterTrace.place.empty() : !run.network))
     return;
   Parties parties(run, model);
   std::vector<Run::Wait> found = waitsForStates(parties);

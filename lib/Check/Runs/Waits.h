@@ -29,12 +29,13 @@ void findWaits(Run &run, const Model &model);
 struct Parties {
   struct Party {
     std::string name;
-    bool isActor = true; ///< False for properties, buffers and providers of shared variables, which hold nothing.
+    bool canHoldResources =
+        true; ///< False for properties, buffers and providers of shared variables, which hold nothing.
     bool waits = false;
     uint32_t first = 0, last = 0; ///< The party's state before and after the trace.
     std::vector<std::pair<size_t, uint32_t>> moves =
-        {};               ///< The trace steps that the party takes part in, with its state after each.
-    bool movesOn = false; ///< True if the party changes its state in the cycle.
+        {};                    ///< The trace steps that the party takes part in, with its state after each.
+    bool movesInCycle = false; ///< True if the party changes its state in the cycle.
   };
 
   Parties(const Run &run, const Model &model);
@@ -58,15 +59,16 @@ public:
   /// first, and then the oldest ones of other parties.
   void recordChange(Entry entry);
   /// Forgets who holds what has been acquired so far, because omitted steps have changed the resource.
-  void forgetParties();
+  void forgetHolders();
   /// Returns the parties that still hold something and satisfy `accepts`, each with the first such acquiring step.
   std::vector<Run::Wait::Holder> holders(const Parties &parties,
                                          llvm::function_ref<bool(uint32_t party, size_t step)> accepts) const;
 
 private:
-  std::vector<Entry> open;
-  std::vector<std::optional<uint32_t>> donors; ///< The parties that released the resource while nobody held it.
-  bool isSignal = false; ///< True if such a party acquired the resource later, as at a barrier. It is then no lock.
+  std::vector<Entry> outstanding;
+  std::vector<std::optional<uint32_t>>
+      unmatchedReleasers; ///< The parties that released the resource while nobody held it.
+  bool isSignal = false;  ///< True if such a party acquired the resource later, as at a barrier. It is then no lock.
 };
 
 /// Finds the waits for variables, such as a mutex, a provider's variable or a flag (HeldValues.cpp).

@@ -68,7 +68,7 @@ Watcher::Standing Watcher::follow(const Standing &from, const ConcreteState &bef
       for (const Transition &transition : lts->successors(own, *action))
         reached.push_back(transition.target);
     } else if (lts || step.inPrograms.movers.empty() ||
-               (programs->monitor->role == Monitor::Role::Invariant && !watchesSteps(*programs))) {
+               (programs->monitor->role == Monitor::Role::Invariant && !hasStepInvariant(*programs))) {
       reached.push_back(own);
     } else {
       ConcreteState state = withMonitorAt(before, own);
@@ -156,8 +156,8 @@ static std::optional<Watcher> watcherOf(StringRef name, const AssertionModel *as
   if (!programs || (!assertion && !addMonitor(*programs, *data, name, nullptr, lowering)))
     return std::nullopt;
   if (formula)
-    followValues(programs->monitor.emplace(Monitor{programOf(*formula, formula->name())}).program, *data, model,
-                 *programs->terms);
+    matchMessageEvents(programs->monitor.emplace(Monitor{programOf(*formula, formula->name())}).program, *data, model,
+                       *programs->terms);
   else if (assertion)
     addInvariantMonitor(*programs, *data, *assertion, Monitor::Role::Invariant, lowering);
   programs->reading = reading;
@@ -187,7 +187,7 @@ std::vector<Watcher> watchersOf(StringRef system, Lowering &lowering, Constraint
   for (const Goal *goal : model.goalsAbout(system))
     if ((goal->kind == Goal::Kind::Satisfies || goal->kind == Goal::Kind::Repair ||
          (goal->kind == Goal::Kind::Reaches && goal->expectation == Goal::Expectation::Violated)) &&
-        isAsked(*goal, lowering))
+        goalApplies(*goal, lowering))
       names.insert(goal->property.text);
   if (model.goals.empty())
     names.insert_range(defaultPropertiesOf(system, lowering));

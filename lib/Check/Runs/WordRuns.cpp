@@ -136,7 +136,7 @@ static std::optional<Run> searchWordIn(const std::shared_ptr<const ProgramSystem
     SystemStep step = choice.flat->at(recorder.state().place);
     recorder.add(step, choice.inputs, *successorOf(recorder.state(), step, choice.inputs));
   }
-  Run run = std::move(recorder).endedBy(search.fails ? Run::Ending::Error : Run::Ending::Open);
+  Run run = std::move(recorder).runWithEnding(search.fails ? Run::Ending::Error : Run::Ending::Unfinished);
   // Use the word's label as a step's text, since the statement's text does not show the value that was sent.
   for (auto [step, before, after] : zip(run.trace, path, drop_begin(path)))
     if (before.position != after.position && step.text.empty() && step.action != search.word[before.position])

@@ -37,17 +37,17 @@ std::string withWrittenIndices(std::string text, const ProgramSystem &system,
   return at == std::string::npos ? text : text.replace(at, dotted.size(), sourceName(label));
 }
 
-void writeAsInSource(Run &run) {
+void useSourceSpelling(Run &run) {
   const ProgramSystem &system = *run.programs;
   for (Run::Step &step : concat<Run::Step>(run.trace, run.cycle)) {
     if (step.inPrograms.movers.empty())
       continue;
     SMRange receive = receiveFromBuffer(system, step.inPrograms);
-    std::string text =
-        receive.isValid() ? quoteOf(receive) : withWrittenIndices(step.written(), system, step.inPrograms.movers);
+    std::string text = receive.isValid() ? shortSourceText(receive)
+                                         : withWrittenIndices(step.written(), system, step.inPrograms.movers);
     if (text != step.written()) {
       step.text = std::move(text);
-      step.asides.clear();
+      step.traceNotes.clear();
     }
   }
 }

@@ -32,31 +32,32 @@ public:
   void reset(Base kind, int64_t given) {
     base = kind;
     number = given;
-    ascending.clear();
+    sortedChanges.clear();
   }
 
-  llvm::ArrayRef<Change> changes() const { return ascending; }
-  llvm::ArrayRef<Change> changesFrom(int64_t position) const { return changes().drop_front(rankOf(position)); }
+  llvm::ArrayRef<Change> changes() const { return sortedChanges; }
+  llvm::ArrayRef<Change> changesFrom(int64_t position) const { return changes().drop_front(changesBefore(position)); }
 
   std::optional<int64_t> changeAt(int64_t position) const {
-    size_t rank = rankOf(position);
-    return rank < ascending.size() && ascending[rank].position == position ? std::optional(ascending[rank].value)
-                                                                           : std::nullopt;
+    size_t rank = changesBefore(position);
+    return rank < sortedChanges.size() && sortedChanges[rank].position == position
+               ? std::optional(sortedChanges[rank].value)
+               : std::nullopt;
   }
 
   void store(int64_t position, int64_t value) {
-    auto place = ascending.begin() + static_cast<ptrdiff_t>(rankOf(position));
-    if (place != ascending.end() && place->position == position)
+    auto place = sortedChanges.begin() + static_cast<ptrdiff_t>(changesBefore(position));
+    if (place != sortedChanges.end() && place->position == position)
       place->value = value;
     else
-      ascending.insert(place, {position, value});
+      sortedChanges.insert(place, {position, value});
   }
 
   /// Takes over the value of `next`, the buffer on top of this one, which is unusable afterward.
   void commit(ArrayBuffer &next) {
     if (next.base != Base::Previous)
       return std::swap(*this, next);
-    for (auto [position, value] : next.ascending)
+    for (auto [position, value] : next.sortedChanges)
       store(position, value);
   }
 
@@ -66,13 +67,14 @@ public:
 private:
   /// Returns the number of changes before a position. The fast path is for lists, in which usually all positions up to
   /// the length have changed.
-  size_t rankOf(int64_t position) const {
-    if (static_cast<uint64_t>(position) < ascending.size() && ascending[position].position == position)
+  size_t changesBefore(int64_t position) const {
+    if (static_cast<uint64_t>(position) < sortedChanges.size() && sortedChanges[position].position == position)
       return position;
-    return llvm::partition_point(ascending, [&](Change one) { return one.position < position; }) - ascending.begin();
+    return llvm::partition_point(sortedChanges, [&](Change one) { return one.position < position; }) -
+           sortedChanges.begin();
   }
 
-  std::vector<Change> ascending;
+  std::vector<Change> sortedChanges;
 };
 
 } // namespace tenon

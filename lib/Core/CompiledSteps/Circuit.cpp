@@ -11,8 +11,8 @@ namespace tenon {
 void Circuit::spend(size_t operations) {
   constexpr size_t Batch = 4096;
   constexpr Work WorkOfOperation = 100;
-  if ((unpaid += operations) >= Batch)
-    isLost |= budget.spend(WorkOfOperation * std::exchange(unpaid, 0)) != Budget::Limit::None;
+  if ((unchargedOps += operations) >= Batch)
+    gaveUp |= budget.spend(WorkOfOperation * std::exchange(unchargedOps, 0)) != Budget::Limit::None;
 }
 
 Circuit::Wire Circuit::all(ArrayRef<Wire> wires) {
@@ -25,7 +25,7 @@ Circuit::Wire Circuit::all(ArrayRef<Wire> wires) {
   }
   std::sort(parts.begin(), parts.end());
   parts.erase(llvm::unique(parts), parts.end());
-  if (parts.size() < 2 || isLost)
+  if (parts.size() < 2 || gaveUp)
     return parts.empty() ? 1 : parts.front();
   for (size_t i = 1; i < parts.size(); ++i)
     if (parts[i] == negated(parts[i - 1]))
@@ -42,8 +42,8 @@ Circuit::Wire Circuit::any(ArrayRef<Wire> wires) {
 }
 
 int64_t Circuit::smallValueOf(const Rational &value) {
-  isLost |= !SmallDomain{-FirstOpaque, FirstOpaque - 1}.contains(value);
-  return isLost ? 0 : static_cast<int64_t>(value.numerator);
+  gaveUp |= !SmallDomain{-FirstOpaque, FirstOpaque - 1}.contains(value);
+  return gaveUp ? 0 : static_cast<int64_t>(value.numerator);
 }
 
 Circuit::Number Circuit::input(SmallDomain domain) {
@@ -60,7 +60,7 @@ Circuit::Number Circuit::wideInput(SmallDomain domain, ArrayRef<int64_t> values)
   int64_t next = domain.low;
   auto addGapBelow = [&](int64_t end) {
     if (next < end)
-      gaps[all.emplace_back(nextOpaque++)] = {next, end - 1};
+      opaqueBounds[all.emplace_back(nextOpaque++)] = {next, end - 1};
   };
   for (int64_t value : values)
     if (value >= domain.low && value <= domain.high) {
@@ -80,18 +80,18 @@ Circuit::Number Circuit::wideInput(SmallDomain domain, ArrayRef<int64_t> values)
 std::optional<SmallDomain> Circuit::boundsOf(int64_t value) const {
   if (!isOpaque(value))
     return SmallDomain{value, value};
-  auto gap = gaps.find(value);
-  return gap == gaps.end() ? std::nullopt : std::optional(gap->second);
+  auto gap = opaqueBounds.find(value);
+  return gap == opaqueBounds.end() ? std::nullopt : std::optional(gap->second);
 }
 
 Circuit::Cases Circuit::casesOf(Number number) const {
-  if (number >= FirstWide)
-    return Cases(wide[number - FirstWide]);
+  if (number >= FirstWideNumber)
+    return Cases(wideNumbers[number - FirstWideNumber]);
   return number < 2 ? Cases{{number, 1}} : Cases{{0, negated(number)}, {1, number}};
 }
 
 int64_t Circuit::greatestOf(Number number) const {
-  return number >= FirstWide ? wide[number - FirstWide].back().first : number != 0;
+  return number >= FirstWideNumber ? wideNumbers[number - FirstWideNumber].back().first : number != 0;
 }
 
 Circuit::Number Circuit::numberOf(Cases cases) {
@@ -114,9 +114,9 @@ Circuit::Number Circuit::numberOf(Cases cases) {
     return merged.back().first == 0 ? 0 : merged.back().second;
   if (Number known = merged.size() == 1 ? constants.lookup(merged.front().first) : knownNumbers.lookup(merged))
     return known;
-  wide.push_back(ArrayRef(merged).copy(memory));
-  return (merged.size() == 1 ? constants[merged.front().first] : knownNumbers[wide.back()]) =
-             FirstWide + wide.size() - 1;
+  wideNumbers.push_back(ArrayRef(merged).copy(memory));
+  return (merged.size() == 1 ? constants[merged.front().first] : knownNumbers[wideNumbers.back()]) =
+             FirstWideNumber + wideNumbers.size() - 1;
 }
 
 void Circuit::addCases(Cases &cases, Wire condition, Number number) {
@@ -127,7 +127,7 @@ void Circuit::addCases(Cases &cases, Wire condition, Number number) {
 Circuit::Number Circuit::choose(Wire condition, Number a, Number b) {
   if (condition < 2 || a == b)
     return condition == 0 ? b : a;
-  if (a < FirstWide && b < FirstWide)
+  if (a < FirstWideNumber && b < FirstWideNumber)
     return any({all({condition, a}), all({negated(condition), b})});
   Cases cases;
   addCases(cases, condition, a);
@@ -208,12 +208,12 @@ Circuit::Number Circuit::apply(TermOp op, const Sort &sort, Number a, std::optio
     Rational first{DynamicAPInt(x)}, second{DynamicAPInt(y)};
     SmallVector<const Rational *, 2> operands{&first, &second};
     operands.truncate(b ? 2 : 1);
-    isLost |= !isComputable(op, sort, operands);
-    return isLost ? 0 : smallValueOf(applyScalar(op, sort, operands));
+    gaveUp |= !isComputable(op, sort, operands);
+    return gaveUp ? 0 : smallValueOf(applyScalar(op, sort, operands));
   };
   if (left.size() * right.size() > MaxPairs) // Too many pairs give an opaque result, with a separate key code.
     return results[key] = constant(opaqueResult({~code >> 1, a, b.value_or(0)}));
-  if (isLost)
+  if (gaveUp)
     return 0;
   for (auto [x, hasX] : left)
     for (auto [y, hasY] : right)
@@ -270,7 +270,7 @@ void CircuitSolver::addInputs(uint32_t first, uint32_t count) {
 
 /// Recognizes a gate that is the negation of `c ? a : b`, and returns its literal. Its direct clauses propagate better
 /// than those of its three conjunctions. Returns nullopt for any other gate.
-std::optional<SatLiteral> CircuitSolver::literalOfChoice(ArrayRef<Wire> operands) {
+std::optional<SatLiteral> CircuitSolver::literalOfIfThenElse(ArrayRef<Wire> operands) {
   auto partsOf = [&](Wire wire) { return wire % 2 != 0 ? circuit.gates[wire / 2].operands : ArrayRef<Wire>(); };
   ArrayRef<Wire> left = partsOf(operands.front()), right = partsOf(operands.back());
   if (operands.size() != 2 || left.size() != 2 || right.size() != 2)
@@ -302,7 +302,7 @@ SatLiteral CircuitSolver::literalOf(Wire wire) {
     addInputs(gate.first, gate.count);
     return literals[wire / 2];
   }
-  if (std::optional<SatLiteral> choice = literalOfChoice(gate.operands))
+  if (std::optional<SatLiteral> choice = literalOfIfThenElse(gate.operands))
     return literals[wire / 2] = *choice;
   SmallVector<SatLiteral, 8> clause;
   for (Wire operand : gate.operands)
@@ -323,7 +323,7 @@ bool CircuitSolver::solve(ArrayRef<Wire> wires) {
   for (Wire wire : wires)
     assumptions.push_back(literalOf(wire));
   SatSolver::Answer answer = solver.solve(assumptions, circuit.budget);
-  circuit.isLost |= answer == SatSolver::Answer::Unknown;
+  circuit.gaveUp |= answer == SatSolver::Answer::Unknown;
   return answer == SatSolver::Answer::Satisfiable;
 }
 

@@ -69,8 +69,8 @@ public:
 
   /// Counts operations that each cost about one table lookup.
   void spend(size_t operations);
-  void giveUp() { isLost = true; }
-  bool hasGivenUp() const { return isLost; }
+  void giveUp() { gaveUp = true; }
+  bool hasGivenUp() const { return gaveUp; }
   /// Returns the work counted so far, including that of its solvers.
   Work work() const { return spent; }
 
@@ -80,7 +80,7 @@ public:
 private:
   friend class CircuitSolver;
   static constexpr int64_t FirstOpaque = int64_t(1) << 60;
-  static constexpr Number FirstWide = Number(1) << 31;
+  static constexpr Number FirstWideNumber = Number(1) << 31;
   /// A conjunction, or else an input. Exactly one of the `count` inputs from `first` on is true, if there are several.
   struct Gate {
     llvm::ArrayRef<Wire> operands = {};
@@ -96,19 +96,19 @@ private:
 
   llvm::BumpPtrAllocator memory;
   std::vector<Gate> gates{Gate()};
-  std::vector<llvm::ArrayRef<Cases::value_type>> wide;
+  std::vector<llvm::ArrayRef<Cases::value_type>> wideNumbers;
   llvm::DenseMap<llvm::ArrayRef<Wire>, Wire> knownGates;
   llvm::DenseMap<llvm::ArrayRef<Cases::value_type>, Number> knownNumbers;
   llvm::DenseMap<int64_t, Number> constants;
   llvm::DenseMap<Operation, Number> results, opaqueComparisons;
   llvm::DenseMap<Operation, int64_t> opaqueResults;
-  llvm::DenseMap<int64_t, SmallDomain> gaps; ///< The bounds of the opaque values of inputs.
+  llvm::DenseMap<int64_t, SmallDomain> opaqueBounds; ///< The bounds of the opaque values of inputs.
   std::map<ValueRenaming, int64_t> renamings;
   Work spent = 0;
   int64_t nextOpaque = FirstOpaque;
   Budget budget;
-  size_t unpaid = 0;
-  bool isLost = false;
+  size_t unchargedOps = 0;
+  bool gaveUp = false;
 };
 
 /// A SAT solver for a circuit. It encodes only the gates that it is asked about.
@@ -127,7 +127,7 @@ public:
 
 private:
   SatLiteral literalOf(Wire wire);
-  std::optional<SatLiteral> literalOfChoice(llvm::ArrayRef<Wire> operands);
+  std::optional<SatLiteral> literalOfIfThenElse(llvm::ArrayRef<Wire> operands);
   void addInputs(uint32_t first, uint32_t count);
 
   Circuit &circuit;

@@ -11,26 +11,26 @@ namespace tenon {
 /// These limits on the facts of an edge and on the unresolved edges keep compilation time linear.
 static constexpr size_t MaxFactsOfEdge = 64, MaxOpenEdges = 32;
 
-void CodeWriter::aim(const Edge &edge, size_t target) {
-  (edge.isYes ? code[edge.from].yes : code[edge.from].no) = static_cast<int32_t>(target - edge.from);
+void CodeWriter::setJumpTarget(const Edge &edge, size_t target) {
+  (edge.isTrueBranch ? code[edge.from].yes : code[edge.from].no) = static_cast<int32_t>(target - edge.from);
 }
 
 /// Points all pending edges at the end of the code, and replaces them by one edge with their common facts.
 void CodeWriter::join() {
-  bool fallsThrough =
-      code.back().code == Opcode::Jump && any_of(here, [&](const Edge &edge) { return edge.from + 1 == code.size(); });
+  bool fallsThrough = code.back().code == Opcode::Jump &&
+                      any_of(pendingEdges, [&](const Edge &edge) { return edge.from + 1 == code.size(); });
   size_t target = code.size() - fallsThrough;
-  if (!fallsThrough || here.size() > 1)
+  if (!fallsThrough || pendingEdges.size() > 1)
     lastTarget = target;
-  for (const Edge &edge : here)
-    aim(edge, target);
+  for (const Edge &edge : pendingEdges)
+    setJumpTarget(edge, target);
   code.truncate(target);
-  for (; here.size() > 1; here.pop_back())
-    erase_if(here.front().facts, [&](Fact fact) { return !binary_search(here.back().facts, fact); });
+  for (; pendingEdges.size() > 1; pendingEdges.pop_back())
+    erase_if(pendingEdges.front().facts, [&](Fact fact) { return !binary_search(pendingEdges.back().facts, fact); });
 }
 
 void CodeWriter::write(const Instruction &instruction) {
-  if (!isReached())
+  if (!isReachable())
     return;
   join();
   // Merge consecutive WriteBits instructions for the same word. Look back only a short distance: such instructions are
@@ -47,39 +47,39 @@ void CodeWriter::write(const Instruction &instruction) {
   } else if (instruction.code != Opcode::Jump) {
     code.push_back(instruction);
   }
-  here.front().from = code.size();
-  here.front().isYes = true;
+  pendingEdges.front().from = code.size();
+  pendingEdges.front().isTrueBranch = true;
   code.emplace_back();
 }
 
 CodeWriter::Edges CodeWriter::test(const Instruction &instruction, bool wanted) {
-  if (!isReached())
+  if (!isReachable())
     return {};
   join();
-  here.front().from = code.size();
-  Edges other = here;
-  here.front().isYes = wanted;
-  other.front().isYes = !wanted;
+  pendingEdges.front().from = code.size();
+  Edges other = pendingEdges;
+  pendingEdges.front().isTrueBranch = wanted;
+  other.front().isTrueBranch = !wanted;
   code.push_back(instruction);
   return other;
 }
 
-void CodeWriter::divert(Fact fact, Edges &to) {
-  for (size_t i = here.size(); i-- > 0;)
-    if (binary_search(here[i].facts, fact)) {
-      to.push_back(std::move(here[i]));
-      here.erase(here.begin() + static_cast<ptrdiff_t>(i));
+void CodeWriter::divertKnowing(Fact fact, Edges &to) {
+  for (size_t i = pendingEdges.size(); i-- > 0;)
+    if (binary_search(pendingEdges[i].facts, fact)) {
+      to.push_back(std::move(pendingEdges[i]));
+      pendingEdges.erase(pendingEdges.begin() + static_cast<ptrdiff_t>(i));
     }
-  if (here.size() > MaxOpenEdges)
+  if (pendingEdges.size() > MaxOpenEdges)
     write({.code = Opcode::Jump});
 }
 
 void CodeWriter::jumpBack(uint32_t target) {
-  for (const Edge &edge : leave())
-    aim(edge, target);
+  for (const Edge &edge : detachEdges())
+    setJumpTarget(edge, target);
 }
 
-void CodeWriter::learn(Fact fact, Edges &edges) {
+void CodeWriter::addFact(Fact fact, Edges &edges) {
   for (Edge &edge : edges) {
     if (edge.facts.size() == MaxFactsOfEdge)
       edge.facts.erase(edge.facts.begin());
@@ -96,7 +96,7 @@ void CodeWriter::append(Edges &to, Edges more) {
 }
 
 ArrayRef<Instruction> CodeWriter::finish(uint32_t result) {
-  assert(isReached());
+  assert(isReachable());
   join();
   code.push_back({.code = Opcode::Return, .a = result});
   for (Instruction &jump : code)

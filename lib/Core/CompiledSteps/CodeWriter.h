@@ -24,27 +24,27 @@ public:
   using Fact = uint32_t;
   struct Edge {
     uint32_t from = 0;
-    bool isYes = true;
+    bool isTrueBranch = true;
     llvm::SmallVector<Fact, 10> facts = {}; ///< What is known on this edge, sorted.
   };
   using Edges = std::vector<Edge>;
 
   /// Returns true if any path leads to the next instruction. If none does, nothing is written.
-  bool isReached() const { return !here.empty(); }
+  bool isReachable() const { return !pendingEdges.empty(); }
   void write(const Instruction &instruction);
   /// Writes a test, and continues on the edge with the wanted result. Returns the other edge.
   Edges test(const Instruction &instruction, bool wanted);
 
-  /// leave() detaches all edges to the next instruction, and divert() those on which a fact is known.
-  Edges leave() { return std::exchange(here, {}); }
-  void divert(Fact fact, Edges &to);
+  /// detachEdges() detaches all edges to the next instruction, and divertKnowing() those on which a fact is known.
+  Edges detachEdges() { return std::exchange(pendingEdges, {}); }
+  void divertKnowing(Fact fact, Edges &to);
   /// Lets these edges lead to the next instruction too.
-  void resume(Edges edges) { append(here, std::move(edges)); }
+  void attachEdges(Edges edges) { append(pendingEdges, std::move(edges)); }
   /// Leads all current edges back to an earlier instruction. The facts known there must still hold.
   void jumpBack(uint32_t target);
 
-  void learn(Fact fact) { learn(fact, here); }
-  static void learn(Fact fact, Edges &edges);
+  void addFact(Fact fact) { addFact(fact, pendingEdges); }
+  static void addFact(Fact fact, Edges &edges);
   static void append(Edges &to, Edges more);
 
   /// Ends the routine with the value of a register.
@@ -52,11 +52,11 @@ public:
 
 private:
   void join();
-  void aim(const Edge &edge, size_t target);
+  void setJumpTarget(const Edge &edge, size_t target);
 
   /// Each instruction other than a test is followed by a jump, which join() removes if it would lead to the next one.
   llvm::SmallVector<Instruction, 0> code{Instruction()};
-  Edges here{Edge()};
+  Edges pendingEdges{Edge()};
   size_t lastTarget = 0;
 };
 

@@ -115,7 +115,7 @@ void CommandSystem::Builder::addCells() {
         std::vector<Term> initial{value};
         if (isLive && !variable.initial) {
 
-          out.isOpen |= !domain;
+          out.hasUnlistedStarts |= !domain;
           for (int64_t number = domain ? domain->low : 0; domain && number <= domain->high; ++number)
             if (Term other = terms.number(value->sort(), Rational(Integer(number))); other != value)
               initial.push_back(other);
@@ -209,7 +209,7 @@ CommandSystem::Builder::Numbers CommandSystem::Builder::translateNode(Term node,
     for (auto [i, element] : enumerate(*operands[0]))
       selected = terms.ifThenElse(isIndex(i), element, selected);
     if (!isConstant(operands[1]->front()))
-      command.lookups.emplace_back(selected, operands[1]->front());
+      command.indexedReads.emplace_back(selected, operands[1]->front());
     return {selected};
   }
   default:
@@ -244,12 +244,12 @@ void CommandSystem::Builder::addWrites(VariableId variable, ArrayRef<Term> value
 
 /// Adds the command for a step with these inputs. The step must belong to the last entry of `out.origins`.
 void CommandSystem::Builder::addCommand(const SystemStep &step, ArrayRef<DataValue> inputs) {
-  ArrayRef<Origin::Hop> hops = out.origins.back().hops;
-  if (!spend(1000 + 500 * hops.size() + 4 * step.target.size()))
+  ArrayRef<Origin::LocationChange> locationChanges = out.origins.back().locationChanges;
+  if (!spend(1000 + 500 * locationChanges.size() + 4 * step.target.size()))
     return;
   Command command{.origin = static_cast<uint32_t>(out.origins.size() - 1), .inputs = inputs};
   SmallVector<Term, 4> conditions;
-  for (const Origin::Hop &hop : hops)
+  for (const Origin::LocationChange &hop : locationChanges)
     conditions.push_back(isAt(hop.component, hop.from));
   conditions.push_back(translate(step.guard, command).front());
   command.guard = terms.andOf(conditions);
@@ -267,8 +267,8 @@ void CommandSystem::Builder::addCommand(const SystemStep &step, ArrayRef<DataVal
         changes.push_back(terms.notEqual(out.cells[cell].name, value));
   }
   if (keepsRoles)
-    command.changesReader = terms.orOf(changes);
-  for (auto [component, from, to] : hops) {
+    command.changesSharedOrReader = terms.orOf(changes);
+  for (auto [component, from, to] : locationChanges) {
     if (command.fails || from == to)
       continue;
     command.writes.emplace_back(out.locationCells[component], locationTerm(to));
@@ -299,7 +299,7 @@ void CommandSystem::Builder::addRule(const StepTable::Rule &rule, Place &place, 
       branch(partner.component, location);
     return;
   }
-  if (rule.isWatched && !is_contained(involved, monitor)) {
+  if (rule.dependsOnMonitor && !is_contained(involved, monitor)) {
     for (Location location = 0; location < system.monitor->program.locations.size(); ++location)
       branch(monitor, location);
     if (!stopsAtViolation || table.needsAllLocations)
@@ -310,10 +310,10 @@ void CommandSystem::Builder::addRule(const StepTable::Rule &rule, Place &place, 
   for (SystemStep &step : stepsLedBy(system, place, rule.component, *rule.transition, rule.reader)) {
     Origin &origin = out.origins.emplace_back();
     for (uint32_t component : involved)
-      origin.hops.push_back({component, place[component], step.target[component]});
+      origin.locationChanges.push_back({component, place[component], step.target[component]});
     for (uint32_t component : make_first_range(step.movers))
       if (!is_contained(involved, component))
-        origin.hops.push_back({component, place[component], step.target[component]});
+        origin.locationChanges.push_back({component, place[component], step.target[component]});
     spend(2000);
     forEachValue(step.inputs, [&](ArrayRef<DataValue> inputs) { addCommand(step, inputs); });
     step.target.clear();
@@ -365,13 +365,14 @@ std::optional<ProgramRun> CommandSystem::runAlong(std::vector<Term> state, Array
   Place place = initialPlace(system);
   auto isEnabled = [&](const Command &command) {
     spend(20);
-    return all_of(origins[command.origin].hops, [&](Origin::Hop hop) { return place[hop.component] == hop.from; }) &&
+    return all_of(origins[command.origin].locationChanges,
+                  [&](Origin::LocationChange hop) { return place[hop.component] == hop.from; }) &&
            isTrue(valueOf(command.guard));
   };
   ProgramRun run;
   auto take = [&](const Command &command) {
     const Origin &origin = origins[command.origin];
-    for (Origin::Hop hop : origin.hops)
+    for (Origin::LocationChange hop : origin.locationChanges)
       place[hop.component] = hop.to;
     SystemStep step = origin.step;
     step.target = place;

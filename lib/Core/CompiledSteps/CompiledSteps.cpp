@@ -43,7 +43,8 @@ public:
   void expand(const uint64_t *state, SuccessorBuffer &out) override;
   void sample(const uint64_t *state, uint64_t random, SuccessorBuffer &out) override;
 
-  std::vector<StepRunner::Trail> trails; ///< With `Records`, the steps that led to each successor of the last state.
+  std::vector<StepRunner::StepSequence>
+      trails; ///< With `Records`, the steps that led to each successor of the last state.
   /// With `Records`, the symmetries that were applied to each successor.
   std::vector<std::vector<uint32_t>> symmetries;
 
@@ -70,8 +71,8 @@ private:
     constexpr Work MuchWork = 200'000;
     constexpr size_t FewRules = 4;
     bool isDue =
-        memo.size() >= FewEntries || (memo.rules.size() > FewRules && memo.work >= MuchWork && memo.missesOneIn(2));
-    return !memo.isGivenUp && isDue && middleOf(memo.rules) != 0;
+        memo.size() >= FewEntries || (memo.rules.size() > FewRules && memo.work >= MuchWork && memo.missRateExceeds(2));
+    return !memo.isDisabled && isDue && middleOf(memo.rules) != 0;
   }
 
   /// Returns the split position nearest to the middle of the rules that does not cut a bundle
@@ -120,7 +121,7 @@ private:
   void emit(StepOutcomes outcomes, uint32_t firstAction, const uint64_t *state, SuccessorBuffer &out) {
     emit(Pending{outcomes.data, outcomes.count, firstAction}, outcomes.count, state, out);
   }
-  bool goOn(uint64_t *state, uint32_t wakes, size_t successor);
+  bool goOn(uint64_t *state, uint32_t wokenComponents, size_t successor);
   LLVM_ATTRIBUTE_NOINLINE void representNamed(SuccessorBuffer &out, size_t successor) {
     applied.clear();
     reducers.representatives->choose<Words>(out.vector(successor), scratch.data(), &applied);
@@ -142,7 +143,8 @@ private:
   std::vector<uint32_t> applied;
   size_t bytes = 0;
   bool mayRegroup = false;
-  std::vector<std::pair<size_t, uint32_t>> awake; ///< Successors with their PackedStep::wakes, where that is not 0.
+  std::vector<std::pair<size_t, uint32_t>>
+      awake; ///< Successors with their PackedStep::wokenComponents, where that is not 0.
   size_t awakeCount = 0;
   std::vector<Pending> pending; ///< Scratch space for expandAll(), with an entry for each cache.
   Work work = 0;
@@ -157,10 +159,10 @@ LLVM_ATTRIBUTE_NOINLINE StepOutcomes StepGenerator<Words, Records>::learn(Memo &
   // may be slow to expand.
   if (!Records && table.plan.room.items != 0 && table.isIncomplete)
     return {};
-  StepOutcomes outcomes = runner.run(memo, eager, state, /*needsFootprint=*/!memo.isGivenUp);
+  StepOutcomes outcomes = runner.run(memo, eager, state, /*needsFootprint=*/!memo.isDisabled);
   Work done = runner.takeWork();
   work += done;
-  if (Records || memo.isGivenUp)
+  if (Records || memo.isDisabled)
     return outcomes;
   ++memo.runs;
   memo.work += done;
@@ -169,15 +171,15 @@ LLVM_ATTRIBUTE_NOINLINE StepOutcomes StepGenerator<Words, Records>::learn(Memo &
   // cache is slower than running fast rules.
   constexpr Work EntriesForWork = 64;
   if (memo.size() > std::clamp<Work>(EntriesForWork * memo.workOfRun(), FewEntries, MaxEntries) ||
-      (memo.size() == FewEntries && memo.hasLongKeys() && !memo.pays()) ||
+      (memo.size() == FewEntries && memo.hasLongKeys() && !memo.isWorthwhile()) ||
       (memo.size() != 0 && bytes + 2 * memo.bytes() > MaxBytes)) {
-    memo.isGivenUp = !memo.pays();
+    memo.isDisabled = !memo.isWorthwhile();
     memo.clear();
   } else if (bytes <= MaxBytes) {
     memo.add(state, runner.footprint(), outcomes);
   }
   bytes += memo.bytes();
-  mayRegroup |= !eager && (memo.isGivenUp || isToBeSplit(memo));
+  mayRegroup |= !eager && (memo.isDisabled || isToBeSplit(memo));
   return outcomes;
 }
 
@@ -191,7 +193,7 @@ LLVM_ATTRIBUTE_NOINLINE void StepGenerator<Words, Records>::regroup(std::vector<
       bytes -= memo.bytes();
       addMemo(parts, memo.rules.take_front(middleOf(memo.rules)));
       addMemo(parts, memo.rules.drop_front(middleOf(memo.rules)));
-    } else if (memo.isGivenUp && !parts.empty() && parts.back().isGivenUp) {
+    } else if (memo.isDisabled && !parts.empty() && parts.back().isDisabled) {
       bytes -= memo.bytes();
       static_cast<RuleGroup &>(parts.back()) = RuleGroup({parts.back().rules.begin(), memo.rules.end()});
     } else {
@@ -222,9 +224,9 @@ void StepGenerator<Words, Records>::emit(ArrayRef<Pending> lists, size_t count, 
   size_t length = words(), woken = awakeCount;
   for (uint32_t i = 0; count != 0; --count) {
     const uint64_t *outcome = list->data + i * (length + 1);
-    auto wakes = static_cast<uint32_t>(*outcome >> 32);
-    awake[woken] = {out.size(), wakes};
-    woken += wakes != 0;
+    auto wokenComponents = static_cast<uint32_t>(*outcome >> 32);
+    awake[woken] = {out.size(), wokenComponents};
+    woken += wokenComponents != 0;
     flipBits(state, outcome + 1, length, out.append(static_cast<uint32_t>(*outcome) + list->firstAction));
     if constexpr (Records)
       trails.push_back(runner.trail(i));
@@ -269,7 +271,7 @@ void StepGenerator<Words, Records>::expandAll(const uint64_t *state, SuccessorBu
   uint32_t action = 0;
   size_t lists = 0, count = 0, lookUps = 0;
   auto flush = [&] { emit({pending.data(), std::exchange(lists, 0)}, std::exchange(count, 0), state, out); };
-  for (uint32_t component : table.leaders) {
+  for (uint32_t component : table.leadingComponents) {
     std::vector<Memo> &parts = memosOf(component, state);
     for (Memo &memo : parts) {
       StepOutcomes outcomes;
@@ -294,13 +296,13 @@ void StepGenerator<Words, Records>::expandAll(const uint64_t *state, SuccessorBu
   work += Memo::WorkOfLookUp * lookUps;
 }
 
-/// Applies the eager steps of the components in `wakes` to a successor, as long as they are deterministic. Returns
-/// false if that leads to ERROR.
+/// Applies the eager steps of the components in `wokenComponents` to a successor, as long as they are deterministic.
+/// Returns false if that leads to ERROR.
 template <unsigned Words, bool Records>
-bool StepGenerator<Words, Records>::goOn(uint64_t *state, uint32_t wakes, size_t successor) {
-  for (unsigned length = 0; wakes != 0 && length < StepRunner::MaxChain;) {
-    uint32_t component = countr_zero(wakes);
-    wakes &= wakes - 1;
+bool StepGenerator<Words, Records>::goOn(uint64_t *state, uint32_t wokenComponents, size_t successor) {
+  for (unsigned length = 0; wokenComponents != 0 && length < StepRunner::MaxChain;) {
+    uint32_t component = countr_zero(wokenComponents);
+    wokenComponents &= wokenComponents - 1;
     for (; component < table.system.components.size(); component += 32) {
       StepOutcomes outcomes = eagerOutcomes(component, state);
       if (outcomes.count != 1)
@@ -310,7 +312,7 @@ bool StepGenerator<Words, Records>::goOn(uint64_t *state, uint32_t wakes, size_t
       if (*outcomes.data & SuccessorBuffer::ErrorFlag)
         return false;
       flipBits(state, outcomes.data + 1, words(), state);
-      wakes |= static_cast<uint32_t>(*outcomes.data >> 32);
+      wokenComponents |= static_cast<uint32_t>(*outcomes.data >> 32);
       ++length;
     }
   }
@@ -324,18 +326,18 @@ void StepGenerator<Words, Records>::expand(const uint64_t *state, SuccessorBuffe
     trails.clear();
   awakeCount = 0;
   bool postpones = false;
-  if (table.layout.hasBegun.get(state) == 0) [[unlikely]]
+  if (table.layout.startedBit.get(state) == 0) [[unlikely]]
     expandStart(state, out);
   else if (expandEager(state, out) || (persistent && expandPersistent(state, out)))
     postpones = true;
   else
     expandAll(state, out);
-  for (auto [successor, wakes] : ArrayRef(awake.data(), awakeCount))
-    if (!out.isError(successor) && !goOn(out.vector(successor), wakes, successor - first))
+  for (auto [successor, wokenComponents] : ArrayRef(awake.data(), awakeCount))
+    if (!out.isError(successor) && !goOn(out.vector(successor), wokenComponents, successor - first))
       out.markError(successor);
   if constexpr (Records)
     symmetries.assign(out.size() - first, {});
-  if (reducers.representatives && (!postpones || reducers.representsAll)) {
+  if (reducers.representatives && (!postpones || reducers.canonicalizesAll)) {
     for (size_t i = first; i < out.size(); ++i)
       if (!out.isError(i) && table.plan.namesSteps)
         representNamed(out, i);
@@ -348,7 +350,7 @@ void StepGenerator<Words, Records>::expand(const uint64_t *state, SuccessorBuffe
 
 template <unsigned Words, bool Records>
 void StepGenerator<Words, Records>::sample(const uint64_t *state, uint64_t random, SuccessorBuffer &out) {
-  if (Records || table.layout.hasBegun.get(state) == 0 || !table.eagerComponents.empty() || persistent ||
+  if (Records || table.layout.startedBit.get(state) == 0 || !table.eagerComponents.empty() || persistent ||
       reducers.representatives)
     return expand(state, out);
   auto rotated = [](size_t i, uint32_t fraction, size_t count) {
@@ -357,8 +359,9 @@ void StepGenerator<Words, Records>::sample(const uint64_t *state, uint64_t rando
   };
   awakeCount = 0;
   bool moves = false;
-  for (size_t leader = 0, seen = out.size(); !moves && leader < table.leaders.size(); ++leader) {
-    std::vector<Memo> &parts = memosOf(table.leaders[rotated(leader, random >> 32, table.leaders.size())], state);
+  for (size_t leader = 0, seen = out.size(); !moves && leader < table.leadingComponents.size(); ++leader) {
+    std::vector<Memo> &parts =
+        memosOf(table.leadingComponents[rotated(leader, random >> 32, table.leadingComponents.size())], state);
     for (size_t part = 0; !moves && part < parts.size(); ++part) {
       emit(outcomesOf(parts[rotated(part, random, parts.size())], nullptr, state), 0, state, out);
       for (; !moves && seen < out.size(); ++seen)
@@ -370,7 +373,7 @@ void StepGenerator<Words, Records>::sample(const uint64_t *state, uint64_t rando
   out.reductionWork += std::exchange(work, 0);
 }
 
-CompiledSteps::CompiledSteps(const ProgramSystem &system, StepPlan plan, bool stopsAtViolation) : written(system) {
+CompiledSteps::CompiledSteps(const ProgramSystem &system, StepPlan plan, bool stopsAtViolation) : sourceSystem(system) {
   const ProgramSystem &planned = plan.copies ? *plan.copies : system;
   table = std::make_unique<StepTable>(planned, std::move(plan), stopsAtViolation);
   reducers = std::make_unique<StepReducers>(*table);
@@ -379,12 +382,12 @@ CompiledSteps::CompiledSteps(const ProgramSystem &system, StepPlan plan, bool st
   bool isNarrow = table->layout.words() == 1 && !hasLists();
   if (table->plan.copies && !reducers->facts && !isNarrow)
     if (std::optional<StepPlan> same = planWithoutExpansion(system, table->plan))
-      loops = std::make_unique<StepTable>(system, std::move(*same), stopsAtViolation);
+      unexpandedTable = std::make_unique<StepTable>(system, std::move(*same), stopsAtViolation);
 }
 CompiledSteps::~CompiledSteps() = default;
 
 std::unique_ptr<NextState::Generator> CompiledSteps::generator() const {
-  StepTable &searched = loops ? *loops : *table;
+  StepTable &searched = unexpandedTable ? *unexpandedTable : *table;
   switch (table->layout.words()) {
   case 1:
     return std::make_unique<StepGenerator<1>>(searched, *reducers);
@@ -404,11 +407,11 @@ bool CompiledSteps::mayRest(const uint64_t *state) const {
 }
 
 Work CompiledSteps::workOfState() const {
-  Work work = 60 + 10 * table->layout.words() + 3 * (table->leaders.size() + table->eagerComponents.size());
+  Work work = 60 + 10 * table->layout.words() + 3 * (table->leadingComponents.size() + table->eagerComponents.size());
   if (reducers->facts)
     work += 10 * reducers->facts->steps.size();
   if (reducers->representatives)
-    work += reducers->representatives->work() * table->leaders.size();
+    work += reducers->representatives->work() * table->leadingComponents.size();
   return work;
 }
 
@@ -417,25 +420,25 @@ bool CompiledSteps::reduces() const {
 }
 
 bool CompiledSteps::isIncomplete() const {
-  return (loops ? loops : table)->isIncomplete;
+  return (unexpandedTable ? unexpandedTable : table)->isIncomplete;
 }
 
 bool CompiledSteps::hasSeenCut() const {
-  return (loops ? loops : table)->hasSeenCut;
+  return (unexpandedTable ? unexpandedTable : table)->hasSeenCut;
 }
 
 bool CompiledSteps::hasSeenChangeOf(VariableId variable) const {
-  const StepTable &searched = *(loops ? loops : table);
+  const StepTable &searched = *(unexpandedTable ? unexpandedTable : table);
   return any_of(searched.layout.cellsOf(variable),
                 [&](const BitField &field) { return (searched.changedBits[field.word] & field.mask) != 0; });
 }
 
 Work CompiledSteps::takeWorkOfCompiling() {
-  return std::exchange((loops ? loops : table)->workOfCompiling, 0);
+  return std::exchange((unexpandedTable ? unexpandedTable : table)->workOfCompiling, 0);
 }
 
 bool CompiledSteps::hasLists() const {
-  return table->layout.isShortened;
+  return table->layout.hasReducedRoom;
 }
 
 const StepPlan &CompiledSteps::plan() const {
@@ -452,9 +455,9 @@ uint64_t CompiledSteps::initialCount() const {
 
 /// Returns the real steps along a path, with the symmetries undone. Without `hasSameActions`, the path comes from
 /// another table with the same states, so its actions are ignored.
-static StepRunner::Trail stepsAlong(const StatePath &path, StepGenerator<0, true> &generator, SuccessorBuffer &buffer,
-                                    RunReconstructor real, bool hasSameActions) {
-  StepRunner::Trail steps;
+static StepRunner::StepSequence stepsAlong(const StatePath &path, StepGenerator<0, true> &generator,
+                                           SuccessorBuffer &buffer, RunReconstructor real, bool hasSameActions) {
+  StepRunner::StepSequence steps;
   for (auto [depth, action] : enumerate(path.actions)) {
     buffer.clear();
     generator.expand(path.states[depth].data(), buffer);
@@ -487,7 +490,7 @@ public:
 private:
   StepRunner &runner;
   const PackedStep *step = nullptr;
-  StepRunner::Chosen chosen;
+  StepRunner::ChoiceRows chosen;
 };
 
 /// For each step of a run, the packed state before it and the index of its row in InputRows.
@@ -521,7 +524,7 @@ static std::optional<TakenInputs> leastInputs(ArrayRef<const PackedStep *> steps
     }
     MutableArrayRef<uint64_t> after = stateAt(depth + 1);
     StepRunner::Result result =
-        runner.takeWith(*steps[depth], rows[taken.rows[depth]], stateAt(depth).data(), after.data());
+        runner.takeStep(*steps[depth], rows[taken.rows[depth]], stateAt(depth).data(), after.data());
     bool isOnPath = depth + 1 >= through.size() || equal(through[depth + 1], after), isLast = depth + 1 == steps.size();
     if (isOnPath && isLast && isFault(result, after.data()))
       return taken;
@@ -535,19 +538,21 @@ static std::optional<TakenInputs> leastInputs(ArrayRef<const PackedStep *> steps
 }
 
 std::optional<ProgramRun> CompiledSteps::runAlong(const StatePath &path, const Budget &budget) const {
-  return runOn(path, /*keepsStates=*/false, budget);
+  return reconstructRun(path, /*keepsStates=*/false, budget);
 }
 
 std::optional<ProgramRun> CompiledSteps::runThrough(const StatePath &path, const Budget &budget) const {
-  return runOn(path, /*keepsStates=*/true, budget);
+  return reconstructRun(path, /*keepsStates=*/true, budget);
 }
 
-std::optional<ProgramRun> CompiledSteps::runOn(const StatePath &path, bool keepsStates, const Budget &budget) const {
+std::optional<ProgramRun> CompiledSteps::reconstructRun(const StatePath &path, bool keepsStates,
+                                                        const Budget &budget) const {
   const ProgramSystem &system = table->system;
   size_t words = table->layout.words();
   StepGenerator<0, true> recorder(*table, *reducers);
   SuccessorBuffer buffer(words);
-  StepRunner::Trail trail = stepsAlong(path, recorder, buffer, RunReconstructor(*table, *reducers), !loops);
+  StepRunner::StepSequence trail =
+      stepsAlong(path, recorder, buffer, RunReconstructor(*table, *reducers), !unexpandedTable);
   auto isFault = [&](StepRunner::Result result, const uint64_t *state) {
     if (path.states.size() == path.actions.size())
       return result == StepRunner::Result::Failed;
@@ -584,7 +589,7 @@ std::optional<ProgramRun> CompiledSteps::runOn(const StatePath &path, bool keeps
     run.append(system, step, inputsOf(depth));
   }
   run.replay = replayRun(system, run.initialValues, run.moves);
-  return translateRun(written, system, std::move(run));
+  return translateRun(sourceSystem, system, std::move(run));
 }
 
 } // namespace tenon

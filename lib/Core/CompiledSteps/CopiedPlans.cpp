@@ -45,7 +45,7 @@ Work workOfCompiling(const ProgramSystem &system) {
   return WorkOfTerm * system.terms->size();
 }
 
-bool needsCopies(const ProgramSystem &system, StepPasses passes) {
+bool needsPlanExpansion(const ProgramSystem &system, StepPasses passes) {
   return workOfCopies(system, passes) != 0;
 }
 
@@ -105,7 +105,7 @@ StepPlan planWithExpansion(const ProgramSystem &system, StepPasses passes, const
 
 bool hasVariants(const ProgramSystem &system) {
   return any_of(system.variables,
-                [](const ProgramVariable &one) { return one.written && one.written->type.isPadded(); });
+                [](const ProgramVariable &one) { return one.written && one.written->type.mayHaveUnusedSlots(); });
 }
 
 /// Returns true if expanded steps run faster than loops. A loop gains only by skipping most flags of a large set, while

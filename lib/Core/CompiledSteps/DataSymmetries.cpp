@@ -49,7 +49,7 @@ struct FamilyCycle {
 
 class TypeGuesser {
 public:
-  TypeGuesser(const SymmetrySubject &given, std::vector<Asymmetry> &reasons, const Budget &budget)
+  TypeGuesser(const SymmetryContext &given, std::vector<Asymmetry> &reasons, const Budget &budget)
       : failures(reasons), subject(given), graph(given.system, given.steps), circuit(SymmetryProof::MaxWork, budget),
         proof(given, circuit) {}
 
@@ -63,8 +63,8 @@ private:
 
   std::vector<StepSymmetry::Image> placesFor(ArrayRef<ThreadFamily> families, FamilyCycle cycle);
   void addSites(StateMap &map, int64_t count, FamilyCycle cycle);
-  std::optional<Guess> leastGuess(ArrayRef<SymmetryProof::Demand> demands, std::optional<SMLoc> without);
-  SMRange culpritAmong(ArrayRef<SymmetryProof::Demand> demands);
+  std::optional<Guess> leastGuess(ArrayRef<SymmetryProof::GuessConstraint> demands, std::optional<SMLoc> without);
+  SMRange culpritAmong(ArrayRef<SymmetryProof::GuessConstraint> demands);
   std::optional<StateMap> mapFor(std::vector<StepSymmetry::Image> places, const ThreadFamily &family,
                                  FamilyCycle cycle);
   std::optional<StepSymmetry> symmetryOf(const StateMap &map, ArrayRef<ThreadFamily> families, FamilyCycle cycle) const;
@@ -72,7 +72,7 @@ private:
   void addEarlierExchanges(ArrayRef<ThreadFamily> families);
 
   std::vector<Asymmetry> &failures;
-  const SymmetrySubject &subject;
+  const SymmetryContext &subject;
   const ProgramSystem &system = subject.system;
   PlaceMatching graph;
   Circuit circuit;
@@ -110,9 +110,9 @@ void TypeGuesser::addSites(StateMap &map, int64_t count, FamilyCycle cycle) {
   constexpr uint64_t MaxValues = 64;
   unknowns.clear();
   std::map<std::tuple<const char *, std::string, size_t, size_t>, size_t> firstUnknown;
-  for (ArrayRef<size_t> own : subject.owned)
+  for (ArrayRef<size_t> own : subject.variablesByComponent)
     for (auto [rank, number] : enumerate(own)) {
-      const TypedSlots &variable = subject.data.variables[number];
+      const DeclaredSlots &variable = subject.data.variables[number];
       for (auto [site, values] : enumerate(variable.sites)) {
         SmallVector<int64_t, 4> starts;
         for (int64_t start : {values.low, int64_t(0), int64_t(1), values.high + 1 - count})
@@ -135,10 +135,10 @@ void TypeGuesser::addSites(StateMap &map, int64_t count, FamilyCycle cycle) {
 
 /// Returns values for the unknowns that satisfy all demands except those of the statement `without`, with a minimal set
 /// of them true. Returns nullopt if there are none.
-std::optional<TypeGuesser::Guess> TypeGuesser::leastGuess(ArrayRef<SymmetryProof::Demand> demands,
+std::optional<TypeGuesser::Guess> TypeGuesser::leastGuess(ArrayRef<SymmetryProof::GuessConstraint> demands,
                                                           std::optional<SMLoc> without) {
   CircuitSolver solver(circuit);
-  for (const SymmetryProof::Demand &demand : demands)
+  for (const SymmetryProof::GuessConstraint &demand : demands)
     if (demand.statement.Start != without)
       solver.require(demand.wire);
   Guess guess(unknowns.size());
@@ -159,10 +159,10 @@ std::optional<TypeGuesser::Guess> TypeGuesser::leastGuess(ArrayRef<SymmetryProof
 
 /// Returns the statement to blame for contradictory demands, such as those of `owner = Me` and `owner < 1`. It is the
 /// one whose removal leaves the most sites holding identities.
-SMRange TypeGuesser::culpritAmong(ArrayRef<SymmetryProof::Demand> demands) {
+SMRange TypeGuesser::culpritAmong(ArrayRef<SymmetryProof::GuessConstraint> demands) {
   SMRange culprit = demands.back().statement;
   ptrdiff_t most = -1;
-  for (const SymmetryProof::Demand &demand : reverse(demands))
+  for (const SymmetryProof::GuessConstraint &demand : reverse(demands))
     if (std::optional<Guess> guess = leastGuess(demands, demand.statement.Start); guess && count(*guess, 1U) > most) {
       most = count(*guess, 1U);
       culprit = demand.statement;
@@ -202,8 +202,9 @@ bool TypeGuesser::attempt(ArrayRef<ThreadFamily> families, FamilyCycle cycle, As
     return false;
   std::optional<Guess> guess = proved;
   guess->resize(unknowns.size());
-  std::vector<SymmetryProof::Demand> demands;
-  while (std::optional<SymmetryProof::Demand> demand = guess ? proof.refute(*map, *guess, unknowns) : std::nullopt) {
+  std::vector<SymmetryProof::GuessConstraint> demands;
+  while (std::optional<SymmetryProof::GuessConstraint> demand =
+             guess ? proof.refute(*map, *guess, unknowns) : std::nullopt) {
     if (demand->mayBeSpurious)
       circuit.giveUp();
     demands.push_back(*demand);
@@ -296,7 +297,7 @@ void TypeGuesser::permute(const ThreadFamily &family, ArrayRef<ThreadFamily> fam
     succeeds({0, family.size()}, unused);
 }
 
-std::vector<StepSymmetry> symmetriesByTypes(const SymmetrySubject &subject, ArrayRef<ThreadFamily> families,
+std::vector<StepSymmetry> symmetriesByTypes(const SymmetryContext &subject, ArrayRef<ThreadFamily> families,
                                             std::vector<Asymmetry> &failures, const Budget &budget) {
   TypeGuesser guesser(subject, failures, budget);
   for (const ThreadFamily &family : families)

@@ -20,10 +20,10 @@ static bool hasItems(DataType type) {
 static constexpr int64_t Largest = 1 << 16;
 
 static std::vector<SmallDomain> sitesOf(DataType type) {
-  if (type.hasBounds() && type.low() > -Largest && type.high() < Largest)
+  if (type.isRangeOrEnum() && type.low() > -Largest && type.high() < Largest)
     return {{int64_t(type.low()), int64_t(type.high())}};
   // Its variable may have been given a range.
-  if (type.isScalar() && !type.hasBounds() && sortOf(type) == Sort::integer())
+  if (type.isScalar() && !type.isRangeOrEnum() && sortOf(type) == Sort::integer())
     return {{-Largest, Largest}};
   if (type.isSet() || hasItems(type))
     return sitesOf(type.element());
@@ -43,7 +43,7 @@ namespace {
 /// Finds the sorted sets within a type, and for each scalar the tags and lengths under which it is unused. Slots here
 /// are positions of scalars within the type.
 struct VariantsOfType {
-  explicit VariantsOfType(DataType type) : unused(type.scalarCount()) { add(type, 0); }
+  explicit VariantsOfType(DataType type) : unusedWhen(type.scalarCount()) { add(type, 0); }
 
   void add(DataType type, unsigned offset) {
     if (type.isScalar() || type.isSet())
@@ -61,7 +61,7 @@ struct VariantsOfType {
       unsigned size = (isRow ? type.element() : type.slot(slot)).scalarCount();
       unsigned first = offset + (isRow ? 1 + slot * size : type.offsetOfSlot(slot));
       for (unsigned scalar : seq(first, first + size))
-        unused[scalar].push_back({offset, lacks});
+        unusedWhen[scalar].push_back({offset, lacks});
     }
     if (type.isSortedSet() && type.size() > 1 && type.element().scalarCount() != 0) {
       sets.push_back({offset, unsigned(type.element().scalarCount()), {}});
@@ -69,7 +69,7 @@ struct VariantsOfType {
     }
   }
 
-  std::vector<SmallVector<StepSymmetry::Exemption, 0>> unused;
+  std::vector<SmallVector<StepSymmetry::Exemption, 0>> unusedWhen;
   std::vector<StepSymmetry::SortedSet> sets;
 };
 
@@ -84,12 +84,12 @@ static void moveFlags(DataType set, unsigned offset, const SiteChange &inner, Si
     auto applies = [&](const StepSymmetry::Exemption &one) { return one.values[int64_t(member[one.slot].numerator)]; };
     for (unsigned scalar : inner.renamed)
       if (auto image = inner.values.find(int64_t(member[scalar].numerator));
-          image != inner.values.end() && none_of(variants.unused[scalar], applies))
+          image != inner.values.end() && none_of(variants.unusedWhen[scalar], applies))
         changed[scalar] = DynamicAPInt(image->second);
-    for (auto [from, to] : inner.moved)
+    for (auto [from, to] : inner.movedSlots)
       changed[to] = member[from];
     if (auto image = int64_t(*set.element().positionOf(changed)); image != position)
-      change.moved.emplace_back(offset + position, offset + image);
+      change.movedSlots.emplace_back(offset + position, offset + image);
   }
 }
 
@@ -106,7 +106,7 @@ static void addChange(DataType type, unsigned offset, size_t site, SiteChange &c
   if (type.isArray() && site == 0) {
     for (auto [from, to] : change.values)
       for (unsigned scalar : seq<unsigned>(type.element().scalarCount()))
-        change.moved.emplace_back(offset + type.offsetOf(from) + scalar, offset + type.offsetOf(to) + scalar);
+        change.movedSlots.emplace_back(offset + type.offsetOf(from) + scalar, offset + type.offsetOf(to) + scalar);
   } else if (type.isArray()) {
     for (uint32_t element : seq(type.size()))
       addChange(type.element(), offset + type.offsetOf(element), site - 1, change);
@@ -118,10 +118,10 @@ static void addChange(DataType type, unsigned offset, size_t site, SiteChange &c
   }
 }
 
-SiteChange TypedSlots::changeAt(size_t site, ValueRenaming values) const {
+SiteChange DeclaredSlots::changeAt(size_t site, ValueRenaming values) const {
   SiteChange change{std::move(values)};
   addChange(type, 0, site, change);
-  for (auto &pair : change.moved)
+  for (auto &pair : change.movedSlots)
     pair = {slots[pair.first], slots[pair.second]};
   for (unsigned &scalar : change.renamed)
     scalar = slots[scalar];
@@ -143,7 +143,7 @@ static DataType typeOfFirst(ArrayRef<ProgramVariable> variables) {
     return variable.written && variable.written->type == first.written->type && variable.written->column == number &&
            variable.written->root == first.written->root && variable.component == first.component &&
            variable.sort == sortOf(columns[number].type) &&
-           (!scalar.hasBounds() ||
+           (!scalar.isRangeOrEnum() ||
             (variable.low && variable.low->numerator == scalar.low() && variable.high->numerator == scalar.high()));
   };
   if (!columns.empty() && columns.size() <= variables.size() && all_of(seq(columns.size()), isAsDeclared))
@@ -152,9 +152,9 @@ static DataType typeOfFirst(ArrayRef<ProgramVariable> variables) {
   return first.sort.kind == SortKind::Array ? DataType::array(scalar, first.sort.length) : scalar;
 }
 
-/// Sets DeclaredData::Slot::fixed to the initial values of a variable. Returns false, and sets nothing, unless all its
-/// columns have constant initializers within their domains.
-static bool fixInitialValues(const TypedSlots &declared, const ProgramSystem &system,
+/// Sets DeclaredData::Slot::fixedValue to the initial values of a variable. Returns false, and sets nothing, unless all
+/// its columns have constant initializers within their domains.
+static bool fixInitialValues(const DeclaredSlots &declared, const ProgramSystem &system,
                              MutableArrayRef<DeclaredData::Slot> slots) {
   std::vector<int64_t> values;
   for (const ProgramVariable &column :
@@ -169,11 +169,11 @@ static bool fixInitialValues(const TypedSlots &declared, const ProgramSystem &sy
     }
   }
   for (auto [number, value] : enumerate(values))
-    slots[declared.begin + number].fixed = value;
+    slots[declared.begin + number].fixedValue = value;
   return true;
 }
 
-static void addVariants(TypedSlots &declared, ArrayRef<StepPlan::AtLocation> locations,
+static void addVariants(DeclaredSlots &declared, ArrayRef<StepPlan::AtLocation> locations,
                         MutableArrayRef<DeclaredData::Slot> slots) {
   auto outlives = [&](unsigned slot, unsigned other) {
     return all_of(locations, [&](const StepPlan::AtLocation &at) {
@@ -182,11 +182,11 @@ static void addVariants(TypedSlots &declared, ArrayRef<StepPlan::AtLocation> loc
   };
   VariantsOfType variants(declared.type);
   bool isQueue = declared.type.innermost().is(DataType::Kind::Queue);
-  for (auto [slot, unused] : zip(declared.slots, variants.unused)) {
-    for (StepSymmetry::Exemption &exemption : unused)
+  for (auto [slot, unusedWhen] : zip(declared.slots, variants.unusedWhen)) {
+    for (StepSymmetry::Exemption &exemption : unusedWhen)
       if (outlives(declared.slots[exemption.slot], slot))
-        slots[slot].unused.push_back({declared.slots[exemption.slot], std::move(exemption.values)});
-    if (slots[slot].unused.size() != unused.size())
+        slots[slot].unusedWhen.push_back({declared.slots[exemption.slot], std::move(exemption.values)});
+    if (slots[slot].unusedWhen.size() != unusedWhen.size())
       declared.sites.clear();
     if (!isQueue)
       slots[slot].padding = std::clamp<int64_t>(0, slots[slot].domain.low, slots[slot].domain.high);
@@ -205,18 +205,18 @@ static void addVariants(TypedSlots &declared, ArrayRef<StepPlan::AtLocation> loc
     declared.sites.clear();
   }
   for (auto [inner, next] : zip(declared.sets, drop_begin(declared.sets, !declared.sets.empty())))
-    declared.nestsSets |= is_contained(next.items, inner.length);
+    declared.hasNestedSets |= is_contained(next.items, inner.length);
 }
 
 static void shortenLists(const ProgramSystem &system, unsigned longest, MutableArrayRef<DeclaredData::Slot> slots) {
   BitVector isShortened(slots.size());
   for (LengthSlot length : lengthSlotsOf(system))
-    if (DeclaredData::Slot &slot = slots[length.slot]; !slot.fixed && slot.domain.high > longest) {
+    if (DeclaredData::Slot &slot = slots[length.slot]; !slot.fixedValue && slot.domain.high > longest) {
       slot.domain.high = longest;
       isShortened.set(length.slot);
     }
   for (DeclaredData::Slot &slot : slots)
-    slot.isSpare = slot.padding && any_of(slot.unused, [&](const StepSymmetry::Exemption &exemption) {
+    slot.isSpare = slot.padding && any_of(slot.unusedWhen, [&](const StepSymmetry::Exemption &exemption) {
                      return isShortened[exemption.slot] && exemption.values.find_first_unset_in(0, longest + 1) < 0;
                    });
 }
@@ -229,7 +229,7 @@ DeclaredData::DeclaredData(const ProgramSystem &system, const StepPlan &plan, co
   for (const StaticStep &step : reductions.steps)
     isWritten |= step.access.writes;
   for (VariableId id = 0; id < system.variables.size();) {
-    TypedSlots declared{id, typeOfFirst(ArrayRef(system.variables).drop_front(id)), numbers.slotOf(id)};
+    DeclaredSlots declared{id, typeOfFirst(ArrayRef(system.variables).drop_front(id)), numbers.slotOf(id)};
     declared.slots.resize(declared.type.scalarCount());
     for (const std::vector<uint32_t> &scalars : scalarsByColumn(declared.type)) {
       for (auto [element, scalar] : enumerate(scalars))
@@ -250,10 +250,10 @@ DeclaredData::DeclaredData(const ProgramSystem &system, const StepPlan &plan, co
   if (reductions.longestList != 0)
     shortenLists(system, reductions.longestList, slots);
   slotsInUse = slots.size() - count_if(slots, std::mem_fn(&Slot::isSpare));
-  for (TypedSlots &variable : variables)
+  for (DeclaredSlots &variable : variables)
     variable.slotsInUse = count_if(variable.slots, [&](unsigned slot) { return !slots[slot].isSpare; });
-  for (const TypedSlots &variable : variables)
-    if (!variable.nestsSets)
+  for (const DeclaredSlots &variable : variables)
+    if (!variable.hasNestedSets)
       append_range(flatSets, variable.sets);
   for (const StepSymmetry::SortedSet &set : flatSets) {
     slots[set.length].isSizeOfFlatSet = true;

@@ -16,14 +16,15 @@ namespace tenon {
 /// The effect of a permutation of thread identities at one site.
 struct SiteChange {
   ValueRenaming values;
-  std::vector<std::pair<unsigned, unsigned>> moved = {}; ///< Simultaneous moves, from the first slot to the second.
+  std::vector<std::pair<unsigned, unsigned>> movedSlots =
+      {}; ///< Simultaneous moves, from the first slot to the second.
   std::vector<unsigned> renamed = {};
   /// Empty, or one for each renamed slot, in addition to the exemptions that follow from its type.
   std::vector<StepSymmetry::Exemption> exemptions = {};
 };
 
 /// A variable as declared in the source. It consists of consecutive variables of the system, with consecutive slots.
-struct TypedSlots {
+struct DeclaredSlots {
   /// Returns the effect of a renaming at a site, in terms of the system's slots.
   SiteChange changeAt(size_t site, ValueRenaming values) const;
 
@@ -34,7 +35,7 @@ struct TypedSlots {
   std::vector<SmallDomain> sites = {}; ///< The domain of each site.
   /// The sorted sets in the variable. An inner set comes before the enclosing one.
   std::vector<StepSymmetry::SortedSet> sets = {};
-  bool nestsSets = false;
+  bool hasNestedSets = false;
   size_t slotsInUse = 0; ///< The number of slots that are not spare.
 };
 
@@ -44,10 +45,10 @@ struct DeclaredData {
   struct Slot {
     VariableId variable = 0;
     SmallDomain domain;
-    llvm::SmallVector<StepSymmetry::Exemption, 0> unused = {}; ///< The slot is unused if one of these applies.
+    llvm::SmallVector<StepSymmetry::Exemption, 0> unusedWhen = {}; ///< The slot is unused if one of these applies.
     std::optional<int64_t> padding = {}; ///< The value of the slot while it is unused, if that is certain.
     /// The constant value of the slot, if its whole declared variable never changes. Such a variable has no sites.
-    std::optional<int64_t> fixed = {};
+    std::optional<int64_t> fixedValue = {};
     bool isSpare = false; ///< True if no list gets long enough to use the slot, so it always holds its padding.
     bool isInFlatSet = false, isSizeOfFlatSet = false;
   };
@@ -55,7 +56,7 @@ struct DeclaredData {
   /// The domains of list lengths are capped at StepReductions::longestList.
   DeclaredData(const ProgramSystem &system, const StepPlan &plan, const StepReductions &reductions);
 
-  std::vector<TypedSlots> variables;
+  std::vector<DeclaredSlots> variables;
   std::vector<Slot> slots;
   size_t slotsInUse = 0;                         ///< The number of slots that are not spare.
   std::vector<StepSymmetry::SortedSet> flatSets; ///< The sorted sets of the variables that have no nested sets.

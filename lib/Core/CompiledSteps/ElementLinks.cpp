@@ -140,7 +140,7 @@ void ElementLinker::run() {
   // own elements.
   if (const StaticStep::Part &last = step.parts.back();
       step.parts.size() > 1 && last.component == system.components.size() && last.from != ErrorLocation) {
-    Term waits = monitorWaits(system, last.from);
+    Term waits = monitorAllowsMoves(system, last.from);
     for (Term conjunct : waits->op() == TermOp::And ? waits->operands() : ArrayRef(waits))
       visited.insert(conjunct);
   }
@@ -152,7 +152,7 @@ void ElementLinker::run() {
   }
 }
 
-std::vector<DataLink> linksToElements(const SymmetrySubject &subject, const ValueMatching &values,
+std::vector<DataLink> linksToElements(const SymmetryContext &subject, const ValueMatching &values,
                                       const Budget &budget) {
   constexpr size_t MaxLinks = 200'000;
   constexpr Work WorkOfTerm = 40, MaxWork = 300 * WorkPerMillisecond;

@@ -11,7 +11,7 @@ namespace tenon {
 /// to the values that it is computed from, and a stored element to the elements that it is taken from. This recovers
 /// the rows and columns of a multidimensional array, which is flat here. The links only guide the guess of a symmetry,
 /// and none are returned if there would be too many.
-std::vector<DataLink> linksToElements(const SymmetrySubject &subject, const ValueMatching &values,
+std::vector<DataLink> linksToElements(const SymmetryContext &subject, const ValueMatching &values,
                                       const Budget &budget);
 
 } // namespace tenon

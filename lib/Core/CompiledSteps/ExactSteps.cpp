@@ -38,9 +38,9 @@ std::optional<int64_t> ExactSteps::codeOf(const Rational &number) {
     return static_cast<int64_t>(number.numerator);
   if (!hasCodes)
     return std::nullopt;
-  auto [entry, isNew] = codes.try_emplace(number, MarkOfSlot + 1 + std::ssize(coded));
+  auto [entry, isNew] = codes.try_emplace(number, MarkOfSlot + 1 + std::ssize(codedNumbers));
   if (isNew)
-    coded.push_back(&entry->first);
+    codedNumbers.push_back(&entry->first);
   return entry->second;
 }
 
@@ -63,7 +63,7 @@ DataValue ExactSteps::variableIn(ArrayRef<int64_t> row, VariableId variable) con
     if (number == MarkOfSlot)
       element = leastValue(system.variables[variable]).elements.front();
     else if (isCode(number))
-      element = *coded[number - MarkOfSlot - 1];
+      element = *codedNumbers[number - MarkOfSlot - 1];
   return value;
 }
 
@@ -163,7 +163,7 @@ std::vector<const FlatStep *> ExactSteps::stepsAt(const Place &place) {
   if (is_contained(ArrayRef(place).take_front(system.components.size()), ErrorLocation))
     return steps;
   for (auto [component, location] : enumerate(place))
-    for (uint32_t rule : location == ErrorLocation ? ArrayRef<uint32_t>() : rules.ledFrom(component, location))
+    for (uint32_t rule : location == ErrorLocation ? ArrayRef<uint32_t>() : rules.rulesLedFrom(component, location))
       append_range(steps, make_pointer_range(stepsOf(rule, place)));
   return steps;
 }
@@ -173,16 +173,16 @@ std::vector<const FlatStep *> ExactSteps::stepsAt(const Place &place) {
 //===----------------------------------------------------------------------===//
 
 DataValue ExactSteps::valueOf(Term term) {
-  if (!isPresentCoded)
-    return evaluator.evaluate(term, valuesIn(present));
-  return evaluate(term,
-                  [&](VariableId id) { return id < FirstInput ? variableIn(present, id) : inputs[id - FirstInput]; });
+  if (!currentRowHasCodes)
+    return evaluator.evaluate(term, valuesIn(currentRow));
+  return evaluate(
+      term, [&](VariableId id) { return id < FirstInput ? variableIn(currentRow, id) : inputs[id - FirstInput]; });
 }
 
 Rational ExactSteps::scalarOf(Term term) {
   if (isConstant(term))
     return term->constant();
-  return isPresentCoded ? valueOf(term).scalar() : evaluator.scalar(term, valuesIn(present));
+  return currentRowHasCodes ? valueOf(term).scalar() : evaluator.scalar(term, valuesIn(currentRow));
 }
 
 bool ExactSteps::isEnabled(const FlatStep &step, ArrayRef<int64_t> row, ArrayRef<DataValue> values) {
@@ -195,8 +195,8 @@ bool ExactSteps::isEnabled(const FlatStep &step, ArrayRef<int64_t> row, ArrayRef
     inputs = scalars;
   }
   evaluator.setInputs(inputs);
-  present = row;
-  isPresentCoded = !coded.empty() && any_of(row, [&](int64_t number) { return isCode(number); });
+  currentRow = row;
+  currentRowHasCodes = !codedNumbers.empty() && any_of(row, [&](int64_t number) { return isCode(number); });
   return isTrue(scalarOf(step.guard));
 }
 
@@ -215,7 +215,7 @@ bool ExactSteps::store(const Rational &value, int64_t &slot) {
 }
 
 bool ExactSteps::follow(const FlatStep &step, StateRow &next) {
-  next.assign(present.begin(), present.end());
+  next.assign(currentRow.begin(), currentRow.end());
   for (const auto &[slot, length, index, value] : step.stores) {
     if (value->sort().kind == SortKind::Array) {
       DataValue array = valueOf(value);

@@ -18,7 +18,7 @@ FiniteStates::FiniteStates(const ProgramSystem &source, bool keepsAll)
     : system(source), table(std::make_unique<StepTable>(source, planSteps(source, {.resetDead = !keepsAll}),
                                                         /*stopsAtViolation=*/false)),
       runner(std::make_unique<StepRunner>(*table, /*records=*/false)), terms(source.variables),
-      present(table->layout.words() + divideCeil(source.components.size(), 64)), next(present) {}
+      currentWords(table->layout.words() + divideCeil(source.components.size(), 64)), next(currentWords) {}
 FiniteStates::~FiniteStates() = default;
 
 //===----------------------------------------------------------------------===//
@@ -45,7 +45,7 @@ bool FiniteStates::canEnumerate(const ProgramSystem &system) {
 }
 
 FiniteStates::Words FiniteStates::wordsOf(uint32_t state) const {
-  Words words(present.size());
+  Words words(currentWords.size());
   std::memcpy(words.data(), states[state].data(), states[state].size());
   return words;
 }
@@ -119,7 +119,7 @@ const int64_t *FiniteStates::numbersOf(ArrayRef<DataValue> inputs, ArrayRef<int6
 void FiniteStates::fail(const PackedStep &step, ArrayRef<DataValue> inputs) {
   const PackedLayout &layout = table->layout;
   UnstoredState state;
-  unpack(next = present, state);
+  unpack(next = currentWords, state);
   for (auto [component, location] : step.targets)
     if (state.place[component] = location; location == ErrorLocation && component < system.components.size()) {
       layout.locations[component].set(next.data(), layout.locations[component].domain.low);
@@ -138,10 +138,10 @@ void FiniteStates::fail(const PackedStep &step, ArrayRef<DataValue> inputs) {
       field.set(next.data(), field.domain.low);
 }
 
-/// Computes `next` from `present` by a step. Returns false if the step rejects the inputs or a value does not fit.
+/// Computes `next` from `currentWords` by a step. Returns false if the step rejects the inputs or a value does not fit.
 bool FiniteStates::take(const PackedStep &step, ArrayRef<DataValue> inputs) {
   std::fill(next.begin(), next.end(), 0);
-  StepRunner::Result result = runner->takeWith(step, numbersOf(inputs), present.data(), next.data());
+  StepRunner::Result result = runner->takeStep(step, numbersOf(inputs), currentWords.data(), next.data());
   if (result == StepRunner::Result::Failed)
     fail(step, inputs);
   return result != StepRunner::Result::Disabled;
@@ -150,9 +150,9 @@ bool FiniteStates::take(const PackedStep &step, ArrayRef<DataValue> inputs) {
 void FiniteStates::addChoices(Offer offer, std::vector<Offer> &list) {
   if (offer.step->choices.empty())
     return list.push_back(std::move(offer));
-  StepRunner::Chosen rows;
-  runner->listChoices(*offer.step, present.data(), rows);
-  offer.isFiltered &= !offer.inputs.empty();
+  StepRunner::ChoiceRows rows;
+  runner->listChoices(*offer.step, currentWords.data(), rows);
+  offer.mayRejectInputs &= !offer.inputs.empty();
   for (uint64_t number = 0; number < rows.count; ++number) {
     offer.chosen = SmallVector<int64_t, 2>(rows.row(*offer.step, number));
     if (offer.inputs.empty() && !admits(offer, {}))
@@ -166,12 +166,12 @@ void FiniteStates::addChoices(Offer offer, std::vector<Offer> &list) {
 uint32_t FiniteStates::listOffers(std::vector<Offer> &list) {
   list.clear();
   uint32_t position = 0;
-  if (any_of(drop_begin(present, table->layout.words()), [](uint64_t failed) { return failed != 0; }))
+  if (any_of(drop_begin(currentWords, table->layout.words()), [](uint64_t failed) { return failed != 0; }))
     return position;
-  for (uint32_t component : table->leaders)
-    for (uint32_t rule : table->stations[table->stationOf(component, present.data())].rules)
-      for (auto [variant, step] : enumerate(runner->stepsOf(rule, present.data()))) {
-        if (step.inputCount != 0 && runner->guardHolds(step, position, present.data()))
+  for (uint32_t component : table->leadingComponents)
+    for (uint32_t rule : table->stations[table->stationOf(component, currentWords.data())].rules)
+      for (auto [variant, step] : enumerate(runner->stepsOf(rule, currentWords.data()))) {
+        if (step.inputCount != 0 && runner->guardHolds(step, position, currentWords.data()))
           addChoices({&table->rules[rule].transition->action, uint64_t(rule) << 32 | variant, position, step.received(),
                       step.source.movers, step.filter.term != nullptr, step.fails, &step, &step.source},
                      list);
@@ -185,7 +185,7 @@ uint64_t FiniteStates::initialCount() const {
 }
 
 void FiniteStates::initialStates(function_ref<bool(uint32_t)> visit) {
-  std::fill(present.begin(), present.end(), 0);
+  std::fill(currentWords.begin(), currentWords.end(), 0);
   bool goesOn = true;
   if (const PackedStep &first = table->start(); system.initialRows) {
     for (uint64_t number = 0; goesOn && number < first.inputCount; ++number)
@@ -200,9 +200,9 @@ void FiniteStates::initialStates(function_ref<bool(uint32_t)> visit) {
 }
 
 bool FiniteStates::successors(uint32_t state, uint64_t &maxSteps, function_ref<void(const Successor &)> visit) {
-  present = wordsOf(state);
-  listOffers(offered);
-  for (const Offer &offer : offered) {
+  currentWords = wordsOf(state);
+  listOffers(offerBuffer);
+  for (const Offer &offer : offerBuffer) {
     const PackedStep &step = *offer.step;
     if (step.inputCount > maxSteps || step.inputCount == UINT64_MAX)
       return false;
@@ -236,7 +236,7 @@ bool FiniteStates::start(function_ref<int64_t(SmallDomain)> choose, UnstoredStat
       value.elements.edit().emplace_back(
           DynamicAPInt(listed && is_contained(listed->variables, update.variable) ? *number++ : choose(field.domain)));
   }
-  std::fill(present.begin(), present.end(), 0);
+  std::fill(currentWords.begin(), currentWords.end(), 0);
   if (!take(table->start(), values))
     return false;
   unpack(next, state);
@@ -245,20 +245,20 @@ bool FiniteStates::start(function_ref<int64_t(SmallDomain)> choose, UnstoredStat
 
 uint32_t FiniteStates::offers(const UnstoredState &state, std::vector<Offer> &list) {
   const PackedLayout &layout = table->layout;
-  std::fill(present.begin(), present.end(), 0);
+  std::fill(currentWords.begin(), currentWords.end(), 0);
   if (is_contained(ArrayRef<Location>(state.place).take_front(system.components.size()), ErrorLocation)) {
     list.clear();
     return 0;
   }
   for (auto [field, location] : zip(layout.locations, state.place))
-    field.set(present.data(), static_cast<int32_t>(location));
+    field.set(currentWords.data(), static_cast<int32_t>(location));
   for (auto [field, number] : zip(layout.cells, state.row))
-    field.set(present.data(), number);
+    field.set(currentWords.data(), number);
   return listOffers(list);
 }
 
 bool FiniteStates::admits(const Offer &offer, ArrayRef<DataValue> inputs) {
-  return runner->holds(*offer.step, offer.step->filter, numbersOf(inputs, offer.chosen), present.data());
+  return runner->holds(*offer.step, offer.step->filter, numbersOf(inputs, offer.chosen), currentWords.data());
 }
 
 bool FiniteStates::follow(const Offer &offer, ArrayRef<DataValue> inputs, UnstoredState &state) {

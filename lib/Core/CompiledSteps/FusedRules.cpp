@@ -15,7 +15,8 @@ using namespace llvm;
 namespace tenon {
 
 /// Returns the conjuncts that all steps have in `part`, which selects their guard or their filter.
-static std::vector<Term> commonConditions(ArrayRef<const PackedStep *> steps, PackedCode::Root PackedStep::*part) {
+static std::vector<Term> commonConditions(ArrayRef<const PackedStep *> steps,
+                                          PackedCode::CompiledTerm PackedStep::*part) {
   std::vector<Term> common = steps.empty() ? ArrayRef<Term>() : conjunctsOf(steps.front()->*part);
   for (const PackedStep *step : steps)
     std::erase_if(common, [&](Term condition) { return !is_contained(conjunctsOf(step->*part), condition); });
@@ -25,8 +26,9 @@ static std::vector<Term> commonConditions(ArrayRef<const PackedStep *> steps, Pa
 static std::vector<PackedCode::Command> commandsOf(ArrayRef<const PackedStep *> steps, ArrayRef<Term> common) {
   std::vector<PackedCode::Command> commands;
   for (const PackedStep *step : steps) {
-    uint64_t head = uint64_t(step->wakes) << 32 | commands.size() | (step->fails ? SuccessorBuffer::ErrorFlag : 0);
-    commands.push_back({conjunctsExcept(*step, common), head, step->cleared, step->raised, step->updates});
+    uint64_t head =
+        uint64_t(step->wokenComponents) << 32 | commands.size() | (step->fails ? SuccessorBuffer::ErrorFlag : 0);
+    commands.push_back({conjunctsExcept(*step, common), head, step->bitsToClear, step->bitsToSet, step->updates});
   }
   return commands;
 }
@@ -38,11 +40,11 @@ static uint32_t addJointScan(ArrayRef<const PackedStep *> steps, ArrayRef<Term> 
                              PackedCode &code) {
   const StepInput &input = steps.front()->source.inputs[choice];
   uint32_t common = code.addScan(filters, input.name, FirstInput);
-  if (code.narrows(common))
+  if (code.scanDependsOnValue(common))
     return common;
   uint32_t joint = code.addUnion(
       to_vector<8>(map_range(steps, [&](const PackedStep *step) { return step->addScan(choice, code); })));
-  return code.narrows(joint) ? joint : common;
+  return code.scanDependsOnValue(joint) ? joint : common;
 }
 
 /// Compiles the rules of a part into one routine. The part gets no code if its steps choose among many values that no
@@ -62,7 +64,7 @@ void StepRunner::compile(RuleGroup::Part &part, const uint64_t *state) {
     failure = joint.condition;
     erase_if(commands, [](const PackedCode::Command &one) { return (one.head & SuccessorBuffer::ErrorFlag) != 0; });
     for (PackedCode::Command &command : commands)
-      erase_if(command.conditions, [&](Term condition) { return joint.otherwise.contains(condition); });
+      erase_if(command.conditions, [&](Term condition) { return joint.successConjuncts.contains(condition); });
   }
   ArrayRef<StepInput> inputs = part.steps.empty() ? ArrayRef<StepInput>() : ArrayRef(part.steps.front()->source.inputs);
   auto code = std::make_shared<PackedCode>(table.layout, inputs);
@@ -89,8 +91,8 @@ const RuleGroup::Part &StepRunner::withFailures(const RuleGroup::Part &part, con
 /// Divides the rules into parts, and compiles each fusible part into one routine. A rule can be fused if its steps
 /// depend on no partner and receive no inputs, and rules of one part must have the same choices. The code of bundles is
 /// cached across regroupings. With `onlyBundles`, only they are fused.
-std::vector<RuleGroup::Part> StepRunner::fuse(ArrayRef<uint32_t> rules, const uint64_t *state, bool onlyBundles) {
-  if (table.plan.namesSteps || table.needsAllLocations || keepsTrails)
+std::vector<RuleGroup::Part> StepRunner::fuseRules(ArrayRef<uint32_t> rules, const uint64_t *state, bool onlyBundles) {
+  if (table.plan.namesSteps || table.needsAllLocations || recordsSteps)
     return {{rules}};
   auto inputsOf = [&](uint32_t rule) {
     ArrayRef<PackedStep> steps = table.uncompiledStepsOf(rule, state);
@@ -105,7 +107,7 @@ std::vector<RuleGroup::Part> StepRunner::fuse(ArrayRef<uint32_t> rules, const ui
   // Keep a slow statement in a part of its own. It gains nothing from fusion, and progress messages can then name it.
   auto isApart = [&](uint32_t one, uint32_t other) {
     return !table.rules[one].bundle && statementOf(one) != statementOf(other) &&
-           (slow.contains(statementOf(one)) || slow.contains(statementOf(other)));
+           (slowStatements.contains(statementOf(one)) || slowStatements.contains(statementOf(other)));
   };
   std::vector<RuleGroup::Part> parts;
   for (; !rules.empty(); rules = rules.drop_front(parts.back().rules.size())) {
@@ -119,8 +121,8 @@ std::vector<RuleGroup::Part> StepRunner::fuse(ArrayRef<uint32_t> rules, const ui
              inputsOf(rule) == inputsOf(first) && !isApart(first, rule);
     })};
     part.omitsFailures = table.rules[first].bundle.has_value();
-    bool isWatched = any_of(part.rules, [&](uint32_t rule) { return table.rules[rule].isWatched; });
-    int64_t monitor = isWatched ? table.layout.locations.back().get(state) : 0;
+    bool dependsOnMonitor = any_of(part.rules, [&](uint32_t rule) { return table.rules[rule].dependsOnMonitor; });
+    int64_t monitor = dependsOnMonitor ? table.layout.locations.back().get(state) : 0;
     auto [known, isNew] = bundles.try_emplace({part.rules.vec(), monitor}, part);
     if (isNew)
       compile(known->second, state);

@@ -40,7 +40,7 @@ private:
     std::vector<BitField> cells; ///< The variable's fields, except those without bits.
     DenseSet<int64_t> values{};
     int64_t magnitude = 0;
-    size_t lastNewStateStep = 0; ///< The number of the last state in which the variable had a new value.
+    size_t lastNewValueAt = 0; ///< The number of the last state in which the variable had a new value.
   };
   struct State {
     const uint64_t *words;
@@ -59,7 +59,7 @@ private:
   std::vector<State> states;
   std::vector<uint32_t> deepest;
   std::priority_queue<std::pair<int, uint32_t>> youngest;
-  size_t lastNewStateStep = 0, mostValues = 0;
+  size_t lastNewValueAt = 0, mostValues = 0;
 };
 
 } // namespace
@@ -91,7 +91,7 @@ void GrowthSearch::add(ArrayRef<uint64_t> words, int age) {
       // Ignore the least value, which a dead variable is reset to.
       if (int64_t value = cell.get(words.data()); value != cell.domain.low && each.values.insert(value).second) {
         each.magnitude = std::max(each.magnitude, std::abs(value));
-        lastNewStateStep = each.lastNewStateStep = states.size();
+        lastNewValueAt = each.lastNewValueAt = states.size();
         mostValues = std::max<size_t>(mostValues, each.values.size());
         age = 0;
       }
@@ -123,7 +123,7 @@ std::optional<GrowingVariable> GrowthSearch::run(const Budget &budget) {
   add(std::vector<uint64_t>(words), 0);
   for (size_t done = 0; mostValues <= MaxValues && states.size() < room && !steps.isIncomplete(); ++done) {
     if (done == states.size() ||
-        states.size() > LeastStates + std::min(Patience * lastNewStateStep, MaxStates / FewValues * mostValues) ||
+        states.size() > LeastStates + std::min(Patience * lastNewValueAt, MaxStates / FewValues * mostValues) ||
         !meter.spend(WorkOfSuccessor * successors.size() + std::exchange(successors.reductionWork, 0)))
       return std::nullopt;
     State state = takeNext(done / Turn % 2 == 0);
@@ -139,7 +139,7 @@ std::optional<GrowingVariable> GrowthSearch::run(const Budget &budget) {
     int64_t weight = overflows ? each.magnitude + 1 : each.values.size();
     return layout.variables[each.variable].isScratch ? weight : 2 * weight;
   });
-  if (!overflows && (mostValues <= FewValues || Patience * worst.lastNewStateStep < states.size()))
+  if (!overflows && (mostValues <= FewValues || Patience * worst.lastNewValueAt < states.size()))
     return std::nullopt;
   return GrowingVariable{worst.variable, worst.values.size(), overflows};
 }
@@ -170,7 +170,7 @@ std::map<VariableId, std::set<int64_t>> sampleValues(ProgramSystem system, const
     variable.initial = constantOf(*system.terms, unset);
   }
   for (ListRoom room;;) {
-    GrowthSearch search(system, room.ofStates());
+    GrowthSearch search(system, room.stateRoom());
     search.run(budget);
     if (!room.growIfOutgrown(search.searched()))
       return search.valuesSeen();
@@ -179,7 +179,7 @@ std::map<VariableId, std::set<int64_t>> sampleValues(ProgramSystem system, const
 
 std::optional<GrowingVariable> findGrowingVariable(const ProgramSystem &system, const Budget &budget) {
   for (ListRoom room;;) {
-    GrowthSearch search(system, room.ofStates());
+    GrowthSearch search(system, room.stateRoom());
     std::optional<GrowingVariable> found = search.run(budget);
     if (!room.growIfOutgrown(search.searched()))
       return found;

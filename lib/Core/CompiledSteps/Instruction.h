@@ -13,25 +13,25 @@ namespace tenon {
 /// array reads as 0, and writing it has no effect.
 enum class Opcode : uint8_t {
   // These set the register `to`.
-  Constant, ///< The constant x.
-  Cell, ///< The bits x of state word b, shifted right by `bits`, plus y.
-  Element, ///< Element [a] of the x cells from cell b on.
-  ListedFlag, ///< Element [a] of variable b, a set of x flags that is stored as a list.
+  Constant,      ///< The constant x.
+  Cell,          ///< The bits x of state word b, shifted right by `bits`, plus y.
+  Element,       ///< Element [a] of the x cells from cell b on.
+  ListedFlag,    ///< Element [a] of variable b, a set of x flags that is stored as a list.
   BufferElement, ///< Element [a] of the x elements of buffer [b].
-  Input, ///< The input scalar with index b.
-  InputElement, ///< Element [a] of the x input scalars from index b on.
+  Input,         ///< The input scalar with index b.
+  InputElement,  ///< Element [a] of the x input scalars from index b on.
   Scale,         ///< [a] * x + y
   ScaleAndAdd,   ///< [a] * x + [b] + y
-  Operate, ///< The result of `op` on [a] and [b], truncated to `bits` bits unless that is 0.
-  SetIndex, ///< The value [a]. Advances the clock number `bits`, which invalidates cached results (MachineCode.h).
-  Demand, ///< The result of routine b, which is cached until one of the clocks in the mask x advances.
-  Call, ///< The result of routine b, which gets [a] in register x.
-  GiveUp, ///< An arbitrary value. Marks the run as not exact.
+  Operate,       ///< The result of `op` on [a] and [b], truncated to `bits` bits unless that is 0.
+  SetIndex,      ///< The value [a]. Advances the clock number `bits`, which invalidates cached results (MachineCode.h).
+  Demand,        ///< The result of routine b, which is cached until one of the clocks in the mask x advances.
+  Call,          ///< The result of routine b, which gets [a] in register x.
+  GiveUp,        ///< An arbitrary value. Marks the run as not exact.
 
   // These branch to `yes` if their condition holds, and otherwise to `no`.
-  Jump, ///< Always branches to `yes`.
+  Jump,        ///< Always branches to `yes`.
   IfBitsEqual, ///< The bits x of state word b equal y.
-  IfBitsLess, ///< The bits x of state word b are less than y.
+  IfBitsLess,  ///< The bits x of state word b are less than y.
   IfEqualTo,   ///< [a] == x
   IfLessThan,  ///< [a] < x
   IfEqual,     ///< [a] == [b]

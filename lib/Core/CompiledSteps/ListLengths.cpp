@@ -16,7 +16,7 @@ namespace tenon {
 
 /// Returns the list or sorted set type whose length this column of a type stores, or nullopt for any other column.
 static std::optional<DataType> sequenceOfColumn(DataType type, uint32_t column) {
-  if (!type.isPadded())
+  if (!type.mayHaveUnusedSlots())
     return std::nullopt;
   if (type.isSequence() && column == 0)
     return type;
@@ -78,7 +78,7 @@ std::vector<ProgramVariable> withShortLists(std::vector<ProgramVariable> variabl
 /// first `listLength`.
 static void addSpareElements(DataType type, uint32_t column, unsigned listLength, BitVector &spare) {
   uint32_t length = type.columns()[column].length();
-  if (!type.isPadded())
+  if (!type.mayHaveUnusedSlots())
     return spare.resize(spare.size() + length);
   if (type.isArray() || (type.isSequence() && column != 0)) {
     size_t end = spare.size() + length;
@@ -94,7 +94,8 @@ static void addSpareElements(DataType type, uint32_t column, unsigned listLength
 
 BitVector spareElementsOf(const ProgramVariable &variable, unsigned listLength) {
   BitVector spare;
-  if (const ColumnPath *written = variable.written.get(); listLength != 0 && written && written->type.isPadded())
+  if (const ColumnPath *written = variable.written.get();
+      listLength != 0 && written && written->type.mayHaveUnusedSlots())
     addSpareElements(written->type, written->column, listLength, spare);
   return spare.size() == variable.sort.length ? spare : BitVector(variable.sort.length);
 }
@@ -128,7 +129,7 @@ static int64_t longestListOnClimb(CompiledSteps::Generator &generator, unsigned 
 
 unsigned CompiledSteps::longestListOnWalks() {
   constexpr unsigned Steps = 2000, StepsOfWalk = 500;
-  StepTable &walked = loops ? *loops : *table;
+  StepTable &walked = unexpandedTable ? *unexpandedTable : *table;
   std::vector<LengthSlot> lengths = lengthSlotsOf(walked.system);
   auto longestIn = [&](const uint64_t *packed) {
     int64_t most = 0;
@@ -157,15 +158,15 @@ unsigned CompiledSteps::longestListOnWalks() {
 }
 
 bool ListRoom::needsLengthGuess(const ProgramSystem &system) const {
-  return proved == 0 && room.items != 0 && hasLongLists(system.variables);
+  return provedLength == 0 && room.items != 0 && hasLongLists(system.variables);
 }
 
 /// Keeps the full capacity if the walks have used at least two thirds of it, because a restart costs more than a few
 /// spare elements.
 void ListRoom::guessLengths(const ProgramSystem &system, CompiledSteps &steps) {
   unsigned capacity = greatestCapacityOf(system), longest = std::max(steps.longestListOnWalks(), 1U);
-  proved = 2 * capacity > 3 * longest ? longest : capacity;
-  room.items = proved + divideCeil(proved, 3);
+  provedLength = 2 * capacity > 3 * longest ? longest : capacity;
+  room.items = provedLength + divideCeil(provedLength, 3);
 }
 
 static constexpr unsigned GrowthOfItems = 2, GrowthOfFlags = 4;
@@ -175,8 +176,8 @@ bool ListRoom::growIfOutgrown(const CompiledSteps &steps) {
   if (!steps.isIncomplete() || !(plan.limitsLists || steps.hasLists()))
     return false;
   if (plan.limitsLists)
-    proved += std::max(2U, proved / 2);
-  room.items = std::max(room.items, plan.limitsLists ? proved : GrowthOfItems * plan.room.items);
+    provedLength += std::max(2U, provedLength / 2);
+  room.items = std::max(room.items, plan.limitsLists ? provedLength : GrowthOfItems * plan.room.items);
   room.flags = std::max(room.flags, SaturatingMultiply(GrowthOfFlags, plan.room.flags));
   return true;
 }

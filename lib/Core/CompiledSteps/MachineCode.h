@@ -16,11 +16,11 @@ namespace tenon {
 
 /// A clock records when a value last changed, which invalidates cached results. The inputs have the first clock, and
 /// the loop indices share the others.
-constexpr unsigned ClocksOfMachine = 32;
+constexpr unsigned ClockCount = 32;
 constexpr Work WorkOfInstruction = 3, WorkOfRoutine = 3;
 
 /// The cached result of a routine, valid unless something that it depends on has changed since `epoch`.
-struct KnownResult {
+struct CachedResult {
   uint64_t epoch = 0;
   int64_t value = 0;
 };
@@ -31,13 +31,13 @@ struct MachineFrame {
   const uint64_t *state = nullptr;
   uint64_t *successor = nullptr, *nextOutcome = nullptr;
   const int64_t *inputs = nullptr;
-  uint64_t *noted = nullptr; ///< The bits that have been read or written.
-  KnownResult *known = nullptr;
+  uint64_t *accessedBits = nullptr; ///< The bits that have been read or written.
+  CachedResult *known = nullptr;
   uint64_t epoch = 0, loadedAt = 0;
   /// For each clock, the epoch of its last change. No result depends on the last clock.
-  uint64_t changedAt[ClocksOfMachine + 1] = {};
+  uint64_t changedAt[ClockCount + 1] = {};
   size_t outcomesLeft = 0;
-  int64_t roundsLeft = 0;
+  int64_t iterationsLeft = 0;
   Work work = 0; ///< The machine adds its work here.
   bool isExact = true;
   /// Runs an instruction that has no machine code. It returns the outcome of a test.

@@ -15,7 +15,8 @@ using namespace llvm;
 namespace tenon {
 
 /// Appends the first `count` elements of an array to `key`, as text that is the same for fast and exact evaluation.
-static void spellElements(PackedCode::Root array, int64_t count, PackedMachine &machine, SmallVectorImpl<char> &key) {
+static void spellElements(PackedCode::CompiledTerm array, int64_t count, PackedMachine &machine,
+                          SmallVectorImpl<char> &key) {
   raw_svector_ostream text(key);
   std::optional<DataValue> exact;
   for (int64_t position = 0; position < count; ++position) {
@@ -35,11 +36,11 @@ static void spellElements(PackedCode::Root array, int64_t count, PackedMachine &
 
 /// Appends the values of a fairness duty to `key`. After the values, `row` has one count for each array among them,
 /// which says how many of its elements are in use.
-static void spellDuty(ArrayRef<PackedCode::Root> row, PackedMachine &machine, SmallVectorImpl<char> &key) {
-  auto isArray = [](PackedCode::Root value) { return value.term->sort().kind == SortKind::Array; };
+static void spellDuty(ArrayRef<PackedCode::CompiledTerm> row, PackedMachine &machine, SmallVectorImpl<char> &key) {
+  auto isArray = [](PackedCode::CompiledTerm value) { return value.term->sort().kind == SortKind::Array; };
   size_t arrays = count_if(row, isArray);
-  const PackedCode::Root *used = row.end() - arrays;
-  for (PackedCode::Root value : row.drop_back(arrays)) {
+  const PackedCode::CompiledTerm *used = row.end() - arrays;
+  for (PackedCode::CompiledTerm value : row.drop_back(arrays)) {
     if (!isArray(value)) {
       machine.appendKey(value, key);
       continue;
@@ -55,19 +56,20 @@ static void spellDuty(ArrayRef<PackedCode::Root> row, PackedMachine &machine, Sm
 /// Returns the action that names the loaded step (StepPlan::namesSteps), and registers it if it is new. All bits that
 /// the name depends on are marked as touched, so the action can be cached with the outcome.
 Action StepRunner::nameOf(const PackedStep &step, const uint64_t *state, const uint64_t *after) {
-  bool changesReader = false;
-  for (auto [word, bits] : enumerate(step.bitsOfReader))
-    changesReader |= ((state[word] ^ after[word]) & bits) != 0;
+  bool changesSharedOrReader = false;
+  for (auto [word, bits] : enumerate(step.sharedOrReaderBits))
+    changesSharedOrReader |= ((state[word] ^ after[word]) & bits) != 0;
   bool overwrites = step.source.overwrites && machine.holds(step.overwrites);
   auto address = reinterpret_cast<uintptr_t>(&step);
   SmallString<64> key(StringRef(reinterpret_cast<const char *>(&address), sizeof(address)));
-  key.append({isEager ? "e" : "-", changesReader ? "c" : "-", overwrites ? "o" : "-"});
+  key.append({isEager ? "e" : "-", changesSharedOrReader ? "c" : "-", overwrites ? "o" : "-"});
   MessageReader message(step, machine);
   message.appendKey(key);
   bool changesState =
       !step.duties.empty() && (step.fails || step.source.isCut || !std::equal(state, state + words, after));
   std::vector<std::string> dutyValues;
-  for (ArrayRef<PackedCode::Root> values : changesState ? ArrayRef(step.duties) : ArrayRef(step.duties).take_front(0)) {
+  for (ArrayRef<PackedCode::CompiledTerm> values :
+       changesState ? ArrayRef(step.duties) : ArrayRef(step.duties).take_front(0)) {
     size_t first = (key += '/').size();
     spellDuty(values, machine, key);
     dutyValues.emplace_back(key.substr(first));
@@ -79,8 +81,8 @@ Action StepRunner::nameOf(const PackedStep &step, const uint64_t *state, const u
   std::lock_guard guard(table.named.lock);
   auto [entry, isNew] = table.named.actions.try_emplace(key, table.named.steps.size());
   if (isNew)
-    table.named.steps.push_back(
-        {&step.source, message.values(), isEager, changesReader, overwrites, changesState, std::move(dutyValues)});
+    table.named.steps.push_back({&step.source, message.values(), isEager, changesSharedOrReader, overwrites,
+                                 changesState, std::move(dutyValues)});
   return names[key] = entry->second;
 }
 
@@ -120,7 +122,7 @@ std::optional<DataValue> CompiledSteps::valueIn(const uint64_t *state, VariableI
 
 std::function<bool(const uint64_t *)> CompiledSteps::testOf(Term condition) const {
   PackedCode code(table->layout, {});
-  PackedCode::Root root = code.add(condition);
+  PackedCode::CompiledTerm root = code.add(condition);
   return [code, root, machine = PackedMachine(table->layout)](const uint64_t *state) mutable {
     machine.load(code, state, nullptr);
     return machine.holds(root);
@@ -129,13 +131,13 @@ std::function<bool(const uint64_t *)> CompiledSteps::testOf(Term condition) cons
 
 std::function<void(const uint64_t *, SmallVectorImpl<char> &)> CompiledSteps::keyOf(ArrayRef<Term> scalars) const {
   PackedCode code(table->layout, {});
-  std::vector<PackedCode::Root> roots;
+  std::vector<PackedCode::CompiledTerm> roots;
   for (Term scalar : scalars)
     roots.push_back(code.add(scalar));
   return
       [code, roots, machine = PackedMachine(table->layout)](const uint64_t *state, SmallVectorImpl<char> &key) mutable {
         machine.load(code, state, nullptr);
-        for (PackedCode::Root root : roots) {
+        for (PackedCode::CompiledTerm root : roots) {
           // If the machine cannot give the number in 64 bits, evaluate it exactly and clamp it.
           SmallString<16> spelled;
           machine.appendKey(root, spelled);

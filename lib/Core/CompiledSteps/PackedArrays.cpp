@@ -41,8 +41,8 @@ static int64_t moveElements(int64_t length, int64_t at, int64_t count, int64_t s
 }
 
 int64_t PackedMachine::elementIn(const uint64_t *from, VariableId variable, int64_t position) {
-  if (layout.isListed(variable))
-    return layout.flags[variable].next(from, position, position, touched.data()) == position;
+  if (layout.isStoredAsList(variable))
+    return layout.flags[variable].next(from, position, position, touchedBits.data()) == position;
   return read(layout.cellsOf(variable)[position], from);
 }
 
@@ -73,7 +73,7 @@ void PackedMachine::writeBuffer(VariableId variable, const ArrayBuffer &buffer) 
   };
   bool isOwn = buffer.base == ArrayBuffer::Base::Variable && buffer.number == variable;
   if (!isOwn && layout.flags[variable].length != 0) {
-    layout.flags[variable].clear(successor, touched.data());
+    layout.flags[variable].clear(successor, touchedBits.data());
     for (int64_t at = nextInBuffer(buffer, 0, length - 1); at < length; at = nextInBuffer(buffer, at + 1, length - 1))
       writeBase(at);
   } else if (!isOwn) {
@@ -98,7 +98,7 @@ void PackedMachine::writeBuffer(VariableId variable, const ArrayBuffer &buffer) 
 /// if they do not.
 bool PackedMachine::moveWithinWord(VariableId variable, int64_t at, int64_t count, int64_t shift) {
   const PackedLayout::Room &room = layout.rooms[variable];
-  if (!room.isEven || at < 0 || count > room.end - at || shift < -at || shift > room.end - at - count)
+  if (!room.hasUniformCells || at < 0 || count > room.end - at || shift < -at || shift > room.end - at - count)
     return false;
   const BitField *to = &layout.cells[layout.rows.offset(variable) + at], *from = to + shift;
   if (to->word != to[count - 1].word || from->word != to->word || from[count - 1].word != to->word)
@@ -108,7 +108,7 @@ bool PackedMachine::moveWithinWord(VariableId variable, int64_t at, int64_t coun
   };
   uint64_t &word = successor[to->word];
   word = (word & ~bitsOf(to)) | (word & bitsOf(from)) >> from->shift << to->shift;
-  touched[to->word] |= bitsOf(to) | bitsOf(from);
+  touchedBits[to->word] |= bitsOf(to) | bitsOf(from);
   work += WorkOfElement;
   return true;
 }
@@ -126,7 +126,7 @@ void PackedMachine::runOnArrays(const Instruction &i) {
   case Opcode::MoveCells:
     if (registers[i.b] <= 0 || moveWithinWord(i.y, a, registers[i.b], registers[i.to]))
       break;
-    if (!layout.isListed(i.y)) {
+    if (!layout.isStoredAsList(i.y)) {
       ArrayRef<BitField> cells = layout.cellsOf(i.y);
       return move(
           std::ssize(cells), [&](int64_t from) { return read(cells[from], successor); },

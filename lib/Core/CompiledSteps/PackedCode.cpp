@@ -34,63 +34,63 @@ bool PackedCode::fitsRegisters(Term term) const {
     return false;
   if (isConstant(term))
     return term->constant().numerator >= INT64_MIN && term->constant().numerator <= INT64_MAX;
-  return knowsInputs || !isArray || term->op() != TermOp::Variable || term->variable() < FirstInput;
+  return hasInputLayout || !isArray || term->op() != TermOp::Variable || term->variable() < FirstInput;
 }
 
 /// Computes the Usage of a term whose operands have been analyzed, and marks these as shared or loop-invariant.
-PackedCode::Usage PackedCode::analyze(Term term) {
+PackedCode::TermInfo PackedCode::analyze(Term term) {
   constexpr uint16_t MaxDepth = 500; // Limits the recursion of the compiler and of the routines.
   if (term->op() == TermOp::Index)
     return {.clocks = uint32_t(2) << indexCount++ % (Clocks - 1),
             .argument = registerCount++,
-            .isTooHard = !fitsRegisters(term)};
-  Usage usage{.clocks = term->op() == TermOp::Variable && term->variable() >= FirstInput};
+            .needsExactEval = !fitsRegisters(term)};
+  TermInfo usage{.clocks = term->op() == TermOp::Variable && term->variable() >= FirstInput};
   bool loops = isBinder(term->op()) || term->op() == TermOp::Loop ||
                (term->op() == TermOp::Equal && term->operand(0)->sort().kind == SortKind::Array);
   usage.weight = loops ? UINT8_MAX : !isConstant(term);
   if (term->op() == TermOp::Loop)
     usage.argument = std::exchange(registerCount, registerCount + LoopParts(term).values.size());
   for (Term index : term->freeIndices())
-    usage.clocks |= usageOf(index).clocks;
+    usage.clocks |= infoOf(index).clocks;
   for (Term operand : term->operands()) {
-    const Usage &part = usageOf(operand);
+    const TermInfo &part = infoOf(operand);
     usage.depth = std::clamp<uint16_t>(part.depth + 1, usage.depth, MaxDepth);
     // A Result does not add the weight of its loop, which has its own routine.
     usage.weight = SaturatingAdd<uint8_t>(usage.weight, term->op() == TermOp::Result ? 0 : part.weight);
     usage.clocks |= part.clocks & 1;
   }
   for (Term operand : term->operands()) {
-    Usage &part = usageOf(operand);
+    TermInfo &part = infoOf(operand);
     part.isShared = std::exchange(part.isUsed, true);
     part.isInvariant |= (usage.clocks & ~part.clocks) != 0 && !isBinder(term->op()) && term->op() != TermOp::Loop;
   }
-  usage.isTooHard = usage.depth == MaxDepth || !fitsRegisters(term);
+  usage.needsExactEval = usage.depth == MaxDepth || !fitsRegisters(term);
   return usage;
 }
 
 void PackedCode::analyzeAll(Term term) {
   SmallVector<std::pair<Term, unsigned>, 16> open;
-  if (!usages.contains(term))
+  if (!termInfos.contains(term))
     open.emplace_back(term, 0);
   while (!open.empty()) {
     auto &[part, done] = open.back();
     if (done == part->operands().size()) {
-      usages.try_emplace(part, analyze(part));
+      termInfos.try_emplace(part, analyze(part));
       open.pop_back();
-    } else if (Term operand = part->operand(done++); !usages.contains(operand)) {
+    } else if (Term operand = part->operand(done++); !termInfos.contains(operand)) {
       open.emplace_back(operand, 0);
     }
   }
 }
 
-void PackedCode::announce(Term term) {
+void PackedCode::declareTerm(Term term) {
   analyzeAll(term);
-  Usage &usage = usageOf(term);
+  TermInfo &usage = infoOf(term);
   usage.isShared = std::exchange(usage.isUsed, true);
 }
 
 uint32_t PackedCode::routineOf(Term term) {
-  Usage &usage = usageOf(term);
+  TermInfo &usage = infoOf(term);
   if (usage.routine == None)
     usage.routine = RoutineBuilder(*this).buildValue(term);
   return usage.routine;
@@ -104,32 +104,32 @@ uint32_t PackedCode::assignmentOf(Target target, Term value) {
   return assignments[key] = routine;
 }
 
-PackedCode::Root PackedCode::add(Term term) {
+PackedCode::CompiledTerm PackedCode::add(Term term) {
   analyzeAll(term);
   return {term, routineOf(term)};
 }
 
-PackedCode::Root PackedCode::addAssignment(VariableId variable, Term value) {
+PackedCode::CompiledTerm PackedCode::addAssignment(VariableId variable, Term value) {
   analyzeAll(value);
   return {value, RoutineBuilder(*this).buildAssignment({variable}, value)};
 }
 
 void PackedCode::translate(bool recordsAccesses) {
-  translations[recordsAccesses].isMade = true;
+  translations[recordsAccesses].wasAttempted = true;
   translations[recordsAccesses].code = makeMachineCode(
       instructions, to_vector(map_range(routines, [](Routine one) { return one.start; })), layout, recordsAccesses);
 }
 
 uint32_t PackedCode::addCommands(ArrayRef<Term> common, Term excluded, ArrayRef<Command> commands) {
   for (Term condition : common)
-    announce(condition);
+    declareTerm(condition);
   if (excluded)
-    announce(excluded);
+    declareTerm(excluded);
   for (const Command &command : commands) {
     for (Term condition : command.conditions)
-      announce(condition);
-    for (Root value : make_second_range(command.updates))
-      announce(value.term);
+      declareTerm(condition);
+    for (CompiledTerm value : make_second_range(command.updates))
+      declareTerm(value.term);
   }
   return RoutineBuilder(*this).buildCommands(common, excluded, commands);
 }

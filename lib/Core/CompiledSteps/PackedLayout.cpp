@@ -41,7 +41,7 @@ PackedLayout::PackedLayout(const ProgramSystem &system, StateRoom wanted, const 
     if (set.length != 0 && mayShorten && LeastSaving * wanted.flags * Log2_64_Ceil(sort.length + 1) <= sort.length)
       while (set.list.size() < wanted.flags)
         set.list.push_back(fieldFor({0, set.length}));
-    isShortened |= spare.any() || !set.list.empty();
+    hasReducedRoom |= spare.any() || !set.list.empty();
     SmallDomain domain = *FiniteStates::domainOf(variables[id]);
     Room &room = rooms[id] = {spare.find_last_unset() + 1, std::clamp<int64_t>(0, domain.low, domain.high)};
     for (size_t i = 0; set.list.empty() && i < rows.size(id); ++i)
@@ -51,11 +51,11 @@ PackedLayout::PackedLayout(const ProgramSystem &system, StateRoom wanted, const 
     if (spare.any() && set.list.empty())
       room.spare = spare;
     ArrayRef<BitField> own = ArrayRef(cells).slice(rows.offset(id), room.end);
-    room.isEven = all_of(own, [&](const BitField &cell) {
+    room.hasUniformCells = all_of(own, [&](const BitField &cell) {
       return cell.mask != 0 && cell.domain.low == own.front().domain.low && cell.domain.high == own.front().domain.high;
     });
   };
-  hasBegun = fieldFor({0, 1});
+  startedBit = fieldFor({0, 1});
   for (auto [component, program] : enumerate(system.components)) {
     locations.push_back(fieldFor({0, std::max<int64_t>(std::ssize(program.locations), 1) - 1}));
     for (auto [id, variable] : enumerate(system.variables))

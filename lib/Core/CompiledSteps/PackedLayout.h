@@ -23,10 +23,10 @@ struct PackedLayout {
   explicit PackedLayout(llvm::ArrayRef<ProgramVariable> rowVariables);
 
   size_t words() const { return ends.size(); }
-  bool isListed(VariableId id) const { return !flags[id].list.empty(); }
-  /// Returns the field of each element, or the list entries if the variable isListed().
+  bool isStoredAsList(VariableId id) const { return !flags[id].list.empty(); }
+  /// Returns the field of each element, or the list entries if the variable isStoredAsList().
   llvm::ArrayRef<BitField> cellsOf(VariableId id) const {
-    if (isListed(id))
+    if (isStoredAsList(id))
       return flags[id].list;
     return llvm::ArrayRef(cells).slice(rows.offset(id), rows.size(id));
   }
@@ -39,21 +39,21 @@ struct PackedLayout {
   /// The space of a variable. Its elements from `end` on have no bits, and can only be `padding`.
   struct Room {
     int64_t end = 0, padding = 0;
-    bool isEven = false; ///< True if all elements before `end` have the same domain, and bits for it.
+    bool hasUniformCells = false; ///< True if all elements before `end` have the same domain, and bits for it.
     /// The elements that can only be `padding`, or empty if there are none. Nested lists also have some before `end`.
     llvm::BitVector spare = {};
   };
 
   llvm::ArrayRef<ProgramVariable> variables;
   RowLayout rows;
-  BitField hasBegun;               ///< This field is 0 only in the zero vector, the state before the initial ones.
+  BitField startedBit;             ///< This field is 0 only in the zero vector, the state before the initial ones.
   std::vector<BitField> locations; ///< The location field of each component, with the monitor last.
-  /// The field of each scalar, in RowLayout order. It has no bits if the variable isListed().
+  /// The field of each scalar, in RowLayout order. It has no bits if the variable isStoredAsList().
   std::vector<BitField> cells;
   std::vector<PackedFlags> flags; ///< For each variable, its representation as a set of flags, if it is one.
-  std::vector<Room> rooms; ///< The space of each variable.
-  bool isShortened = false;        ///< True if some variable lacks room for some of its values.
-  std::vector<uint64_t> ends{0};   ///< The highest bit of each field.
+  std::vector<Room> rooms;        ///< The space of each variable.
+  bool hasReducedRoom = false;    ///< True if some variable lacks room for some of its values.
+  std::vector<uint64_t> ends{0};  ///< The highest bit of each field.
 };
 
 } // namespace tenon

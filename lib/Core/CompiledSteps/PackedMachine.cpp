@@ -30,7 +30,7 @@ static std::optional<int64_t> smallPower(int64_t base, int64_t exponent) {
 }
 
 /// Applies an operator like applyScalar(), but on 64-bit numbers. Gives up on overflow.
-int64_t PackedMachine::combine(TermOp op, unsigned width, int64_t a, int64_t b) {
+int64_t PackedMachine::applyOperator(TermOp op, unsigned width, int64_t a, int64_t b) {
   switch (op) {
   case TermOp::Minimum:
     return std::min(a, b);
@@ -73,23 +73,23 @@ int64_t PackedMachine::combine(TermOp op, unsigned width, int64_t a, int64_t b) 
 }
 
 void PackedMachine::writeElement(VariableId variable, int64_t index, int64_t value) {
-  if (!layout.isListed(variable))
+  if (!layout.isStoredAsList(variable))
     write(layout.cellsOf(variable)[index], value);
-  else if (!layout.flags[variable].set(successor, index, value != 0, touched.data()))
+  else if (!layout.flags[variable].set(successor, index, value != 0, touchedBits.data()))
     giveUp();
 }
 
-inline void PackedMachine::openOutcome(uint64_t head) {
+inline void PackedMachine::beginOutcome(uint64_t head) {
   *nextOutcome = head;
   successor = nextOutcome + 1;
-  nextOutcome = std::copy_n(state, touched.size(), successor);
+  nextOutcome = std::copy_n(state, touchedBits.size(), successor);
 }
 
-inline int64_t PackedMachine::demand(uint32_t routine) {
+inline int64_t PackedMachine::cachedResultOf(uint32_t routine) {
   uint64_t changed = loadedAt;
   for (uint32_t clocks = code->routines[routine].clocks; clocks != 0; clocks &= clocks - 1)
     changed = std::max(changed, changedAt[countr_zero(clocks)]);
-  KnownResult &result = known[routine];
+  CachedResult &result = known[routine];
   if (result.epoch < changed && isExact) {
     result.value = run(routine);
     result.epoch = isExact ? epoch : 0;
@@ -99,14 +99,14 @@ inline int64_t PackedMachine::demand(uint32_t routine) {
 
 bool PackedMachine::advanceLoop(const Instruction &next) {
   int64_t from = registers[next.a], last = registers[next.b];
-  if (from < -MaxIndex || last > MaxIndex || roundsLeft < 0)
+  if (from < -MaxIndex || last > MaxIndex || iterationsLeft < 0)
     giveUp();
   if (!isExact)
     return false;
   int64_t value = next.x == 0 ? from : nextCandidate(next.x, from, last);
   if (value > last)
     return false;
-  roundsLeft -= next.y;
+  iterationsLeft -= next.y;
   changedAt[next.bits] = ++epoch;
   registers[next.to] = value;
   registers[next.a] = value + 1;
@@ -119,18 +119,18 @@ static bool isInside(int64_t position, int64_t length) {
 
 /// Runs one of the rare instructions. Keeping them out of runFrom() lets the compiler keep that loop's variables in
 /// registers.
-LLVM_ATTRIBUTE_NOINLINE void PackedMachine::runRare(const Instruction &instruction) {
+LLVM_ATTRIBUTE_NOINLINE void PackedMachine::runRareInstruction(const Instruction &instruction) {
   int64_t a = registers[instruction.a], &result = registers[instruction.to];
   uint32_t b = instruction.b;
   switch (instruction.code) {
   case Opcode::ListedFlag:
-    result = isInside(a, instruction.x) && layout.flags[b].next(state, a, a, touched.data()) == a;
+    result = isInside(a, instruction.x) && layout.flags[b].next(state, a, a, touchedBits.data()) == a;
     break;
   case Opcode::InputElement:
     result = isInside(a, instruction.x) ? inputs[b + a] : 0;
     break;
   case Opcode::Operate:
-    result = combine(instruction.op, instruction.bits, a, registers[b]);
+    result = applyOperator(instruction.op, instruction.bits, a, registers[b]);
     if (instruction.bits != 0)
       result &= (int64_t(1) << instruction.bits) - 1;
     break;
@@ -147,7 +147,7 @@ LLVM_ATTRIBUTE_NOINLINE void PackedMachine::runRare(const Instruction &instructi
       writeElement(instruction.y, registers[b], a);
     break;
   case Opcode::ClearFlags:
-    layout.flags[instruction.y].clear(successor, touched.data());
+    layout.flags[instruction.y].clear(successor, touchedBits.data());
     break;
   case Opcode::GiveUp:
     giveUp();
@@ -166,7 +166,7 @@ template <bool IsSingle> int64_t PackedMachine::runFrom(const Instruction *next)
   for (Work done = 1;; ++done) {
     const Instruction &i = *next++;
     auto bits = [&] {
-      touched.data()[i.b] |= i.x;
+      touchedBits.data()[i.b] |= i.x;
       return state[i.b] & i.x;
     };
     auto branch = [&](bool holds) { next = holds ? &i + i.yes : &i + i.no; };
@@ -190,7 +190,7 @@ template <bool IsSingle> int64_t PackedMachine::runFrom(const Instruction *next)
       r[i.to] = add(add(multiply(r[i.a], i.x), i.y), r[i.b]);
       break;
     case Opcode::Demand:
-      r[i.to] = demand(i.b);
+      r[i.to] = cachedResultOf(i.b);
       break;
     case Opcode::Jump:
       branch(true);
@@ -217,7 +217,7 @@ template <bool IsSingle> int64_t PackedMachine::runFrom(const Instruction *next)
       branch(advanceLoop(i));
       break;
     case Opcode::WriteBits:
-      touched.data()[i.b] |= i.x;
+      touchedBits.data()[i.b] |= i.x;
       successor[i.b] = (successor[i.b] & ~i.x) | i.y;
       break;
     case Opcode::WriteCell:
@@ -228,16 +228,16 @@ template <bool IsSingle> int64_t PackedMachine::runFrom(const Instruction *next)
         write(layout.cells[i.y + r[i.b]], r[i.a]);
       break;
     case Opcode::BeginOutcome:
-      openOutcome(i.x);
+      beginOutcome(i.x);
       if (IsSingle || --outcomesLeft != 0)
         break;
       [[fallthrough]];
     case Opcode::Return:
       // Count the same work as machine code would, so that results do not depend on the host.
-      work += !recordsAccesses && code->translations[0].isMade ? done : WorkOfInstruction * done;
+      work += !recordsAccesses && code->translations[0].wasAttempted ? done : WorkOfInstruction * done;
       return r[i.a];
     default:
-      runRare(i);
+      runRareInstruction(i);
     }
     if constexpr (IsSingle)
       return next == &i + i.yes;
@@ -257,7 +257,7 @@ bool PackedMachine::runOne(MachineFrame *frame, const Instruction *instruction) 
 
 int64_t PackedMachine::run(uint32_t routine) {
   work += WorkOfRoutine;
-  if (const MachineCode &translation = code->translations[recordsAccesses || !code->translations[0].isMade].code;
+  if (const MachineCode &translation = code->translations[recordsAccesses || !code->translations[0].wasAttempted].code;
       !translation.routines.empty())
     return translation.routines[routine](this);
   return runFrom<false>(&code->instructions[code->routines[routine].start]);
@@ -275,49 +275,49 @@ int64_t PackedMachine::nextFlag(VariableId variable, int64_t from, int64_t last)
   constexpr int64_t FewItems = 8;
   int64_t found = std::max<int64_t>(from, 0), end = std::min(last, layout.rooms[variable].end - 1);
   if (found <= end && layout.flags[variable].length != 0)
-    found = layout.flags[variable].next(state, found, end, touched.data());
+    found = layout.flags[variable].next(state, found, end, touchedBits.data());
   else
-    while (found <= end && (found < from + FewItems || !layout.isShortened) &&
+    while (found <= end && (found < from + FewItems || !layout.hasReducedRoom) &&
            read(layout.cellsOf(variable)[found], state) == 0)
       ++found;
   return found <= end ? found : last + 1;
 }
 
 int64_t PackedMachine::nextOfLeaf(const PackedCode::Scan &scan, int64_t from, int64_t last) {
-  using Form = PackedCode::Scan::Form;
-  if (scan.form == Form::Fixed)
-    return demand(scan.subject) == scan.shift ? from : last + 1;
-  if (scan.form == Form::Only)
+  using ScanKind = PackedCode::Scan::ScanKind;
+  if (scan.scanKind == ScanKind::Fixed)
+    return cachedResultOf(scan.subject) == scan.shift ? from : last + 1;
+  if (scan.scanKind == ScanKind::Only)
     return from <= scan.shift ? scan.shift : last + 1;
-  if (scan.form == Form::Buffer) {
+  if (scan.scanKind == ScanKind::Buffer) {
     for (uint32_t loop : scan.parts)
-      demand(loop);
+      cachedResultOf(loop);
     return isExact ? nextInBuffer(buffers[registers[scan.subject]], from, last) : from;
   }
-  if (scan.form == Form::Either)
-    return nextCandidate(scan.parts[demand(scan.subject) != 0 ? 0 : 1], from, last);
+  if (scan.scanKind == ScanKind::Either)
+    return nextCandidate(scan.parts[cachedResultOf(scan.subject) != 0 ? 0 : 1], from, last);
   int64_t shift = scan.shift;
   for (uint32_t part : scan.parts)
-    if (__builtin_add_overflow(shift, demand(part), &shift) || shift < INT32_MIN || shift > INT32_MAX)
+    if (__builtin_add_overflow(shift, cachedResultOf(part), &shift) || shift < INT32_MIN || shift > INT32_MAX)
       return from;
-  if (scan.form == Form::Shifted)
+  if (scan.scanKind == ScanKind::Shifted)
     return nextCandidate(scan.subject, from + shift, last + shift) - shift;
   int64_t bound =
-      std::clamp(std::clamp(demand(scan.subject), -2 * MaxIndex, 2 * MaxIndex) - shift, -MaxIndex, MaxIndex);
+      std::clamp(std::clamp(cachedResultOf(scan.subject), -2 * MaxIndex, 2 * MaxIndex) - shift, -MaxIndex, MaxIndex);
   if (from > bound)
-    return scan.form == Form::AtLeast ? from : last + 1;
-  return scan.form == Form::AtMost ? from : bound;
+    return scan.scanKind == ScanKind::AtLeast ? from : last + 1;
+  return scan.scanKind == ScanKind::AtMost ? from : bound;
 }
 
 int64_t PackedMachine::nextCandidate(uint32_t number, int64_t from, int64_t last) {
-  using Form = PackedCode::Scan::Form;
+  using ScanKind = PackedCode::Scan::ScanKind;
   if (number == 0 || from > last)
     return from;
   const PackedCode::Scan &scan = code->scans[number];
   work += WorkOfScan;
-  if (scan.form == Form::Flag)
+  if (scan.scanKind == ScanKind::Flag)
     return nextFlag(scan.subject, from, last);
-  if (scan.form == Form::All) {
+  if (scan.scanKind == ScanKind::All) {
     for (size_t i = 0, agreeing = 0; agreeing < scan.parts.size() && from <= last;
          i = i + 1 == scan.parts.size() ? 0 : i + 1) {
       int64_t found = nextCandidate(scan.parts[i], from, last);
@@ -325,7 +325,7 @@ int64_t PackedMachine::nextCandidate(uint32_t number, int64_t from, int64_t last
     }
     return from;
   }
-  if (scan.form == Form::Some) {
+  if (scan.scanKind == ScanKind::Some) {
     int64_t least = last + 1;
     for (uint32_t part : scan.parts)
       least = std::min(least, nextCandidate(part, from, least - 1));
@@ -346,7 +346,7 @@ void PackedMachine::load(const PackedCode &source, const uint64_t *before, const
   state = before;
   inputs = sent;
   loadedAt = ++epoch;
-  roundsLeft = MaxRounds;
+  iterationsLeft = MaxRounds;
   if (registerFile.size() < source.registerCount)
     registerFile.resize(source.registerCount);
   registers = registerFile.data();
@@ -355,7 +355,7 @@ void PackedMachine::load(const PackedCode &source, const uint64_t *before, const
   known = results.data();
   if (buffers.size() < source.bufferCount)
     buffers.resize(source.bufferCount);
-  noted = touched.data();
+  accessedBits = touchedBits.data();
 }
 
 uint64_t *PackedMachine::runCommands(uint32_t routine, uint64_t *outcomes, size_t enough) {
@@ -366,15 +366,15 @@ uint64_t *PackedMachine::runCommands(uint32_t routine, uint64_t *outcomes, size_
   return isExact ? nextOutcome : nullptr;
 }
 
-std::optional<int64_t> PackedMachine::evaluateFast(PackedCode::Root value) {
+std::optional<int64_t> PackedMachine::evaluateFast(PackedCode::CompiledTerm value) {
   isExact = true;
-  int64_t number = demand(value.routine);
+  int64_t number = cachedResultOf(value.routine);
   return isExact ? std::optional(number) : std::nullopt;
 }
 
-std::optional<int64_t> PackedMachine::evaluateFast(PackedCode::Root array, int64_t position) {
+std::optional<int64_t> PackedMachine::evaluateFast(PackedCode::CompiledTerm array, int64_t position) {
   isExact = true;
-  registers[code->usages.at(array.term).argument] = position;
+  registers[code->termInfos.at(array.term).argument] = position;
   int64_t number = run(array.routine);
   return isExact ? std::optional(number) : std::nullopt;
 }
@@ -383,7 +383,7 @@ DataValue PackedMachine::variableIn(VariableId variable, const uint64_t *from) {
   const Sort &sort = layout.variables[variable].sort;
   std::vector<Rational> elements(layout.rows.size(variable));
   for (auto [position, field] : enumerate(layout.cellsOf(variable)))
-    if (int64_t number = read(field, from); !layout.isListed(variable))
+    if (int64_t number = read(field, from); !layout.isStoredAsList(variable))
       elements[position].numerator = number;
     else if (number != 0)
       elements[number - 1] = truth(true);
@@ -398,24 +398,24 @@ DataValue PackedMachine::evaluateExactly(Term term) {
   };
   if (!isIncomplete || !needsInterpreter(term))
     return evaluate(term, given);
-  TermInterpreter interpreter(given, roundsLeft < 0 ? 0 : MaxSlowRounds);
+  TermInterpreter interpreter(given, iterationsLeft < 0 ? 0 : MaxSlowRounds);
   DataValue value = interpreter.valueOf(term);
   if (interpreter.hasGivenUp())
     *isIncomplete = true;
   return value;
 }
 
-bool PackedMachine::holds(PackedCode::Root condition) {
+bool PackedMachine::holds(PackedCode::CompiledTerm condition) {
   if (!condition.term)
     return true;
   isExact = true;
-  bool result = demand(condition.routine) != 0;
+  bool result = cachedResultOf(condition.routine) != 0;
   return isExact ? result : evaluateExactly(condition.term).scalar().numerator != 0;
 }
 
-void PackedMachine::appendKey(PackedCode::Root value, SmallVectorImpl<char> &bytes) {
+void PackedMachine::appendKey(PackedCode::CompiledTerm value, SmallVectorImpl<char> &bytes) {
   isExact = value.term->sort().kind != SortKind::Array;
-  int64_t number = isExact ? demand(value.routine) : 0;
+  int64_t number = isExact ? cachedResultOf(value.routine) : 0;
   if (!isExact) {
     // Fairness duties are identified by these bytes, so a small number must get the same key from fast and exact
     // evaluation.
@@ -428,22 +428,22 @@ void PackedMachine::appendKey(PackedCode::Root value, SmallVectorImpl<char> &byt
   bytes.append(reinterpret_cast<const char *>(&number), reinterpret_cast<const char *>(&number + 1));
 }
 
-bool PackedMachine::assignQuickly(PackedCode::Root value, uint64_t *after) {
+bool PackedMachine::assignFast(PackedCode::CompiledTerm value, uint64_t *after) {
   isExact = true;
   successor = after;
   run(value.routine);
   return isExact;
 }
 
-bool PackedMachine::assign(VariableId variable, PackedCode::Root value, uint64_t *after) {
-  if (assignQuickly(value, after))
+bool PackedMachine::assign(VariableId variable, PackedCode::CompiledTerm value, uint64_t *after) {
+  if (assignFast(value, after))
     return true;
   DataValue exact = evaluateExactly(value.term);
   isExact = true;
-  if (layout.isListed(variable))
-    layout.flags[variable].clear(after, touched.data());
+  if (layout.isStoredAsList(variable))
+    layout.flags[variable].clear(after, touchedBits.data());
   for (auto [index, number] : enumerate(exact.elements)) {
-    if (!layout.isListed(variable) && !layout.cellsOf(variable)[index].domain.contains(number))
+    if (!layout.isStoredAsList(variable) && !layout.cellsOf(variable)[index].domain.contains(number))
       return false;
     writeElement(variable, static_cast<int64_t>(index), static_cast<int64_t>(number.numerator));
   }

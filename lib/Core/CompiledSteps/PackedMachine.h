@@ -18,7 +18,7 @@ namespace tenon {
 class PackedMachine : MachineFrame {
 public:
   explicit PackedMachine(const PackedLayout &fields)
-      : MachineFrame{.interpret = runOne}, touched(fields.words()), layout(fields) {}
+      : MachineFrame{.interpret = runOne}, touchedBits(fields.words()), layout(fields) {}
 
   /// Selects the code, the state and the inputs. They must not change until the next call.
   void load(const PackedCode &source, const uint64_t *before, const int64_t *sent);
@@ -27,21 +27,21 @@ public:
     inputs = sent;
     changedAt[0] = ++epoch;
   }
-  bool holds(PackedCode::Root condition);
+  bool holds(PackedCode::CompiledTerm condition);
   /// Sets the variable in `after`, where it must still have its old value. Returns false if the new value does not fit.
-  bool assign(VariableId variable, PackedCode::Root value, uint64_t *after);
+  bool assign(VariableId variable, PackedCode::CompiledTerm value, uint64_t *after);
   /// Like assign(), but also returns false if the machine cannot compute the value in 64 bits.
-  bool assignQuickly(PackedCode::Root value, uint64_t *after);
+  bool assignFast(PackedCode::CompiledTerm value, uint64_t *after);
   /// Writes the head word and the successor of each enabled command to `outcomes`, which must have room for all, and
   /// returns their end. Returns null if the machine cannot compute them in 64 bits, or a value does not fit. Stops at
   /// outcome number `enough`, counted from 1, of which only the head is valid.
   uint64_t *runCommands(uint32_t routine, uint64_t *outcomes, size_t enough);
   /// Appends a key that is equal only for equal values.
-  void appendKey(PackedCode::Root value, llvm::SmallVectorImpl<char> &bytes);
+  void appendKey(PackedCode::CompiledTerm value, llvm::SmallVectorImpl<char> &bytes);
   /// Returns the value of a scalar term, or nullopt if the machine cannot compute it in 64 bits.
-  std::optional<int64_t> evaluateFast(PackedCode::Root value);
+  std::optional<int64_t> evaluateFast(PackedCode::CompiledTerm value);
   /// Like the overload above, for an element, which must be inside its array.
-  std::optional<int64_t> evaluateFast(PackedCode::Root array, int64_t position);
+  std::optional<int64_t> evaluateFast(PackedCode::CompiledTerm array, int64_t position);
   DataValue evaluateExactly(Term term);
   DataValue variableIn(VariableId variable, const uint64_t *from);
   /// Returns the least value from `from` to `last` that a scan accepts, or else a greater number. Both must be within
@@ -51,15 +51,15 @@ public:
   /// The machine keeps the values of indices between this number and its negative.
   static constexpr int64_t MaxIndex = int64_t(1) << 60;
   int64_t read(const BitField &field, const uint64_t *from) {
-    touched[field.word] |= field.mask;
+    touchedBits[field.word] |= field.mask;
     return field.get(from);
   }
 
-  llvm::SmallVector<uint64_t, 8> touched;
+  llvm::SmallVector<uint64_t, 8> touchedBits;
   /// If not null, the machine sets this flag and continues with any value where a number or a loop is too long to
   /// compute.
   std::atomic<bool> *isIncomplete = nullptr;
-  /// If this is false, `touched` may be incomplete.
+  /// If this is false, `touchedBits` may be incomplete.
   bool recordsAccesses = true;
   using MachineFrame::work;
 
@@ -67,15 +67,15 @@ private:
   int64_t run(uint32_t routine);
   template <bool IsSingle> int64_t runFrom(const Instruction *next);
   static bool runOne(MachineFrame *frame, const Instruction *instruction);
-  int64_t demand(uint32_t routine);
-  void runRare(const Instruction &instruction);
+  int64_t cachedResultOf(uint32_t routine);
+  void runRareInstruction(const Instruction &instruction);
   bool advanceLoop(const Instruction &next);
-  void openOutcome(uint64_t head);
+  void beginOutcome(uint64_t head);
   int64_t add(int64_t a, int64_t b) { return __builtin_add_overflow(a, b, &a) ? giveUp() : a; }
   int64_t multiply(int64_t a, int64_t b) { return __builtin_mul_overflow(a, b, &a) ? giveUp() : a; }
-  int64_t combine(TermOp op, unsigned width, int64_t a, int64_t b);
+  int64_t applyOperator(TermOp op, unsigned width, int64_t a, int64_t b);
   void write(const BitField &field, int64_t value) {
-    touched.data()[field.word] |= field.mask;
+    touchedBits.data()[field.word] |= field.mask;
     if (value < field.domain.low || value > field.domain.high)
       giveUp();
     else
@@ -103,7 +103,7 @@ private:
   const PackedLayout &layout;
   const PackedCode *code = nullptr;
   std::vector<int64_t> registerFile;
-  std::vector<KnownResult> results;
+  std::vector<CachedResult> results;
   std::vector<ArrayBuffer> buffers;
 };
 

@@ -20,7 +20,7 @@ void MessageReader::appendKey(SmallVectorImpl<char> &bytes) {
       return;
   }
   bytes.truncate(start);
-  for (PackedCode::Root value : row)
+  for (PackedCode::CompiledTerm value : row)
     machine.appendKey(value, bytes);
 }
 
@@ -39,7 +39,7 @@ std::vector<DataValue> MessageReader::values() {
       return message;
     message.clear();
   }
-  for (PackedCode::Root value : row) {
+  for (PackedCode::CompiledTerm value : row) {
     const Sort &sort = value.term->sort();
     std::optional<int64_t> number = sort.kind == SortKind::Array ? std::nullopt : machine.evaluateFast(value);
     message.push_back(number ? DataValue{sort, {Integer(*number)}} : machine.evaluateExactly(value.term));

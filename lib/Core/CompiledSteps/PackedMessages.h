@@ -29,7 +29,7 @@ private:
   bool forEachUsed(DataType type, size_t column, uint64_t position, Visit visit);
   std::optional<int64_t> read(size_t value, uint64_t position, Visit visit);
 
-  llvm::ArrayRef<PackedCode::Root> row;
+  llvm::ArrayRef<PackedCode::CompiledTerm> row;
   llvm::ArrayRef<DataType> parts;
   PackedMachine &machine;
 };

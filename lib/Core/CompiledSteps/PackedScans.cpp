@@ -24,7 +24,7 @@ static bool copiesToFront(Term copy) {
 /// Derives a scan for one index from conditions. The PackedCode must have analyzed all terms that are passed to it.
 class PackedCode::ScanBuilder {
 public:
-  using Form = Scan::Form;
+  using ScanKind = Scan::ScanKind;
 
   /// `isKnown` returns true for terms that can be evaluated before the index has a value.
   ScanBuilder(PackedCode &code, Term index, function_ref<bool(Term)> isKnown,
@@ -33,17 +33,17 @@ public:
 
   /// Returns a scan for the index values with which the condition may have the `wanted` truth value.
   uint32_t of(Term condition, bool wanted);
-  /// Like of(), but all (Form::All) or some (Form::Some) of the conditions must have the `wanted` truth value.
-  uint32_t ofJunction(Form form, ArrayRef<Term> conditions, bool wanted);
+  /// Like of(), but all (ScanKind::All) or some (ScanKind::Some) of the conditions must have the `wanted` truth value.
+  uint32_t ofJunction(ScanKind scanKind, ArrayRef<Term> conditions, bool wanted);
 
 private:
-  uint32_t join(Form form, ArrayRef<uint32_t> scans) { return code.joinScans(form, scans); }
+  uint32_t join(ScanKind scanKind, ArrayRef<uint32_t> scans) { return code.joinScans(scanKind, scans); }
   uint32_t ofOperator(Term condition, bool wanted);
-  uint32_t leaf(Form form, Term sum, Term other, int64_t shift);
+  uint32_t leaf(ScanKind scanKind, Term sum, Term other, int64_t shift);
   uint32_t ofOthers(Term array, Term position, Term constant);
   /// Returns a scan for `left + gap <= right`.
   uint32_t order(Term left, Term right, int64_t gap) {
-    return join(Form::All, {leaf(Form::AtMost, left, right, gap), leaf(Form::AtLeast, right, left, -gap)});
+    return join(ScanKind::All, {leaf(ScanKind::AtMost, left, right, gap), leaf(ScanKind::AtLeast, right, left, -gap)});
   }
 
   static constexpr unsigned MaxDepth = 8; ///< Limits the scan, a tree that may be exponential in a term with sharing.
@@ -58,16 +58,16 @@ private:
 
 /// Returns a scan that relates `sum` to `other`. It accepts every value unless `sum` is the index plus known terms, and
 /// `other` is known.
-uint32_t PackedCode::ScanBuilder::leaf(Form form, Term sum, Term other, int64_t shift) {
+uint32_t PackedCode::ScanBuilder::leaf(ScanKind scanKind, Term sum, Term other, int64_t shift) {
   ArrayRef<Term> summands = sum->op() == TermOp::Add ? sum->operands() : ArrayRef(sum);
   if (count(summands, index) != 1 || !isKnown(other) ||
       !all_of(summands, [&](Term part) { return part == index || isKnown(part); }))
     return 0;
-  Scan scan{form, form == Form::Shifted ? code.scanOfMembers(other) : code.routineOf(other), shift};
+  Scan scan{scanKind, scanKind == ScanKind::Shifted ? code.scanOfMembers(other) : code.routineOf(other), shift};
   for (Term part : summands)
     if (part != index)
       scan.parts.push_back(code.routineOf(part));
-  return form == Form::Shifted && scan.parts.empty() ? scan.subject : code.addScan(std::move(scan));
+  return scanKind == ScanKind::Shifted && scan.parts.empty() ? scan.subject : code.addScan(std::move(scan));
 }
 
 /// Returns a scan for the index values with which `array[position]` may differ from the constant. This skips the unused
@@ -78,7 +78,7 @@ uint32_t PackedCode::ScanBuilder::ofOthers(Term array, Term position, Term const
     return 0;
   auto number = static_cast<int64_t>(constant->constant().numerator);
   // Builds a scan for `position < end`. A leaf needs a term to compare with, so this uses `constant` with an offset.
-  auto below = [&](int64_t end) { return leaf(Form::AtMost, position, constant, number + 1 - end); };
+  auto below = [&](int64_t end) { return leaf(ScanKind::AtMost, position, constant, number + 1 - end); };
   ArrayRef<Term> parts = array->operands();
   auto ofPart = [&](unsigned part) { return ofOthers(parts[part], position, constant); };
   switch (array->op()) {
@@ -91,14 +91,14 @@ uint32_t PackedCode::ScanBuilder::ofOthers(Term array, Term position, Term const
   case TermOp::Fill:
     return parts[0] == constant ? below(0) : 0;
   case TermOp::IfThenElse:
-    return join(Form::Some, {ofPart(1), ofPart(2)});
+    return join(ScanKind::Some, {ofPart(1), ofPart(2)});
   case TermOp::Store:
     if (uint32_t ofBase = ofPart(0))
-      return join(Form::Some, {ofBase, leaf(Form::Exactly, position, parts[1], 0)});
+      return join(ScanKind::Some, {ofBase, leaf(ScanKind::Exactly, position, parts[1], 0)});
     return 0;
   case TermOp::Copy:
     if (uint32_t ofBase = copiesToFront(array) ? ofPart(0) : 0)
-      return join(Form::Some, {ofBase, leaf(Form::AtMost, position, CopyParts(array).count, 1)});
+      return join(ScanKind::Some, {ofBase, leaf(ScanKind::AtMost, position, CopyParts(array).count, 1)});
     return 0;
   default:
     return 0;
@@ -107,16 +107,16 @@ uint32_t PackedCode::ScanBuilder::ofOthers(Term array, Term position, Term const
 
 /// A junction with only one unknown part does not count toward MaxDepth, because the scan does not branch there. A step
 /// that can fail after each of its choices has a long chain of such junctions.
-uint32_t PackedCode::ScanBuilder::ofJunction(Form form, ArrayRef<Term> conditions, bool wanted) {
+uint32_t PackedCode::ScanBuilder::ofJunction(ScanKind scanKind, ArrayRef<Term> conditions, bool wanted) {
   size_t unknown = count_if(conditions, [&](Term part) { return !isKnown(part); });
   SaveAndRestore deeper(depth, depth + (unknown > 1));
   SmallVector<uint32_t, 8> scans;
   for (Term part : conditions) {
     bool othersAreKnown = unknown == (isKnown(part) ? 0 : 1);
-    SaveAndRestore alone(sample, form == Form::Some || othersAreKnown ? sample : std::nullopt);
+    SaveAndRestore alone(sample, scanKind == ScanKind::Some || othersAreKnown ? sample : std::nullopt);
     scans.push_back(of(part, wanted));
   }
-  return join(form, scans);
+  return join(scanKind, scans);
 }
 
 uint32_t PackedCode::ScanBuilder::ofOperator(Term condition, bool wanted) {
@@ -125,23 +125,23 @@ uint32_t PackedCode::ScanBuilder::ofOperator(Term condition, bool wanted) {
   if (op == TermOp::Not)
     return of(parts[0], !wanted);
   if (op == TermOp::And || op == TermOp::Or)
-    return ofJunction((op == TermOp::And) == wanted ? Form::All : Form::Some, parts, wanted);
+    return ofJunction((op == TermOp::And) == wanted ? ScanKind::All : ScanKind::Some, parts, wanted);
 
   SaveAndRestore deeper(depth, depth + 1);
   SaveAndRestore<std::optional<int64_t>> withoutSample(sample, std::nullopt);
   switch (op) {
   case TermOp::IfThenElse:
-    return join(Form::Some, {join(Form::All, {of(parts[0], true), of(parts[1], wanted)}),
-                             join(Form::All, {of(parts[0], false), of(parts[2], wanted)})});
+    return join(ScanKind::Some, {join(ScanKind::All, {of(parts[0], true), of(parts[1], wanted)}),
+                                 join(ScanKind::All, {of(parts[0], false), of(parts[2], wanted)})});
   case TermOp::Select:
-    return wanted ? leaf(Form::Shifted, parts[1], parts[0], 0) : 0;
+    return wanted ? leaf(ScanKind::Shifted, parts[1], parts[0], 0) : 0;
   case TermOp::Equal:
     if (parts[0]->sort().kind == SortKind::Bool)
-      return wanted ? 0 : join(Form::Some, {of(parts[0], true), of(parts[1], true)});
+      return wanted ? 0 : join(ScanKind::Some, {of(parts[0], true), of(parts[1], true)});
     if (!wanted && parts[0]->op() == TermOp::Select && parts[1]->sort() == Sort::integer() && isConstant(parts[1]))
       return ofOthers(parts[0]->operand(0), parts[0]->operand(1), parts[1]);
-    return wanted ? join(Form::All,
-                         {leaf(Form::Exactly, parts[0], parts[1], 0), leaf(Form::Exactly, parts[1], parts[0], 0)})
+    return wanted ? join(ScanKind::All, {leaf(ScanKind::Exactly, parts[0], parts[1], 0),
+                                         leaf(ScanKind::Exactly, parts[1], parts[0], 0)})
                   : 0;
   case TermOp::Less:
   case TermOp::LessEqual:
@@ -156,8 +156,8 @@ uint32_t PackedCode::ScanBuilder::of(Term condition, bool wanted) {
     return 0;
   if (!isKnown(condition))
     return depth < MaxDepth ? ofOperator(condition, wanted) : 0;
-  uint32_t test = code.addScan({Form::Fixed, code.routineOf(condition), wanted});
-  return sample ? join(Form::All, {code.addScan({Form::Only, 0, *sample}), test}) : test;
+  uint32_t test = code.addScan({ScanKind::Fixed, code.routineOf(condition), wanted});
+  return sample ? join(ScanKind::All, {code.addScan({ScanKind::Only, 0, *sample}), test}) : test;
 }
 
 uint32_t PackedCode::addScan(ArrayRef<Term> conditions, Term input, VariableId firstKnown,
@@ -166,8 +166,8 @@ uint32_t PackedCode::addScan(ArrayRef<Term> conditions, Term input, VariableId f
   std::function<bool(Term)> isKnown = [&](Term term) {
     if (VariableId id = term->variable(); term->op() == TermOp::Variable)
       return id < input->variable() && (id < FirstInput || id >= firstKnown);
-    if (!(usageOf(term).clocks & 1) || usageOf(term).isTooHard)
-      return !(usageOf(term).clocks & 1);
+    if (!(infoOf(term).clocks & 1) || infoOf(term).needsExactEval)
+      return !(infoOf(term).clocks & 1);
     if (auto found = known.find(term); found != known.end())
       return found->second;
     bool result = all_of(term->operands(), isKnown);
@@ -175,22 +175,22 @@ uint32_t PackedCode::addScan(ArrayRef<Term> conditions, Term input, VariableId f
   };
   for (Term condition : conditions)
     analyzeAll(condition);
-  return ScanBuilder(*this, input, isKnown, sample).ofJunction(Scan::Form::All, conditions, true);
+  return ScanBuilder(*this, input, isKnown, sample).ofJunction(Scan::ScanKind::All, conditions, true);
 }
 
-uint32_t PackedCode::joinScans(Scan::Form form, ArrayRef<uint32_t> parts) {
-  Scan joined{form};
+uint32_t PackedCode::joinScans(Scan::ScanKind scanKind, ArrayRef<uint32_t> parts) {
+  Scan joined{scanKind};
   copy_if(parts, std::back_inserter(joined.parts), [](uint32_t scan) { return scan != 0; });
-  if (joined.parts.empty() || (form == Scan::Form::Some && joined.parts.size() != parts.size()))
+  if (joined.parts.empty() || (scanKind == Scan::ScanKind::Some && joined.parts.size() != parts.size()))
     return 0;
   return joined.parts.size() == 1 ? joined.parts.front() : addScan(std::move(joined));
 }
 
-bool PackedCode::narrows(uint32_t scan) const {
-  if (scan == 0 || scans[scan].form == Scan::Form::Fixed)
+bool PackedCode::scanDependsOnValue(uint32_t scan) const {
+  if (scan == 0 || scans[scan].scanKind == Scan::ScanKind::Fixed)
     return false;
-  bool isJunction = scans[scan].form == Scan::Form::All || scans[scan].form == Scan::Form::Some;
-  return !isJunction || any_of(scans[scan].parts, [&](uint32_t part) { return narrows(part); });
+  bool isJunction = scans[scan].scanKind == Scan::ScanKind::All || scans[scan].scanKind == Scan::ScanKind::Some;
+  return !isJunction || any_of(scans[scan].parts, [&](uint32_t part) { return scanDependsOnValue(part); });
 }
 
 uint32_t PackedCode::addScan(Scan scan) {
@@ -213,35 +213,35 @@ uint32_t PackedCode::scanOfLoop(Term binder) {
 
 /// Returns a scan for the positions at which a Boolean array may be true.
 uint32_t PackedCode::scanOfMembers(Term array) {
-  using Form = Scan::Form;
-  Usage &usage = usageOf(array);
-  if (usage.isTooHard)
+  using ScanKind = Scan::ScanKind;
+  TermInfo &usage = infoOf(array);
+  if (usage.needsExactEval)
     return 0;
   if (usage.scan != None)
     return usage.scan;
   ArrayRef<Term> parts = array->operands();
   switch (array->op()) {
   case TermOp::Variable:
-    return usage.scan = array->variable() < FirstInput ? addScan({Form::Flag, array->variable()}) : 0;
+    return usage.scan = array->variable() < FirstInput ? addScan({ScanKind::Flag, array->variable()}) : 0;
   case TermOp::Tabulate:
     return usage.scan = scanOfLoop(array);
   case TermOp::Index:
-    return usage.scan = addScan({Form::Buffer, usage.argument});
+    return usage.scan = addScan({ScanKind::Buffer, usage.argument});
   case TermOp::Result:
-    return usage.scan = addScan({Form::Buffer, registerOfResult(array), 0, {routineOf(parts[0])}});
+    return usage.scan = addScan({ScanKind::Buffer, registerOfResult(array), 0, {routineOf(parts[0])}});
   case TermOp::Copy:
     if (uint32_t ofBase = copiesToFront(array) ? scanOfMembers(parts[0]) : 0)
-      return usage.scan =
-                 addScan({Form::Some, 0, 0, {ofBase, addScan({Form::AtMost, routineOf(CopyParts(array).count), 1})}});
+      return usage.scan = addScan(
+                 {ScanKind::Some, 0, 0, {ofBase, addScan({ScanKind::AtMost, routineOf(CopyParts(array).count), 1})}});
     return usage.scan = 0;
   case TermOp::Fill:
-    return usage.scan = addScan({Form::Fixed, routineOf(parts[0]), 1});
+    return usage.scan = addScan({ScanKind::Fixed, routineOf(parts[0]), 1});
   case TermOp::IfThenElse:
     return usage.scan =
-               addScan({Form::Either, routineOf(parts[0]), 0, {scanOfMembers(parts[1]), scanOfMembers(parts[2])}});
+               addScan({ScanKind::Either, routineOf(parts[0]), 0, {scanOfMembers(parts[1]), scanOfMembers(parts[2])}});
   default:
-    return usage.scan =
-               addScan({Form::Some, 0, 0, {addScan({Form::Exactly, routineOf(parts[1])}), scanOfMembers(parts[0])}});
+    return usage.scan = addScan(
+               {ScanKind::Some, 0, 0, {addScan({ScanKind::Exactly, routineOf(parts[1])}), scanOfMembers(parts[0])}});
   }
 }
 

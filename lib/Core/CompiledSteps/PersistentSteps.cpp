@@ -98,8 +98,8 @@ BitVector findAdvancingSteps(const ProgramSystem &system, const StepReductions &
 // Facts
 //===----------------------------------------------------------------------===//
 
-StepFacts::StepFacts(const StepTable &table, const StepReductions &reductions)
-    : steps(reductions.steps.size()), ledAt(table.stations.size()), code(table.layout, {}) {
+StepDependencies::StepDependencies(const StepTable &table, const StepReductions &reductions)
+    : steps(reductions.steps.size()), stepsByStation(table.stations.size()), code(table.layout, {}) {
   DenseMap<Term, uint32_t> numbers;
   std::vector<BitVector> reads;
   auto factOf = [&](Term term, const StaticStep &source) {
@@ -115,28 +115,28 @@ StepFacts::StepFacts(const StepTable &table, const StepReductions &reductions)
           condition.bits[field.word] |= field.mask;
     }
     reads[entry->second] |= reductions.slots->accessOf(test, source.bounds).reads;
-    return static_cast<uint32_t>(ledAt.size() + entry->second);
+    return static_cast<uint32_t>(stepsByStation.size() + entry->second);
   };
   for (auto [number, source, step] : enumerate(reductions.steps, steps)) {
     step.rule = table.ruleOf(source);
     step.advances = (*reductions.advances)[number] && countValues(source.step.inputs) != 0;
     for (auto [component, from, to] : source.parts) {
-      step.needs.push_back(table.stationNumber(component, from));
+      step.requiredFacts.push_back(table.stationNumber(component, from));
       if (from != to && !source.fails)
-        step.gives.push_back(table.stationNumber(component, to));
+        step.enabledFacts.push_back(table.stationNumber(component, to));
     }
-    ledAt[step.needs.front()].push_back(number);
+    stepsByStation[step.requiredFacts.front()].push_back(number);
     Term guard = source.step.guard;
     for (Term part : guard->op() == TermOp::And ? guard->operands() : ArrayRef(guard))
       if (mentionsInputs(part))
         step.advances = false;
       else if (!isConstant(part))
-        step.needs.push_back(factOf(part, source));
+        step.requiredFacts.push_back(factOf(part, source));
   }
   for (auto [number, source, step] : enumerate(reductions.steps, steps)) {
     for (auto [condition, slots] : enumerate(reads))
       if (source.access.writes.anyCommon(slots))
-        step.gives.push_back(ledAt.size() + condition);
+        step.enabledFacts.push_back(stepsByStation.size() + condition);
     // Treat the steps of one rule as conflicting, because they are always generated together.
     for (uint32_t other = 0; other < number; ++other)
       if (step.rule == steps[other].rule || mayCollide(source, reductions.steps[other])) {
@@ -150,14 +150,14 @@ StepFacts::StepFacts(const StepTable &table, const StepReductions &reductions)
 // Sets
 //===----------------------------------------------------------------------===//
 
-PersistentSteps::PersistentSteps(const StepTable &steps, const StepFacts &shared)
+PersistentSteps::PersistentSteps(const StepTable &steps, const StepDependencies &shared)
     : table(steps), facts(shared), machine(steps.layout), conditions(shared.conditions.size()),
-      own(shared.steps.size()), reachable(shared.ledAt.size() + shared.conditions.size()),
+      seedOfStep(shared.steps.size()), reachable(shared.stepsByStation.size() + shared.conditions.size()),
       possible(shared.steps.size()) {}
 
 /// Finds the enabled steps of a state, and initializes `reachable` with the facts that hold there.
 void PersistentSteps::findEnabled(const uint64_t *state) {
-  size_t words = table.layout.words(), stations = facts.ledAt.size();
+  size_t words = table.layout.words(), stations = facts.stepsByStation.size();
   machine.load(facts.code, state, nullptr);
   for (size_t i = 0; i < conditions.size(); ++i) {
     uint64_t changed = last.empty();
@@ -172,11 +172,11 @@ void PersistentSteps::findEnabled(const uint64_t *state) {
   for (uint32_t component = 0; component < table.layout.locations.size(); ++component)
     reachable[table.stationOf(component, state)] = All;
   for (uint32_t step : enabled)
-    own[step] = 0;
+    seedOfStep[step] = 0;
   enabled.clear();
-  for (uint32_t component : table.leaders)
-    for (uint32_t step : facts.ledAt[table.stationOf(component, state)])
-      if (all_of(facts.steps[step].needs, [&](uint32_t fact) { return reachable[fact] != 0; }))
+  for (uint32_t component : table.leadingComponents)
+    for (uint32_t step : facts.stepsByStation[table.stationOf(component, state)])
+      if (all_of(facts.steps[step].requiredFacts, [&](uint32_t fact) { return reachable[fact] != 0; }))
         enabled.push_back(step);
 }
 
@@ -185,21 +185,21 @@ void PersistentSteps::findEnabled(const uint64_t *state) {
 bool PersistentSteps::findSeeds() {
   seeds.clear();
   for (uint32_t step : enabled)
-    own[step] = All;
+    seedOfStep[step] = All;
   for (uint32_t first : enabled) {
-    if (own[first] != All)
+    if (seedOfStep[first] != All)
       continue;
     if (seeds.size() < 64)
       seeds.emplace_back();
-    Seeds bit = own[first] = Seeds(1) << (seeds.size() - 1);
+    Seeds bit = seedOfStep[first] = Seeds(1) << (seeds.size() - 1);
     for (pending.assign(1, first); !pending.empty();) {
-      const StepFacts::Step &step = facts.steps[pending.back()];
+      const StepDependencies::Step &step = facts.steps[pending.back()];
       pending.pop_back();
       ++seeds.back().size;
       seeds.back().advances |= step.advances;
       for (uint32_t other : step.conflicts)
-        if (own[other] == All) {
-          own[other] = bit;
+        if (seedOfStep[other] == All) {
+          seedOfStep[other] = bit;
           pending.push_back(other);
         }
     }
@@ -212,14 +212,14 @@ void PersistentSteps::findPossible() {
   for (Seeds added = All; added != 0;) {
     added = 0;
     for (size_t i = 0; i < possible.size(); ++i) {
-      const StepFacts::Step &step = facts.steps[i];
-      Seeds more = ~own[i] & ~possible[i];
-      for (uint32_t fact : step.needs)
+      const StepDependencies::Step &step = facts.steps[i];
+      Seeds more = ~seedOfStep[i] & ~possible[i];
+      for (uint32_t fact : step.requiredFacts)
         more &= reachable[fact];
       if (more == 0)
         continue;
       possible[i] |= more;
-      for (uint32_t fact : step.gives) {
+      for (uint32_t fact : step.enabledFacts) {
         added |= more & ~reachable[fact];
         reachable[fact] |= more;
       }
@@ -230,8 +230,8 @@ void PersistentSteps::findPossible() {
 PersistentSteps::Seeds PersistentSteps::smallestClosure() {
   Seeds used = maskTrailingOnes<Seeds>(seeds.size());
   for (uint32_t step : enabled) {
-    Seeds &required = seeds[countr_zero(own[step])].required;
-    required |= own[step];
+    Seeds &required = seeds[countr_zero(seedOfStep[step])].required;
+    required |= seedOfStep[step];
     for (uint32_t other : facts.steps[step].conflicts)
       if (Seeds blockers = ~possible[other] & used; (blockers & required) == 0)
         required |= blockers == 0 ? All : blockers & -blockers;
@@ -266,7 +266,7 @@ ArrayRef<uint32_t> PersistentSteps::choose(const uint64_t *state) {
   findPossible();
   Seeds chosen = smallestClosure();
   for (uint32_t step : enabled)
-    if ((own[step] & chosen) != 0 && (rules.empty() || rules.back() != facts.steps[step].rule))
+    if ((seedOfStep[step] & chosen) != 0 && (rules.empty() || rules.back() != facts.steps[step].rule))
       rules.push_back(facts.steps[step].rule);
   return rules;
 }

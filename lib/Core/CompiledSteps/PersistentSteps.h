@@ -23,24 +23,24 @@ namespace tenon {
 
 /// The static data that the threads of a search share. A fact is that a component is at a location, or that a conjunct
 /// of a guard holds.
-struct StepFacts {
-  StepFacts(const StepTable &table, const StepReductions &reductions);
+struct StepDependencies {
+  StepDependencies(const StepTable &table, const StepReductions &reductions);
 
   struct Step {
-    llvm::SmallVector<uint32_t, 4> needs; ///< The facts that hold wherever the step is enabled.
-    llvm::SmallVector<uint32_t, 6> gives; ///< The facts that the step may make true.
+    llvm::SmallVector<uint32_t, 4> requiredFacts; ///< The facts that hold wherever the step is enabled.
+    llvm::SmallVector<uint32_t, 6> enabledFacts;  ///< The facts that the step may make true.
     std::vector<uint32_t> conflicts; ///< The conflicting steps, except those that need one of its components elsewhere.
     uint32_t rule = 0;
     bool advances = false; ///< True if it is enabled wherever its facts hold, and may postpone other steps.
   };
   struct Condition {
-    PackedCode::Root root;
+    PackedCode::CompiledTerm root;
     llvm::SmallVector<uint64_t, 4> bits; ///< The bits of a state that the condition can depend on.
   };
 
   std::vector<Step> steps;
   /// The steps led at each StepTable::Station. These stations are the first facts.
-  std::vector<llvm::SmallVector<uint32_t, 2>> ledAt;
+  std::vector<llvm::SmallVector<uint32_t, 2>> stepsByStation;
   std::vector<Condition> conditions;
   PackedCode code;
 };
@@ -48,7 +48,7 @@ struct StepFacts {
 /// Chooses persistent sets. Each thread needs its own object.
 class PersistentSteps {
 public:
-  PersistentSteps(const StepTable &steps, const StepFacts &shared);
+  PersistentSteps(const StepTable &steps, const StepDependencies &shared);
 
   /// Returns the sorted rules of a persistent set with an advancing step, or nothing if all enabled steps are needed.
   /// The result is valid until the next call. Takes a few passes over all steps.
@@ -71,13 +71,13 @@ private:
   Seeds smallestClosure();
 
   const StepTable &table;
-  const StepFacts &facts;
+  const StepDependencies &facts;
   PackedMachine machine;
   std::vector<uint64_t> last;      ///< The state of the last call.
   std::vector<uint8_t> conditions; ///< Whether each condition holds in `last`.
   std::vector<uint32_t> enabled, pending, rules;
   std::vector<Seed> seeds;
-  std::vector<Seeds> own; ///< For each step, the bit of its seed, or 0 if the step is disabled.
+  std::vector<Seeds> seedOfStep; ///< For each step, the bit of its seed, or 0 if the step is disabled.
   /// For each fact and each step, the seeds without whose steps the system may reach it.
   std::vector<Seeds> reachable, possible;
 };

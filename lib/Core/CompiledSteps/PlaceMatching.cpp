@@ -33,26 +33,28 @@ PlaceMatching::PlaceMatching(const ProgramSystem &source, ArrayRef<StaticStep> a
   size_t count = initialPlace(system).size();
   for (size_t component = 0; component < count; ++component) {
     const Program &program = programAt(system, component);
-    plain.components.push_back(mixedColor(program.locations.size(), component == system.components.size()));
-    firstLocation.push_back(plain.locations.size());
-    plain.locations.push_back(0);
+    baseColors.components.push_back(mixedColor(program.locations.size(), component == system.components.size()));
+    firstLocation.push_back(baseColors.locations.size());
+    baseColors.locations.push_back(0);
     for (const ProgramLocation &location : program.locations)
-      plain.locations.push_back(1 + location.end + 2 * location.idle + 4 * location.accepting);
+      baseColors.locations.push_back(1 + location.end + 2 * location.idle + 4 * location.accepting);
   }
-  firstLocation.push_back(plain.locations.size());
+  firstLocation.push_back(baseColors.locations.size());
   for (const ProgramVariable &variable : system.variables)
-    plain.components[variable.component] = mixedColor(plain.components[variable.component], variable.sort.length);
+    baseColors.components[variable.component] =
+        mixedColor(baseColors.components[variable.component], variable.sort.length);
   MapVector<std::pair<uint64_t, const char *>, std::vector<uint32_t>> byText;
   for (auto [component, program] : enumerate(system.components))
     if (!program.isBuffer && !program.transitions.empty())
-      byText[{plain.components[component], program.transitions.front().range.Start.getPointer()}].push_back(component);
+      byText[{baseColors.components[component], program.transitions.front().range.Start.getPointer()}].push_back(
+          component);
   // Components with separate definitions also count as copies if they have the same shape. The statements of the first
   // one then stand for those of all.
   MapVector<uint64_t, std::vector<uint32_t>> byShape;
   std::vector<const Program *> texts(count);
   for (std::vector<uint32_t> &members : make_second_range(byText))
     if (uint32_t first = members.front(); members.size() == 1)
-      byShape[mixedColor(plain.components[first], colorOfShape(system.components[first]))].push_back(first);
+      byShape[mixedColor(baseColors.components[first], colorOfShape(system.components[first]))].push_back(first);
     else
       for (uint32_t member : classes.emplace_back(std::move(members)))
         texts[member] = &system.components[member];
@@ -65,7 +67,7 @@ PlaceMatching::PlaceMatching(const ProgramSystem &source, ArrayRef<StaticStep> a
   // Color each step of a copy by its statements, which are numbered in order of first occurrence.
   DenseMap<const char *, uint64_t> statements;
   for (const StaticStep &step : steps) {
-    uint64_t &color = plain.steps.emplace_back(step.fails);
+    uint64_t &color = baseColors.steps.emplace_back(step.fails);
     for (auto [component, position] : step.step.movers)
       if (texts[component] && position < texts[component]->transitions.size()) {
         const char *text = texts[component]->transitions[position].range.Start.getPointer();
@@ -74,7 +76,7 @@ PlaceMatching::PlaceMatching(const ProgramSystem &source, ArrayRef<StaticStep> a
   }
 }
 
-PlaceMatching PlaceMatching::linkedBy(ArrayRef<DataLink> given) const {
+PlaceMatching PlaceMatching::withLinks(ArrayRef<DataLink> given) const {
   constexpr unsigned Rounds = 3; // More refinement would only save a few failed attempts.
   PlaceMatching result = *this;
   std::map<KindAndValue, uint32_t> positions;
@@ -86,13 +88,13 @@ PlaceMatching PlaceMatching::linkedBy(ArrayRef<DataLink> given) const {
   }
   for (const DataLink &link : given)
     result.links.push_back({link.step, link.role, positions[link.first], positions[link.second]});
-  result.plain.numbers.resize(positions.size());
+  result.baseColors.numbers.resize(positions.size());
   for (unsigned round = 0; round < Rounds; ++round)
-    result.plain = result.refined(result.plain);
+    result.baseColors = result.refinedColors(result.baseColors);
   for (std::vector<uint32_t> &rest : std::exchange(result.classes, {}))
     while (!rest.empty()) {
-      uint64_t color = result.plain.components[rest.front()];
-      auto isAlike = [&](uint32_t member) { return result.plain.components[member] == color; };
+      uint64_t color = result.baseColors.components[rest.front()];
+      auto isAlike = [&](uint32_t member) { return result.baseColors.components[member] == color; };
       std::vector<uint32_t> members;
       copy_if(rest, std::back_inserter(members), isAlike);
       std::erase_if(rest, isAlike);
@@ -104,14 +106,14 @@ PlaceMatching PlaceMatching::linkedBy(ArrayRef<DataLink> given) const {
 }
 
 PlaceMatching::Colors PlaceMatching::colorsFor(ArrayRef<uint32_t> threads) const {
-  Colors colors = plain;
+  Colors colors = baseColors;
   for (auto [number, thread] : enumerate(threads))
     colors.components[thread] = mixedColor(colors.components[thread], number);
   return colors;
 }
 
 /// Performs one iteration of color refinement. The colors of neighbors are summed, so their order does not matter.
-PlaceMatching::Colors PlaceMatching::refined(const Colors &colors) {
+PlaceMatching::Colors PlaceMatching::refinedColors(const Colors &colors) {
   Colors next = colors;
   work += links.size() + 2 * steps.size() + colors.locations.size();
   for (const Link &link : links) {
@@ -166,12 +168,12 @@ static std::optional<std::vector<uint32_t>> matchedByColor(ArrayRef<uint64_t> fr
 
 /// Refines both colorings until the number of steps in which they differ is stable. Returns false if their multisets of
 /// step colors differ.
-bool PlaceMatching::settle(Colors &before, Colors &after) {
+bool PlaceMatching::refineUntilStable(Colors &before, Colors &after) {
   constexpr unsigned QuietRounds = 2, MaxRounds = 64; // Each iteration spreads colors by one step.
   size_t known = 0;
   for (unsigned round = 0, quiet = 0; round < MaxRounds && quiet < QuietRounds; ++round) {
-    before = refined(before);
-    after = refined(after);
+    before = refinedColors(before);
+    after = refinedColors(after);
     size_t differing = 0;
     uint64_t balance = 0;
     for (auto [one, other] : zip(before.steps, after.steps)) {
@@ -201,8 +203,9 @@ static bool pinUnmoved(std::vector<uint64_t> &before, std::vector<uint64_t> &aft
 
 std::optional<PlaceMatch> PlaceMatching::extend(ArrayRef<uint32_t> threads, ArrayRef<uint32_t> images) {
   Colors before = colorsFor(threads), after = colorsFor(images);
-  if (!settle(before, after) || (pinUnmoved(before.components, after.components) && !settle(before, after)) ||
-      (pinUnmoved(before.numbers, after.numbers) && !settle(before, after)))
+  if (!refineUntilStable(before, after) ||
+      (pinUnmoved(before.components, after.components) && !refineUntilStable(before, after)) ||
+      (pinUnmoved(before.numbers, after.numbers) && !refineUntilStable(before, after)))
     return std::nullopt;
   return matchOf(before, after);
 }

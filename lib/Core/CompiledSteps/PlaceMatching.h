@@ -40,7 +40,7 @@ public:
   PlaceMatching(const ProgramSystem &source, llvm::ArrayRef<StaticStep> all);
 
   /// Returns the same graph with these links added. Its classes have only copies that are linked alike, smallest first.
-  PlaceMatching linkedBy(llvm::ArrayRef<DataLink> given) const;
+  PlaceMatching withLinks(llvm::ArrayRef<DataLink> given) const;
 
   /// Returns the classes of two or more components that seem to be copies of each other.
   llvm::ArrayRef<std::vector<uint32_t>> copies() const { return classes; }
@@ -61,8 +61,8 @@ private:
   };
 
   Colors colorsFor(llvm::ArrayRef<uint32_t> threads) const;
-  Colors refined(const Colors &colors);
-  bool settle(Colors &before, Colors &after);
+  Colors refinedColors(const Colors &colors);
+  bool refineUntilStable(Colors &before, Colors &after);
   std::optional<PlaceMatch> matchOf(const Colors &before, const Colors &after) const;
   size_t nodeOf(uint32_t component, Location location) const {
     return firstLocation[component] + Location(location + 1);
@@ -75,7 +75,7 @@ private:
   size_t sameSourceClassCount = 0;   ///< The number of leading classes whose members share a source text.
   std::vector<KindAndValue> numbers; ///< The numbers that the links mention, sorted.
   std::vector<Link> links;
-  Colors plain;
+  Colors baseColors;
 };
 
 } // namespace tenon

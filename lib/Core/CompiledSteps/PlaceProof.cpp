@@ -52,7 +52,7 @@ Location PlaceProof::imageOf(SlotImages images, uint32_t component, Location loc
   return location == ErrorLocation ? location : images[component](location - low) + low;
 }
 
-void PlaceProof::exemptDead(StepSymmetry &symmetry) const {
+void PlaceProof::exemptDeadVariables(StepSymmetry &symmetry) const {
   for (unsigned slot = slots.slotOf(0); slot < slots.size(); ++slot) {
     StepSymmetry::Image &image = symmetry.images[slot];
     if (image(0) == 0)
@@ -92,7 +92,7 @@ std::string PlaceProof::describeData(const StepSymmetry &symmetry) const {
   return line("locations", locations) + line("elements", elements) + line("values", numbers);
 }
 
-bool PlaceProof::keepsRest(SlotImages images) const {
+bool PlaceProof::preservesEndStates(SlotImages images) const {
   for (auto [component, program] : enumerate(system.components)) {
     unsigned target = images[component].slot;
     if (rest.allowed(component) != rest.allowed(target))
@@ -115,7 +115,7 @@ bool PlaceProof::keepsRest(SlotImages images) const {
 /// Returns true if the map takes the live variables at a location to those at its image, and preserves their bounds.
 /// Dead variables then stay at their least values. A slot that an exemption of a live variable depends on must be live
 /// too.
-bool PlaceProof::keepsVariables(SlotImages images, uint32_t component, Location location) const {
+bool PlaceProof::preservesVariables(SlotImages images, uint32_t component, Location location) const {
   uint32_t target = images[component].slot;
   Location there = imageOf(images, component, location);
   const BitVector &live = plan.components[component][location].live, &liveThere = plan.components[target][there].live;
@@ -170,9 +170,9 @@ bool PlaceProof::preservesLocations(const StepSymmetry &symmetry) const {
     for (auto [location, at] : enumerate(programAt(system, component).locations))
       if (at.accepting !=
               programAt(system, images[component].slot).locations[imageOf(images, component, location)].accepting ||
-          (component < count && !keepsVariables(images, component, location)))
+          (component < count && !preservesVariables(images, component, location)))
         return false;
-  return keepsRest(images);
+  return preservesEndStates(images);
 }
 
 } // namespace tenon

@@ -16,7 +16,7 @@ public:
   /// bounds.
   bool preservesLocations(const StepSymmetry &symmetry) const;
   /// Keeps variables from being renamed where they are dead.
-  void exemptDead(StepSymmetry &symmetry) const;
+  void exemptDeadVariables(StepSymmetry &symmetry) const;
   /// Returns the lines of StepSymmetry::description that say what data moves with the threads.
   std::string describeData(const StepSymmetry &symmetry) const;
   /// Returns the image of a location, which lies in the image of its component.
@@ -27,8 +27,8 @@ public:
   const std::vector<SmallDomain> domains; ///< The domain of each slot.
 
 private:
-  bool keepsRest(llvm::ArrayRef<StepSymmetry::Image> images) const;
-  bool keepsVariables(llvm::ArrayRef<StepSymmetry::Image> images, uint32_t component, Location location) const;
+  bool preservesEndStates(llvm::ArrayRef<StepSymmetry::Image> images) const;
+  bool preservesVariables(llvm::ArrayRef<StepSymmetry::Image> images, uint32_t component, Location location) const;
 
   const ProgramSystem &system;
   const StepPlan &plan;

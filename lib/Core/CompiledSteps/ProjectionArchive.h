@@ -16,11 +16,11 @@ public:
   struct Entry {
     uint32_t link = 0, depth = 0;
     uint32_t visits = 0;
-    bool wasStart = false; ///< True if a walk has started at the state that is kept now.
+    bool wasWalkStart = false; ///< True if a walk has started at the state that is kept now.
   };
 
-  explicit ProjectionArchive(llvm::ArrayRef<uint64_t> bits) : words(bits.size()), view(words), states(words) {
-    view.add(bits);
+  explicit ProjectionArchive(llvm::ArrayRef<uint64_t> bits) : words(bits.size()), projection(words), states(words) {
+    projection.add(bits);
   }
 
   size_t size() const { return entries.size(); }
@@ -33,12 +33,12 @@ public:
   /// Returns a hash of the projection of a state.
   uint64_t keyOf(const uint64_t *vector) {
     uint64_t key = 0;
-    for (uint64_t word : view.keyOf(vector))
+    for (uint64_t word : projection.keyOf(vector))
       key = splitMix64(key ^ word);
     return key;
   }
   /// Prefetches what visit() will need for this key.
-  void announce(uint64_t key) const { __builtin_prefetch(&slots[key & (slots.size() - 1)]); }
+  void prefetchSlot(uint64_t key) const { __builtin_prefetch(&slots[key & (slots.size() - 1)]); }
 
   /// Records a state at this depth, and returns true if its key is new. If the state is kept, `link` gives the path to
   /// it.
@@ -69,7 +69,7 @@ public:
   }
 
   /// Returns the fingerprints of the successors along a path, from its end to its start.
-  std::vector<uint64_t> pathBack(uint32_t link) const {
+  std::vector<uint64_t> reversedPath(uint32_t link) const {
     std::vector<uint64_t> way;
     for (; link != 0; link = links[link].parent)
       way.push_back(links[link].successor);
@@ -100,7 +100,7 @@ private:
   }
 
   size_t words;
-  BitSelection<0> view;
+  BitSelection<0> projection;
   std::vector<uint64_t> states;
   std::vector<Entry> entries{Entry()};
   std::vector<Link> links{Link()};

@@ -77,8 +77,8 @@ private:
   const std::vector<SmallDomain> types;
   std::vector<SmallDomain> reached;
   std::vector<ProgramVariable> variables; ///< The variables, with ranges that cover the values of their slots so far.
-  std::vector<unsigned> growths; ///< For each variable, the number of iterations in which its range has grown.
-  BitVector changed; ///< The slots of the variables whose ranges have grown in this iteration.
+  std::vector<unsigned> growths;          ///< For each variable, the number of iterations in which its range has grown.
+  BitVector changed;                      ///< The slots of the variables whose ranges have grown in this iteration.
 };
 
 } // namespace

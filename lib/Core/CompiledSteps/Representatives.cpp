@@ -10,20 +10,20 @@ namespace tenon {
 
 Representatives::Representatives(const ProgramSystem &system, const PackedLayout &layout,
                                  ArrayRef<StepSymmetry> symmetries)
-    : plain(layout.words(), ~uint64_t(0)) {
+    : unrenamedBits(layout.words(), ~uint64_t(0)) {
   for (auto [program, field] : zip(system.components, layout.locations))
     if (program.isSpawned)
-      unstarted.push_back({field.word, field.mask, uint64_t(program.initial) << field.shift});
+      unstartedThreads.push_back({field.word, field.mask, uint64_t(program.initial) << field.shift});
   for (const StepSymmetry &symmetry : symmetries) {
     Move &move = moves.emplace_back(Move{std::vector(layout.words(), ~uint64_t(0)), {}, {}, symmetry.order});
     for (auto [slot, image] : enumerate(symmetry.images)) {
       const BitField &from = layout.fieldOf(slot), &to = layout.fieldOf(image.slot);
       if (from.mask == 0 || (slot == image.slot && image.values.empty()))
         continue;
-      move.kept[from.word] &= ~from.mask;
+      move.unmovedBits[from.word] &= ~from.mask;
       if (!image.values.empty()) {
-        plain[to.word] &= ~to.mask;
-        Renamed &renamed = move.renamed.emplace_back(Renamed{from, to, image.values.data(), {}});
+        unrenamedBits[to.word] &= ~to.mask;
+        RenamedField &renamed = move.renamed.emplace_back(RenamedField{from, to, image.values.data(), {}});
         for (const StepSymmetry::Exemption &exemption : image.exemptions)
           renamed.exemptions.emplace_back(layout.fieldOf(exemption.slot), &exemption.values);
         continue;
@@ -38,11 +38,11 @@ Representatives::Representatives(const ProgramSystem &system, const PackedLayout
       move.sets.push_back({layout.fieldOf(set.length), set.width});
       for (unsigned slot : set.items) {
         const BitField &field = move.sets.back().items.emplace_back(layout.fieldOf(slot));
-        plain[field.word] &= ~field.mask;
-        cost += field.mask != 0; // A spare element has no bits, and is never sorted.
+        unrenamedBits[field.word] &= ~field.mask;
+        chooseCost += field.mask != 0; // A spare element has no bits, and is never sorted.
       }
     }
-    cost += (move.order - 1) * (2 * layout.words() + move.shifts.size() + move.renamed.size());
+    chooseCost += (move.order - 1) * (2 * layout.words() + move.shifts.size() + move.renamed.size());
   }
 }
 

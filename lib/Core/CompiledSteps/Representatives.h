@@ -30,7 +30,7 @@ public:
   /// null. `scratch` must have room for three states. `Words` is the length of a state, or 0 if it is known only at run
   /// time.
   template <unsigned Words> void choose(uint64_t *state, uint64_t *scratch, std::vector<uint32_t> *log) const {
-    for (const Unstarted &thread : unstarted)
+    for (const UnstartedThread &thread : unstartedThreads)
       if ((state[thread.word] & thread.mask) == thread.bits)
         return;
     for (size_t last = 0; last < moves.size(); ++last)
@@ -51,7 +51,7 @@ public:
   }
 
   /// Returns the work of choose() for a state that is already the least.
-  Work work() const { return cost; }
+  Work work() const { return chooseCost; }
 
 private:
   /// Fields that move from one word to another by the same bit rotation.
@@ -60,7 +60,7 @@ private:
     int rotation;
     uint64_t mask;
   };
-  struct Renamed {
+  struct RenamedField {
     BitField from, to;
     const uint32_t *values;
     llvm::SmallVector<std::pair<BitField, const llvm::BitVector *>, 1> exemptions;
@@ -73,26 +73,26 @@ private:
     std::vector<BitField> items = {};
   };
   struct Move {
-    std::vector<uint64_t> kept;
+    std::vector<uint64_t> unmovedBits;
     std::vector<Shift> shifts;
-    std::vector<Renamed> renamed;
+    std::vector<RenamedField> renamed;
     unsigned order;
     std::vector<SortedSet> sets = {};
   };
 
-  template <unsigned Words> size_t words() const { return Words ? Words : plain.size(); }
+  template <unsigned Words> size_t words() const { return Words ? Words : unrenamedBits.size(); }
 
   /// Computes the image, without the fields whose values are renamed.
   template <unsigned Words> void shift(const Move &move, const uint64_t *state, uint64_t *image) const {
     for (size_t w = 0; w < words<Words>(); ++w)
-      image[w] = state[w] & move.kept[w];
+      image[w] = state[w] & move.unmovedBits[w];
     for (const Shift &one : move.shifts)
       image[Words == 1 ? 0 : one.to] |= std::rotl(state[Words == 1 ? 0 : one.from] & one.mask, one.rotation);
   }
 
   static void rename(const Move &move, const uint64_t *state, uint64_t *image) {
     auto valueOf = [&](const BitField &field) { return (state[field.word] & field.mask) >> field.shift; };
-    for (const Renamed &one : move.renamed) {
+    for (const RenamedField &one : move.renamed) {
       uint64_t value = valueOf(one.from), renamed = one.values[value];
       for (const auto &[field, values] : one.exemptions)
         renamed = (*values)[valueOf(field)] ? value : renamed;
@@ -102,10 +102,10 @@ private:
       set.sort(image);
   }
 
-  /// Compares the bits in `plain` if `isPlain`, and otherwise the remaining bits.
+  /// Compares the bits in `unrenamedBits` if `isPlain`, and otherwise the remaining bits.
   template <unsigned Words> std::strong_ordering compare(const uint64_t *a, const uint64_t *b, bool isPlain) const {
     for (size_t w = words<Words>(); w-- > 0;)
-      if (uint64_t mask = isPlain ? plain[w] : ~plain[w]; (a[w] ^ b[w]) & mask)
+      if (uint64_t mask = isPlain ? unrenamedBits[w] : ~unrenamedBits[w]; (a[w] ^ b[w]) & mask)
         return (a[w] & mask) <=> (b[w] & mask);
     return std::strong_ordering::equal;
   }
@@ -161,15 +161,15 @@ private:
   }
 
   /// The location of a thread that has not started. The symmetries do not hold while there is such a thread.
-  struct Unstarted {
+  struct UnstartedThread {
     uint32_t word;
     uint64_t mask, bits;
   };
 
-  std::vector<Unstarted> unstarted;
+  std::vector<UnstartedThread> unstartedThreads;
   std::vector<Move> moves;
-  std::vector<uint64_t> plain; ///< The bits whose values no symmetry renames.
-  Work cost = 0;
+  std::vector<uint64_t> unrenamedBits; ///< The bits whose values no symmetry renames.
+  Work chooseCost = 0;
 };
 
 } // namespace tenon

@@ -7,9 +7,9 @@ using namespace llvm;
 namespace tenon {
 
 /// Returns true if an array term is shared and large, so that separate routines compute its elements and assign it.
-bool RoutineBuilder::isCalled(Term array) {
-  const PackedCode::Usage &usage = code.usageOf(array);
-  return usage.isShared && usage.weight > LightWeight;
+bool RoutineBuilder::needsArrayRoutine(Term array) {
+  const PackedCode::TermInfo &usage = code.infoOf(array);
+  return usage.isShared && usage.weight > MaxInlineWeight;
 }
 
 RoutineBuilder::Position RoutineBuilder::positionOf(Term index) {
@@ -18,14 +18,14 @@ RoutineBuilder::Position RoutineBuilder::positionOf(Term index) {
 }
 
 RoutineBuilder::Register RoutineBuilder::registerOf(Position position) {
-  return position.constant ? load(*position.constant, fresh()) : position.number;
+  return position.constant ? load(*position.constant, newRegister()) : position.number;
 }
 
 RoutineBuilder::Position RoutineBuilder::shifted(Position position, Term shift) {
   std::optional<int64_t> known = constantOf(shift);
   if (known == 0)
     return position;
-  Register sum = fresh();
+  Register sum = newRegister();
   if (known)
     out.write({.code = Opcode::Scale, .to = sum, .a = registerOf(position), .x = 1, .y = *known});
   else
@@ -34,7 +34,7 @@ RoutineBuilder::Position RoutineBuilder::shifted(Position position, Term shift) 
 }
 
 RoutineBuilder::Edges RoutineBuilder::requireCopied(const CopyParts &copy, Position position) {
-  Register offset = fresh();
+  Register offset = newRegister();
   out.write({.code = Opcode::ScaleAndAdd, .to = offset, .a = valueOf(copy.at), .b = registerOf(position), .x = -1});
   Edges outside = out.test({.code = Opcode::IfLessThan, .a = offset}, false);
   CodeWriter::append(outside, out.test({.code = Opcode::IfLess, .a = offset, .b = valueOf(copy.count)}, true));
@@ -46,12 +46,12 @@ void RoutineBuilder::selectInto(Term array, Position position, Register to) {
   auto length = static_cast<int64_t>(array->sort().length);
   Edges outside;
   if (position.constant && (*position.constant < 0 || *position.constant >= length)) {
-    outside = out.leave();
+    outside = out.detachEdges();
   } else if (!position.constant && !is_contained({TermOp::Variable, TermOp::Index, TermOp::Result}, array->op())) {
     outside = out.test({.code = Opcode::IfLessThan, .a = position.number}, false);
     CodeWriter::append(outside, out.test({.code = Opcode::IfLessThan, .a = position.number, .x = length}, true));
   }
-  fork(std::move(outside), [&](bool isInside) {
+  emitBranches(std::move(outside), [&](bool isInside) {
     if (isInside)
       elementInto(array, position, to);
     else
@@ -60,11 +60,11 @@ void RoutineBuilder::selectInto(Term array, Position position, Register to) {
 }
 
 void RoutineBuilder::elementInto(Term array, Position position, Register to) {
-  if (!isCalled(array))
+  if (!needsArrayRoutine(array))
     return computeElement(array, position, to);
   uint32_t routine = code.routineOf(array);
   out.write(
-      {.code = Opcode::Call, .to = to, .a = registerOf(position), .b = routine, .x = code.usageOf(array).argument});
+      {.code = Opcode::Call, .to = to, .a = registerOf(position), .b = routine, .x = code.infoOf(array).argument});
 }
 
 void RoutineBuilder::readElement(Term variable, Position position, Register to) {
@@ -72,7 +72,7 @@ void RoutineBuilder::readElement(Term variable, Position position, Register to) 
   auto length = static_cast<int64_t>(variable->sort().length);
   if (id >= FirstInput)
     out.write({.code = Opcode::InputElement, .to = to, .a = registerOf(position), .b = inputOf(variable), .x = length});
-  else if (layout.isListed(id))
+  else if (layout.isStoredAsList(id))
     out.write({.code = Opcode::ListedFlag, .to = to, .a = registerOf(position), .b = id, .x = length});
   else if (position.constant)
     read(layout.cellsOf(id)[*position.constant], to);
@@ -85,7 +85,7 @@ void RoutineBuilder::readElement(Term variable, Position position, Register to) 
 }
 
 void RoutineBuilder::computeElement(Term array, Position position, Register to) {
-  if (code.usageOf(array).isTooHard)
+  if (code.infoOf(array).needsExactEval)
     return out.write({.code = Opcode::GiveUp, .to = to});
   ArrayRef<Term> parts = array->operands();
   switch (array->op()) {
@@ -102,7 +102,7 @@ void RoutineBuilder::computeElement(Term array, Position position, Register to) 
   }
   case TermOp::Copy: {
     CopyParts copy(array);
-    return fork(requireCopied(copy, position), [&](bool isCopied) {
+    return emitBranches(requireCopied(copy, position), [&](bool isCopied) {
       if (isCopied)
         selectInto(copy.source, shifted(position, copy.shift), to);
       else
@@ -117,18 +117,18 @@ void RoutineBuilder::computeElement(Term array, Position position, Register to) 
       valueInto(parts[1], to);
     });
   case TermOp::IfThenElse:
-    return fork(require(parts[0], true), [&](bool holds) { elementInto(parts[holds ? 1 : 2], position, to); });
+    return emitBranches(require(parts[0], true), [&](bool holds) { elementInto(parts[holds ? 1 : 2], position, to); });
   default:
     assert(array->op() == TermOp::Store);
-    return fork(requireSame(position, positionOf(parts[1])), [&](bool isStored) {
+    return emitBranches(requireSamePosition(position, positionOf(parts[1])), [&](bool isStored) {
       return isStored ? valueInto(parts[2], to) : elementInto(parts[0], position, to);
     });
   }
 }
 
-RoutineBuilder::Edges RoutineBuilder::requireSame(Position one, Position other) {
+RoutineBuilder::Edges RoutineBuilder::requireSamePosition(Position one, Position other) {
   if (one.constant && other.constant)
-    return one.constant == other.constant ? Edges() : out.leave();
+    return one.constant == other.constant ? Edges() : out.detachEdges();
   if (one.constant)
     std::swap(one, other);
   if (other.constant)
@@ -139,7 +139,7 @@ RoutineBuilder::Edges RoutineBuilder::requireSame(Position one, Position other) 
 RoutineBuilder::Edges RoutineBuilder::requireSameElements(Term left, Term right) {
   Edges differing;
   forEachPosition(left, 0, [&](Position position) {
-    Register one = fresh(), other = fresh();
+    Register one = newRegister(), other = newRegister();
     elementInto(left, position, one);
     elementInto(right, position, other);
     differing = out.test({.code = Opcode::IfEqual, .a = one, .b = other}, true);

@@ -13,7 +13,7 @@ using namespace llvm;
 namespace tenon {
 
 void RoutineBuilder::writeElement(Target target, const Sort &array, Register position, Register value) {
-  bool isCell = !target.isBuffer && !layout.isListed(target.number);
+  bool isCell = !target.isBuffer && !layout.isStoredAsList(target.number);
   out.write({.code = isCell            ? Opcode::WriteElement
                      : target.isBuffer ? Opcode::BufferStores
                                        : Opcode::WriteFlag,
@@ -24,7 +24,7 @@ void RoutineBuilder::writeElement(Target target, const Sort &array, Register pos
 }
 
 void RoutineBuilder::assignElement(Target target, const Sort &array, Position position, Term value) {
-  if (target.isBuffer || layout.isListed(target.number) ||
+  if (target.isBuffer || layout.isStoredAsList(target.number) ||
       static_cast<uint64_t>(position.constant.value_or(-1)) >= layout.rows.size(target.number)) {
     Register number = registerOf(position);
     return writeElement(target, array, number, valueOf(value));
@@ -41,7 +41,7 @@ void RoutineBuilder::assignElement(Target target, const Sort &array, Position po
 }
 
 void RoutineBuilder::assignPart(Target target, Term array) {
-  if (isCalled(array))
+  if (needsArrayRoutine(array))
     out.write({.code = Opcode::Call, .b = code.assignmentOf(target, array)});
   else
     assign(target, array);
@@ -51,7 +51,7 @@ void RoutineBuilder::assignPart(Target target, Term array) {
 /// if it is not.
 bool RoutineBuilder::fillWithConstant(VariableId variable, Term array) {
   std::optional<int64_t> constant = array->op() == TermOp::Fill ? constantOf(array->operand(0)) : std::nullopt;
-  if (!constant || layout.isListed(variable))
+  if (!constant || layout.isStoredAsList(variable))
     return false;
   std::map<uint32_t, std::pair<uint64_t, uint64_t>> words;
   for (const BitField &field : layout.cellsOf(variable)) {
@@ -82,12 +82,13 @@ void RoutineBuilder::assignCopy(Target target, Term copy) {
                       .b = count,
                       .x = length,
                       .y = target.number});
-  Register from = fresh(), last = fresh();
+  Register from = newRegister(), last = newRegister();
   out.write({.code = Opcode::ScaleAndAdd, .to = last, .a = at, .b = count, .x = 1, .y = -1});
-  out.write({.code = Opcode::Operate, .op = TermOp::Minimum, .to = last, .a = last, .b = load(length - 1, fresh())});
-  out.write({.code = Opcode::Operate, .op = TermOp::Maximum, .to = from, .a = at, .b = load(0, fresh())});
+  out.write(
+      {.code = Opcode::Operate, .op = TermOp::Minimum, .to = last, .a = last, .b = load(length - 1, newRegister())});
+  out.write({.code = Opcode::Operate, .op = TermOp::Maximum, .to = from, .a = at, .b = load(0, newRegister())});
   forEachFrom(from, last, 0, [&](Position position) {
-    Register element = fresh();
+    Register element = newRegister();
     selectInto(parts.source, shifted(position, parts.shift), element);
     writeElement(target, copy->sort(), position.number, element);
   });
@@ -117,14 +118,14 @@ void RoutineBuilder::assignWhole(Target target, Term array) {
     return;
   bool isSet = target.isBuffer ? array->sort().element == SortKind::Bool : layout.flags[target.number].length != 0;
   if (target.isBuffer)
-    out.write({.code = Opcode::BufferFills, .a = load(0, fresh()), .y = target.number});
+    out.write({.code = Opcode::BufferFills, .a = load(0, newRegister()), .y = target.number});
   else if (isSet)
     out.write({.code = Opcode::ClearFlags, .y = target.number});
   int64_t end =
       target.isBuffer ? static_cast<int64_t>(array->sort().length) : endOfChanges(layout, target.number, array);
-  Register from = load(0, fresh()), last = load(end - 1, fresh());
+  Register from = load(0, newRegister()), last = load(end - 1, newRegister());
   forEachFrom(from, last, isSet ? code.scanOfMembers(array) : 0, [&](Position position) {
-    Register element = fresh();
+    Register element = newRegister();
     computeElement(array, position, element);
     writeElement(target, array->sort(), position.number, element);
   });
@@ -134,7 +135,7 @@ void RoutineBuilder::assignWhole(Target target, Term array) {
 /// successor.
 void RoutineBuilder::assign(Target target, Term value) {
   ArrayRef<Term> parts = value->operands();
-  if (code.usageOf(value).isTooHard)
+  if (code.infoOf(value).needsExactEval)
     return out.write({.code = Opcode::GiveUp});
   if (!target.isBuffer && value->op() == TermOp::Variable && value->variable() == target.number)
     return;
@@ -142,7 +143,7 @@ void RoutineBuilder::assign(Target target, Term value) {
     return assignElement(target, value->sort(), {0}, value);
   switch (value->op()) {
   case TermOp::IfThenElse:
-    return fork(require(parts[0], true), [&](bool holds) { assignPart(target, parts[holds ? 1 : 2]); });
+    return emitBranches(require(parts[0], true), [&](bool holds) { assignPart(target, parts[holds ? 1 : 2]); });
   case TermOp::Store:
     assignPart(target, parts[0]);
     return assignElement(target, value->sort(), positionOf(parts[1]), parts[2]);

@@ -13,10 +13,10 @@ uint32_t RoutineBuilder::finish(Register result, uint32_t clocks) {
 }
 
 uint32_t RoutineBuilder::buildValue(Term term) {
-  PackedCode::Usage &usage = code.usageOf(term);
-  Register result = fresh();
+  PackedCode::TermInfo &usage = code.infoOf(term);
+  Register result = newRegister();
   if (term->sort().kind == SortKind::Array) {
-    usage.argument = fresh();
+    usage.argument = newRegister();
     computeElement(term, {std::nullopt, usage.argument}, result);
   } else {
     compute(term, result);
@@ -30,27 +30,27 @@ uint32_t RoutineBuilder::buildAssignment(Target target, Term value) {
 }
 
 uint32_t RoutineBuilder::buildCommands(ArrayRef<Term> common, Term excluded, ArrayRef<PackedCode::Command> commands) {
-  isOfCommands = true;
+  buildsCommands = true;
   Edges allDisabled = requireAll(common, true);
   if (excluded) {
     Edges usual = require(excluded, true);
     out.write({.code = Opcode::GiveUp});
-    CodeWriter::append(allDisabled, inverted(std::move(usual)));
+    CodeWriter::append(allDisabled, swapEdges(std::move(usual)));
   }
   for (const PackedCode::Command &command : commands) {
     Edges disabled = requireAll(command.conditions, true);
     out.write({.code = Opcode::BeginOutcome, .x = static_cast<int64_t>(command.head)});
-    for (uint32_t word = 0; word < command.cleared.size(); ++word)
-      if (command.cleared[word] != 0)
+    for (uint32_t word = 0; word < command.bitsToClear.size(); ++word)
+      if (command.bitsToClear[word] != 0)
         out.write({.code = Opcode::WriteBits,
                    .b = word,
-                   .x = static_cast<int64_t>(command.cleared[word]),
-                   .y = static_cast<int64_t>(command.raised[word])});
+                   .x = static_cast<int64_t>(command.bitsToClear[word]),
+                   .y = static_cast<int64_t>(command.bitsToSet[word])});
     for (auto [variable, value] : command.updates)
       assign({variable}, value.term);
-    out.resume(std::move(disabled));
+    out.attachEdges(std::move(disabled));
   }
-  out.resume(std::move(allDisabled));
+  out.attachEdges(std::move(allDisabled));
   return finish(0, 0);
 }
 
@@ -64,12 +64,12 @@ RoutineBuilder::Scope &RoutineBuilder::scopeOf(Term term) {
 RoutineBuilder::Register RoutineBuilder::registerOf(Term term) {
   Register &number = scopeOf(term).registers[term];
   if (number == 0)
-    number = fresh();
+    number = newRegister();
   return number;
 }
 
 std::optional<int64_t> RoutineBuilder::constantOf(Term term) {
-  if (!isConstant(term) || code.usageOf(term).isTooHard)
+  if (!isConstant(term) || code.infoOf(term).needsExactEval)
     return std::nullopt;
   return static_cast<int64_t>(term->constant().numerator);
 }
@@ -80,7 +80,7 @@ const BitField *RoutineBuilder::fieldOf(Term term) {
   bool selects = term->op() == TermOp::Select;
   Term variable = selects ? term->operand(0) : term;
   if (variable->op() != TermOp::Variable || variable->variable() >= FirstInput ||
-      layout.isListed(variable->variable()) || code.usageOf(term).isTooHard)
+      layout.isStoredAsList(variable->variable()) || code.infoOf(term).needsExactEval)
     return nullptr;
   ArrayRef<BitField> cells = layout.cellsOf(variable->variable());
   int64_t position = selects ? constantOf(term->operand(1)).value_or(-1) : 0;
@@ -89,16 +89,16 @@ const BitField *RoutineBuilder::fieldOf(Term term) {
 
 uint32_t RoutineBuilder::inputOf(Term variable) const {
   VariableId number = variable->variable() - FirstInput;
-  return code.knowsInputs ? code.inputOffsets[number] : number;
+  return code.hasInputLayout ? code.inputOffsets[number] : number;
 }
 
 /// Returns true if the term should get its own routine with a cached result, instead of being inlined.
-bool RoutineBuilder::isDemanded(Term term) {
+bool RoutineBuilder::needsOwnRoutine(Term term) {
   constexpr unsigned WeightOfDemand = 3;
-  const PackedCode::Usage &usage = code.usageOf(term);
+  const PackedCode::TermInfo &usage = code.infoOf(term);
   if (usage.isInvariant || &scopeOf(term) != &scopes.back())
     return usage.weight > WeightOfDemand;
-  return usage.weight > LightWeight && (usage.isShared || usage.routine != PackedCode::None);
+  return usage.weight > MaxInlineWeight && (usage.isShared || usage.routine != PackedCode::None);
 }
 
 RoutineBuilder::Register RoutineBuilder::load(int64_t constant, Register to) {
@@ -122,23 +122,23 @@ void RoutineBuilder::read(const BitField &field, Register to) {
 
 RoutineBuilder::Register RoutineBuilder::valueOf(Term term) {
   if (term->op() == TermOp::Index)
-    return code.usageOf(term).argument;
+    return code.infoOf(term).argument;
   if (term->op() == TermOp::BitsToInt)
     return valueOf(term->operand(0));
   Register result = registerOf(term);
   Edges knowing;
-  out.divert(isComputed(result), knowing);
-  if (out.isReached() && isDemanded(term))
-    out.write({.code = Opcode::Demand, .to = result, .b = code.routineOf(term), .x = code.usageOf(term).clocks});
-  else if (out.isReached())
+  out.divertKnowing(isComputed(result), knowing);
+  if (out.isReachable() && needsOwnRoutine(term))
+    out.write({.code = Opcode::Demand, .to = result, .b = code.routineOf(term), .x = code.infoOf(term).clocks});
+  else if (out.isReachable())
     compute(term, result);
-  out.learn(isComputed(result));
-  out.resume(std::move(knowing));
+  out.addFact(isComputed(result));
+  out.attachEdges(std::move(knowing));
   return result;
 }
 
 void RoutineBuilder::valueInto(Term term, Register to) {
-  if (term->operands().empty() || (!code.usageOf(term).isShared && !isDemanded(term)))
+  if (term->operands().empty() || (!code.infoOf(term).isShared && !needsOwnRoutine(term)))
     compute(term, to);
   else
     copy(valueOf(term), to);
@@ -163,7 +163,7 @@ void RoutineBuilder::computeSum(ArrayRef<Term> summands, Register to) {
       continue;
     }
     auto [term, factor] =
-        isDemanded(summand) && summands.size() > 1 ? std::pair(summand, int64_t(1)) : factorsOf(summand);
+        needsOwnRoutine(summand) && summands.size() > 1 ? std::pair(summand, int64_t(1)) : factorsOf(summand);
     parts.emplace_back(valueOf(term), factor);
     if (factor == 1) // Put it first, where a factor of 1 needs no instruction.
       std::swap(parts.front(), parts.back());
@@ -185,7 +185,7 @@ void RoutineBuilder::computeSum(ArrayRef<Term> summands, Register to) {
 /// Emits the code for the term's outermost operator, with the result in `to`. Nothing else may use that register
 /// meanwhile.
 void RoutineBuilder::compute(Term term, Register to) {
-  if (code.usageOf(term).isTooHard)
+  if (code.infoOf(term).needsExactEval)
     return out.write({.code = Opcode::GiveUp, .to = to});
   if (const BitField *field = fieldOf(term))
     return read(*field, to);
@@ -203,7 +203,7 @@ void RoutineBuilder::compute(Term term, Register to) {
   case TermOp::Variable:
     return out.write({.code = Opcode::Input, .to = to, .b = inputOf(term)});
   case TermOp::IfThenElse:
-    return fork(require(parts[0], true), [&](bool holds) { valueInto(parts[holds ? 1 : 2], to); });
+    return emitBranches(require(parts[0], true), [&](bool holds) { valueInto(parts[holds ? 1 : 2], to); });
   case TermOp::Select:
     return selectInto(parts[0], positionOf(parts[1]), to);
   default:
@@ -212,7 +212,7 @@ void RoutineBuilder::compute(Term term, Register to) {
   if (isBinder(term->op()))
     return computeBinder(term, to);
   if (term->sort().kind == SortKind::Bool)
-    return fork(requireOperator(term, true), [&](bool holds) { load(holds, to); });
+    return emitBranches(requireOperator(term, true), [&](bool holds) { load(holds, to); });
   auto width = static_cast<uint8_t>(term->sort().kind == SortKind::Bits ? term->sort().width : 0);
   if (width == 0 && (term->op() == TermOp::Add || factorsOf(term).first != term))
     return computeSum(term->op() == TermOp::Add ? parts : ArrayRef(term), to);

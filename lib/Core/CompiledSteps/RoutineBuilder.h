@@ -36,20 +36,20 @@ private:
   };
 
   /// A shared term up to this weight is inlined wherever its value is not known yet.
-  static constexpr unsigned LightWeight = 16;
+  static constexpr unsigned MaxInlineWeight = 16;
   /// These two give the CodeWriter facts about the term that a register belongs to.
   static CodeWriter::Fact isComputed(Register number) { return 3 * number + 2; }
   static CodeWriter::Fact hasTruth(Register number, bool truth) { return 3 * number + truth; }
 
   // Numbers (RoutineBuilder.cpp)
   uint32_t finish(Register result, uint32_t clocks);
-  Register fresh() { return code.registerCount++; }
+  Register newRegister() { return code.registerCount++; }
   Scope &scopeOf(Term term);
   Register registerOf(Term term);
   std::optional<int64_t> constantOf(Term term);
   const BitField *fieldOf(Term term);
   uint32_t inputOf(Term variable) const;
-  bool isDemanded(Term term);
+  bool needsOwnRoutine(Term term);
   Register load(int64_t constant, Register to);
   Register copy(Register from, Register to);
   void read(const BitField &field, Register to);
@@ -65,12 +65,12 @@ private:
   Edges requireAll(llvm::ArrayRef<Term> conditions, bool wanted);
   Edges requireOrder(TermOp op, Term left, Term right, bool wanted);
   Edges requireBound(TermOp op, Term term, int64_t bound, bool wanted);
-  Edges inverted(Edges others);
+  Edges swapEdges(Edges others);
   /// Writes `branch(true)` for the current edges, and `branch(false)` for `others`.
-  void fork(Edges others, llvm::function_ref<void(bool)> branch);
+  void emitBranches(Edges others, llvm::function_ref<void(bool)> branch);
 
   // Arrays (RoutineArrays.cpp)
-  bool isCalled(Term array);
+  bool needsArrayRoutine(Term array);
   Position positionOf(Term index);
   Register registerOf(Position position);
   Position shifted(Position position, Term shift);
@@ -78,7 +78,7 @@ private:
   void elementInto(Term array, Position position, Register to);
   void computeElement(Term array, Position position, Register to);
   void readElement(Term variable, Position position, Register to);
-  Edges requireSame(Position one, Position other);
+  Edges requireSamePosition(Position one, Position other);
   Edges requireSameElements(Term left, Term right);
   Edges requireCopied(const CopyParts &copy, Position position);
 
@@ -95,7 +95,7 @@ private:
   uint8_t clockOf(Term index);
   void setIndex(Term index, Register value);
   void withIndices(llvm::ArrayRef<Term> indices, llvm::function_ref<void()> body);
-  void repeat(const Instruction &next, llvm::function_ref<void()> body);
+  void emitLoop(const Instruction &next, llvm::function_ref<void()> body);
   void forEachPosition(Term array, uint32_t scan, llvm::function_ref<void(Position)> body);
   Register boundOf(Term bound, TermOp op, const std::optional<llvm::DynamicAPInt> &limit);
   void computeBinder(Term binder, Register to);
@@ -107,7 +107,7 @@ private:
   const PackedLayout &layout;
   CodeWriter out;
   std::vector<Scope> scopes;
-  bool isOfCommands = false;
+  bool buildsCommands = false;
 };
 
 } // namespace tenon

@@ -6,44 +6,45 @@ using namespace llvm;
 
 namespace tenon {
 
-RoutineBuilder::Edges RoutineBuilder::inverted(Edges others) {
-  Edges these = out.leave();
-  out.resume(std::move(others));
+RoutineBuilder::Edges RoutineBuilder::swapEdges(Edges others) {
+  Edges these = out.detachEdges();
+  out.attachEdges(std::move(others));
   return these;
 }
 
-void RoutineBuilder::fork(Edges others, function_ref<void(bool)> branch) {
-  if (out.isReached())
+void RoutineBuilder::emitBranches(Edges others, function_ref<void(bool)> branch) {
+  if (out.isReachable())
     branch(true);
-  Edges done = inverted(std::move(others));
-  if (out.isReached())
+  Edges done = swapEdges(std::move(others));
+  if (out.isReachable())
     branch(false);
-  out.resume(std::move(done));
+  out.attachEdges(std::move(done));
 }
 
 RoutineBuilder::Edges RoutineBuilder::require(Term condition, bool wanted) {
   if (condition->op() == TermOp::Not)
     return require(condition->operand(0), !wanted);
   if (isConstant(condition))
-    return (constantOf(condition) != 0) == wanted ? Edges() : out.leave();
+    return (constantOf(condition) != 0) == wanted ? Edges() : out.detachEdges();
   Register number = registerOf(condition);
   Edges agreeing, others;
-  out.divert(hasTruth(number, wanted), agreeing);
-  out.divert(hasTruth(number, !wanted), others);
-  if (out.isReached()) {
+  out.divertKnowing(hasTruth(number, wanted), agreeing);
+  out.divertKnowing(hasTruth(number, !wanted), others);
+  if (out.isReachable()) {
     // Inline even a shared condition a few times. Its jumps tell later code which of its parts have held, which a
     // routine call would not.
     constexpr unsigned MaxCopies = 4;
-    PackedCode::Usage &usage = code.usageOf(condition);
-    bool mayBeCopied = isOfCommands && scopes.size() == 1 && !condition->hasBinders();
-    bool isInPlace = !usage.isTooHard && (!isDemanded(condition) || (mayBeCopied && usage.copies < MaxCopies));
+    PackedCode::TermInfo &usage = code.infoOf(condition);
+    bool mayBeCopied = buildsCommands && scopes.size() == 1 && !condition->hasBinders();
+    bool isInPlace =
+        !usage.needsExactEval && (!needsOwnRoutine(condition) || (mayBeCopied && usage.copies < MaxCopies));
     usage.copies += isInPlace && usage.copies < MaxCopies;
     Edges failing = isInPlace ? requireOperator(condition, wanted) : requireBound(TermOp::Equal, condition, 0, !wanted);
-    out.learn(hasTruth(number, wanted));
-    CodeWriter::learn(hasTruth(number, !wanted), failing);
+    out.addFact(hasTruth(number, wanted));
+    CodeWriter::addFact(hasTruth(number, !wanted), failing);
     CodeWriter::append(others, std::move(failing));
   }
-  out.resume(std::move(agreeing));
+  out.attachEdges(std::move(agreeing));
   return others;
 }
 
@@ -52,7 +53,7 @@ RoutineBuilder::Edges RoutineBuilder::requireAll(ArrayRef<Term> conditions, bool
   // Paths on which a later condition is already known to fail skip the earlier tests.
   for (Term part : drop_begin(conditions, !conditions.empty())) {
     bool isNegated = part->op() == TermOp::Not;
-    out.divert(hasTruth(registerOf(isNegated ? part->operand(0) : part), isNegated == wanted), others);
+    out.divertKnowing(hasTruth(registerOf(isNegated ? part->operand(0) : part), isNegated == wanted), others);
   }
   for (Term part : conditions)
     CodeWriter::append(others, require(part, wanted));
@@ -68,10 +69,10 @@ RoutineBuilder::Edges RoutineBuilder::requireOperator(Term condition, bool wante
   case TermOp::And:
   case TermOp::Or:
     others = requireAll(parts, op == TermOp::And);
-    return wanted == (op == TermOp::And) ? std::move(others) : inverted(std::move(others));
+    return wanted == (op == TermOp::And) ? std::move(others) : swapEdges(std::move(others));
   case TermOp::IfThenElse:
-    fork(require(parts[0], true),
-         [&](bool holds) { CodeWriter::append(others, require(parts[holds ? 1 : 2], wanted)); });
+    emitBranches(require(parts[0], true),
+                 [&](bool holds) { CodeWriter::append(others, require(parts[holds ? 1 : 2], wanted)); });
     return others;
   case TermOp::Equal:
   case TermOp::Less:
@@ -79,7 +80,7 @@ RoutineBuilder::Edges RoutineBuilder::requireOperator(Term condition, bool wante
     if (parts[0]->sort().kind != SortKind::Array)
       return requireOrder(op, parts[0], parts[1], wanted);
     others = requireSameElements(parts[0], parts[1]);
-    return wanted ? std::move(others) : inverted(std::move(others));
+    return wanted ? std::move(others) : swapEdges(std::move(others));
   default:
     return requireBound(TermOp::Equal, condition, 0, !wanted);
   }

@@ -9,7 +9,7 @@ using namespace llvm;
 namespace tenon {
 
 uint8_t RoutineBuilder::clockOf(Term index) {
-  return countr_zero(code.usageOf(index).clocks);
+  return countr_zero(code.infoOf(index).clocks);
 }
 
 void RoutineBuilder::setIndex(Term index, Register value) {
@@ -21,7 +21,7 @@ void RoutineBuilder::setIndex(Term index, Register value) {
 void RoutineBuilder::withIndices(ArrayRef<Term> indices, function_ref<void()> body) {
   SmallVector<Register, 8> outer;
   for (Term index : indices)
-    outer.push_back(copy(valueOf(index), fresh()));
+    outer.push_back(copy(valueOf(index), newRegister()));
   scopes.push_back({SmallVector<Term, 1>(indices)});
   body();
   scopes.pop_back();
@@ -29,26 +29,26 @@ void RoutineBuilder::withIndices(ArrayRef<Term> indices, function_ref<void()> bo
     setIndex(index, value);
 }
 
-void RoutineBuilder::repeat(const Instruction &next, function_ref<void()> body) {
-  if (!out.isReached())
+void RoutineBuilder::emitLoop(const Instruction &next, function_ref<void()> body) {
+  if (!out.isReachable())
     return;
   Edges done = out.test(next, true);
   body();
   out.jumpBack(done.front().from);
-  out.resume(std::move(done));
+  out.attachEdges(std::move(done));
 }
 
 void RoutineBuilder::forEachPosition(Term array, uint32_t scan, function_ref<void(Position)> body) {
-  Register from = load(0, fresh());
-  forEachFrom(from, load(static_cast<int64_t>(array->sort().length) - 1, fresh()), scan, body);
+  Register from = load(0, newRegister());
+  forEachFrom(from, load(static_cast<int64_t>(array->sort().length) - 1, newRegister()), scan, body);
 }
 
 /// Emits a loop over the positions from register `from` to register `last` that the scan accepts. The loop modifies
 /// `from`.
 void RoutineBuilder::forEachFrom(Register from, Register last, uint32_t scan, function_ref<void(Position)> body) {
-  Register position = fresh();
+  Register position = newRegister();
   scopes.emplace_back();
-  repeat({.code = Opcode::IfNext, .bits = PackedCode::Clocks, .to = position, .a = from, .b = last, .x = scan}, [&] {
+  emitLoop({.code = Opcode::IfNext, .bits = PackedCode::Clocks, .to = position, .a = from, .b = last, .x = scan}, [&] {
     body({std::nullopt, position});
   });
   scopes.pop_back();
@@ -56,11 +56,11 @@ void RoutineBuilder::forEachFrom(Register from, Register last, uint32_t scan, fu
 
 /// Returns a new register with a binder's bound, clamped by `op` (Minimum or Maximum) to the limit of its index.
 RoutineBuilder::Register RoutineBuilder::boundOf(Term bound, TermOp op, const std::optional<DynamicAPInt> &limit) {
-  Register result = fresh();
+  Register result = newRegister();
   valueInto(bound, result);
   if (limit && !(isConstant(bound) && bound->constant().numerator == *limit)) {
     auto narrowed = static_cast<int64_t>(std::clamp(*limit, DynamicAPInt(INT64_MIN), DynamicAPInt(INT64_MAX)));
-    out.write({.code = Opcode::Operate, .op = op, .to = result, .a = result, .b = load(narrowed, fresh())});
+    out.write({.code = Opcode::Operate, .op = op, .to = result, .a = result, .b = load(narrowed, newRegister())});
   }
   return result;
 }
@@ -76,7 +76,7 @@ void RoutineBuilder::computeBinder(Term binder, Register to) {
                    .x = code.scanOfLoop(binder),
                    .y = 1};
   load(0, to);
-  Register hasValue = op == TermOp::Exists || op == TermOp::Sum ? to : load(0, fresh());
+  Register hasValue = op == TermOp::Exists || op == TermOp::Sum ? to : load(0, newRegister());
   auto width = static_cast<uint8_t>(binder->sort().kind == SortKind::Bits ? binder->sort().width : 0);
   Edges done;
   auto round = [&] {
@@ -91,7 +91,7 @@ void RoutineBuilder::computeBinder(Term binder, Register to) {
         Edges later = out.test({.code = Opcode::IfEqualTo, .a = hasValue}, true);
         copy(value, to);
         load(1, hasValue);
-        out.resume(std::move(later));
+        out.attachEdges(std::move(later));
       }
       out.write({.code = Opcode::Operate,
                  .op = op == TermOp::Sum ? TermOp::Add : op,
@@ -102,18 +102,18 @@ void RoutineBuilder::computeBinder(Term binder, Register to) {
     }
     if (op == TermOp::Exists || op == TermOp::First) {
       load(1, hasValue);
-      done = out.leave();
+      done = out.detachEdges();
     }
-    out.resume(std::move(skipping));
+    out.attachEdges(std::move(skipping));
   };
   withIndices(parts.index, [&] {
-    repeat(next, round);
-    out.resume(std::move(done));
+    emitLoop(next, round);
+    out.attachEdges(std::move(done));
   });
   if (op == TermOp::First) {
     Edges found = out.test({.code = Opcode::IfEqualTo, .a = hasValue}, true);
     valueInto(parts.otherwise, to);
-    out.resume(std::move(found));
+    out.attachEdges(std::move(found));
   }
 }
 
@@ -123,7 +123,7 @@ RoutineBuilder::Register RoutineBuilder::carriedValueOf(Term term) {
     return valueOf(term);
   // Demand the loop at each use, because an inner binder may have run it with another value of an index meanwhile.
   Term loop = term->operand(0);
-  out.write({.code = Opcode::Demand, .b = code.routineOf(loop), .x = code.usageOf(loop).clocks});
+  out.write({.code = Opcode::Demand, .b = code.routineOf(loop), .x = code.infoOf(loop).clocks});
   return code.registerOfResult(term);
 }
 
@@ -133,7 +133,7 @@ void RoutineBuilder::computeLoop(Term loop) {
   LoopParts parts(loop);
   SmallVector<Term, 8> indices;
   SmallVector<std::optional<uint32_t>, 8> buffers;
-  Register results = code.usageOf(loop).argument;
+  Register results = code.infoOf(loop).argument;
   auto compute = [&](size_t number, Term value, bool isNext) {
     if (buffers[number])
       assignPart({*buffers[number] + isNext, /*isBuffer=*/true}, value);
@@ -153,13 +153,13 @@ void RoutineBuilder::computeLoop(Term loop) {
   };
   Instruction next{.code = Opcode::IfNext,
                    .bits = PackedCode::Clocks,
-                   .to = fresh(),
-                   .a = load(1, fresh()),
-                   .b = load(parts.rounds, fresh()),
+                   .to = newRegister(),
+                   .a = load(1, newRegister()),
+                   .b = load(parts.rounds, newRegister()),
                    .y = 1};
   Edges done;
   withIndices(indices, [&] {
-    repeat(next, [&] {
+    emitLoop(next, [&] {
       setIndices();
       done = require(parts.test, true);
       for (auto [number, value] : enumerate(parts.values))
@@ -168,7 +168,7 @@ void RoutineBuilder::computeLoop(Term loop) {
         if (buffer)
           out.write({.code = Opcode::BufferCommits, .y = *buffer});
     });
-    out.resume(std::move(done));
+    out.attachEdges(std::move(done));
   });
 }
 

@@ -8,16 +8,17 @@ using namespace llvm;
 
 namespace tenon {
 
-struct RowEvaluator::Machinery {
-  explicit Machinery(ArrayRef<ProgramVariable> variables) : layout(variables), code(layout), machine(layout) {}
+struct RowEvaluator::EvaluatorState {
+  explicit EvaluatorState(ArrayRef<ProgramVariable> variables) : layout(variables), code(layout), machine(layout) {}
 
   PackedLayout layout;
   PackedCode code;
   PackedMachine machine;
-  DenseMap<std::pair<VariableId, Term>, PackedCode::Root> assignments;
+  DenseMap<std::pair<VariableId, Term>, PackedCode::CompiledTerm> assignments;
 };
 
-RowEvaluator::RowEvaluator(ArrayRef<ProgramVariable> variables) : machinery(std::make_unique<Machinery>(variables)) {}
+RowEvaluator::RowEvaluator(ArrayRef<ProgramVariable> variables)
+    : evaluatorState(std::make_unique<EvaluatorState>(variables)) {}
 RowEvaluator::~RowEvaluator() = default;
 
 void RowEvaluator::setInputs(ArrayRef<DataValue> values) {
@@ -36,14 +37,15 @@ void RowEvaluator::setInputs(ArrayRef<DataValue> values) {
 std::optional<int64_t> RowEvaluator::evaluateFast(Term term, ValueRow row) {
   if (!areInputsSmall)
     return std::nullopt;
-  PackedCode::Root root = machinery->code.add(term);
-  machinery->machine.load(machinery->code, reinterpret_cast<const uint64_t *>(row.data()), inputNumbers.data());
-  return machinery->machine.evaluateFast(root);
+  PackedCode::CompiledTerm root = evaluatorState->code.add(term);
+  evaluatorState->machine.load(evaluatorState->code, reinterpret_cast<const uint64_t *>(row.data()),
+                               inputNumbers.data());
+  return evaluatorState->machine.evaluateFast(root);
 }
 
 DataValue RowEvaluator::evaluateExactly(Term term, ValueRow row) const {
   return tenon::evaluate(term, [&](VariableId id) {
-    return id < FirstInput ? machinery->layout.rows.valueOf(id, row) : inputs[id - FirstInput];
+    return id < FirstInput ? evaluatorState->layout.rows.valueOf(id, row) : inputs[id - FirstInput];
   });
 }
 
@@ -60,14 +62,15 @@ Rational RowEvaluator::scalar(Term term, ValueRow row) {
 }
 
 bool RowEvaluator::assign(VariableId variable, Term value, ValueRow row, MutableArrayRef<int64_t> after) {
-  auto [entry, isNew] = machinery->assignments.try_emplace({variable, value});
+  auto [entry, isNew] = evaluatorState->assignments.try_emplace({variable, value});
   if (isNew)
-    entry->second = machinery->code.addAssignment(variable, value);
-  machinery->machine.load(machinery->code, reinterpret_cast<const uint64_t *>(row.data()), inputNumbers.data());
-  if (areInputsSmall && machinery->machine.assignQuickly(entry->second, reinterpret_cast<uint64_t *>(after.data())))
+    entry->second = evaluatorState->code.addAssignment(variable, value);
+  evaluatorState->machine.load(evaluatorState->code, reinterpret_cast<const uint64_t *>(row.data()),
+                               inputNumbers.data());
+  if (areInputsSmall && evaluatorState->machine.assignFast(entry->second, reinterpret_cast<uint64_t *>(after.data())))
     return true;
 
-  size_t place = machinery->layout.rows.offset(variable);
+  size_t place = evaluatorState->layout.rows.offset(variable);
   for (DataValue exact = evaluate(value, row); const Rational &number : exact.elements) {
     if (number.numerator < INT64_MIN || number.numerator > INT64_MAX)
       return false;

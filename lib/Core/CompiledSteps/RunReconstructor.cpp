@@ -36,14 +36,14 @@ RunReconstructor::RunReconstructor(StepTable &steps, const StepReducers &shared)
     if (permutations.emplace_back(permutationOfSteps(symmetry)).empty())
       return;
   for (const StaticStep &step : table.plan.reductions->steps) {
-    real.push_back(&table.compiledOf(step));
-    numbers[real.back()] = real.size() - 1;
+    realSteps.push_back(&table.compiledOf(step));
+    numbers[realSteps.back()] = realSteps.size() - 1;
   }
 }
 
 /// Applies the inverses of the symmetries to a state, in reverse order. Each is inverted by repeating it until just
 /// before the state recurs, which usually takes two applications.
-RunReconstructor::State RunReconstructor::undo(State state, ArrayRef<uint32_t> symmetries) const {
+RunReconstructor::State RunReconstructor::undoSymmetries(State state, ArrayRef<uint32_t> symmetries) const {
   if (state.empty())
     return state;
   State image, next = state;
@@ -60,13 +60,13 @@ std::vector<RunReconstructor::State> RunReconstructor::successorsOf(const Packed
   std::vector<State> successors;
   if (!runner.holds(step, step.guard, nullptr, state.data()))
     return successors;
-  StepRunner::Chosen chosen;
+  StepRunner::ChoiceRows chosen;
   runner.listChoices(step, state.data(), chosen);
   State after(state.size());
   for (uint64_t row = 0; row < chosen.count; ++row)
     for (uint64_t sending = 0; sending < step.inputCount; ++sending) {
       const int64_t *inputs = runner.inputsOf(step, sending, chosen.row(step, row));
-      if (auto result = runner.takeWith(step, inputs, state.data(), after.data());
+      if (auto result = runner.takeStep(step, inputs, state.data(), after.data());
           result != StepRunner::Result::Disabled)
         successors.push_back(result == StepRunner::Result::Taken ? after : State());
     }
@@ -75,8 +75,8 @@ std::vector<RunReconstructor::State> RunReconstructor::successorsOf(const Packed
 
 /// Returns the state after each of the steps that lead from `from` to `to`. Only the first step can be
 /// nondeterministic, since the others are eager.
-std::vector<RunReconstructor::State> RunReconstructor::statesAlong(const StepRunner::Trail &taken, const State &from,
-                                                                   const State &to) {
+std::vector<RunReconstructor::State> RunReconstructor::statesAlong(const StepRunner::StepSequence &taken,
+                                                                   const State &from, const State &to) {
   for (const State &first : successorsOf(*taken.front(), from)) {
     std::vector<State> states{first};
     while (states.size() < taken.size() && !states.back().empty()) {
@@ -92,7 +92,7 @@ std::vector<RunReconstructor::State> RunReconstructor::statesAlong(const StepRun
 }
 
 const PackedStep *RunReconstructor::stepBetween(const State &from, const State &to) {
-  for (uint32_t component : table.leaders)
+  for (uint32_t component : table.leadingComponents)
     for (uint32_t rule : table.stations[table.stationOf(component, from.data())].rules)
       for (const PackedStep &step : runner.stepsOf(rule, from.data()))
         if (is_contained(successorsOf(step, from), to))
@@ -100,25 +100,25 @@ const PackedStep *RunReconstructor::stepBetween(const State &from, const State &
   llvm_unreachable("each step has a counterpart under a symmetry");
 }
 
-void RunReconstructor::append(const StepRunner::Trail &taken, ArrayRef<uint32_t> symmetries, const State &from,
-                              const State *to, StepRunner::Trail &run) {
+void RunReconstructor::append(const StepRunner::StepSequence &taken, ArrayRef<uint32_t> symmetries, const State &from,
+                              const State *to, StepRunner::StepSequence &run) {
   if (applied.empty()) {
     for (const PackedStep *step : taken)
-      run.push_back(real.empty() || step == &table.start() ? step : real[numbers.at(step)]);
+      run.push_back(realSteps.empty() || step == &table.start() ? step : realSteps[numbers.at(step)]);
   } else {
-    State before = undo(from, applied);
-    for (const State &state : statesAlong(taken, from, undo(to ? *to : State(), symmetries))) {
-      State after = undo(state, applied);
+    State before = undoSymmetries(from, applied);
+    for (const State &state : statesAlong(taken, from, undoSymmetries(to ? *to : State(), symmetries))) {
+      State after = undoSymmetries(state, applied);
       run.push_back(stepBetween(before, after));
       before = std::move(after);
     }
   }
-  if (real.empty())
+  if (realSteps.empty())
     return append_range(applied, symmetries);
   for (uint32_t symmetry : symmetries) {
-    std::vector<const PackedStep *> before = real;
+    std::vector<const PackedStep *> before = realSteps;
     for (auto [step, image] : zip(before, permutations[symmetry]))
-      real[image] = step;
+      realSteps[image] = step;
   }
 }
 

@@ -17,14 +17,14 @@ public:
 
   /// Appends to `run` the real steps for `taken`, after which the search has applied `symmetries`. Together these lead
   /// from the representative `from` to `to`, or to ERROR if `to` is null.
-  void append(const StepRunner::Trail &taken, llvm::ArrayRef<uint32_t> symmetries, const State &from, const State *to,
-              StepRunner::Trail &run);
+  void append(const StepRunner::StepSequence &taken, llvm::ArrayRef<uint32_t> symmetries, const State &from,
+              const State *to, StepRunner::StepSequence &run);
 
 private:
-  State undo(State state, llvm::ArrayRef<uint32_t> symmetries) const;
+  State undoSymmetries(State state, llvm::ArrayRef<uint32_t> symmetries) const;
   /// In the following functions, the empty state stands for ERROR.
   std::vector<State> successorsOf(const PackedStep &step, const State &state);
-  std::vector<State> statesAlong(const StepRunner::Trail &taken, const State &from, const State &to);
+  std::vector<State> statesAlong(const StepRunner::StepSequence &taken, const State &from, const State &to);
   const PackedStep *stepBetween(const State &from, const State &to);
 
   StepTable &table;
@@ -32,8 +32,8 @@ private:
   StepRunner runner;
   std::vector<std::vector<uint32_t>> permutations; ///< For each symmetry, its permutation of the steps.
   llvm::DenseMap<const PackedStep *, uint32_t> numbers;
-  std::vector<const PackedStep *> real; ///< The real step for each step number of the current representative.
-  std::vector<uint32_t> applied;        ///< All symmetries applied so far, if `real` is not used.
+  std::vector<const PackedStep *> realSteps; ///< The real step for each step number of the current representative.
+  std::vector<uint32_t> applied;             ///< All symmetries applied so far, if `realSteps` is not used.
 };
 
 } // namespace tenon

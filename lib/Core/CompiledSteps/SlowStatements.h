@@ -22,19 +22,19 @@ public:
   /// Counts the work of all steps.
   void count(Work work) {
     constexpr Work Interval = 100 * WorkPerMillisecond;
-    if ((total += work) < nextLook)
+    if ((total += work) < nextCheck)
       return;
-    nextLook = total + Interval;
+    nextCheck = total + Interval;
     llvm::SMLoc culprit;
     for (auto [statement, own] : byStatement)
       if (2 * own > total)
         culprit = llvm::SMLoc::getFromPointer(statement);
-    Activity::reach(culprit);
+    Activity::setSourceLine(culprit);
   }
 
 private:
   llvm::DenseMap<const char *, Work> byStatement;
-  Work total = 0, nextLook = 0;
+  Work total = 0, nextCheck = 0;
 };
 
 } // namespace tenon

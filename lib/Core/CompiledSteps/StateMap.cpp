@@ -23,23 +23,23 @@ static std::vector<StaticStep> withEmptyStarts(const ProgramSystem &system, std:
   return steps;
 }
 
-SymmetrySubject::SymmetrySubject(const ProgramSystem &source, const StepPlan &given, const StepReductions &reductions)
+SymmetryContext::SymmetryContext(const ProgramSystem &source, const StepPlan &given, const StepReductions &reductions)
     : system(source), plan(given), slots(*reductions.slots), steps(withEmptyStarts(source, reductions.steps)),
-      data(source, given, reductions), places(source, given, slots), owned(source.components.size()) {
+      data(source, given, reductions), places(source, given, slots), variablesByComponent(source.components.size()) {
   for (auto [number, variable] : enumerate(data.variables))
-    owned[system.variables[variable.first].component].push_back(number);
+    variablesByComponent[system.variables[variable.first].component].push_back(number);
 }
 
-std::optional<StateMap> SymmetrySubject::mapFor(std::vector<StepSymmetry::Image> images) const {
+std::optional<StateMap> SymmetryContext::mapFor(std::vector<StepSymmetry::Image> images) const {
   StateMap map{std::move(images)};
   map.targets.resize(data.variables.size());
   map.sites.resize(data.variables.size());
-  for (auto [own, image] : zip_first(owned, map.places)) {
-    if (image.slot >= owned.size() || own.size() != owned[image.slot].size())
+  for (auto [own, image] : zip_first(variablesByComponent, map.places)) {
+    if (image.slot >= variablesByComponent.size() || own.size() != variablesByComponent[image.slot].size())
       return std::nullopt;
-    for (auto [number, target] : zip(own, owned[image.slot])) {
-      const TypedSlots &a = data.variables[number], &b = data.variables[target];
-      if (a.type != b.type || !data.slots[a.begin].fixed != !data.slots[b.begin].fixed)
+    for (auto [number, target] : zip(own, variablesByComponent[image.slot])) {
+      const DeclaredSlots &a = data.variables[number], &b = data.variables[target];
+      if (a.type != b.type || !data.slots[a.begin].fixedValue != !data.slots[b.begin].fixedValue)
         return std::nullopt;
       map.targets[number] = target;
     }
@@ -51,7 +51,7 @@ std::optional<StateMap> SymmetrySubject::mapFor(std::vector<StepSymmetry::Image>
 /// one that the renaming mentions.
 static bool renameSlot(StepSymmetry::Image &image, const DeclaredData::Slot &slot, const ValueRenaming &values) {
   SmallDomain domain = slot.domain;
-  if (domain.size() > SymmetrySubject::MaxRenamedValues)
+  if (domain.size() > SymmetryContext::MaxRenamedValues)
     return false;
   append_range(image.values, seq<uint32_t>(domain.size()));
   for (auto [from, to] : values) {
@@ -59,7 +59,7 @@ static bool renameSlot(StepSymmetry::Image &image, const DeclaredData::Slot &slo
       return false;
     image.values[from - domain.low] = to - domain.low;
   }
-  image.exemptions = slot.unused;
+  image.exemptions = slot.unusedWhen;
   return true;
 }
 
@@ -68,9 +68,9 @@ static bool renameSlot(StepSymmetry::Image &image, const DeclaredData::Slot &slo
 static bool applyChange(const SiteChange &change, const DeclaredData &data, StepSymmetry &symmetry,
                         std::vector<unsigned> &sources) {
   SmallVector<unsigned, 16> before;
-  for (unsigned from : make_first_range(change.moved))
+  for (unsigned from : make_first_range(change.movedSlots))
     before.push_back(sources[from]);
-  for (auto [to, source] : zip(make_second_range(change.moved), before))
+  for (auto [to, source] : zip(make_second_range(change.movedSlots), before))
     sources[to] = source;
   for (auto [number, slot] : enumerate(change.renamed)) {
     if (data.slots[slot].isSpare) // A spare slot is unused in all states that the proof covers.
@@ -83,7 +83,7 @@ static bool applyChange(const SiteChange &change, const DeclaredData &data, Step
   return true;
 }
 
-std::optional<StepSymmetry> SymmetrySubject::imagesUnder(const StateMap &map, ArrayRef<uint32_t> guess) const {
+std::optional<StepSymmetry> SymmetryContext::imagesUnder(const StateMap &map, ArrayRef<uint32_t> guess) const {
   StepSymmetry symmetry;
   symmetry.images = map.places;
   symmetry.images.resize(slots.size());
@@ -104,16 +104,17 @@ std::optional<StepSymmetry> SymmetrySubject::imagesUnder(const StateMap &map, Ar
       unsigned there = slot - variable.begin + data.variables[target].begin;
       symmetry.images[sources[slot]].slot = there;
       const DeclaredData::Slot &from = data.slots[slot], &to = data.slots[there];
-      if (from.fixed != to.fixed &&
-          !renameSlot(symmetry.images[slot], from, {{*from.fixed, *to.fixed}, {*to.fixed, *from.fixed}}))
+      if (from.fixedValue != to.fixedValue &&
+          !renameSlot(symmetry.images[slot], from,
+                      {{*from.fixedValue, *to.fixedValue}, {*to.fixedValue, *from.fixedValue}}))
         return std::nullopt;
     }
   }
-  places.exemptDead(symmetry);
+  places.exemptDeadVariables(symmetry);
   return places.preservesLocations(symmetry) ? std::optional(std::move(symmetry)) : std::nullopt;
 }
 
-std::string SymmetrySubject::namesOf(ArrayRef<uint32_t> cycle) const {
+std::string SymmetryContext::namesOf(ArrayRef<uint32_t> cycle) const {
   return join(map_range(cycle, [&](uint32_t thread) { return system.components[thread].name; }),
               cycle.size() == 2 ? " and " : ", ");
 }

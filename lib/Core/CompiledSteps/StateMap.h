@@ -30,9 +30,9 @@ struct StateMap {
 };
 
 /// The data about a system that all guesses at its symmetries share.
-struct SymmetrySubject {
+struct SymmetryContext {
   /// The arguments must outlive this object.
-  SymmetrySubject(const ProgramSystem &source, const StepPlan &given, const StepReductions &reductions);
+  SymmetryContext(const ProgramSystem &source, const StepPlan &given, const StepReductions &reductions);
 
   /// Returns a map that moves each variable with its component and has no sites yet, or nullopt if the variables
   /// differ.
@@ -56,19 +56,19 @@ struct SymmetrySubject {
   const DeclaredData data;
   const PlaceProof places;
   /// The declared variables of each component.
-  std::vector<std::vector<size_t>> owned;
+  std::vector<std::vector<size_t>> variablesByComponent;
 };
 
 /// Returns the symmetries that are guessed from the constants of steps, and proved. The steps must have no binders or
 /// choices.
-std::vector<StepSymmetry> symmetriesByConstants(const SymmetrySubject &subject, const Budget &budget);
+std::vector<StepSymmetry> symmetriesByConstants(const SymmetryContext &subject, const Budget &budget);
 
 /// The components that are copies of one text.
 using ThreadFamily = std::vector<uint32_t>;
 
 /// Returns the symmetries that are guessed from the types of variables, and proved. Appends to `failures` why other
 /// copies are not interchangeable.
-std::vector<StepSymmetry> symmetriesByTypes(const SymmetrySubject &subject, llvm::ArrayRef<ThreadFamily> families,
+std::vector<StepSymmetry> symmetriesByTypes(const SymmetryContext &subject, llvm::ArrayRef<ThreadFamily> families,
                                             std::vector<Asymmetry> &failures, const Budget &budget);
 
 /// Returns the classes of components that the symmetries map to each other.

@@ -39,9 +39,9 @@ static std::vector<BitField> fieldsOfFaults(const ProgramSystem &system, const P
   return fields;
 }
 
-class SteeredWalks::Course {
+class SteeredWalks::WalkState {
 public:
-  Course(const ProgramSystem &system, bool isDeadlock, uint64_t seed)
+  WalkState(const ProgramSystem &system, bool isDeadlock, uint64_t seed)
       : steps(system, planSteps(system, {}), /*stopsAtViolation=*/true), layout(system), wantsDeadlock(isDeadlock),
         randomState(splitMix64(seed)),
         focus(fieldsOfFaults(system, layout, isDeadlock)), surveys{Survey{drawView(focus, 0)},
@@ -59,12 +59,12 @@ private:
   /// The archive and the progress of the walks for one projection.
   struct Survey {
     ProjectionArchive archive;
-    size_t tried = 0; ///< The number of leading entries at which a walk has started in order.
-    uint64_t walks = 0, lastNewStateStep = 0; ///< The number of walks, and that of the last walk that added an entry.
+    size_t tried = 0;                         ///< The number of leading entries at which a walk has started in order.
+    uint64_t walks = 0, lastNewEntryWalk = 0; ///< The number of walks, and that of the last walk that added an entry.
 
     bool isOver() const {
       constexpr size_t MaxBytes = size_t(12) << 20, LeastWalks = 256;
-      return archive.bytes() > MaxBytes || walks - lastNewStateStep > LeastWalks + archive.size() / 4;
+      return archive.bytes() > MaxBytes || walks - lastNewEntryWalk > LeastWalks + archive.size() / 4;
     }
   };
 
@@ -95,11 +95,11 @@ private:
 
 /// Returns an empty archive for a new projection: the `given` fields, plus about `moreBits` bits of random variables
 /// and locations. A large array contributes only one element.
-ProjectionArchive SteeredWalks::Course::drawView(ArrayRef<BitField> given, unsigned moreBits) {
-  std::vector<uint64_t> view(layout.words());
-  view[layout.hasBegun.word] = layout.hasBegun.mask;
+ProjectionArchive SteeredWalks::WalkState::drawView(ArrayRef<BitField> given, unsigned moreBits) {
+  std::vector<uint64_t> projection(layout.words());
+  projection[layout.startedBit.word] = layout.startedBit.mask;
   for (const BitField &field : given)
-    view[field.word] |= field.mask;
+    projection[field.word] |= field.mask;
   size_t variables = layout.variables.size();
   for (unsigned tries = 0, added = 0; tries < 2 * moreBits && added < moreBits; ++tries) {
     size_t drawn = below(variables + layout.locations.size());
@@ -107,16 +107,16 @@ ProjectionArchive SteeredWalks::Course::drawView(ArrayRef<BitField> given, unsig
     if (!fields.empty() && fields.size() * llvm::popcount(fields.front().mask) > moreBits)
       fields = fields.slice(below(fields.size()), 1);
     for (const BitField &field : fields) {
-      added += llvm::popcount(field.mask & ~view[field.word]);
-      view[field.word] |= field.mask;
+      added += llvm::popcount(field.mask & ~projection[field.word]);
+      projection[field.word] |= field.mask;
     }
   }
-  return ProjectionArchive(view);
+  return ProjectionArchive(projection);
 }
 
 /// Picks the entry at which a walk starts. Half of the walks take the entries in order, and the others take the least
 /// visited of a few random ones.
-size_t SteeredWalks::Course::chooseStart(Survey &survey) {
+size_t SteeredWalks::WalkState::chooseStart(Survey &survey) {
   constexpr unsigned Rivals = 3;
   ProjectionArchive &archive = survey.archive;
   if (survey.tried < archive.size() && below(2) == 0)
@@ -129,7 +129,7 @@ size_t SteeredWalks::Course::chooseStart(Survey &survey) {
 }
 
 /// Returns a hash that identifies a successor among those of its state, or 0 for ERROR.
-uint64_t SteeredWalks::Course::fingerprintOf(size_t successor) {
+uint64_t SteeredWalks::WalkState::fingerprintOf(size_t successor) {
   if (successors.isError(successor))
     return 0;
   uint64_t hash = 0;
@@ -138,17 +138,17 @@ uint64_t SteeredWalks::Course::fingerprintOf(size_t successor) {
   return hash | 1;
 }
 
-uint32_t SteeredWalks::Course::linkHere(ProjectionArchive &archive) {
+uint32_t SteeredWalks::WalkState::linkHere(ProjectionArchive &archive) {
   for (uint64_t successor : unlinked)
     link = archive.extend(link, successor);
   unlinked.clear();
   return link;
 }
 
-void SteeredWalks::Course::recordFault(const ProjectionArchive &archive, uint32_t last) {
+void SteeredWalks::WalkState::recordFault(const ProjectionArchive &archive, uint32_t last) {
   StatePath &path = fault.emplace();
   path.states.emplace_back(layout.words());
-  std::vector<uint64_t> way = archive.pathBack(last);
+  std::vector<uint64_t> way = archive.reversedPath(last);
   for (uint64_t fingerprint : reverse(way)) {
     successors.clear();
     generator->expand(path.states.back().data(), successors);
@@ -165,7 +165,7 @@ void SteeredWalks::Course::recordFault(const ProjectionArchive &archive, uint32_
 /// Records successors of the current state in the archive, and moves to one, preferably with a new projection. Returns
 /// false if the walk ends. If the state `isNew`, all successors are generated, since they are likely to be new too.
 /// Otherwise only a sample is.
-bool SteeredWalks::Course::step(ProjectionArchive &archive, bool isNew) {
+bool SteeredWalks::WalkState::step(ProjectionArchive &archive, bool isNew) {
   successors.clear();
   if (isNew)
     generator->expand(here.data(), successors);
@@ -193,7 +193,7 @@ bool SteeredWalks::Course::step(ProjectionArchive &archive, bool isNew) {
       continue;
     moving.push_back(i);
     if (uint64_t key = archive.keyOf(there.data()); key != ownKey) {
-      archive.announce(key);
+      archive.prefetchSlot(key);
       changing.emplace_back(i, key);
     }
   }
@@ -211,7 +211,7 @@ bool SteeredWalks::Course::step(ProjectionArchive &archive, bool isNew) {
   return true;
 }
 
-Work SteeredWalks::Course::advance(WalkCounts &counts) {
+Work SteeredWalks::WalkState::advance(WalkCounts &counts) {
   constexpr size_t ShortestPatience = 2, Doublings = 8;
   bool isFocused = below(3) != 0;
   Survey &survey = surveys[isFocused ? 0 : 1];
@@ -219,7 +219,7 @@ Work SteeredWalks::Course::advance(WalkCounts &counts) {
     survey = {drawView(isFocused ? ArrayRef(focus) : ArrayRef<BitField>(), FewestBits << below(4))};
   ProjectionArchive &archive = survey.archive;
   size_t start = chooseStart(survey);
-  bool isNew = !std::exchange(archive.entry(start).wasStart, true);
+  bool isNew = !std::exchange(archive.entry(start).wasWalkStart, true);
   here.assign(archive.state(start).begin(), archive.state(start).end());
   link = archive.entry(start).link;
   depth = archive.entry(start).depth;
@@ -240,7 +240,7 @@ Work SteeredWalks::Course::advance(WalkCounts &counts) {
     isNew = !novel.empty();
     if (isNew) {
       idle = 0;
-      survey.lastNewStateStep = survey.walks;
+      survey.lastNewEntryWalk = survey.walks;
     }
   }
   counts.depth = std::max<uint64_t>(counts.depth, depth);
@@ -248,23 +248,23 @@ Work SteeredWalks::Course::advance(WalkCounts &counts) {
 }
 
 SteeredWalks::SteeredWalks(const ProgramSystem &system, bool wantsDeadlock, uint64_t seed)
-    : course(std::make_unique<Course>(system, wantsDeadlock, seed)) {}
+    : walkState(std::make_unique<WalkState>(system, wantsDeadlock, seed)) {}
 SteeredWalks::~SteeredWalks() = default;
 
 Work SteeredWalks::advance(WalkCounts &counts) {
-  return course->advance(counts);
+  return walkState->advance(counts);
 }
 
-bool SteeredWalks::haveEnded() const {
-  return course->fault || course->isTooWide;
+bool SteeredWalks::isFinished() const {
+  return walkState->fault || walkState->isTooWide;
 }
 
 const std::optional<StatePath> &SteeredWalks::fault() const {
-  return course->fault;
+  return walkState->fault;
 }
 
 const CompiledSteps &SteeredWalks::steps() const {
-  return course->steps;
+  return walkState->steps;
 }
 
 } // namespace tenon

@@ -21,9 +21,10 @@ using namespace llvm;
 namespace tenon {
 
 StepSlots::StepSlots(const ProgramSystem &source)
-    : system(source), rows(source.variables), locationCount(initialPlace(source).size()), narrowed(source.variables) {
+    : system(source), rows(source.variables), locationCount(initialPlace(source).size()),
+      narrowedVariables(source.variables) {
   for (const Program &program : system.components)
-    known.emplace_back(program.locations.size());
+    boundsByLocation.emplace_back(program.locations.size());
   for (VariableId id = 0; id < system.variables.size(); ++id)
     findBounds(id);
 }
@@ -105,19 +106,20 @@ void StepSlots::findBounds(VariableId id) {
   }
   if (all_of(values, std::mem_fn(&BitVector::all)))
     return;
-  for (auto [bounds, set] : zip(known[variable.component], values))
+  for (auto [bounds, set] : zip(boundsByLocation[variable.component], values))
     bounds.push_back(
         {id, set.none() ? *domain : SmallDomain{domain->low + set.find_first(), domain->low + set.find_last()}});
 }
 
 ArrayRef<StaticStep::Bounds> StepSlots::boundsAt(uint32_t component, Location location) const {
-  return component < known.size() ? ArrayRef(known[component][location]) : ArrayRef<StaticStep::Bounds>();
+  return component < boundsByLocation.size() ? ArrayRef(boundsByLocation[component][location])
+                                             : ArrayRef<StaticStep::Bounds>();
 }
 
-void StepSlots::narrow(ArrayRef<StaticStep::Bounds> bounds, bool isOn) {
+void StepSlots::applyBounds(ArrayRef<StaticStep::Bounds> bounds, bool isOn) {
   for (auto [id, values] : bounds) {
-    narrowed[id].low = isOn ? Rational(DynamicAPInt(values.low)) : system.variables[id].low;
-    narrowed[id].high = isOn ? Rational(DynamicAPInt(values.high)) : system.variables[id].high;
+    narrowedVariables[id].low = isOn ? Rational(DynamicAPInt(values.low)) : system.variables[id].low;
+    narrowedVariables[id].high = isOn ? Rational(DynamicAPInt(values.high)) : system.variables[id].high;
   }
 }
 
@@ -225,12 +227,12 @@ private:
 } // namespace
 
 StepAccess StepSlots::accessOf(const SystemStep &step, ArrayRef<StaticStep::Bounds> bounds) {
-  narrow(bounds, true);
-  AccessFinder finder(*this, narrowed, *system.terms);
+  applyBounds(bounds, true);
+  AccessFinder finder(*this, narrowedVariables, *system.terms);
   finder.read(step.guard);
   for (const SystemStep::Update &update : step.updates)
     finder.write(update.variable, update.value);
-  narrow(bounds, false);
+  applyBounds(bounds, false);
   constexpr Work WorkOfStep = 3000, WorkOfTerm = 400; // Including the work of building the step.
   work += WorkOfStep + WorkOfTerm * finder.termsVisited();
   return std::move(finder.access);
@@ -261,9 +263,9 @@ void StepSlots::addSteps(const SystemRules &rules, const SystemRule &rule, Array
       for (uint32_t part : parts)
         append_range(bounds, boundsAt(part, place[part]));
       if (!bounds.empty() && !isConstant(step.guard)) {
-        narrow(bounds, true);
-        step.guard = simplifiedByRanges(step.guard, narrowed, *system.terms);
-        narrow(bounds, false);
+        applyBounds(bounds, true);
+        step.guard = simplifiedByRanges(step.guard, narrowedVariables, *system.terms);
+        applyBounds(bounds, false);
       }
       if (step.guard == system.terms->boolean(false))
         continue;
@@ -286,7 +288,7 @@ std::optional<std::vector<StaticStep>> StepSlots::listSteps(size_t most, const B
   if (is_contained(ArrayRef<Location>(initialPlace(system)).take_front(count), ErrorLocation))
     return list;
   Choice monitor{count, {}};
-  if (!watchesSteps(system)) // No search continues after a violated step invariant.
+  if (!hasStepInvariant(system)) // No search continues after a violated step invariant.
     monitor.locations.push_back(ErrorLocation);
   for (Location at = 0; system.monitor && at < system.monitor->program.locations.size(); ++at)
     monitor.locations.push_back(at);
@@ -298,7 +300,7 @@ std::optional<std::vector<StaticStep>> StepSlots::listSteps(size_t most, const B
     SmallVector<Choice, 3> choices{{rule.component, {rule.transition->from}}};
     for (const SystemRule::Partner *partner : rule.partners)
       choices.push_back({partner->component, SmallVector<Location, 2>(partner->isReady.set_bits())});
-    if (rule.isWatched && rule.component != count)
+    if (rule.dependsOnMonitor && rule.component != count)
       choices.push_back(monitor);
     uint64_t combinations = 1;
     for (const Choice &choice : choices)

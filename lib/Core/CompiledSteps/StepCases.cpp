@@ -23,19 +23,19 @@ uint64_t StepCases::variablesIn(Term term) {
     return 0;
   if (term->op() == TermOp::Variable)
     return uint64_t(1) << term->variable() % 64;
-  if (auto found = mentioned.find(term); found != mentioned.end())
+  if (auto found = variableMasks.find(term); found != variableMasks.end())
     return found->second;
   uint64_t bits = 0;
   for (Term operand : term->operands())
     bits |= variablesIn(operand);
-  return mentioned[term] = bits;
+  return variableMasks[term] = bits;
 }
 
 StepCases::Value StepCases::of(Term term, int64_t element) {
   ++work;
   if (term->operands().empty())
     return compute(term, element);
-  Values &known = path.empty() || (variablesIn(term) & asked) == 0 ? anywhere : here;
+  Values &known = path.empty() || (variablesIn(term) & splitVariables) == 0 ? globalCache : caseCache;
   if (auto found = known.find({term, element}); found != known.end())
     return found->second;
   Value value = compute(term, element);
@@ -98,7 +98,7 @@ StepCases::Value StepCases::apply(Term term) {
       return value;
     if (value.number)
       numbers.emplace_back(DynamicAPInt(*value.number));
-    else if (!open || !value.awaited)
+    else if (!open || !value.splitSlot)
       open = value;
   }
   if (open || isJunction)
@@ -115,32 +115,32 @@ void StepCases::split(unsigned slot, function_ref<void()> visit) {
   SmallDomain domain = *domainOf(slot);
   for (int64_t value = domain.low; value <= domain.high && work < MaxWork; ++value) {
     path.emplace_back(slot, value);
-    here.clear();
+    caseCache.clear();
     visit();
     path.pop_back();
   }
-  here.clear();
+  caseCache.clear();
 }
 
 void StepCases::forEachCase(Term term, ArrayRef<Condition> conditions, Visitor visit) {
-  SaveAndRestore variables(asked, variablesIn(term));
+  SaveAndRestore variables(splitVariables, variablesIn(term));
   if (any_of(conditions, [&](Condition one) { return of(one.first).number == int64_t(!one.second); }))
     return;
   Value value = of(term);
   if (value.number)
     visit(*value.number, path);
-  else if (value.awaited)
-    split(*value.awaited, [&] { forEachCase(term, conditions, visit); });
+  else if (value.splitSlot)
+    split(*value.splitSlot, [&] { forEachCase(term, conditions, visit); });
 }
 
 SmallVector<int64_t, 4> StepCases::valuesOf(Term term) {
   Value value = of(term);
-  if (!value.awaited)
+  if (!value.splitSlot)
     return value.number ? SmallVector<int64_t, 4>{*value.number} : SmallVector<int64_t, 4>();
-  SaveAndRestore variables(asked, variablesIn(term));
+  SaveAndRestore variables(splitVariables, variablesIn(term));
   SmallVector<int64_t, 4> values;
   bool isComplete = true;
-  split(*value.awaited, [&] {
+  split(*value.splitSlot, [&] {
     std::optional<int64_t> number = isComplete ? of(term).number : std::nullopt;
     isComplete = number.has_value();
     if (number && !is_contained(values, *number))

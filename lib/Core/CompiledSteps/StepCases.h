@@ -35,7 +35,7 @@ private:
   /// A number, or else a slot to split on next, if there is one.
   struct Value {
     std::optional<int64_t> number = {};
-    std::optional<unsigned> awaited = {};
+    std::optional<unsigned> splitSlot = {};
   };
   using Values = llvm::SmallDenseMap<std::pair<Term, int64_t>, Value, 16>;
 
@@ -51,9 +51,9 @@ private:
   const StaticStep &step;
   llvm::SmallVector<Case, 4> path;
   /// The variables whose slots may have been split. Such sets have the bit `id % 64` for each member.
-  uint64_t asked = 0;
-  llvm::SmallDenseMap<Term, uint64_t, 16> mentioned;
-  Values anywhere, here; ///< The cached values of the terms that do not depend on `path`, and of those that do.
+  uint64_t splitVariables = 0;
+  llvm::SmallDenseMap<Term, uint64_t, 16> variableMasks;
+  Values globalCache, caseCache; ///< The cached values of the terms that do not depend on `path`, and of those that do.
 };
 
 } // namespace tenon

@@ -18,7 +18,7 @@ namespace tenon {
 /// The cache for one group of rules. `Words` is the length of a state, or 0 if it is known only at run time.
 template <unsigned Words> class StepMemo : public RuleGroup {
 public:
-  StepMemo(llvm::ArrayRef<uint32_t> own, size_t length) : RuleGroup(own), wordCount(length), touched(length) {
+  StepMemo(llvm::ArrayRef<uint32_t> own, size_t length) : RuleGroup(own), wordCount(length), keyBits(length) {
     clear();
   }
 
@@ -36,19 +36,19 @@ public:
     size_t length = outcomes.count * (words() + 1);
     if (outcomes.count > MaxCount || outcomes.actions > MaxCount || (results.size() + length) >> (64 - 2 * CountBits))
       return;
-    if (touched.add(footprint))
+    if (keyBits.add(footprint))
       clear();
     // A collision costs a branch misprediction, so a small table is kept sparse.
     if (++entries * (lastSlot < SmallTable ? 8 : 3) > lastSlot)
       grow();
-    put(touched.keyOf(state).data(),
+    put(keyBits.keyOf(state).data(),
         (uint64_t(results.size()) << CountBits | outcomes.actions) << CountBits | outcomes.count);
     results.insert(results.end(), outcomes.data, outcomes.data + length);
   }
 
   /// Drops all entries, but keeps the mask.
   void clear() {
-    layOut(2);
+    allocateTable(2);
     results = std::vector<uint64_t>(1); // Keeps position 0 unused, since a head of 0 marks an empty slot.
     entries = lookUps = 0;
   }
@@ -56,7 +56,7 @@ public:
   size_t size() const { return entries; }
   size_t bytes() const { return (table.capacity() + results.capacity()) * sizeof(uint64_t); }
   /// Returns true if the lookups since the last clear() have saved more than they and the entries have cost.
-  bool pays() const {
+  bool isWorthwhile() const {
     constexpr Work WorkOfEntry = 100, SpeedOfMachineCode = 2;
     return (lookUps - std::min(lookUps, entries)) * workOfRun() / SpeedOfMachineCode >
            lookUps * WorkOfLookUp * (keyWords() + 1) + entries * WorkOfEntry;
@@ -64,11 +64,11 @@ public:
   /// Returns true if the keys are so long that a lookup costs about as much as a fast rule.
   bool hasLongKeys() const { return keyWords() > 4; }
   /// Returns true if more than one in `count` lookups has created an entry.
-  bool missesOneIn(unsigned count) const { return entries * count > lookUps; }
+  bool missRateExceeds(unsigned count) const { return entries * count > lookUps; }
   Work workOfRun() const { return work / std::max<uint64_t>(runs, 1); }
 
   static constexpr Work WorkOfLookUp = 10;
-  bool isGivenUp = false;
+  bool isDisabled = false;
   uint64_t runs = 0; ///< How often the rules had to run after a cache miss.
   Work work = 0;     ///< The work of those runs.
 
@@ -77,19 +77,19 @@ private:
   static constexpr uint64_t MaxCount = (uint64_t(1) << CountBits) - 1;
 
   size_t words() const { return Words ? Words : wordCount; }
-  size_t keyWords() const { return touched.keyWords(); }
+  size_t keyWords() const { return keyBits.keyWords(); }
 
   LLVM_ATTRIBUTE_ALWAYS_INLINE uint64_t headOf(const uint64_t *state) {
     if constexpr (Words == 0) {
       if (keyWords() != 1)
         return headOfLongKey(state);
-      uint64_t key = touched.wordOfKey(0, state);
+      uint64_t key = keyBits.wordOfKey(0, state);
       return slotOf(&key, 1)[1];
     }
-    return slotOf(touched.keyOf(state).data(), Words)[Words];
+    return slotOf(keyBits.keyOf(state).data(), Words)[Words];
   }
   LLVM_ATTRIBUTE_NOINLINE uint64_t headOfLongKey(const uint64_t *state) {
-    return isGivenUp ? 0 : slotOf(touched.keyOf(state).data(), keyWords())[keyWords()];
+    return isDisabled ? 0 : slotOf(keyBits.keyOf(state).data(), keyWords())[keyWords()];
   }
   LLVM_ATTRIBUTE_ALWAYS_INLINE size_t homeOf(const uint64_t *key, size_t length) const {
     constexpr uint64_t GoldenRatio = 0x9E3779B97F4A7C15;
@@ -109,21 +109,21 @@ private:
     }
   }
   void put(const uint64_t *key, uint64_t head) { *std::copy_n(key, keyWords(), slotOf(key, keyWords())) = head; }
-  void layOut(size_t slots) {
+  void allocateTable(size_t slots) {
     table = std::vector<uint64_t>(slots * (keyWords() + 1));
     lastSlot = slots - 1;
     shift = llvm::countl_zero(lastSlot);
   }
   void grow() {
     std::vector<uint64_t> old = std::move(table);
-    layOut(std::max<size_t>(16, 2 * (lastSlot + 1)));
+    allocateTable(std::max<size_t>(16, 2 * (lastSlot + 1)));
     for (size_t at = 0; at < old.size(); at += keyWords() + 1)
       if (old[at + keyWords()] != 0)
         put(&old[at], old[at + keyWords()]);
   }
 
   size_t wordCount;
-  BitSelection<Words> touched;
+  BitSelection<Words> keyBits;
   /// The hash table. Each slot has a key and a head word, which packs the position in `results` and the two counts.
   std::vector<uint64_t> table;
   std::vector<uint64_t> results;

@@ -155,7 +155,7 @@ private:
     /// Each changed variable, with 1 if it always grows, -1 if it always falls, or else 0.
     SmallVector<std::pair<VariableId, int>, 2> directions = {};
     bool mayRecur = true; ///< True if the step may be on a cycle of safe steps.
-    size_t cycle = 0; ///< If `mayRecur`, the number of its strongly connected component.
+    size_t cycle = 0;     ///< If `mayRecur`, the number of its strongly connected component.
   };
 
   void keepVariables(uint32_t component);
@@ -182,7 +182,7 @@ private:
   TermContext &terms = *system.terms;
   BitVector watched, alwaysNeeded;
   DenseMap<LabelId, SmallVector<uint32_t, 2>> users;
-  std::vector<std::vector<SafeStep>> safe; ///< The safe steps of each component.
+  std::vector<std::vector<SafeStep>> safe;    ///< The safe steps of each component.
   std::shared_ptr<StepReductions> reductions; ///< The listed steps and their analyses, or null if they are not listed.
   PrivateCalls calls;
   StepPlan plan;
@@ -203,7 +203,7 @@ Planner::Planner(const ProgramSystem &source, StepPasses wanted, const Budget &l
   if (passes.resetDead && passes.dropUnused)
     alwaysNeeded = neededShared(system, watched);
   alwaysNeeded |= watched;
-  plan.ends.resize(system.components.size());
+  plan.bufferUsers.resize(system.components.size());
 }
 
 void Planner::keepVariables(uint32_t component) {
@@ -421,8 +421,8 @@ void Planner::addConditions(uint32_t component) {
     plan.reduces = true;
     at.isLocal = buffers.empty();
     for (uint32_t buffer : buffers)
-      if (!is_contained(plan.ends[buffer], component))
-        plan.ends[buffer].push_back(component);
+      if (!is_contained(plan.bufferUsers[buffer], component))
+        plan.bufferUsers[buffer].push_back(component);
   }
 }
 

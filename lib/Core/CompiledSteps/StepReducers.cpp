@@ -28,7 +28,7 @@ static Branching branchingOf(StepTable &table, StepRunner &runner, PersistentSte
   Branching found;
   for (uint64_t work = 0; found.states < samples && work < 100 * samples;) {
     StepOutcomes next;
-    if (table.layout.hasBegun.get(state.data()) == 0)
+    if (table.layout.startedBit.get(state.data()) == 0)
       next = runner.start(state.data());
     for (uint32_t component : table.eagerComponents)
       if (const auto &station = table.stations[table.stationOf(component, state.data())];
@@ -37,7 +37,7 @@ static Branching branchingOf(StepTable &table, StepRunner &runner, PersistentSte
     if (next.count == 0) {
       rules = sets ? sets->choose(state.data()) : ArrayRef<uint32_t>();
       if (rules.empty())
-        for (uint32_t component : table.leaders)
+        for (uint32_t component : table.leadingComponents)
           append_range(rules, table.stations[table.stationOf(component, state.data())].rules);
       else
         ++found.reduced;
@@ -57,7 +57,7 @@ static Branching branchingOf(StepTable &table, StepRunner &runner, PersistentSte
 /// Returns true if persistent sets more than halve the branching on random walks. A set costs about five times as much
 /// as all successors of a state, but the number of states grows about exponentially with the branching. A short first
 /// walk rules out most hopeless cases.
-static bool persistentSetsPay(StepTable &table, const StepFacts &facts) {
+static bool persistentSetsPay(StepTable &table, const StepDependencies &facts) {
   constexpr uint64_t Glance = 40, Samples = 400;
   StepRunner runner(table, false);
   PersistentSteps sets(table, facts);
@@ -80,7 +80,7 @@ StepReducers::StepReducers(StepTable &table) {
     return;
   representatives.emplace(table.system, table.layout, reductions->symmetries);
   const BitVector &ending = facts ? *reductions->advances : reductions->isEager;
-  representsAll = !reductions->canFail || all_of(reductions->symmetries, [&](const StepSymmetry &symmetry) {
+  canonicalizesAll = !reductions->canFail || all_of(reductions->symmetries, [&](const StepSymmetry &symmetry) {
     return all_of(ending.set_bits(), [&](unsigned step) {
       return all_of(symmetry.counterparts[step], [&](uint32_t other) { return ending[other]; });
     });

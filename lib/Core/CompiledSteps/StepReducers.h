@@ -14,11 +14,11 @@ struct StepReducers {
   /// Decides by a few seeded random walks whether persistent sets pay.
   explicit StepReducers(StepTable &table);
 
-  std::optional<StepFacts> facts;
+  std::optional<StepDependencies> facts;
   std::optional<Representatives> representatives;
   /// True if representatives may also be chosen where steps were postponed. This requires that symmetries map the steps
   /// that cannot repeat forever only to such steps.
-  bool representsAll = false;
+  bool canonicalizesAll = false;
 };
 
 } // namespace tenon

@@ -39,7 +39,7 @@ struct StepSymmetry {
 
   using Counterparts = std::vector<llvm::SmallVector<uint32_t, 1>>;
 
-  std::vector<Image> images; ///< The image of each slot.
+  std::vector<Image> images;   ///< The image of each slot.
   std::vector<SortedSet> sets; ///< The sets to re-sort in the image, in this order.
   /// For each step, the steps that do to the image of a state what it does to the state. Which of them does may depend
   /// on the state. A step that is never taken after a symmetry was applied may have none.

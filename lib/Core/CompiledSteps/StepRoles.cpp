@@ -26,7 +26,7 @@ void assignStepRoles(const ProgramSystem &system, MutableArrayRef<StaticStep> st
                              action.sent.empty(),
                              storesShared(action, system.variables),
                              action.overwrites == system.terms->boolean(true),
-                             transition.isBystander,
+                             transition.onlyPassesValue,
                              transition.isSpurious,
                              step.isCut};
     return numbers.try_emplace({transition.range.Start.getPointer(), std::move(traits)}, numbers.size() + 1)

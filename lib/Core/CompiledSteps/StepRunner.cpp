@@ -23,18 +23,18 @@ ArrayRef<PackedStep> StepRunner::stepsOf(uint32_t number, const uint64_t *state)
       return {};
   uint32_t node = number;
   auto descend = [&](size_t component) {
-    auto [child, isNew] = children.try_emplace(uint64_t(node) << 32 | locationOf(component), known.size());
+    auto [child, isNew] = children.try_emplace(uint64_t(node) << 32 | locationOf(component), stepCache.size());
     if (isNew)
-      known.emplace_back();
+      stepCache.emplace_back();
     node = child->second;
   };
   for (const StepTable::Partner *partner : rule.partners)
     descend(partner->component);
-  if (rule.isWatched)
+  if (rule.dependsOnMonitor)
     descend(table.system.components.size());
-  if (!known[node])
-    known[node] = &table.stepsOf(number, state);
-  return *known[node];
+  if (!stepCache[node])
+    stepCache[node] = &table.stepsOf(number, state);
+  return *stepCache[node];
 }
 
 /// The most combinations of inputs to try for one step in one state. Beyond that, the step is skipped and the search is
@@ -43,7 +43,8 @@ static constexpr uint64_t MaxInputs = 3'000'000;
 
 /// Appends to `rows` all candidate values of the remaining choices, given the values of the first `settled` ones in
 /// `sent`. Returns false if the values are too many or too large.
-bool StepRunner::addRows(ArrayRef<PackedStep::Choice> choices, size_t settled, Chosen &rows, uint64_t &tries) {
+bool StepRunner::addChoiceRows(ArrayRef<PackedStep::Choice> choices, size_t settled, ChoiceRows &rows,
+                               uint64_t &tries) {
   MutableArrayRef<int64_t> row = MutableArrayRef(sent).take_back(choices.size());
   if (settled == row.size()) {
     append_range(rows.values, row);
@@ -56,23 +57,23 @@ bool StepRunner::addRows(ArrayRef<PackedStep::Choice> choices, size_t settled, C
     row[settled] = value;
     machine.replaceInputs(sent.data());
     if (++tries > MaxInputs || std::abs(value) == PackedMachine::MaxIndex ||
-        !addRows(choices, settled + 1, rows, tries))
+        !addChoiceRows(choices, settled + 1, rows, tries))
       return false;
   }
   return true;
 }
 
-void StepRunner::listChoices(const PackedStep &step, const uint64_t *state, Chosen &rows) {
+void StepRunner::listChoices(const PackedStep &step, const uint64_t *state, ChoiceRows &rows) {
   machine.load(step.code, state, nullptr);
   listChoicesOfLoaded(step.choices, step.code.inputDomains().size(), rows);
 }
 
-void StepRunner::listChoicesOfLoaded(ArrayRef<PackedStep::Choice> choices, size_t inputs, Chosen &rows) {
+void StepRunner::listChoicesOfLoaded(ArrayRef<PackedStep::Choice> choices, size_t inputs, ChoiceRows &rows) {
   rows.values.clear();
   rows.count = 0;
   sent.resize(inputs);
   machine.replaceInputs(sent.data());
-  if (uint64_t tries = 0; !addRows(choices, 0, rows, tries)) {
+  if (uint64_t tries = 0; !addChoiceRows(choices, 0, rows, tries)) {
     table.isIncomplete = true;
     rows.count = 0;
   }
@@ -97,12 +98,12 @@ const int64_t *StepRunner::inputsOf(const PackedStep &step, uint64_t sending, Ar
 }
 
 /// Tests the filter of the loaded step, whose guard must hold, and computes its successor in `after`.
-StepRunner::Result StepRunner::complete(const PackedStep &step, const uint64_t *state, uint64_t *after) {
+StepRunner::Result StepRunner::computeSuccessor(const PackedStep &step, const uint64_t *state, uint64_t *after) {
   if (!machine.holds(step.filter))
     return Result::Disabled;
   for (size_t w = 0; w < words; ++w) {
-    after[w] = (state[w] & ~step.cleared[w]) | step.raised[w];
-    machine.touched[w] |= step.cleared[w];
+    after[w] = (state[w] & ~step.bitsToClear[w]) | step.bitsToSet[w];
+    machine.touchedBits[w] |= step.bitsToClear[w];
   }
   for (auto [variable, value] : step.updates)
     if (!machine.assign(variable, value, after)) {
@@ -116,12 +117,12 @@ StepRunner::Result StepRunner::complete(const PackedStep &step, const uint64_t *
   return isViolation(table.system, table.layout.placeOf(after)) ? Result::Failed : Result::Taken;
 }
 
-StepRunner::Result StepRunner::takeWith(const PackedStep &step, const int64_t *inputs, const uint64_t *state,
+StepRunner::Result StepRunner::takeStep(const PackedStep &step, const int64_t *inputs, const uint64_t *state,
                                         uint64_t *after) {
-  return holds(step, step.guard, inputs, state) ? complete(step, state, after) : Result::Disabled;
+  return holds(step, step.guard, inputs, state) ? computeSuccessor(step, state, after) : Result::Disabled;
 }
 
-bool StepRunner::holds(const PackedStep &step, PackedCode::Root condition, const int64_t *inputs,
+bool StepRunner::holds(const PackedStep &step, PackedCode::CompiledTerm condition, const int64_t *inputs,
                        const uint64_t *state) {
   machine.load(step.code, state, inputs);
   return machine.holds(condition);
@@ -132,44 +133,45 @@ bool StepRunner::guardHolds(const PackedStep &step, uint32_t slot, const uint64_
     return true;
   if (slot >= guards.size())
     guards.resize(slot + size_t(1));
-  KnownGuard &last = guards[slot];
+  CachedGuard &last = guards[slot];
   bool isKnown = last.step == &step;
   for (size_t i = 0; isKnown && i < words; ++i)
     isKnown = (state[i] & last.read[i].mask) == last.read[i].bits;
   if (isKnown)
     return last.holds;
-  std::fill(machine.touched.begin(), machine.touched.end(), 0);
+  std::fill(machine.touchedBits.begin(), machine.touchedBits.end(), 0);
   last.step = &step;
   last.holds = holds(step, step.guard, nullptr, state);
   last.read.resize(words);
   for (size_t i = 0; i < words; ++i)
-    last.read[i] = {machine.touched[i], state[i] & machine.touched[i]};
+    last.read[i] = {machine.touchedBits[i], state[i] & machine.touchedBits[i]};
   return last.holds;
 }
 
 /// Adds the outcome of the loaded step for the current inputs, unless its filter fails. Its guard must hold.
-void StepRunner::addOutcome(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into) {
+void StepRunner::addOutcome(const PackedStep &step, uint32_t action, const uint64_t *state, OutcomeList &into) {
   machine.work += WorkOfStep;
   size_t at = into.steps.size() * (words + 1);
   if (into.data.size() < at + words + 1)
     into.data.resize(2 * (at + words + 1));
-  Result result = complete(step, state, &into.data[at + 1]);
+  Result result = computeSuccessor(step, state, &into.data[at + 1]);
   if (result == Result::Disabled)
     return;
   if (table.plan.namesSteps)
     action = nameOf(step, state, &into.data[at + 1]);
-  into.data[at] = uint64_t(step.wakes) << 32 | action | (result == Result::Failed ? SuccessorBuffer::ErrorFlag : 0);
+  into.data[at] =
+      uint64_t(step.wokenComponents) << 32 | action | (result == Result::Failed ? SuccessorBuffer::ErrorFlag : 0);
   into.steps.push_back(&step);
 }
 
-void StepRunner::collect(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into) {
+void StepRunner::collect(const PackedStep &step, uint32_t action, const uint64_t *state, OutcomeList &into) {
   machine.work += WorkOfStep;
   if (step.source.inputs.empty()) {
     if (holds(step, step.guard, nullptr, state))
       addOutcome(step, action, state, into);
     return;
   }
-  OwnCode &own = ownCodes[&step];
+  PrivateCode &own = privateCodes[&step];
   Work before = machine.work;
   machine.load(own.copy ? *own.copy : step.code, state, nullptr);
   if (machine.holds(step.guard))
@@ -182,7 +184,7 @@ void StepRunner::collect(const PackedStep &step, uint32_t action, const uint64_t
 }
 
 /// Adds the outcomes of the loaded step for all values of its inputs and choices. Its guard must hold.
-void StepRunner::collectWithInputs(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into) {
+void StepRunner::collectWithInputs(const PackedStep &step, uint32_t action, const uint64_t *state, OutcomeList &into) {
   listChoicesOfLoaded(step.choices, step.code.inputDomains().size(), chosen);
   if (SaturatingMultiply(chosen.count, step.inputCount) > MaxInputs) {
     table.isIncomplete = true;
@@ -196,7 +198,7 @@ void StepRunner::collectWithInputs(const PackedStep &step, uint32_t action, cons
 }
 
 /// Starts a new list of outcomes. Returns false if a station is given and its condition for being eager does not hold.
-bool StepRunner::begin(const StepTable::Station *eager, const uint64_t *state, Found &into) {
+bool StepRunner::begin(const StepTable::Station *eager, const uint64_t *state, OutcomeList &into) {
   into.steps.clear();
   isEager = eager != nullptr;
   if (!eager)
@@ -205,14 +207,14 @@ bool StepRunner::begin(const StepTable::Station *eager, const uint64_t *state, F
   return machine.holds(eager->isEager);
 }
 
-uint32_t StepRunner::collect(ArrayRef<uint32_t> rules, uint32_t action, const uint64_t *state, Found &into) {
+uint32_t StepRunner::collect(ArrayRef<uint32_t> rules, uint32_t action, const uint64_t *state, OutcomeList &into) {
   machine.work += WorkOfRule * rules.size();
   for (uint32_t rule : rules) {
     Work before = machine.work;
     for (const PackedStep &step : stepsOf(rule, state))
       collect(step, action++, state, into);
     if (machine.work - before >= SlowStatements::LeastWork)
-      slow.add(statementOf(rule), machine.work - before);
+      slowStatements.add(statementOf(rule), machine.work - before);
   }
   return action;
 }
@@ -231,12 +233,12 @@ void StepRunner::goOn(uint32_t component, size_t outcome) {
       return;
     head |= next.data.front() & ~uint64_t(SuccessorBuffer::ErrorFlag - 1);
     std::copy_n(&next.data[1], words, state);
-    if (keepsTrails)
+    if (recordsSteps)
       trails[outcome].push_back(next.steps.front());
   }
 }
 
-void StepRunner::noteCuts(Found &outcomes) {
+void StepRunner::recordCutSteps(OutcomeList &outcomes) {
   size_t kept = 0, length = words + 1;
   for (auto [outcome, step] : enumerate(outcomes.steps)) {
     if (step->source.isCut && !table.hasSeenCut.load(std::memory_order_relaxed))
@@ -252,11 +254,11 @@ void StepRunner::noteCuts(Found &outcomes) {
 
 StepOutcomes StepRunner::finish(uint32_t actions, const uint64_t *state) {
   if (table.system.bound)
-    noteCuts(found);
+    recordCutSteps(found);
   trails.clear();
   machine.work += (WorkOfOutcome + words) * (found.steps.size() + 1);
   for (auto [outcome, step] : enumerate(found.steps)) {
-    if (keepsTrails)
+    if (recordsSteps)
       trails.push_back({step});
     for (uint32_t component : step->goOn)
       goOn(component, outcome);
@@ -267,17 +269,18 @@ StepOutcomes StepRunner::finish(uint32_t actions, const uint64_t *state) {
 }
 
 StepOutcomes StepRunner::run(ArrayRef<uint32_t> rules, const StepTable::Station *eager, const uint64_t *state) {
-  std::fill(machine.touched.begin(), machine.touched.end(), 0);
+  std::fill(machine.touchedBits.begin(), machine.touchedBits.end(), 0);
   return finish(begin(eager, state, found) ? collect(rules, 0, state, found) : 0, state);
 }
 
 /// Runs the routine of the loaded part, and adds its outcomes. Returns false if the machine cannot compute them in 64
 /// bits.
-LLVM_ATTRIBUTE_ALWAYS_INLINE bool StepRunner::runCommands(const RuleGroup::Part &part, uint32_t action, Found &into) {
+LLVM_ATTRIBUTE_ALWAYS_INLINE bool StepRunner::runCommands(const RuleGroup::Part &part, uint32_t action,
+                                                          OutcomeList &into) {
   size_t at = into.steps.size() * (words + 1), room = at + (part.steps.size() + 1) * (words + 1);
   if (into.data.size() < room)
     into.data.resize(room);
-  uint64_t *head = &into.data[at], *end = machine.runCommands(part.routine, head, into.enough - into.steps.size());
+  uint64_t *head = &into.data[at], *end = machine.runCommands(part.routine, head, into.maxOutcomes - into.steps.size());
   for (; end && head != end; head += words + 1) {
     into.steps.push_back(part.steps[*head % SuccessorBuffer::ErrorFlag]);
     *head += action;
@@ -286,12 +289,12 @@ LLVM_ATTRIBUTE_ALWAYS_INLINE bool StepRunner::runCommands(const RuleGroup::Part 
 }
 
 /// Runs the routine of the loaded part for each combination of chosen values, and then sorts the outcomes by action.
-bool StepRunner::runCommandsWithChoices(const RuleGroup::Part &part, uint32_t action, Found &into) {
-  if (!all_of(part.commonGuards, [&](PackedCode::Root guard) { return machine.holds(guard); }))
+bool StepRunner::runCommandsWithChoices(const RuleGroup::Part &part, uint32_t action, OutcomeList &into) {
+  if (!all_of(part.commonGuards, [&](PackedCode::CompiledTerm guard) { return machine.holds(guard); }))
     return true;
   listChoicesOfLoaded(part.choices, part.choices.size(), chosen);
   size_t first = into.steps.size(), length = words + 1;
-  for (uint64_t row = 0; row < chosen.count && into.steps.size() < into.enough; ++row) {
+  for (uint64_t row = 0; row < chosen.count && into.steps.size() < into.maxOutcomes; ++row) {
     machine.replaceInputs(&chosen.values[row * part.choices.size()]);
     if (!runCommands(part, action, into)) {
       into.steps.resize(first);
@@ -315,8 +318,8 @@ bool StepRunner::runCommandsWithChoices(const RuleGroup::Part &part, uint32_t ac
 }
 
 LLVM_ATTRIBUTE_ALWAYS_INLINE uint32_t StepRunner::collect(const RuleGroup::Part &part, uint32_t action,
-                                                          const uint64_t *state, Found &into) {
-  if (into.steps.size() >= into.enough)
+                                                          const uint64_t *state, OutcomeList &into) {
+  if (into.steps.size() >= into.maxOutcomes)
     return action;
   if (!part.code)
     return collect(part.rules, action, state, into);
@@ -326,14 +329,14 @@ LLVM_ATTRIBUTE_ALWAYS_INLINE uint32_t StepRunner::collect(const RuleGroup::Part 
   part.code->countRunWork(machine.work - before, machine.recordsAccesses);
   if (machine.work - before >= SlowStatements::LeastWork &&
       statementOf(part.rules.front()) == statementOf(part.rules.back()))
-    slow.add(statementOf(part.rules.front()), machine.work - before);
+    slowStatements.add(statementOf(part.rules.front()), machine.work - before);
   return isExact ? action + part.steps.size() : collectExactly(part, action, state, into);
 }
 
 /// The fallback after the routine of a part has given up: tries the routine with failures, or else runs the steps one
 /// by one.
 LLVM_ATTRIBUTE_NOINLINE uint32_t StepRunner::collectExactly(const RuleGroup::Part &part, uint32_t action,
-                                                            const uint64_t *state, Found &into) {
+                                                            const uint64_t *state, OutcomeList &into) {
   return part.omitsFailures ? collect(withFailures(part, state), action, state, into)
                             : collect(part.rules, action, state, into);
 }
@@ -343,17 +346,17 @@ LLVM_ATTRIBUTE_NOINLINE uint32_t StepRunner::collectExactly(const RuleGroup::Par
 LLVM_ATTRIBUTE_ALWAYS_INLINE ArrayRef<RuleGroup::Part> StepRunner::partsOf(RuleGroup &group, const uint64_t *state) {
   constexpr unsigned RunsBeforeFusing = 200;
   if (group.versions.empty())
-    group.isWatched = any_of(group.rules, [&](uint32_t rule) { return table.rules[rule].isWatched; });
-  size_t number = group.isWatched ? machine.read(table.layout.locations.back(), state) + 1 : 0;
+    group.dependsOnMonitor = any_of(group.rules, [&](uint32_t rule) { return table.rules[rule].dependsOnMonitor; });
+  size_t number = group.dependsOnMonitor ? machine.read(table.layout.locations.back(), state) + 1 : 0;
   if (group.versions.size() <= number)
     group.versions.resize(number + 1);
   RuleGroup::Version &version = group.versions[number];
   if (version.runs < RunsBeforeFusing && (++version.runs == 1 || version.runs == RunsBeforeFusing))
-    version.parts = fuse(group.rules, state, /*onlyBundles=*/version.runs == 1);
+    version.parts = fuseRules(group.rules, state, /*onlyBundles=*/version.runs == 1);
   return version.parts;
 }
 
-uint32_t StepRunner::collect(RuleGroup &group, const uint64_t *state, Found &into) {
+uint32_t StepRunner::collect(RuleGroup &group, const uint64_t *state, OutcomeList &into) {
   uint32_t action = 0;
   for (const RuleGroup::Part &part : partsOf(group, state))
     action = collect(part, action, state, into);
@@ -364,14 +367,14 @@ StepOutcomes StepRunner::run(RuleGroup &group, const StepTable::Station *eager, 
                              bool needsFootprint) {
   SaveAndRestore notes(machine.recordsAccesses, needsFootprint);
   if (needsFootprint)
-    std::fill(machine.touched.begin(), machine.touched.end(), 0);
+    std::fill(machine.touchedBits.begin(), machine.touchedBits.end(), 0);
   StepOutcomes outcomes = finish(begin(eager, state, found) ? collect(group, state, found) : 0, state);
   if (needsFootprint)
-    noteChanges(outcomes);
+    recordChangedBits(outcomes);
   return outcomes;
 }
 
-void StepRunner::noteChanges(StepOutcomes outcomes) {
+void StepRunner::recordChangedBits(StepOutcomes outcomes) {
   for (size_t word = 0; word < words; ++word) {
     uint64_t bits = 0;
     for (size_t outcome = 0; outcome < outcomes.count; ++outcome)

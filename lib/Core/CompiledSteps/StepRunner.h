@@ -45,27 +45,27 @@ private:
     uint32_t routine = 0;
     bool omitsFailures = false; ///< True if the routine gives up in a state in which a step fails.
     /// If the steps have choices, the routine runs for each combination of values that these conditions allow.
-    std::vector<PackedCode::Root> commonGuards = {};
+    std::vector<PackedCode::CompiledTerm> commonGuards = {};
     llvm::SmallVector<PackedStep::Choice, 1> choices = {};
   };
   struct Version {
     uint64_t runs = 0;
     std::vector<Part> parts;
   };
-  std::vector<Version> versions; ///< A version for each location of the monitor, or only one unless `isWatched`.
-  bool isWatched = false;
+  std::vector<Version> versions; ///< A version for each location of the monitor, or only one unless `dependsOnMonitor`.
+  bool dependsOnMonitor = false;
 };
 
 /// Runs compiled steps on packed states. Each thread needs its own runner.
 class StepRunner {
 public:
-  using Trail = llvm::SmallVector<const PackedStep *, 2>;
+  using StepSequence = llvm::SmallVector<const PackedStep *, 2>;
   /// The greatest number of consecutive eager steps without a stored state.
   static constexpr unsigned MaxChain = 1000;
 
   StepRunner(StepTable &steps, bool records)
-      : table(steps), machine(steps.layout), words(steps.layout.words()), keepsTrails(records),
-        known(steps.rules.size()) {
+      : table(steps), machine(steps.layout), words(steps.layout.words()), recordsSteps(records),
+        stepCache(steps.rules.size()) {
     machine.isIncomplete = &steps.isIncomplete;
   }
 
@@ -76,30 +76,30 @@ public:
   /// Like run(), for the step from the zero vector to the initial states.
   StepOutcomes start(const uint64_t *zero);
   /// Returns the bits that the last run() has touched. Any state that agrees in them has the same outcomes.
-  llvm::ArrayRef<uint64_t> footprint() const { return machine.touched; }
+  llvm::ArrayRef<uint64_t> footprint() const { return machine.touchedBits; }
   /// Returns the work done since the last call.
   Work takeWork() {
-    slow.count(machine.work);
+    slowStatements.count(machine.work);
     return std::exchange(machine.work, 0);
   }
   /// Returns the steps of an outcome, if the runner records them.
-  const Trail &trail(size_t outcome) const { return trails[outcome]; }
+  const StepSequence &trail(size_t outcome) const { return trails[outcome]; }
 
   /// Returns the action for a named step after which these symmetries were applied.
   Action nameWithImages(Action plain, llvm::ArrayRef<uint32_t> symmetries);
 
   enum class Result { Disabled, Taken, Failed };
 
-  Result takeWith(const PackedStep &step, const int64_t *inputs, const uint64_t *state, uint64_t *after);
+  Result takeStep(const PackedStep &step, const int64_t *inputs, const uint64_t *state, uint64_t *after);
   /// Returns true if a condition of a step holds.
-  bool holds(const PackedStep &step, PackedCode::Root condition, const int64_t *inputs, const uint64_t *state);
+  bool holds(const PackedStep &step, PackedCode::CompiledTerm condition, const int64_t *inputs, const uint64_t *state);
   /// Returns true if the guard of a step holds. The result is cached in `slot`, a small number, and reused while the
   /// step and the bits that the guard has read are the same.
   bool guardHolds(const PackedStep &step, uint32_t slot, const uint64_t *state);
   /// Returns the steps of a rule, or nothing unless its partners are ready.
   llvm::ArrayRef<PackedStep> stepsOf(uint32_t rule, const uint64_t *state);
   /// Rows with a value for each choice of a step. Without choices, there is one empty row.
-  struct Chosen {
+  struct ChoiceRows {
     std::vector<int64_t> values;
     uint64_t count = 0;
 
@@ -108,26 +108,26 @@ public:
     }
   };
   /// Lists in ascending order the rows with which PackedStep::filter may hold.
-  void listChoices(const PackedStep &step, const uint64_t *state, Chosen &rows);
+  void listChoices(const PackedStep &step, const uint64_t *state, ChoiceRows &rows);
   /// Returns the scalars of all inputs, valid until the next call. `sending` is the index of what the environment
   /// sends, in the order of CompiledSteps::runAlong().
   const int64_t *inputsOf(const PackedStep &step, uint64_t sending, llvm::ArrayRef<int64_t> chosenValues);
 
 private:
   /// Outcomes under construction, which hold the successor itself and not its XOR with the state.
-  struct Found {
-    size_t enough; ///< Once there are this many outcomes, the remaining steps need not be tried.
+  struct OutcomeList {
+    size_t maxOutcomes; ///< Once there are this many outcomes, the remaining steps need not be tried.
     std::vector<uint64_t> data = {};
     std::vector<const PackedStep *> steps = {};
   };
 
   /// A step that receives values cannot be fused. Once it has run for long, it gets a private copy of its code for JIT
   /// compilation.
-  struct OwnCode {
+  struct PrivateCode {
     Work work = 0;
     std::unique_ptr<PackedCode> copy;
   };
-  struct KnownGuard {
+  struct CachedGuard {
     struct Word {
       uint64_t mask, bits;
     };
@@ -136,54 +136,54 @@ private:
     bool holds = false;
   };
 
-  bool begin(const StepTable::Station *eager, const uint64_t *state, Found &into);
-  std::vector<RuleGroup::Part> fuse(llvm::ArrayRef<uint32_t> rules, const uint64_t *state, bool onlyBundles);
+  bool begin(const StepTable::Station *eager, const uint64_t *state, OutcomeList &into);
+  std::vector<RuleGroup::Part> fuseRules(llvm::ArrayRef<uint32_t> rules, const uint64_t *state, bool onlyBundles);
   void compile(RuleGroup::Part &part, const uint64_t *state);
   /// Returns the same rules with a routine that omits no failures, which is compiled on first use.
   const RuleGroup::Part &withFailures(const RuleGroup::Part &part, const uint64_t *state);
-  bool runCommands(const RuleGroup::Part &part, uint32_t action, Found &into);
-  bool runCommandsWithChoices(const RuleGroup::Part &part, uint32_t action, Found &into);
+  bool runCommands(const RuleGroup::Part &part, uint32_t action, OutcomeList &into);
+  bool runCommandsWithChoices(const RuleGroup::Part &part, uint32_t action, OutcomeList &into);
   llvm::ArrayRef<RuleGroup::Part> partsOf(RuleGroup &group, const uint64_t *state);
   /// These overloads take the action of their first step, and return the action after their last.
-  uint32_t collect(llvm::ArrayRef<uint32_t> rules, uint32_t action, const uint64_t *state, Found &into);
-  uint32_t collect(const RuleGroup::Part &part, uint32_t action, const uint64_t *state, Found &into);
-  uint32_t collectExactly(const RuleGroup::Part &part, uint32_t action, const uint64_t *state, Found &into);
-  uint32_t collect(RuleGroup &group, const uint64_t *state, Found &into);
-  void collect(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into);
-  void collectWithInputs(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into);
-  void listChoicesOfLoaded(llvm::ArrayRef<PackedStep::Choice> choices, size_t inputs, Chosen &rows);
-  bool addRows(llvm::ArrayRef<PackedStep::Choice> choices, size_t settled, Chosen &rows, uint64_t &tries);
-  void addOutcome(const PackedStep &step, uint32_t action, const uint64_t *state, Found &into);
-  Result complete(const PackedStep &step, const uint64_t *state, uint64_t *after);
+  uint32_t collect(llvm::ArrayRef<uint32_t> rules, uint32_t action, const uint64_t *state, OutcomeList &into);
+  uint32_t collect(const RuleGroup::Part &part, uint32_t action, const uint64_t *state, OutcomeList &into);
+  uint32_t collectExactly(const RuleGroup::Part &part, uint32_t action, const uint64_t *state, OutcomeList &into);
+  uint32_t collect(RuleGroup &group, const uint64_t *state, OutcomeList &into);
+  void collect(const PackedStep &step, uint32_t action, const uint64_t *state, OutcomeList &into);
+  void collectWithInputs(const PackedStep &step, uint32_t action, const uint64_t *state, OutcomeList &into);
+  void listChoicesOfLoaded(llvm::ArrayRef<PackedStep::Choice> choices, size_t inputs, ChoiceRows &rows);
+  bool addChoiceRows(llvm::ArrayRef<PackedStep::Choice> choices, size_t settled, ChoiceRows &rows, uint64_t &tries);
+  void addOutcome(const PackedStep &step, uint32_t action, const uint64_t *state, OutcomeList &into);
+  Result computeSuccessor(const PackedStep &step, const uint64_t *state, uint64_t *after);
   Action nameOf(const PackedStep &step, const uint64_t *state, const uint64_t *after);
   llvm::SMLoc statementOf(uint32_t rule) const { return table.rules[rule].transition->range.Start; }
-  void noteCuts(Found &outcomes);
-  void noteChanges(StepOutcomes outcomes);
+  void recordCutSteps(OutcomeList &outcomes);
+  void recordChangedBits(StepOutcomes outcomes);
   void goOn(uint32_t component, size_t outcome);
   StepOutcomes finish(uint32_t actions, const uint64_t *state);
 
   StepTable &table;
   PackedMachine machine;
   size_t words;
-  bool keepsTrails;
+  bool recordsSteps;
   /// The compiled steps at the nodes of a trie for each rule. The root has the rule's number, and a path lists the
   /// locations that matter.
-  std::vector<const std::vector<PackedStep> *> known;
+  std::vector<const std::vector<PackedStep> *> stepCache;
   llvm::DenseMap<uint64_t, uint32_t> children;
   llvm::StringMap<Action> names; ///< A local cache of StepTable::named, which avoids its lock.
-  std::vector<KnownGuard> guards;
-  llvm::DenseMap<const PackedStep *, OwnCode> ownCodes;
+  std::vector<CachedGuard> guards;
+  llvm::DenseMap<const PackedStep *, PrivateCode> privateCodes;
   /// The fused bundles, by their rules and the location of the monitor.
   std::map<std::pair<std::vector<uint32_t>, int64_t>, RuleGroup::Part> bundles;
   /// The results of withFailures(), by the code of the bundle that omits the failures.
   std::map<const PackedCode *, RuleGroup::Part> partsWithFailures;
-  SlowStatements slow;
+  SlowStatements slowStatements;
   bool isEager = false;
   std::vector<int64_t> sent;
-  Chosen chosen;
-  Found found{SIZE_MAX}, next{2};
+  ChoiceRows chosen;
+  OutcomeList found{SIZE_MAX}, next{2};
   llvm::DenseMap<const StepTable::Station *, RuleGroup> localGroups;
-  std::vector<Trail> trails;
+  std::vector<StepSequence> trails;
 };
 
 } // namespace tenon

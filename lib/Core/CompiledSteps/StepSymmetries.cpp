@@ -17,7 +17,7 @@ namespace {
 
 class ConstantGuesser {
 public:
-  ConstantGuesser(const SymmetrySubject &given, PlaceMatching &matching, const Budget &limits)
+  ConstantGuesser(const SymmetryContext &given, PlaceMatching &matching, const Budget &limits)
       : subject(given), budget(limits), places(matching), circuit(SymmetryProof::MaxWork, limits),
         proof(given, circuit), values(given), isWritten(slots.size()), orbits(system.components.size()) {
     for (const StaticStep &step : steps)
@@ -40,7 +40,7 @@ private:
   void exempt(StateMap &map, VariableId variable, SystemStep::Update flag) const;
   bool hasGivenUp() const;
 
-  const SymmetrySubject &subject;
+  const SymmetryContext &subject;
   const ProgramSystem &system = subject.system;
   const StepSlots &slots = subject.slots;
   ArrayRef<StaticStep> steps = subject.steps;
@@ -105,7 +105,7 @@ std::map<VariableId, std::vector<SystemStep::Update>> ConstantGuesser::findReset
         const StepSymmetry::Image &image = symmetry.images[slots.slotOf(update.variable)];
         SmallDomain domain = subject.places.domains[image.slot];
         const DeclaredData::Slot &declared = subject.data.slots[image.slot];
-        Term constant = image.values.empty() || !declared.unused.empty() ? nullptr : constantStored(update.value);
+        Term constant = image.values.empty() || !declared.unusedWhen.empty() ? nullptr : constantStored(update.value);
         if (!constant || !domain.contains(constant->constant()))
           continue;
         auto value = static_cast<uint32_t>(static_cast<int64_t>(constant->constant().numerator) - domain.low);
@@ -277,7 +277,7 @@ std::vector<StepSymmetry> ConstantGuesser::run() {
   size_t elements = links.size();
   append_range(links, values.linksToConstants());
   for (size_t count : {links.size(), elements}) {
-    PlaceMatching graph = places.linkedBy(ArrayRef(links).take_front(count));
+    PlaceMatching graph = places.withLinks(ArrayRef(links).take_front(count));
     graph.work = 0;
     for (const std::vector<uint32_t> &threads : graph.copies())
       permuteClass(graph, threads);
@@ -291,7 +291,7 @@ std::vector<StepSymmetry> ConstantGuesser::run() {
   return std::move(found);
 }
 
-std::vector<StepSymmetry> symmetriesByConstants(const SymmetrySubject &subject, const Budget &budget) {
+std::vector<StepSymmetry> symmetriesByConstants(const SymmetryContext &subject, const Budget &budget) {
   PlaceMatching places(subject.system, subject.steps);
   return places.copies().empty() ? std::vector<StepSymmetry>() : ConstantGuesser(subject, places, budget).run();
 }

@@ -31,7 +31,7 @@ static BitVector pinnedVariables(const ProgramSystem &system, const StepPlan &pl
       isSpare.set(slots.slotOf(id) + element);
   for (auto [id, variable] : enumerate(system.variables)) {
     // Treat a variable with variants as moved, because its columns depend on each other.
-    bool isMoved = variable.written && variable.written->type.isPadded();
+    bool isMoved = variable.written && variable.written->type.mayHaveUnusedSlots();
     for (const StepSymmetry &symmetry : plan.reductions->symmetries)
       for (unsigned slot = slots.slotOf(id); slot < slots.slotOf(id + 1); ++slot) {
         const StepSymmetry::Image &image = symmetry.images[slot];
@@ -59,8 +59,8 @@ StepTable::StepTable(const ProgramSystem &source, StepPlan given, bool stopsAtVi
     stationAt(rule.component, rule.transition->from).rules.push_back(static_cast<uint32_t>(rules.size()));
     erase_if(rules.emplace_back(Rule{rule}).partners,
              [](const Partner *partner) { return partner->isReady.size() == 1 && partner->isReady[0]; });
-    if (leaders.empty() || leaders.back() != rule.component)
-      leaders.push_back(rule.component);
+    if (leadingComponents.empty() || leadingComponents.back() != rule.component)
+      leadingComponents.push_back(rule.component);
   }
   for (auto [component, locations] : enumerate(plan.components))
     for (auto [location, at] : enumerate(locations))
@@ -99,8 +99,8 @@ void StepTable::addEagerRules(uint32_t component, Location location) {
     const ProgramTransition &transition = system.components[component].transitions[position];
     copy_if(station.rules, std::back_inserter(station.eager),
             [&](uint32_t rule) { return rules[rule].transition == &transition; });
-    for (auto [buffer, ends] : enumerate(plan.ends))
-      if (is_contained(ends, component))
+    for (auto [buffer, bufferUsers] : enumerate(plan.bufferUsers))
+      if (is_contained(bufferUsers, component))
         for (uint32_t rule : stationAt(buffer, 0).rules)
           if (rules[rule].reader == component && rules[rule].transition->action.label == transition.action.label &&
               !is_contained(station.eager, rule))
@@ -157,21 +157,21 @@ void StepTable::addStart() {
   }
   if (system.initially)
     step.guard = conditionAfter(system.initially, step, system);
-  compile(beginning.emplace(prepare(std::move(step), nullptr, /*isInBundle=*/false)));
+  compile(initialStep.emplace(prepare(std::move(step), nullptr, /*isInBundle=*/false)));
   if (system.initialRows)
-    takeInitialRows(*beginning, system);
-  layout.hasBegun.set(beginning->raised.data(), 1);
+    takeInitialRows(*initialStep, system);
+  layout.startedBit.set(initialStep->bitsToSet.data(), 1);
 }
 
-void StepTable::addWakes(PackedStep &step, uint32_t component) const {
+void StepTable::markEagerComponents(PackedStep &step, uint32_t component) const {
   const StepPlan::AtLocation &at = plan.components[component][step.source.target[component]];
   if (!at.safe.empty() && at.isLocal)
     step.goOn.push_back(component);
   else if (!at.safe.empty())
-    step.wakes |= uint32_t(1) << component % 32;
-  for (uint32_t end : plan.ends[component])
+    step.wokenComponents |= uint32_t(1) << component % 32;
+  for (uint32_t end : plan.bufferUsers[component])
     if (!is_contained(make_first_range(step.source.movers), end))
-      step.wakes |= uint32_t(1) << end % 32;
+      step.wokenComponents |= uint32_t(1) << end % 32;
 }
 
 using Conjuncts = SmallSetVector<Term, 8>;
@@ -218,7 +218,7 @@ static SmallVector<Term, 2> boundsOfChoices(ArrayRef<StepInput> chosen, TermCont
   return bounds;
 }
 
-void StepTable::divideGuard(PackedStep &step, bool isInBundle) const {
+void StepTable::splitGuard(PackedStep &step, bool isInBundle) const {
   TermContext &terms = *system.terms;
   Term guard = step.source.guard;
   ArrayRef<StepInput> chosen = ArrayRef(step.source.inputs).take_back(choiceCountOf(system, step.source.movers));
@@ -247,7 +247,7 @@ void StepTable::divideGuard(PackedStep &step, bool isInBundle) const {
 
 SmallVector<Term, 2> conjunctsExcept(const PackedStep &step, ArrayRef<Term> given) {
   SmallVector<Term, 2> found;
-  for (const PackedCode::Root *part : {&step.guard, &step.filter})
+  for (const PackedCode::CompiledTerm *part : {&step.guard, &step.filter})
     copy_if(conjunctsOf(*part), std::back_inserter(found), [&](Term one) { return !is_contained(given, one); });
   return found;
 }
@@ -256,7 +256,7 @@ StepTable::JointFailure StepTable::jointFailureOf(ArrayRef<const PackedStep *> s
   std::lock_guard guard(lock);
   TermContext &terms = *system.terms;
   std::vector<SmallVector<Term, 2>> cases;
-  Conjuncts otherwise;
+  Conjuncts successConjuncts;
   for (const PackedStep *step : make_filter_range(steps, std::mem_fn(&PackedStep::fails))) {
     cases.push_back(conjunctsExcept(*step, given));
     // Negate the failing guard in its original form, and not as split into conjuncts, because that is the form in the
@@ -267,11 +267,12 @@ StepTable::JointFailure StepTable::jointFailureOf(ArrayRef<const PackedStep *> s
       addConjuncts(part, own, terms);
       return any_of(own, [&](Term one) { return !is_contained(given, one) && !is_contained(bounds, one); });
     };
-    PackedCode::Root written{step->source.guard};
-    addConjuncts(terms.notOf(terms.andOf(to_vector(make_filter_range(conjunctsOf(written), isOpen)))), otherwise,
+    PackedCode::CompiledTerm written{step->source.guard};
+    addConjuncts(terms.notOf(terms.andOf(to_vector(make_filter_range(conjunctsOf(written), isOpen)))), successConjuncts,
                  terms);
   }
-  return {factorizer.disjunctionOf(to_vector_of<ArrayRef<Term>>(cases)), {otherwise.begin(), otherwise.end()}};
+  return {factorizer.disjunctionOf(to_vector_of<ArrayRef<Term>>(cases)),
+          {successConjuncts.begin(), successConjuncts.end()}};
 }
 
 /// A step that fails before a choice fails for every value of it, including the unused elements of a list. So the scan
@@ -288,11 +289,11 @@ uint32_t PackedStep::addScan(size_t choice, PackedCode &into) const {
 /// the step meanwhile.
 void StepTable::compile(PackedStep &step) const {
   for (const auto &[variable, value] : step.updates)
-    step.code.announce(value.term);
-  for (const PackedCode::Root *condition : {&step.guard, &step.filter})
+    step.code.declareTerm(value.term);
+  for (const PackedCode::CompiledTerm *condition : {&step.guard, &step.filter})
     if (condition->term)
-      step.code.announce(condition->term);
-  for (PackedCode::Root *condition : {&step.guard, &step.filter})
+      step.code.declareTerm(condition->term);
+  for (PackedCode::CompiledTerm *condition : {&step.guard, &step.filter})
     if (condition->term)
       condition->routine = step.code.add(condition->term).routine;
   for (auto [number, choice] : enumerate(step.choices))
@@ -301,11 +302,11 @@ void StepTable::compile(PackedStep &step) const {
     value.routine = step.code.addAssignment(variable, value.term).routine;
   if (!plan.namesSteps || step.source.movers.empty())
     return;
-  step.bitsOfReader.resize(layout.words());
+  step.sharedOrReaderBits.resize(layout.words());
   for (VariableId id : make_first_range(step.updates))
     if (isReaderVariable(system.variables[id], step.source, system))
       for (const BitField &field : layout.cellsOf(id))
-        step.bitsOfReader[field.word] |= field.mask;
+        step.sharedOrReaderBits[field.word] |= field.mask;
   const ProgramAction &action = transitionAt(system, step.source.movers.front()).action;
   if (passesColumns(action))
     step.partsInColumns = partsOfMessage(*action.message);
@@ -313,8 +314,8 @@ void StepTable::compile(PackedStep &step) const {
   if (action.communicates())
     for (Term value : step.source.message)
       step.message.push_back(step.code.add(value));
-  for (const StepDuty &duty : step.source.duties)
-    for (std::vector<PackedCode::Root> &values = step.duties.emplace_back(); Term value : duty.values)
+  for (const FairnessDuty &duty : step.source.duties)
+    for (std::vector<PackedCode::CompiledTerm> &values = step.duties.emplace_back(); Term value : duty.values)
       values.push_back(step.code.add(value));
   if (step.source.overwrites)
     step.overwrites = step.code.add(step.source.overwrites);
@@ -326,10 +327,10 @@ PackedStep StepTable::prepare(SystemStep source, const Place *from, bool isInBun
   unroller.unroll(source);
   PackedStep step(layout, std::move(source));
   const Place &target = step.source.target;
-  divideGuard(step, isInBundle);
+  splitGuard(step, isInBundle);
   step.inputCount = countValues(step.received());
-  step.cleared.resize(layout.words());
-  step.raised.resize(layout.words());
+  step.bitsToClear.resize(layout.words());
+  step.bitsToSet.resize(layout.words());
   for (auto [component, location] : enumerate(target))
     if (!from || (*from)[component] != location)
       step.targets.emplace_back(component, location);
@@ -339,21 +340,21 @@ PackedStep StepTable::prepare(SystemStep source, const Place *from, bool isInBun
     return step;
   for (auto [component, location] : step.targets) {
     const BitField &field = layout.locations[component];
-    step.cleared[field.word] |= field.mask;
-    field.set(step.raised.data(), static_cast<int32_t>(location));
+    step.bitsToClear[field.word] |= field.mask;
+    field.set(step.bitsToSet.data(), static_cast<int32_t>(location));
   }
   for (const SystemStep::Update &update : step.source.updates)
     if (isLive(target, update.variable))
-      step.updates.emplace_back(update.variable, PackedCode::Root{update.value});
+      step.updates.emplace_back(update.variable, PackedCode::CompiledTerm{update.value});
   for (uint32_t component = 0; component < system.components.size(); ++component) {
     if (from && !is_contained(make_first_range(step.source.movers), component))
       continue;
     if (!plan.namesSteps)
-      addWakes(step, component);
+      markEagerComponents(step, component);
     if (from)
       for (unsigned id : plan.components[component][(*from)[component]].live.set_bits())
         for (const BitField &field : isLive(target, id) ? ArrayRef<BitField>() : layout.cellsOf(id))
-          step.cleared[field.word] |= field.mask;
+          step.bitsToClear[field.word] |= field.mask;
   }
   return step;
 }
@@ -362,7 +363,7 @@ PackedStep StepTable::prepare(SystemStep source, const Place *from, bool isInBun
 static Work workOfStep(const PackedStep &step) {
   constexpr Work WorkOfStep = 10'000, WorkOfTerm = 1000;
   SmallVector<Term, 8> roots{step.source.guard};
-  for (const PackedCode::Root &value : make_second_range(step.updates))
+  for (const PackedCode::CompiledTerm &value : make_second_range(step.updates))
     roots.push_back(value.term);
   return WorkOfStep + WorkOfTerm * countSubterms(roots);
 }
@@ -377,7 +378,7 @@ std::vector<PackedStep> &StepTable::preparedSteps(uint32_t number, const uint64_
   if (!isNew)
     return entry->second;
   Activity activity("compiling");
-  Activity::reach(rule.transition->range.Start);
+  Activity::setSourceLine(rule.transition->range.Start);
   for (SystemStep &step : systemRules.stepsOf(systemRules.all()[number], place))
     workOfCompiling +=
         workOfStep(entry->second.emplace_back(prepare(std::move(step), &place, rule.bundle.has_value())));

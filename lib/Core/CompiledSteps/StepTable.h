@@ -36,18 +36,19 @@ struct PackedStep {
 
   SystemStep source;
   PackedCode code;
-  PackedCode::Root guard, filter; ///< The filter is the part of the guard that mentions the inputs.
-  std::vector<std::pair<VariableId, PackedCode::Root>> updates;
+  PackedCode::CompiledTerm guard, filter; ///< The filter is the part of the guard that mentions the inputs.
+  std::vector<std::pair<VariableId, PackedCode::CompiledTerm>> updates;
   /// The bits to clear and to set, for dead variables and new locations.
-  llvm::SmallVector<uint64_t, 4> cleared, raised;
+  llvm::SmallVector<uint64_t, 4> bitsToClear, bitsToSet;
   llvm::SmallVector<std::pair<uint32_t, Location>, 3> targets; ///< The new locations of the components that move.
   llvm::SmallVector<uint32_t, 2> goOn;                         ///< The components that may have eager local steps next.
-  uint32_t wakes = 0; ///< Bit c % 32 is set if component c may have become eager at a buffer.
-  llvm::SmallVector<PackedCode::Root, 1> message;    ///< Compiled only if steps are named.
-  std::vector<std::vector<PackedCode::Root>> duties; ///< The values of each duty, compiled only if steps are named.
-  PackedCode::Root overwrites;                 ///< SystemStep::overwrites, if any, compiled only if steps are named.
-  llvm::SmallVector<uint64_t, 4> bitsOfReader; ///< The bits whose change sets NamedStep::changesReader.
-  std::vector<DataType> partsInColumns;        ///< The types of the message's parts, if it passes in columns.
+  uint32_t wokenComponents = 0; ///< Bit c % 32 is set if component c may have become eager at a buffer.
+  llvm::SmallVector<PackedCode::CompiledTerm, 1> message; ///< Compiled only if steps are named.
+  std::vector<std::vector<PackedCode::CompiledTerm>>
+      duties;                          ///< The values of each duty, compiled only if steps are named.
+  PackedCode::CompiledTerm overwrites; ///< SystemStep::overwrites, if any, compiled only if steps are named.
+  llvm::SmallVector<uint64_t, 4> sharedOrReaderBits; ///< The bits whose change sets NamedStep::changesSharedOrReader.
+  std::vector<DataType> partsInColumns;              ///< The types of the message's parts, if it passes in columns.
   /// For the step to the initial states, the column in ProgramSystem::initialRows of each scalar of its inputs.
   std::vector<std::optional<uint32_t>> columns;
   /// An input that a mover chooses.
@@ -62,7 +63,7 @@ struct PackedStep {
 };
 
 /// Returns the operands of a conjunction, or else the condition itself, or nothing if it is null.
-inline llvm::ArrayRef<Term> conjunctsOf(const PackedCode::Root &condition) {
+inline llvm::ArrayRef<Term> conjunctsOf(const PackedCode::CompiledTerm &condition) {
   if (!condition.term)
     return {};
   return condition.term->op() == TermOp::And ? condition.term->operands() : llvm::ArrayRef(condition.term);
@@ -86,7 +87,7 @@ public:
     std::vector<uint32_t> rules; ///< The rules that are led from here, in the order of stepsFrom().
     std::vector<uint32_t> eager; ///< The rules of its safe transitions. Those that read a buffer are led by the buffer.
     std::optional<PackedCode> code;
-    PackedCode::Root isEager;
+    PackedCode::CompiledTerm isEager;
     bool isLocal = false;
   };
 
@@ -109,13 +110,13 @@ public:
   const std::vector<PackedStep> &uncompiledStepsOf(uint32_t rule, const uint64_t *state);
   /// The condition that at least one of several steps fails.
   struct JointFailure {
-    Term condition;                 ///< Factored, so that it tests the common parts of their guards once.
-    llvm::DenseSet<Term> otherwise; ///< Conjuncts of guards that hold wherever `condition` does not.
+    Term condition;                        ///< Factored, so that it tests the common parts of their guards once.
+    llvm::DenseSet<Term> successConjuncts; ///< Conjuncts of guards that hold wherever `condition` does not.
   };
   /// Returns the joint failure of the steps, for the states in which the `given` conjuncts hold. Takes a lock.
   JointFailure jointFailureOf(llvm::ArrayRef<const PackedStep *> steps, llvm::ArrayRef<Term> given);
   /// Returns the step to the initial states. Its inputs are the live variables without initializers.
-  const PackedStep &start() const { return *beginning; }
+  const PackedStep &start() const { return *initialStep; }
   bool isLive(const Place &place, VariableId variable) const;
 
   const ProgramSystem &system;
@@ -124,7 +125,7 @@ public:
   const PlacesOfRest rest;
   std::vector<Rule> rules;
   std::vector<Station> stations;
-  std::vector<uint32_t> leaders, eagerComponents; ///< The components with rules, and those with eager ones.
+  std::vector<uint32_t> leadingComponents, eagerComponents; ///< The components with rules, and those with eager ones.
   /// True if violations depend on the locations of all components, because some of their locations do not accept.
   bool needsAllLocations = false;
   /// The work of compiling. Each step counts once, although each thread makes its own code for it.
@@ -145,16 +146,16 @@ private:
   void findBundles(llvm::ArrayRef<uint32_t> rest);
   std::vector<PackedStep> &preparedSteps(uint32_t number, const uint64_t *state);
   PackedStep prepare(SystemStep source, const Place *from, bool isInBundle);
-  void divideGuard(PackedStep &step, bool isInBundle) const;
+  void splitGuard(PackedStep &step, bool isInBundle) const;
   void compile(PackedStep &step) const;
-  void addWakes(PackedStep &step, uint32_t component) const;
+  void markEagerComponents(PackedStep &step, uint32_t component) const;
 
   bool failsAtViolation;
   ShortLoopUnroller unroller;
   GuardFactorizer factorizer{*system.terms};
   std::vector<size_t> firstStation;
   const SystemRules systemRules{system};
-  std::optional<PackedStep> beginning;
+  std::optional<PackedStep> initialStep;
   std::mutex lock;
   std::map<llvm::SmallVector<uint32_t, 4>, std::vector<PackedStep>>
       compiled; ///< The steps, by rule and the locations that matter.

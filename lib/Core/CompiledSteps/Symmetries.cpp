@@ -54,7 +54,7 @@ void addSymmetries(const ProgramSystem &system, const StepPlan &plan, StepReduct
   if (budget.exceeded() != Budget::Limit::None || !FiniteStates::canEnumerate(system))
     return;
   std::vector<ThreadFamily> families = familiesOfCopies(system);
-  SymmetrySubject subject(system, plan, reductions);
+  SymmetryContext subject(system, plan, reductions);
   IntEqClasses orbits = orbitsUnder(system, {});
   auto isApart = [&](const ThreadFamily &family) {
     return any_of(family, [&](uint32_t member) { return orbits[member] != orbits[family.front()]; });

@@ -14,7 +14,7 @@ namespace tenon {
 /// Returns true if the proof must keep sets sorted. That is also assumed if the steps have no order marks at all,
 /// because an expansion may have removed them.
 static bool needsSortedSets(ArrayRef<StaticStep> steps, const DeclaredData &data) {
-  if (data.flatSets.empty() || any_of(data.variables, std::mem_fn(&TypedSlots::nestsSets)))
+  if (data.flatSets.empty() || any_of(data.variables, std::mem_fn(&DeclaredSlots::hasNestedSets)))
     return true;
   auto needsOrder = [](Term term) { return hasMark(term, OrderMark::NeedsOrder); };
   bool isMarked = false;
@@ -34,7 +34,7 @@ static bool needsSortedSets(ArrayRef<StaticStep> steps, const DeclaredData &data
 static constexpr uint64_t MaxValues = 64;
 
 /// Returns for each wide variable the values that it can have as a loop counter or as an array index.
-static std::map<VariableId, std::set<int64_t>> meaningfulValuesOf(const SymmetrySubject &subject) {
+static std::map<VariableId, std::set<int64_t>> meaningfulValuesOf(const SymmetryContext &subject) {
   std::map<VariableId, std::set<int64_t>> found;
   auto isWide = [&](VariableId id) { return subject.places.domains[subject.slots.slotOf(id)].size() > MaxValues; };
   auto add = [&](VariableId id, SmallDomain values) {
@@ -69,9 +69,9 @@ static std::map<VariableId, std::set<int64_t>> meaningfulValuesOf(const Symmetry
   return found;
 }
 
-SymmetryProof::SymmetryProof(const SymmetrySubject &given, Circuit &owner)
-    : subject(given), circuit(owner), sorts(needsSortedSets(given.steps, given.data)),
-      meaningful(meaningfulValuesOf(given)) {
+SymmetryProof::SymmetryProof(const SymmetryContext &given, Circuit &owner)
+    : subject(given), circuit(owner), needsSorting(needsSortedSets(given.steps, given.data)),
+      relevantValues(meaningfulValuesOf(given)) {
   std::map<std::pair<Movement, const char *>, size_t> known;
   for (const StaticStep &step : subject.steps) {
     Movement movement;
@@ -96,39 +96,41 @@ SymmetryProof::SymmetryProof(const SymmetrySubject &given, Circuit &owner)
 // States
 //===----------------------------------------------------------------------===//
 
-/// Sets `own` to a symbolic state in which each slot can have any value. A wide slot gets separate cases only for the
-/// values that the map renames, and for those in `meaningful`.
-void SymmetryProof::chooseState(const StateMap &map) {
+/// Sets `sourceState` to a symbolic state in which each slot can have any value. A wide slot gets separate cases only
+/// for the values that the map renames, and for those in `relevantValues`.
+void SymmetryProof::makeSymbolicState(const StateMap &map) {
   // Sorting must compare values, so the slots of a sorted set have a higher limit before they count as wide.
   constexpr uint64_t MaxSortedValues = 1024;
   BitVector isWide(slots.size());
   std::map<unsigned, std::set<int64_t>> wanted;
   for (auto [variable, sites] : zip(data.variables, map.sites)) {
     for (unsigned slot : seq(variable.begin, variable.end))
-      isWide[slot] = data.slots[slot].domain.size() > (variable.sets.empty() || !sorts ? MaxValues : MaxSortedValues);
+      isWide[slot] =
+          data.slots[slot].domain.size() > (variable.sets.empty() || !needsSorting ? MaxValues : MaxSortedValues);
     for (const StateMap::Site &site : sites)
       for (unsigned slot : site.change.renamed)
         for (int64_t value : make_first_range(site.change.values))
           if (isWide[slot])
             wanted[slot].insert(value);
   }
-  for (auto [variable, values] : meaningful)
+  for (auto [variable, values] : relevantValues)
     for (unsigned slot : seq(slots.slotOf(variable), slots.slotOf(variable + 1)))
       if (isWide[slot])
         wanted[slot].insert(values.begin(), values.end());
-  if (own && wanted == listed)
+  if (sourceState && wanted == distinguishedValues)
     return;
-  listed = wanted;
+  distinguishedValues = wanted;
   CircuitState state(slots.size());
   for (unsigned number : seq(slots.slotOf(0), slots.size())) {
     const DeclaredData::Slot &slot = data.slots[number];
-    state[number] = slot.fixed       ? circuit.constant(*slot.fixed)
+    state[number] = slot.fixedValue  ? circuit.constant(*slot.fixedValue)
                     : slot.isSpare   ? circuit.constant(*slot.padding)
                     : isWide[number] ? circuit.wideInput(slot.domain, to_vector(wanted[number]))
                                      : circuit.input(slot.domain);
   }
-  own.emplace(circuit, slots, std::move(state), sorts ? TermCircuits::Order::Sorted : TermCircuits::Order::Worst);
-  wellFormed = isWellFormed(own->state);
+  sourceState.emplace(circuit, slots, std::move(state),
+                      needsSorting ? TermCircuits::Order::Sorted : TermCircuits::Order::Worst);
+  wellFormed = isWellFormed(sourceState->state);
 }
 
 /// Returns the condition that the state satisfies the step's bounds. PlaceProof has shown that the image then satisfies
@@ -136,7 +138,7 @@ void SymmetryProof::chooseState(const StateMap &map) {
 Circuit::Wire SymmetryProof::isWithinBounds(const StaticStep &step) {
   SmallVector<Wire, 4> parts;
   for (auto [variable, values] : step.bounds) {
-    Circuit::Cases cases = circuit.casesOf(own->state[slots.slotOf(variable)]);
+    Circuit::Cases cases = circuit.casesOf(sourceState->state[slots.slotOf(variable)]);
     SmallVector<Wire, 16> ways;
     for (auto [value, wire] : cases)
       if (value >= values.low && value <= values.high)
@@ -151,21 +153,21 @@ Circuit::Wire SymmetryProof::isWithinBounds(const StaticStep &step) {
 /// because long lists have many spare slots.
 bool SymmetryProof::staysSpare(const CircuitState &state, unsigned slot, const ValueRenaming &renaming) const {
   const DeclaredData::Slot &declared = data.slots[slot];
-  if (!declared.isSpare || state[slot] != own->state[slot])
+  if (!declared.isSpare || state[slot] != sourceState->state[slot])
     return false;
   auto alwaysApplies = [&](const StepSymmetry::Exemption &exemption) {
     int64_t greatest = circuit.greatestOf(state[exemption.slot]);
     return greatest < exemption.values.size() && exemption.values.find_first_unset_in(0, greatest + 1) < 0;
   };
-  return !renaming.contains(*declared.padding) || any_of(declared.unused, alwaysApplies);
+  return !renaming.contains(*declared.padding) || any_of(declared.unusedWhen, alwaysApplies);
 }
 
 /// Returns the condition that a slot is unused, and so exempt from renaming. If sets need not be sorted, no step reads
 /// their unused elements, so these are renamed like the others.
 Circuit::Wire SymmetryProof::isUnused(const CircuitState &state, unsigned slot) {
   SmallVector<Wire, 8> ways;
-  for (const StepSymmetry::Exemption &exemption : data.slots[slot].unused)
-    if (sorts || !data.slots[exemption.slot].isSizeOfFlatSet) {
+  for (const StepSymmetry::Exemption &exemption : data.slots[slot].unusedWhen)
+    if (needsSorting || !data.slots[exemption.slot].isSizeOfFlatSet) {
       // Stop at the greatest possible length, which is usually far below the list's capacity.
       int64_t greatest = circuit.greatestOf(state[exemption.slot]);
       for (unsigned variant : exemption.values.set_bits()) {
@@ -177,8 +179,8 @@ Circuit::Wire SymmetryProof::isUnused(const CircuitState &state, unsigned slot) 
   return circuit.any(ways);
 }
 
-Circuit::Wire SymmetryProof::isBefore(const CircuitState &state, const StepSymmetry::SortedSet &set, size_t item,
-                                      size_t other) {
+Circuit::Wire SymmetryProof::isMemberLess(const CircuitState &state, const StepSymmetry::SortedSet &set, size_t item,
+                                          size_t other) {
   Wire result = 0;
   for (size_t scalar = set.width; scalar-- > 0;) {
     Circuit::Number a = state[set.items[item * set.width + scalar]], b = state[set.items[other * set.width + scalar]];
@@ -188,21 +190,21 @@ Circuit::Wire SymmetryProof::isBefore(const CircuitState &state, const StepSymme
 }
 
 /// Returns the greatest number of members that the set can have in the state.
-int64_t SymmetryProof::longestOf(const CircuitState &state, const StepSymmetry::SortedSet &set) const {
+int64_t SymmetryProof::maxLengthOf(const CircuitState &state, const StepSymmetry::SortedSet &set) const {
   return std::clamp<int64_t>(circuit.greatestOf(state[set.length]), 0, set.capacity());
 }
 
 Circuit::Wire SymmetryProof::isWellFormed(const CircuitState &state) {
   std::vector<Wire> parts;
   for (auto [number, slot] : enumerate(data.slots))
-    if (slot.padding && !slot.unused.empty() && state[number] != circuit.constant(*slot.padding))
+    if (slot.padding && !slot.unusedWhen.empty() && state[number] != circuit.constant(*slot.padding))
       parts.push_back(circuit.any(
           {Circuit::negated(isUnused(state, number)), circuit.equal(state[number], circuit.constant(*slot.padding))}));
-  for (const TypedSlots &variable : data.variables)
+  for (const DeclaredSlots &variable : data.variables)
     for (const StepSymmetry::SortedSet &set : variable.sets)
-      for (int64_t item = 1; sorts && item < longestOf(state, set); ++item)
+      for (int64_t item = 1; needsSorting && item < maxLengthOf(state, set); ++item)
         parts.push_back(circuit.any(
-            {circuit.less(state[set.length], circuit.constant(item + 1)), isBefore(state, set, item - 1, item)}));
+            {circuit.less(state[set.length], circuit.constant(item + 1)), isMemberLess(state, set, item - 1, item)}));
   return circuit.all(parts);
 }
 
@@ -214,9 +216,9 @@ static void swapNumbersIf(Circuit &circuit, Circuit::Wire condition, Circuit::Nu
 
 void SymmetryProof::change(CircuitState &state, const SiteChange &site, Wire condition) {
   SmallVector<Circuit::Number, 16> numbers;
-  for (auto [from, to] : site.moved)
+  for (auto [from, to] : site.movedSlots)
     numbers.push_back(circuit.choose(condition, state[from], state[to]));
-  for (auto [to, number] : zip(make_second_range(site.moved), numbers))
+  for (auto [to, number] : zip(make_second_range(site.movedSlots), numbers))
     state[to] = number;
   if (site.renamed.empty())
     return;
@@ -245,21 +247,21 @@ void SymmetryProof::change(CircuitState &state, const SiteChange &site, Wire con
 }
 
 void SymmetryProof::sortSet(CircuitState &state, const StepSymmetry::SortedSet &set) {
-  for (int64_t last = 1; last < longestOf(state, set) && !circuit.hasGivenUp(); ++last)
+  for (int64_t last = 1; last < maxLengthOf(state, set) && !circuit.hasGivenUp(); ++last)
     for (int64_t item = last; item > 0; --item) {
-      Wire swaps =
-          circuit.all({circuit.less(circuit.constant(last), state[set.length]), isBefore(state, set, item, item - 1)});
+      Wire swaps = circuit.all(
+          {circuit.less(circuit.constant(last), state[set.length]), isMemberLess(state, set, item, item - 1)});
       for (size_t scalar : seq(item * set.width, (item + 1) * set.width))
         swapNumbersIf(circuit, swaps, state[set.items[scalar]], state[set.items[scalar - set.width]]);
     }
 }
 
-CircuitState SymmetryProof::imageOf(CircuitState state, const Mapped &mapped) {
+CircuitState SymmetryProof::imageOf(CircuitState state, const MappedState &mapped) {
   CircuitState image = mapped.image ? mapped.image->state : state;
   for (auto [variable, target, sites] : zip(data.variables, mapped.map.targets, mapped.map.sites)) {
     ArrayRef<Circuit::Number> values = ArrayRef(state).slice(variable.begin, variable.slots.size());
     bool readsOthers = any_of(sites, [](const StateMap::Site &site) { return !site.change.exemptions.empty(); });
-    if (data.slots[variable.begin].fixed ||
+    if (data.slots[variable.begin].fixedValue ||
         (mapped.image && !readsOthers && values == ArrayRef(mapped.source.state).slice(variable.begin, values.size())))
       continue;
     bool isChanged = false;
@@ -268,7 +270,7 @@ CircuitState SymmetryProof::imageOf(CircuitState state, const Mapped &mapped) {
         change(state, site.change, mapped.wires[site.unknown]);
         isChanged = true;
       }
-    if (isChanged && variable.nestsSets)
+    if (isChanged && variable.hasNestedSets)
       for (const StepSymmetry::SortedSet &set : variable.sets)
         sortSet(state, set);
     llvm::copy(values, image.begin() + data.variables[target].begin);
@@ -279,9 +281,9 @@ CircuitState SymmetryProof::imageOf(CircuitState state, const Mapped &mapped) {
 Circuit::Wire SymmetryProof::isSubset(const CircuitState &a, const CircuitState &b,
                                       const StepSymmetry::SortedSet &set) {
   SmallVector<Wire, 8> members;
-  for (int64_t item : seq(longestOf(a, set))) {
+  for (int64_t item : seq(maxLengthOf(a, set))) {
     SmallVector<Wire, 8> ways{Circuit::negated(circuit.less(circuit.constant(item), a[set.length]))};
-    for (int64_t other : seq(longestOf(b, set))) {
+    for (int64_t other : seq(maxLengthOf(b, set))) {
       SmallVector<Wire, 8> parts{circuit.less(circuit.constant(other), b[set.length])};
       for (unsigned i : seq(set.width))
         parts.push_back(circuit.equal(a[set.items[item * set.width + i]], b[set.items[other * set.width + i]]));
@@ -292,8 +294,8 @@ Circuit::Wire SymmetryProof::isSubset(const CircuitState &a, const CircuitState 
   return circuit.all(members);
 }
 
-Circuit::Wire SymmetryProof::hasSamePlaces(const CircuitState &a, const CircuitState &b,
-                                           const StepSymmetry::SortedSet &set) {
+Circuit::Wire SymmetryProof::hasSameElements(const CircuitState &a, const CircuitState &b,
+                                             const StepSymmetry::SortedSet &set) {
   SmallVector<Wire, 16> parts;
   for (auto [position, slot] : enumerate(set.items))
     if (a[slot] != b[slot])
@@ -303,18 +305,18 @@ Circuit::Wire SymmetryProof::hasSamePlaces(const CircuitState &a, const CircuitS
 }
 
 /// Computes the image of the source state, and sorts its sets if needed. A set that was only moved is still sorted.
-void SymmetryProof::addImage(Mapped &mapped) {
+void SymmetryProof::addImage(MappedState &mapped) {
   const CircuitState &state = mapped.source.state;
   CircuitState image = imageOf(state, mapped);
   auto isSame = [&](unsigned slot, unsigned source) { return image[slot] == state[source]; };
   for (const StepSymmetry::SortedSet &set : data.flatSets)
-    if (sorts && none_of(data.flatSets, [&](const StepSymmetry::SortedSet &source) {
+    if (needsSorting && none_of(data.flatSets, [&](const StepSymmetry::SortedSet &source) {
           return set.width == source.width && isSame(set.length, source.length) &&
                  llvm::equal(set.items, source.items, isSame);
         }))
       sortSet(image, set);
   mapped.image.emplace(circuit, slots, std::move(image),
-                       sorts ? TermCircuits::Order::Sorted : TermCircuits::Order::Any);
+                       needsSorting ? TermCircuits::Order::Sorted : TermCircuits::Order::Any);
 }
 
 //===----------------------------------------------------------------------===//
@@ -344,7 +346,7 @@ void SymmetryProof::addOutcomes(const Group &group, TermCircuits &terms, std::ve
   }
 }
 
-std::vector<SymmetryProof::Outcome> SymmetryProof::counterparts(const Group &group, Mapped &mapped,
+std::vector<SymmetryProof::Outcome> SymmetryProof::counterparts(const Group &group, MappedState &mapped,
                                                                 bool ofAllStatements) {
   ArrayRef<StepSymmetry::Image> images = mapped.map.places;
   Movement movement;
@@ -400,7 +402,7 @@ bool SymmetryProof::agreesOnLive(Outcome &outcome, TermCircuits &terms, const Ci
   return all_of(data.flatSets, [&](const StepSymmetry::SortedSet &set) {
     return all_of(set.items, [&](unsigned item) { return after[item] == wanted[item]; }) ||
            !isLiveAfter(*outcome.step, data.slots[set.items.front()].variable) ||
-           agree(byPlaces ? hasSamePlaces(wanted, after, set) : isSubset(wanted, after, set), 1);
+           agree(byPlaces ? hasSameElements(wanted, after, set) : isSubset(wanted, after, set), 1);
   });
 }
 
@@ -411,7 +413,7 @@ Circuit::Wire SymmetryProof::leadsTo(Outcome &outcome, TermCircuits &terms, cons
   return circuit.all(parts);
 }
 
-void SymmetryProof::noteMatch(const StaticStep &step, const StaticStep &counterpart) {
+void SymmetryProof::recordCounterpart(const StaticStep &step, const StaticStep &counterpart) {
   SmallVectorImpl<uint32_t> &known = matches[&step - subject.steps.data()];
   if (uint32_t number = &counterpart - subject.steps.data(); !is_contained(known, number))
     known.push_back(number);
@@ -420,14 +422,14 @@ void SymmetryProof::noteMatch(const StaticStep &step, const StaticStep &counterp
 /// Returns true if `others` has a counterpart of the outcome in every state. It repeatedly asks the solver for a state
 /// that the counterparts so far do not cover, and adds one that covers it. If none does, that state remains the
 /// solver's solution. Most outcomes need no solver.
-bool SymmetryProof::isMatched(Outcome &outcome, std::vector<Outcome> &others, Mapped &mapped,
+bool SymmetryProof::isMatched(Outcome &outcome, std::vector<Outcome> &others, MappedState &mapped,
                               std::optional<CircuitSolver> &made) {
-  CircuitState wanted = imageOf(stateAfter(outcome, *own), mapped);
+  CircuitState wanted = imageOf(stateAfter(outcome, *sourceState), mapped);
   TermCircuits &terms = *mapped.image;
   circuit.spend(others.size() / 16);
   for (Outcome &other : others)
     if (other.guard == outcome.guard && agreesOnLive(other, terms, wanted, /*byPlaces=*/true, std::equal_to<>())) {
-      noteMatch(*outcome.step, *other.step);
+      recordCounterpart(*outcome.step, *other.step);
       return true;
     }
   CircuitSolver &solver = made ? *made : made.emplace(circuit);
@@ -435,7 +437,7 @@ bool SymmetryProof::isMatched(Outcome &outcome, std::vector<Outcome> &others, Ma
   solver.require(wellFormed);
   std::vector<Wire> uncovered{outcome.guard, isWithinBounds(*outcome.step)};
   while (solver.solve(uncovered)) {
-    bool byPlaces = !sorts;
+    bool byPlaces = !needsSorting;
     auto covers = [&](Outcome &other) {
       return solver.holds(other.guard) && agreesOnLive(other, terms, wanted, byPlaces, areEqual);
     };
@@ -444,7 +446,7 @@ bool SymmetryProof::isMatched(Outcome &outcome, std::vector<Outcome> &others, Ma
       covering = find_if(others, covers);
     if (covering == others.end())
       return false;
-    noteMatch(*outcome.step, *covering->step);
+    recordCounterpart(*outcome.step, *covering->step);
     uncovered.push_back(Circuit::negated(leadsTo(*covering, terms, wanted, byPlaces)));
   }
   return true;
@@ -452,14 +454,14 @@ bool SymmetryProof::isMatched(Outcome &outcome, std::vector<Outcome> &others, Ma
 
 /// Returns the condition on the unknowns under which an outcome of the current group has a counterpart, in the state
 /// that the solver has found.
-Circuit::Wire SymmetryProof::demandOf(Outcome outcome, const StateMap &map, ArrayRef<Wire> unknowns,
-                                      CircuitSolver &solver) {
+Circuit::Wire SymmetryProof::constraintOf(Outcome outcome, const StateMap &map, ArrayRef<Wire> unknowns,
+                                          CircuitSolver &solver) {
   SaveAndRestore<CircuitSolver *> oracle(circuit.oracle, &solver);
   CircuitState state;
-  for (Circuit::Number number : own->state)
+  for (Circuit::Number number : sourceState->state)
     state.push_back(circuit.constant(solver.valueOf(number)));
-  TermCircuits source(circuit, slots, state, own->order);
-  Mapped mapped{map, unknowns, source};
+  TermCircuits source(circuit, slots, state, sourceState->order);
+  MappedState mapped{map, unknowns, source};
   addImage(mapped);
   outcome.after.clear();
   CircuitState wanted = imageOf(stateAfter(outcome, source), mapped);
@@ -470,7 +472,7 @@ Circuit::Wire SymmetryProof::demandOf(Outcome outcome, const StateMap &map, Arra
 }
 
 /// Returns the slots that the map changes or depends on. A step that uses none of them is its own counterpart.
-BitVector SymmetryProof::slotsConcerned(const Mapped &mapped) const {
+BitVector SymmetryProof::affectedSlots(const MappedState &mapped) const {
   BitVector concerned(slots.size());
   for (auto [slot, image] : enumerate(mapped.map.places))
     concerned[slot] = image.slot != slot || !image.values.empty();
@@ -482,7 +484,7 @@ BitVector SymmetryProof::slotsConcerned(const Mapped &mapped) const {
         continue;
       if (!variable.sets.empty() || !site.renamed.empty()) // Lengths and tags decide what is renamed.
         concerned.set(variable.begin, variable.end);
-      for (unsigned slot : make_first_range(site.moved))
+      for (unsigned slot : make_first_range(site.movedSlots))
         concerned.set(slot);
       for (const StepSymmetry::Exemption &exemption : site.exemptions)
         concerned.set(exemption.slot);
@@ -491,15 +493,15 @@ BitVector SymmetryProof::slotsConcerned(const Mapped &mapped) const {
   return concerned;
 }
 
-std::optional<SymmetryProof::Demand> SymmetryProof::refute(const StateMap &map, ArrayRef<Wire> guess,
-                                                           ArrayRef<Wire> unknowns) {
-  chooseState(map);
-  Mapped mapped{map, guess, *own};
+std::optional<SymmetryProof::GuessConstraint> SymmetryProof::refute(const StateMap &map, ArrayRef<Wire> guess,
+                                                                    ArrayRef<Wire> unknowns) {
+  makeSymbolicState(map);
+  MappedState mapped{map, guess, *sourceState};
   addImage(mapped);
   SmallVector<Wire, 32> asGuessed;
   for (auto [value, unknown] : zip(guess, unknowns))
     asGuessed.push_back(circuit.equal(value, unknown));
-  BitVector concerned = slotsConcerned(mapped);
+  BitVector concerned = affectedSlots(mapped);
   auto isConcerned = [&](const StaticStep *step) {
     return step->access.reads.anyCommon(concerned) || step->access.writes.anyCommon(concerned);
   };
@@ -508,22 +510,22 @@ std::optional<SymmetryProof::Demand> SymmetryProof::refute(const StateMap &map, 
     const Group &group = groups[current];
     if (none_of(group.steps, isConcerned)) {
       for (const StaticStep *step : group.steps)
-        noteMatch(*step, *step);
+        recordCounterpart(*step, *step);
       continue;
     }
     bool hasAll = false; // Try the same statement first, which usually has the counterpart.
     std::vector<Outcome> outcomes, others = counterparts(group, mapped, hasAll);
-    addOutcomes(group, *own, outcomes);
+    addOutcomes(group, *sourceState, outcomes);
     if (others.empty() && !outcomes.empty())
       others = counterparts(group, mapped, hasAll = true);
     std::optional<CircuitSolver> solver;
     for (Outcome &outcome : outcomes)
       while (!circuit.hasGivenUp() && !isMatched(outcome, others, mapped, solver)) {
-        Wire demand = demandOf(outcome, map, unknowns, *solver);
+        Wire demand = constraintOf(outcome, map, unknowns, *solver);
         if (!CircuitSolver(circuit).solve({circuit.all(asGuessed), demand}))
-          return Demand{group.statement, demand};
+          return GuessConstraint{group.statement, demand};
         if (std::exchange(hasAll, true))
-          return Demand{group.statement, 0, /*mayBeSpurious=*/true};
+          return GuessConstraint{group.statement, 0, /*mayBeSpurious=*/true};
         others = counterparts(group, mapped, hasAll);
       }
     if (circuit.hasGivenUp())
@@ -534,8 +536,8 @@ std::optional<SymmetryProof::Demand> SymmetryProof::refute(const StateMap &map, 
 
 bool SymmetryProof::proves(const StateMap &map) {
   constexpr Wire Always = 1;
-  chooseState(map);
-  Wire staysWellFormed = wellFormed == 1 ? 1 : isWellFormed(imageOf(own->state, {map, Always, *own}));
+  makeSymbolicState(map);
+  Wire staysWellFormed = wellFormed == 1 ? 1 : isWellFormed(imageOf(sourceState->state, {map, Always, *sourceState}));
   if (staysWellFormed != wellFormed && CircuitSolver(circuit).solve({wellFormed, Circuit::negated(staysWellFormed)}))
     return false;
   return !refute(map, Always, Always) && !circuit.hasGivenUp();

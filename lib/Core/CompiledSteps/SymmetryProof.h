@@ -27,7 +27,7 @@ class SymmetryProof {
 public:
   using Wire = Circuit::Wire;
   /// A constraint on the unknowns of a guess, which one statement imposes in one state.
-  struct Demand {
+  struct GuessConstraint {
     llvm::SMRange statement;
     Wire wire;
     /// True if the state may not exist, because it depends on opaque numbers. No guess meets the constraint then.
@@ -38,14 +38,14 @@ public:
   static constexpr Work MaxWork = 10'000 * WorkPerMillisecond;
 
   /// The arguments must outlive this object.
-  SymmetryProof(const SymmetrySubject &given, Circuit &owner);
+  SymmetryProof(const SymmetryContext &given, Circuit &owner);
 
   /// Returns true if the map, with all its sites, preserves the declared types and is a symmetry. The map must change
   /// no sorted set.
   bool proves(const StateMap &map);
   /// Returns a constraint on the wires `unknowns` that the constants `guess` violate. If there is none, and the circuit
   /// has not given up, the map is a symmetry of the steps. The map must preserve the declared types.
-  std::optional<Demand> refute(const StateMap &map, llvm::ArrayRef<Wire> guess, llvm::ArrayRef<Wire> unknowns);
+  std::optional<GuessConstraint> refute(const StateMap &map, llvm::ArrayRef<Wire> guess, llvm::ArrayRef<Wire> unknowns);
   /// Returns StepSymmetry::counterparts for the map that was proved last.
   const StepSymmetry::Counterparts &counterpartsOfSteps() const { return matches; }
   /// Returns the statement that the proof has examined last.
@@ -67,51 +67,52 @@ private:
     std::vector<const StaticStep *> steps = {};
   };
   /// A map with wires for its unknowns, a state, and its image.
-  struct Mapped {
+  struct MappedState {
     const StateMap &map;
     llvm::ArrayRef<Wire> wires;
     TermCircuits &source;
     std::optional<TermCircuits> image = {};
   };
 
-  void chooseState(const StateMap &map);
+  void makeSymbolicState(const StateMap &map);
   Wire isWithinBounds(const StaticStep &step);
-  llvm::BitVector slotsConcerned(const Mapped &mapped) const;
-  void noteMatch(const StaticStep &step, const StaticStep &counterpart);
+  llvm::BitVector affectedSlots(const MappedState &mapped) const;
+  void recordCounterpart(const StaticStep &step, const StaticStep &counterpart);
   bool staysSpare(const CircuitState &state, unsigned slot, const ValueRenaming &renaming) const;
   Wire isUnused(const CircuitState &state, unsigned slot);
-  Wire isBefore(const CircuitState &state, const StepSymmetry::SortedSet &set, size_t item, size_t other);
-  int64_t longestOf(const CircuitState &state, const StepSymmetry::SortedSet &set) const;
+  Wire isMemberLess(const CircuitState &state, const StepSymmetry::SortedSet &set, size_t item, size_t other);
+  int64_t maxLengthOf(const CircuitState &state, const StepSymmetry::SortedSet &set) const;
   Wire isWellFormed(const CircuitState &state);
   void change(CircuitState &state, const SiteChange &site, Wire condition);
   void sortSet(CircuitState &state, const StepSymmetry::SortedSet &set);
   /// Returns the image of a state, with its flat sets left unsorted.
-  CircuitState imageOf(CircuitState state, const Mapped &mapped);
+  CircuitState imageOf(CircuitState state, const MappedState &mapped);
   Wire isSubset(const CircuitState &a, const CircuitState &b, const StepSymmetry::SortedSet &set);
-  Wire hasSamePlaces(const CircuitState &a, const CircuitState &b, const StepSymmetry::SortedSet &set);
-  void addImage(Mapped &mapped);
+  Wire hasSameElements(const CircuitState &a, const CircuitState &b, const StepSymmetry::SortedSet &set);
+  void addImage(MappedState &mapped);
 
   void addOutcomes(const Group &group, TermCircuits &terms, std::vector<Outcome> &outcomes);
-  std::vector<Outcome> counterparts(const Group &group, Mapped &mapped, bool ofAllStatements);
+  std::vector<Outcome> counterparts(const Group &group, MappedState &mapped, bool ofAllStatements);
   bool isLiveAfter(const StaticStep &step, VariableId variable) const;
   const CircuitState &stateAfter(Outcome &outcome, TermCircuits &terms);
   bool agreesOnLive(Outcome &outcome, TermCircuits &terms, const CircuitState &wanted, bool byPlaces,
                     llvm::function_ref<bool(Circuit::Number, Circuit::Number)> agree);
   Wire leadsTo(Outcome &outcome, TermCircuits &terms, const CircuitState &wanted, bool byPlaces);
-  bool isMatched(Outcome &outcome, std::vector<Outcome> &others, Mapped &mapped, std::optional<CircuitSolver> &made);
-  Wire demandOf(Outcome outcome, const StateMap &map, llvm::ArrayRef<Wire> unknowns, CircuitSolver &solver);
+  bool isMatched(Outcome &outcome, std::vector<Outcome> &others, MappedState &mapped,
+                 std::optional<CircuitSolver> &made);
+  Wire constraintOf(Outcome outcome, const StateMap &map, llvm::ArrayRef<Wire> unknowns, CircuitSolver &solver);
 
-  const SymmetrySubject &subject;
+  const SymmetryContext &subject;
   const ProgramSystem &system = subject.system;
   const StepPlan &plan = subject.plan;
   const StepSlots &slots = subject.slots;
   const DeclaredData &data = subject.data;
   Circuit &circuit;
-  bool sorts;
-  const std::map<VariableId, std::set<int64_t>> meaningful;
-  /// For each slot with too many values to enumerate, the values that the state of `own` distinguishes.
-  std::map<unsigned, std::set<int64_t>> listed;
-  std::optional<TermCircuits> own;
+  bool needsSorting;
+  const std::map<VariableId, std::set<int64_t>> relevantValues;
+  /// For each slot with too many values to enumerate, the values that the state of `sourceState` distinguishes.
+  std::map<unsigned, std::set<int64_t>> distinguishedValues;
+  std::optional<TermCircuits> sourceState;
   Wire wellFormed = 0;
   StepSymmetry::Counterparts matches;
   std::vector<Group> groups;

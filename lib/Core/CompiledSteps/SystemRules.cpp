@@ -20,19 +20,19 @@ Place SystemRule::locationsIn(const Place &place) const {
   Place locations;
   for (const Partner *partner : partners)
     locations.push_back(place[partner->component]);
-  if (isWatched)
+  if (dependsOnMonitor)
     locations.push_back(place.back());
   return locations;
 }
 
 SystemRules::SystemRules(const ProgramSystem &source) : system(source) {
-  bool isEverUrgent = watchesSteps(system) || watchesCutSteps(system);
+  bool isEverUrgent = hasStepInvariant(system) || watchesCutSteps(system);
   for (Location at = 0; system.monitor && at < system.monitor->program.locations.size(); ++at)
-    isEverUrgent |= monitorWaits(system, at) != system.terms->boolean(true);
+    isEverUrgent |= monitorAllowsMoves(system, at) != system.terms->boolean(true);
   findUsers();
   for (uint32_t component : seq<uint32_t>(initialPlace(system).size())) {
     const Program &program = programAt(system, component);
-    led.emplace_back(program.locations.size());
+    rulesByLocation.emplace_back(program.locations.size());
     for (const ProgramTransition &transition : program.transitions)
       if (leadsSteps(system, component, transition.action))
         addRules(component, transition, isEverUrgent);
@@ -48,15 +48,15 @@ void SystemRules::findUsers() {
       return list.back();
     };
     for (LabelId label : program.channels)
-      ++users[label].ofChannel;
+      ++users[label].channelUserCount;
     for (LabelId label : program.events)
-      partnerIn(users[label].followers);
+      partnerIn(users[label].eventPartners);
     for (const ProgramTransition &transition : program.transitions) {
       const ProgramAction &action = transition.action;
       bool reads = action.kind == ActionKind::Read;
       if (!reads && (action.kind != ActionKind::Event || !binary_search(program.events, action.label)))
         continue;
-      SystemRule::Partner &partner = partnerIn(reads ? users[action.label].readers : users[action.label].followers);
+      SystemRule::Partner &partner = partnerIn(reads ? users[action.label].readers : users[action.label].eventPartners);
       partner.isReady.set(transition.from);
       partner.transitions.push_back(&transition);
     }
@@ -66,20 +66,21 @@ void SystemRules::findUsers() {
 void SystemRules::addRules(uint32_t component, const ProgramTransition &transition, bool isEverUrgent) {
   const ProgramAction &action = transition.action;
   LabelId seen = system.visible(action.label);
-  bool isWatched = system.monitor && (isEverUrgent || binary_search(system.monitor->program.events, seen) ||
-                                      binary_search(system.monitor->program.channels, seen));
+  bool dependsOnMonitor = system.monitor && (isEverUrgent || binary_search(system.monitor->program.events, seen) ||
+                                             binary_search(system.monitor->program.channels, seen));
   const Users &ofLabel = users[action.label];
   auto add = [&](const SystemRule::Partner *reader) {
-    SystemRule rule{component, &transition, reader ? std::optional(reader->component) : std::nullopt, {}, isWatched};
+    SystemRule rule{
+        component, &transition, reader ? std::optional(reader->component) : std::nullopt, {}, dependsOnMonitor};
     if (reader)
       rule.partners.push_back(reader);
-    for (const SystemRule::Partner &follower : ofLabel.followers)
+    for (const SystemRule::Partner &follower : ofLabel.eventPartners)
       if (action.label != LabelTable::Tau && follower.component != component && follower.component != rule.reader)
         rule.partners.push_back(&follower);
-    led[component][transition.from].push_back(static_cast<uint32_t>(rules.size()));
+    rulesByLocation[component][transition.from].push_back(static_cast<uint32_t>(rules.size()));
     rules.push_back(std::move(rule));
   };
-  if (action.kind != ActionKind::Write || ofLabel.ofChannel < 2)
+  if (action.kind != ActionKind::Write || ofLabel.channelUserCount < 2)
     return add(nullptr);
   for (const SystemRule::Partner &reader : ofLabel.readers)
     if (reader.component != component)

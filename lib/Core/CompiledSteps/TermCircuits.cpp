@@ -15,12 +15,12 @@ uint64_t TermCircuits::inputsIn(Term term) {
     return 0;
   if (term->op() == TermOp::Variable)
     return term->variable() < FirstInput ? 0 : uint64_t(1) << (term->variable() - FirstInput);
-  if (auto found = mentioned.find(term); found != mentioned.end())
+  if (auto found = inputMasks.find(term); found != inputMasks.end())
     return found->second;
   uint64_t bits = 0;
   for (Term operand : term->operands())
     bits |= inputsIn(operand);
-  return mentioned[term] = bits;
+  return inputMasks[term] = bits;
 }
 
 Circuit::Number TermCircuits::of(Term term, int64_t element) {
@@ -49,13 +49,13 @@ Circuit::Number TermCircuits::of(Term term, int64_t element) {
 }
 
 /// Returns an upper bound on the input that follows if the condition has this truth value, or INT64_MAX if none does.
-int64_t TermCircuits::ceilingOf(Term input, Term condition, bool truth, KnownCeilings &done) {
+int64_t TermCircuits::upperBoundOf(Term input, Term condition, bool truth, UpperBoundCache &done) {
   constexpr int64_t None = INT64_MAX;
   if (inputsIn(condition) == 0)
     return None;
   TermOp op = condition->op();
   if (op == TermOp::Not)
-    return ceilingOf(input, condition->operand(0), !truth, done);
+    return upperBoundOf(input, condition->operand(0), !truth, done);
   if (op == TermOp::Less || op == TermOp::LessEqual) {
     Term lower = condition->operand(truth ? 0 : 1), upper = condition->operand(truth ? 1 : 0);
     if (lower != input || inputsIn(upper) != 0)
@@ -69,7 +69,7 @@ int64_t TermCircuits::ceilingOf(Term input, Term condition, bool truth, KnownCei
     return found->second;
   SmallVector<int64_t, 8> ceilings;
   for (Term part : condition->operands())
-    ceilings.push_back(ceilingOf(input, part, truth, done));
+    ceilings.push_back(upperBoundOf(input, part, truth, done));
   bool needsAll = (op == TermOp::And) == truth;
   return done[{condition, truth}] = needsAll ? *min_element(ceilings) : *max_element(ceilings);
 }
@@ -77,8 +77,8 @@ int64_t TermCircuits::ceilingOf(Term input, Term condition, bool truth, KnownCei
 StepInput TermCircuits::narrowed(StepInput input, Term guard) {
   if (input.name->sort() != Sort::integer() || !input.high)
     return input;
-  KnownCeilings done;
-  Rational ceiling{DynamicAPInt(ceilingOf(input.name, guard, /*truth=*/true, done))};
+  UpperBoundCache done;
+  Rational ceiling{DynamicAPInt(upperBoundOf(input.name, guard, /*truth=*/true, done))};
   if (ceiling < *input.high)
     input.high = std::max(ceiling, *input.low);
   return input;
@@ -123,7 +123,7 @@ Circuit::Number TermCircuits::sum(MutableArrayRef<Number> parts, const Sort &sor
 }
 
 /// Returns the minimum or maximum of the offered values whose wires are true, or 0 if none is.
-Circuit::Number TermCircuits::extreme(Circuit::Cases offered, bool isMaximum) {
+Circuit::Number TermCircuits::minOrMax(Circuit::Cases offered, bool isMaximum) {
   std::sort(offered.begin(), offered.end());
   if (!offered.empty() && Circuit::isOpaque(offered.back().first))
     circuit.giveUp();
@@ -139,7 +139,7 @@ Circuit::Number TermCircuits::extreme(Circuit::Cases offered, bool isMaximum) {
   return circuit.numberOf(std::move(cases));
 }
 
-Circuit::Number TermCircuits::bind(Term binder) {
+Circuit::Number TermCircuits::translateBinder(Term binder) {
   if (isMark(binder, OrderMark::Sorts))
     return order == Order::Sorted;
   BinderParts parts(binder);
@@ -180,7 +180,7 @@ Circuit::Number TermCircuits::bind(Term binder) {
   if (needsAll)
     return circuit.all(values);
   if (op != TermOp::First)
-    return extreme(std::move(cases), op == TermOp::Maximum);
+    return minOrMax(std::move(cases), op == TermOp::Maximum);
   circuit.addCases(cases, isOpen, of(parts.otherwise));
   return circuit.numberOf(std::move(cases));
 }
@@ -204,7 +204,7 @@ Circuit::Number TermCircuits::endOf(const CopyParts &copy) {
   return sum(numbers, Sort::integer());
 }
 
-Circuit::Number TermCircuits::copied(const CopyParts &copy, int64_t element) {
+Circuit::Number TermCircuits::copiedElement(const CopyParts &copy, int64_t element) {
   auto add = [&](Number a, Number b) { return circuit.apply(TermOp::Add, Sort::integer(), a, b); };
   Number position = circuit.constant(element), at = of(copy.at);
   Circuit::Wire isCopied =
@@ -214,7 +214,7 @@ Circuit::Number TermCircuits::copied(const CopyParts &copy, int64_t element) {
 }
 
 /// Recomputes those of the `elements` of an array that may lie in the range of `count` positions from `at` on.
-void TermCircuits::updateRun(Term array, Number at, Number count, MutableArrayRef<Number> elements) {
+void TermCircuits::updateRange(Term array, Number at, Number count, MutableArrayRef<Number> elements) {
   int64_t length = std::ssize(elements), most = circuit.greatestOf(count), position = 0;
   Circuit::Cases starts = circuit.casesOf(at);
   if (Circuit::isOpaque(starts.back().first) || most > length) {
@@ -226,7 +226,7 @@ void TermCircuits::updateRun(Term array, Number at, Number count, MutableArrayRe
       elements[position] = of(array, position);
 }
 
-std::vector<Circuit::Number> TermCircuits::elementsOf(Term array, KnownArrays &done) {
+std::vector<Circuit::Number> TermCircuits::elementsOf(Term array, ArrayCache &done) {
   if (auto found = done.find(array); found != done.end())
     return found->second;
   ArrayRef<Term> parts = array->operands();
@@ -240,7 +240,7 @@ std::vector<Circuit::Number> TermCircuits::elementsOf(Term array, KnownArrays &d
   case TermOp::Copy: {
     all = elementsOf(parts[0], done);
     Number at = of(parts[1]);
-    updateRun(array, at, array->op() == TermOp::Store ? circuit.constant(1) : of(parts[2]), all);
+    updateRange(array, at, array->op() == TermOp::Store ? circuit.constant(1) : of(parts[2]), all);
     break;
   }
   case TermOp::IfThenElse: {
@@ -256,19 +256,19 @@ std::vector<Circuit::Number> TermCircuits::elementsOf(Term array, KnownArrays &d
       all = tables[first + positionOfResult(array)];
     break;
   default:
-    updateRun(array, circuit.constant(0), circuit.constant(std::ssize(all)), all);
+    updateRange(array, circuit.constant(0), circuit.constant(std::ssize(all)), all);
   }
   return done[array] = all;
 }
 
 std::vector<Circuit::Number> TermCircuits::elementsOf(Term term) {
-  KnownArrays done;
+  ArrayCache done;
   return term->sort().kind == SortKind::Array ? elementsOf(term, done) : std::vector{of(term)};
 }
 
 /// Unrolls a loop, appends its results to `tables`, and returns the index of the first. As in unrollLoop(), each
 /// iteration continues as if its test had held.
-Circuit::Number TermCircuits::run(Term loop) {
+Circuit::Number TermCircuits::translateLoop(Term loop) {
   LoopParts parts(loop);
   std::vector<std::vector<Number>> running;
   for (const CarriedValue &value : parts.values)
@@ -331,9 +331,9 @@ Circuit::Number TermCircuits::translate(Term term, int64_t element) {
   case TermOp::Select:
     return select(parts[0], of(parts[1]));
   case TermOp::Copy:
-    return copied(CopyParts(term), element);
+    return copiedElement(CopyParts(term), element);
   case TermOp::Loop:
-    return run(term);
+    return translateLoop(term);
   case TermOp::Result: {
     Number first = of(parts[0]);
     return circuit.hasGivenUp() ? 0 : tables[first + positionOfResult(term)][element];
@@ -342,7 +342,7 @@ Circuit::Number TermCircuits::translate(Term term, int64_t element) {
     return withIndex(parts[0], element, [&] { return of(parts[1]); });
   default:
     if (isBinder(op))
-      return bind(term);
+      return translateBinder(term);
     for (Term part : parts)
       operands.push_back(of(part));
     if (op == TermOp::Less)

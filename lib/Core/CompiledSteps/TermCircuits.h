@@ -42,20 +42,20 @@ public:
   StepInput narrowed(StepInput input, Term guard);
 
 private:
-  using KnownCeilings = llvm::DenseMap<std::pair<Term, unsigned>, int64_t>;
-  int64_t ceilingOf(Term input, Term condition, bool truth, KnownCeilings &done);
+  using UpperBoundCache = llvm::DenseMap<std::pair<Term, unsigned>, int64_t>;
+  int64_t upperBoundOf(Term input, Term condition, bool truth, UpperBoundCache &done);
   uint64_t inputsIn(Term term);
   Number translate(Term term, int64_t element);
   Number select(Term array, Number index);
   Number withIndex(Term index, int64_t value, llvm::function_ref<Number()> compute);
-  Number bind(Term binder);
+  Number translateBinder(Term binder);
   Number endOf(const CopyParts &copy);
-  Number copied(const CopyParts &copy, int64_t element);
-  Number run(Term loop);
-  using KnownArrays = llvm::DenseMap<Term, std::vector<Number>>;
-  std::vector<Number> elementsOf(Term array, KnownArrays &done);
-  void updateRun(Term array, Number at, Number count, llvm::MutableArrayRef<Number> elements);
-  Number extreme(Circuit::Cases offered, bool isMaximum);
+  Number copiedElement(const CopyParts &copy, int64_t element);
+  Number translateLoop(Term loop);
+  using ArrayCache = llvm::DenseMap<Term, std::vector<Number>>;
+  std::vector<Number> elementsOf(Term array, ArrayCache &done);
+  void updateRange(Term array, Number at, Number count, llvm::MutableArrayRef<Number> elements);
+  Number minOrMax(Circuit::Cases offered, bool isMaximum);
   Number sum(llvm::MutableArrayRef<Number> parts, const Sort &sort);
 
   Circuit &circuit;
@@ -63,7 +63,7 @@ private:
   /// The value of each index. For a loop or a loop-carried array, it is a position in `tables`.
   llvm::SmallDenseMap<Term, Number, 16> indices;
   std::vector<std::vector<Number>> tables;
-  llvm::DenseMap<Term, uint64_t> mentioned;
+  llvm::DenseMap<Term, uint64_t> inputMasks;
   llvm::DenseMap<std::pair<uint32_t, Number>, uint32_t> rows; ///< A trie that numbers the combinations of values.
   llvm::DenseMap<std::pair<Term, uint32_t>, Number> known;
 };

@@ -16,7 +16,7 @@ using namespace llvm;
 
 namespace tenon {
 
-ValueMatching::ValueMatching(const SymmetrySubject &given) : subject(given), uses(given.steps.size()) {
+ValueMatching::ValueMatching(const SymmetryContext &given) : subject(given), uses(given.steps.size()) {
   for (size_t id = 0; id < system.variables.size(); ++id)
     newKind();
   for (size_t number = 0; number < steps.size(); ++number)
@@ -24,7 +24,7 @@ ValueMatching::ValueMatching(const SymmetrySubject &given) : subject(given), use
 }
 
 ValueMatching::Kind ValueMatching::newKind() {
-  written.grow(kindCount += 2);
+  stepKinds.grow(kindCount += 2);
   return kindCount - 2;
 }
 
@@ -51,9 +51,9 @@ void ValueMatching::addStep(size_t number) {
     if (term->sort().kind == SortKind::Bool)
       return;
     if (std::optional<Kind> other = found.lookup(term)) {
-      written.join(kind, *other);
+      stepKinds.join(kind, *other);
       if (term->sort().kind == SortKind::Array)
-        written.join(kind + 1, *other + 1);
+        stepKinds.join(kind + 1, *other + 1);
     } else if (term->sort().kind == SortKind::Int) {
       for (int64_t value : cases.valuesOf(term))
         uses[number].push_back({kind, value});
@@ -91,14 +91,14 @@ void ValueMatching::addStep(size_t number) {
 }
 
 unsigned ValueMatching::kindOfValues(size_t step, unsigned slot) const {
-  return written.findLeader(slot < slots.size() ? 2 * subject.places.variableOf(slot)
-                                                : firstInput[step] + 2 * (slot - slots.size()));
+  return stepKinds.findLeader(slot < slots.size() ? 2 * subject.places.variableOf(slot)
+                                                  : firstInput[step] + 2 * (slot - slots.size()));
 }
 
 std::vector<DataLink> ValueMatching::linksToConstants() const {
   BitVector isStored(kindCount);
   for (VariableId id = 0; id < system.variables.size(); ++id)
-    isStored.set(written.findLeader(2 * id));
+    isStored.set(stepKinds.findLeader(2 * id));
   auto statementOf = [&](size_t step) {
     return std::pair(transitionAt(system, steps[step].step.movers.front()).range.Start.getPointer(), steps[step].fails);
   };
@@ -107,7 +107,7 @@ std::vector<DataLink> ValueMatching::linksToConstants() const {
   std::map<std::pair<const char *, bool>, Counts> common;
   for (size_t step = 0; step < steps.size(); ++step) {
     for (Use use : uses[step])
-      if (Kind kind = written.findLeader(use.kind); isStored[kind])
+      if (Kind kind = stepKinds.findLeader(use.kind); isStored[kind])
         ++counts[step][{kind, use.value}];
     for (auto &[number, least] : common.try_emplace(statementOf(step), counts[step]).first->second)
       least = std::min(least, counts[step][number]);
@@ -122,8 +122,8 @@ std::vector<DataLink> ValueMatching::linksToConstants() const {
 
 /// Pairs up the constants of each kind in two corresponding steps, if there are equally many, and adds the pairs to
 /// `votes`. A vote from fewer distinct constants has higher priority.
-void ValueMatching::learn(ArrayRef<Use> one, ArrayRef<Use> other, bool trustsOrder,
-                          std::vector<std::tuple<size_t, Kind, int64_t, int64_t>> &votes) const {
+void ValueMatching::pairConstants(ArrayRef<Use> one, ArrayRef<Use> other, bool trustsOrder,
+                                  std::vector<std::tuple<size_t, Kind, int64_t, int64_t>> &votes) const {
   std::map<Kind, std::array<SmallVector<int64_t, 4>, 2>> lists;
   for (auto [side, list] : enumerate(std::array{one, other}))
     for (Use use : list)
@@ -148,7 +148,7 @@ void ValueMatching::findRenamings(const PlaceMatch &match) {
   for (const auto &[sources, targets] : match.steps)
     for (auto [source, target] : zip(sources, targets))
       if (source != target)
-        learn(uses[source], uses[target], match.numbers.empty(), votes);
+        pairConstants(uses[source], uses[target], match.numbers.empty(), votes);
   // If the graph matching moves some number of a kind, its images for that kind get the highest priority.
   BitVector isMoved(kindCount);
   for (auto [number, image] : match.numbers)
@@ -190,7 +190,7 @@ bool ValueMatching::addSites(VariableId column, std::vector<StateMap::Site> &sit
     return values;
   };
   SmallDomain domain = subject.places.domains[first];
-  std::optional<ValueRenaming> values = domain.size() > SymmetrySubject::MaxRenamedValues ? ValueRenaming()
+  std::optional<ValueRenaming> values = domain.size() > SymmetryContext::MaxRenamedValues ? ValueRenaming()
                                                                                           : within(2 * column, domain),
                                indices = within(2 * column + 1, {0, int64_t(end - first) - 1});
   if (!values || !indices)
@@ -203,7 +203,7 @@ bool ValueMatching::addSites(VariableId column, std::vector<StateMap::Site> &sit
   if (!indices->empty()) {
     SiteChange change;
     for (auto [from, to] : *indices)
-      change.moved.emplace_back(first + from, first + to);
+      change.movedSlots.emplace_back(first + from, first + to);
     sites.push_back({0, std::move(change)});
   }
   return true;
@@ -213,11 +213,11 @@ std::optional<StateMap> ValueMatching::extend(const PlaceMatch &match) {
   std::optional<StateMap> map = subject.mapFor(match.images);
   if (!map)
     return std::nullopt;
-  ArrayRef<TypedSlots> variables = subject.data.variables;
-  auto columnsOf = [](const TypedSlots &variable) {
+  ArrayRef<DeclaredSlots> variables = subject.data.variables;
+  auto columnsOf = [](const DeclaredSlots &variable) {
     return seq<VariableId>(variable.first, variable.first + variable.type.columns().size());
   };
-  kinds = written;
+  kinds = stepKinds;
   for (auto [variable, target] : zip(variables, map->targets))
     for (auto [column, other] : zip(columnsOf(variable), columnsOf(variables[target]))) {
       kinds.join(2 * column, 2 * other);
@@ -226,7 +226,7 @@ std::optional<StateMap> ValueMatching::extend(const PlaceMatch &match) {
   kinds.compress();
   findRenamings(match);
   for (auto [variable, sites] : zip(variables, map->sites)) {
-    if (subject.data.slots[variable.begin].fixed)
+    if (subject.data.slots[variable.begin].fixedValue)
       continue;
     for (VariableId column : columnsOf(variable))
       if (!addSites(column, sites) || (!sites.empty() && !variable.sets.empty()))

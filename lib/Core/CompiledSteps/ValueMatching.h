@@ -22,7 +22,7 @@ namespace tenon {
 class ValueMatching {
 public:
   /// The subject must outlive this object.
-  explicit ValueMatching(const SymmetrySubject &given);
+  explicit ValueMatching(const SymmetryContext &given);
 
   /// Guesses how the variables are mapped. All sites have the unknown 0, and no exemptions. Returns nullopt if the
   /// variables do not correspond, or if the map would change a sorted set.
@@ -30,7 +30,7 @@ public:
 
   /// Returns the kind of the values of a slot, which may be an input of the step.
   unsigned kindOfValues(size_t step, unsigned slot) const;
-  unsigned kindOfIndices(VariableId array) const { return written.findLeader(2 * array + 1); }
+  unsigned kindOfIndices(VariableId array) const { return stepKinds.findLeader(2 * array + 1); }
   /// Links each step, in role 0, to the constants that it stores in variables or compares them with. Constants that all
   /// steps of its statement have are left out, because they identify no thread.
   std::vector<DataLink> linksToConstants() const;
@@ -45,20 +45,20 @@ private:
 
   void addStep(size_t number);
   Kind newKind();
-  void learn(llvm::ArrayRef<Use> one, llvm::ArrayRef<Use> other, bool trustsOrder,
-             std::vector<std::tuple<size_t, Kind, int64_t, int64_t>> &votes) const;
+  void pairConstants(llvm::ArrayRef<Use> one, llvm::ArrayRef<Use> other, bool trustsOrder,
+                     std::vector<std::tuple<size_t, Kind, int64_t, int64_t>> &votes) const;
   void findRenamings(const PlaceMatch &match);
   bool addSites(VariableId column, std::vector<StateMap::Site> &sites);
 
-  const SymmetrySubject &subject;
+  const SymmetryContext &subject;
   const ProgramSystem &system = subject.system;
   const StepSlots &slots = subject.slots;
   llvm::ArrayRef<StaticStep> steps = subject.steps;
   /// The classes of kinds as the steps unify them, and with the current match added.
-  llvm::IntEqClasses written, kinds;
+  llvm::IntEqClasses stepKinds, kinds;
   unsigned kindCount = 0;
   std::vector<std::vector<Use>> uses; ///< For each step, its constants with their kinds, in the order of its terms.
-  std::vector<Kind> firstInput; ///< For each step, the kind of its first input.
+  std::vector<Kind> firstInput;       ///< For each step, the kind of its first input.
   std::map<Kind, ValueRenaming> renamings;
 };
 

@@ -49,8 +49,8 @@ Arena::Arena(const ControlProblem &problem, const Budget &budget)
 Arena::Node Arena::addNode(ArrayRef<StateId> states, bool isDemand) {
   members.push_back(states.copy(storage));
   rows.emplace_back();
-  ofController.push_back(isDemand);
-  unexplored.push_back(!isDemand);
+  isControllerNode.push_back(isDemand);
+  isUnexplored.push_back(!isDemand);
   return size() - 1;
 }
 
@@ -66,7 +66,7 @@ Arena::Node Arena::nodeOf(ArrayRef<StateId> states) {
   for (size_t i = 0; i < closure.size(); ++i) {
     if (closure[i] == ErrorState)
       return ErrorNode;
-    load(closure[i]);
+    loadSuccessors(closure[i]);
     for (const Transition &t : row)
       if (t.action == TauAction)
         closure.insert(t.target);
@@ -79,7 +79,7 @@ Arena::Node Arena::nodeOf(ArrayRef<StateId> states) {
 
 bool Arena::diverges(ArrayRef<StateId> states) {
   Components silent = findComponents(states.size(), [&](uint32_t member, size_t i) -> std::optional<uint32_t> {
-    load(states[member]);
+    loadSuccessors(states[member]);
     if (i >= row.size() || row[i].action != TauAction)
       return std::nullopt;
     return lower_bound(states, row[i].target) - states.begin();
@@ -91,7 +91,7 @@ void Arena::expand(Node node) {
   SmallVector<Transition, 64> steps, found;
   SmallVector<SmallVector<Action, 32>, 1> demands;
   for (StateId state : members[node]) {
-    load(state);
+    loadSuccessors(state);
     append_range(steps, row);
     SmallVector<Action, 32> offered;
     bool waits = true;
@@ -122,14 +122,14 @@ void Arena::expand(Node node) {
     SmallVector<Transition, 32> meeting;
     copy_if(found, std::back_inserter(meeting), [&](const Transition &t) { return binary_search(demand, t.action); });
     if (demands.size() == 1 && meeting.size() == found.size()) {
-      ofController.set(node);
+      isControllerNode.set(node);
     } else {
       found.push_back({TauAction, addNode(members[node].take_front(), /*isDemand=*/true)});
       rows.back() = ArrayRef(meeting).copy(storage);
     }
   }
   rows[node] = ArrayRef(found).copy(storage);
-  unexplored.reset(node);
+  isUnexplored.reset(node);
 }
 
 Budget::Limit Arena::explore(uint64_t count, const BitVector &lost) {
@@ -143,7 +143,7 @@ Budget::Limit Arena::explore(uint64_t count, const BitVector &lost) {
       if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None)
         return limit;
     }
-    if (unexplored[queue[next]]) {
+    if (isUnexplored[queue[next]]) {
       expand(queue[next]);
       --count;
     }
@@ -178,7 +178,7 @@ bool Arena::holds(const StateCondition &condition, Node node) const {
   });
 }
 
-BitVector Arena::where(const StateCondition &condition) const {
+BitVector Arena::nodesSatisfying(const StateCondition &condition) const {
   BitVector nodes(size());
   for (Node node = ErrorNode + 1; node < size(); ++node)
     nodes[node] = holds(condition, node);

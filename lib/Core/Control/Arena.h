@@ -34,10 +34,10 @@ public:
     return {reversed.data() + reversedStart[node], reversed.data() + reversedStart[node + 1]};
   }
   /// Returns true if the player of the node can choose an edge with this action.
-  bool isMove(Node node, Action action) const { return ofController[node] || !controllable[action]; }
+  bool isMove(Node node, Action action) const { return isControllerNode[node] || !controllable[action]; }
   static bool isDemand(Node node, const Transition &edge) { return edge.action == TauAction && edge.target != node; }
   bool holds(const StateCondition &condition, Node node) const;
-  llvm::BitVector where(const StateCondition &condition) const;
+  llvm::BitVector nodesSatisfying(const StateCondition &condition) const;
   std::vector<StateId> plantState(Node node) const;
   llvm::ArrayRef<Component> components() const { return network.components; }
   /// Returns the state of a component in the first plant state of the node.
@@ -49,7 +49,7 @@ public:
   const ControlProblem &problem;
   Node initial = ErrorNode;
   /// For each node, whether the controller moves there, and whether it is still unexpanded.
-  llvm::BitVector ofController, unexplored;
+  llvm::BitVector isControllerNode, isUnexplored;
   llvm::BitVector controllable; ///< For each action, whether it is controllable.
   SearchStatistics statistics;
 
@@ -57,7 +57,7 @@ private:
   Node addNode(llvm::ArrayRef<StateId> states, bool isDemand);
   Node nodeOf(llvm::ArrayRef<StateId> states);
   void expand(Node node);
-  void load(StateId state) { hasMemory &= product.expand(state, row); }
+  void loadSuccessors(StateId state) { hasMemory &= product.expand(state, row); }
   bool diverges(llvm::ArrayRef<StateId> states);
   void reverseEdges();
 

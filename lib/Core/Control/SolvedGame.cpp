@@ -7,38 +7,38 @@ using namespace llvm;
 namespace tenon {
 
 SolvedGame::SolvedGame(const Arena &arena, Player beyond, const Budget &budget)
-    : arena(arena), blocked(arena.size()), budget(budget) {
+    : arena(arena), blockedNodes(arena.size()), budget(budget) {
   const ControlProblem &problem = arena.problem;
   for (const StateCondition &goal : problem.liveness)
-    aims[Controller].push_back(arena.where(goal));
+    aims[Controller].push_back(arena.nodesSatisfying(goal));
   if (const std::optional<StateCondition> &last = problem.marking ? problem.marking : problem.buchi)
-    aims[Controller].push_back(arena.where(*last));
+    aims[Controller].push_back(arena.nodesSatisfying(*last));
   for (const StateCondition &assumption : problem.assumptions)
-    aims[Environment].push_back(arena.where(assumption));
+    aims[Environment].push_back(arena.nodesSatisfying(assumption));
   for (Player player : {Controller, Environment})
     ranks[player].assign(std::max<size_t>(aims[player].size(), 1), std::vector<Rank>(arena.size()));
 
   BitVector region(arena.size(), true), stuck(arena.size());
   for (Node node = 0; node < arena.size(); ++node)
     stuck[node] =
-        arena.unexplored[node] ? beyond == Environment : arena.ofController[node] && arena.edges(node).empty();
-  attract(Environment, stuck, region);
-  (lost = region).flip();
+        arena.isUnexplored[node] ? beyond == Environment : arena.isControllerNode[node] && arena.edges(node).empty();
+  removeAttractor(Environment, stuck, region);
+  (lostNodes = region).flip();
   if (!problem.marking) {
     if (beyond == Controller)
-      attract(Controller, arena.unexplored, region);
-    lost |= region.reset(regionOf(Controller, objective(), region));
+      removeAttractor(Controller, arena.isUnexplored, region);
+    lostNodes |= region.reset(winningRegion(Controller, objective(), region));
     return;
   }
-  aims[Controller].front() |= arena.unexplored;
+  aims[Controller].front() |= arena.isUnexplored;
   while (stuck.any() && hasBudget()) {
     std::vector<uint32_t> distances = distancesTo(0);
     for (Node node = 0; node < arena.size(); ++node)
-      stuck[node] = region[node] && distances[node] == Far;
-    blocked |= stuck;
-    setRanks(Environment, stuck, ++clock);
-    attract(Environment, stuck, region);
-    (lost = region).flip();
+      stuck[node] = region[node] && distances[node] == Unreachable;
+    blockedNodes |= stuck;
+    setRanks(Environment, stuck, ++rankCounter);
+    removeAttractor(Environment, stuck, region);
+    (lostNodes = region).flip();
   }
 }
 
@@ -65,21 +65,21 @@ SolvedGame::Objective SolvedGame::objective() const {
 
 /// Returns the part of `region` in which the player wins the objective, by Zielonka's recursion. Each iteration
 /// overwrites the ranks, so a node keeps those of the iteration that decided it.
-BitVector SolvedGame::regionOf(Player player, const Objective &objective, BitVector region) {
+BitVector SolvedGame::winningRegion(Player player, const Objective &objective, BitVector region) {
   Player other = player == Controller ? Environment : Controller;
   size_t count = objective.sets.size();
   if (count == 0)
-    setRanks(player, region, ++clock);
+    setRanks(player, region, ++rankCounter);
   for (size_t i = 0, unchanged = 0; unchanged < count && region.any() && hasBudget(); i = (i + 1) % count) {
     if (objective.setsAreAims)
       currentAim[player] = i;
     BitVector targets = *objective.sets[i], avoiding = region;
     targets &= region;
-    uint64_t start = ++clock;
-    attract(player, targets, avoiding);
-    BitVector given = regionOf(other, objective.otherwise[i], std::move(avoiding));
+    uint64_t start = ++rankCounter;
+    removeAttractor(player, targets, avoiding);
+    BitVector given = winningRegion(other, objective.otherwise[i], std::move(avoiding));
     setRanks(player, targets, start);
-    attract(other, given, region);
+    removeAttractor(other, given, region);
     unchanged = given.any() ? 0 : unchanged + 1;
   }
   if (objective.setsAreAims)
@@ -87,7 +87,7 @@ BitVector SolvedGame::regionOf(Player player, const Objective &objective, BitVec
   return region;
 }
 
-void SolvedGame::attract(Player player, const BitVector &targets, BitVector &region) {
+void SolvedGame::removeAttractor(Player player, const BitVector &targets, BitVector &region) {
   std::vector<Node> level(targets.set_bits_begin(), targets.set_bits_end());
   if (level.empty())
     return;
@@ -95,13 +95,13 @@ void SolvedGame::attract(Player player, const BitVector &targets, BitVector &reg
   region.reset(targets);
   std::vector<uint32_t> escapes(arena.size()); // Each opponent node's remaining moves, counted on first use.
   for (size_t left = region.count(); !level.empty() && left > 0; left -= level.size()) {
-    ++clock;
+    ++rankCounter;
     for (Node node : std::exchange(level, {}))
       for (const Transition &edge : arena.incoming(node)) {
         Node from = edge.target;
         if (!region[from] || !arena.isMove(from, edge.action))
           continue;
-        if (arena.ofController[from] != (player == Controller)) {
+        if (arena.isControllerNode[from] != (player == Controller)) {
           if (escapes[from] == 0)
             escapes[from] = count_if(arena.edges(from), [&](const Transition &t) {
               return before[t.target] && arena.isMove(from, t.action);
@@ -110,7 +110,7 @@ void SolvedGame::attract(Player player, const BitVector &targets, BitVector &reg
             continue;
         }
         region.reset(level.emplace_back(from));
-        setRank(player, from, {clock, clock - 1});
+        setRank(player, from, {rankCounter, rankCounter - 1});
       }
   }
 }
@@ -126,7 +126,7 @@ void SolvedGame::setRank(Player player, Node node, Rank rank) {
 /// Gives the nodes the rank `own`, and allows the player to move from them to any node that it has won so far.
 void SolvedGame::setRanks(Player player, const BitVector &nodes, uint64_t own) {
   for (Node node : nodes.set_bits())
-    setRank(player, node, {own, clock});
+    setRank(player, node, {own, rankCounter});
 }
 
 size_t SolvedGame::nextAim(Player player, size_t aim, Node node) const {
@@ -137,15 +137,15 @@ size_t SolvedGame::nextAim(Player player, size_t aim, Node node) const {
 }
 
 std::vector<uint32_t> SolvedGame::distancesTo(size_t goal) const {
-  std::vector<uint32_t> distances(arena.size(), Far);
+  std::vector<uint32_t> distances(arena.size(), Unreachable);
   std::vector<Node> queue;
-  BitVector isSettled = lost;
+  BitVector isSettled = lostNodes;
   auto reach = [&](Node node, uint32_t distance) {
     distances[queue.emplace_back(node)] = distance;
     isSettled.set(node);
   };
   for (Node node : aims[Controller][goal].set_bits())
-    if (!lost[node])
+    if (!lostNodes[node])
       reach(node, 0);
   for (size_t next = 0; next < queue.size();)
     for (Node node = queue[next++]; const Transition &edge : arena.incoming(node))

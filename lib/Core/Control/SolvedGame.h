@@ -23,17 +23,17 @@ public:
   size_t nextAim(Player player, size_t aim, Node node) const;
   /// Returns true if a player who pursues `aim` still wins by always taking edges like this one.
   bool keepsWinning(Player player, size_t aim, Node from, Node to) const {
-    return lost[to] == (player == Environment) && ranks[player][aim][to].own <= ranks[player][aim][from].next;
+    return lostNodes[to] == (player == Environment) && ranks[player][aim][to].own <= ranks[player][aim][from].next;
   }
   uint64_t rank(Player player, size_t aim, Node node) const { return ranks[player][aim][node].own; }
   /// Returns for each node the distance to the goal along edges that keep the controller winning, if the environment
   /// cooperates.
   std::vector<uint32_t> distancesTo(size_t goal) const;
-  static constexpr uint32_t Far = UINT32_MAX;
+  static constexpr uint32_t Unreachable = UINT32_MAX;
 
   const Arena &arena;
   /// The nodes that the controller loses, and those of them from which no marked node is reachable.
-  llvm::BitVector lost, blocked;
+  llvm::BitVector lostNodes, blockedNodes;
   /// For each player, the node set of each aim. With a marking, that is the controller's only aim.
   std::array<std::vector<llvm::BitVector>, 2> aims;
   Budget::Limit limit = Budget::Limit::None;
@@ -52,10 +52,10 @@ private:
   };
 
   Objective objective() const;
-  llvm::BitVector regionOf(Player player, const Objective &objective, llvm::BitVector region);
+  llvm::BitVector winningRegion(Player player, const Objective &objective, llvm::BitVector region);
   /// Removes `targets` from the region, together with their attractor: all nodes from which the player can force the
   /// play there.
-  void attract(Player player, const llvm::BitVector &targets, llvm::BitVector &region);
+  void removeAttractor(Player player, const llvm::BitVector &targets, llvm::BitVector &region);
   void setRank(Player player, Node node, Rank rank);
   void setRanks(Player player, const llvm::BitVector &nodes, uint64_t own);
   bool hasBudget();
@@ -64,7 +64,7 @@ private:
   std::array<std::vector<std::vector<Rank>>, 2> ranks; ///< The ranks, indexed by player, aim and node.
   /// The aim that each player's ranks are being computed for. If it is not set, a rank applies to all aims.
   std::array<std::optional<size_t>, 2> currentAim;
-  uint64_t clock = 0;
+  uint64_t rankCounter = 0;
 };
 
 } // namespace tenon

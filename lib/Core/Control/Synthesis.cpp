@@ -16,17 +16,17 @@ namespace tenon {
 /// sets `limit` if a limit is reached first.
 static std::optional<SolvedGame> decideGame(Arena &arena, uint64_t portion, const Budget &budget, Budget::Limit &limit,
                                             uint64_t maxStates = UINT64_MAX) {
-  for (BitVector lost; arena.statistics.states < maxStates;
+  for (BitVector lostNodes; arena.statistics.states < maxStates;
        portion = std::min(7 * arena.statistics.states, maxStates)) {
-    limit = arena.explore(portion, lost);
+    limit = arena.explore(portion, lostNodes);
     for (SolvedGame::Player beyond : {SolvedGame::Environment, SolvedGame::Controller}) {
       if (limit != Budget::Limit::None)
         return std::nullopt;
       SolvedGame game(arena, beyond, budget);
       limit = game.limit;
-      lost = game.lost;
+      lostNodes = game.lostNodes;
       if (limit == Budget::Limit::None &&
-          (arena.unexplored.none() || lost[arena.initial] == (beyond == SolvedGame::Controller)))
+          (arena.isUnexplored.none() || lostNodes[arena.initial] == (beyond == SolvedGame::Controller)))
         return game;
     }
     if (limit != Budget::Limit::None)
@@ -85,7 +85,7 @@ static void direct(const SolvedGame &game, Situations::Situation at, ArrayRef<ui
              (!best || distances[edge.target] < distances[best->target]))
       best = &edge;
   bool diverges = is_contained(game.arena.edges(at.node), Transition{TauAction, at.node});
-  if (best && (game.arena.ofController[at.node] || diverges || distances[best->target] < distances[at.node]))
+  if (best && (game.arena.isControllerNode[at.node] || diverges || distances[best->target] < distances[at.node]))
     allowed.push_back(best->action);
 }
 
@@ -148,12 +148,12 @@ static std::optional<Lts> followingFew(const Lts &whole, const Arena &arena, con
 }
 
 static bool wantsMostPermissive(const ControlProblem &problem) {
-  return problem.liveness.empty() && !problem.buchi && !problem.wantsDirector;
+  return problem.liveness.empty() && !problem.buchi && !problem.wantsSingleAction;
 }
 
 static void setController(const SolvedGame &game, const Budget &budget, Synthesis &result) {
   const Arena &arena = game.arena;
-  bool isPermissive = wantsMostPermissive(arena.problem) && arena.unexplored.none();
+  bool isPermissive = wantsMostPermissive(arena.problem) && arena.isUnexplored.none();
   std::vector<std::vector<uint32_t>> distances;
   for (size_t goal = 0; goal < game.aims[SolvedGame::Controller].size() && !isPermissive; ++goal)
     distances.push_back(game.distancesTo(goal));
@@ -169,10 +169,10 @@ static void setController(const SolvedGame &game, const Budget &budget, Synthesi
     SmallVector<Action, 2> allowed;
     if (!isPermissive)
       direct(game, at, distances[at.aim], allowed);
-    if (distances[at.aim][at.node] == SolvedGame::Far && at.aim < arena.problem.liveness.size())
+    if (distances[at.aim][at.node] == SolvedGame::Unreachable && at.aim < arena.problem.liveness.size())
       abandoned.insert(at.aim);
     for (const Transition &edge : arena.edges(at.node))
-      if (edge.action != TauAction && !game.lost[edge.target] &&
+      if (edge.action != TauAction && !game.lostNodes[edge.target] &&
           (isPermissive || !arena.controllable[edge.action] || is_contained(allowed, edge.action)))
         transitions.push_back({edge.action, situations.numberOf(edge.target, at.aim)});
     rowStart.push_back(transitions.size());
@@ -214,16 +214,16 @@ static CounterStrategy losingPlayOf(const SolvedGame &game) {
     auto rank = [&](Arena::Node node) { return game.rank(SolvedGame::Environment, at.aim, node); };
     Arena::Node node = at.node;
     ArrayRef<Transition> edges = arena.edges(node);
-    if (!arena.ofController[node] && !game.blocked[node]) {
+    if (!arena.isControllerNode[node] && !game.blockedNodes[node]) {
       const Transition &best = *std::ranges::min_element(edges, {}, [&](const Transition &edge) {
-        return game.lost[edge.target] && arena.isMove(node, edge.action) ? rank(edge.target) : UINT64_MAX;
+        return game.lostNodes[edge.target] && arena.isMove(node, edge.action) ? rank(edge.target) : UINT64_MAX;
       });
       edges = Arena::isDemand(node, best) ? arena.edges(node = best.target) : ArrayRef(best);
     }
-    Turn turn = node == Arena::ErrorNode   ? Turn::Error
-                : game.blocked[at.node]    ? Turn::Blocked
-                : arena.ofController[node] ? Turn::Controller
-                                           : Turn::Environment;
+    Turn turn = node == Arena::ErrorNode       ? Turn::Error
+                : game.blockedNodes[at.node]   ? Turn::Blocked
+                : arena.isControllerNode[node] ? Turn::Controller
+                                               : Turn::Environment;
     play.positions.push_back({turn, {}, node == Arena::ErrorNode ? 0 : rank(at.node), arena.plantState(at.node)});
     for (const Transition &edge : edges)
       if (!Arena::isDemand(node, edge))
@@ -241,7 +241,7 @@ Synthesis synthesize(const ControlProblem &problem, const Budget &budget, uint64
   // After an early win, the controller would forbid everything unexplored. Spend a few more seconds on exploring, to
   // make it more permissive.
   constexpr uint64_t MaxPermissiveTransitions = 16'000'000;
-  if (game && !game->lost[arena.initial] && wantsMostPermissive(problem) && arena.unexplored.any()) {
+  if (game && !game->lostNodes[arena.initial] && wantsMostPermissive(problem) && arena.isUnexplored.any()) {
     game.reset();
     uint64_t affordable = MaxPermissiveTransitions * arena.statistics.states / (arena.statistics.transitions + 1);
     if (std::optional<SolvedGame> larger = decideGame(arena, affordable, budget, result.limit))
@@ -249,11 +249,11 @@ Synthesis synthesize(const ControlProblem &problem, const Budget &budget, uint64
   }
   result.statistics = arena.statistics;
   for (auto [number, goal] : enumerate(problem.liveness))
-    if (game && arena.unexplored.none() &&
+    if (game && arena.isUnexplored.none() &&
         none_of(seq(Arena::ErrorNode + 1, arena.size()),
                 [&, &wanted = goal](Arena::Node node) { return arena.holds(wanted, node); }))
-      result.neverTrue.push_back(number);
-  if (game && game->lost[arena.initial])
+      result.neverTrueGoals.push_back(number);
+  if (game && game->lostNodes[arena.initial])
     result.play = losingPlayOf(*game);
   else if (game)
     setController(*game, budget, result);
@@ -272,9 +272,9 @@ std::optional<bool> hasCompatibleAssumptions(ControlProblem problem, const Budge
   // edges are skipped.
   for (Arena::Node node = 0; node < arena.size(); ++node)
     for (const Transition &edge : arena.edges(node))
-      if (edge.action != TauAction && !game->lost[edge.target])
+      if (edge.action != TauAction && !game->lostNodes[edge.target])
         return false;
-  return game->lost.test(arena.initial);
+  return game->lostNodes.test(arena.initial);
 }
 
 //===----------------------------------------------------------------------===//
@@ -296,7 +296,7 @@ static Remedy fewestOf(const std::vector<std::string> &names, uint64_t states, c
     std::optional<SolvedGame> game =
         decideGame(arena, 4 * WorkOfStart, budget, limit, MaxWork - std::min(work, MaxWork));
     work += arena.statistics.states + WorkOfStart;
-    return game && !game->lost[arena.initial];
+    return game && !game->lostNodes[arena.initial];
   };
   std::vector<bool> best(names.size(), true);
   // A subset may help even if the full set does not, because a process under `safety` also restricts the environment.

@@ -146,7 +146,7 @@ void DotParse::noteObject(int kind, void *object) {
     nodes.push_back(object);
     DotGraph::Node &node = result.nodes.emplace_back();
     node.shape = dotAttribute(object, "shape");
-    node.hasRing = dotAttribute(object, "peripheries") == "2";
+    node.hasDoubleOutline = dotAttribute(object, "peripheries") == "2";
     node.where = placeOf(agnameof(object));
   } else {
     edges.push_back(object);
@@ -198,9 +198,9 @@ DotGraph DotParse::takeGraph() {
     node.label = dotAttribute(object, "label");
     node.style = dotAttribute(object, "style");
     node.isIdle = dotAttribute(object, IdleStateMark) == "true";
-    bool hasDefaultRing = std::exchange(node.hasRing, dotAttribute(object, "peripheries") == "2");
+    bool hasDefaultRing = std::exchange(node.hasDoubleOutline, dotAttribute(object, "peripheries") == "2");
     std::string defaultShape = std::exchange(node.shape, dotAttribute(object, "shape"));
-    node.hasOnlyRing = node.hasRing && !hasDefaultRing && node.shape == defaultShape;
+    node.hasExplicitOutline = node.hasDoubleOutline && !hasDefaultRing && node.shape == defaultShape;
   }
   for (auto [object, edge] : llvm::zip_equal(edges, result.edges)) {
     edge.tail = numbers.at(agtail(static_cast<Agedge_t *>(object)));
@@ -212,8 +212,8 @@ DotGraph DotParse::takeGraph() {
     edge.direction = drawnDirection(object);
   }
   for (void *object : graphs)
-    if (llvm::StringRef labels = dotAttribute(object, DotIdleLabels); !labels.empty())
-      result.idleLabels.push_back(labels.str());
+    if (llvm::StringRef labels = dotAttribute(object, DotUnusedLabels); !labels.empty())
+      result.unusedLabels.push_back(labels.str());
   return std::move(result);
 }
 

@@ -12,7 +12,7 @@
 namespace tenon {
 
 /// The graph attribute that lists the labels which no edge has.
-constexpr llvm::StringLiteral DotIdleLabels = "tenon_labels";
+constexpr llvm::StringLiteral DotUnusedLabels = "tenon_labels";
 
 /// The nodes and edges of a directed graph, in the order of their first mention. Graphviz has applied the defaults,
 /// expanded the groups, and merged the edges that `strict` or a key makes equal. An attribute that is not set is empty.
@@ -20,8 +20,9 @@ struct DotGraph {
   struct Node {
     std::string name, label, shape, style;
     bool isIdle = false;
-    bool hasRing = false;     ///< The node has `peripheries=2`.
-    bool hasOnlyRing = false; ///< True if the ring does not come from a default, and the node has the default shape.
+    bool hasDoubleOutline = false; ///< The node has `peripheries=2`.
+    bool hasExplicitOutline =
+        false; ///< True if the ring does not come from a default, and the node has the default shape.
     llvm::SMRange where;
   };
   enum class Direction {
@@ -40,7 +41,7 @@ struct DotGraph {
 
   std::vector<Node> nodes;
   std::vector<Edge> edges;
-  std::vector<std::string> idleLabels; ///< The values of DotIdleLabels in the graph and its subgraphs.
+  std::vector<std::string> unusedLabels; ///< The values of DotUnusedLabels in the graph and its subgraphs.
   llvm::SMRange where;
 };
 

@@ -19,7 +19,7 @@ static void writeDotText(llvm::StringRef text, llvm::raw_ostream &os) {
 }
 
 /// Labels of the alphabet that no transition has.
-static std::vector<std::string> idleLabels(const Lts &lts, LabelStyle style) {
+static std::vector<std::string> unusedLabels(const Lts &lts, LabelStyle style) {
   std::vector<bool> isUsed(lts.alphabet().size() + size_t(1));
   for (StateId s = 0; s < lts.stateCount(); ++s)
     for (const Transition &t : lts.successors(s))
@@ -40,8 +40,8 @@ void writeDot(const Lts &lts, llvm::raw_ostream &os, LabelStyle style, llvm::Arr
   os << "digraph \"";
   writeDotText(lts.name(), os);
   os << "\" {\n  rankdir=LR;\n  node [shape=circle];\n  start [shape=point, label=\"\"];\n  start -> 0;\n";
-  if (std::vector<std::string> idle = idleLabels(lts, style); !idle.empty()) {
-    os << "  " << DotIdleLabels << "=\"";
+  if (std::vector<std::string> idle = unusedLabels(lts, style); !idle.empty()) {
+    os << "  " << DotUnusedLabels << "=\"";
     writeDotLines(idle, os);
     os << "\";\n";
   }

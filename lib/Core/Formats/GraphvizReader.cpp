@@ -139,7 +139,7 @@ bool DotReader::addEdges() {
 }
 
 bool DotReader::addIdleLabels() {
-  for (const std::string &lines : graph.idleLabels) {
+  for (const std::string &lines : graph.unusedLabels) {
     const std::vector<LabelId> *actions = actionsOf(lines, graph.where);
     if (!actions)
       return false;
@@ -174,7 +174,7 @@ bool DotReader::findFirst() {
     edges.erase(edges.begin() + (arrow - edges.data()));
     return true;
   }
-  auto isMarked = [](const Node &node) { return node.hasOnlyRing; };
+  auto isMarked = [](const Node &node) { return node.hasExplicitOutline; };
   auto marked = llvm::find_if(nodes, isMarked);
   bool hasMark = llvm::count_if(nodes, isMarked) == 1;
   if (hasMark)
@@ -243,7 +243,7 @@ bool DotReader::build() {
 /// Returns true if the node is drawn as an accepting state. A double outline does not count on END, an idle state or
 /// the initial state, where it has another meaning.
 bool DotReader::Node::looksAccepting() const {
-  return ((hasRing && !isRingedAsFirst) || shape.starts_with("double")) && !isEnd() && !isIdle;
+  return ((hasDoubleOutline && !isRingedAsFirst) || shape.starts_with("double")) && !isEnd() && !isIdle;
 }
 
 void DotReader::refuseAccepting() {

@@ -9,7 +9,7 @@ namespace tenon {
 bool FluentValuations::admits(BitVector values, const BitVector &support) {
   if (support.none())
     return true;
-  auto [entry, isNew] = bySupport.try_emplace(support);
+  auto [entry, isNew] = projectionsBySupport.try_emplace(support);
   if (isNew)
     for (BitVector combination : all)
       entry->second.insert(combination &= support);

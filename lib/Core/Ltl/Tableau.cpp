@@ -28,10 +28,10 @@ StateId Tableau::number(LtlClause clause, BitVector values) {
   return entry->second;
 }
 
-Tableau::PendingId Tableau::numberPending(const LtlClause &pending) {
-  auto [entry, isNew] = pendingNumbers.try_emplace(pending, static_cast<PendingId>(untils.size()));
+Tableau::PendingId Tableau::internPending(const LtlClause &pending) {
+  auto [entry, isNew] = pendingNumbers.try_emplace(pending, static_cast<PendingId>(pendingUntils.size()));
   if (isNew)
-    untils.push_back(pending);
+    pendingUntils.push_back(pending);
   return entry->second;
 }
 
@@ -82,7 +82,7 @@ std::optional<std::vector<Tableau::Edge>> Tableau::edges(StateId state, Letter l
   progression.setStep(letter, values);
   std::vector<Edge> row;
   for (Move &move : moves(states[state].clause))
-    row.push_back({number(std::move(move.clause), values), numberPending(move.pending)});
+    row.push_back({number(std::move(move.clause), values), internPending(move.pending)});
   if (progression.limit() != Budget::Limit::None)
     return std::nullopt;
   return row;

@@ -34,7 +34,7 @@ static std::string withoutTag(StringRef name) {
   return rest;
 }
 
-LabelSpelling::Traits::Traits(StringRef name) : stem(withoutTag(name)) {
+LabelSpelling::NameSummary::NameSummary(StringRef name) : stem(withoutTag(name)) {
   for (char c : name)
     letters |= uint64_t(1) << (static_cast<unsigned char>(toUpper(c)) % 64);
 }
@@ -75,7 +75,7 @@ void LabelSpelling::add(const Alphabet &alphabet) {
 }
 
 void LabelSpelling::add(LabelPath label) {
-  namesLike.clear();
+  similarNames.clear();
   for (auto [i, part] : enumerate(label))
     if (prefixes.insert(dottedText(label.take_front(i + 1))).second && !part.isNumber())
       names.try_emplace(part.text(), part.text());
@@ -89,15 +89,15 @@ std::vector<std::pair<LabelSpelling::Likeness, StringRef>> LabelSpelling::respel
     if (path[at].isNumber())
       continue;
     StringRef part = path[at].text();
-    auto [like, isNew] = namesLike.try_emplace(part);
-    if (isNew && resembling < MaxResembling) {
-      Traits own(part);
+    auto [like, isNew] = similarNames.try_emplace(part);
+    if (isNew && similarPartCount < MaxResembling) {
+      NameSummary own(part);
       for (const auto &[name, traits] : names)
         // Quick filter: similar names differ by at most two replaced or three added characters.
         if (popcount(own.letters ^ traits.letters) <= 4)
           if (Likeness likeness = likenessOf(part, name, own.stem == traits.stem); likeness != Likeness::None)
             like->second.emplace_back(likeness, name);
-      resembling += !like->second.empty();
+      similarPartCount += !like->second.empty();
     }
     PathBuffer other(path);
     for (auto [likeness, name] : like->second) {
@@ -125,7 +125,7 @@ LabelId LabelSpelling::bestLabelToReport(ArrayRef<LabelId> labels, const LabelTa
   return found == labels.end() ? labels.front() : *found;
 }
 
-std::vector<LabelTypo> labelSlips(ArrayRef<LabelId> written, const Alphabet &alphabet) {
+std::vector<LabelTypo> findLabelTypos(ArrayRef<LabelId> written, const Alphabet &alphabet) {
   std::vector<LabelTypo> slips;
   if (written.size() > MaxLabels || alphabet.size() > MaxLabels)
     return slips;

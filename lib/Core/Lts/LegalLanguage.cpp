@@ -72,7 +72,7 @@ LegalLanguage::View::View(const Lts &source, const Alphabet &interface, llvm::Ar
 }
 
 LegalLanguage::State LegalLanguage::View::charged(State subset) {
-  for (StateId s : subsets.lastEffort().states)
+  for (StateId s : subsets.lastClosureCost().states)
     meter.spend(lts.successors(s).size() / 2 + 4);
   return subset;
 }

@@ -29,37 +29,37 @@ static llvm::DenseMap<unsigned, RestRule::Cover> serversOf(llvm::ArrayRef<RestPr
     if (!leaves[leaf].inner.empty())
       servers[groups.findLeader(leaf)].emplace_back(leaf, RestRule::Serving);
   for (RestRule::Cover &server : llvm::make_second_range(servers))
-    llvm::erase_if(server, [&](auto member) { return !llvm::is_contained(leaves[member.first].serves, true); });
+    llvm::erase_if(server, [&](auto member) { return !llvm::is_contained(leaves[member.first].offersOutside, true); });
   return servers;
 }
 
-RestRule::RestRule(llvm::ArrayRef<RestProfile> leaves) : possible(!leaves.empty()) {
+RestRule::RestRule(llvm::ArrayRef<RestProfile> leaves) : canRestAtAll(!leaves.empty()) {
   llvm::DenseMap<LabelId, Cover> endingWith;
   for (auto [number, leaf] : llvm::enumerate(leaves)) {
-    someIdle |= leaf.hasIdle;
+    hasIdleLeaf |= leaf.hasIdle;
     unsigned marks = (leaf.hasEnd ? AtEnd : 0) | (leaf.hasIdle ? Idle : 0);
     allowedStandings.push_back(marks != 0 ? marks : Busy | Serving);
-    serves.push_back(leaf.serves);
+    offersOutside.push_back(leaf.offersOutside);
     if (!leaf.hasEnd || !leaf.endCounts)
       continue;
-    ending.emplace_back(number, AtEnd);
+    endingLeaves.emplace_back(number, AtEnd);
     for (LabelId label : leaf.labels)
-      endingWith[label].push_back(ending.back());
+      endingWith[label].push_back(endingLeaves.back());
   }
   for (const RestProfile &leaf : leaves) {
     if (leaf.hasEnd && leaf.endCounts)
       continue;
     for (LabelId label : leaf.awaited) {
-      if (!possible || llvm::binary_search(leaf.inner, label))
+      if (!canRestAtAll || llvm::binary_search(leaf.inner, label))
         continue;
       if (leaf.hasIdle)
-        endsCoverIdle &= !endingWith[label].empty();
+        idleLeavesCanEnd &= !endingWith[label].empty();
       else
         require(endingWith[label]);
     }
     if (!leaf.hasIdle && leaf.awaited.empty())
-      require(ending);
-    possible &= leaf.hasIdle || !leaf.needsMark;
+      require(endingLeaves);
+    canRestAtAll &= leaf.hasIdle || !leaf.needsIdleState;
   }
   for (const auto &[leader, server] : serversOf(leaves))
     require(server);
@@ -67,7 +67,7 @@ RestRule::RestRule(llvm::ArrayRef<RestProfile> leaves) : possible(!leaves.empty(
 
 void RestRule::require(const Cover &cover) {
   if (cover.empty())
-    possible = false;
+    canRestAtAll = false;
   else if (cover.size() == 1)
     allowedStandings[cover.front().first] &= cover.front().second;
   else if (llvm::none_of(cover, [&](auto member) { return allowed(member.first) == member.second; }))
@@ -75,7 +75,7 @@ void RestRule::require(const Cover &cover) {
 }
 
 bool RestRule::mayRest(llvm::function_ref<Standing(size_t)> standingOf) const {
-  if (!possible)
+  if (!canRestAtAll)
     return false;
   for (size_t leaf = 0; leaf < allowedStandings.size(); ++leaf)
     if (!(allowed(leaf) & standingOf(leaf)))
@@ -86,7 +86,7 @@ bool RestRule::mayRest(llvm::function_ref<Standing(size_t)> standingOf) const {
 }
 
 bool RestRule::isEnd(llvm::function_ref<Standing(size_t)> standingOf) const {
-  return canEnd() && llvm::all_of(ending, [&](auto member) { return standingOf(member.first) == AtEnd; }) &&
+  return canEnd() && llvm::all_of(endingLeaves, [&](auto member) { return standingOf(member.first) == AtEnd; }) &&
          mayRest(standingOf);
 }
 

@@ -114,7 +114,7 @@ void SignatureRefinement::recomputeDirty() {
 void SignatureRefinement::splitBlocks() {
   partition.split([&](llvm::ArrayRef<uint32_t> parts) {
     if (weak)
-      weak->noteSplit(parts);
+      weak->recordSplit(parts);
     if (!keepTree)
       return;
     vertexOf.resize(partition.blockCount());

@@ -25,7 +25,7 @@ public:
 
   bool contains(uint32_t node) const { return isMember[node]; }
   /// Returns the number of nodes and edges that the last search has visited.
-  size_t cost() const { return visits; }
+  size_t cost() const { return visitCount; }
 
 private:
   template <typename Edges>
@@ -33,7 +33,7 @@ private:
     for (uint32_t node : members)
       isMember[node] = false;
     members.clear();
-    visits = 0;
+    visitCount = 0;
     auto add = [&](uint32_t node) {
       if (node >= least && !std::exchange(isMember[node], true))
         members.push_back(node);
@@ -42,7 +42,7 @@ private:
       add(seed);
     for (size_t done = 0; done < members.size();) {
       llvm::ArrayRef<Transition> row = edges(members[done++]);
-      visits += 1 + row.size();
+      visitCount += 1 + row.size();
       for (const Transition &t : row)
         if (t.action == TauAction)
           add(t.target);
@@ -53,7 +53,7 @@ private:
   const TauGraph &graph;
   std::vector<uint8_t> isMember;
   std::vector<uint32_t> members;
-  size_t visits = 0;
+  size_t visitCount = 0;
 };
 
 } // namespace tenon

@@ -23,7 +23,7 @@ void Subsets::treatAsError(const llvm::BitVector &states) {
 
 void Subsets::beginSet() {
   members.clear();
-  meetsError = false;
+  reachesError = false;
   effort = {};
 }
 
@@ -33,7 +33,7 @@ inline void Subsets::add(StateId state) {
     status[state] = Status::Member;
     members.push_back(state);
   } else if (known == Status::Error) {
-    meetsError = true;
+    reachesError = true;
   }
 }
 
@@ -60,7 +60,7 @@ Subsets::Id Subsets::endSet() {
   if (isAbsorbed())
     return ErrorState;
   std::sort(members.begin(), members.end());
-  if (meetsError && onError == OnError::Keep) {
+  if (reachesError && onError == OnError::Keep) {
     members.push_back(ErrorState);
     effort.states = llvm::ArrayRef(members).drop_back(); // push_back() may have reallocated `members`.
   }

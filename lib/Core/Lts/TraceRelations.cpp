@@ -82,7 +82,7 @@ private:
 
   Id close(llvm::ArrayRef<StateId> states) {
     Id set = sets.close(states);
-    meter.spend(3 * (states.size() + sets.lastEffort().states.size()) + 12);
+    meter.spend(3 * (states.size() + sets.lastClosureCost().states.size()) + 12);
     return set;
   }
 

@@ -106,7 +106,7 @@ static llvm::Expected<Lts> subsetAutomaton(const Lts &lts, const Budget &budget)
   Subsets subsets(lts, Subsets::OnError::Absorb);
   auto close = [&](llvm::ArrayRef<StateId> states) {
     Subsets::Id set = subsets.close(states);
-    if (size_t visited = subsets.lastEffort().states.size(); visited != 0)
+    if (size_t visited = subsets.lastClosureCost().states.size(); visited != 0)
       meter.spend(4 * visited + 12);
     return set;
   };

@@ -12,7 +12,7 @@ WeakSplitter::WeakSplitter(const TauGraph &graph, RoundPartition &partition, Wor
       hasStepToBlock(reachesBlock), classOf(graph.nodeCount()) {}
 
 void WeakSplitter::reportDifferences() {
-  // Class 0 gets an impossible size, so that separate() always moves a node out of it.
+  // Class 0 gets an impossible size, so that splitClasses() always moves a node out of it.
   classes.assign(1, {.size = None});
   if (partition.blockCount() == 1)
     splitBy(partition.members(0));
@@ -23,10 +23,10 @@ void WeakSplitter::reportDifferences() {
       splitBy(partition.members(part));
     splitByLargest(parts);
   }
-  for (uint32_t node : touched)
+  for (uint32_t node : touchedNodes)
     partition.reportChange(node, std::exchange(classOf[node], 0));
-  meter.count(6 * touched.size());
-  touched.clear();
+  meter.count(6 * touchedNodes.size());
+  touchedNodes.clear();
 }
 
 /// Calls `visit` with tau and with each action that has a weak step into `targets`, along with a set of seeds. The
@@ -62,13 +62,13 @@ void WeakSplitter::splitBy(ArrayRef<uint32_t> targets) {
     if (equal(lastSeedsOf[action], seeds))
       return;
     lastSeedsOf[action] = seeds;
-    separate(sourcesOf(seeds));
+    splitClasses(sourcesOf(seeds));
   });
 }
 
 /// Returns true if `start` silently reaches a node that satisfies `isWanted`. The search is depth-first, and caches all
 /// answers in `known`.
-template <typename Test> bool WeakSplitter::reachesSilently(uint32_t start, Answers &known, Test isWanted) {
+template <typename Test> bool WeakSplitter::reachesSilently(uint32_t start, ReachabilityCache &known, Test isWanted) {
   SmallVector<std::pair<uint32_t, ArrayRef<Transition>>, 16> path;
   auto enter = [&](uint32_t node) {
     if (known.stamps[node] / 2 == known.epoch)
@@ -115,12 +115,12 @@ void WeakSplitter::splitByLargest(ArrayRef<uint32_t> parts) {
       if (partition.members(partition.of(node)).size() > 1 &&
           (action == TauAction ? reachesLargest(node) : reachesSilently(node, hasStepToBlock, hasStep)))
         reaching.push_back(node);
-    separate(reaching);
+    splitClasses(reaching);
   });
 }
 
 /// Splits each class into its members that are in `nodes` and the rest.
-void WeakSplitter::separate(ArrayRef<uint32_t> nodes) {
+void WeakSplitter::splitClasses(ArrayRef<uint32_t> nodes) {
   SmallVector<uint32_t> hit;
   for (uint32_t node : nodes)
     if (classes[classOf[node]].hits++ == 0)
@@ -135,7 +135,7 @@ void WeakSplitter::separate(ArrayRef<uint32_t> nodes) {
   }
   for (uint32_t node : nodes) {
     if (classOf[node] == 0)
-      touched.push_back(node);
+      touchedNodes.push_back(node);
     classOf[node] = classes[classOf[node]].successor;
   }
 }

@@ -26,14 +26,14 @@ public:
   WeakSplitter(const TauGraph &graph, RoundPartition &partition, WorkMeter &meter);
 
   /// Records the parts into which a block was split, with the largest last.
-  void noteSplit(llvm::ArrayRef<uint32_t> parts) { splits.emplace_back(parts); }
+  void recordSplit(llvm::ArrayRef<uint32_t> parts) { splits.emplace_back(parts); }
   /// Reports changes to the partition, so that its next split() separates the nodes that differ in a weak step into a
   /// block. The reports are incomplete if the meter stops.
   void reportDifferences();
 
 private:
   /// A cache of the answers to one question about nodes. Advancing the epoch clears it.
-  struct Answers {
+  struct ReachabilityCache {
     std::vector<uint64_t> stamps; ///< Twice the epoch of a node's answer, plus the answer.
     uint64_t epoch = 1;
   };
@@ -43,8 +43,8 @@ private:
   llvm::ArrayRef<uint32_t> sourcesOf(llvm::ArrayRef<uint32_t> seeds);
   void splitBy(llvm::ArrayRef<uint32_t> targets);
   void splitByLargest(llvm::ArrayRef<uint32_t> parts);
-  template <typename Test> bool reachesSilently(uint32_t start, Answers &known, Test isWanted);
-  void separate(llvm::ArrayRef<uint32_t> nodes);
+  template <typename Test> bool reachesSilently(uint32_t start, ReachabilityCache &known, Test isWanted);
+  void splitClasses(llvm::ArrayRef<uint32_t> nodes);
 
   const TauGraph &graph;
   RoundPartition &partition;
@@ -53,14 +53,14 @@ private:
   std::vector<llvm::SmallVector<uint32_t, 2>> splits;
   /// For each action, the seeds of the current and of the previous backward search.
   std::vector<std::vector<uint32_t>> seedsOf, lastSeedsOf;
-  Answers reachesBlock, hasStepToBlock;
+  ReachabilityCache reachesBlock, hasStepToBlock;
 
   /// A set of nodes that this iteration has not distinguished so far. Untouched nodes are in class 0.
   struct Class {
     uint32_t size = 0, hits = 0, successor = 0;
   };
   std::vector<Class> classes;
-  std::vector<uint32_t> classOf, touched;
+  std::vector<uint32_t> classOf, touchedNodes;
 };
 
 } // namespace tenon

@@ -78,12 +78,12 @@ ProgramTransition copyOf(const ProgramTransition &transition, ArrayRef<int64_t> 
     }
   if (shown.empty() || copy.action.communicates() || !copy.action.isCompound || copy.text.empty())
     return copy;
-  bool endsInRemark = !copy.remark.empty() && !copy.asides.empty();
+  bool endsInRemark = !copy.remark.empty() && !copy.traceNotes.empty();
   if (named != shown) {
-    copy.namedAsides = copy.asides;
-    copy.namedAsides.insert(copy.namedAsides.end() - endsInRemark, "with " + join(named, ", "));
+    copy.namedTraceNotes = copy.traceNotes;
+    copy.namedTraceNotes.insert(copy.namedTraceNotes.end() - endsInRemark, "with " + join(named, ", "));
   }
-  copy.asides.insert(copy.asides.end() - endsInRemark, "with " + join(shown, ", "));
+  copy.traceNotes.insert(copy.traceNotes.end() - endsInRemark, "with " + join(shown, ", "));
   return copy;
 }
 

@@ -387,7 +387,7 @@ Term RangeSimplifier::simplified(Term term) {
 
 static bool isSame(const ProgramTransition &a, const ProgramTransition &b) {
   return a.from == b.from && a.to == b.to && a.action == b.action && a.isUnfair == b.isUnfair &&
-         a.isRestart == b.isRestart && a.isAttempt == b.isAttempt;
+         a.isRestart == b.isRestart && a.isPartialStep == b.isPartialStep;
 }
 
 /// Simplifies conditions; drops steps that are never possible.

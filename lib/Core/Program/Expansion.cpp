@@ -91,7 +91,7 @@ void ProgramExpander::addCopies(const ProgramTransition &transition, ProgramActi
   }
   const StepChoice &choice = action.general().choices.front();
   SmallDomain values = valuesOf(choice.index, expanded(choice.low), expanded(choice.high), copiesLeft);
-  for (int64_t value = values.low; value <= values.high && goesOn(WorkOfCopy); ++value) {
+  for (int64_t value = values.low; value <= values.high && spendWork(WorkOfCopy); ++value) {
     chosen.push_back(value);
     if (ProgramAction rest = withFirstChoice(action, terms.integer(value), terms); !isImpossible(rest.general()))
       addCopies(transition, std::move(rest), list);
@@ -196,7 +196,7 @@ std::optional<ExpansionFailure> expandBinders(ProgramSystem &system, const Budge
     expander.expand(system.monitor->program);
   expander.expand(system.variables);
   system.initially = expander.expanded(system.initially);
-  if (expander.failure || (!system.bound && !watchesSteps(system)))
+  if (expander.failure || (!system.bound && !hasStepInvariant(system)))
     return expander.failure;
   std::vector<ProgramVariable> variables = doubledVariables(system.variables);
   TermExpander overSteps(variables, *system.terms, budget, options);
@@ -285,7 +285,7 @@ struct ExpansionCounter {
 ExpansionSize sizeOfExpansion(const ProgramSystem &system) {
   Budget unlimited;
   std::vector<ProgramVariable> both =
-      watchesSteps(system) ? doubledVariables(system.variables) : std::vector<ProgramVariable>();
+      hasStepInvariant(system) ? doubledVariables(system.variables) : std::vector<ProgramVariable>();
   ExpansionCounter counter{TermExpander(both.empty() ? system.variables : both, *system.terms, unlimited, {})};
   for (Term condition : {system.bound, system.initially})
     if (condition)

@@ -58,7 +58,7 @@ FeatureSet featuresOf(const ProgramSystem &system) {
     features.insert(Feature::Initially);
   if (system.monitor && system.monitor->role == Monitor::Role::Invariant)
     features.insert(Feature::Invariant);
-  if (watchesSteps(system))
+  if (hasStepInvariant(system))
     features.insert(Feature::Old);
   for (const Program &program : system.components) {
     if (system.monitor && !all_of(program.locations, std::mem_fn(&ProgramLocation::accepting)))

@@ -106,7 +106,7 @@ bool MonitorProduct::addEvents(Location from, LabelId label, size_t maxTransitio
         auto &[joint, target] = ways.emplace_back(action, tuple);
         joint.guard = both(joint.guard, own.defined && own.guard ? terms.implies(own.defined, own.guard) : own.guard);
         joint.guardAfter = both(joint.guardAfter, own.guardAfter);
-        joint.takesUndefined &= own.takesUndefined;
+        joint.acceptsUndefined &= own.acceptsUndefined;
         if (joint.inputs.empty())
           joint.inputs = own.inputs;
         target[number] = transition.to;

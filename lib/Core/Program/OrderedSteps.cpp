@@ -159,7 +159,7 @@ static void requirePickedValues(SystemStep &step, const ProgramSystem &system) {
     if (const ProgramAction &event = transitionAt(system, mover).action; !event.communicates())
       step.guard =
           terms.andOf({step.guard, step.delivery == Delivery::Whole ? withInputs(terms, event.guardAfter, step.message)
-                                                                    : terms.boolean(event.takesUndefined)});
+                                                                    : terms.boolean(event.acceptsUndefined)});
 }
 
 std::vector<SystemStep> stepsInOrder(const ProgramSystem &system, const Place &place, const StepMovers &movers) {

@@ -36,7 +36,7 @@ static StepInput inputFor(const StepChoice &choice, Term name, ArrayRef<ProgramV
   return fits ? input : StepInput{name, {}, {}};
 }
 
-void PendingChoices::close(SystemStep &step) const {
+void PendingChoices::turnIntoInputs(SystemStep &step) const {
   TermContext &terms = *system.terms;
   for (auto mover : step.movers)
     for (auto [position, choice] : enumerate(transitionAt(system, mover).action.general().choices)) {
@@ -45,7 +45,7 @@ void PendingChoices::close(SystemStep &step) const {
       step.inputs.push_back(inputFor(choice, name, system.variables));
       std::vector<Term *> places{&step.guard};
       append_range(places, make_pointer_range(step.message));
-      for (StepDuty &duty : step.duties)
+      for (FairnessDuty &duty : step.duties)
         append_range(places, make_pointer_range(duty.values));
       if (step.overwrites)
         places.push_back(&step.overwrites);

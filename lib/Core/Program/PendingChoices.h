@@ -23,7 +23,7 @@ public:
   const ProgramAction &actionOf(uint32_t component, const ProgramTransition &transition);
 
   /// Turns the movers' indices into the last inputs of a step that was built from results of actionOf().
-  void close(SystemStep &step) const;
+  void turnIntoInputs(SystemStep &step) const;
 
 private:
   Term indexOf(uint32_t component, size_t position, const StepChoice &choice) const;

@@ -407,7 +407,7 @@ private:
     std::vector<std::string> alternatives;
     size_t width = head.size() + 5;
     for (const ProgramTransition &transition : program.from(location)) {
-      if (isOffer(transition) || isCrash(transition) || transition.isBystander)
+      if (isOffer(transition) || isCrash(transition) || transition.onlyPassesValue)
         continue;
       alternatives.push_back(actionText(transition) + " -> " + nameOfLocation(transition.to));
       width += alternatives.back().size() + 3;

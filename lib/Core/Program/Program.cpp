@@ -101,7 +101,7 @@ ProgramAction ProgramAction::read(TermContext &terms, LabelId channel, const Pro
   action.label = channel;
   action.inputs.push_back({input, type.low, type.high});
   action.inputs.back().narrowTo(variables[target]);
-  action.storable = {input, variables[target].low, variables[target].high};
+  action.receiverBounds = {input, variables[target].low, variables[target].high};
   return action;
 }
 
@@ -245,8 +245,8 @@ std::string tenon::printValue(const DataValue &value, DataType item) {
   return textOf((item.isSet() ? count > 1 : isArray) ? DataType::array(item, count) : item, value.elements);
 }
 
-std::string ProgramTransition::withAsides(std::string statement) const {
-  for (const std::string &aside : asides)
+std::string ProgramTransition::withTraceNotes(std::string statement) const {
+  for (const std::string &aside : traceNotes)
     statement += " (" + aside + ")";
   return statement;
 }

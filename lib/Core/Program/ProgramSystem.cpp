@@ -84,7 +84,7 @@ RestProfile tenon::restProfileOf(const ProgramSystem &system, uint32_t component
   for (const ProgramTransition &transition : program.transitions)
     if (const ProgramAction &action = transition.action; action.communicates()) {
       profile.awaited.push_back(action.label);
-      profile.needsMark |= action.isOperation() || system.buffered.contains(action.label);
+      profile.needsIdleState |= action.isOperation() || system.buffered.contains(action.label);
     }
   // A component that waits for a shared variable may not rest just because the others have ended. Model this by
   // awaiting tau, which is in no alphabet.
@@ -119,7 +119,7 @@ static bool isSharedChannel(const ProgramSystem &system, LabelId channel) {
   return llvm::count_if(system.components, [&](const Program &p) { return has(p.channels, channel); }) > 1;
 }
 
-Term tenon::monitorWaits(const ProgramSystem &system, Location location) {
+Term tenon::monitorAllowsMoves(const ProgramSystem &system, Location location) {
   TermContext &terms = *system.terms;
   const Program &monitor = system.monitor->program;
   if (system.reading != ConstraintReading::Urgent || location == ErrorLocation || location == monitor.initial)
@@ -163,7 +163,7 @@ class StepCollector {
 public:
   StepCollector(const ProgramSystem &system, const Place &place)
       : system(system), place(place), terms(*system.terms), truth(terms.boolean(true)), never(terms.boolean(false)),
-        mayMove(system.monitor ? monitorWaits(system, place.back()) : truth) {}
+        mayMove(system.monitor ? monitorAllowsMoves(system, place.back()) : truth) {}
 
   std::vector<SystemStep> run() {
     for (uint32_t i = 0; i < system.components.size(); ++i)
@@ -250,7 +250,7 @@ private:
   /// Returns the condition under which an event does not block the step.
   Term joins(const ProgramAction &event, const SystemStep &step) const {
     if (step.delivery != Delivery::Whole)
-      return event.takesUndefined ? isReady(event) : never;
+      return event.acceptsUndefined ? isReady(event) : never;
     return both(isReady(event), given(event.guardAfter, step.message));
   }
 
@@ -329,7 +329,7 @@ private:
       return;
     if (transitionAt(system, step.movers.front()).action.overwrites && !leadsToError(step))
       step.overwrites = actionOf(step.movers.front()).overwrites;
-    choices.close(steps.emplace_back(std::move(step)));
+    choices.turnIntoInputs(steps.emplace_back(std::move(step)));
   }
 
   void keepFailure(SystemStep step) {

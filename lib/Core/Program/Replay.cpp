@@ -150,7 +150,7 @@ private:
   /// Returns true if the action is an event that accepts the label and the message of the current move.
   bool joins(uint32_t number, const ProgramAction &action) const {
     return action.kind == ActionKind::Event && action.label == labelFor(number) && isReady(action) &&
-           (isWhole ? holds(action.guardAfter, message) : action.takesUndefined);
+           (isWhole ? holds(action.guardAfter, message) : action.acceptsUndefined);
   }
   bool joinsSomehow(uint32_t number, const ProgramAction &action) const {
     if (action.choices.empty() || action.label != labelFor(number))
@@ -504,7 +504,7 @@ private:
         return programOf(mover.first).name + " waits for something else";
     runHalves(partners, inputs);
     for (const Mover &mover : partners.drop_front(count))
-      waits |= isWhole ? !holds(actionOf(mover).guardAfter, message) : !actionOf(mover).takesUndefined;
+      waits |= isWhole ? !holds(actionOf(mover).guardAfter, message) : !actionOf(mover).acceptsUndefined;
     if (waits)
       return "the constraint does not hold";
     if (culprit)
@@ -524,7 +524,7 @@ private:
   const ProgramTransition *breach = nullptr;
   bool ignoresMonitor = false, isCut = false;
   std::optional<Mover> culprit; ///< The first partner that has failed in one of its halves.
-  bool waits = false; ///< True if some partner blocks in one of its halves.
+  bool waits = false;           ///< True if some partner blocks in one of its halves.
 };
 
 } // namespace

@@ -11,20 +11,20 @@ namespace tenon {
 /// thread can use only one such set at a time.
 class SeenTerms {
 public:
-  SeenTerms() { ++table.walk; }
+  SeenTerms() { ++table.generation; }
 
   /// Adds a term, and returns true if it is new.
   bool insert(Term term) {
     if (term->id() >= table.marks.size())
       table.marks.resize(2 * size_t(term->id()) + 1);
-    return std::exchange(table.marks[term->id()], {term, table.walk}) != Mark(term, table.walk);
+    return std::exchange(table.marks[term->id()], {term, table.generation}) != Mark(term, table.generation);
   }
 
 private:
   using Mark = std::pair<Term, uint64_t>;
   struct Table {
     std::vector<Mark> marks;
-    uint64_t walk = 0;
+    uint64_t generation = 0;
   };
 
   static Table &tableOfThread() {

@@ -12,7 +12,7 @@ using namespace llvm;
 
 namespace tenon {
 
-bool watchesSteps(const ProgramSystem &system) {
+bool hasStepInvariant(const ProgramSystem &system) {
   return system.monitor &&
          any_of(system.monitor->program.transitions, [](const ProgramTransition &t) { return t.breach != nullptr; });
 }

@@ -16,9 +16,9 @@ void TermExpander::fail(ExpansionFailure::Kind kind) {
     failure = {kind};
 }
 
-bool TermExpander::goesOn(Work work) {
-  size_t made = terms.size() - termsPaid;
-  termsPaid += made;
+bool TermExpander::spendWork(Work work) {
+  size_t made = terms.size() - chargedTermCount;
+  chargedTermCount += made;
   if (!failure && !meter.spend(work + WorkOfNewTerm * made))
     failure = {ExpansionFailure::Kind::OutOfBudget, meter.limit()};
   return !failure;
@@ -53,7 +53,7 @@ std::vector<TermExpander::Instance> TermExpander::instancesOf(Term binder) {
   parts.high = expanded(parts.high);
   SmallDomain values = valuesOf(parts.index, parts.low, parts.high, instancesLeft);
   std::vector<Instance> instances;
-  for (int64_t number = values.low; number <= values.high && goesOn(WorkOfInstance); ++number) {
+  for (int64_t number = values.low; number <= values.high && spendWork(WorkOfInstance); ++number) {
     Term value = terms.integer(number);
     Term isInside =
         ranges.simplified(terms.andOf({terms.lessEqual(parts.low, value), terms.lessEqual(value, parts.high)}));
@@ -66,11 +66,11 @@ std::vector<TermExpander::Instance> TermExpander::instancesOf(Term binder) {
 
 /// Combines the instances into the one that Minimum, Maximum or First selects. Splitting them in halves keeps the term
 /// shallow.
-TermExpander::Instance TermExpander::bestOf(TermOp op, ArrayRef<Instance> instances) {
-  if (instances.size() == 1 || !goesOn(WorkOfNewTerm * instances.size()))
+TermExpander::Instance TermExpander::selectInstance(TermOp op, ArrayRef<Instance> instances) {
+  if (instances.size() == 1 || !spendWork(WorkOfNewTerm * instances.size()))
     return instances.front();
   size_t half = instances.size() / 2;
-  Instance a = bestOf(op, instances.take_front(half)), b = bestOf(op, instances.drop_front(half));
+  Instance a = selectInstance(op, instances.take_front(half)), b = selectInstance(op, instances.drop_front(half));
   Term wins = op == TermOp::First     ? terms.boolean(true)
               : op == TermOp::Minimum ? terms.lessEqual(a.value, b.value)
                                       : terms.lessEqual(b.value, a.value);
@@ -80,7 +80,7 @@ TermExpander::Instance TermExpander::bestOf(TermOp op, ArrayRef<Instance> instan
 
 /// Expands a binder, or with `isNegated` the negation of an Exists. The latter becomes a conjunction, because the
 /// reductions examine the conjuncts of a guard one by one.
-Term TermExpander::ofBinder(Term binder, bool isNegated) {
+Term TermExpander::expandBinder(Term binder, bool isNegated) {
   std::vector<Instance> instances = instancesOf(binder);
   if (failure)
     return binder;
@@ -99,35 +99,35 @@ Term TermExpander::ofBinder(Term binder, bool isNegated) {
   Term otherwise = binder->op() == TermOp::First ? expanded(BinderParts(binder).otherwise) : zero;
   if (instances.empty())
     return otherwise;
-  Instance best = bestOf(binder->op(), instances);
+  Instance best = selectInstance(binder->op(), instances);
   return terms.ifThenElse(best.counts, best.value, otherwise);
 }
 
-bool TermExpander::takeInstances(uint64_t count) {
+bool TermExpander::reserveInstances(uint64_t count) {
   if (count > instancesLeft)
     fail(ExpansionFailure::Kind::TooMany);
   instancesLeft -= std::min(count, instancesLeft);
   return !failure;
 }
 
-Term TermExpander::ofTable(Term table) {
+Term TermExpander::expandTabulate(Term table) {
   uint64_t length = table->sort().length;
-  takeInstances(length);
+  reserveInstances(length);
   std::vector<Term> all;
-  while (all.size() < length && goesOn(WorkOfInstance))
+  while (all.size() < length && spendWork(WorkOfInstance))
     all.push_back(expanded(terms.select(table, terms.integer(std::ssize(all)))));
   return failure ? table : arrayOfElements(all, terms);
 }
 
-Term TermExpander::ofCopy(Term copy) {
+Term TermExpander::expandCopy(Term copy) {
   CopyParts parts(copy);
   for (Term *part : {&parts.array, &parts.at, &parts.count, &parts.source, &parts.shift})
     *part = expanded(*part);
   uint64_t length = copy->sort().length;
-  takeInstances(length);
+  reserveInstances(length);
   Term end = terms.add(parts.at, parts.count), sourceLength = terms.integer(int64_t(parts.source->sort().length));
   std::vector<Term> all;
-  while (all.size() < length && goesOn(WorkOfInstance)) {
+  while (all.size() < length && spendWork(WorkOfInstance)) {
     Term position = terms.integer(std::ssize(all)), from = terms.add(position, parts.shift);
     Term isCopied =
         ranges.simplified(terms.andOf({terms.lessEqual(parts.at, position), terms.less(position, end),
@@ -139,28 +139,28 @@ Term TermExpander::ofCopy(Term copy) {
   return failure ? copy : arrayOfElements(all, terms);
 }
 
-std::vector<Term> TermExpander::resultsOf(Term loop) {
+std::vector<Term> TermExpander::unrolledResults(Term loop) {
   Work work = WorkOfInstance * LoopParts(loop).values.size();
-  auto plain = [&](Term term) { return goesOn(0) ? ranges.simplified(expanded(term)) : term; };
-  return unrollLoop(loop, terms, plain, [&] { return takeInstances(1) && goesOn(work); });
+  auto plain = [&](Term term) { return spendWork(0) ? ranges.simplified(expanded(term)) : term; };
+  return unrollLoop(loop, terms, plain, [&] { return reserveInstances(1) && spendWork(work); });
 }
 
-Term TermExpander::rebuilt(Term term) {
+Term TermExpander::expandOperator(Term term) {
   if (term->op() == TermOp::Copy)
-    return ofCopy(term);
+    return expandCopy(term);
   if (term->op() == TermOp::Result) {
     if (Term loop = term->operand(0); !loops.contains(loop)) {
-      std::vector<Term> values = resultsOf(loop);
+      std::vector<Term> values = unrolledResults(loop);
       loops[loop] = std::move(values);
     }
     return loops[term->operand(0)][positionOfResult(term)];
   }
   if (term->op() == TermOp::Tabulate)
-    return ofTable(term);
+    return expandTabulate(term);
   if (isBinder(term->op()))
-    return ofBinder(term, /*isNegated=*/false);
+    return expandBinder(term, /*isNegated=*/false);
   if (term->op() == TermOp::Not && term->operand(0)->op() == TermOp::Exists)
-    return ofBinder(term->operand(0), /*isNegated=*/true);
+    return expandBinder(term->operand(0), /*isNegated=*/true);
   SmallVector<Term, 4> operands;
   for (Term operand : term->operands())
     operands.push_back(expanded(operand));
@@ -182,7 +182,7 @@ Term TermExpander::expanded(Term term) {
     return term;
   if (Term known = results.lookup(term))
     return known;
-  Term result = rebuilt(term);
+  Term result = expandOperator(term);
   return results[term] = result;
 }
 

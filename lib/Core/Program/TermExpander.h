@@ -17,13 +17,13 @@ public:
   TermExpander(llvm::ArrayRef<ProgramVariable> variables, TermContext &terms, const Budget &budget,
                const ExpansionOptions &options)
       : terms(terms), options(options), ranges(variables, terms), meter(budget), instancesLeft(options.maxInstances),
-        termsPaid(terms.size()), elements(terms) {}
+        chargedTermCount(terms.size()), elements(terms) {}
 
   Term expanded(Term term);
   /// Returns the values that an index may have, and subtracts their number from `allowance`. Empty after a failure.
   SmallDomain valuesOf(Term index, Term low, Term high, uint64_t &allowance);
   /// Spends `work` and the work for the new terms. Returns true if there has been no failure.
-  bool goesOn(Work work);
+  bool spendWork(Work work);
 
   TermContext &terms;
   const ExpansionOptions options;
@@ -36,19 +36,19 @@ private:
     Term counts, value;
   };
 
-  Term rebuilt(Term term);
+  Term expandOperator(Term term);
   std::vector<Instance> instancesOf(Term binder);
-  Instance bestOf(TermOp op, llvm::ArrayRef<Instance> instances);
-  Term ofBinder(Term binder, bool isNegated);
-  bool takeInstances(uint64_t count);
-  Term ofTable(Term table);
-  Term ofCopy(Term copy);
-  std::vector<Term> resultsOf(Term loop);
+  Instance selectInstance(TermOp op, llvm::ArrayRef<Instance> instances);
+  Term expandBinder(Term binder, bool isNegated);
+  bool reserveInstances(uint64_t count);
+  Term expandTabulate(Term table);
+  Term expandCopy(Term copy);
+  std::vector<Term> unrolledResults(Term loop);
   void fail(ExpansionFailure::Kind kind);
 
   WorkMeter meter;
   uint64_t instancesLeft;
-  size_t termsPaid;
+  size_t chargedTermCount;
   ArrayElements elements;
   llvm::DenseMap<Term, Term> results;
   llvm::DenseMap<Term, std::vector<Term>> loops;

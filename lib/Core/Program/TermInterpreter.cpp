@@ -59,8 +59,8 @@ void TermInterpreter::forEach(Term index, Integer low, Integer high, function_re
   low = std::max(low, index->range().least.value_or(low));
   high = std::min(high, index->range().most.value_or(high));
   scopes.push_back({index});
-  for (bool goesOn = true; goesOn && low <= high && !isLost; ++low) {
-    isLost = roundsLeft-- == 0;
+  for (bool goesOn = true; goesOn && low <= high && !gaveUp; ++low) {
+    gaveUp = iterationsLeft-- == 0;
     scopes.back().known.clear();
     scopes.back().results.clear();
     scopes.back().known[index] = low;
@@ -94,8 +94,8 @@ std::vector<DataValue> TermInterpreter::runLoop(Term loop) {
   for (const CarriedValue &carried : parts.values)
     values.push_back(valueOf(carried.first));
   size_t outer = scopes.size();
-  for (int64_t round = 0; round < parts.rounds && !isLost; ++round) {
-    isLost = roundsLeft-- == 0;
+  for (int64_t round = 0; round < parts.rounds && !gaveUp; ++round) {
+    gaveUp = iterationsLeft-- == 0;
     scopes.resize(outer);
     for (auto [carried, value] : zip(parts.values, values))
       if (Scope &scope = scopes.emplace_back(Scope{carried.index}); value.sort.kind == SortKind::Array)
@@ -183,8 +183,8 @@ Rational TermInterpreter::compute(Term term) {
   for (Term operand : term->operands())
     values.push_back(numberOf(operand));
   SmallVector<const Rational *, 2> operands(make_pointer_range(values));
-  isLost |= !isComputable(term->op(), term->sort(), operands);
-  return isLost ? Rational() : applyScalar(term->op(), term->sort(), operands);
+  gaveUp |= !isComputable(term->op(), term->sort(), operands);
+  return gaveUp ? Rational() : applyScalar(term->op(), term->sort(), operands);
 }
 
 } // namespace tenon

@@ -41,7 +41,7 @@ void removeMember(DataType type, MutableArrayRef<Rational> value, size_t positio
   for (size_t i = position; i + 1 < members.size(); ++i) {
     llvm::copy(members[i + 1].value, value.begin() + members[i].offset);
     if (type.traits().duplicates)
-      value[type.offsetOf(2) + i] = DynamicAPInt(members[i + 1].isDoubled);
+      value[type.offsetOf(2) + i] = DynamicAPInt(members[i + 1].isDuplicated);
   }
   value.front().numerator -= 1;
 }
@@ -71,7 +71,7 @@ std::optional<NamedParts> namedPartsOfValue(DataType type, ArrayRef<Rational> va
 std::vector<std::string> namedTextsOf(DataType container, const ContainerMembers &members) {
   std::vector<std::string> texts;
   for (const ContainerMembers::Member &member : members.all)
-    texts.insert(texts.end(), member.isDoubled ? 2 : 1, namedTextOf(container.element(), member.value));
+    texts.insert(texts.end(), member.isDuplicated ? 2 : 1, namedTextOf(container.element(), member.value));
   return texts;
 }
 

@@ -7,56 +7,56 @@ using namespace llvm;
 namespace tenon::detail {
 
 /// Grows `records` to cover all known states of the system and of the automaton. Returns false if memory runs out.
-bool AutomatonProduct::fitRecords() {
+bool AutomatonProduct::growRecords() {
   size_t wanted = std::min(MaxWidth, moves.size() + 1);
-  if (numbered.bound() <= capacity && wanted <= width) [[likely]]
+  if (numberedStates.bound() <= capacity && wanted <= recordWidth) [[likely]]
     return true;
   wanted = std::max<size_t>(4, llvm::bit_ceil(wanted));
-  size_t count = numbered.bound() <= capacity ? capacity : std::max(numbered.bound(), 2 * capacity);
+  size_t count = numberedStates.bound() <= capacity ? capacity : std::max(numberedStates.bound(), 2 * capacity);
   size_t size = count * wanted * sizeof(uint32_t);
   constexpr size_t FewBytes = size_t(1) << 21;
   PageBuffer larger = size <= FewBytes || budget.allows(size) ? PageBuffer(size) : PageBuffer();
   if (!larger)
     return fail(Budget::Limit::Memory);
   for (StateId state = 0; state < capacity; ++state)
-    std::copy_n(recordOf(state), width, larger.as<uint32_t>() + state * wanted);
+    std::copy_n(recordOf(state), recordWidth, larger.as<uint32_t>() + state * wanted);
   records = std::move(larger);
-  width = wanted;
+  recordWidth = wanted;
   capacity = count;
   return true;
 }
 
 bool AutomatonProduct::expand(StateId state) {
-  if (numbered.size() == 0 || !numbered.expandTargets(state) || !fitRecords())
+  if (numberedStates.size() == 0 || !numberedStates.expandTargets(state) || !growRecords())
     return fail(Budget::Limit::Memory);
   uint32_t &head = *recordOf(state);
-  expanded += (head & IsExpanded) == 0;
+  expandedCount += (head & IsExpanded) == 0;
   head |= IsExpanded;
   return true;
 }
 
 std::optional<AutomatonProduct::Pair> AutomatonProduct::initial() {
   // Store the successors of the zero vector. They are the initial states, which may be too many to generate twice.
-  limit = numbered.storeRows(1, UINT64_MAX);
+  limit = numberedStates.storeRows(1, UINT64_MAX);
   if (limit != Budget::Limit::None)
     return std::nullopt;
   if (!options.skipsSingleStart)
-    return fitRecords() ? std::optional(Pair{0, 0}) : std::nullopt;
+    return growRecords() ? std::optional(Pair{0, 0}) : std::nullopt;
   if (!expand(0))
     return std::nullopt;
-  ArrayRef<Transition> row = numbered.successors();
+  ArrayRef<Transition> row = numberedStates.successors();
   return Pair{row.size() == 1 && row.front().target != ErrorState ? row.front().target : 0, 0};
 }
 
-LLVM_ATTRIBUTE_NOINLINE bool AutomatonProduct::learnKind(Action action) {
+LLVM_ATTRIBUTE_NOINLINE bool AutomatonProduct::cacheKind(Action action) {
   kinds.resize(std::max<size_t>(kinds.size(), action + 1));
-  kinds[action] = judge.kindOf(action);
+  kinds[action] = runAutomaton.kindOf(action);
   return kinds[action] || fail(Budget::Limit::States);
 }
 
-LLVM_ATTRIBUTE_NOINLINE const AutomatonProduct::Moves *AutomatonProduct::learnMoves(uint32_t from, uint32_t letter,
+LLVM_ATTRIBUTE_NOINLINE const AutomatonProduct::Moves *AutomatonProduct::cacheMoves(uint32_t from, uint32_t letter,
                                                                                     uint32_t valuation) {
-  std::optional<Moves> found = judge.movesOf(from, letter, valuation);
+  std::optional<Moves> found = runAutomaton.movesOf(from, letter, valuation);
   if (!found) {
     fail(Budget::Limit::States);
     return nullptr;
@@ -64,16 +64,16 @@ LLVM_ATTRIBUTE_NOINLINE const AutomatonProduct::Moves *AutomatonProduct::learnMo
   for (const RunAutomaton::Move &move : *found)
     moves.resize(std::max<size_t>(moves.size(), move.target + 1));
   Moves &kept = moves[from][uint64_t(letter) << 32 | valuation] = std::move(*found);
-  return fitRecords() ? &kept : nullptr;
+  return growRecords() ? &kept : nullptr;
 }
 
 inline bool AutomatonProduct::addEdges(uint32_t from, uint32_t letter, StateId target, Duties open) {
   uint32_t &head = *recordOf(target);
   if ((head & ~IsExpanded) == 0)
-    head |= judge.valuationOf(numbered.vector(target)) + 1;
+    head |= runAutomaton.valuationOf(numberedStates.vector(target)) + 1;
   uint32_t valuation = (head & ~IsExpanded) - 1;
   auto known = moves[from].find(uint64_t(letter) << 32 | valuation);
-  const Moves *all = known != moves[from].end() ? &known->second : learnMoves(from, letter, valuation);
+  const Moves *all = known != moves[from].end() ? &known->second : cacheMoves(from, letter, valuation);
   if (!all)
     return false;
   for (const RunAutomaton::Move &move : *all)
@@ -85,15 +85,15 @@ std::optional<ArrayRef<AutomatonProduct::Edge>> AutomatonProduct::edgesOf(Pair p
   if (!expand(pair.state))
     return std::nullopt;
   Duties due = 0;
-  for (const Transition &step : numbered.successors()) {
-    if ((step.action >= kinds.size() || !kinds[step.action]) && !learnKind(step.action))
+  for (const Transition &step : numberedStates.successors()) {
+    if ((step.action >= kinds.size() || !kinds[step.action]) && !cacheKind(step.action))
       return std::nullopt;
     due |= kinds[step.action]->due;
     if (step.target != ErrorState)
       __builtin_prefetch(recordOf(step.target));
   }
   edges.clear();
-  for (const Transition &step : numbered.successors()) {
+  for (const Transition &step : numberedStates.successors()) {
     const RunAutomaton::StepKind &kind = *kinds[step.action];
     if (step.target == ErrorState)
       reachesError = true;
@@ -105,7 +105,7 @@ std::optional<ArrayRef<AutomatonProduct::Edge>> AutomatonProduct::edgesOf(Pair p
   return edges;
 }
 
-StateGraph AutomatonProduct::graphAmong(ArrayRef<StateId> members) {
+StateGraph AutomatonProduct::subgraphOf(ArrayRef<StateId> members) {
   std::vector<StateId> order{0};
   DenseMap<uint64_t, uint32_t> numbers{{0, 0}};
   for (StateId state : members)
@@ -115,12 +115,12 @@ StateGraph AutomatonProduct::graphAmong(ArrayRef<StateId> members) {
   graph.words = product.words();
   graph.isPart = true;
   for (StateId state : order) {
-    if (!numbered.expandTargets(state)) {
+    if (!numberedStates.expandTargets(state)) {
       graph.limit = Budget::Limit::Memory;
       break;
     }
-    graph.vectors.insert(graph.vectors.end(), numbered.vector(state), numbered.vector(state) + graph.words);
-    for (const Transition &step : numbered.successors()) {
+    graph.vectors.insert(graph.vectors.end(), numberedStates.vector(state), numberedStates.vector(state) + graph.words);
+    for (const Transition &step : numberedStates.successors()) {
       auto number = numbers.find(step.target);
       graph.transitions.push_back({step.action, number == numbers.end() ? ErrorState : number->second});
     }

@@ -23,10 +23,11 @@ public:
     Duties open;
   };
 
-  AutomatonProduct(const NextState &source, RunAutomaton &judge, const RunSearchOptions &options, const Budget &budget)
-      : product(source), judge(judge), options(options), budget(budget),
-        numbered(product, budget, {.jobs = options.jobs}) {
-    numbered.storeActions();
+  AutomatonProduct(const NextState &source, RunAutomaton &runAutomaton, const RunSearchOptions &options,
+                   const Budget &budget)
+      : product(source), runAutomaton(runAutomaton), options(options), budget(budget),
+        numberedStates(product, budget, {.jobs = options.jobs}) {
+    numberedStates.storeActions();
   }
 
   /// Return the initial pair, and the edges of a pair. Both set `limit` if they fail. The edges are valid until the
@@ -35,14 +36,14 @@ public:
   std::optional<llvm::ArrayRef<Edge>> edgesOf(Pair pair);
   /// Returns the mark of a pair, which is initially 0. The reference is valid until the next call of any function.
   uint32_t &markOf(Pair pair) {
-    return pair.automaton + 1 < width ? recordOf(pair.state)[pair.automaton + 1] : otherMarks[pair.key()];
+    return pair.automaton + 1 < recordWidth ? recordOf(pair.state)[pair.automaton + 1] : otherMarks[pair.key()];
   }
   /// Returns the subgraph of the zero vector and these states, which may repeat.
-  StateGraph graphAmong(llvm::ArrayRef<StateId> members);
+  StateGraph subgraphOf(llvm::ArrayRef<StateId> members);
 
-  NumberedProduct<0> &states() { return numbered; }
-  size_t bytes() const { return numbered.bytes() + records.bytes() + otherMarks.getMemorySize(); }
-  bool hasExpandedAll() const { return expanded == numbered.size(); }
+  NumberedProduct<0> &states() { return numberedStates; }
+  size_t bytes() const { return numberedStates.bytes() + records.bytes() + otherMarks.getMemorySize(); }
+  bool hasExpandedAll() const { return expandedCount == numberedStates.size(); }
 
   Budget::Limit limit = Budget::Limit::None;
   bool reachesError = false;
@@ -53,27 +54,27 @@ private:
   static constexpr uint32_t IsExpanded = uint32_t(1) << 31;
   using Moves = std::vector<RunAutomaton::Move>;
 
-  uint32_t *recordOf(StateId state) { return records.as<uint32_t>() + state * width; }
+  uint32_t *recordOf(StateId state) { return records.as<uint32_t>() + state * recordWidth; }
   bool fail(Budget::Limit reached) {
     limit = reached;
     return false;
   }
-  bool fitRecords();
+  bool growRecords();
   bool expand(StateId state);
-  bool learnKind(Action action);
-  const Moves *learnMoves(uint32_t from, uint32_t letter, uint32_t valuation);
+  bool cacheKind(Action action);
+  const Moves *cacheMoves(uint32_t from, uint32_t letter, uint32_t valuation);
   bool addEdges(uint32_t from, uint32_t letter, StateId target, Duties open);
 
   Product product;
-  RunAutomaton &judge;
+  RunAutomaton &runAutomaton;
   RunSearchOptions options;
   const Budget &budget;
-  NumberedProduct<0> numbered;
+  NumberedProduct<0> numberedStates;
   /// For each state, a word with IsExpanded and its valuation plus 1, followed by the marks of its first pairs.
   PageBuffer records;
-  size_t width = 1, capacity = 0;
+  size_t recordWidth = 1, capacity = 0;
   llvm::DenseMap<uint64_t, uint32_t> otherMarks;
-  uint64_t expanded = 0;
+  uint64_t expandedCount = 0;
   std::vector<std::optional<RunAutomaton::StepKind>> kinds; ///< The cached kind of each action.
   /// The cached moves of each automaton state, by letter and valuation.
   std::vector<llvm::DenseMap<uint64_t, Moves>> moves{1};

@@ -37,7 +37,7 @@ llvm::ArrayRef<uint64_t> CompactStore::Worker::drain(SuccessorBuffer &buffer) {
 }
 
 /// Returns the shortened keys under which the table stores these states.
-llvm::ArrayRef<uint64_t> CompactStore::Worker::shorten(llvm::ArrayRef<uint64_t> whole) {
+llvm::ArrayRef<uint64_t> CompactStore::Worker::shortenKeys(llvm::ArrayRef<uint64_t> whole) {
   shortKeys.resize_for_overwrite(whole.size());
   // The root of a tree is a pair of numbers. Number the pairs in growing squares (a pairing function), so that two
   // small numbers give a short key.
@@ -56,7 +56,7 @@ llvm::ArrayRef<uint64_t> CompactStore::Worker::shorten(llvm::ArrayRef<uint64_t> 
 
 /// Removes the keys that this worker has inserted recently. Adjacent states in the queue share many successors, and a
 /// small cache finds these much faster than the table.
-void CompactStore::Worker::dropRecent() {
+void CompactStore::Worker::dropRecentKeys() {
   constexpr unsigned Bits = 13;
   if (store.size(number) >> Bits == 0)
     return;
@@ -71,10 +71,10 @@ void CompactStore::Worker::dropRecent() {
 
 bool CompactStore::Worker::insert(SuccessorBuffer &buffer, const Budget &budget) {
   if (!drain(buffer).empty())
-    dropRecent();
+    dropRecentKeys();
   size_t count = keys.size();
   isNew.resize_for_overwrite(count);
-  if (store.isExhausted() || !store.table.insert(shorten(keys), store.level, isNew.data(), budget))
+  if (store.isExhausted() || !store.table.insert(shortenKeys(keys), store.level, isNew.data(), budget))
     return false;
   size_t kept = 0;
   for (size_t i = 0; i < count; ++i) {
@@ -109,17 +109,17 @@ size_t CompactStore::size() const {
 void CompactStore::beginLevel() {
   ++level;
   for (Queue &queue : queues) {
-    queue.present.swap(queue.next);
+    queue.currentLevel.swap(queue.next);
     queue.next.clear();
     queue.begin = std::exchange(queue.end, queue.count);
   }
 }
 
-void CompactStore::forget(unsigned worker, size_t first, size_t last) {
+void CompactStore::releaseKeys(unsigned worker, size_t first, size_t last) {
   Queue &queue = queues[worker];
   while (first < last) {
     size_t at = first - queue.begin, done = std::min(last - first, keysInPage - at % keysInPage);
-    Page &page = queue.present[at / keysInPage];
+    Page &page = queue.currentLevel[at / keysInPage];
     if (__atomic_sub_fetch(&page.count, done, __ATOMIC_ACQ_REL) == 0)
       pool.giveBack(page.keys);
     first += done;

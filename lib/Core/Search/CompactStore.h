@@ -31,7 +31,7 @@ public:
     const uint64_t *load(uint64_t key) {
       if (tree)
         return tree->unfold(key);
-      return store.words > 1 ? store.codes->decode(key, decoded) : &(loaded = key);
+      return store.words > 1 ? store.codes->decode(key, decoded) : &(loadedKey = key);
     }
     Room stage(SuccessorBuffer &buffer, size_t first, const Budget &budget) {
       return tree ? tree->stage(buffer, first, budget) : Room::Enough;
@@ -44,7 +44,7 @@ public:
     llvm::ArrayRef<uint64_t> drain(SuccessorBuffer &buffer);
     /// Sets `isTaken[i]` to whether a state is of this level and has not been taken before.
     void take(llvm::ArrayRef<uint64_t> candidates, size_t ownLevel, uint8_t *isTaken) {
-      store.table.take(shorten(candidates), ownLevel, isTaken);
+      store.table.take(shortenKeys(candidates), ownLevel, isTaken);
     }
     template <typename OnTransition> Room flush(SuccessorBuffer &buffer, const Budget &budget, OnTransition) {
       if (Room room = compress(buffer, budget); room != Room::Enough)
@@ -53,13 +53,13 @@ public:
     }
 
   private:
-    llvm::ArrayRef<uint64_t> shorten(llvm::ArrayRef<uint64_t> whole);
-    void dropRecent();
+    llvm::ArrayRef<uint64_t> shortenKeys(llvm::ArrayRef<uint64_t> whole);
+    void dropRecentKeys();
     bool insert(SuccessorBuffer &buffer, const Budget &budget);
 
     CompactStore &store;
     unsigned number;
-    uint64_t loaded = 0;
+    uint64_t loadedKey = 0;
     VectorCodes::Decoded decoded;
     std::optional<VectorTree::Worker> tree;
     llvm::SmallVector<uint64_t> keys, shortKeys;
@@ -74,13 +74,13 @@ public:
   uint64_t state(unsigned worker, size_t n) const {
     const Queue &queue = queues[worker];
     n -= queue.begin;
-    return llvm::support::endian::read64le(queue.present[n / keysInPage].keys + n % keysInPage * keyBytes) &
+    return llvm::support::endian::read64le(queue.currentLevel[n / keysInPage].keys + n % keysInPage * keyBytes) &
            ~uint64_t(0) >> (64 - 8 * keyBytes);
   }
   /// Makes the states found since the last call the current level.
   void beginLevel();
   /// Releases the keys of these states of a worker, which must not be asked for again.
-  void forget(unsigned worker, size_t first, size_t last);
+  void releaseKeys(unsigned worker, size_t first, size_t last);
   /// Returns how many successors to insert at once. With several threads the batches are larger, so that they seldom
   /// lock.
   size_t batchSize() const { return queues.size() == 1 ? 512 : 8192; }
@@ -103,7 +103,7 @@ private:
   };
   /// The states that one worker has found. All workers read the current level, while the owner writes the next.
   struct Queue {
-    alignas(64) std::vector<Page> present;
+    alignas(64) std::vector<Page> currentLevel;
     size_t begin = 0, end = 0;
     alignas(64) std::vector<Page> next;
     std::atomic<size_t> count{0};

@@ -50,17 +50,17 @@ std::unique_ptr<CompositionalReducer> takeTurns(GroupBuilder &builder, llvm::Arr
     size_t left = runner->reducer->groupCount();
     if (left < fewest) {
       fewest = left;
-      builder.meter.budget.progress({builder.totals.states, builder.totals.transitions, 0, 0,
+      builder.meter.budget.progress({builder.totalCounts.states, builder.totalCounts.transitions, 0, 0,
                                      std::to_string(components - left + (left < components)) + " of " +
                                          std::to_string(components) + " components composed"});
     }
     Work work = builder.meter.spent();
-    SearchStatistics before = builder.totals;
+    SearchStatistics before = builder.totalCounts;
     if (step(*runner->reducer))
       return std::move(runner->reducer);
     runner->work += builder.meter.spent() - work;
-    runner->states +=
-        std::max(builder.totals.states - before.states, (builder.totals.transitions - before.transitions) / 8);
+    runner->states += std::max(builder.totalCounts.states - before.states,
+                               (builder.totalCounts.transitions - before.transitions) / 8);
     bool isStuck = std::exchange(builder.exceededStateLimit, false) && runner->reducer->groupCount() == left;
     if (isStuck || (maxStates != 0 && runner->states > maxStates))
       runners.erase(runner);
@@ -76,7 +76,7 @@ Network networkOf(const CompositionalReducer &reducer, GroupBuilder &builder) {
   const Alphabet &numbers = builder.common.alphabet();
   Network network;
   network.table = numbers.table();
-  std::vector<Action> own(builder.common.markCount());
+  std::vector<Action> own(builder.common.actionCount());
   for (const Group *group : reducer.groups()) {
     std::vector<LabelId> labels;
     own[builder.common.endMark()] = TauAction;
@@ -102,10 +102,10 @@ Network networkOf(const CompositionalReducer &reducer, GroupBuilder &builder) {
 }
 
 /// Searches the product of the groups directly, with a state limit derived from the strategy's cap. Each goal that the
-/// search decides is removed from `builder.wants`.
+/// search decides is removed from `builder.activeGoals`.
 void searchGroups(const CompositionalReducer &reducer, GroupBuilder &builder, const SafetyOptions &options,
                   SafetySearch &result) {
-  ReductionGoals &wants = builder.wants;
+  ReductionGoals &activeGoals = builder.activeGoals;
   // Allow fewer states if there are more groups, since each state costs more. The last two groups get the full limit,
   // because no other composition is left to try.
   size_t groups = reducer.groupCount();
@@ -117,12 +117,12 @@ void searchGroups(const CompositionalReducer &reducer, GroupBuilder &builder, co
     work += more;
     return true;
   };
-  SafetySearch found =
-      searchSafety(networkOf(reducer, builder),
-                   {wants.error, wants.deadlock, options.stopAtFirst, maxStates, 1, options.compress}, counted);
+  SafetySearch found = searchSafety(
+      networkOf(reducer, builder),
+      {activeGoals.error, activeGoals.deadlock, options.stopAtFirst, maxStates, 1, options.compress}, counted);
   builder.meter.note(work);
-  builder.totals.states += found.statistics.states;
-  builder.totals.transitions += found.statistics.transitions;
+  builder.totalCounts.states += found.statistics.states;
+  builder.totalCounts.transitions += found.statistics.transitions;
   builder.exceededStateLimit |= found.limit == Budget::Limit::Memory && groups <= 2;
 
   auto refine = [&](const std::optional<SafetySearch::Finding> &rough, RunRefiner::Ending ending,
@@ -136,10 +136,10 @@ void searchGroups(const CompositionalReducer &reducer, GroupBuilder &builder, co
     }
     isWanted &= rough ? !finding : found.limit != Budget::Limit::None;
   };
-  refine(found.error, RunRefiner::Ending::Error, result.error, wants.error);
-  refine(found.deadlock, RunRefiner::Ending::Deadlock, result.deadlock, wants.deadlock);
+  refine(found.error, RunRefiner::Ending::Error, result.error, activeGoals.error);
+  refine(found.deadlock, RunRefiner::Ending::Deadlock, result.deadlock, activeGoals.deadlock);
   if (options.stopAtFirst && (result.error || result.deadlock))
-    wants.error = wants.deadlock = false;
+    activeGoals.error = activeGoals.deadlock = false;
 }
 
 SafetySearch reduceAndSearch(const CommonAlphabet &common, const SafetyOptions &options, const ReductionGoals &goals,
@@ -147,7 +147,7 @@ SafetySearch reduceAndSearch(const CommonAlphabet &common, const SafetyOptions &
                              CompositionalStatistics *statistics) {
   GroupBuilder builder(common, goals, budget);
   SafetySearch result;
-  auto isDecided = [&] { return !builder.wants.error && !builder.wants.deadlock; };
+  auto isDecided = [&] { return !builder.activeGoals.error && !builder.activeGoals.deadlock; };
   auto step = [&](CompositionalReducer &reducer) {
     if (!isDecided() && (reducer.groupCount() <= 2 || !reducer.composeTwo()) && !builder.meter.isStopped()) {
       searchGroups(reducer, builder, options, result);
@@ -157,7 +157,7 @@ SafetySearch reduceAndSearch(const CommonAlphabet &common, const SafetyOptions &
   };
   if (!takeTurns(builder, strategies, options.maxStates, step))
     result.limit = builder.meter.limit();
-  result.statistics = builder.totals;
+  result.statistics = builder.totalCounts;
   if (statistics)
     *statistics = builder.statistics;
   return result;
@@ -242,7 +242,7 @@ ProjectedNetwork project(const Network &network, llvm::ArrayRef<LabelId> seen, u
                          llvm::ArrayRef<Strategy> strategies, const Budget &budget) {
   auto common = std::make_shared<const CommonAlphabet>(network);
   ReductionGoals goals;
-  goals.seen.resize(common->markCount());
+  goals.seen.resize(common->actionCount());
   llvm::DenseSet<LabelId> wanted(seen.begin(), seen.end());
   for (Action action = 1; action < common->endMark(); ++action)
     goals.seen[action] = wanted.contains(network.visible(common->label(action)));
@@ -252,7 +252,7 @@ ProjectedNetwork project(const Network &network, llvm::ArrayRef<LabelId> seen, u
       reducer.raiseCap();
     return reducer.groupCount() == 1;
   });
-  ProjectedNetwork result{{}, {}, winner ? Budget::Limit::None : builder.meter.limit(), builder.totals};
+  ProjectedNetwork result{{}, {}, winner ? Budget::Limit::None : builder.meter.limit(), builder.totalCounts};
   if (!winner)
     return result;
   std::vector<GroupRef> history = winner->history();

@@ -68,15 +68,15 @@ const Group::Label &Group::label(Action action) const {
 }
 
 PairSteps::PairSteps(const CommonAlphabet &common) {
-  for (Action a = 0; a < common.markCount(); ++a)
-    fates.push_back({a, a, false});
+  for (Action a = 0; a < common.actionCount(); ++a)
+    labelMappings.push_back({a, a, false});
 }
 
 void PairSteps::selectGroup(const Group &group) {
   left = &group.left->lts;
   right = group.right ? &group.right->lts : nullptr;
-  for (const LabelMapping &fate : group.fates)
-    fates[fate.label] = fate;
+  for (const LabelMapping &fate : group.labelMappings)
+    labelMappings[fate.label] = fate;
 }
 
 //===----------------------------------------------------------------------===//
@@ -84,10 +84,11 @@ void PairSteps::selectGroup(const Group &group) {
 //===----------------------------------------------------------------------===//
 
 GroupBuilder::GroupBuilder(const CommonAlphabet &alphabet, ReductionGoals goals, const Budget &budget)
-    : common(alphabet), wants(std::move(goals)), meter(budget), steps(alphabet), positionOf(alphabet.markCount()) {
-  cheap.onWork = [this](Work work) { return meter.spend(work); };
+    : common(alphabet), activeGoals(std::move(goals)), meter(budget), steps(alphabet),
+      positionOf(alphabet.actionCount()) {
+  meteredBudget.onWork = [this](Work work) { return meter.spend(work); };
   meter.stop(budget.exceeded());
-  meter.spend(1000 * Work(common.markCount()));
+  meter.spend(1000 * Work(common.actionCount()));
 }
 
 GroupRef GroupBuilder::leaf(uint32_t component) {
@@ -97,7 +98,7 @@ GroupRef GroupBuilder::leaf(uint32_t component) {
   for (Action a : common.labelsOf(component))
     group->labels.push_back({a});
   meter.spend(1000 + 10 * group->size() + 100 * group->labels.size());
-  describe(*group);
+  summarizeGroup(*group);
   return group;
 }
 
@@ -189,7 +190,7 @@ std::optional<Lts> PairProduct::build(NeighborConstraint &restraint, const Alpha
       if (!places.empty() && restraint.after(places[s], a) == 0)
         isRestrained = true;
       else
-        transitions.push_back({steps.becomes(a), numberOf(l, r)});
+        transitions.push_back({steps.newLabel(a), numberOf(l, r)});
     });
     transitionCount = transitions.size();
     if (!mayGoOn(looked, transitionCount - rowStart.back()))
@@ -210,8 +211,8 @@ bool GroupBuilder::compose(Group &group, const Neighbors &neighbors, size_t cap)
   std::optional<Lts> lts = product.build(restraint, common.alphabet());
   if (group.right) {
     ++statistics.steps;
-    totals.states += product.states.size();
-    totals.transitions += product.transitionCount;
+    totalCounts.states += product.states.size();
+    totalCounts.transitions += product.transitionCount;
     exceededStateLimit |= product.exceededStateLimit;
   } else if (product.exceededStateLimit) {
     meter.stop(Budget::Limit::Memory);
@@ -220,7 +221,7 @@ bool GroupBuilder::compose(Group &group, const Neighbors &neighbors, size_t cap)
     return false;
   group.lts = std::move(*lts);
   group.isRestrained = product.isRestrained;
-  if (wants.keepsRuns()) {
+  if (activeGoals.keepsInfiniteRuns()) {
     group.stateOf.reserve(product.states.size());
     for (auto [s, pair] : llvm::enumerate(product.states))
       group.stateOf[pairOf(pair.first, pair.second)] = s;
@@ -232,24 +233,24 @@ bool GroupBuilder::compose(Group &group, const Neighbors &neighbors, size_t cap)
   return true;
 }
 
-GroupRef GroupBuilder::combine(GroupRef left, GroupRef right, std::vector<LabelMapping> fates,
+GroupRef GroupBuilder::combine(GroupRef left, GroupRef right, std::vector<LabelMapping> labelMappings,
                                const Neighbors &neighbors, size_t cap) {
   auto group = std::make_shared<Group>();
   group->left = std::move(left);
   group->right = std::move(right);
-  group->fates = std::move(fates);
-  for (const LabelMapping &fate : group->fates)
-    if (fate.becomes == fate.label)
+  group->labelMappings = std::move(labelMappings);
+  for (const LabelMapping &fate : group->labelMappings)
+    if (fate.newLabel == fate.label)
       group->labels.push_back({fate.label});
   if (!compose(*group, neighbors, cap) || !minimize(*group))
     return nullptr;
-  describe(*group);
+  summarizeGroup(*group);
   return group;
 }
 
-/// Fills in the group's flags, and each label's transition count and Group::Label::twin. Labels with the same
-/// transitions are found by hashing, and then verified.
-void GroupBuilder::describe(Group &group) {
+/// Fills in the group's flags, and each label's transition count and Group::Label::equivalentLabel. Labels with the
+/// same transitions are found by hashing, and then verified.
+void GroupBuilder::summarizeGroup(Group &group) {
   const Lts &lts = group.lts;
   meter.spend(10 * group.size() + 40 * group.labels.size());
   for (auto [position, label] : llvm::enumerate(group.labels))
@@ -270,17 +271,18 @@ void GroupBuilder::describe(Group &group) {
   bool hasTwins = false;
   for (auto [label, hash] : llvm::zip(group.labels, hashes)) {
     if (!isLabel(label.action))
-      label.twin = label.action;
+      label.equivalentLabel = label.action;
     else if (label.transitions != 0)
-      label.twin = firstWith.try_emplace({hash, label.transitions}, label.action).first->second;
-    hasTwins |= label.twin != label.action && label.twin != Blocked;
+      label.equivalentLabel = firstWith.try_emplace({hash, label.transitions}, label.action).first->second;
+    hasTwins |= label.equivalentLabel != label.action && label.equivalentLabel != Blocked;
   }
   for (StateId s = 0; hasTwins && s < lts.stateCount(); ++s)
     for (const Transition &t : lts.successors(s))
       if (isLabel(t.action))
-        if (Action &twin = group.labels[positionOf[t.action]].twin;
-            twin != t.action && !llvm::binary_search(lts.successors(s), Transition{twin, t.target}))
-          twin = t.action;
+        if (Action &equivalentLabel = group.labels[positionOf[t.action]].equivalentLabel;
+            equivalentLabel != t.action &&
+            !llvm::binary_search(lts.successors(s), Transition{equivalentLabel, t.target}))
+          equivalentLabel = t.action;
 }
 
 } // namespace tenon::detail

@@ -33,7 +33,7 @@ struct ReductionGoals {
   /// marked.
   llvm::BitVector seen = {};
 
-  bool keepsRuns() const { return !seen.empty(); }
+  bool keepsInfiniteRuns() const { return !seen.empty(); }
 };
 
 /// The labels and components of a network as the reduction sees them.
@@ -47,7 +47,7 @@ public:
   const Alphabet &alphabet() const { return actions; }
   Action endMark() const { return labelCount + 1; }
   Action divergenceMark() const { return labelCount + 2; }
-  Action markCount() const { return labelCount + 3; } ///< The number of all actions, including tau.
+  Action actionCount() const { return labelCount + 3; } ///< The number of all actions, including tau.
   /// Returns the network's label for an action that is not a mark.
   LabelId label(Action action) const { return names.label(action); }
   std::optional<Action> action(LabelId label) const { return names.find(label); }
@@ -89,8 +89,8 @@ constexpr Action Blocked = ~Action(0);
 /// How a composition relabels one label of its parts.
 struct LabelMapping {
   Action label;
-  Action becomes; ///< The label itself, tau, Blocked, or a label that no other group can distinguish from it.
-  bool isShared;  ///< True if both parts have the label.
+  Action newLabel; ///< The label itself, tau, Blocked, or a label that no other group can distinguish from it.
+  bool isShared;   ///< True if both parts have the label.
   friend bool operator==(const LabelMapping &, const LabelMapping &) = default;
 };
 
@@ -98,13 +98,13 @@ struct LabelMapping {
 struct Group {
   struct Label {
     Action action;
-    Action twin = Blocked; ///< The least label with exactly the same transitions, or Blocked if it has none.
+    Action equivalentLabel = Blocked; ///< The least label with exactly the same transitions, or Blocked if it has none.
     size_t transitions = 0;
   };
 
   std::optional<uint32_t> component;
   std::shared_ptr<const Group> left, right;
-  std::vector<LabelMapping> fates;
+  std::vector<LabelMapping> labelMappings;
   std::vector<Label> labels; ///< Sorted. Includes the end mark if that is shared.
   Lts lts;
   bool hasError = false;
@@ -126,7 +126,7 @@ public:
   /// Switches to a group, in time proportional to its labels.
   void selectGroup(const Group &group);
 
-  Action becomes(Action action) const { return fates[action].becomes; }
+  Action newLabel(Action action) const { return labelMappings[action].newLabel; }
   /// Calls `emit(action, leftMoves, rightMoves, leftTarget, rightTarget)` with the actions as the parts call them.
   /// ErrorState as one target means that the pair goes to ERROR. Returns how many transitions it has looked at.
   template <typename Emit> size_t expand(StateId l, StateId r, Emit emit) const {
@@ -136,12 +136,12 @@ public:
     const Transition *other = rightRow.begin();
     auto rightAloneBelow = [&](Action bound) {
       for (; other != rightRow.end() && other->action < bound; ++other)
-        if (const LabelMapping &fate = fates[other->action]; !fate.isShared && fate.becomes != Blocked)
+        if (const LabelMapping &fate = labelMappings[other->action]; !fate.isShared && fate.newLabel != Blocked)
           emit(other->action, false, true, l, other->target);
     };
     for (const Transition &t : leftRow) {
-      const LabelMapping &fate = fates[t.action];
-      if (fate.becomes == Blocked)
+      const LabelMapping &fate = labelMappings[t.action];
+      if (fate.newLabel == Blocked)
         continue;
       rightAloneBelow(t.action);
       if (!fate.isShared)
@@ -156,7 +156,7 @@ public:
 
 private:
   const Lts *left = nullptr, *right = nullptr;
-  std::vector<LabelMapping> fates; ///< The mapping of each action.
+  std::vector<LabelMapping> labelMappings; ///< The mapping of each action.
 };
 
 /// The other groups that share labels with a group under construction.
@@ -173,14 +173,14 @@ public:
   GroupRef leaf(uint32_t component);
   /// Returns null if the budget runs out, or if the product has more than `cap` states and transitions. `right` may be
   /// null. The `neighbors` restrain the product.
-  GroupRef combine(GroupRef left, GroupRef right, std::vector<LabelMapping> fates, const Neighbors &neighbors,
+  GroupRef combine(GroupRef left, GroupRef right, std::vector<LabelMapping> labelMappings, const Neighbors &neighbors,
                    size_t cap);
 
   const CommonAlphabet &common;
-  ReductionGoals wants; ///< The goals that are still undecided. A goal may be dropped at any time.
+  ReductionGoals activeGoals; ///< The goals that are still undecided. A goal may be dropped at any time.
   WorkMeter meter;
   CompositionalStatistics statistics;
-  SearchStatistics totals;
+  SearchStatistics totalCounts;
   bool exceededStateLimit =
       false; ///< True if a product had more states than the budget allows. Another order may still work.
 
@@ -188,10 +188,11 @@ private:
   /// These three set the group's LTS, and return false at a limit.
   bool compose(Group &group, const Neighbors &neighbors, size_t cap);
   bool minimize(Group &group);
-  bool divide(Group &group, llvm::Expected<Partition> classes);
-  void describe(Group &group);
+  bool applyQuotient(Group &group, llvm::Expected<Partition> classes);
+  void summarizeGroup(Group &group);
 
-  Budget cheap; ///< A budget that spends from `meter`. Polling it costs almost nothing, so it suits many small runs.
+  Budget meteredBudget; ///< A budget that spends from `meter`. Polling it costs almost nothing, so it suits many small
+                        ///< runs.
   PairSteps steps;
   std::vector<uint32_t> positionOf; ///< Scratch space, indexed by action.
 };

@@ -36,7 +36,7 @@ Components silentCyclesOf(const Lts &lts) {
 
 /// Contracts each silent cycle to one state, and gives it the divergence mark if no silent step leaves it. Otherwise
 /// the state is unstable anyway. If deadlock is not a goal, states that reach ERROR silently are replaced by ERROR.
-Lts contracted(const Lts &lts, const CommonAlphabet &common, const ReductionGoals &wants) {
+Lts contracted(const Lts &lts, const CommonAlphabet &common, const ReductionGoals &activeGoals) {
   Components cycles = silentCyclesOf(lts);
   std::vector<StateId> firstMember(cycles.count(), None), nextMember(lts.stateCount());
   for (StateId s = 0; s < lts.stateCount(); ++s)
@@ -53,23 +53,23 @@ Lts contracted(const Lts &lts, const CommonAlphabet &common, const ReductionGoal
         StateId target = nodeOf(t.target);
         if (t.action == common.divergenceMark() || (t.action == TauAction && target == node)) {
           diverges = true;
-        } else if (wants.deadlock || t.action != common.endMark()) {
+        } else if (activeGoals.deadlock || t.action != common.endMark()) {
           transitions.push_back({t.action, target});
           leaves |= t.action == TauAction;
-          if (t.action == TauAction && !wants.deadlock && (target == ErrorState || fails[target]))
+          if (t.action == TauAction && !activeGoals.deadlock && (target == ErrorState || fails[target]))
             fails[node] = true;
         }
       }
     if (fails[node]) {
       transitions.resize(rowStart.back());
       transitions.push_back({TauAction, ErrorState});
-    } else if (wants.deadlock && diverges && !leaves) {
+    } else if (activeGoals.deadlock && diverges && !leaves) {
       transitions.push_back({common.divergenceMark(), node});
     }
     rowStart.push_back(transitions.size());
   }
   for (Transition &t : transitions)
-    if (!wants.deadlock && t.target != ErrorState && fails[t.target])
+    if (!activeGoals.deadlock && t.target != ErrorState && fails[t.target])
       t.target = ErrorState;
   return LtsBuilder::fromRows("", common.alphabet(), std::move(rowStart), std::move(transitions), std::nullopt,
                               LtsBuilder::Keep::Reachable, cycles.of[Lts::initial()]);
@@ -131,7 +131,7 @@ private:
 
 StateId NormalForm::stateOfClosure(llvm::ArrayRef<StateId> states) {
   Subsets::Id set = subsets.close(states);
-  const Subsets::Effort &effort = subsets.lastEffort();
+  const Subsets::ClosureCost &effort = subsets.lastClosureCost();
   meter.spend(effort.silentSteps / 2 + 2 * effort.states.size() + 8);
   if (set == stateOf.size())
     stateOf.push_back(result.addState());
@@ -205,17 +205,17 @@ void NormalForm::addState(StateId state, llvm::ArrayRef<Transition> steps, llvm:
 
 /// Replaces the group's LTS by its quotient. If infinite runs are preserved, each state keeps the number of its class,
 /// because RunRefiner must later reach given states.
-bool GroupBuilder::divide(Group &group, llvm::Expected<Partition> classes) {
+bool GroupBuilder::applyQuotient(Group &group, llvm::Expected<Partition> classes) {
   std::optional<Partition> found = llvm::expectedToOptional(std::move(classes));
   if (!found)
     return false;
-  if (found->blockCount == group.lts.stateCount() && !found->errorBlock && !wants.keepsRuns())
+  if (found->blockCount == group.lts.stateCount() && !found->errorBlock && !activeGoals.keepsInfiniteRuns())
     return true;
   for (auto &entry : group.stateOf)
     entry.second = found->blockOf[entry.second];
   meter.spend(15 * (group.size() + group.stateOf.size()));
   group.lts = quotient(group.lts, *found, /*silentInside=*/true,
-                       wants.keepsRuns() ? LtsBuilder::Keep::All : LtsBuilder::Keep::Reachable);
+                       activeGoals.keepsInfiniteRuns() ? LtsBuilder::Keep::All : LtsBuilder::Keep::Reachable);
   return true;
 }
 
@@ -224,20 +224,21 @@ bool GroupBuilder::minimize(Group &group) {
   Lts &lts = group.lts;
   if (!meter.spend(50 * Work(lts.stateCount()) + 25 * lts.transitionCount()))
     return false;
-  lts = wants.keepsRuns() ? withCyclesMarked(lts, common) : contracted(lts, common, wants);
-  if (!divide(group, lts.hasTau() ? refineBySignatures(lts, Equivalence::Branching, cheap) : refineStrong(lts, cheap)))
+  lts = activeGoals.keepsInfiniteRuns() ? withCyclesMarked(lts, common) : contracted(lts, common, activeGoals);
+  if (!applyQuotient(group, lts.hasTau() ? refineBySignatures(lts, Equivalence::Branching, meteredBudget)
+                                         : refineStrong(lts, meteredBudget)))
     return false;
 
   Budget share;
-  share.inherit(cheap);
+  share.inherit(meteredBudget);
   share.limitWork(WorkPerMillisecond / 4 + SharePerTransition * lts.transitionCount());
-  if (wants.keepsRuns()) {
-    if (lts.hasTau() && divide(group, refineBySignatures(lts, Equivalence::Weak, share)))
+  if (activeGoals.keepsInfiniteRuns()) {
+    if (lts.hasTau() && applyQuotient(group, refineBySignatures(lts, Equivalence::Weak, share)))
       if (auto essential = llvm::expectedToOptional(essentialTransitions(lts, share, LtsBuilder::Keep::All)))
         lts = std::move(*essential);
   } else if (!lts.isDeterministic()) {
-    if (std::optional<Lts> normal = NormalForm(lts, common, wants.deadlock, share).build())
-      if (auto small = llvm::expectedToOptional(minimized(*normal, Equivalence::Strong, cheap));
+    if (std::optional<Lts> normal = NormalForm(lts, common, activeGoals.deadlock, share).build())
+      if (auto small = llvm::expectedToOptional(minimized(*normal, Equivalence::Strong, meteredBudget));
           small && small->stateCount() + small->transitionCount() < group.size())
         lts = std::move(*small);
   }

@@ -13,11 +13,12 @@ namespace tenon::detail {
 static constexpr size_t ManyHolders = 16;
 
 CompositionalReducer::CompositionalReducer(GroupBuilder &groupBuilder)
-    : builder(groupBuilder), slots(builder.common.network().components.size()), holders(builder.common.markCount()),
-      effects(holders.size()), blocked(holders.size()), known(std::make_shared<decltype(known)::element_type>()) {
+    : builder(groupBuilder), slots(builder.common.network().components.size()),
+      slotsByAction(builder.common.actionCount()), effectHashes(slotsByAction.size()), blocked(slotsByAction.size()),
+      compositionCache(std::make_shared<decltype(compositionCache)::element_type>()) {
   for (uint32_t slot = 0; slot < slots.size() && !builder.meter.isStopped(); ++slot) {
-    enter(slot, builder.leaf(slot));
-    stale.insert(slot);
+    addGroup(slot, builder.leaf(slot));
+    staleSlots.insert(slot);
   }
   refreshStale();
 }
@@ -35,7 +36,7 @@ std::vector<const Group *> CompositionalReducer::groups() const {
 //===----------------------------------------------------------------------===//
 
 static uint64_t effectOn(uint32_t slot, const Group::Label &label) {
-  return hashForSums(pairOf(slot, label.twin));
+  return hashForSums(pairOf(slot, label.equivalentLabel));
 }
 
 /// Turns a hash into a DenseMap key, avoiding the two largest values, which DenseMap reserves.
@@ -44,32 +45,32 @@ static uint64_t keyOf(uint64_t hash) {
 }
 
 bool CompositionalReducer::canHide(Action a) const {
-  return a != builder.common.endMark() && !(builder.wants.keepsRuns() && builder.wants.seen[a]);
+  return a != builder.common.endMark() && !(builder.activeGoals.keepsInfiniteRuns() && builder.activeGoals.seen[a]);
 }
 
 bool CompositionalReducer::areEquivalentOutside(Action a, Action b, uint32_t left, uint32_t right) const {
   auto outside = [&](Action action) {
-    return llvm::make_filter_range(holders[action], [=](uint32_t slot) { return slot != left && slot != right; });
+    return llvm::make_filter_range(slotsByAction[action], [=](uint32_t slot) { return slot != left && slot != right; });
   };
-  builder.meter.spend(40 * holders[a].size());
+  builder.meter.spend(40 * slotsByAction[a].size());
   return llvm::equal(outside(a), outside(b)) && llvm::all_of(outside(a), [&](uint32_t slot) {
-           return slots[slot].group->label(a).twin == slots[slot].group->label(b).twin;
+           return slots[slot].group->label(a).equivalentLabel == slots[slot].group->label(b).equivalentLabel;
          });
 }
 
 /// Decides how the composition of two slots relabels each of their labels. A label that no other group has is hidden.
 /// Labels with the same effect on all other groups are merged, which lets minimization merge states that differ only in
 /// who acts, such as which client holds a lock.
-std::vector<LabelMapping> CompositionalReducer::fatesOf(uint32_t left, uint32_t right) {
+std::vector<LabelMapping> CompositionalReducer::labelMappingsOf(uint32_t left, uint32_t right) {
   llvm::ArrayRef<Group::Label> ofLeft = slots[left].group->labels, ofRight;
   if (right != NoSlot)
     ofRight = slots[right].group->labels;
   builder.meter.spend(200 + 50 * (ofLeft.size() + ofRight.size()));
-  std::vector<LabelMapping> fates;
+  std::vector<LabelMapping> labelMappings;
   llvm::SmallDenseMap<uint64_t, Action, 32> firstWithEffect;
   while (!ofLeft.empty() || !ofRight.empty()) {
     Action a = std::min(ofLeft.empty() ? Blocked : ofLeft[0].action, ofRight.empty() ? Blocked : ofRight[0].action);
-    uint64_t effect = effects[a];
+    uint64_t effect = effectHashes[a];
     size_t inside = 0;
     for (auto [slot, labels] : {std::pair(left, &ofLeft), std::pair(right, &ofRight)})
       if (!labels->empty() && labels->front().action == a) {
@@ -77,91 +78,91 @@ std::vector<LabelMapping> CompositionalReducer::fatesOf(uint32_t left, uint32_t 
         *labels = labels->drop_front();
         ++inside;
       }
-    Action becomes = a;
+    Action newLabel = a;
     if (blocked[a])
-      becomes = Blocked;
-    else if (canHide(a) && holders[a].size() == inside)
-      becomes = TauAction;
+      newLabel = Blocked;
+    else if (canHide(a) && slotsByAction[a].size() == inside)
+      newLabel = TauAction;
     else if (canHide(a))
       if (Action first = firstWithEffect.try_emplace(keyOf(effect), a).first->second;
           first != a && areEquivalentOutside(first, a, left, right))
-        becomes = first;
-    fates.push_back({a, becomes, inside == 2});
+        newLabel = first;
+    labelMappings.push_back({a, newLabel, inside == 2});
   }
-  return fates;
+  return labelMappings;
 }
 
 /// Puts a group into a slot, and registers its labels. If the group has no stable state, deadlock is impossible, and
 /// that goal is dropped.
-void CompositionalReducer::enter(uint32_t slot, GroupRef group) {
-  slots[slot] = {std::move(group), made.size()};
+void CompositionalReducer::addGroup(uint32_t slot, GroupRef group) {
+  slots[slot] = {std::move(group), composedGroups.size()};
   const Group &entered = *slots[slot].group;
-  ++alive;
-  failing += entered.hasError;
+  ++liveGroupCount;
+  errorGroupCount += entered.hasError;
   builder.meter.spend(100 * entered.labels.size());
   for (const Group::Label &label : entered.labels)
     if (!blocked[label.action]) {
-      holders[label.action].insert(llvm::lower_bound(holders[label.action], slot), slot);
-      effects[label.action] += effectOn(slot, label);
-      ++slots[slot].openLabels;
+      slotsByAction[label.action].insert(llvm::lower_bound(slotsByAction[label.action], slot), slot);
+      effectHashes[label.action] += effectOn(slot, label);
+      ++slots[slot].liveLabelCount;
     }
   for (const Group::Label &label : entered.labels)
-    if (label.twin == Blocked)
+    if (label.equivalentLabel == Blocked)
       block(label.action);
-  if (!entered.hasStableState && !builder.wants.keepsRuns())
-    builder.wants.deadlock = false;
+  if (!entered.hasStableState && !builder.activeGoals.keepsInfiniteRuns())
+    builder.activeGoals.deadlock = false;
 }
 
-void CompositionalReducer::leave(uint32_t slot) {
+void CompositionalReducer::removeGroup(uint32_t slot) {
   GroupRef group = std::exchange(slots[slot].group, nullptr);
-  --alive;
-  failing -= group->hasError;
-  stale.erase(slot);
+  --liveGroupCount;
+  errorGroupCount -= group->hasError;
+  staleSlots.erase(slot);
   for (const Group::Label &label : group->labels)
     if (!blocked[label.action]) {
-      holders[label.action].erase(llvm::lower_bound(holders[label.action], slot));
-      effects[label.action] -= effectOn(slot, label);
+      slotsByAction[label.action].erase(llvm::lower_bound(slotsByAction[label.action], slot));
+      effectHashes[label.action] -= effectOn(slot, label);
     }
-  builder.meter.spend(10 * tooLarge.size());
-  std::erase_if(tooLarge, [&](const auto &pair) { return pair.first == slot || pair.second == slot; });
+  builder.meter.spend(10 * oversizedPairs.size());
+  std::erase_if(oversizedPairs, [&](const auto &pair) { return pair.first == slot || pair.second == slot; });
 }
 
 /// Marks an action as impossible in all groups. A group is minimized again only once it has lost about a quarter of its
 /// labels, so that this happens only a few times.
 void CompositionalReducer::block(Action action) {
   blocked.set(action);
-  for (uint32_t slot : std::exchange(holders[action], {})) {
+  for (uint32_t slot : std::exchange(slotsByAction[action], {})) {
     Slot &holder = slots[slot];
-    --holder.openLabels;
-    if (holder.group->label(action).transitions != 0 && 3 * ++holder.lostLabels >= holder.openLabels)
-      stale.insert(slot);
+    --holder.liveLabelCount;
+    if (holder.group->label(action).transitions != 0 && 3 * ++holder.blockedLabelCount >= holder.liveLabelCount)
+      staleSlots.insert(slot);
   }
 }
 
 void CompositionalReducer::replace(uint32_t left, uint32_t right, GroupRef group) {
-  leave(left);
+  removeGroup(left);
   if (right != NoSlot)
-    leave(right);
-  for (const LabelMapping &fate : group->fates)
-    if (fate.becomes != fate.label && fate.becomes != TauAction && fate.becomes != Blocked) {
+    removeGroup(right);
+  for (const LabelMapping &fate : group->labelMappings)
+    if (fate.newLabel != fate.label && fate.newLabel != TauAction && fate.newLabel != Blocked) {
       block(fate.label);
       ++builder.statistics.joinedLabels;
     }
-  made.push_back(group);
-  enter(left, std::move(group));
-  if (failing == 0 && !builder.wants.keepsRuns())
-    builder.wants.error = false;
-  if (credit != 0)
+  composedGroups.push_back(group);
+  addGroup(left, std::move(group));
+  if (errorGroupCount == 0 && !builder.activeGoals.keepsInfiniteRuns())
+    builder.activeGoals.error = false;
+  if (workUntilRerating != 0)
     addCandidatesWith(left, /*onlyEarlier=*/false);
 }
 
 void CompositionalReducer::refreshStale() {
   // Visit the stale slots in round-robin order, so that a group with many neighbors is minimized once after all of
   // them.
-  for (uint32_t slot = 0; !stale.empty() && !builder.meter.isStopped(); ++slot) {
-    auto next = stale.lower_bound(slot);
-    slot = next != stale.end() ? *next : *stale.begin();
-    if (GroupRef group = builder.combine(slots[slot].group, nullptr, fatesOf(slot, NoSlot), {}, SIZE_MAX / 2))
+  for (uint32_t slot = 0; !staleSlots.empty() && !builder.meter.isStopped(); ++slot) {
+    auto next = staleSlots.lower_bound(slot);
+    slot = next != staleSlots.end() ? *next : *staleSlots.begin();
+    if (GroupRef group = builder.combine(slots[slot].group, nullptr, labelMappingsOf(slot, NoSlot), {}, SIZE_MAX / 2))
       replace(slot, NoSlot, std::move(group));
   }
 }
@@ -182,7 +183,7 @@ struct CompositionalReducer::Link {
 
 /// Rates the composition of two slots by the strategy's order. A lower score is better.
 double CompositionalReducer::scoreOf(uint32_t left, uint32_t right, const Link &link) const {
-  auto [fewer, more] = std::minmax<double>({double(slots[left].openLabels), double(slots[right].openLabels)});
+  auto [fewer, more] = std::minmax<double>({double(slots[left].liveLabelCount), double(slots[right].liveLabelCount)});
   if (strategy.order == Strategy::Order::CloseLink)
     return -link.weight / std::max(fewer, 1.0);
   const Lts &l = slots[left].group->lts, &r = slots[right].group->lts;
@@ -207,7 +208,7 @@ void CompositionalReducer::addCandidatesWith(uint32_t slot, bool onlyEarlier) {
     Action a = label.action;
     if (blocked[a] || a == builder.common.endMark())
       continue;
-    llvm::ArrayRef<uint32_t> linked = holders[a];
+    llvm::ArrayRef<uint32_t> linked = slotsByAction[a];
     auto others = static_cast<double>(linked.size() - 1);
     if (linked.size() > ManyHolders) {
       size_t before = std::max<size_t>(llvm::lower_bound(linked, slot) - linked.begin(), 1) - 1;
@@ -227,14 +228,15 @@ void CompositionalReducer::addCandidatesWith(uint32_t slot, bool onlyEarlier) {
     }
     if (!canHide(a))
       continue;
-    uint32_t &last = lastWithEffect.try_emplace(keyOf(effects[a] - effectOn(slot, label)), slot).first->second;
+    uint32_t &last = lastWithEffect.try_emplace(keyOf(effectHashes[a] - effectOn(slot, label)), slot).first->second;
     if (uint32_t other = std::exchange(last, slot); other != slot && slots[other].group) {
       links[other].savedLabels += 1;
       links[other].weight += 1;
     }
   }
   for (const auto &[other, link] : links)
-    candidates.insert({scoreOf(slot, other, link), std::min(slot, other), std::max(slot, other), made.size()});
+    candidates.insert(
+        {scoreOf(slot, other, link), std::min(slot, other), std::max(slot, other), composedGroups.size()});
   builder.meter.spend(work + 300 * links.size());
 }
 
@@ -254,27 +256,27 @@ void CompositionalReducer::findCandidates() {
     llvm::stable_sort(bySize, [&](uint32_t a, uint32_t b) { return slots[a].group->size() < slots[b].group->size(); });
     for (size_t i = 1; i < bySize.size(); i += 2)
       candidates.insert(
-          {double(i), std::min(bySize[i - 1], bySize[i]), std::max(bySize[i - 1], bySize[i]), made.size()});
+          {double(i), std::min(bySize[i - 1], bySize[i]), std::max(bySize[i - 1], bySize[i]), composedGroups.size()});
     builder.meter.spend(200 * bySize.size());
   }
-  credit = 8 * (builder.meter.spent() - before);
+  workUntilRerating = 8 * (builder.meter.spent() - before);
 }
 
 /// Returns the groups that should restrain the product of two slots, those with the most shared labels first. A group
 /// that is far larger than the two would cost more than it saves, and is skipped.
-Neighbors CompositionalReducer::neighborsOf(uint32_t left, uint32_t right, llvm::ArrayRef<LabelMapping> fates) {
+Neighbors CompositionalReducer::neighborsOf(uint32_t left, uint32_t right, llvm::ArrayRef<LabelMapping> labelMappings) {
   constexpr size_t MostNeighbors = 16;
   double product = double(slots[left].group->size()) * slots[right].group->lts.stateCount();
-  if (!strategy.restrains)
+  if (!strategy.usesNeighbors)
     return {};
   llvm::SmallMapVector<uint32_t, size_t, 8> common;
-  for (const LabelMapping &fate : fates)
+  for (const LabelMapping &fate : labelMappings)
     if (fate.label != builder.common.endMark())
-      for (uint32_t other : llvm::ArrayRef(holders[fate.label]).take_front(ManyHolders))
+      for (uint32_t other : llvm::ArrayRef(slotsByAction[fate.label]).take_front(ManyHolders))
         if (other != left && other != right &&
             slots[other].group->size() <= std::min<double>(product + 256, strategy.cap))
           ++common[other];
-  builder.meter.spend(40 * fates.size() + 40 * common.size());
+  builder.meter.spend(40 * labelMappings.size() + 40 * common.size());
   auto sorted = common.takeVector();
   llvm::stable_sort(sorted, [](const auto &a, const auto &b) { return a.second > b.second; });
   Neighbors neighbors{{}, &blocked};
@@ -285,17 +287,18 @@ Neighbors CompositionalReducer::neighborsOf(uint32_t left, uint32_t right, llvm:
 
 /// Composes two slots, or returns null if the product exceeds the cap. The result is cached for all copies of the
 /// reducer unless it was restrained, because another copy may have merged different labels.
-GroupRef CompositionalReducer::attempt(uint32_t left, uint32_t right) {
-  if (tooLarge.contains({left, right}))
+GroupRef CompositionalReducer::tryCompose(uint32_t left, uint32_t right) {
+  if (oversizedPairs.contains({left, right}))
     return nullptr;
-  std::vector<LabelMapping> fates = fatesOf(left, right);
-  std::weak_ptr<const Group> &shared = (*known)[{slots[left].group.get(), slots[right].group.get()}];
-  if (GroupRef group = shared.lock(); group && group->fates == fates)
+  std::vector<LabelMapping> labelMappings = labelMappingsOf(left, right);
+  std::weak_ptr<const Group> &shared = (*compositionCache)[{slots[left].group.get(), slots[right].group.get()}];
+  if (GroupRef group = shared.lock(); group && group->labelMappings == labelMappings)
     return group;
-  Neighbors neighbors = neighborsOf(left, right, fates);
-  GroupRef group = builder.combine(slots[left].group, slots[right].group, std::move(fates), neighbors, strategy.cap);
+  Neighbors neighbors = neighborsOf(left, right, labelMappings);
+  GroupRef group =
+      builder.combine(slots[left].group, slots[right].group, std::move(labelMappings), neighbors, strategy.cap);
   if (!group)
-    tooLarge.insert({left, right});
+    oversizedPairs.insert({left, right});
   else if (!group->isRestrained)
     shared = group;
   return group;
@@ -303,7 +306,7 @@ GroupRef CompositionalReducer::attempt(uint32_t left, uint32_t right) {
 
 void CompositionalReducer::raiseCap() {
   strategy.cap = 4 * std::min(strategy.cap, SIZE_MAX / 64);
-  tooLarge.clear();
+  oversizedPairs.clear();
 }
 
 /// Only the few best candidates are tried. Going further down the list would be expensive, and would find pairs that
@@ -312,21 +315,21 @@ bool CompositionalReducer::composeTwo() {
   constexpr unsigned MostFailures = 6;
   auto isCurrent = [&](const Candidate &c) {
     return slots[c.left].group && slots[c.right].group &&
-           std::max(slots[c.left].since, slots[c.right].since) <= c.since;
+           std::max(slots[c.left].enteredAt, slots[c.right].enteredAt) <= c.enteredAt;
   };
   auto currentFrom = [&](std::set<Candidate>::iterator next) {
     while (next != candidates.end() && !isCurrent(*next))
       next = candidates.erase(next);
     return next;
   };
-  if (credit == 0 || currentFrom(candidates.begin()) == candidates.end())
+  if (workUntilRerating == 0 || currentFrom(candidates.begin()) == candidates.end())
     findCandidates();
   auto next = candidates.begin();
   for (unsigned failures = 0; failures < MostFailures && next != candidates.end() && !builder.meter.isStopped();
        ++failures) {
     Work before = builder.meter.spent();
-    GroupRef group = attempt(next->left, next->right);
-    credit -= std::min(credit, builder.meter.spent() - before);
+    GroupRef group = tryCompose(next->left, next->right);
+    workUntilRerating -= std::min(workUntilRerating, builder.meter.spent() - before);
     if (group) {
       replace(next->left, next->right, std::move(group));
       refreshStale();

@@ -14,9 +14,9 @@ NeighborConstraint::NeighborConstraint(const Group &group, const Neighbors &neig
                                        WorkMeter &meter) {
   if (neighbors.groups.empty())
     return;
-  firstAction = group.fates.front().label;
-  for (const LabelMapping &fate : group.fates)
-    if (fate.label != common.endMark() && fate.becomes != TauAction && fate.becomes != Blocked) {
+  firstAction = group.labelMappings.front().label;
+  for (const LabelMapping &fate : group.labelMappings)
+    if (fate.label != common.endMark() && fate.newLabel != TauAction && fate.newLabel != Blocked) {
       effects.emplace_back();
       effectOf.resize(fate.label - firstAction + 1);
       effectOf.back() = effects.size();
@@ -64,16 +64,16 @@ void NeighborConstraint::add(const Group &neighbor, const llvm::BitVector &block
 
   for (const Group::Label &label : neighbor.labels)
     if (Effect *effect = effectOn(label.action)) {
-      effect->concerned |= all;
-      effect->allowing.push_back(0);
+      effect->affectedPlaces |= all;
+      effect->enablingPlaces.push_back(0);
     }
   for (StateId s = 0; s < lts.stateCount(); ++s)
     for (const Transition &t : lts.successors(s))
       if (Effect *effect = effectOn(t.action)) {
         Places from = bitOf(cycles.of[s]);
-        if ((effect->allowing.back() & from) == 0)
+        if ((effect->enablingPlaces.back() & from) == 0)
           effect->steps.emplace_back(from, 0);
-        effect->allowing.back() |= from;
+        effect->enablingPlaces.back() |= from;
         if (t.target != ErrorState)
           llvm::find_if(llvm::reverse(effect->steps), [&](const auto &step) { return step.first == from; })->second |=
               closure[cycles.of[t.target]];
@@ -84,7 +84,7 @@ void NeighborConstraint::add(const Group &neighbor, const llvm::BitVector &block
 
 void NeighborConstraint::apply(Effect &effect, Places before) {
   effect.lastBefore = before;
-  effect.lastAfter = llvm::all_of(effect.allowing, [&](Places places) { return (places & before) != 0; }) ? 1 : 0;
+  effect.lastAfter = llvm::all_of(effect.enablingPlaces, [&](Places places) { return (places & before) != 0; }) ? 1 : 0;
   if (effect.lastAfter != 0)
     for (auto [from, to] : effect.steps)
       if ((before & from) != 0)

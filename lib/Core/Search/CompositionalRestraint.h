@@ -34,15 +34,15 @@ public:
     if (index >= effectOf.size() || effectOf[index] == 0)
       return before;
     Effect &effect = effects[effectOf[index] - 1];
-    if (Places concerned = before & effect.concerned; concerned != effect.lastBefore)
-      apply(effect, concerned);
-    return effect.lastAfter == 0 ? 0 : (before & ~effect.concerned) | effect.lastAfter;
+    if (Places affectedPlaces = before & effect.affectedPlaces; affectedPlaces != effect.lastBefore)
+      apply(effect, affectedPlaces);
+    return effect.lastAfter == 0 ? 0 : (before & ~effect.affectedPlaces) | effect.lastAfter;
   }
 
 private:
   struct Effect {
-    Places concerned = 0;                  ///< All places of the neighbors that have the action.
-    llvm::SmallVector<Places, 2> allowing; ///< For each such neighbor, the places where it can do the action.
+    Places affectedPlaces = 0;                   ///< All places of the neighbors that have the action.
+    llvm::SmallVector<Places, 2> enablingPlaces; ///< For each such neighbor, the places where it can do the action.
     llvm::SmallVector<std::pair<Places, Places>, 4> steps; ///< Pairs of one place and its successors.
     Places lastBefore = ~Places(0), lastAfter = 0;
   };

@@ -16,21 +16,21 @@ namespace tenon::detail {
 
 RunRefiner::RunRefiner(const CommonAlphabet &alphabet, llvm::ArrayRef<GroupRef> made, WorkMeter &workMeter)
     : states(alphabet.network().components.size()), common(alphabet), history(made), meter(workMeter), steps(alphabet) {
-  roles[nullptr];
+  groupTraces[nullptr];
   for (const GroupRef &group : history)
     for (const Group *member : {group.get(), group->left.get(), group->right.get()})
-      roles[member];
+      groupTraces[member];
 }
 
 void RunRefiner::begin(llvm::ArrayRef<const Group *> groups) {
-  outermost = groups;
+  topLevelGroups = groups;
   events.clear();
   for (const GroupRef &group : history) {
     for (const Group *part : {group->left.get(), group->right.get()})
       if (part && part->component)
-        roleOf(part).first = states[*part->component];
-    StateId first = group->stateOf.lookup(pairOf(roleOf(group->left.get()).first, roleOf(group->right.get()).first));
-    roleOf(group.get()) = {first, first, {}};
+        traceOf(part).first = states[*part->component];
+    StateId first = group->stateOf.lookup(pairOf(traceOf(group->left.get()).first, traceOf(group->right.get()).first));
+    traceOf(group.get()) = {first, first, {}};
   }
 }
 
@@ -38,7 +38,7 @@ void RunRefiner::add(Action action, llvm::ArrayRef<uint32_t> movers, llvm::Array
   if (action != TauAction)
     events.push_back({action});
   for (auto [mover, target] : llvm::zip(movers, targets)) {
-    Role &role = roleOf(outermost[mover]);
+    GroupTrace &role = traceOf(topLevelGroups[mover]);
     role.last = target;
     if (action != TauAction)
       role.events.push_back(std::prev(events.end()));
@@ -46,7 +46,7 @@ void RunRefiner::add(Action action, llvm::ArrayRef<uint32_t> movers, llvm::Array
 }
 
 void RunRefiner::countRefusals(const Group &group, int change) {
-  if (StateId last = roleOf(&group).last; last != ErrorState)
+  if (StateId last = traceOf(&group).last; last != ErrorState)
     for (const Group::Label &label : group.labels)
       if (group.lts.successors(last, label.action).empty())
         refusals[label.action] += change;
@@ -55,11 +55,11 @@ void RunRefiner::countRefusals(const Group &group, int change) {
 bool RunRefiner::isEnd(const Group &group, const Node &node, Ending ending) {
   bool isError = node.left == ErrorState || node.right == ErrorState;
   if (ending == Ending::Error)
-    return isError || roleOf(&group).last != ErrorState;
+    return isError || traceOf(&group).last != ErrorState;
   if (isError)
     return false;
   if (ending == Ending::SameState)
-    return group.stateOf.at(pairOf(node.left, node.right)) == roleOf(&group).last;
+    return group.stateOf.at(pairOf(node.left, node.right)) == traceOf(&group).last;
   bool isStuck = true;
   steps.expand(node.left, node.right, [&](Action action, bool, bool, StateId, StateId) {
     isStuck &= refusals[action] != 0 || (ending == Ending::Rest && action == common.endMark());
@@ -70,8 +70,8 @@ bool RunRefiner::isEnd(const Group &group, const Node &node, Ending ending) {
 /// Finds a path of the group's two parts that performs the group's events and ends as `ending` requires. The search is
 /// breadth-first over the parts' states and the number of events done.
 std::optional<std::vector<RunRefiner::Node>> RunRefiner::pathOfParts(const Group &group, Ending ending) {
-  const std::vector<EventRef> &wanted = roleOf(&group).events;
-  std::vector<Node> nodes{{roleOf(group.left.get()).first, roleOf(group.right.get()).first}};
+  const std::vector<EventRef> &wanted = traceOf(&group).events;
+  std::vector<Node> nodes{{traceOf(group.left.get()).first, traceOf(group.right.get()).first}};
   llvm::DenseSet<std::pair<uint64_t, uint32_t>> seen;
   seen.insert({pairOf(nodes[0].left, nodes[0].right), 0});
   for (size_t next = 0; next < nodes.size(); ++next) {
@@ -90,7 +90,7 @@ std::optional<std::vector<RunRefiner::Node>> RunRefiner::pathOfParts(const Group
     Work work = 100;
     work +=
         4 * steps.expand(node.left, node.right, [&](Action a, bool leftMoves, bool rightMoves, StateId l, StateId r) {
-          Action outside = steps.becomes(a);
+          Action outside = steps.newLabel(a);
           if (outside != TauAction && outside != awaited)
             return;
           // Advance if this step performs the awaited event. A silent step of a minimized part does not count as
@@ -112,7 +112,7 @@ std::optional<std::vector<RunRefiner::Node>> RunRefiner::pathOfParts(const Group
 /// inserted just before this group's next event. The other events get the parts' own labels, which are equivalent for
 /// the other groups.
 void RunRefiner::distributeToParts(const Group &group, llvm::ArrayRef<Node> path) {
-  const std::vector<EventRef> &own = roleOf(&group).events;
+  const std::vector<EventRef> &own = traceOf(&group).events;
   for (size_t i = 1; i < path.size(); ++i) {
     const Node &node = path[i];
     uint32_t position = path[i - 1].position;
@@ -126,26 +126,26 @@ void RunRefiner::distributeToParts(const Group &group, llvm::ArrayRef<Node> path
       if (part.component)
         event->targets.emplace_back(*part.component, target);
       else
-        roleOf(&part).events.push_back(event);
+        traceOf(&part).events.push_back(event);
     };
     if (node.leftMoves)
       hand(*group.left, node.left);
     if (node.rightMoves)
       hand(*group.right, node.right);
   }
-  roleOf(group.left.get()).last = path.back().left;
-  roleOf(group.right.get()).last = path.back().right;
+  traceOf(group.left.get()).last = path.back().left;
+  traceOf(group.right.get()).last = path.back().right;
 }
 
 std::optional<SafetySearch::Finding> RunRefiner::refine(Ending ending) {
-  refusals.assign(common.markCount(), 0);
-  for (const Group *group : outermost)
+  refusals.assign(common.actionCount(), 0);
+  for (const Group *group : topLevelGroups)
     countRefusals(*group, 1);
   for (const GroupRef &group : llvm::reverse(history)) {
     steps.selectGroup(*group);
     countRefusals(*group, -1);
     std::optional<std::vector<Node>> path = pathOfParts(*group, ending);
-    if (!path || !meter.spend(1000 + 60 * group->fates.size() + 100 * path->size()))
+    if (!path || !meter.spend(1000 + 60 * group->labelMappings.size() + 100 * path->size()))
       return std::nullopt;
     distributeToParts(*group, *path);
     countRefusals(*group->left, 1);

@@ -42,7 +42,7 @@ private:
   };
   using EventRef = std::list<Event>::iterator;
   /// What a group does in the run.
-  struct Role {
+  struct GroupTrace {
     StateId first = Lts::initial(), last = Lts::initial();
     std::vector<EventRef> events;
   };
@@ -55,7 +55,7 @@ private:
     bool leftMoves = false, rightMoves = false;
   };
 
-  Role &roleOf(const Group *group) { return roles.find(group)->second; }
+  GroupTrace &traceOf(const Group *group) { return groupTraces.find(group)->second; }
   void countRefusals(const Group &group, int change);
   bool isEnd(const Group &group, const Node &node, Ending ending);
   std::optional<std::vector<Node>> pathOfParts(const Group &group, Ending ending);
@@ -65,10 +65,10 @@ private:
   llvm::ArrayRef<GroupRef> history;
   WorkMeter &meter;
   PairSteps steps;
-  std::vector<const Group *> outermost;
+  std::vector<const Group *> topLevelGroups;
   std::list<Event> events;
   /// The role of each group. The null key stands for any missing right part.
-  llvm::DenseMap<const Group *, Role> roles;
+  llvm::DenseMap<const Group *, GroupTrace> groupTraces;
   std::vector<int> refusals; ///< For each action, the number of groups that refuse it at the end of the run.
 };
 

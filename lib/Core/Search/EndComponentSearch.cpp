@@ -87,9 +87,9 @@ auto EndComponentSearch::endComponentsIn(const detail::ComponentView &component,
   for (auto [position, s] : enumerate(component.members))
     positions[s] = position;
   StepsAmong steps(positions.size());
-  for (uint32_t from = 0; from < positions.size() && mayGoOn(); ++from)
+  for (uint32_t from = 0; from < positions.size() && checkBudget(); ++from)
     for (const Transition &t : successorsOf(component.members[from])) {
-      bool isForced = !byAction[t.action]->isSpurious;
+      bool isForced = !roleByAction[t.action]->isSpurious;
       if (t.target != ErrorState && positions.contains(t.target) && isAllowed(t.action))
         steps.add(from, positions[t.target], isForced);
       else if (isForced)
@@ -106,7 +106,7 @@ auto EndComponentSearch::endComponentsIn(const detail::ComponentView &component,
 /// there is one. Sets `reached` to that set.
 Lasso EndComponentSearch::lassoInto(function_ref<const StateSet *(StateId)> setAt, const StateSet *&reached) {
   Lasso run;
-  StateId start = goTo(
+  StateId start = appendPathTo(
       Lts::initial(), [&](StateId s) { return setAt(s) != nullptr; }, run.prefix.steps);
   run.entry = states.componentStates(start);
   reached = setAt(start);
@@ -115,7 +115,7 @@ Lasso EndComponentSearch::lassoInto(function_ref<const StateSet *(StateId)> setA
   paths.allowed.assign(states.bound(), false);
   for (StateId s : *reached)
     paths.allowed[s] = true;
-  goTo(
+  appendPathTo(
       start, [&](StateId s) { return s == start; }, run.cycle, /*mayStay=*/false);
   paths.allowed.clear();
   return run;
@@ -203,17 +203,17 @@ private:
 /// Returns true if a violating set may contain a step with this action. For a `conditional` requirement, its own labels
 /// are excluded. If that is null, spurious steps are.
 bool StarvingSets::isAllowed(Action action, const ProgressRequirement *conditional) const {
-  return conditional ? !is_contained(conditional->labels, product.visible(action)) : !byAction[action]->isSpurious;
+  return conditional ? !is_contained(conditional->labels, product.visible(action)) : !roleByAction[action]->isSpurious;
 }
 
 /// Returns the visible labels of the steps from a set. A spurious step counts only if it is allowed and stays within
 /// the set.
 DenseSet<LabelId> StarvingSets::labelsIn(const StateSet &set, const ProgressRequirement *conditional) {
-  BitVector actions(byAction.size());
+  BitVector actions(roleByAction.size());
   DenseSet<StateId> members(set.begin(), conditional ? set.end() : set.begin());
-  for (size_t i = 0; i < set.size() && mayGoOn(); ++i)
+  for (size_t i = 0; i < set.size() && checkBudget(); ++i)
     for (const Transition &t : successorsOf(set[i]))
-      if (!byAction[t.action]->isSpurious ||
+      if (!roleByAction[t.action]->isSpurious ||
           (isAllowed(t.action, conditional) && t.target != ErrorState && members.contains(t.target)))
         actions.set(t.action);
   DenseSet<LabelId> labels;

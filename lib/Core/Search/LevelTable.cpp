@@ -49,7 +49,7 @@ inline uint64_t LevelTable::Segment::field(const uint8_t *bucket, unsigned index
   return llvm::support::endian::read64le(bucket + at / 8) >> at % 8 & fieldMask;
 }
 
-inline void LevelTable::Segment::flip(const Slot &slot, uint64_t bits) const {
+inline void LevelTable::Segment::xorField(const Slot &slot, uint64_t bits) const {
   unsigned at = slot.index * fieldBits;
   uint8_t *word = slot.bucket + at / 8;
   llvm::support::endian::write64le(word, llvm::support::endian::read64le(word) ^ bits << at % 8);
@@ -72,9 +72,9 @@ inline uint64_t LevelTable::Segment::keyAt(Place place) const {
 /// prefetches the next.
 inline bool LevelTable::Segment::isFirstMatch(const uint8_t *bucket, uint64_t remainder) const {
   unsigned used = bucket[CountByte];
-  __builtin_prefetch(bucket + size_t(used == perBucket) * BucketBytes);
+  __builtin_prefetch(bucket + size_t(used == slotsPerBucket) * BucketBytes);
   uint32_t matches = matchingTags(bucket, static_cast<uint8_t>(remainder)) | uint32_t(1) << MaxTags;
-  unsigned index = __builtin_ctz(matches >> (MaxTags - perBucket));
+  unsigned index = __builtin_ctz(matches >> (MaxTags - slotsPerBucket));
   bool isEqual = field(bucket, index) >> levelBits == remainder >> TagBits << AttemptBits;
   return (index < used) & isEqual;
 }
@@ -87,12 +87,12 @@ template <bool MayBeThere>
     unsigned used = bucket[CountByte];
     uint64_t identity = place.remainder >> TagBits << AttemptBits | attempt;
     if constexpr (MayBeThere) {
-      uint32_t matches = matchingTags(bucket, static_cast<uint8_t>(place.remainder)) >> (MaxTags - perBucket);
+      uint32_t matches = matchingTags(bucket, static_cast<uint8_t>(place.remainder)) >> (MaxTags - slotsPerBucket);
       for (matches &= (uint32_t(1) << used) - 1; matches; matches &= matches - 1)
         if (unsigned index = llvm::countr_zero(matches); field(bucket, index) >> levelBits == identity)
           return {bucket, index, identity, true};
     }
-    if (used < perBucket)
+    if (used < slotsPerBucket)
       return {bucket, used, identity, false};
     for (number += 2 * attempt + 1; number >= buckets;)
       number -= buckets;
@@ -107,8 +107,8 @@ template <bool MayBeThere>
   if (slot.isFound)
     return false;
   if (slot.bucket) [[likely]] {
-    flip(slot, slot.identity << levelBits | level);
-    slot.bucket[CountByte - perBucket + slot.index] = static_cast<uint8_t>(place.remainder);
+    xorField(slot, slot.identity << levelBits | level);
+    slot.bucket[CountByte - slotsPerBucket + slot.index] = static_cast<uint8_t>(place.remainder);
     slot.bucket[CountByte] = slot.index + 1;
   } else if (!overflow.try_emplace(key, level).second) {
     return false;
@@ -118,13 +118,13 @@ template <bool MayBeThere>
 }
 
 /// Chooses the layout with the fewest buckets in which `limit` entries fill at most 7/8 of the slots.
-void LevelTable::Segment::layOut() {
+void LevelTable::Segment::chooseLayout() {
   for (unsigned homeBits = llvm::Log2_64(limit / MaxTags | 1);; ++homeBits) {
     keyBits = std::max(keyBits, homeBits + TagBits);
     remainderBits = keyBits - homeBits;
     fieldBits = remainderBits - TagBits + AttemptBits + levelBits;
-    perBucket = std::min(MaxTags, CountByte * 8 / (fieldBits + TagBits));
-    buckets = std::max<uint64_t>(limit * 8 / 7 / perBucket + 1, uint64_t(1) << homeBits);
+    slotsPerBucket = std::min(MaxTags, CountByte * 8 / (fieldBits + TagBits));
+    buckets = std::max<uint64_t>(limit * 8 / 7 / slotsPerBucket + 1, uint64_t(1) << homeBits);
     if (fieldBits <= MaxFieldBits && buckets >> homeBits == 1)
       break;
   }
@@ -142,7 +142,7 @@ void LevelTable::Segment::copyTo(Segment &other) const {
       uint64_t home = number - attempt * attempt;
       while (home >= buckets)
         home += buckets;
-      entries[i] = {keyAt({home, identity >> AttemptBits << TagBits | bucket[CountByte - perBucket + i]}),
+      entries[i] = {keyAt({home, identity >> AttemptBits << TagBits | bucket[CountByte - slotsPerBucket + i]}),
                     content ^ identity << levelBits};
     }
     for (unsigned i = 0; i < used; ++i)
@@ -177,7 +177,7 @@ bool LevelTable::rebuild(unsigned number, uint64_t key, uint64_t level, const Bu
     fresh.limit = old.limit < Small ? old.limit * 4 : old.limit / 2 * 3;
   fresh.keyBits = key >> old.keyBits ? std::min<unsigned>(llvm::bit_width(key) + 2, 64 - SegmentBits) : old.keyBits;
   fresh.levelBits = llvm::bit_width(level + level / 4 + 16);
-  fresh.layOut();
+  fresh.chooseLayout();
   size_t pageBytes = std::min<uint64_t>(fresh.buckets, BucketsInPage) * BucketBytes;
   fresh.pages.resize(llvm::divideCeil(fresh.buckets, BucketsInPage));
   for (uint8_t *&page : fresh.pages) {
@@ -194,8 +194,8 @@ bool LevelTable::rebuild(unsigned number, uint64_t key, uint64_t level, const Bu
 }
 
 template <typename IndexAt>
-bool LevelTable::insertSome(const uint64_t *keys, size_t count, IndexAt indexAt, uint64_t level, uint8_t *isNew,
-                            const Budget &budget) {
+bool LevelTable::insertBatch(const uint64_t *keys, size_t count, IndexAt indexAt, uint64_t level, uint8_t *isNew,
+                             const Budget &budget) {
   constexpr size_t Batch = 128;
   struct Probe {
     const Segment *segment;
@@ -236,7 +236,7 @@ bool LevelTable::insertSome(const uint64_t *keys, size_t count, IndexAt indexAt,
 
 bool LevelTable::insert(llvm::ArrayRef<uint64_t> keys, uint64_t level, uint8_t *isNew, const Budget &budget) {
   if (!needsLocks)
-    return insertSome(keys.data(), keys.size(), std::identity(), level, isNew, budget);
+    return insertBatch(keys.data(), keys.size(), std::identity(), level, isNew, budget);
   // Sort the keys by segment, so that each segment is locked only once.
   std::array<uint32_t, Segments + 1> start{};
   uint64_t waiting = 0;
@@ -258,13 +258,13 @@ bool LevelTable::insert(llvm::ArrayRef<uint64_t> keys, uint64_t level, uint8_t *
         continue;
       waiting ^= uint64_t(1) << number;
       auto indexAt = [own = order.data() + start[number]](size_t k) { return own[k]; };
-      if (!insertSome(keys.data(), start[number + 1] - start[number], indexAt, level, isNew, budget))
+      if (!insertBatch(keys.data(), start[number + 1] - start[number], indexAt, level, isNew, budget))
         return false;
     }
   return true;
 }
 
-inline bool LevelTable::takeOne(uint64_t key, uint64_t level) {
+inline bool LevelTable::takeKey(uint64_t key, uint64_t level) {
   Segment &segment = segments[segmentOf(key)];
   key >>= SegmentBits;
   if (!segment.mayHold(key))
@@ -276,7 +276,7 @@ inline bool LevelTable::takeOne(uint64_t key, uint64_t level) {
   }
   if (!slot.isFound || (segment.field(slot.bucket, slot.index) ^ slot.identity << segment.levelBits) != level)
     return false;
-  segment.flip(slot, level);
+  segment.xorField(slot, level);
   return true;
 }
 
@@ -285,7 +285,7 @@ void LevelTable::take(llvm::ArrayRef<uint64_t> keys, uint64_t level, uint8_t *is
     if (const Segment &segment = segments[segmentOf(key)]; segment.mayHold(key >> SegmentBits))
       __builtin_prefetch(segment.bucketAt(segment.placeOf(key >> SegmentBits).home));
   for (uint64_t key : keys)
-    *isTaken++ = takeOne(key, level);
+    *isTaken++ = takeKey(key, level);
 }
 
 size_t LevelTable::bytes() const {
@@ -298,7 +298,7 @@ size_t LevelTable::bytes() const {
 size_t LevelTable::capacity() const {
   size_t total = 0;
   for (const Segment &segment : segments)
-    total += segment.buckets * segment.perBucket;
+    total += segment.buckets * segment.slotsPerBucket;
   return total;
 }
 

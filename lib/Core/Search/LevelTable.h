@@ -57,19 +57,19 @@ private:
     };
     uint8_t *bucketAt(uint64_t number) const;
     uint64_t field(const uint8_t *bucket, unsigned index) const;
-    void flip(const Slot &slot, uint64_t bits) const;
+    void xorField(const Slot &slot, uint64_t bits) const;
     Place placeOf(uint64_t key) const;
     uint64_t keyAt(Place place) const;
     bool mayHold(uint64_t key) const { return buckets != 0 && key >> keyBits == 0; }
     bool isFirstMatch(const uint8_t *bucket, uint64_t remainder) const;
     template <bool MayBeThere> Slot find(Place place) const;
     template <bool MayBeThere> bool insert(uint64_t key, uint64_t level);
-    void layOut();
+    void chooseLayout();
     void copyTo(Segment &other) const;
 
     std::vector<uint8_t *> pages;
     uint64_t buckets = 0, fieldMask = 0;
-    unsigned keyBits = 0, levelBits = 0, remainderBits = 1, fieldBits = 0, perBucket = 0;
+    unsigned keyBits = 0, levelBits = 0, remainderBits = 1, fieldBits = 0, slotsPerBucket = 0;
     size_t count = 0, limit = 0;
     llvm::DenseMap<uint64_t, uint64_t> overflow; ///< The levels of the few keys that found only full buckets.
   };
@@ -78,10 +78,10 @@ private:
   };
 
   static unsigned segmentOf(uint64_t key);
-  bool takeOne(uint64_t key, uint64_t level);
+  bool takeKey(uint64_t key, uint64_t level);
   template <typename IndexAt>
-  bool insertSome(const uint64_t *keys, size_t count, IndexAt indexAt, uint64_t level, uint8_t *isNew,
-                  const Budget &budget);
+  bool insertBatch(const uint64_t *keys, size_t count, IndexAt indexAt, uint64_t level, uint8_t *isNew,
+                   const Budget &budget);
   bool rebuild(unsigned number, uint64_t key, uint64_t level, const Budget &budget);
 
   std::array<LockedSegment, Segments> segments;

@@ -32,7 +32,7 @@ struct Frontier {
   std::deque<StateId> queue{0};
   std::vector<bool> seen{true};
   uint64_t found = 1, visited = 0, transitions = 0, depth = 0, levelEnd = 1;
-  double represented = 0; ///< If states represent others, about how many the visited states represent.
+  double representedStates = 0; ///< If states represent others, about how many the visited states represent.
 };
 
 /// Grows a table with `jobs` writers, none of which may use it meanwhile. Returns false on failure, after which the
@@ -100,10 +100,10 @@ public:
   /// The table must have a writer for each job.
   OrderedSearch(const Product &source, StateTable<Words> &known, const Budget &limits, unsigned jobCount,
                 SuccessorFunction<Words> function)
-      : product(source), table(known), budget(limits), jobs(jobCount), caller(source, 0, std::move(function)) {}
+      : product(source), table(known), budget(limits), jobs(jobCount), callerJob(source, 0, std::move(function)) {}
 
-  /// Calls `visit(s, row, fresh)` for each state of the queue, until it returns false. `fresh` are the targets in `row`
-  /// that have just joined the queue. Call this only once.
+  /// Calls `visit(s, row, fresh)` for each state of the queue, until it returns false. `newStates` are the targets in
+  /// `row` that have just joined the queue. Call this only once.
   template <typename Visitor> Budget::Limit run(Frontier &frontier, Visitor visit);
 
 private:
@@ -122,27 +122,27 @@ private:
   using Job = SuccessorJob<Words>;
 
   void startWorkers();
-  void issue(const Frontier &frontier);
+  void issueBlocks(const Frontier &frontier);
   void compute(Block &block, Job &job);
   void workUntil(const bool &isDone, std::condition_variable &news, Job &job);
-  template <typename Visitor> bool deliver(const Block &block, Frontier &frontier, Visitor &visit);
+  template <typename Visitor> bool visitBlock(const Block &block, Frontier &frontier, Visitor &visit);
 
   const Product &product;
   StateTable<Words> &table;
   const Budget &budget;
   unsigned jobs;
-  Job caller;
-  size_t underWay = 0; ///< The number of states at the front of the queue that are in blocks.
+  Job callerJob;
+  size_t statesInFlight = 0; ///< The number of states at the front of the queue that are in blocks.
   size_t blockSize = 1;
-  std::vector<StateId> fresh;
+  std::vector<StateId> newStates;
 
   std::vector<Block> ring{1};
   /// The numbers of blocks handed out, claimed by a thread, and passed to the visitor.
-  size_t issued = 0, taken = 0, delivered = 0;
+  size_t issuedBlocks = 0, claimedBlocks = 0, visitedBlocks = 0;
   bool isOver = false;
   std::atomic<bool> hasFailed = false;
   std::mutex mutex;
-  std::shared_mutex growth;
+  std::shared_mutex growthMutex;
   std::condition_variable hasWork, hasResult;
   std::vector<Thread> threads;
 };
@@ -151,7 +151,7 @@ private:
 template <unsigned Words> void OrderedSearch<Words>::startWorkers() {
   ring.resize(jobs * BlocksForJob);
   // Each thread makes its own copy of the successor function, which avoids false sharing.
-  auto pattern = std::make_shared<const SuccessorFunction<Words>>(caller.successors);
+  auto pattern = std::make_shared<const SuccessorFunction<Words>>(callerJob.successors);
   threads = startThreads(jobs, [this, pattern](unsigned number) {
     Job job(product, number, *pattern);
     workUntil(isOver, hasWork, job);
@@ -160,21 +160,21 @@ template <unsigned Words> void OrderedSearch<Words>::startWorkers() {
 
 /// Hands out blocks. Waking a thread costs about as much as a block, so many are issued at once, and a single one wakes
 /// no thread.
-template <unsigned Words> void OrderedSearch<Words>::issue(const Frontier &frontier) {
-  size_t waiting = issued - delivered, size = frontier.found - frontier.visited, end = issued;
-  if (waiting > ring.size() / 2 || size - underWay < waiting * blockSize)
+template <unsigned Words> void OrderedSearch<Words>::issueBlocks(const Frontier &frontier) {
+  size_t waiting = issuedBlocks - visitedBlocks, size = frontier.found - frontier.visited, end = issuedBlocks;
+  if (waiting > ring.size() / 2 || size - statesInFlight < waiting * blockSize)
     return;
-  for (; end - delivered < ring.size() && underWay < size; ++end) {
+  for (; end - visitedBlocks < ring.size() && statesInFlight < size; ++end) {
     Block &block = ring[end % ring.size()];
     block.isReady = false;
-    block.sources.resize(std::min(blockSize, size - underWay));
+    block.sources.resize(std::min(blockSize, size - statesInFlight));
     for (StateId &s : block.sources)
-      s = frontier.queue[underWay++];
+      s = frontier.queue[statesInFlight++];
   }
   std::unique_lock lock(mutex);
-  issued = end;
+  issuedBlocks = end;
   lock.unlock();
-  if (end - delivered > 1)
+  if (end - visitedBlocks > 1)
     hasWork.notify_all();
 }
 
@@ -187,11 +187,11 @@ template <unsigned Words> void OrderedSearch<Words>::compute(Block &block, Job &
   }
   block.work = product.workOf(block.sources.size(), job.buffer.size()) + std::exchange(job.buffer.reductionWork, 0);
   auto lookUp = [&] {
-    auto lock = jobs > 1 ? std::shared_lock(growth) : std::shared_lock(growth, std::defer_lock);
+    auto lock = jobs > 1 ? std::shared_lock(growthMutex) : std::shared_lock(growthMutex, std::defer_lock);
     return hasFailed ? Room::OutOfMemory : job.lookup.run(table, job.writer, budget, job.buffer, block.transitions);
   };
   for (Room room = lookUp(); room != Room::Enough && !hasFailed; room = lookUp()) {
-    std::lock_guard lock(growth);
+    std::lock_guard lock(growthMutex);
     hasFailed = hasFailed || room == Room::OutOfMemory || (table.wantsGrowth() && !growTable(table, jobs, budget));
   }
 }
@@ -200,11 +200,11 @@ template <unsigned Words>
 void OrderedSearch<Words>::workUntil(const bool &isDone, std::condition_variable &news, Job &job) {
   std::unique_lock lock(mutex);
   while (!isDone) {
-    if (taken == issued) {
-      news.wait(lock, [&] { return isDone || taken != issued; });
+    if (claimedBlocks == issuedBlocks) {
+      news.wait(lock, [&] { return isDone || claimedBlocks != issuedBlocks; });
       continue;
     }
-    Block &block = ring[taken++ % ring.size()];
+    Block &block = ring[claimedBlocks++ % ring.size()];
     lock.unlock();
     compute(block, job);
     lock.lock();
@@ -215,8 +215,8 @@ void OrderedSearch<Words>::workUntil(const bool &isDone, std::condition_variable
 
 template <unsigned Words>
 template <typename Visitor>
-bool OrderedSearch<Words>::deliver(const Block &block, Frontier &frontier, Visitor &visit) {
-  underWay -= block.sources.size();
+bool OrderedSearch<Words>::visitBlock(const Block &block, Frontier &frontier, Visitor &visit) {
+  statesInFlight -= block.sources.size();
   size_t known = frontier.seen.size();
   for (size_t k = 0, begin = 0; k < block.sources.size(); begin = block.rowEnds[k++]) {
     llvm::ArrayRef<Transition> row(block.transitions.data() + begin, block.rowEnds[k] - begin);
@@ -225,7 +225,7 @@ bool OrderedSearch<Words>::deliver(const Block &block, Frontier &frontier, Visit
       frontier.levelEnd = frontier.found;
     }
     frontier.queue.pop_front();
-    fresh.clear();
+    newStates.clear();
     for (const Transition &t : row) {
       if (t.target < known ? frontier.seen[t.target] : t.target == ErrorState)
         continue;
@@ -235,11 +235,11 @@ bool OrderedSearch<Words>::deliver(const Block &block, Frontier &frontier, Visit
       }
       frontier.seen[t.target] = true;
       frontier.queue.push_back(t.target);
-      fresh.push_back(t.target);
+      newStates.push_back(t.target);
     }
-    frontier.found += fresh.size();
+    frontier.found += newStates.size();
     frontier.transitions += row.size();
-    if (!visit(block.sources[k], row, llvm::ArrayRef(fresh)))
+    if (!visit(block.sources[k], row, llvm::ArrayRef(newStates)))
       return false;
   }
   return true;
@@ -262,24 +262,28 @@ Budget::Limit OrderedSearch<Words>::run(Frontier &frontier, Visitor visit) {
       return Budget::Limit::Memory;
     if (frontier.visited >= nextCheck || unpaid >= 4 * WorkBatch) {
       nextCheck = frontier.visited + CheckInterval;
-      budget.progress(
-          {frontier.found, frontier.transitions, frontier.depth, frontier.represented, {}, frontier.queue.size()});
+      budget.progress({frontier.found,
+                       frontier.transitions,
+                       frontier.depth,
+                       frontier.representedStates,
+                       {},
+                       frontier.queue.size()});
       if (Budget::Limit limit = budget.spend(std::exchange(unpaid, 0)); limit != Budget::Limit::None)
         return limit;
     }
     // Start the threads only after some work, so that small searches do not pay for them.
     if (jobs > 1 && ring.size() == 1 && frontier.transitions >= BlocksForJob * BlockSuccessors)
       startWorkers();
-    issue(frontier);
-    Block &block = ring[delivered++ % ring.size()];
+    issueBlocks(frontier);
+    Block &block = ring[visitedBlocks++ % ring.size()];
     if (ring.size() == 1) {
-      ++taken;
-      compute(block, caller);
+      ++claimedBlocks;
+      compute(block, callerJob);
     } else {
-      workUntil(block.isReady, hasResult, caller);
+      workUntil(block.isReady, hasResult, callerJob);
     }
     unpaid += block.work;
-    if (hasFailed || !deliver(block, frontier, visit))
+    if (hasFailed || !visitBlock(block, frontier, visit))
       break;
     blockSize = 1 + BlockSuccessors * block.sources.size() / (block.sources.size() + block.transitions.size());
   }

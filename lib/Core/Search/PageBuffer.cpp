@@ -15,7 +15,7 @@ PageBuffer::PageBuffer(size_t bytes) {
   start = bytes < LargePage ? std::calloc(wanted, 1) : allocatePages(wanted);
   length = start ? wanted : 0;
   if (!start)
-    noteShortage(Shortage::Allocation);
+    recordShortage(Shortage::Allocation);
 }
 
 void PageBuffer::release() {

@@ -73,7 +73,7 @@ bool ReducedExplorer<Words>::look(StateId s, llvm::ArrayRef<Transition> row, llv
     return false;
   constexpr uint64_t Sample = 16;
   if (symmetry && frontier.visited % Sample == 0)
-    frontier.represented += Sample * symmetry->orbitSize(table.vector(s));
+    frontier.representedStates += Sample * symmetry->orbitSize(table.vector(s));
   states = frontier.found;
   parents.resize(frontier.seen.size());
   for (StateId target : fresh)

@@ -12,7 +12,7 @@ inline bool RowSweeps::leadsTo(Row row, Mark value) const {
 
 /// Replaces the mark of each state that has the mark `from` by `rule(s, row)`. Returns the number of changes.
 template <typename Rule> uint64_t RowSweeps::sweep(Mark from, Rule rule) {
-  hasGivenUp = hasGivenUp || work > MaxReadings * marks.size() || budget.exceeded() != Budget::Limit::None;
+  hasGivenUp = hasGivenUp || work > MaxReadsPerRow * marks.size() || budget.exceeded() != Budget::Limit::None;
   if (hasGivenUp)
     return 0;
   std::atomic<uint64_t> allRead = 0, allChanged = 0;
@@ -39,7 +39,7 @@ template <typename Rule> uint64_t RowSweeps::sweep(Mark from, Rule rule) {
 }
 
 /// Sweeps until nothing changes. The direction alternates, so that long paths of either direction take few sweeps.
-template <typename Rule> void RowSweeps::repeat(Mark from, Rule rule) {
+template <typename Rule> void RowSweeps::sweepToFixpoint(Mark from, Rule rule) {
   for (backwards = true; sweep(from, rule) != 0;)
     backwards = !backwards;
 }
@@ -47,46 +47,47 @@ template <typename Rule> void RowSweeps::repeat(Mark from, Rule rule) {
 /// Clears the dead ends, and all states that can reach a cleared state. A terminal set is closed under successors, so
 /// none of these is in a violating one.
 void RowSweeps::clearPredecessors() {
-  repeat(Open, [&](StateId, Row row) { return row.empty() || leadsTo(row, Cleared) ? Cleared : Open; });
+  sweepToFixpoint(Uncleared,
+                  [&](StateId, Row row) { return row.empty() || leadsTo(row, Cleared) ? Cleared : Uncleared; });
 }
 
 /// Marks the waiting states as reached, along with all undecided states that are reachable from them through undecided
 /// ones.
-void RowSweeps::spread() {
-  repeat(Waiting, [&](StateId, Row row) {
+void RowSweeps::markReachable() {
+  sweepToFixpoint(Waiting, [&](StateId, Row row) {
     // A data race can mark a reached state as waiting again, which is harmless.
     for (StateId target : row)
-      if (mark(target) == Open)
+      if (mark(target) == Uncleared)
         set(target, Waiting);
     return Reached;
   });
 }
 
 /// Clears the states that are not reachable from an accepting state through undecided states.
-void RowSweeps::clearUnlessBehind(StateTest isAccepting) {
-  sweep(Open, [&](StateId s, Row) { return isAccepting(s) ? Waiting : Open; });
-  spread();
-  sweep(Open, [](StateId, Row) { return Cleared; });
-  sweep(Reached, [](StateId, Row) { return Open; });
+void RowSweeps::keepAfterAccepting(StateTest isAccepting) {
+  sweep(Uncleared, [&](StateId s, Row) { return isAccepting(s) ? Waiting : Uncleared; });
+  markReachable();
+  sweep(Uncleared, [](StateId, Row) { return Cleared; });
+  sweep(Reached, [](StateId, Row) { return Uncleared; });
 }
 
 /// Clears the states that cannot reach an accepting state through undecided states.
-void RowSweeps::clearUnlessAhead(StateTest isAccepting) {
-  sweep(Open, [&](StateId s, Row) { return isAccepting(s) ? Open : Waiting; });
-  repeat(Waiting, [&](StateId, Row row) { return leadsTo(row, Open) ? Open : Waiting; });
+void RowSweeps::keepBeforeAccepting(StateTest isAccepting) {
+  sweep(Uncleared, [&](StateId s, Row) { return isAccepting(s) ? Uncleared : Waiting; });
+  sweepToFixpoint(Waiting, [&](StateId, Row row) { return leadsTo(row, Uncleared) ? Uncleared : Waiting; });
   sweep(Waiting, [](StateId, Row) { return Cleared; });
 }
 
 std::optional<StateId> RowSweeps::findUndecided() const {
   for (StateId s = 0; s < marks.size(); ++s)
-    if (mark(s) == Open && rows.find(s))
+    if (mark(s) == Uncleared && rows.find(s))
       return s;
   return std::nullopt;
 }
 
 /// Returns a random path from `start`, which is likely to enter a terminal set. Neither a dead end nor ERROR may be
 /// reachable from `start`.
-std::vector<StateId> RowSweeps::walk(StateId start) const {
+std::vector<StateId> RowSweeps::randomPath(StateId start) const {
   std::minstd_rand random(start);
   std::vector<StateId> path{start};
   while (path.size() < 2 + rows.size() / 256) {
@@ -97,14 +98,14 @@ std::vector<StateId> RowSweeps::walk(StateId start) const {
 }
 
 /// Returns all states that are reachable from `start`. They must all be undecided.
-std::vector<StateId> RowSweeps::closure(StateId start) {
+std::vector<StateId> RowSweeps::reachableStates(StateId start) {
   set(start, Waiting);
-  spread();
+  markReachable();
   std::vector<StateId> members;
   for (StateId s = 0; s < marks.size(); ++s) {
     if (mark(s) == Reached) {
       members.push_back(s);
-      set(s, Open);
+      set(s, Uncleared);
     }
   }
   return members;
@@ -113,7 +114,7 @@ std::vector<StateId> RowSweeps::closure(StateId start) {
 /// Repeatedly picks a pivot at the end of a random path. A terminal set that contains the pivot consists of its
 /// reachable states, and a second random path often suffices to show that this set is harmless.
 bool RowSweeps::clearTerminalSets(bool mayStop, SetTest isHarmless) {
-  bool stops = sweep(Open, [](StateId, Row row) { return row.empty() ? Cleared : Open; }) != 0;
+  bool stops = sweep(Uncleared, [](StateId, Row row) { return row.empty() ? Cleared : Uncleared; }) != 0;
   if (stops && !mayStop)
     return false;
   if (stops || rows.reachesError())
@@ -122,9 +123,9 @@ bool RowSweeps::clearTerminalSets(bool mayStop, SetTest isHarmless) {
     std::optional<StateId> start = findUndecided();
     if (!start)
       return true;
-    std::vector<StateId> path = walk(*start);
-    if (!isHarmless(walk(path.back()), false)) {
-      std::vector<StateId> members = closure(path.back());
+    std::vector<StateId> path = randomPath(*start);
+    if (!isHarmless(randomPath(path.back()), false)) {
+      std::vector<StateId> members = reachableStates(path.back());
       if (hasGivenUp || !isHarmless(members, true))
         return false;
       work += 8 * members.size();
@@ -137,7 +138,7 @@ bool RowSweeps::clearTerminalSets(bool mayStop, SetTest isHarmless) {
 }
 
 bool RowSweeps::excludeAcceptingSets(StateTest isAccepting) {
-  clearUnlessAhead(isAccepting);
+  keepBeforeAccepting(isAccepting);
   clearPredecessors();
   return !hasGivenUp && !findUndecided();
 }
@@ -145,10 +146,10 @@ bool RowSweeps::excludeAcceptingSets(StateTest isAccepting) {
 /// Uses the OWCTY algorithm (Fisler, Fraer, Kamhi, Vardi, Yang, "Is There a Best Symbolic Cycle-Detection Algorithm?",
 /// 2001).
 bool RowSweeps::excludeAcceptingCycles(StateTest isAccepting) {
-  auto trim = [&](StateId, Row row) { return leadsTo(row, Open) ? Open : Cleared; };
-  clearUnlessBehind(isAccepting);
-  for (clearUnlessAhead(isAccepting); sweep(Open, trim) != 0; clearUnlessAhead(isAccepting))
-    repeat(Open, trim);
+  auto trim = [&](StateId, Row row) { return leadsTo(row, Uncleared) ? Uncleared : Cleared; };
+  keepAfterAccepting(isAccepting);
+  for (keepBeforeAccepting(isAccepting); sweep(Uncleared, trim) != 0; keepBeforeAccepting(isAccepting))
+    sweepToFixpoint(Uncleared, trim);
   return !hasGivenUp && !findUndecided();
 }
 

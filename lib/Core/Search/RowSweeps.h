@@ -27,24 +27,24 @@ public:
 
 private:
   using Row = llvm::ArrayRef<StateId>;
-  /// A state is undecided (`Open`) until it is `Cleared`. The other two marks are temporary, within a reachability
+  /// A state is undecided (`Uncleared`) until it is `Cleared`. The other two marks are temporary, within a reachability
   /// pass.
-  enum Mark : uint8_t { Open, Cleared, Waiting, Reached };
+  enum Mark : uint8_t { Uncleared, Cleared, Waiting, Reached };
   /// The sweeps give up after reading each row this often on average, which takes about as long as the depth-first
   /// search.
-  static constexpr uint64_t MaxReadings = 32;
+  static constexpr uint64_t MaxReadsPerRow = 32;
 
   Mark mark(StateId s) const { return s == ErrorState ? Cleared : marks[s].load(std::memory_order_relaxed); }
   void set(StateId s, Mark value) { marks[s].store(value, std::memory_order_relaxed); }
   bool leadsTo(Row row, Mark value) const;
   template <typename Rule> uint64_t sweep(Mark from, Rule rule);
-  template <typename Rule> void repeat(Mark from, Rule rule);
+  template <typename Rule> void sweepToFixpoint(Mark from, Rule rule);
   void clearPredecessors();
-  void spread();
-  void clearUnlessBehind(StateTest isAccepting);
-  void clearUnlessAhead(StateTest isAccepting);
-  std::vector<StateId> walk(StateId start) const;
-  std::vector<StateId> closure(StateId start);
+  void markReachable();
+  void keepAfterAccepting(StateTest isAccepting);
+  void keepBeforeAccepting(StateTest isAccepting);
+  std::vector<StateId> randomPath(StateId start) const;
+  std::vector<StateId> reachableStates(StateId start);
   std::optional<StateId> findUndecided() const;
 
   const StoredRows &rows;

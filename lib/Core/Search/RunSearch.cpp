@@ -32,7 +32,7 @@ private:
   struct Root {
     uint32_t mark;
     Duties entering; ///< The duties that the step into the set leaves pending.
-    Duties open; ///< The duties that all steps within the set leave pending.
+    Duties open;     ///< The duties that all steps within the set leave pending.
   };
 
   bool mayGoOn();
@@ -211,14 +211,14 @@ RunSearch DutySearch::run() {
     search(*start);
   RunSearch result;
   result.reachesError = product.reachesError;
-  result.hasSeenAll = product.hasExpandedAll();
+  result.exploredAllStates = product.hasExpandedAll();
   result.statistics = counts;
   result.statistics.storageBytes = product.bytes();
   std::vector<StateId> states = start && isFound ? statesOfRun(*start) : std::vector<StateId>();
   result.limit = product.limit;
   result.isFound = isFound && result.limit == Budget::Limit::None;
   if (result.isFound)
-    result.part = product.graphAmong(states);
+    result.part = product.subgraphOf(states);
   return result;
 }
 

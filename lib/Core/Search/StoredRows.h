@@ -20,14 +20,14 @@ public:
   /// The rows of states with consecutive numbers.
   struct Segment {
     StateId first, count;
-    uint32_t sibling;         ///< The index of the previous segment of the same span plus 1, or 0.
+    uint32_t previousInSpan;  ///< The index of the previous segment of the same span plus 1, or 0.
     uint32_t *data = nullptr; ///< The count + 1 offsets of the rows, followed by the targets.
     llvm::ArrayRef<StateId> row(StateId s) const { return {data + data[s - first], data + data[s - first + 1]}; }
     /// If actions are kept, they follow in the order of the targets.
     const Action *actions(StateId s) const { return data + data[s - first] + (data[count] - data[0]); }
   };
 
-  explicit StoredRows(unsigned jobs, bool withActions = false) : keepsActions(withActions), shares(jobs) {}
+  explicit StoredRows(unsigned jobs, bool withActions = false) : keepsActions(withActions), jobData(jobs) {}
 
   bool hasActions() const { return keepsActions; }
 
@@ -42,7 +42,7 @@ public:
   /// Returns the segment of a state, or null if the state has no row.
   const Segment *find(StateId s) const {
     uint32_t next = s / Span < spans.size() ? spans[s / Span] : 0;
-    for (; next != 0; next = segments[next - 1].sibling)
+    for (; next != 0; next = segments[next - 1].previousInSpan)
       if (s - segments[next - 1].first < segments[next - 1].count)
         return &segments[next - 1];
     return nullptr;
@@ -51,25 +51,25 @@ public:
   void forEach(bool backwards, llvm::function_ref<void(const Segment &)> function) const {
     for (size_t k = 1; k < rounds.size(); ++k) {
       size_t round = backwards ? rounds.size() - k : k, begin = rounds[round - 1], n = rounds[round] - begin;
-      divide(n, 32, [&](unsigned, size_t i) { function(segments[begin + (backwards ? n - 1 - i : i)]); });
+      parallelFor(n, 32, [&](unsigned, size_t i) { function(segments[begin + (backwards ? n - 1 - i : i)]); });
     }
   }
 
-  uint64_t size() const { return sum(&Share::queued); }
-  uint64_t transitions() const { return sum(&Share::transitions); }
-  uint64_t bytes() const { return sum(&Share::bytes); }
-  bool reachesError() const { return sum(&Share::errors) != 0; }
+  uint64_t size() const { return sum(&JobData::queued); }
+  uint64_t transitions() const { return sum(&JobData::transitions); }
+  uint64_t bytes() const { return sum(&JobData::bytes); }
+  bool reachesError() const { return sum(&JobData::errors) != 0; }
   /// Returns an exclusive upper bound on the numbers of the states with a row.
   size_t bound() const { return spans.size() * Span; }
 
 private:
   /// No segment crosses a multiple of this number.
   static constexpr size_t Span = 128;
-  static constexpr size_t RoundForJob = 1024 * Span;
+  static constexpr size_t StatesPerJobRound = 1024 * Span;
   static constexpr size_t PageLength = size_t(1) << 19;
 
   /// The data of one job.
-  struct alignas(64) Share {
+  struct alignas(64) JobData {
     uint64_t queued = 0; ///< The number of states of its arena that are in segments.
     uint64_t transitions = 0, errors = 0, bytes = 0;
     std::vector<Transition> found;
@@ -77,39 +77,39 @@ private:
     llvm::MutableArrayRef<uint32_t> room;
   };
 
-  uint64_t sum(uint64_t Share::*member) const {
+  uint64_t sum(uint64_t JobData::*member) const {
     uint64_t total = 0;
-    for (const Share &share : shares)
+    for (const JobData &share : jobData)
       total += share.*member;
     return total;
   }
   /// Calls `function(job, i)` for each i < n in parallel. A job takes `grain` indices at once, and threads start only
   /// if each gets several such batches.
-  void divide(size_t n, size_t grain, llvm::function_ref<void(unsigned, size_t)> function) const {
+  void parallelFor(size_t n, size_t grain, llvm::function_ref<void(unsigned, size_t)> function) const {
     std::atomic<size_t> next = 0;
     auto work = [&](unsigned job) {
       for (size_t first; (first = next.fetch_add(grain)) < n;)
         for (size_t i = first; i < std::min(n, first + grain); ++i)
           function(job, i);
     };
-    std::vector<Thread> threads = startThreads(std::min(shares.size(), n / grain / 4), work);
+    std::vector<Thread> threads = startThreads(std::min(jobData.size(), n / grain / 4), work);
     work(0);
   }
   template <unsigned Words> void beginRound(const StateTable<Words> &table);
   template <unsigned Words>
-  Room fill(Segment &segment, Share &share, SuccessorJob<Words> &job, StateTable<Words> &table,
+  Room fill(Segment &segment, JobData &share, SuccessorJob<Words> &job, StateTable<Words> &table,
             const Budget &budget) const;
 
   bool keepsActions;
-  std::vector<Share> shares;
+  std::vector<JobData> jobData;
   std::vector<Segment> segments;
   std::vector<uint32_t> spans;   ///< For each span, the index of its last segment plus 1, or 0.
   std::vector<size_t> rounds{0}; ///< The boundaries of the rounds in `segments`.
 };
 
 template <unsigned Words> void StoredRows::beginRound(const StateTable<Words> &table) {
-  for (auto [writer, share] : llvm::enumerate(shares)) {
-    for (size_t end = std::min<size_t>(table.size(writer), share.queued + RoundForJob); share.queued < end;) {
+  for (auto [writer, share] : llvm::enumerate(jobData)) {
+    for (size_t end = std::min<size_t>(table.size(writer), share.queued + StatesPerJobRound); share.queued < end;) {
       StateId first = table.state(writer, share.queued),
               count = std::min<size_t>(end - share.queued, Span - first % Span);
       // Shorten the segment until its state numbers are consecutive. With very long vectors, a chunk of the arena is
@@ -125,7 +125,7 @@ template <unsigned Words> void StoredRows::beginRound(const StateTable<Words> &t
 }
 
 template <unsigned Words>
-Room StoredRows::fill(Segment &segment, Share &share, SuccessorJob<Words> &job, StateTable<Words> &table,
+Room StoredRows::fill(Segment &segment, JobData &share, SuccessorJob<Words> &job, StateTable<Words> &table,
                       const Budget &budget) const {
   uint32_t borders[Span + 1] = {segment.count + 1};
   job.buffer.clear();
@@ -161,29 +161,29 @@ template <unsigned Words>
 Budget::Limit StoredRows::extend(const Product &product, StateTable<Words> &table,
                                  const SuccessorFunction<Words> &successors, const Budget &budget, uint64_t count,
                                  uint64_t maxStates, llvm::function_ref<Budget::Limit(const SearchProgress &)> pay) {
-  std::vector<std::optional<SuccessorJob<Words>>> jobs(shares.size());
+  std::vector<std::optional<SuccessorJob<Words>>> jobs(jobData.size());
   // Stop well before memory is full, because the depth-first search needs most of it.
   while (size() < std::min<uint64_t>(count, table.size()) && table.size() <= maxStates &&
          rounds.size() < 1024 + size() / Span &&
-         budget.allows(2 * (bytes() + table.bytes()) + shares.size() * 8 * PageLength * sizeof(uint32_t))) {
+         budget.allows(2 * (bytes() + table.bytes()) + jobData.size() * 8 * PageLength * sizeof(uint32_t))) {
     if (Budget::Limit limit = pay({table.size(), transitions(), rounds.size()}); limit != Budget::Limit::None)
       return limit;
     size_t begin = segments.size();
     beginRound(table);
     for (std::atomic<bool> hasFailed = false;;) {
-      divide(segments.size() - begin, 1, [&](unsigned job, size_t i) {
+      parallelFor(segments.size() - begin, 1, [&](unsigned job, size_t i) {
         if (segments[begin + i].data || hasFailed || table.wantsGrowth())
           return;
         // Each thread makes its own copy of the successor function, which avoids false sharing.
         if (!jobs[job])
           jobs[job].emplace(product, job, successors);
         if (((begin + i) % 32 == 0 && budget.exceeded() != Budget::Limit::None) ||
-            fill(segments[begin + i], shares[job], *jobs[job], table, budget) == Room::OutOfMemory)
+            fill(segments[begin + i], jobData[job], *jobs[job], table, budget) == Room::OutOfMemory)
           hasFailed = true;
       });
       if (!hasFailed && !table.wantsGrowth())
         break;
-      if (hasFailed || !growTable(table, shares.size(), budget))
+      if (hasFailed || !growTable(table, jobData.size(), budget))
         return budget.causeOfFailure();
     }
   }

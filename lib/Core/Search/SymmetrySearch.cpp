@@ -31,7 +31,7 @@ public:
 private:
   static constexpr Work WorkOfStep = 25;
   static constexpr MeterOptions Steps{
-      .unit = WorkOfStep, .portion = WorkBatch / WorkOfStep, .most = 1 << 25, .chargesRemainder = false};
+      .unit = WorkOfStep, .batchSize = WorkBatch / WorkOfStep, .most = 1 << 25, .chargesRemainder = false};
   std::optional<ComponentMove> isomorphism(uint32_t from, uint32_t to, const ActionMap &images);
   bool matchStates(uint32_t from, uint32_t to, llvm::ArrayRef<Action> localImage, std::vector<StateId> &map);
   bool keepsPriority(const ActionMap &images) const;

@@ -106,11 +106,11 @@ private:
 };
 
 BitVector FairCycles::dueAt(StateId s) {
-  BitVector due(everybody.size());
+  BitVector due(allThreads.size());
   buffer.clear();
   expander.expand(states.vector(s), buffer);
   for (size_t i = 0; i < buffer.size(); ++i)
-    due |= byAction[buffer.action(i)]->due;
+    due |= roleByAction[buffer.action(i)]->due;
   return due;
 }
 
@@ -122,13 +122,13 @@ bool FairCycles::hasStronglyFairPart(ArrayRef<StateId> members) {
     std::vector<StateId> states;
     BitVector always, sometimes, moves;
   };
-  for (SmallVector<std::vector<StateId>, 1> pending{members.vec()}; !pending.empty() && mayGoOn();) {
+  for (SmallVector<std::vector<StateId>, 1> pending{members.vec()}; !pending.empty() && checkBudget();) {
     std::vector<StateId> left = pending.pop_back_val();
     DenseMap<StateId, uint32_t> positions;
     for (auto [position, s] : enumerate(left))
       positions[s] = position;
     std::vector<SmallVector<Transition, 0>> rows(left.size());
-    for (size_t i = 0; i < left.size() && mayGoOn(); ++i)
+    for (size_t i = 0; i < left.size() && checkBudget(); ++i)
       for (const Transition &t : successorsOf(left[i]))
         if (t.target != ErrorState && positions.contains(t.target))
           rows[i].push_back({t.action, positions[t.target]});
@@ -139,14 +139,14 @@ bool FairCycles::hasStronglyFairPart(ArrayRef<StateId> members) {
     for (auto [s, row, number] : zip(left, rows, found.of)) {
       if (found.trivial[number])
         continue;
-      Part &part = parts.try_emplace(number, Part{{}, everybody, {}, {}}).first->second;
+      Part &part = parts.try_emplace(number, Part{{}, allThreads, {}, {}}).first->second;
       part.states.push_back(s);
       BitVector due = dueAt(s);
       part.always &= due;
       part.sometimes |= due;
       for (const Transition &t : row)
         if (found.of[t.target] == number)
-          part.moves |= byAction[t.action]->moves;
+          part.moves |= roleByAction[t.action]->moves;
     }
     for (Part &part : make_second_range(parts)) {
       if (part.always.test(part.moves) || none_of(part.states, [&](StateId s) { return isAccepting(s); }))
@@ -171,11 +171,11 @@ std::optional<uint32_t> FairCycles::complete(const detail::ComponentView &compon
   isMember.resize(states.bound());
   for (StateId s : component.members)
     isMember.set(s);
-  BitVector open = everybody;
-  for (size_t i = 0; i < component.members.size() && (open &= dueAt(component.members[i])).any() && mayGoOn(); ++i)
+  BitVector open = allThreads;
+  for (size_t i = 0; i < component.members.size() && (open &= dueAt(component.members[i])).any() && checkBudget(); ++i)
     for (const Transition &t : successorsOf(component.members[i]))
       if (t.target != ErrorState && isMember[t.target])
-        open.reset(byAction[t.action]->moves);
+        open.reset(roleByAction[t.action]->moves);
   for (StateId s : component.members)
     isMember.reset(s);
   hasFound = open.none() && (threads.strong.none() || hasStronglyFairPart(component.members));
@@ -187,12 +187,12 @@ AcceptanceSearch FairCycles::run() {
   visitComponents(*this, result);
   if (hasFound && limit == Budget::Limit::None) {
     Trace prefix;
-    StateId start = goTo(
+    StateId start = appendPathTo(
         Lts::initial(),
         [&](StateId s) { return components.tag(s) != 0 && isAccepting(s) && (fairPart.empty() || fairPart[s]); },
         prefix.steps);
     paths.allowed = fairPart;
-    result.found = lassoThrough(start, everybody, [&](StateId s) { return BitVector(dueAt(s) |= owed); });
+    result.found = lassoThrough(start, allThreads, [&](StateId s) { return BitVector(dueAt(s) |= owed); });
     result.found->prefix = std::move(prefix);
   }
   if ((result.limit = limit) != Budget::Limit::None)
@@ -234,7 +234,7 @@ private:
 void StuckSets::excuseAtBound(ArrayRef<StateId> members, BitVector &stuck) {
   const Lts &lts = *product.network().components.front().lts;
   std::optional<StateId> first;
-  for (size_t i = 0; i < members.size() && stuck.any() && mayGoOn(); ++i) {
+  for (size_t i = 0; i < members.size() && stuck.any() && checkBudget(); ++i) {
     StateId own = states.componentStates(members[i]).front();
     for (const Transition &t : lts.successors(own))
       if (const ThreadRoles::Role &role = roleOf(lts.alphabet().label(t.action));
@@ -260,13 +260,13 @@ void StuckSets::excuseAtBound(ArrayRef<StateId> members, BitVector &stuck) {
 void StuckSets::excuseFreed(StateId state, BitVector &waiting) {
   if (waiting.none() || limit != Budget::Limit::None)
     return;
-  std::optional<ThreadRoles::Freed> freed = threads.freedBeyond(state, waiting, budget);
+  std::optional<ThreadRoles::FreedThreads> freed = threads.freedBeyond(state, waiting, budget);
   if (!freed) {
     limit = budget.causeOfFailure();
     return;
   }
-  waiting.reset(freed->surely).reset(freed->perhaps);
-  undecided |= freed->perhaps;
+  waiting.reset(freed->certainlyFreed).reset(freed->possiblyFreed);
+  undecided |= freed->possiblyFreed;
 }
 
 std::optional<uint32_t> StuckSets::complete(const detail::ComponentView &component) {
@@ -274,14 +274,14 @@ std::optional<uint32_t> StuckSets::complete(const detail::ComponentView &compone
   completed += component.members.size();
   if (!component.isTerminal)
     return 0;
-  Found found{everybody, BitVector(everybody.size())};
-  for (size_t i = 0; i < component.members.size() && found.stuck.any() && mayGoOn(); ++i) {
+  Found found{allThreads, BitVector(allThreads.size())};
+  for (size_t i = 0; i < component.members.size() && found.stuck.any() && checkBudget(); ++i) {
     std::vector<StateId> configuration = states.componentStates(component.members[i]);
-    for (uint32_t thread = 0; thread < everybody.size(); ++thread)
+    for (uint32_t thread = 0; thread < allThreads.size(); ++thread)
       found.stuck[thread] = found.stuck[thread] && !threads.mayRest(thread, configuration);
     states.forEachAction(component.members[i], [&](Action action) {
-      found.stuck.reset(byAction[action]->acts);
-      found.spinning |= byAction[action]->moves;
+      found.stuck.reset(roleByAction[action]->acts);
+      found.spinning |= roleByAction[action]->moves;
     });
   }
   if (threads.beyond)
@@ -300,12 +300,12 @@ StuckSearch StuckSets::run() {
   visitComponents(*this, result);
   if (!sets.empty() && limit == Budget::Limit::None) {
     Trace prefix;
-    StateId start = goTo(
+    StateId start = appendPathTo(
         Lts::initial(), [&](StateId s) { return components.tag(s) != 0; }, prefix.steps);
     const Found &set = components.tag(start) < 2 ? sets.back() : sets[components.tag(start) - 2];
     result.stuck = set.stuck;
     result.found = set.spinning.none() ? Lasso{{}, {}, states.componentStates(start)}
-                                       : lassoThrough(start, set.spinning, [&](StateId) { return everybody; });
+                                       : lassoThrough(start, set.spinning, [&](StateId) { return allThreads; });
     result.found->prefix = std::move(prefix);
   }
   result.undecided = undecided;

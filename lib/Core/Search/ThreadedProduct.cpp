@@ -8,8 +8,8 @@ namespace tenon {
 
 /// Appends to `steps` a shortest path from `from` to a goal state, and returns that state. The path may be empty only
 /// with `mayStay`.
-StateId ThreadedProduct::goTo(StateId from, function_ref<bool(StateId)> isGoal, std::vector<Step> &steps,
-                              bool mayStay) {
+StateId ThreadedProduct::appendPathTo(StateId from, function_ref<bool(StateId)> isGoal, std::vector<Step> &steps,
+                                      bool mayStay) {
   if (limit != Budget::Limit::None || (mayStay && isGoal(from)))
     return from;
   StateId last = from;
@@ -35,18 +35,18 @@ Lasso ThreadedProduct::lassoThrough(StateId start, BitVector open, function_ref<
       if (!isInside(s) || open.test(dueAt(s)))
         return isInside(s);
       for (const Transition &t : successorsOf(s))
-        if (!move && isInside(t.target) && byAction[t.action]->moves.anyCommon(open))
+        if (!move && isInside(t.target) && roleByAction[t.action]->moves.anyCommon(open))
           move = t;
       return move.has_value();
     };
-    at = goTo(at, serves, run.cycle);
+    at = appendPathTo(at, serves, run.cycle);
     if (move) {
       run.cycle.push_back(states.step(at, move->action, move->target));
-      open.reset(byAction[move->action]->moves);
+      open.reset(roleByAction[move->action]->moves);
       at = move->target;
     }
   }
-  goTo(
+  appendPathTo(
       at, [&](StateId s) { return s == start; }, run.cycle, /*mayStay=*/!run.cycle.empty());
   return run;
 }

@@ -15,9 +15,9 @@ class ThreadedProduct {
 public:
   ThreadedProduct(const Network &network, const ThreadRoles &roles, const Budget &limits, const LivenessOptions &how)
       : product(network), threads(roles), budget(limits), options(how), states(product, limits, how),
-        components(states, limits), paths(states, limits), everybody(roles.names.size(), true) {
+        components(states, limits), paths(states, limits), allThreads(roles.names.size(), true) {
     for (Action action = 0; action <= product.alphabet().size(); ++action)
-      byAction.push_back(&roleOf(product.alphabet().label(action)));
+      roleByAction.push_back(&roleOf(product.alphabet().label(action)));
   }
 
   bool grown(const detail::ComponentView &) const { return false; }
@@ -27,7 +27,7 @@ protected:
 
   const ThreadRoles::Role &roleOf(LabelId rule) const {
     auto found = threads.byRule.find(rule);
-    return found == threads.byRule.end() ? nobodys : found->second;
+    return found == threads.byRule.end() ? emptyRole : found->second;
   }
   template <typename Visitor, typename Result> void visitComponents(Visitor &visitor, Result &result) {
     Budget::Limit reached = components.run(visitor, options);
@@ -37,8 +37,8 @@ protected:
     components.releaseStacks();
   }
   /// Polls the budget now and then, and returns false once a limit is reached.
-  bool mayGoOn() {
-    if (++calls % 4096 == 0 && limit == Budget::Limit::None)
+  bool checkBudget() {
+    if (++pollCount % 4096 == 0 && limit == Budget::Limit::None)
       limit = budget.exceeded();
     return limit == Budget::Limit::None;
   }
@@ -49,7 +49,8 @@ protected:
     limit = Budget::Limit::Memory;
     return {};
   }
-  StateId goTo(StateId from, llvm::function_ref<bool(StateId)> isGoal, std::vector<Step> &steps, bool mayStay = true);
+  StateId appendPathTo(StateId from, llvm::function_ref<bool(StateId)> isGoal, std::vector<Step> &steps,
+                       bool mayStay = true);
   Lasso lassoThrough(StateId start, llvm::BitVector open, llvm::function_ref<llvm::BitVector(StateId)> dueAt);
 
   detail::Product product;
@@ -59,11 +60,11 @@ protected:
   detail::NumberedProduct<0> states;
   detail::ComponentSearch<0> components;
   detail::PathSearch<0> paths;
-  const llvm::BitVector everybody;
-  const ThreadRoles::Role nobodys{};
-  std::vector<const ThreadRoles::Role *> byAction;
+  const llvm::BitVector allThreads;
+  const ThreadRoles::Role emptyRole{};
+  std::vector<const ThreadRoles::Role *> roleByAction;
   Budget::Limit limit = Budget::Limit::None;
-  uint64_t calls = 0;
+  uint64_t pollCount = 0;
 };
 
 } // namespace tenon

@@ -32,16 +32,16 @@ uint64_t VectorCodes::add(Piece &piece, uint64_t value) {
   if (part != 0)
     return part;
   if (llvm::has_single_bit(piece.count)) {
-    if (usedBits == meanings.size()) {
+    if (usedBits == bitOwners.size()) {
       exhausted = true;
       return 0;
     }
-    meanings[usedBits] = {&piece - pieces.data(), piece.count};
-    piece.ownBits |= uint64_t(1) << usedBits++;
+    bitOwners[usedBits] = {&piece - pieces.data(), piece.count};
+    piece.codeBits |= uint64_t(1) << usedBits++;
   }
   piece.values.as<uint16_t>()[piece.count++] = value;
-  // Increment `last` as a counter that uses only the bits in `ownBits`.
-  piece.last = (piece.last - piece.ownBits) & piece.ownBits;
+  // Increment `last` as a counter that uses only the bits in `codeBits`.
+  piece.last = (piece.last - piece.codeBits) & piece.codeBits;
   __atomic_store_n(&part, ~piece.last, __ATOMIC_RELEASE);
   return ~piece.last;
 }
@@ -70,7 +70,7 @@ const uint64_t *VectorCodes::decode(uint64_t code, Decoded &last) const {
   }
   uint32_t *numbers = last.numbers.data();
   for (uint64_t changed = std::exchange(last.code, code) ^ code; changed; changed &= changed - 1) {
-    auto [piece, weight] = meanings[llvm::countr_zero(changed)];
+    auto [piece, weight] = bitOwners[llvm::countr_zero(changed)];
     numbers[piece] ^= weight;
   }
   uint64_t *vector = last.vector.data(), word = 0;

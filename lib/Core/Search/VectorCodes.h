@@ -47,13 +47,13 @@ private:
     /// For each value, the complement of its bits in the code, or 0 if the value has not occurred.
     PageBuffer parts;
     PageBuffer values; ///< The value for each number, in 16 bits.
-    uint64_t ownBits = 0, count = 0, last = 0;
+    uint64_t codeBits = 0, count = 0, last = 0;
   };
   uint64_t add(Piece &piece, uint64_t value);
 
   std::vector<Piece> pieces;
   /// For each bit of a code, the piece that owns it, and the bit's weight in that piece's number.
-  std::array<std::pair<uint16_t, uint16_t>, 64> meanings;
+  std::array<std::pair<uint16_t, uint16_t>, 64> bitOwners;
   unsigned words, usedBits = 0;
   std::atomic<bool> exhausted{false};
   std::mutex lock;

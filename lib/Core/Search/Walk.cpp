@@ -92,7 +92,7 @@ private:
   std::vector<Rule> rules;
   llvm::DenseMap<LabelId, uint32_t> ruleOfLabel;
   std::vector<uint32_t> silentRule; ///< The rule for the silent steps of each component, or None.
-  uint32_t stutter = None; ///< The rule by which the observer stutters when the system cannot move.
+  uint32_t stutter = None;          ///< The rule by which the observer stutters when the system cannot move.
   std::vector<Readiness> readiness;
   /// The rules that all their components offer, indexed by Rule::isLow and Rule::isInert.
   std::vector<uint32_t> ready[2][2];
@@ -227,13 +227,13 @@ void WalkedNetwork::recount(const Part &part, StateId state, bool offers) {
 }
 
 void WalkedNetwork::update() {
-  for (uint32_t cell : stale)
+  for (uint32_t cell : changedCells)
     if (Part &part = parts[cell]; part.blocksAny && part.counted != state()[cell]) {
       recount(part, part.counted, /*offers=*/false);
       recount(part, part.counted = state()[cell], /*offers=*/true);
     }
-  count(3 + 2 * stale.size());
-  stale.clear();
+  count(3 + 2 * changedCells.size());
+  changedCells.clear();
 }
 
 /// Returns true if the components offer a rule of this priority, whether or not the observer allows it.

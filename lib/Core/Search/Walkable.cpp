@@ -16,11 +16,11 @@ void Walkable::write(uint32_t cell, uint32_t value) {
   cellHash ^= hashOf(cell, cells[cell]) ^ hashOf(cell, value);
   cells[cell] = value;
   // Bound the list by replacing it with all cells. It would otherwise grow forever when paths are only replayed.
-  if (stale.size() >= 2 * cells.size()) {
-    stale.resize(cells.size());
-    std::iota(stale.begin(), stale.end(), 0);
+  if (changedCells.size() >= 2 * cells.size()) {
+    changedCells.resize(cells.size());
+    std::iota(changedCells.begin(), changedCells.end(), 0);
   }
-  stale.push_back(cell);
+  changedCells.push_back(cell);
   count(7);
 }
 

@@ -29,15 +29,15 @@ static uint64_t lubyAt(uint64_t index) {
 
 void Walker::drawBias() {
   constexpr unsigned Biases = 6, Strengths = 5;
-  bias = static_cast<Bias>(below(Biases));
-  strength = bias == Bias::None ? 1 : 2U << below(Strengths);
-  stretch = random();
+  bias = static_cast<Bias>(randomBelow(Biases));
+  tournamentSize = bias == Bias::None ? 1 : 2U << randomBelow(Strengths);
+  stretchSeed = random();
 }
 
 /// Returns the pseudo-random weight of a rule, part or word in the current stretch. Weights differ by orders of
 /// magnitude, so that one trait of a rule often outweighs all others.
 int64_t Walker::weightOf(uint64_t trait) const {
-  uint64_t bits = splitMix64(stretch + trait);
+  uint64_t bits = splitMix64(stretchSeed + trait);
   return (static_cast<int64_t>(bits) >> 32) >> (bits & 7);
 }
 
@@ -47,7 +47,7 @@ int64_t Walker::scoreOf(uint32_t rule) {
     return -info.uses;
   if (bias == Bias::Novel)
     return info.novelty;
-  if (std::exchange(info.stretch, stretch) == stretch)
+  if (std::exchange(info.stretchSeed, stretchSeed) == stretchSeed)
     return info.score;
   info.score = bias == Bias::Rules ? weightOf(rule) : 0;
   system.count(15);
@@ -73,11 +73,11 @@ int64_t Walker::scoreOf(uint32_t rule) {
 /// Picks a rule by tournament selection: the best-scoring of a few random ones. This takes bounded time, and gives
 /// every rule a chance.
 uint32_t Walker::choose(llvm::ArrayRef<uint32_t> rules) {
-  uint32_t best = rules[below(rules.size())];
+  uint32_t best = rules[randomBelow(rules.size())];
   int64_t bestScore = scoreOf(best);
-  size_t rivals = std::min<size_t>(strength - 1, 4 * (rules.size() - 1));
+  size_t rivals = std::min<size_t>(tournamentSize - 1, 4 * (rules.size() - 1));
   for (size_t i = 0; i < rivals; ++i) {
-    uint32_t rival = rules[below(rules.size())];
+    uint32_t rival = rules[randomBelow(rules.size())];
     if (int64_t score = scoreOf(rival); score > bestScore) {
       best = rival;
       bestScore = score;
@@ -102,93 +102,94 @@ void Walker::noteRareValues(uint32_t rule) {
     novelty += (before - after) * 1024 / (before + after);
     if (visits[slot] <= rarestVisits) {
       rarestVisits = visits[slot];
-      rarest.slot = slot;
+      rarestPoint.slot = slot;
       isRarest = true;
     }
   }
   system.count(12 * system.changes().size());
   if (!isRarest)
     return;
-  rarest.state = system.state();
-  rarest.steps = taken.size();
-  system.count(10 + rarest.state.size() / 4);
+  rarestPoint.state = system.state();
+  rarestPoint.steps = currentPath.size();
+  system.count(10 + rarestPoint.state.size() / 4);
 }
 
 bool Walker::walk(size_t length) {
   // A walk ends after this many consecutive tries that change nothing, because it is probably trapped.
   constexpr unsigned MaxIdleTries = 64;
-  ++counted.walks;
-  taken.clear();
-  size_t stretchEnd = 0, longestStretch = length >> below(4);
+  ++walkCounts.walks;
+  currentPath.clear();
+  size_t stretchEnd = 0, longestStretch = length >> randomBelow(4);
   for (size_t step = 0, idle = 0; !system.isFault(); ++step) {
     llvm::ArrayRef<uint32_t> rules = system.enabled();
     if (step == length || rules.empty() || idle > MaxIdleTries + rules.size() || !system.goesOn())
       return false;
     if (step == stretchEnd) {
       drawBias();
-      stretchEnd += 1 + longestStretch / 2 + below(longestStretch + 1);
+      stretchEnd += 1 + longestStretch / 2 + randomBelow(longestStretch + 1);
     }
-    ++counted.steps;
+    ++walkCounts.steps;
     // After a try without effect, choose uniformly, because the bias may keep preferring the same useless rule.
-    Walkable::Move move{idle == 0 ? choose(rules) : rules[below(rules.size())], random() | Walkable::RandomChoice};
+    Walkable::Move move{idle == 0 ? choose(rules) : rules[randomBelow(rules.size())],
+                        random() | Walkable::RandomChoice};
     idle = system.take(move) && !system.changes().empty() ? 0 : idle + 1;
     if (idle != 0)
       continue;
-    taken.push_back(move);
+    currentPath.push_back(move);
     if (!visits.empty())
       noteRareValues(move.rule);
-    if (watchesStates && seen.size() < FewWalkedStates && seen.insert(system.hash() >> 1).second)
-      lastNewStateStep = counted.steps + counted.walks;
+    if (tracksSeenStates && seen.size() < FewWalkedStates && seen.insert(system.hash() >> 1).second)
+      lastNewStateStep = walkCounts.steps + walkCounts.walks;
   }
   return true;
 }
 
 void Walker::updateRestartPoint(bool beganThere) {
   constexpr size_t FarthestOutpost = size_t(1) << 20;
-  if (rarest.steps == 0 || (!pathToRestart.empty() && visits[rarest.slot] > visits[outpost.slot]))
+  if (rarestPoint.steps == 0 || (!pathToRestart.empty() && visits[rarestPoint.slot] > visits[restartPoint.slot]))
     return;
   if (!beganThere)
     pathToRestart.clear();
-  llvm::append_range(pathToRestart, llvm::ArrayRef(taken).take_front(rarest.steps));
-  system.count(4 * rarest.steps);
-  std::swap(outpost, rarest);
+  llvm::append_range(pathToRestart, llvm::ArrayRef(currentPath).take_front(rarestPoint.steps));
+  system.count(4 * rarestPoint.steps);
+  std::swap(restartPoint, rarestPoint);
   if (pathToRestart.size() > FarthestOutpost)
     pathToRestart.clear();
 }
 
-bool Walker::isTired() const {
+bool Walker::hasStalled() const {
   constexpr uint64_t LeastSteps = 1000, StepsOfState = 100;
   return seen.size() < FewWalkedStates &&
-         counted.steps + counted.walks - lastNewStateStep > LeastSteps + StepsOfState * seen.size();
+         walkCounts.steps + walkCounts.walks - lastNewStateStep > LeastSteps + StepsOfState * seen.size();
 }
 
 bool Walker::run(Work until, bool stopsWhenStale) {
   constexpr uint64_t ShortestWalk = 128, LongestWalk = uint64_t(1) << 20, Slots = uint64_t(1) << 16;
   system.count(Slots - visits.size());
   visits.resize(Slots);
-  watchesStates = stopsWhenStale;
-  while (system.work() < until && system.goesOn() && !(stopsWhenStale && isTired())) {
-    bool resumes = !pathToRestart.empty() && below(2) == 0;
+  tracksSeenStates = stopsWhenStale;
+  while (system.work() < until && system.goesOn() && !(stopsWhenStale && hasStalled())) {
+    bool resumes = !pathToRestart.empty() && randomBelow(2) == 0;
     if (resumes) {
-      system.load(outpost.state);
-      ++visits[outpost.slot];
+      system.load(restartPoint.state);
+      ++visits[restartPoint.slot];
     } else {
       system.restart();
     }
-    rarest.steps = 0;
+    rarestPoint.steps = 0;
     rarestVisits = UINT32_MAX;
     system.count(100);
     Work before = system.work();
-    bool isFault = walk(std::min(ShortestWalk * lubyAt(counted.walks + 1), LongestWalk));
-    counted.depth = std::max<uint64_t>(counted.depth, taken.size() + (resumes ? pathToRestart.size() : 0));
+    bool isFault = walk(std::min(ShortestWalk * lubyAt(walkCounts.walks + 1), LongestWalk));
+    walkCounts.depth = std::max<uint64_t>(walkCounts.depth, currentPath.size() + (resumes ? pathToRestart.size() : 0));
     if (isFault) {
       if (resumes)
-        taken.insert(taken.begin(), pathToRestart.begin(), pathToRestart.end());
+        currentPath.insert(currentPath.begin(), pathToRestart.begin(), pathToRestart.end());
       return true;
     }
     updateRestartPoint(resumes);
     if (before / WorkPerMillisecond != system.work() / WorkPerMillisecond)
-      system.theBudget().progress({.text = counted.text()});
+      system.theBudget().progress({.text = walkCounts.text()});
   }
   return false;
 }

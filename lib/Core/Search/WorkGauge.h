@@ -15,38 +15,38 @@ namespace tenon::detail {
 
 class WorkGauge {
 public:
-  explicit WorkGauge(bool isNeeded) : measures(isNeeded) {}
+  explicit WorkGauge(bool isNeeded) : isSampling(isNeeded) {}
 
   /// Returns true while the gauge measures, during which only one thread may work.
-  bool isMeasuring() const { return measures; }
+  bool isMeasuring() const { return isSampling; }
   /// Records, between two levels, that the generator has counted `work` for this many states so far. `other` is the
   /// rest of the search's work.
   void note(uint64_t states, Work work, Work other) {
     constexpr Work Warming = 20 * WorkPerMillisecond;
-    if (!measures)
+    if (!isSampling)
       return;
     if (total < Warming || earlier.states == 0) // Exclude one-time setup from the sample.
       earlier = latest;
     latest = {states, work};
     total = work + other;
-    measures = total < 2 * Warming || latest.states < earlier.states + FewStates;
+    isSampling = total < 2 * Warming || latest.states < earlier.states + MinSampleStates;
   }
   /// Estimates the generator's work for the first `states` states, which include those passed to note().
   Work workOf(uint64_t states) const {
-    if (latest.states < earlier.states + FewStates)
+    if (latest.states < earlier.states + MinSampleStates)
       return latest.work;
     return latest.work + (latest.work - earlier.work) / (latest.states - earlier.states) * (states - latest.states);
   }
 
 private:
-  static constexpr uint64_t FewStates = 64; ///< Fewer states than this are too small a sample.
-  struct Reading {
+  static constexpr uint64_t MinSampleStates = 64; ///< Fewer states than this are too small a sample.
+  struct WorkSample {
     uint64_t states = 0;
     Work work = 0;
   };
-  Reading earlier, latest;
+  WorkSample earlier, latest;
   Work total = 0;
-  bool measures;
+  bool isSampling;
 };
 
 } // namespace tenon::detail

@@ -54,7 +54,7 @@ lbool SatSolver::Engine::search(const Budget &budget, uint64_t mostConflicts, Bu
     answer = searchSlice(ShortPropagations, budget, limit);
   }
   if (mostConflicts == 0 && isOpen()) {
-    Watch watch([this] { solver.interrupt(); }, budget);
+    BudgetWatchdog watch([this] { solver.interrupt(); }, budget);
     if (watch.isActive()) {
       answer = searchSlice(0, budget, limit);
       limit = watch.stop();
@@ -84,7 +84,7 @@ static void callMinisat(Budget::Limit &limit, llvm::function_ref<void()> call) {
   try {
     call();
   } catch (const Minisat::OutOfMemoryException &) {
-    noteShortage(Shortage::Allocation);
+    recordShortage(Shortage::Allocation);
     limit = Budget::Limit::Memory;
   }
 }

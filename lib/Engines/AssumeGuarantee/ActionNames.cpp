@@ -95,12 +95,12 @@ ActionNames::ActionNames(const Network &network, Lowering &lowering) : network(n
     if (stem == stems.end())
       continue;
     std::string text = dottedText(joinedPath(readPath(stem->second.text), parts.path.drop_front(length)));
-    names[rule] = {text, stem->second.explanation};
+    names[rule] = {text, stem->second.explanationIndex};
     rules[text].push_back(rule);
   }
 }
 
-LtsRef ActionNames::withRules(const Lts &assumption) const {
+LtsRef ActionNames::translateToRules(const Lts &assumption) const {
   return std::make_shared<const Lts>(mapLabels(assumption, [&](LabelId label, SmallVectorImpl<LabelId> &images) {
     images = rules.lookup(network.table->text(label));
     if (images.empty())
@@ -108,18 +108,18 @@ LtsRef ActionNames::withRules(const Lts &assumption) const {
   }));
 }
 
-VerifyOptions ActionNames::withRules(VerifyOptions options) const {
+VerifyOptions ActionNames::translateToRules(VerifyOptions options) const {
   if (options.assumption)
-    options.assumption = withRules(*options.assumption);
+    options.assumption = translateToRules(*options.assumption);
   for (LtsRef &assumption : make_second_range(options.assumptionsOfSides))
-    assumption = withRules(*assumption);
+    assumption = translateToRules(*assumption);
   options.nameOf = [this](LabelId rule) {
     return names.contains(rule) ? sourceName(readPath(names.at(rule).text)) : network.table->text(rule).str();
   };
   return options;
 }
 
-bool ActionNames::areUsedBy(const VerifyOptions &options) const {
+bool ActionNames::usesNames(const VerifyOptions &options) const {
   auto usesName = [&](const LtsRef &given) {
     return given && any_of(make_second_range(names),
                            [&](const Name &name) { return given->alphabet().find(name.text).has_value(); });
@@ -148,7 +148,7 @@ std::string ActionNames::sourceOf(const Lts &assumption, const std::string &name
   std::set<size_t> explained;
   Lts named = withLabels(assumption, [&](Action action, LabelTable &table) {
     if (auto known = names.find(assumption.alphabet().label(action)); known != names.end()) {
-      explained.insert(known->second.explanation);
+      explained.insert(known->second.explanationIndex);
       return table.intern(known->second.text);
     }
     LabelParts label = plainestLabel(action, assumption, rules);

@@ -44,7 +44,7 @@ static std::optional<RuleEvidence> findRealViolation(const Question &question, c
   if (evidence.counterexample->culprit != question.property)
     evidence.reason = "the system itself reaches ERROR, in " + evidence.counterexample->culprit;
   if (options.certify)
-    evidence.certified = replays(*answer.run, /*isDeadlock=*/false);
+    evidence.certified = isConfirmedByReplay(*answer.run, /*isDeadlock=*/false);
   return evidence;
 }
 

@@ -27,7 +27,7 @@ private:
   Expected<RuleEvidence> checkGiven();
 
   std::vector<LtsRef> sides; ///< The composition of each side, without its ERROR.
-  LtsRef property; ///< The property, composed with a monitor for the ERROR of the sides.
+  LtsRef property;           ///< The property, composed with a monitor for the ERROR of the sides.
 };
 
 } // namespace

@@ -147,12 +147,12 @@ public:
     result.rule = given.empty() ? ruleName(Rule::AsymLearn) : "assumption";
     if (std::string why = whyDeclined(featuresOf(question.system, question.property, model), FeaturesOfDataRule);
         !why.empty()) {
-      leaveOpen(why);
+      leaveUndecided(why);
       return std::move(result);
     }
     LoweredInPlace lowered = lower();
     if (lowered.failure().isLimit())
-      leaveOpen(lowered.failure().reason);
+      leaveUndecided(lowered.failure().reason);
     else if (!lowered || !(given.empty() ? learn() : check(given)))
       return std::nullopt;
     return std::move(result);
@@ -320,7 +320,7 @@ private:
     Program assumption = assumed.programs[leaf];
     assumption.name = std::move(name);
     renameEvents(assumption, spellingsOf(leaf));
-    std::string comments = QuotedSteps(parts.programs[leaf], *model.labels).quoteIn(assumption, whole);
+    std::string comments = QuotedSteps(parts.programs[leaf], *model.labels).quoteUnprintableSteps(assumption, whole);
     return comments + printPart(std::move(assumption), model);
   }
 
@@ -358,7 +358,7 @@ private:
     ProgramSystem trial = whole;
     Lowered<ProgramSystem> joined = joinParts(system, with, lowering);
     if (!joined) {
-      leaveOpen(joined.failure().reason);
+      leaveUndecided(joined.failure().reason);
       return {};
     }
     trial.components = std::move(joined->components);
@@ -384,7 +384,7 @@ private:
     return answer;
   }
 
-  void leaveOpen(std::string reason) {
+  void leaveUndecided(std::string reason) {
     result.verdict = Verdict::Unknown;
     result.reason = std::move(reason);
     result.unconfirmed.reset();
@@ -527,17 +527,17 @@ private:
         Budget::Limit limit = budget.exceeded();
         if (!row->empty())
           unmatched = row->back()->range;
-        leaveOpen(limit != Budget::Limit::None ? budget.describe(limit)
-                  : !hasSolver()               ? needsSolver()
-                                 : system.leaves[i].definition + " does not keep to the assumption: it does " +
-                                       (steps.empty() ? "nothing, and accepts that" : steps));
+        leaveUndecided(limit != Budget::Limit::None ? budget.describe(limit)
+                       : !hasSolver()               ? needsSolver()
+                                      : system.leaves[i].definition + " does not keep to the assumption: it does " +
+                                            (steps.empty() ? "nothing, and accepts that" : steps));
         return true;
       }
       TraceAlphabet alphabet;
       mayFailUnseen |= hasDeadPart(TraceAutomaton(part, alphabet));
     }
     if (decide(assumed).verdict == Verdict::Violated)
-      leaveOpen("the assumption does not prove it: the rest of the system violates the property with it");
+      leaveUndecided("the assumption does not prove it: the rest of the system violates the property with it");
     else if (mayFailUnseen)
       decideWhole();
     return true;

@@ -123,8 +123,8 @@ static Expected<RuleEvidence> verifyInTurns(std::vector<Division> open, const Mo
 Expected<RuleEvidence> verifyAnyDecomposition(const MonitoredSystem &system, const Question &question,
                                               const VerifyOptions &options, Lowering &lowering, const Budget &budget) {
   ActionNames names(system.network, lowering);
-  VerifyOptions own = names.withRules(options);
-  bool mayBeOld = (options.assumption || !options.assumptionsOfSides.empty()) && !names.areUsedBy(options);
+  VerifyOptions own = names.translateToRules(options);
+  bool mayBeOld = (options.assumption || !options.assumptionsOfSides.empty()) && !names.usesNames(options);
   std::vector<Division> divisions;
   for (Rule rule : rulesFor(options)) {
     own.rule = rule;
@@ -133,7 +133,7 @@ Expected<RuleEvidence> verifyAnyDecomposition(const MonitoredSystem &system, con
   Expected<RuleEvidence> result = verifyInTurns(std::move(divisions), system, question.property, budget);
   if (result)
     names.writeSources(*result, options);
-  else if (names.areUsedBy(options))
+  else if (names.usesNames(options))
     return problem(
         toString(result.takeError()) +
         "; repeat any --assume or --split with which it was found, or find it anew if the model has changed");

@@ -20,14 +20,14 @@ static bool movesAlone(const PartsSystem &system, uint32_t component) {
   const Lts &lts = system.lts(component);
   return all_of(seq(lts.stateCount()), [&](StateId s) {
     return any_of(lts.successors(s), [&](const Transition &t) {
-      return t.action == TauAction || system.holders(lts.alphabet().label(t.action)).size() == 1;
+      return t.action == TauAction || system.componentsWithLabel(lts.alphabet().label(t.action)).size() == 1;
     });
   });
 }
 
 GrowingSubset::GrowingSubset(PartsSystem &whole, std::optional<uint32_t> failing)
     : system(whole), target(failing), isInside(whole.size()) {
-  for (uint32_t component = 0; component < system.size() && inside.empty(); ++component)
+  for (uint32_t component = 0; component < system.size() && subsetMembers.empty(); ++component)
     if (target ? component == target : movesAlone(system, component))
       add(component);
 }
@@ -36,16 +36,16 @@ void GrowingSubset::add(uint32_t component) {
   if (isInside[component])
     return;
   isInside[component] = true;
-  inside.push_back(component);
+  subsetMembers.push_back(component);
   parts.emplace_back();
   for (LabelId label : system.lts(component).alphabet().labels())
-    ++sharers[label];
+    ++membersPerLabel[label];
 }
 
 /// Adds components to the subset. When one is the third instance of a process, also adds all other instances that share
 /// a label with the subset. Two instances often suffice for a proof; otherwise all are usually needed, and each would
 /// cost an iteration.
-void GrowingSubset::addWithReplicas(ArrayRef<uint32_t> components) {
+void GrowingSubset::addWithSimilarInstances(ArrayRef<uint32_t> components) {
   auto kindOf = [&](uint32_t component) {
     StringRef name = system.network.components[component].name;
     return std::pair(name.substr(name.rfind(':') + 1).split('(').first, system.lts(component).stateCount());
@@ -53,11 +53,11 @@ void GrowingSubset::addWithReplicas(ArrayRef<uint32_t> components) {
   std::vector<uint32_t> replicas;
   for (uint32_t component : components) {
     auto isAlike = [&, kind = kindOf(component)](uint32_t other) { return kindOf(other) == kind; };
-    if (count_if(inside, isAlike) < 2)
+    if (count_if(subsetMembers, isAlike) < 2)
       continue;
     for (uint32_t other = 0; other < system.size(); ++other)
       if (!isInside[other] && isAlike(other) &&
-          any_of(system.lts(other).alphabet().labels(), [&](LabelId label) { return sharers.contains(label); }))
+          any_of(system.lts(other).alphabet().labels(), [&](LabelId label) { return membersPerLabel.contains(label); }))
         replicas.push_back(other);
   }
   for (uint32_t component : components)
@@ -72,23 +72,23 @@ void GrowingSubset::addWithReplicas(ArrayRef<uint32_t> components) {
 
 /// Replaces a member by its minimal projection onto the labels that it shares with other members, if that is smaller.
 /// Its other steps are invisible to the subset, and their intermediate states would multiply in the product.
-void GrowingSubset::reduce(size_t member, Watched watched, const Budget &budget) {
+void GrowingSubset::reduceMember(size_t member, ChecksError watched, const Budget &budget) {
   Part &part = parts[member];
-  LtsRef source = system.abstractionOf(inside[member], watched, budget);
+  LtsRef source = system.abstractionOf(subsetMembers[member], watched, budget);
   std::vector<LabelId> shown = source->alphabet().labels();
   budget.spend(200 + 20 * shown.size());
-  erase_if(shown, [&](LabelId label) { return sharers.lookup(label) < 2; });
+  erase_if(shown, [&](LabelId label) { return membersPerLabel.lookup(label) < 2; });
   if (part.source == source && part.shown == shown.size())
     return;
-  part = {source, source, shown.size(), part.isHard};
-  if (part.isHard || (shown.size() == source->alphabet().size() && !source->hasTau()))
+  part = {source, source, shown.size(), part.isProjectionTooCostly};
+  if (part.isProjectionTooCostly || (shown.size() == source->alphabet().size() && !source->hasTau()))
     return;
   std::optional<Lts> projected = projectedLts(*source, {system.network.table, std::move(shown)},
                                               (1 << 16) + 4 * source->transitionCount(), budget);
   if (projected && projected->stateCount() < source->stateCount())
     part.reduced = std::make_shared<const Lts>(std::move(*projected));
   else
-    part.isHard = !projected && inside.size() > 1;
+    part.isProjectionTooCostly = !projected && subsetMembers.size() > 1;
 }
 
 /// Returns a monitor that goes to ERROR on any step that the projection lacks, and blocks the steps that take the
@@ -107,17 +107,17 @@ static LtsRef monitorOfProjection(const Lts &projection) {
 
 PartsOutcome GrowingSubset::checkErrors(ArrayRef<uint32_t> watched, bool mayBeWhole, const Budget &budget) {
   std::vector<LtsRef> premise;
-  for (auto [member, component] : enumerate(inside)) {
-    reduce(member, Watched(is_contained(watched, component)), budget);
+  for (auto [member, component] : enumerate(subsetMembers)) {
+    reduceMember(member, ChecksError(is_contained(watched, component)), budget);
     premise.push_back(parts[member].reduced);
   }
   auto isReduced = [](const Part &part) { return part.reduced != part.source; };
-  if (!mayBeWhole && inside.size() == system.size() && none_of(parts, isReduced))
+  if (!mayBeWhole && subsetMembers.size() == system.size() && none_of(parts, isReduced))
     return {.limit = budget.exceeded()};
-  PartsOutcome outcome = system.ask(std::move(premise), /*isDeadlock=*/false, budget);
+  PartsOutcome outcome = system.decidePremise(std::move(premise), /*isDeadlock=*/false, budget);
   if (!outcome.proof)
     return outcome;
-  outcome.proof->components.insert(inside.begin(), inside.end());
+  outcome.proof->components.insert(subsetMembers.begin(), subsetMembers.end());
   for (const Part &part : parts)
     if (system.task.certify && isReduced(part))
       outcome.proof->addPremise({part.source, monitorOfProjection(*part.reduced)});
@@ -127,22 +127,22 @@ PartsOutcome GrowingSubset::checkErrors(ArrayRef<uint32_t> watched, bool mayBeWh
 /// Checks whether the subset can reach a state where it cannot move on its own. An extra process enables all labels
 /// shared with outside components until it silently stops, which turns exactly those states into deadlocks.
 PartsOutcome GrowingSubset::checkDeadlock(bool mayBeWhole, const Budget &budget) {
-  if (!mayBeWhole && inside.size() == system.size())
+  if (!mayBeWhole && subsetMembers.size() == system.size())
     return {};
   std::vector<LtsRef> premise;
   LtsBuilder outside(system.network.table);
   outside.reserveStates(2);
   outside.add(0, LabelTable::Tau, 1);
-  for (uint32_t component : inside)
-    premise.push_back(system.abstractionOf(component, Watched::Yes, budget));
-  for (auto [label, count] : sharers)
-    if (count < system.holders(label).size())
+  for (uint32_t component : subsetMembers)
+    premise.push_back(system.abstractionOf(component, ChecksError::Yes, budget));
+  for (auto [label, count] : membersPerLabel)
+    if (count < system.componentsWithLabel(label).size())
       outside.add(0, label, 0);
   premise.push_back(std::make_shared<const Lts>(outside.build("outside")));
-  budget.spend(20 * sharers.size() + 600 * premise.back()->alphabet().size());
-  PartsOutcome outcome = system.ask(std::move(premise), /*isDeadlock=*/true, budget);
+  budget.spend(20 * membersPerLabel.size() + 600 * premise.back()->alphabet().size());
+  PartsOutcome outcome = system.decidePremise(std::move(premise), /*isDeadlock=*/true, budget);
   if (outcome.proof)
-    outcome.proof->components.insert(inside.begin(), inside.end());
+    outcome.proof->components.insert(subsetMembers.begin(), subsetMembers.end());
   return outcome;
 }
 
@@ -170,19 +170,19 @@ static Trace renumbered(Trace trace, ArrayRef<uint32_t> members) {
 std::optional<PartsOutcome> GrowingSubset::refine(Trace trace, const Budget &budget) {
   // A run to ERROR comes from reduced members, so keep only the steps that they share. A run to a deadlock keeps the
   // members' exact states.
-  DenseSet<LabelId> settled;
-  for (auto [label, count] : sharers)
+  DenseSet<LabelId> settledLabels;
+  for (auto [label, count] : membersPerLabel)
     if (!target || count > 1)
-      settled.insert(label);
+      settledLabels.insert(label);
   if (target) {
-    erase_if(trace.steps, [&](const Step &step) { return !settled.contains(step.visibleLabel); });
+    erase_if(trace.steps, [&](const Step &step) { return !settledLabels.contains(step.visibleLabel); });
     for (Step &step : trace.steps)
       step = {LabelTable::Tau, step.visibleLabel, {}};
   } else {
-    trace = renumbered(std::move(trace), inside);
+    trace = renumbered(std::move(trace), subsetMembers);
   }
-  budget.spend(30 * sharers.size() + 100 * trace.size() + 50 * system.size());
-  PartialRun run(system, std::move(trace), std::move(settled), target.has_value(), budget);
+  budget.spend(30 * membersPerLabel.size() + 100 * trace.size() + 50 * system.size());
+  PartialRun run(system, std::move(trace), std::move(settledLabels), target.has_value(), budget);
   for (uint32_t member : target ? members() : ArrayRef<uint32_t>()) {
     [[maybe_unused]] bool follows = run.join(member, member == target);
     assert((follows || run.limit() != Budget::Limit::None) && "a member can do the words of its projection");
@@ -190,16 +190,16 @@ std::optional<PartsOutcome> GrowingSubset::refine(Trace trace, const Budget &bud
 
   // One refuting component is often enough, but add more as the subset grows, to keep the number of iterations small.
   std::vector<uint32_t> wanted = run.refutingComponents(isInside);
-  wanted.resize(std::min(wanted.size(), 1 + inside.size() / 4));
+  wanted.resize(std::min(wanted.size(), 1 + subsetMembers.size() / 4));
   bool isRefused = !wanted.empty();
   if (!isRefused && run.limit() == Budget::Limit::None)
-    wanted = run.complete(isInside);
+    wanted = run.joinInvolved(isInside);
   if (run.limit() != Budget::Limit::None)
     return PartsOutcome{.limit = run.limit()};
   if (wanted.empty())
     return target ? PartsOutcome{.violation = run.trace()} : addEnabledComponent(run.trace(), budget);
   if (isRefused || !system.excludeDeadLabels(run.trace(), budget))
-    addWithReplicas(wanted);
+    addWithSimilarInstances(wanted);
   return std::nullopt;
 }
 
@@ -221,15 +221,16 @@ std::optional<PartsOutcome> GrowingSubset::addEnabledComponent(const Trace &run,
     meter.spend(20 + 60 * row.size());
     for (size_t i = 0; i < row.size(); ++i) {
       LabelId label = lts.alphabet().label(row[i].action);
-      ArrayRef<uint32_t> holders = label == LabelTable::Tau ? ArrayRef(component) : system.holders(label);
+      ArrayRef<uint32_t> componentsWithLabel =
+          label == LabelTable::Tau ? ArrayRef(component) : system.componentsWithLabel(label);
       if (label != LabelTable::Tau &&
-          ((i > 0 && row[i - 1].action == row[i].action) || ++offers[label] < holders.size()))
+          ((i > 0 && row[i - 1].action == row[i].action) || ++offers[label] < componentsWithLabel.size()))
         continue;
-      size_t known = sharers.lookup(label);
-      std::tuple cost(known == 0, holders.size() - known, system.size() - known);
+      size_t known = membersPerLabel.lookup(label);
+      std::tuple cost(known == 0, componentsWithLabel.size() - known, system.size() - known);
       if (!least || cost < *least) {
         least = cost;
-        movers.assign(holders.begin(), holders.end());
+        movers.assign(componentsWithLabel.begin(), componentsWithLabel.end());
       }
     }
   }
@@ -256,14 +257,15 @@ PartsOutcome GrowingSubset::run(const Budget &budget, bool mayBeWhole) {
   }
 }
 
-PartsProof GrowingSubset::proveOthers(const Budget &budget) {
-  std::vector<uint32_t> watched = inside;
-  erase_if(watched, [&](uint32_t member) { return system.isTrusted(member) || !system.lts(member).hasError(); });
+PartsProof GrowingSubset::proveOtherMembers(const Budget &budget) {
+  std::vector<uint32_t> watched = subsetMembers;
+  erase_if(watched,
+           [&](uint32_t member) { return system.isProvedErrorFree(member) || !system.lts(member).hasError(); });
   while (!watched.empty()) {
     PartsOutcome outcome = checkErrors(watched, /*mayBeWhole=*/true, budget);
     if (outcome.proof) {
       for (uint32_t member : watched)
-        system.trust(member);
+        system.markErrorFree(member);
       return std::move(*outcome.proof);
     }
     if (!outcome.violation)
@@ -271,7 +273,7 @@ PartsProof GrowingSubset::proveOthers(const Budget &budget) {
     const Step &last = outcome.violation->steps.back();
     for (auto [mover, state] : zip(last.movers, last.targets))
       if (state == ErrorState)
-        llvm::erase(watched, inside[mover]);
+        llvm::erase(watched, subsetMembers[mover]);
   }
   return {};
 }

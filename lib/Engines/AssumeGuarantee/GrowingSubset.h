@@ -22,10 +22,10 @@ public:
   PartsOutcome run(const Budget &budget, bool mayBeWhole = true);
   /// After a proof, checks the same subset for the ERROR of its other members, and marks those that are safe as
   /// trusted.
-  PartsProof proveOthers(const Budget &budget);
+  PartsProof proveOtherMembers(const Budget &budget);
 
   /// Returns the components of the subset, in the order in which they were added.
-  llvm::ArrayRef<uint32_t> members() const { return inside; }
+  llvm::ArrayRef<uint32_t> members() const { return subsetMembers; }
   /// A callback that runs before each check.
   std::function<void()> onIteration;
 
@@ -34,12 +34,12 @@ private:
   struct Part {
     LtsRef source, reduced;
     size_t shown = 0;
-    bool isHard = false; ///< True if its projection was too expensive; it is not retried.
+    bool isProjectionTooCostly = false; ///< True if its projection was too expensive; it is not retried.
   };
 
   void add(uint32_t component);
-  void addWithReplicas(llvm::ArrayRef<uint32_t> components);
-  void reduce(size_t member, Watched watched, const Budget &budget);
+  void addWithSimilarInstances(llvm::ArrayRef<uint32_t> components);
+  void reduceMember(size_t member, ChecksError watched, const Budget &budget);
   PartsOutcome checkErrors(llvm::ArrayRef<uint32_t> watched, bool mayBeWhole, const Budget &budget);
   PartsOutcome checkDeadlock(bool mayBeWhole, const Budget &budget);
   std::optional<PartsOutcome> refine(Trace trace, const Budget &budget);
@@ -47,10 +47,10 @@ private:
 
   PartsSystem &system;
   std::optional<uint32_t> target;
-  std::vector<uint32_t> inside;
+  std::vector<uint32_t> subsetMembers;
   std::vector<bool> isInside;
   std::vector<Part> parts;
-  llvm::DenseMap<LabelId, uint32_t> sharers; ///< For each label, the number of members that have it.
+  llvm::DenseMap<LabelId, uint32_t> membersPerLabel; ///< For each label, the number of members that have it.
 };
 
 } // namespace tenon

@@ -8,36 +8,37 @@ using namespace llvm;
 
 namespace tenon {
 
-StateId ModularInvariant::after(StateId mode, LabelId label) const {
-  std::optional<Action> action = modes.alphabet().find(label);
-  ArrayRef<Transition> next = action ? modes.successors(mode, *action) : ArrayRef<Transition>();
+StateId ModularInvariant::nextMode(StateId mode, LabelId label) const {
+  std::optional<Action> action = modeAutomaton.alphabet().find(label);
+  ArrayRef<Transition> next = action ? modeAutomaton.successors(mode, *action) : ArrayRef<Transition>();
   return next.empty() ? mode : next.front().target;
 }
 
 bool ModularInvariant::forbids(StateId mode, LabelId label) const {
   auto rule = rules.find({mode, label});
-  return label != LabelTable::Tau && (rule == rules.end() || rule->second.offers < system.holders(label).size());
+  return label != LabelTable::Tau &&
+         (rule == rules.end() || rule->second.offerCount < system.componentsWithLabel(label).size());
 }
 
 /// Records that `label` leads from `mode` to another mode. Components that do not have the label carry all their
 /// reached states over to that mode.
 Work ModularInvariant::allowExit(StateId mode, LabelId label) {
   Work work = 0;
-  StateId next = after(mode, label);
-  Mode &from = known[mode];
-  from.exits.push_back(label);
+  StateId next = nextMode(mode, label);
+  Mode &from = reachedModes[mode];
+  from.exitLabels.push_back(label);
   for (uint32_t component = 0; component < system.size(); ++component) {
     work += 20 + from.reached[component].size();
     if (!system.lts(component).alphabet().contains(label))
       for (StateId state : from.reached[component].set_bits())
-        open.push_back({next, component, state});
+        worklist.push_back({next, component, state});
   }
   return work;
 }
 
 Work ModularInvariant::visit(Node node) {
   Work work = 30;
-  Mode &mode = known[node.mode];
+  Mode &mode = reachedModes[node.mode];
   for (uint32_t component = mode.reached.size(); component < system.size(); ++component) {
     mode.reached.emplace_back(system.lts(component).stateCount());
     mode.offered.emplace_back(system.lts(component).alphabet().size() + 1);
@@ -47,35 +48,35 @@ Work ModularInvariant::visit(Node node) {
     return work;
   mode.reached[node.component].set(node.state);
   const Lts &lts = system.lts(node.component);
-  for (LabelId label : mode.exits)
+  for (LabelId label : mode.exitLabels)
     if (!lts.alphabet().contains(label))
-      open.push_back({after(node.mode, label), node.component, node.state});
+      worklist.push_back({nextMode(node.mode, label), node.component, node.state});
   for (const Transition &t : lts.successors(node.state)) {
     LabelId label = lts.alphabet().label(t.action);
     Rule &rule = rules[{node.mode, label}];
     bool isNew = !mode.offered[node.component][t.action];
     mode.offered[node.component].set(t.action);
-    rule.offers += isNew;
-    rule.waiting.emplace_back(node.component, t.target);
+    rule.offerCount += isNew;
+    rule.pendingTargets.emplace_back(node.component, t.target);
     if (forbids(node.mode, label))
       continue;
-    StateId next = after(node.mode, label);
-    for (auto [component, state] : rule.waiting)
-      open.push_back({next, component, state});
-    rule.waiting.clear();
+    StateId next = nextMode(node.mode, label);
+    for (auto [component, state] : rule.pendingTargets)
+      worklist.push_back({next, component, state});
+    rule.pendingTargets.clear();
     if (isNew && next != node.mode)
       work += allowExit(node.mode, label);
   }
-  return work + 20 * mode.exits.size() + 80 * lts.successors(node.state).size();
+  return work + 20 * mode.exitLabels.size() + 80 * lts.successors(node.state).size();
 }
 
 bool ModularInvariant::compute(const Budget &budget) {
   WorkMeter meter(budget);
   for (uint32_t component = 0; component < system.size(); ++component)
-    open.push_back({Lts::initial(), component, Lts::initial()});
-  while (!open.empty()) {
-    Node node = open.back();
-    open.pop_back();
+    worklist.push_back({Lts::initial(), component, Lts::initial()});
+  while (!worklist.empty()) {
+    Node node = worklist.back();
+    worklist.pop_back();
     if (node.mode == ErrorState || !meter.spend(visit(node)))
       return false;
   }
@@ -83,26 +84,26 @@ bool ModularInvariant::compute(const Budget &budget) {
 }
 
 /// Returns a component that has the label in its alphabet but never offers it in the mode: `preferred`, if that is one.
-uint32_t ModularInvariant::blocker(ModalLabel forbidden, uint32_t preferred) const {
+uint32_t ModularInvariant::blockingComponent(ModeAndLabel forbidden, uint32_t preferred) const {
   auto blocks = [&](uint32_t holder) {
-    return !known.at(forbidden.first).offered[holder][*system.lts(holder).alphabet().find(forbidden.second)];
+    return !reachedModes.at(forbidden.first).offered[holder][*system.lts(holder).alphabet().find(forbidden.second)];
   };
-  return blocks(preferred) ? preferred : *find_if(system.holders(forbidden.second), blocks);
+  return blocks(preferred) ? preferred : *find_if(system.componentsWithLabel(forbidden.second), blocks);
 }
 
 /// Returns the mode automaton, extended with `labels`. A step that is listed in `blockers` leads to ERROR if its
 /// blocking component is `watched`, and is omitted otherwise.
-LtsRef ModularInvariant::monitor(std::vector<LabelId> labels, const DenseMap<ModalLabel, uint32_t> &blockers,
+LtsRef ModularInvariant::monitor(std::vector<LabelId> labels, const DenseMap<ModeAndLabel, uint32_t> &blockers,
                                  std::optional<uint32_t> watched, const Budget &budget) const {
-  append_range(labels, modes.alphabet().labels());
+  append_range(labels, modeAutomaton.alphabet().labels());
   Alphabet alphabet(system.network.table, std::move(labels));
-  budget.spend(2000 + (500 + 60 * known.size()) * alphabet.size());
+  budget.spend(2000 + (500 + 60 * reachedModes.size()) * alphabet.size());
   LtsBuilder builder(alphabet);
-  builder.reserveStates(modes.stateCount());
-  for (StateId mode : make_first_range(known))
+  builder.reserveStates(modeAutomaton.stateCount());
+  for (StateId mode : make_first_range(reachedModes))
     for (Action action : alphabet.actions())
       if (auto entry = blockers.find({mode, alphabet.label(action)}); entry == blockers.end())
-        builder.addAction(mode, action, after(mode, alphabet.label(action)));
+        builder.addAction(mode, action, nextMode(mode, alphabet.label(action)));
       else if (entry->second == watched)
         builder.addAction(mode, action, ErrorState);
   return std::make_shared<const Lts>(builder.build("assumption"));
@@ -110,9 +111,9 @@ LtsRef ModularInvariant::monitor(std::vector<LabelId> labels, const DenseMap<Mod
 
 /// The premises suffice by induction: the first forbidden step of a run would have to be offered by its blocking
 /// component, whose premise rules that out until some forbidden step has occurred.
-LtsRef ModularInvariant::justify(PartsProof &proof, const Budget &budget) const {
+LtsRef ModularInvariant::addPremisesTo(PartsProof &proof, const Budget &budget) const {
   std::vector<uint32_t> relying(proof.components.begin(), proof.components.end());
-  DenseMap<ModalLabel, uint32_t> blockers;
+  DenseMap<ModeAndLabel, uint32_t> blockers;
   std::set<LabelId> labels;
   std::set<uint32_t> guarantors;
   for (size_t i = 0; i < relying.size(); ++i) {
@@ -121,13 +122,13 @@ LtsRef ModularInvariant::justify(PartsProof &proof, const Budget &budget) const 
     for (StateId s = 0; s < lts.stateCount(); ++s)
       for (const Transition &t : lts.successors(s))
         taken.insert(t.action);
-    budget.spend(30 * lts.transitionCount() + 60 * taken.size() * known.size());
-    for (StateId mode : make_first_range(known))
+    budget.spend(30 * lts.transitionCount() + 60 * taken.size() * reachedModes.size());
+    for (StateId mode : make_first_range(reachedModes))
       for (Action action : taken) {
-        ModalLabel step{mode, lts.alphabet().label(action)};
+        ModeAndLabel step{mode, lts.alphabet().label(action)};
         if (!forbids(mode, step.second) || blockers.contains(step))
           continue;
-        uint32_t guarantor = blockers[step] = blocker(step, relying[i]);
+        uint32_t guarantor = blockers[step] = blockingComponent(step, relying[i]);
         labels.insert(step.second);
         guarantors.insert(guarantor);
         if (proof.components.insert(guarantor).second)
@@ -137,8 +138,8 @@ LtsRef ModularInvariant::justify(PartsProof &proof, const Budget &budget) const 
   for (uint32_t guarantor : guarantors) {
     std::vector<LabelId> own = system.lts(guarantor).alphabet().labels();
     erase_if(own, [&](LabelId label) { return !labels.contains(label); });
-    proof.addPremise(
-        {trimmed(system.lts(guarantor), Watched::No, budget), monitor(std::move(own), blockers, guarantor, budget)});
+    proof.addPremise({trimForPremise(system.lts(guarantor), ChecksError::No, budget),
+                      monitor(std::move(own), blockers, guarantor, budget)});
   }
   LtsRef assumption = monitor({labels.begin(), labels.end()}, blockers, std::nullopt, budget);
   if (!guarantors.empty())

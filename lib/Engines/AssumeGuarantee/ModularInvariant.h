@@ -17,9 +17,10 @@ namespace tenon {
 /// and Qadeer, "Thread-Modular Model Checking", SPIN 2003). No two components are ever composed.
 class ModularInvariant {
 public:
-  /// `modes` must be a deterministic component of the system, or have no labels. Both arguments must outlive this
-  /// object.
-  ModularInvariant(const PartsSystem &system, const Lts &modes) : system(system), modes(modes) {}
+  /// `modeAutomaton` must be a deterministic component of the system, or have no labels. Both arguments must outlive
+  /// this object.
+  ModularInvariant(const PartsSystem &system, const Lts &modeAutomaton)
+      : system(system), modeAutomaton(modeAutomaton) {}
 
   /// Computes the fixpoint. Returns false if the budget runs out, or if the mode automaton may reach ERROR. Each mode
   /// takes time linear in the components' transitions, plus their states for each transition of the automaton.
@@ -27,36 +28,37 @@ public:
   bool forbids(StateId mode, LabelId label) const;
   /// Adds to `proof` the part of the assumption that its components rely on, the components that guarantee this part,
   /// and their premises. Returns that part.
-  LtsRef justify(PartsProof &proof, const Budget &budget) const;
+  LtsRef addPremisesTo(PartsProof &proof, const Budget &budget) const;
 
 private:
-  using ModalLabel = std::pair<StateId, LabelId>;
+  using ModeAndLabel = std::pair<StateId, LabelId>;
   struct Node {
     StateId mode;
     uint32_t component;
     StateId state;
   };
   struct Rule {
-    size_t offers = 0;
-    std::vector<std::pair<uint32_t, StateId>> waiting; ///< The states that are reached once the label is possible.
+    size_t offerCount = 0;
+    std::vector<std::pair<uint32_t, StateId>>
+        pendingTargets; ///< The states that are reached once the label is possible.
   };
   struct Mode {
     std::vector<llvm::BitVector> reached, offered; ///< Indexed by component, then by state or action.
-    std::vector<LabelId> exits;                    ///< The possible labels that lead to other modes.
+    std::vector<LabelId> exitLabels;               ///< The possible labels that lead to other modes.
   };
 
-  StateId after(StateId mode, LabelId label) const;
+  StateId nextMode(StateId mode, LabelId label) const;
   Work visit(Node node);
   Work allowExit(StateId mode, LabelId label);
-  uint32_t blocker(ModalLabel forbidden, uint32_t preferred) const;
-  LtsRef monitor(std::vector<LabelId> labels, const llvm::DenseMap<ModalLabel, uint32_t> &blockers,
+  uint32_t blockingComponent(ModeAndLabel forbidden, uint32_t preferred) const;
+  LtsRef monitor(std::vector<LabelId> labels, const llvm::DenseMap<ModeAndLabel, uint32_t> &blockers,
                  std::optional<uint32_t> watched, const Budget &budget) const;
 
   const PartsSystem &system;
-  const Lts &modes;
-  std::map<StateId, Mode> known;
-  llvm::DenseMap<ModalLabel, Rule> rules;
-  std::vector<Node> open;
+  const Lts &modeAutomaton;
+  std::map<StateId, Mode> reachedModes;
+  llvm::DenseMap<ModeAndLabel, Rule> rules;
+  std::vector<Node> worklist;
 };
 
 } // namespace tenon

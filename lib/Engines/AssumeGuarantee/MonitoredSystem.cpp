@@ -88,7 +88,7 @@ static std::vector<Operand> operandsOfLeaves(const SystemModel &system, const Ne
   bool isSingle = all_equal(map_range(system.leaves, std::mem_fn(&SystemLeaf::operand)));
   MapVector<size_t, Operand> operands;
   for (auto [number, leaf, component] : enumerate(system.leaves, network.components)) {
-    std::string name = isSingle || system.isFlat ? component.name : leaf.operandName(*network.table);
+    std::string name = isSingle || system.hasProvidersOrBuffers ? component.name : leaf.operandName(*network.table);
     operands.insert({isSingle ? number : leaf.operand, {name, {}}}).first->second.components.push_back(component);
   }
   std::vector<Operand> all;
@@ -134,7 +134,7 @@ static Expected<Lowered<MonitoredSystem>> extendedSystemOf(const Question &quest
       for (Program &part : parts.components)
         part.transitions.clear();
   });
-  if (network.failure().isIndivisible)
+  if (network.failure().cannotDecompose)
     return problem(network.failure().reason);
   if (!obstacle.empty())
     return problem(obstacle);
@@ -190,7 +190,7 @@ Expected<Lowered<MonitoredSystem>> monitoredSystemOf(const Question &question, L
   }
   if (isTarget(question.property))
     blockFailures(network, *monitor, operands);
-  if (const SystemModel *data = lowering.theModel().findSystem(question.system); data && data->isFlat) {
+  if (const SystemModel *data = lowering.theModel().findSystem(question.system); data && data->hasProvidersOrBuffers) {
     // Keep the default names for a split, where a component's name also denotes the rest of its operand.
     if (options.split.items.empty())
       nameNestedOperands(*data, lowering.theModel(), operands);

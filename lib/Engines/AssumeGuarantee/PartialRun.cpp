@@ -10,14 +10,14 @@ namespace tenon {
 
 PartialRun::PartialRun(const PartsSystem &parts, Trace steps, DenseSet<LabelId> labels, bool mayFail,
                        const Budget &budget)
-    : system(parts), run(std::move(steps)), settled(std::move(labels)), allowsError(mayFail), meter(budget) {}
+    : system(parts), run(std::move(steps)), settledLabels(std::move(labels)), allowsError(mayFail), meter(budget) {}
 
 PartialRun::ComponentPath PartialRun::findPath(uint32_t component, bool toError) {
   const Lts &lts = system.lts(component);
   enum class Use : uint8_t { Free, Settled, Excluded };
   std::vector<Use> uses{Use::Free};
   for (LabelId label : lts.alphabet().labels())
-    uses.push_back(system.isExcluded(label) ? Use::Excluded : settled.contains(label) ? Use::Settled : Use::Free);
+    uses.push_back(system.isExcluded(label) ? Use::Excluded : settledLabels.contains(label) ? Use::Settled : Use::Free);
   std::vector<std::pair<Action, size_t>> word;
   for (auto [index, step] : enumerate(run.steps))
     if (Action action = lts.alphabet().find(step.visibleLabel).value_or(TauAction); action != TauAction)
@@ -31,7 +31,7 @@ PartialRun::ComponentPath PartialRun::findPath(uint32_t component, bool toError)
     if (done == word.size() && !toError)
       return {tree.pathTo(node)};
     if (done < word.size())
-      way.refused = std::max(way.refused, word[done].second);
+      way.firstRefusedStep = std::max(way.firstRefusedStep, word[done].second);
     if (!meter.spend(60 + 15 * lts.successors(state).size()))
       return {};
     for (const Transition &t : lts.successors(state)) {
@@ -65,7 +65,8 @@ bool PartialRun::join(uint32_t component, bool toError) {
     for (; next != run.steps.end() && !isOwn(*next) && !fails(*next); ++next)
       steps.push_back(std::move(*next));
     LabelId label = alphabet.label(t.action);
-    Step &step = steps.emplace_back(settled.contains(label) ? std::move(*next++) : Step{LabelTable::Tau, label, {}});
+    Step &step =
+        steps.emplace_back(settledLabels.contains(label) ? std::move(*next++) : Step{LabelTable::Tau, label, {}});
     auto place = lower_bound(step.movers, component) - step.movers.begin();
     step.movers.insert(step.movers.begin() + place, component);
     step.targets.insert(step.targets.begin() + place, t.target);
@@ -74,24 +75,24 @@ bool PartialRun::join(uint32_t component, bool toError) {
     std::move(next, run.steps.end(), std::back_inserter(steps));
   run.steps = std::move(steps);
   for (LabelId label : alphabet.labels())
-    settled.insert(label);
+    settledLabels.insert(label);
   meter.spend(60 * run.size() + 30 * alphabet.size());
   return true;
 }
 
 /// Returns the components that share a label of the run and are not yet marked in `isKnown`, and marks them.
-std::vector<uint32_t> PartialRun::involved(std::vector<bool> &isKnown) {
+std::vector<uint32_t> PartialRun::newlyInvolved(std::vector<bool> &isKnown) {
   std::vector<uint32_t> found;
   for (const Step &step : run.steps) {
     if (step.visibleLabel == LabelTable::Tau)
       continue;
-    ArrayRef<uint32_t> holders = system.holders(step.visibleLabel);
-    for (uint32_t holder : holders)
+    ArrayRef<uint32_t> componentsWithLabel = system.componentsWithLabel(step.visibleLabel);
+    for (uint32_t holder : componentsWithLabel)
       if (!isKnown[holder]) {
         isKnown[holder] = true;
         found.push_back(holder);
       }
-    meter.spend(15 + 2 * holders.size());
+    meter.spend(15 + 2 * componentsWithLabel.size());
   }
   return found;
 }
@@ -99,9 +100,9 @@ std::vector<uint32_t> PartialRun::involved(std::vector<bool> &isKnown) {
 std::vector<uint32_t> PartialRun::refutingComponents(const std::vector<bool> &isInside) {
   std::vector<bool> isKnown = isInside;
   std::vector<std::tuple<size_t, StateId, uint32_t>> found;
-  for (uint32_t component : involved(isKnown))
+  for (uint32_t component : newlyInvolved(isKnown))
     if (ComponentPath way = findPath(component, /*toError=*/false); !way.transitions)
-      found.emplace_back(way.refused, system.lts(component).stateCount(), component);
+      found.emplace_back(way.firstRefusedStep, system.lts(component).stateCount(), component);
   llvm::sort(found);
   std::vector<uint32_t> components;
   components.reserve(found.size());
@@ -110,10 +111,10 @@ std::vector<uint32_t> PartialRun::refutingComponents(const std::vector<bool> &is
   return components;
 }
 
-std::vector<uint32_t> PartialRun::complete(std::vector<bool> isInside) {
+std::vector<uint32_t> PartialRun::joinInvolved(std::vector<bool> isInside) {
   // Limit the length of the run, because each joining component may multiply it, like a digit of a counter.
   const size_t longest = 64 * (run.size() + system.size());
-  std::vector<uint32_t> queue = involved(isInside);
+  std::vector<uint32_t> queue = newlyInvolved(isInside);
   std::vector<std::optional<size_t>> cause(queue.size());
   for (size_t i = 0; i < queue.size(); ++i) {
     if (!join(queue[i]) || run.size() > longest) {
@@ -122,7 +123,7 @@ std::vector<uint32_t> PartialRun::complete(std::vector<bool> isInside) {
         chain.insert(chain.begin(), queue[*link]);
       return chain;
     }
-    append_range(queue, involved(isInside));
+    append_range(queue, newlyInvolved(isInside));
     cause.resize(queue.size(), i);
   }
   for (Step &step : run.steps)

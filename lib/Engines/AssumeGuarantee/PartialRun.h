@@ -18,7 +18,7 @@ class PartialRun {
 public:
   /// Starts from `steps`. Each step needs its synchronization rule, but participants and target states only for the
   /// components that will not join later.
-  PartialRun(const PartsSystem &system, Trace steps, llvm::DenseSet<LabelId> settled, bool allowsError,
+  PartialRun(const PartsSystem &system, Trace steps, llvm::DenseSet<LabelId> settledLabels, bool allowsError,
              const Budget &budget);
 
   /// Adds a shortest path on which the component follows the run or, with `toError`, reaches ERROR along it. The run
@@ -31,7 +31,7 @@ public:
   /// Joins all outside components that the run involves. Returns an empty list on success. Otherwise returns the first
   /// component that cannot join or makes the run too long, preceded by the chain of components whose steps pulled it
   /// in.
-  std::vector<uint32_t> complete(std::vector<bool> isInside);
+  std::vector<uint32_t> joinInvolved(std::vector<bool> isInside);
 
   const Trace &trace() const { return run; }
   /// Returns the budget limit that was reached, if any. In that case all results are meaningless.
@@ -40,14 +40,14 @@ public:
 private:
   struct ComponentPath {
     std::optional<std::vector<Transition>> transitions;
-    size_t refused = 0; ///< If there is no path, the first step of the run that the component cannot take.
+    size_t firstRefusedStep = 0; ///< If there is no path, the first step of the run that the component cannot take.
   };
   ComponentPath findPath(uint32_t component, bool toError);
-  std::vector<uint32_t> involved(std::vector<bool> &isKnown);
+  std::vector<uint32_t> newlyInvolved(std::vector<bool> &isKnown);
 
   const PartsSystem &system;
   Trace run;
-  llvm::DenseSet<LabelId> settled;
+  llvm::DenseSet<LabelId> settledLabels;
   bool allowsError;
   WorkMeter meter;
 };

@@ -111,7 +111,9 @@ PartsOutcome PartsSearch::decideTarget(uint32_t target) {
   subset.onIteration = [&] { showProgress(subset); };
   Work spent = 0, share = FirstShare;
   PartsOutcome ruled{.limit = Budget::Limit::States};
-  auto haveRulesHope = [&] { return ruled.limit == Budget::Limit::States && budget.exceeded() == Budget::Limit::None; };
+  auto mayRulesSucceed = [&] {
+    return ruled.limit == Budget::Limit::States && budget.exceeded() == Budget::Limit::None;
+  };
   auto giveRulesTurn = [&] {
     ruled = tryRules(target, subset.members(), share);
     share = SaturatingMultiply(share, Growth);
@@ -119,20 +121,20 @@ PartsOutcome PartsSearch::decideTarget(uint32_t target) {
   Budget own;
   own.inherit(budget);
   own.onWork = [&](Work work) {
-    if ((spent += work) / 2 > share && haveRulesHope())
+    if ((spent += work) / 2 > share && mayRulesSucceed())
       giveRulesTurn();
     return !ruled.isDecided();
   };
-  PartsOutcome outcome = subset.run(own, /*mayBeWhole=*/!task.hasRivals);
-  while (!outcome.isDecided() && haveRulesHope())
+  PartsOutcome outcome = subset.run(own, /*mayBeWhole=*/!task.runsBesideOthers);
+  while (!outcome.isDecided() && mayRulesSucceed())
     giveRulesTurn();
   if (outcome.proof || ruled.proof)
-    system.trust(target);
+    system.markErrorFree(target);
   if (outcome.proof) {
     Budget more;
     more.inherit(budget);
     more.limitWork(2 * spent);
-    outcome.proof->add(subset.proveOthers(more));
+    outcome.proof->add(subset.proveOtherMembers(more));
   }
   return outcome.isDecided() ? outcome : ruled.isDecided() ? ruled : PartsOutcome{.limit = budget.causeOfFailure()};
 }
@@ -142,7 +144,7 @@ PartsOutcome PartsSearch::decideTarget(uint32_t target) {
 PartsOutcome PartsSearch::decideErrors() {
   PartsProof proof;
   for (uint32_t target = 0; target < system.size(); ++target) {
-    if (system.isTrusted(target) || !system.lts(target).hasError())
+    if (system.isProvedErrorFree(target) || !system.lts(target).hasError())
       continue;
     PartsOutcome outcome = decideTarget(target);
     if (!outcome.proof)
@@ -188,11 +190,11 @@ Expected<Finding> PartsSearch::run(bool isDeadlock) {
       !canReplayTo(system.network, *outcome.violation, isDeadlock ? ReplayOutcome::Deadlock : ReplayOutcome::Error))
     outcome = {};
   bool isOpen = !outcome.isDecided() && outcome.limit == Budget::Limit::None;
-  if (isOpen && !task.hasRivals)
-    outcome = system.ask(system.network, isDeadlock, budget);
+  if (isOpen && !task.runsBesideOthers)
+    outcome = system.decidePremise(system.network, isDeadlock, budget);
   if (!system.internalError.empty())
     return make_error<InternalError>(system.internalError);
-  if (isOpen && task.hasRivals)
+  if (isOpen && task.runsBesideOthers)
     return problem("no part of the system decides the question");
   Finding finding{SafetySearch(), outcome.limit};
   auto &search = std::get<SafetySearch>(finding.found);
@@ -251,7 +253,7 @@ public:
     Finding second = cantFail(PartsSearch(task, budget).run(/*isDeadlock=*/true));
     std::get<SafetySearch>(second.found).error = error;
     first->engine = this;
-    second.earlier = error ? nullptr : std::make_shared<const Finding>(std::move(*first));
+    second.earlierFinding = error ? nullptr : std::make_shared<const Finding>(std::move(*first));
     return second;
   }
 };

@@ -12,11 +12,11 @@ using namespace llvm;
 
 namespace tenon {
 
-static std::vector<LtsRef> viewsOf(PartsSystem &system, ArrayRef<uint32_t> components, std::optional<uint32_t> watched,
-                                   const Budget &budget) {
+static std::vector<LtsRef> abstractionsOf(PartsSystem &system, ArrayRef<uint32_t> components,
+                                          std::optional<uint32_t> watched, const Budget &budget) {
   std::vector<LtsRef> abstractions;
   for (uint32_t component : components)
-    abstractions.push_back(system.abstractionOf(component, Watched(component == watched), budget));
+    abstractions.push_back(system.abstractionOf(component, ChecksError(component == watched), budget));
   return abstractions;
 }
 
@@ -35,7 +35,7 @@ static PartsOutcome violationAlong(PartsSystem &system, const Alphabet &interfac
   guided.priority.reset();
   guided.components.push_back(
       {"word", std::make_shared<const Lts>(wordAutomaton(interface, interface.actions(), word))});
-  PartsOutcome outcome = system.ask(std::move(guided), /*isDeadlock=*/false, budget);
+  PartsOutcome outcome = system.decidePremise(std::move(guided), /*isDeadlock=*/false, budget);
   assert(!outcome.proof && "a violating word has a run");
   if (!outcome.violation)
     return {.limit = outcome.limit};
@@ -53,7 +53,7 @@ PartsOutcome proveByModularInvariant(const PartsSystem &system, uint32_t target,
     return {.limit = budget.exceeded()};
   PartsProof proof;
   proof.components = {target};
-  LtsRef assumption = invariant.justify(proof, budget);
+  LtsRef assumption = invariant.addPremisesTo(proof, budget);
   proof.addPremise({system.network.components[target].lts, std::move(assumption)});
   return {std::move(proof)};
 }
@@ -66,8 +66,8 @@ PartsOutcome learnAssumptionOnRest(PartsSystem &system, uint32_t target, ArrayRe
       rest.push_back(component);
   if (rest.empty())
     return {};
-  std::vector<LtsRef> first = viewsOf(system, checked, target, budget),
-                      covered = viewsOf(system, rest, std::nullopt, budget);
+  std::vector<LtsRef> first = abstractionsOf(system, checked, target, budget),
+                      covered = abstractionsOf(system, rest, std::nullopt, budget);
   LtsRef product = productOfAbstractions(first, budget);
   if (!product)
     return {.limit = budget.causeOfFailure()};
@@ -115,7 +115,7 @@ PartsOutcome learnAssumptionOnRest(PartsSystem &system, uint32_t target, ArrayRe
 static bool onlyWatches(const PartsSystem &system, uint32_t component) {
   const Lts &lts = system.lts(component);
   return lts.isDeterministic() && lts.transitionCount() == size_t(lts.stateCount()) * lts.alphabet().size() &&
-         all_of(lts.alphabet().labels(), [&](LabelId label) { return system.holders(label).size() > 1; });
+         all_of(lts.alphabet().labels(), [&](LabelId label) { return system.componentsWithLabel(label).size() > 1; });
 }
 
 /// The target serves as the rule's property. Unless it is a pure monitor, its side keeps a copy of it that stops
@@ -128,9 +128,9 @@ PartsOutcome proveByCircularRule(PartsSystem &system, uint32_t target, std::vect
   erase_if(sides, [](const std::vector<uint32_t> &side) { return side.empty(); });
   std::vector<LtsRef> products;
   for (const std::vector<uint32_t> &side : sides)
-    if (!products.emplace_back(productOfAbstractions(viewsOf(system, side, std::nullopt, budget), budget)))
+    if (!products.emplace_back(productOfAbstractions(abstractionsOf(system, side, std::nullopt, budget), budget)))
       return {.limit = budget.causeOfFailure()};
-  LtsRef property = system.abstractionOf(target, Watched::Yes, budget);
+  LtsRef property = system.abstractionOf(target, ChecksError::Yes, budget);
   CircularResult found = findCircularAssumptions(
       {products, *property}, {.smallest = false, .refineAlphabet = true, .improves = false}, budget);
   if (found.violation)

@@ -38,11 +38,11 @@ std::optional<bool> PartsProof::certify(const Budget &budget) const {
 }
 
 PartsSystem::PartsSystem(const Network &whole, const Task &asked, const Budget &budget)
-    : network(whole), task(asked), abstractions(size()), trusted(size()) {
+    : network(whole), task(asked), abstractions(size()), provedErrorFree(size()) {
   WorkMeter meter(budget);
   for (uint32_t component = 0; component < size(); ++component) {
     for (LabelId label : lts(component).alphabet().labels())
-      holdersOf[label].push_back(component);
+      componentsByLabel[label].push_back(component);
     meter.spend(100 + 80 * lts(component).alphabet().size() + lts(component).transitionCount());
   }
 }
@@ -54,8 +54,8 @@ std::string PartsSystem::nameOf(ArrayRef<uint32_t> components) const {
   return shown == components ? names : names + " || " + std::to_string(components.size() - shown.size()) + " more";
 }
 
-LtsRef trimmed(const Lts &lts, Watched watched, const Budget &budget,
-               function_ref<bool(const Transition &)> isDropped) {
+LtsRef trimForPremise(const Lts &lts, ChecksError watched, const Budget &budget,
+                      function_ref<bool(const Transition &)> isDropped) {
   budget.spend(1000 + 20 * lts.transitionCount());
   std::vector<size_t> rowStart{0};
   std::vector<Transition> transitions;
@@ -63,7 +63,7 @@ LtsRef trimmed(const Lts &lts, Watched watched, const Budget &budget,
   for (StateId s = 0; s < lts.stateCount(); ++s) {
     for (const Transition &t : lts.successors(s))
       if (!isDropped || !isDropped(t)) {
-        bool isMuted = t.target == ErrorState && watched == Watched::No;
+        bool isMuted = t.target == ErrorState && watched == ChecksError::No;
         transitions.push_back({t.action, isMuted ? lts.stateCount() : t.target});
         stops |= isMuted;
       }
@@ -75,26 +75,26 @@ LtsRef trimmed(const Lts &lts, Watched watched, const Budget &budget,
                                                           std::move(transitions), std::nullopt, LtsBuilder::Keep::All));
 }
 
-LtsRef PartsSystem::abstractionOf(uint32_t component, Watched watched, const Budget &budget) {
-  LtsRef &known = abstractions[component][watched == Watched::Yes];
+LtsRef PartsSystem::abstractionOf(uint32_t component, ChecksError watched, const Budget &budget) {
+  LtsRef &known = abstractions[component][watched == ChecksError::Yes];
   if (known)
     return known;
   const Lts &own = lts(component);
-  return known = trimmed(own, watched, budget, [&](const Transition &t) {
-           return (t.target == ErrorState && trusted[component]) || isExcluded(own.alphabet().label(t.action));
+  return known = trimForPremise(own, watched, budget, [&](const Transition &t) {
+           return (t.target == ErrorState && provedErrorFree[component]) || isExcluded(own.alphabet().label(t.action));
          });
 }
 
-void PartsSystem::trust(uint32_t component) {
-  trusted[component] = true;
+void PartsSystem::markErrorFree(uint32_t component) {
+  provedErrorFree[component] = true;
   abstractions[component] = {};
 }
 
-PartsOutcome PartsSystem::ask(std::vector<LtsRef> parts, bool isDeadlock, const Budget &budget) {
-  return ask(premiseOf(std::move(parts)), isDeadlock, budget);
+PartsOutcome PartsSystem::decidePremise(std::vector<LtsRef> parts, bool isDeadlock, const Budget &budget) {
+  return decidePremise(premiseOf(std::move(parts)), isDeadlock, budget);
 }
 
-PartsOutcome PartsSystem::ask(Network premise, bool isDeadlock, const Budget &budget) {
+PartsOutcome PartsSystem::decidePremise(Network premise, bool isDeadlock, const Budget &budget) {
   if (Budget::Limit limit = budget.spend(10'000 + 300 * premise.components.size()); limit != Budget::Limit::None)
     return {.limit = limit};
   // Shared, because a certificate may refer to the network.
@@ -127,26 +127,26 @@ PartsOutcome PartsSystem::ask(Network premise, bool isDeadlock, const Budget &bu
 //===----------------------------------------------------------------------===//
 
 bool PartsSystem::isExcluded(LabelId label) const {
-  return excludes && possible->forbids(Lts::initial(), label);
+  return excludesDeadLabels && singleModeInvariant->forbids(Lts::initial(), label);
 }
 
 bool PartsSystem::excludeDeadLabels(const Trace &run, const Budget &budget) {
-  if (!possible) {
-    auto invariant = std::make_shared<ModularInvariant>(*this, oneMode);
+  if (!singleModeInvariant) {
+    auto invariant = std::make_shared<ModularInvariant>(*this, trivialModeAutomaton);
     if (!invariant->compute(budget))
       return false;
-    possible = std::move(invariant);
+    singleModeInvariant = std::move(invariant);
   }
-  auto isDead = [&](const Step &step) { return possible->forbids(Lts::initial(), step.visibleLabel); };
-  if (excludes || none_of(run.steps, isDead))
+  auto isDead = [&](const Step &step) { return singleModeInvariant->forbids(Lts::initial(), step.visibleLabel); };
+  if (excludesDeadLabels || none_of(run.steps, isDead))
     return false;
   abstractions.assign(size(), {});
-  return excludes = true;
+  return excludesDeadLabels = true;
 }
 
 void PartsSystem::justifyExclusions(PartsProof &proof, const Budget &budget) const {
-  if (excludes)
-    possible->justify(proof, budget);
+  if (excludesDeadLabels)
+    singleModeInvariant->addPremisesTo(proof, budget);
 }
 
 } // namespace tenon

@@ -38,11 +38,11 @@ struct PartsOutcome {
 
 /// Whether a premise checks a component's ERROR. If not, the component merely stops there. It must still take the step,
 /// because two components can fail in the same step.
-enum class Watched : bool { No, Yes };
+enum class ChecksError : bool { No, Yes };
 
 /// Returns the LTS without END, idle states and the transitions that `isDropped` selects. States keep their numbers.
-LtsRef trimmed(const Lts &lts, Watched watched, const Budget &budget,
-               llvm::function_ref<bool(const Transition &)> isDropped = {});
+LtsRef trimForPremise(const Lts &lts, ChecksError watched, const Budget &budget,
+                      llvm::function_ref<bool(const Transition &)> isDropped = {});
 
 class ModularInvariant;
 
@@ -55,16 +55,16 @@ public:
   uint32_t size() const { return static_cast<uint32_t>(network.components.size()); }
   const Lts &lts(uint32_t component) const { return *network.components[component].lts; }
   /// Returns the components that have the label in their alphabets, in ascending order.
-  llvm::ArrayRef<uint32_t> holders(LabelId label) const { return holdersOf.find(label)->second; }
+  llvm::ArrayRef<uint32_t> componentsWithLabel(LabelId label) const { return componentsByLabel.find(label)->second; }
   /// Returns a name like `A || B`. If there are many components, a count replaces most names.
   std::string nameOf(llvm::ArrayRef<uint32_t> components) const;
 
   /// Returns the component for use in premises, without the transitions that are known never to be taken. Returns the
   /// same object until more is known.
-  LtsRef abstractionOf(uint32_t component, Watched watched, const Budget &budget);
+  LtsRef abstractionOf(uint32_t component, ChecksError watched, const Budget &budget);
   /// Records that the component has been proved not to reach ERROR.
-  void trust(uint32_t component);
-  bool isTrusted(uint32_t component) const { return trusted[component]; }
+  void markErrorFree(uint32_t component);
+  bool isProvedErrorFree(uint32_t component) const { return provedErrorFree[component]; }
 
   /// If the run contains a label that can never occur, removes all such labels from later results of abstractionOf().
   /// Returns true if they were not already excluded.
@@ -75,22 +75,23 @@ public:
 
   /// Asks the engines whether the composition of `parts` can reach ERROR or, with `isDeadlock`, a deadlock. A violation
   /// is a run of these parts, and a proof lists no components.
-  PartsOutcome ask(std::vector<LtsRef> parts, bool isDeadlock, const Budget &budget);
+  PartsOutcome decidePremise(std::vector<LtsRef> parts, bool isDeadlock, const Budget &budget);
   /// Like the overload above, but for an arbitrary network.
-  PartsOutcome ask(Network premise, bool isDeadlock, const Budget &budget);
+  PartsOutcome decidePremise(Network premise, bool isDeadlock, const Budget &budget);
 
   const Network &network;
   const Task &task;
-  SearchStatistics statistics; ///< The totals over all questions that ask() has decided.
+  SearchStatistics statistics; ///< The totals over all questions that decidePremise() has decided.
   std::string internalError;   ///< The message of the first internal error in such a question.
 
 private:
-  llvm::DenseMap<LabelId, llvm::SmallVector<uint32_t, 2>> holdersOf;
+  llvm::DenseMap<LabelId, llvm::SmallVector<uint32_t, 2>> componentsByLabel;
   std::vector<std::array<LtsRef, 2>> abstractions;
-  std::vector<bool> trusted;
-  Lts oneMode;
-  std::shared_ptr<const ModularInvariant> possible; ///< The invariant with a single mode, computed on first use.
-  bool excludes = false;
+  std::vector<bool> provedErrorFree;
+  Lts trivialModeAutomaton;
+  std::shared_ptr<const ModularInvariant>
+      singleModeInvariant; ///< The invariant with a single mode, computed on first use.
+  bool excludesDeadLabels = false;
 };
 
 } // namespace tenon

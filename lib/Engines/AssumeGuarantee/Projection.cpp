@@ -31,7 +31,7 @@ static std::optional<Lts> projectedSubsets(const Lts &side, const Alphabet &lett
   uint64_t work = 0;
   auto close = [&](llvm::ArrayRef<StateId> states) {
     Subsets::Id set = subsets.close(states);
-    llvm::ArrayRef<StateId> visited = subsets.lastEffort().states;
+    llvm::ArrayRef<StateId> visited = subsets.lastClosureCost().states;
     uint64_t before = work;
     for (StateId s : visited)
       work += side.successors(s).size() + 1;
@@ -95,10 +95,10 @@ Alphabet lettersOf(const Lts &side, const Alphabet &letters) {
 //===----------------------------------------------------------------------===//
 
 /// Maps each label to the sides that have it and still lack a conjecture. The property counts as an extra side.
-using OpenOwners = llvm::DenseMap<LabelId, std::vector<size_t>>;
+using UnprojectedOwners = llvm::DenseMap<LabelId, std::vector<size_t>>;
 
 /// Counts the distinct groups of remaining sides that share a letter of `own`. A side at the end of a chain has one.
-static size_t linkCount(const Alphabet &own, const OpenOwners &owners) {
+static size_t linkCount(const Alphabet &own, const UnprojectedOwners &owners) {
   std::set<std::vector<size_t>> groups;
   for (LabelId label : own.labels())
     if (owners.at(label).size() > 1)
@@ -133,7 +133,7 @@ static std::optional<Conjecture> projectedProduct(std::vector<LtsRef> parts, con
 std::optional<std::vector<Conjecture>> chainedProjections(llvm::ArrayRef<LtsRef> sides, const Lts &property,
                                                           const Alphabet &letters, const CircularEffort &effort,
                                                           const Budget &budget) {
-  OpenOwners owners;
+  UnprojectedOwners owners;
   std::vector<Alphabet> own;
   std::vector<size_t> open;
   for (size_t side = 0; side < sides.size(); ++side) {

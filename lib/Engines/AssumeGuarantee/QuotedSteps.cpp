@@ -76,7 +76,7 @@ bool QuotedSteps::isPrintable(const ProgramAction &action, bool partnersUseMemor
   return action.label == LabelTable::Tau || !partnersUseMemory;
 }
 
-std::string QuotedSteps::quoteIn(Program &assumption, const ProgramSystem &system) const {
+std::string QuotedSteps::quoteUnprintableSteps(Program &assumption, const ProgramSystem &system) const {
   bool partnersUseMemory = doPartnersShareVariables(system);
   std::string comments;
   for (auto [action, step] : steps) {

@@ -44,7 +44,7 @@ QuotientAssumption findQuotientAssumption(const LtsRef &checked, const LtsRef &c
   constexpr unsigned MaxDepth = 32;
   QuotientAssumption found;
   auto isEnough = [&](LtsRef candidate) {
-    ++found.candidates;
+    ++found.candidateCount;
     found.assumption = std::move(candidate);
     found.premise = searchSimulation(networkOf("premise", checked->alphabet().table(), {checked, found.assumption}),
                                      specification, PremiseSimulation, budget);

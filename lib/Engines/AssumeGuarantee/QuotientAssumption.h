@@ -18,7 +18,7 @@ constexpr SimulationOptions PremiseSimulation{/*weak=*/true, /*ignoreForeign=*/t
 struct QuotientAssumption {
   LtsRef assumption;        ///< The last candidate. It simulates the covered side.
   SimulationSearch premise; ///< Whether the specification simulates the checked side composed with that candidate.
-  uint64_t candidates = 0;
+  uint64_t candidateCount = 0;
 };
 
 /// Tries ever finer quotients of `covered`, which must have no ERROR, until `specification` simulates `checked`

@@ -58,7 +58,7 @@ private:
   VerifyOptions options;
   const Model &model = lowering.theModel();
   const SystemModel *data = model.findSystem(question.system);
-  std::string undivided; ///< The reason why the system is treated as a single side, or empty.
+  std::string undivided;                ///< The reason why the system is treated as a single side, or empty.
   std::optional<ProgramSystem> watched; ///< The programs of the single side, if the property was lowered into it.
 };
 
@@ -101,10 +101,10 @@ private:
 /// buffer takes every value of its type, such as every set of messages.
 bool SimulationTask::isWholeCheaper() {
   constexpr Work WorkOfState = 1000;
-  if (!data || !data->isFlat || !options.allowsEnd || isDividedByUser())
+  if (!data || !data->hasProvidersOrBuffers || !options.allowsEnd || isDividedByUser())
     return false;
-  for (uint64_t allowance = FirstAllowance; allowance <= DefaultGraphStates && budget.exceeded() == Budget::Limit::None;
-       allowance *= AllowanceGrowth) {
+  for (uint64_t allowance = FirstStateLimit;
+       allowance <= DefaultGraphStates && budget.exceeded() == Budget::Limit::None; allowance *= StateLimitGrowth) {
     if (lowering.hasQuickParts(*data, allowance * WorkOfState))
       return false;
     if (!lowerWithMonitor(StateLimitedBudget(budget, allowance)).failure().isLimit())
@@ -200,7 +200,7 @@ void SimulationTask::showRunOfPrograms(RuleEvidence &result) const {
     return markUnconfirmed(result, Verdict::Violated, "the trace was not found: " + answer.reason);
   result.counterexample = runOf(*watched, *answer.run);
   if (options.certify)
-    result.certified = replays(*answer.run, /*isDeadlock=*/false);
+    result.certified = isConfirmedByReplay(*answer.run, /*isDeadlock=*/false);
 }
 
 Expected<Finding> SimulationTask::run() {
@@ -227,7 +227,7 @@ Expected<Finding> SimulationTask::run() {
   if (!sides)
     return make_error<UnsuitableSystem>(toString(sides.takeError()));
   ActionNames names(system->network, lowering);
-  Expected<RuleEvidence> result = applySimulationRule(*sides, names.withRules(options), budget);
+  Expected<RuleEvidence> result = applySimulationRule(*sides, names.translateToRules(options), budget);
   if (!result)
     return make_error<UnsuitableSystem>(toString(result.takeError()));
   names.writeSources(*result, options);

@@ -36,7 +36,7 @@ private:
   /// One of the sides M1 and M2. If the system can terminate, END is an action of the side.
   struct Side : Decomposition::Side {
     LtsRef composed = {};
-    LtsRef seen = {}; ///< The side with ERROR as an action, and all actions outside `letters` silent.
+    LtsRef seen = {};    ///< The side with ERROR as an action, and all actions outside `letters` silent.
     LtsRef minimal = {}; ///< `seen`, minimized by branching bisimulation, which preserves its trees.
   };
 
@@ -129,14 +129,14 @@ void SimulationRule::nameEnd() {
 /// Makes all components choose their initial values in one common first action. Otherwise a side could choose late, and
 /// so branch where the system does not. Only a nondeterministic specification can observe that.
 void SimulationRule::nameInitialChoice() {
-  if (specification->isDeterministic() || none_of(decomposition.whole.components, choosesValues))
+  if (specification->isDeterministic() || none_of(decomposition.whole.components, hasInitialChoice))
     return;
   LabelId choice = table->intern(InitialChoiceAction);
   for (Component &component : concat<Component>(checked.components, covered.components)) {
     LtsBuilder builder(table);
     builder.copy(*component.lts);
     StateId start = builder.addState();
-    if (choosesValues(component)) {
+    if (hasInitialChoice(component)) {
       for (const Transition &t : component.lts->successors(Lts::initial(), TauAction))
         builder.add(start, choice, t.target);
     } else {
@@ -158,7 +158,7 @@ bool SimulationRule::composeSides() {
   nothing.composed = std::make_shared<const Lts>(stop.build("nothing"));
   if (checked.components.empty())
     checked = nothing;
-  for (uint64_t allowance = FirstAllowance; allowance <= LastAllowance; allowance *= AllowanceGrowth) {
+  for (uint64_t allowance = FirstStateLimit; allowance <= LastStateLimit; allowance *= StateLimitGrowth) {
     auto fits = [&](Side &side) {
       return side.composed ||
              !errorToBool(
@@ -442,7 +442,7 @@ bool SimulationRule::decideByLearning(uint64_t allowance) {
 bool SimulationRule::decideByQuotients(uint64_t allowance) {
   QuotientAssumption found =
       findQuotientAssumption(checked.minimal, covered.minimal, *allowed, StateLimitedBudget(budget, allowance));
-  *result.equivalenceQueries += found.candidates;
+  *result.equivalenceQueries += found.candidateCount;
   if (found.premise.limit != Budget::Limit::None)
     return false;
   if (found.premise.simulated) {
@@ -495,8 +495,8 @@ Expected<RuleEvidence> SimulationRule::run() {
   if (options.assumption)
     return checkGiven();
   result.equivalenceQueries = result.membershipQueries = 0;
-  for (uint64_t allowance = FirstAllowance; allowance <= LastAllowance && budget.exceeded() == Budget::Limit::None;
-       allowance *= AllowanceGrowth) {
+  for (uint64_t allowance = FirstStateLimit; allowance <= LastStateLimit && budget.exceeded() == Budget::Limit::None;
+       allowance *= StateLimitGrowth) {
     bool isDecided = decideByLearning(allowance) || decideByQuotients(allowance);
     result.iterations = result.equivalenceQueries;
     if (isDecided)

@@ -11,7 +11,7 @@ namespace tenon {
 
 /// The first state limit, its growth factor and its maximum, for two methods that alternate because either may be far
 /// cheaper.
-constexpr uint64_t FirstAllowance = 1 << 18, AllowanceGrowth = 8, LastAllowance = uint64_t(1) << 36;
+constexpr uint64_t FirstStateLimit = 1 << 18, StateLimitGrowth = 8, LastStateLimit = uint64_t(1) << 36;
 
 class StateLimitedBudget : public Budget {
 public:

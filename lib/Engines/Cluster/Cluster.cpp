@@ -29,7 +29,7 @@ namespace {
 class RankBatches {
 public:
   RankBatches(unsigned ranks, size_t recordWords)
-      : stride(1 + std::max({RoundWords / ranks, LeastWords, recordWords})), words(new uint64_t[ranks * stride]) {
+      : stride(1 + std::max({IterationWords / ranks, LeastWords, recordWords})), words(new uint64_t[ranks * stride]) {
     for (unsigned rank = 0; rank < ranks; ++rank)
       clear(rank);
   }
@@ -48,7 +48,7 @@ public:
 private:
   /// The total size of all batches, and the minimum size of one. An iteration must take much longer than a sleep in
   /// Ranks::wait(), and a batch must amortize the network's latency.
-  static constexpr size_t RoundWords = size_t(1) << 19, LeastWords = size_t(1) << 11;
+  static constexpr size_t IterationWords = size_t(1) << 19, LeastWords = size_t(1) << 11;
   size_t stride;
   std::unique_ptr<uint64_t[]> words;
 };
@@ -61,7 +61,7 @@ struct RankStatus : RankStatistics {
   size_t errorLevel = NoLevel, deadlockLevel = NoLevel; ///< The level of the first ERROR and deadlock, if requested.
   bool hasSeenError = false, hasSeenDeadlock = false, isIncomplete = false;
   size_t largestBatch = 0; ///< The size of the largest batch sent, in words.
-  bool hasMore = false; ///< True if the current level has more successors to send.
+  bool hasMore = false;    ///< True if the current level has more successors to send.
 };
 
 /// The result of a search, which is the same on all ranks.
@@ -70,7 +70,7 @@ struct JointResult {
   Budget::Limit limit = Budget::Limit::None;
   std::optional<StatePath> error, deadlock;
   RankStatus total;
-  std::vector<RankStatistics> shares;
+  std::vector<RankStatistics> rankStatistics;
 };
 
 /// The part of a search that runs on one rank. `Words` is the length of a state vector, or 0 if it is only known at run
@@ -149,7 +149,7 @@ private:
   RankBatches filling, sending, received;
   std::vector<size_t> levelStart{0};
   size_t nextState = 0, nextSuccessor = 0, uncheckedStates = 0;
-  RankStatus own, told, total;
+  RankStatus own, sentStatus, total;
   std::vector<RankStatus> statuses;
   std::vector<bool> useful; ///< For each state, true if it is on a shortest path to the fault being traced.
 };
@@ -173,8 +173,8 @@ template <unsigned Words> void RankSearch<Words>::startStatus() {
   own.states = table.size();
   own.isIncomplete = compiled && compiled->isIncomplete();
   own.sentBytes += (ranks.count() - 1) * sizeof(RankStatus);
-  told = own;
-  ranks.startGathering(told, statuses);
+  sentStatus = own;
+  ranks.startGathering(sentStatus, statuses);
 }
 
 template <unsigned Words> void RankSearch<Words>::awaitStatus() {
@@ -386,7 +386,7 @@ template <unsigned Words> auto RankSearch<Words>::advance(const Front &front, si
   std::vector<uint64_t> bits(successors.size() / 64 + 1);
   for (size_t i = 0; i < successors.size(); ++i)
     bits[i / 64] |= uint64_t(!successors.isError(i) && isUseful(successors.vector(i), level)) << i % 64;
-  ranks.unite(bits);
+  ranks.reduceBitwiseOr(bits);
   auto leadsOn = [&](size_t i) { return bits[i / 64] >> i % 64 & 1; };
   Action least = ~Action(0);
   for (size_t i = 0; i < successors.size(); ++i)
@@ -463,30 +463,30 @@ template <unsigned Words> JointResult RankSearch<Words>::run(const CompiledSteps
     search.statistics.tableLoad += status.tableLoad / ranks.count();
   }
   search.total = total;
-  search.shares.assign(statuses.begin(), statuses.end());
+  search.rankStatistics.assign(statuses.begin(), statuses.end());
   return search;
 }
 
-JointResult takePart(Ranks &ranks, const Product &product, const CompiledSteps *steps, const SafetyOptions &options,
-                     const Budget &budget) {
+JointResult runOnThisRank(Ranks &ranks, const Product &product, const CompiledSteps *steps,
+                          const SafetyOptions &options, const Budget &budget) {
   return withWords(product, [&](auto words) {
     return RankSearch<decltype(words)::value>(ranks, product, options, budget).run(steps);
   });
 }
 
-JointResult takePart(Ranks &ranks, const ProgramSystem &system, const StepPasses &passes, const SafetyOptions &options,
-                     const Budget &budget) {
+JointResult runOnThisRank(Ranks &ranks, const ProgramSystem &system, const StepPasses &passes,
+                          const SafetyOptions &options, const Budget &budget) {
   CompiledSteps steps(system, planWithExpansion(system, passes, Budget()), options.wantError);
-  return takePart(ranks, Product(steps), &steps, options, budget);
+  return runOnThisRank(ranks, Product(steps), &steps, options, budget);
 }
 
-std::optional<SearchRequest> awaitOrder(Ranks &ranks) {
+std::optional<SearchRequest> awaitRequest(Ranks &ranks) {
   std::vector<uint64_t> words;
   ranks.broadcast(words);
   return words.empty() ? std::nullopt : std::optional(decodeRequest(words));
 }
 
-void sendOrder(Ranks &ranks, std::vector<uint64_t> words) {
+void broadcastRequest(Ranks &ranks, std::vector<uint64_t> words) {
   ranks.broadcast(words);
 }
 
@@ -494,38 +494,38 @@ void sendOrder(Ranks &ranks, std::vector<uint64_t> words) {
 
 ClusterSearch<SafetySearch> searchOnCluster(Ranks &ranks, const Network &network, const SafetyOptions &options,
                                             const Budget &budget) {
-  sendOrder(ranks, encodeRequest(network, options));
+  broadcastRequest(ranks, encodeRequest(network, options));
   Product product(network);
-  JointResult found = takePart(ranks, product, nullptr, options, budget);
+  JointResult found = runOnThisRank(ranks, product, nullptr, options, budget);
   return {{product.findingOf(found.error), product.findingOf(found.deadlock), found.limit, found.statistics},
-          std::move(found.shares)};
+          std::move(found.rankStatistics)};
 }
 
 ClusterSearch<StepsSearch> searchOnCluster(Ranks &ranks, const ProgramSystem &system, const StepPasses &passes,
                                            const SafetyOptions &options, const Budget &budget) {
   using Status = StateSearch::Status;
   std::vector<uint64_t> words = encodeRequest(system, passes, options);
-  sendOrder(ranks, words);
+  broadcastRequest(ranks, words);
   // Rank 0 decodes the request too, so that all ranks run the passes on identical terms and get the same plan.
-  JointResult found = takePart(ranks, *decodeRequest(words).programs, passes, options, budget);
+  JointResult found = runOnThisRank(ranks, *decodeRequest(words).programs, passes, options, budget);
   std::optional<StatePath> &path = found.error ? found.error : found.deadlock;
   Status status = path ? Status::Found : found.limit == Budget::Limit::None ? Status::Exhausted : Status::OutOfBudget;
   return {{status, found.statistics, found.total.hasSeenError, found.total.hasSeenDeadlock, found.total.isIncomplete,
            std::move(path)},
-          std::move(found.shares)};
+          std::move(found.rankStatistics)};
 }
 
 bool serveSearch(Ranks &ranks, const Budget &budget) {
-  std::optional<SearchRequest> order = awaitOrder(ranks);
+  std::optional<SearchRequest> order = awaitRequest(ranks);
   if (order && order->programs)
-    takePart(ranks, *order->programs, order->passes, order->options, budget);
+    runOnThisRank(ranks, *order->programs, order->passes, order->options, budget);
   else if (order)
-    takePart(ranks, Product(order->network), nullptr, order->options, budget);
+    runOnThisRank(ranks, Product(order->network), nullptr, order->options, budget);
   return order.has_value();
 }
 
 void dismissRanks(Ranks &ranks) {
-  sendOrder(ranks, {});
+  broadcastRequest(ranks, {});
 }
 
 } // namespace tenon

@@ -64,7 +64,7 @@ std::vector<uint64_t> Ranks::gatherOnThisMachine(llvm::ArrayRef<uint64_t> words)
   return all;
 }
 
-void Ranks::unite(llvm::MutableArrayRef<uint64_t> bits) {
+void Ranks::reduceBitwiseOr(llvm::MutableArrayRef<uint64_t> bits) {
   inPieces(bits, [&](uint64_t *piece, int n) {
     MPI_Iallreduce(MPI_IN_PLACE, piece, n, MPI_UINT64_T, MPI_BOR, MPI_COMM_WORLD, requests->add());
   });
@@ -93,10 +93,10 @@ bool Ranks::poll() {
 /// the time waited so far, so it adds little delay.
 void Ranks::wait() {
   using Clock = std::chrono::steady_clock;
-  constexpr Clock::duration ShorterThanNap = std::chrono::microseconds(50), LongestNap = std::chrono::milliseconds(10);
+  constexpr Clock::duration SpinTime = std::chrono::microseconds(50), LongestSleep = std::chrono::milliseconds(10);
   for (Clock::time_point begin = Clock::now(); !poll();)
-    if (Clock::duration waited = Clock::now() - begin; waited > ShorterThanNap)
-      std::this_thread::sleep_for(std::min(waited / 8, LongestNap));
+    if (Clock::duration waited = Clock::now() - begin; waited > SpinTime)
+      std::this_thread::sleep_for(std::min(waited / 8, LongestSleep));
 }
 
 } // namespace tenon

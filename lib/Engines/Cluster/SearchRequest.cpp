@@ -15,7 +15,7 @@ namespace {
 
 using PassBytes = std::array<uint8_t, sizeof(StepPasses)>;
 
-struct OrderWriter {
+struct RequestWriter {
   std::vector<uint64_t> words;
   /// The terms, which are sent separately as text. `words` refers to them by number, from 1.
   std::vector<Term> terms = {};
@@ -47,11 +47,11 @@ struct OrderWriter {
     putList(matched);
   }
   void putProfile(const RestProfile &profile) {
-    const auto &[hasEnd, hasIdle, needsMark, endCounts, labels, awaited, inner, serves] = profile;
-    put(hasEnd, hasIdle, needsMark, endCounts);
+    const auto &[hasEnd, hasIdle, needsIdleState, endCounts, labels, awaited, inner, offersOutside] = profile;
+    put(hasEnd, hasIdle, needsIdleState, endCounts);
     for (const std::vector<LabelId> *list : {&labels, &awaited, &inner})
       putList(*list);
-    putList(serves);
+    putList(offersOutside);
   }
   void putLts(const Lts &lts) {
     putList(lts.alphabet().labels());
@@ -72,7 +72,7 @@ struct OrderWriter {
       putTerm(*bound ? context.number(Sort::real(), **bound) : nullptr);
   }
   void putAction(const ProgramAction &action, TermContext &context) {
-    put(static_cast<uint64_t>(action.kind), action.label, action.isCompound, action.takesUndefined,
+    put(static_cast<uint64_t>(action.kind), action.label, action.isCompound, action.acceptsUndefined,
         action.blocksOutOfRange, action.message != nullptr, action.isOperation());
     for (Term term :
          {action.guard, action.defined, action.guardAfter, action.definedAfter, action.fits, action.overwrites})
@@ -96,7 +96,7 @@ struct OrderWriter {
       for (Term term : {choice.index, choice.low, choice.high})
         putTerm(term);
     put(action.duties.size());
-    for (const StepDuty &duty : action.duties) {
+    for (const FairnessDuty &duty : action.duties) {
       put(duty.values.size());
       for (Term term : duty.values)
         putTerm(term);
@@ -116,7 +116,7 @@ struct OrderWriter {
       put(location.accepting, location.end, location.idle);
     put(program.transitions.size());
     for (const ProgramTransition &transition : program.transitions) {
-      put(transition.from, transition.to, transition.isBystander, transition.testsCutSteps);
+      put(transition.from, transition.to, transition.onlyPassesValue, transition.testsCutSteps);
       putList(transition.memories);
       putTerm(transition.breach);
       putAction(transition.action, context);
@@ -164,7 +164,7 @@ struct OrderWriter {
   }
 };
 
-struct OrderReader {
+struct RequestReader {
   const uint64_t *next;
   std::shared_ptr<LabelTable> table = std::make_shared<LabelTable>();
 
@@ -205,7 +205,7 @@ struct OrderReader {
   void getAction(ProgramAction &action) {
     action.kind = static_cast<ActionKind>(get());
     action.label = get();
-    for (bool *flag : {&action.isCompound, &action.takesUndefined, &action.blocksOutOfRange})
+    for (bool *flag : {&action.isCompound, &action.acceptsUndefined, &action.blocksOutOfRange})
       *flag = getFlag();
     bool hasMessage = getFlag();
     auto message = std::make_shared<MessageType>(getFlag(), std::vector<DataType>(), std::nullopt);
@@ -228,7 +228,7 @@ struct OrderReader {
     for (StepChoice &choice : action.choices)
       choice = {getTerm(), getTerm(), getTerm()};
     action.duties.resize(get());
-    for (StepDuty &duty : action.duties) {
+    for (FairnessDuty &duty : action.duties) {
       duty.values.resize(get());
       for (Term &term : duty.values)
         term = getTerm();
@@ -253,7 +253,7 @@ struct OrderReader {
     for (ProgramTransition &transition : program.transitions) {
       transition.from = get();
       transition.to = get();
-      transition.isBystander = getFlag();
+      transition.onlyPassesValue = getFlag();
       transition.testsCutSteps = getFlag();
       llvm::append_range(transition.memories, getList());
       transition.breach = getTerm();
@@ -316,7 +316,7 @@ struct OrderReader {
 std::vector<uint64_t> encodeRequest(const Network &network, const SafetyOptions &options) {
   // This binding stops compiling when Network gains a member, as a reminder to serialize it.
   const auto &[name, table, components, priority, hiding, ltsaEndRule, observer, seenAs] = network;
-  OrderWriter out;
+  RequestWriter out;
   out.putHead(/*hasPrograms=*/false, options, *table);
   out.put(ltsaEndRule);
   out.put(components.size());
@@ -347,7 +347,7 @@ std::vector<uint64_t> encodeRequest(const Network &network, const SafetyOptions 
 
 std::vector<uint64_t> encodeRequest(const ProgramSystem &system, const StepPasses &passes,
                                     const SafetyOptions &options) {
-  OrderWriter head, body;
+  RequestWriter head, body;
   body.putSystem(system);
   std::string text;
   llvm::raw_string_ostream os(text);
@@ -361,7 +361,7 @@ std::vector<uint64_t> encodeRequest(const ProgramSystem &system, const StepPasse
   return std::move(head.words);
 }
 
-static void readLabel(OrderReader &in) {
+static void readLabel(RequestReader &in) {
   std::vector<std::string> parts(in.get());
   std::vector<std::string> purposes(in.get());
   for (std::string &part : parts)
@@ -377,7 +377,7 @@ static void readLabel(OrderReader &in) {
 }
 
 SearchRequest decodeRequest(llvm::ArrayRef<uint64_t> words) {
-  OrderReader in{words.data()};
+  RequestReader in{words.data()};
   bool hasPrograms = in.getFlag();
   SafetyOptions options{
       .wantError = in.getFlag(), .wantDeadlock = in.getFlag(), .stopAtFirst = in.getFlag(), .maxStates = in.get()};

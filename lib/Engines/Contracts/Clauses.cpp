@@ -44,7 +44,7 @@ static Expected<LoweredLts> formulaAsProperty(StringRef name, const TemporalForm
     return createStringError("'" + name + "' demands that something eventually happens");
   std::optional<Lts> monitor = safetyMonitor(model, formula, budget, occurring);
   if (!monitor)
-    return LoweringFailure::outOf(budget);
+    return LoweringFailure::fromExhaustedBudget(budget);
   if (LtsRef property = asProperty(*monitor))
     return property;
   return createStringError("'" + name + "' depends on steps that it does not name");
@@ -134,7 +134,7 @@ static Lowered<Component> monitorOfClause(const ContractModel::Clause &clause, c
       definition ? lowering.process(leaf, copy.channels) : formulaOfClause(clause.name, leaf.arguments, copy, lowering);
   if (!lts)
     return lts.failure();
-  std::string name = leaf.machineName(*model.labels);
+  std::string name = leaf.ltsaName(*model.labels);
   if (lts->isDeterministic())
     return Component{name, lts};
   lowering.theDiagnostics()
@@ -292,7 +292,7 @@ public:
       if (s % 256 == 255 && budget.exceededWith(sets.size()) != Budget::Limit::None)
         return nullptr;
       builder.addState();
-      for (const auto &[rule, actions] : view)
+      for (const auto &[rule, actions] : actionsOfRule)
         builder.add(s, rule, after(s, rule, actions));
     }
     return std::make_shared<const Lts>(builder.build(clause.name(), LtsBuilder::Keep::All));
@@ -313,20 +313,20 @@ private:
   void watchOwnRules() {
     const Alphabet &alphabet = clause.alphabet();
     for (const auto &[rule, names] : copy.names) {
-      bool isFailure = whole.failures.contains(rule);
+      bool isFailedMessage = whole.failingRules.contains(rule);
       auto fails = [&, rule = rule](uint32_t leaf) { return onlyFailsWith(*whole.network.components[leaf].lts, rule); };
       // A failing rule is observed only by the assumptions of the copy that fails, which may assume that it gets no
       // such request, and by the guarantees of its partner, which may promise to make none.
-      if (isFailure && isGuarantee == any_of(copy.leaves, fails))
+      if (isFailedMessage && isGuarantee == any_of(copy.leaves, fails))
         continue;
       SmallVector<Action, 1> actions;
       for (const RuleName &name : names)
-        if (!isFailure)
+        if (!isFailedMessage)
           actions.push_back(alphabet.find(name.label).value_or(alphabet.find(name.channel).value_or(TauAction)));
         else if (name.delivery == Delivery::Failed && labels.scope(name.label) == 0)
           addCompletions(name, actions);
       if (any_of(actions, [](Action action) { return action != TauAction; }))
-        view[rule] = actions;
+        actionsOfRule[rule] = actions;
     }
   }
 
@@ -338,8 +338,8 @@ private:
       LabelId label = clause.alphabet().label(action);
       if (isGuarantee || copy.has(label))
         continue;
-      if (whole.isAlone && copy.isAll)
-        view[whole.names.contains(label) ? labels.variant(label, 0, "foreign") : label] = {action};
+      if (whole.isIsolated && copy.isWholeNetwork)
+        actionsOfRule[whole.names.contains(label) ? labels.variant(label, 0, "foreign") : label] = {action};
       else
         for (LabelId image : labelsInSystem(label, copy.border, labels))
           byImage[image].push_back(action);
@@ -349,8 +349,8 @@ private:
     for (const auto &[rule, names] : whole.names)
       for (const RuleName &name : names)
         if (auto found = byImage.find(byImage.contains(name.label) ? name.label : name.channel);
-            found != byImage.end() && !copy.names.contains(rule) && !whole.failures.contains(rule))
-          append_range(view[rule], found->second);
+            found != byImage.end() && !copy.names.contains(rule) && !whole.failingRules.contains(rule))
+          append_range(actionsOfRule[rule], found->second);
   }
 
   StateId after(StateId set, LabelId rule, ArrayRef<Action> actions) {
@@ -362,7 +362,7 @@ private:
       }
     llvm::sort(targets);
     targets.erase(llvm::unique(targets), targets.end());
-    if (whole.failures.contains(rule))
+    if (whole.failingRules.contains(rule))
       return targets.front() == ErrorState ? ErrorState : set;
     if (targets.size() > 1 && targets.back() == ErrorState && isGuarantee)
       targets.pop_back();
@@ -380,7 +380,7 @@ private:
   const LeafNetwork &whole;
   LabelTable &labels;
   MapVector<LabelId, SmallVector<Action, 1>>
-      view; ///< The clause's actions for each rule, with tau for a name that the clause lacks.
+      actionsOfRule; ///< The clause's actions for each rule, with tau for a name that the clause lacks.
   std::vector<StateSet> sets;
   std::map<StateSet, StateId> numbers;
 };
@@ -394,7 +394,7 @@ Lowered<Clauses> clausesInSystem(const Clauses &clauses, const Copy &copy, const
     for (Component &clause : isGuarantee ? placed.guarantees : placed.assumptions) {
       clause.lts = ClausePlacer(*clause.lts, isGuarantee, copy, whole).build(budget);
       if (!clause.lts)
-        return LoweringFailure::outOf(budget);
+        return LoweringFailure::fromExhaustedBudget(budget);
     }
   return placed;
 }

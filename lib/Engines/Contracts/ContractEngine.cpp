@@ -66,7 +66,7 @@ Expected<Finding> worstOfCases(ArrayRef<std::string> notes, function_ref<Expecte
       return finding;
     if (evidence->verdict != Verdict::Holds && !note.empty())
       evidence->notes.push_back(note);
-    addCertificate(certified, evidence->certified);
+    mergeCertified(certified, evidence->certified);
     if (!worst || badness(*worst) < badness(*evidence))
       worst = std::move(*evidence);
     if (worst->verdict == Verdict::Violated)
@@ -129,8 +129,8 @@ static Finding checkOn(const Lowered<LeafNetwork> &alone, const ContractModel &c
 /// Checks a contract on its definition in isolation. Clauses about actions cannot restrict what other components write
 /// to shared variables. So the contract holds only if it does under any such writes, and is violated only if it fails
 /// without them.
-static Expected<Finding> checkByItself(const ContractModel &contract, ArrayRef<Value> arguments, const Task &task,
-                                       const Budget &budget) {
+static Expected<Finding> checkInIsolation(const ContractModel &contract, ArrayRef<Value> arguments, const Task &task,
+                                          const Budget &budget) {
   Lowering &lowering = *task.lowering;
   StringRef name = contract.definition.text;
   const Model &model = lowering.theModel();
@@ -173,7 +173,8 @@ static Expected<Finding> checkAllCopies(const ContractModel &contract, const Tas
   std::vector<std::string> notes;
   for (const DefinitionUse &instance : instances)
     notes.push_back(noteOnInstance(instance, name, model));
-  return worstOfCases(notes, [&](size_t i) { return checkByItself(contract, instances[i].arguments, task, budget); });
+  return worstOfCases(notes,
+                      [&](size_t i) { return checkInIsolation(contract, instances[i].arguments, task, budget); });
 }
 
 namespace {
@@ -202,8 +203,8 @@ public:
 private:
   bool isKept(const Obligation &obligation) {
     const Copy &copy = argument.copies[obligation.copy];
-    PremiseResult result = checker.discharge(obligation, copy, report, budget);
-    addCertificate(evidence.certified, result.certified);
+    PremiseResult result = checker.decideAndReport(obligation, copy, report, budget);
+    mergeCertified(evidence.certified, result.certified);
     if (result.verdict == Verdict::Unknown)
       evidence.reason = "the contract of " + copy.name + " is undecided: " + result.reason;
     if (!result.violation)
@@ -216,7 +217,7 @@ private:
                            ? " breaks the " + role + premise.components[culprit].name + " of its contract"
                            : " reaches ERROR under the assumptions of its contract");
     tryRun(result.violation->trace, premise, obligation.clauses);
-    if (report.isReal == false)
+    if (report.isRealRun == false)
       evidence.notes.push_back("the contract of " + copy.border.definition + " has to assume more, or guarantee less");
     return false;
   }
@@ -224,7 +225,7 @@ private:
   /// Explains why the guarantees are insufficient, given the component of the final premise that reached ERROR.
   std::string describeFault(size_t culprit, const Network &premise) const {
     if (culprit == 0)
-      return "they do not imply " + argument.watcher.name;
+      return "they do not imply " + argument.goalMonitor.name;
     size_t number = 0;
     for (const Obligation &obligation : argument.obligations)
       for (const Component &assumption : obligation.clauses.assumptions)
@@ -234,10 +235,10 @@ private:
   }
 
   bool isEnough() {
-    Network premise = withoutUnrelated(argument.conclusion());
+    Network premise = withoutUnrelatedParts(argument.finalPremise());
     PremiseResult result = decidePremiseInGroups(premise, task, budget);
     report.premises.push_back(reportOf(result, task.question->system));
-    addCertificate(evidence.certified, result.certified);
+    mergeCertified(evidence.certified, result.certified);
     if (result.verdict == Verdict::Unknown)
       evidence.reason = "it is undecided whether the guarantees are enough: " + result.reason;
     if (!result.violation)
@@ -245,15 +246,15 @@ private:
     tryRun(result.violation->trace, premise);
     if (evidence.counterexample && argument.copies.empty())
       return false;
-    evidence.reason = (report.isReal == true ? "all contracts are kept, but " : "the guarantees are too weak: ") +
+    evidence.reason = (report.isRealRun == true ? "all contracts are kept, but " : "the guarantees are too weak: ") +
                       describeFault(*result.violation->culprit, premise);
-    if (!report.refusing.empty())
-      evidence.notes.push_back("a stronger guarantee of " + join(report.refusing, " or ") + " could rule it out");
-    else if (report.isReal == false)
+    if (!report.blockingParts.empty())
+      evidence.notes.push_back("a stronger guarantee of " + join(report.blockingParts, " or ") + " could rule it out");
+    else if (report.isRealRun == false)
       blameTogether(copiesRefutingTogether(result.violation->trace, premise, argument, *task.engines, budget));
-    if (report.isReal != true && userHasCommandLine)
+    if (report.isRealRun != true && userHasCommandLine)
       evidence.notes.push_back("`tenon verify MODEL --system " + task.question->system + " --property " +
-                               (argument.watcher.name.empty() ? "errorfree" : argument.watcher.name) +
+                               (argument.goalMonitor.name.empty() ? "errorfree" : argument.goalMonitor.name) +
                                " --method contracts --emit-contracts FILE` drafts what is missing");
     return false;
   }
@@ -261,8 +262,8 @@ private:
   void blameTogether(ArrayRef<size_t> copies) {
     constexpr size_t MaxNamed = 4;
     for (size_t copy : copies)
-      report.refusing.push_back(argument.copies[copy].name);
-    std::string names = join(ArrayRef(report.refusing).take_front(MaxNamed), ", ");
+      report.blockingParts.push_back(argument.copies[copy].name);
+    std::string names = join(ArrayRef(report.blockingParts).take_front(MaxNamed), ", ");
     if (copies.size() > MaxNamed)
       names += " and " + std::to_string(copies.size() - MaxNamed) + " more";
     if (!copies.empty())
@@ -275,7 +276,7 @@ private:
   /// by the ERROR of its own monitor.
   bool violatesGoal(const Trace &trace) const {
     const Step &last = trace.steps.back();
-    StringRef property = argument.watcher.name;
+    StringRef property = argument.goalMonitor.name;
     return property.empty() || task.lowering->theModel().findDefinition(property) ||
            all_of(zip(last.movers, last.targets),
                   [](auto move) { return std::get<0>(move) == 0 || std::get<1>(move) != ErrorState; });
@@ -285,22 +286,22 @@ private:
     ReplayResult trial = replayInSystem(run, premise, argument, *task.engines, budget);
     const std::string &system = task.question->system;
     report.run = premiseRunOf(clauses, premise, run);
-    report.isReal = trial.isReal;
-    for (size_t copy : trial.refusing)
-      report.refusing.push_back(argument.copies[copy].name);
+    report.isRealRun = trial.isRealRun;
+    for (size_t copy : trial.blockingParts)
+      report.blockingParts.push_back(argument.copies[copy].name);
     if (trial.violation && violatesGoal(*trial.violation)) {
       evidence.verdict = Verdict::Violated;
-      evidence.counterexample = runOf(argument.watched(), trial.violation->steps);
+      evidence.counterexample = runOf(argument.monitoredNetwork(), trial.violation->steps);
       evidence.certified = task.certify ? std::optional(true) : std::nullopt; // Already replayed above.
       evidence.notes.push_back("the run is real in " + system);
-    } else if (trial.isReal == true) {
+    } else if (trial.isRealRun == true) {
       evidence.notes.push_back("the run is real in " + system + ", but no violation of the goal was found after it");
-    } else if (!trial.isReal) {
+    } else if (!trial.isRealRun) {
       evidence.notes.push_back("a short search did not decide whether the run is real in " + system);
     } else {
-      evidence.notes.push_back("the run is not real: " + (trial.refusing.empty()
+      evidence.notes.push_back("the run is not real: " + (trial.blockingParts.empty()
                                                               ? "the parts of " + system + " cannot do it together"
-                                                              : join(report.refusing, ", ") + " cannot do it"));
+                                                              : join(report.blockingParts, ", ") + " cannot do it"));
     }
   }
 
@@ -336,8 +337,8 @@ public:
   /// `initially` and `bound` are allowed when checking a contract, because they do not apply to a definition in
   /// isolation.
   FeatureSet features(const Task &task) const override {
-    bool isAlone = task.question->aim == Goal::Kind::Contract;
-    return isAlone ? FeaturesOfParts | FeatureSet{Feature::Initially, Feature::Bound} : FeaturesOfParts;
+    bool isIsolated = task.question->aim == Goal::Kind::Contract;
+    return isIsolated ? FeaturesOfParts | FeatureSet{Feature::Initially, Feature::Bound} : FeaturesOfParts;
   }
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {

@@ -63,7 +63,7 @@ using InnerActions = DenseMap<LabelId, SmallVector<InnerAction, 1>>;
 
 /// Returns the action of a leaf that matches a step's label. That is the label itself, or else the channel of which it
 /// is a message, or else the longest action that is a prefix of it (a process that observes a channel).
-static LabelId actionBehind(LabelId label, const InnerActions &actions, const LabelTable &labels) {
+static LabelId matchingAction(LabelId label, const InnerActions &actions, const LabelTable &labels) {
   SmallVector<LabelId, 4> names = labels.prefixes(label);
   erase_if(names, [&](LabelId name) { return !actions.contains(name); });
   if (actions.contains(label) || names.empty())
@@ -82,7 +82,7 @@ static void addNamesOfLeaf(Copy &copy, uint32_t number, const LeafNetwork &whole
   size_t level = leaf.operations.size() - copy.border.operations.size();
   InnerActions shown, hidden;
   for (const auto &written : writtenLabels(leaf, lowering))
-    followLabel(written.first, leaf, labels, [&](ArrayRef<LabelId> way, size_t hiddenAt) {
+    traceLabelRenaming(written.first, leaf, labels, [&](ArrayRef<LabelId> way, size_t hiddenAt) {
       (labels.scope(way.back()) == 0 ? shown : hidden)[labels.plain(way.back())].push_back(
           {way[level], written.second});
       if (hiddenAt < level)
@@ -106,7 +106,7 @@ static void addNamesOfLeaf(Copy &copy, uint32_t number, const LeafNetwork &whole
   for (LabelId rule : whole.network.components[number].lts->alphabet().labels()) {
     const InnerActions &inner = whole.network.visible(rule) == LabelTable::Tau ? hidden : shown;
     LabelId seen = whole.network.labelOf(rule), label = labels.plain(seen == LabelTable::Tau ? rule : seen);
-    LabelId name = actionBehind(label, inner, labels);
+    LabelId name = matchingAction(label, inner, labels);
     LabelPath values = labels.after(name, label);
     SmallVector<RuleName, 1> names;
     for (const InnerAction &action : inner.lookup(name)) {
@@ -156,7 +156,7 @@ static Expected<Lowered<LeafNetwork>> withRuleNames(SystemModel system, Lowered<
     for (const RuleName &name : names) {
       auto fails = [rule = rule](const Component &part) { return onlyFailsWith(*part.lts, rule); };
       if (name.delivery != Delivery::Whole && any_of(whole.network.components, fails))
-        whole.failures.insert(rule);
+        whole.failingRules.insert(rule);
     }
   return Lowered<LeafNetwork>(std::move(whole));
 }
@@ -179,7 +179,7 @@ Expected<Lowered<LeafNetwork>> leafNetworkOf(StringRef system, Lowering &lowerin
     if (std::string why = whyDeclined(featuresOf(*data), FeaturesOfParts); !why.empty())
       return createStringError(why);
     Lowered<Network> parts = lowering.extendedNetwork(*data, [](ProgramSystem &) {});
-    if (parts.failure().isIndivisible)
+    if (parts.failure().cannotDecompose)
       return createStringError(parts.failure().reason);
     return withRuleNames(*data, std::move(parts), lowering);
   }
@@ -250,7 +250,7 @@ Expected<Lowered<LeafNetwork>> isolatedLeafNetwork(StringRef definition, ArrayRe
       closed = openToEnvironment(programs, ChannelNames(*system, model));
       addInterference(programs, changed);
     });
-    if (network.failure().isIndivisible)
+    if (network.failure().cannotDecompose)
       return createStringError(network.failure().reason);
     if (closed)
       return createStringError("a process of '" + definition + "' follows the channel '" + model.labels->text(*closed) +
@@ -266,7 +266,7 @@ Expected<Lowered<LeafNetwork>> isolatedLeafNetwork(StringRef definition, ArrayRe
   }
   Expected<Lowered<LeafNetwork>> alone = withRuleNames(std::move(*system), std::move(network), lowering);
   if (alone && *alone)
-    (*alone)->isAlone = true;
+    (*alone)->isIsolated = true;
   return alone;
 }
 
@@ -277,7 +277,7 @@ Expected<Lowered<LeafNetwork>> isolatedLeafNetwork(StringRef definition, ArrayRe
 Copy isolatedCopyOf(StringRef definition, ArrayRef<Value> arguments, const LeafNetwork &alone, Lowering &lowering) {
   Copy copy(*alone.network.table);
   copy.name = alone.system.name;
-  copy.isAll = true;
+  copy.isWholeNetwork = true;
   copy.border.definition = definition;
   copy.border.arguments = arguments;
   for (uint32_t number = 0; number < alone.system.leaves.size(); ++number)
@@ -300,7 +300,7 @@ static Error adoptImplicit(uint32_t number, MutableArrayRef<Copy> copies, const 
   for (Copy &copy : copies) {
     std::vector<SystemLeaf> own;
     append_range(own, map_range(copy.leaves, [&](uint32_t leaf) { return system.leaves[leaf]; }));
-    if (implicit.component->isBuffer ? !haveBothEnds(own, implicit, model) : none_of(own, usesIt))
+    if (implicit.component->isBuffer ? !readAndWriteBuffer(own, implicit, model) : none_of(own, usesIt))
       continue;
     for (auto [other, leaf] : enumerate(system.leaves))
       if (usesIt(leaf) && !is_contained(copy.leaves, other))
@@ -319,11 +319,11 @@ Expected<std::vector<Copy>> copiesOf(const StringSet<> &definitions, const LeafN
   const Model &model = lowering.theModel();
   std::vector<Copy> copies;
   const LabelOperation *last = nullptr; // The current composite. Its leaves are consecutive.
-  size_t outerLevels = within && !within->isAll ? within->border.operations.size() + 1 : 0;
+  size_t outerLevels = within && !within->isWholeNetwork ? within->border.operations.size() + 1 : 0;
   for (auto [number, leaf] : enumerate(whole.system.leaves)) {
     if (within && !binary_search(within->leaves, number))
       continue;
-    if (isImplicit(leaf)) {
+    if (isBufferOrMemory(leaf)) {
       if (Error error = adoptImplicit(number, copies, whole.system, model))
         return error;
       continue;
@@ -345,7 +345,7 @@ Expected<std::vector<Copy>> copiesOf(const StringSet<> &definitions, const LeafN
       Copy &copy = copies.emplace_back(*model.labels);
       copy.border.operations.assign(border.base(), leaf.operations.end());
       copy.border.definition = last->instance;
-      copy.name = copy.border.machineName(*model.labels);
+      copy.name = copy.border.ltsaName(*model.labels);
       copy.border.definition = last->composite->name.text;
       copy.border.arguments = last->environment;
     }

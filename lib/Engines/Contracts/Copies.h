@@ -26,8 +26,8 @@ struct LeafNetwork {
   Network network;
   RuleNames names; ///< The names of the rules at the top level of the system.
   /// The rules of messages and calls that fail before their values are known. Each takes a component to ERROR.
-  llvm::DenseSet<LabelId> failures;
-  bool isAlone = false; ///< True for a definition in isolation, whose environment may do anything.
+  llvm::DenseSet<LabelId> failingRules;
+  bool isIsolated = false; ///< True for a definition in isolation, whose environment may do anything.
 };
 
 /// How the leaves of a copy use a channel. A caller writes to an operation, and its provider reads from it.
@@ -51,7 +51,7 @@ struct Copy {
   llvm::DenseSet<LabelId> plainActions;
   ChannelNames channels;                    ///< The channels, operations and steps with values among the actions.
   llvm::DenseMap<LabelId, ChannelUse> uses; ///< The use of each of these channels.
-  bool isAll = false;                       ///< True if the copy is the whole network.
+  bool isWholeNetwork = false;              ///< True if the copy is the whole network.
 
   /// Returns true if the label is one of the copy's actions, or a value of one.
   bool has(LabelId label) const;
@@ -74,7 +74,7 @@ Copy isolatedCopyOf(llvm::StringRef definition, llvm::ArrayRef<Value> arguments,
                     Lowering &lowering);
 
 /// Returns true if a leaf is a buffer or provides shared variables, and so has no definition.
-inline bool isImplicit(const SystemLeaf &leaf) {
+inline bool isBufferOrMemory(const SystemLeaf &leaf) {
   return leaf.component && (leaf.component->isBuffer || leaf.component->isShared);
 }
 

@@ -139,9 +139,9 @@ private:
   ArrayRef<LtsRef> clauses;
   std::string name;
   bool wraps;
-  std::vector<int64_t> values; ///< The parameter's value in each instance.
+  std::vector<int64_t> values;                                  ///< The parameter's value in each instance.
   std::map<IndexPlace, std::vector<std::set<int64_t>>> indices; ///< The indices used at each place, by instance.
-  std::map<std::string, std::string> words; ///< The placeholder of each expression.
+  std::map<std::string, std::string> words;                     ///< The placeholder of each expression.
 };
 
 class DraftWriter {

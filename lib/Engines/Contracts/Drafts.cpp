@@ -67,7 +67,8 @@ private:
     for (bool exact : {false, true}) {
       if (!claims || (onlyExact && !exact))
         continue;
-      std::string text = writeDrafts(localize(*claims, exact, argument, engines, lowering), lowering.theModel());
+      std::string text =
+          writeDrafts(contractsFromClaims(*claims, exact, argument, engines, lowering), lowering.theModel());
       if (!text.empty() && !isGood() && (best.empty() || text.size() < best.size()) && proves(text))
         best = std::move(text);
     }
@@ -89,7 +90,7 @@ private:
     for (const SystemLeaf &leaf : argument.whole.system.leaves)
       if (const CompositeModel *operand = outermostOf(leaf); operand && ofOperands)
         names.insert(operand->name.text);
-      else if (!isImplicit(leaf) && !leaf.isProperty && leaf.kind != DefinitionKind::Constraint)
+      else if (!isBufferOrMemory(leaf) && !leaf.isProperty && leaf.kind != DefinitionKind::Constraint)
         names.insert(leaf.definition);
     return names;
   }
@@ -120,7 +121,7 @@ private:
   std::vector<size_t> tooWeak() const {
     std::vector<size_t> opened;
     while (true) {
-      Network premise = withoutUnrelated(argument.conclusion(opened));
+      Network premise = withoutUnrelatedParts(argument.finalPremise(opened));
       Budget share;
       limit(share);
       PremiseResult result = decidePremise(premise, {.aim = SafetyAim(), .engines = &engines}, share);
@@ -190,8 +191,8 @@ private:
                (one.leaves.size() == 1 &&
                 argument.whole.network.components[one.leaves.front()].name == assumption.about);
       });
-      (copy == argument.copies.end() ? claims.ofOthers.emplace_back()
-                                     : claims.ofCopies[copy - argument.copies.begin()]) = overRules(*assumption.lts);
+      (copy == argument.copies.end() ? claims.otherClaims.emplace_back()
+                                     : claims.copyClaims[copy - argument.copies.begin()]) = overRules(*assumption.lts);
     }
     return claims;
   }
@@ -199,7 +200,7 @@ private:
   /// Applies the n-way rule with these copies and the components of the final premise as sides. Each side is named by
   /// its index.
   std::optional<PartClaims> solve(ArrayRef<size_t> opened) const {
-    Network rest = argument.conclusion(), network{rest.name, rest.table, {}, {}, {}};
+    Network rest = argument.finalPremise(), network{rest.name, rest.table, {}, {}, {}};
     std::vector<Operand> sides;
     auto addSide = [&](const LtsRef &lts) {
       std::string name = std::to_string(sides.size());
@@ -214,22 +215,22 @@ private:
     for (const Component &part : drop_begin(rest.components))
       addSide(part.lts);
     // Add a side for the remaining copies, which may perform the property's other actions at any time.
-    const Component &watcher = rest.components.front();
+    const Component &goalMonitor = rest.components.front();
     Alphabet known = network.rules();
-    addSide(allowingOnly(watcher.lts->alphabet(), [&](LabelId rule) { return !known.contains(rule); }));
+    addSide(allowingOnly(goalMonitor.lts->alphabet(), [&](LabelId rule) { return !known.contains(rule); }));
     VerifyOptions options;
     options.rule = Rule::NWay;
     options.shortestTraceStates = 1;
     Budget share;
     limit(share);
     std::optional<RuleEvidence> proof =
-        expectedToStdOptional(verify(network, sides, watcher.name, watcher.lts, options, share));
+        expectedToStdOptional(verify(network, sides, goalMonitor.name, goalMonitor.lts, options, share));
     if (!proof || proof->verdict != Verdict::Holds)
       return std::nullopt;
     PartClaims claims{std::vector<LtsRef>(argument.copies.size()), {}};
     for (const AssumptionReport &assumption : proof->assumptions) {
       size_t side = std::stoul(assumption.about);
-      (side < opened.size() ? claims.ofCopies[opened[side]] : claims.ofOthers.emplace_back()) =
+      (side < opened.size() ? claims.copyClaims[opened[side]] : claims.otherClaims.emplace_back()) =
           overRules(*assumption.lts);
     }
     return claims;
@@ -248,14 +249,14 @@ private:
   /// Returns claims that allow everything. Their alphabets are the rules that these copies share with each other or
   /// with the final premise.
   PartClaims interfacesOf(ArrayRef<size_t> opened) const {
-    Alphabet outer = argument.conclusion().rules();
+    Alphabet outer = argument.finalPremise().rules();
     DenseMap<LabelId, unsigned> users;
     for (size_t copy : opened)
       for (LabelId rule : make_first_range(argument.copies[copy].names))
         ++users[rule];
     PartClaims claims{std::vector<LtsRef>(argument.copies.size()), {}};
     for (size_t copy : opened)
-      claims.ofCopies[copy] = allowingOnly(
+      claims.copyClaims[copy] = allowingOnly(
           networkWithRulesOf(argument.whole.network, argument.copies[copy].componentsIn(argument.whole)).rules(),
           [&](LabelId rule) { return outer.contains(rule) || users[rule] > 1; });
     return claims;
@@ -283,7 +284,7 @@ Expected<DraftedText> draftContracts(const Question &question, const Answer &ans
                                      Lowering &lowering, function_ref<bool(StringRef)> proves) {
   Task task{.aim = SafetyAim(), .question = &question, .lowering = &lowering};
   const Engine &engine = *engines.findMethod(ContractsMethod)->engine;
-  if (std::string obstacle = engine.objection(task); !obstacle.empty())
+  if (std::string obstacle = engine.whyUnsupported(task); !obstacle.empty())
     return problem(engine.refusal(createStringError(obstacle)));
   Lowered<SystemWithContracts> argument;
   if (Error obstacle = systemWithContractsFor(question, lowering).moveInto(argument))
@@ -296,7 +297,7 @@ Expected<DraftedText> draftContracts(const Question &question, const Answer &ans
   task.engines = &engines;
   for (const Obligation &one : argument->obligations)
     if (const Copy &copy = argument->copies[one.copy];
-        decidePremiseOnce(inductivePremise(copy, one.clauses, argument->whole), task, lowering.theBudget()).violation)
+        decidePremiseCached(inductivePremise(copy, one.clauses, argument->whole), task, lowering.theBudget()).violation)
       return problem(copy.name + " breaks its contract, and a draft can only add further contracts; write the "
                                  "`assumes` that it lacks, or take all contracts out to have them drafted");
   Drafter drafter(std::move(*argument), engines, lowering, proves);

@@ -67,7 +67,7 @@ static bool isHeldWhenFreed(const Program &program, const ProgramAction &releasi
 static void addStore(const ProgramAction::Store &store, VariableId before, ChangedVariable &changed) {
   auto addElement = [&](Term index) {
     if (index->op() != TermOp::Constant)
-      changed.isWhole = true;
+      changed.isAnyElementChanged = true;
     else if (const DynamicAPInt &number = index->constant().numerator;
              number >= 0 && number < changed.declared->type.size())
       changed.elements.insert(static_cast<int64_t>(number));
@@ -85,7 +85,7 @@ static void addStore(const ProgramAction::Store &store, VariableId before, Chang
       values.insert(value->operand(1));
       values.insert(value->operand(2));
     } else if (value->op() != TermOp::Variable || value->variable() != before) {
-      changed.isWhole = true;
+      changed.isAnyElementChanged = true;
     }
   }
 }
@@ -112,7 +112,7 @@ static void addChanges(const ComponentModel &component, const Model &model,
   Program program = lowerAsPartner(component, model, terms);
   for (VariableId id : storesBeyondTransitions(program, component))
     for (ChangedVariable &changed : variables)
-      changed.isWhole |= changed.declared->name == program.variables[id].name;
+      changed.isAnyElementChanged |= changed.declared->name == program.variables[id].name;
   // Unroll loops first, since a loop would appear to change whole arrays.
   if (Program copies = program; !expandBinders(copies, program.variables, terms, Budget()))
     program = std::move(copies);
@@ -141,7 +141,8 @@ std::vector<ChangedVariable> variablesChangedByOthers(StringRef definition, cons
   for (const ComponentModel *other : componentsBeside(definition, alone, model))
     if (!other->shared.empty())
       addChanges(*other, model, variables);
-  erase_if(variables, [](const ChangedVariable &changed) { return !changed.isWhole && changed.elements.empty(); });
+  erase_if(variables,
+           [](const ChangedVariable &changed) { return !changed.isAnyElementChanged && changed.elements.empty(); });
   return variables;
 }
 
@@ -168,7 +169,7 @@ void addInterference(ProgramSystem &system, ArrayRef<ChangedVariable> variables)
       Term whole = terms.variable(id, variable.sort);
       bool isArray = variable.sort.kind == SortKind::Array;
       for (uint64_t element = 0; element < (isArray ? variable.sort.length : 1); ++element) {
-        if (!changed->isWhole && !changed->elements.contains(static_cast<int64_t>(element)))
+        if (!changed->isAnyElementChanged && !changed->elements.contains(static_cast<int64_t>(element)))
           continue;
         Term index = isArray ? terms.integer(static_cast<int64_t>(element)) : nullptr;
         Term next = nextInCycle(isArray ? terms.select(whole, index) : whole, variable, terms);

@@ -11,8 +11,8 @@ namespace tenon {
 
 struct ChangedVariable {
   const VariableModel *declared = nullptr;
-  bool isWhole = false;            ///< True if any element may change.
-  std::set<int64_t> elements = {}; ///< Otherwise, the array elements that may change.
+  bool isAnyElementChanged = false; ///< True if any element may change.
+  std::set<int64_t> elements = {};  ///< Otherwise, the array elements that may change.
 };
 
 /// Returns the shared variables and buffers of an isolated definition that other components may change. A mutex counts

@@ -96,7 +96,7 @@ Expected<IsolatedContract> isolateContract(const ContractModel &contract, ArrayR
   return isolated;
 }
 
-std::vector<std::vector<Value>> argumentsIn(StringRef system, StringRef definition, Lowering &lowering) {
+std::vector<std::vector<Value>> argumentListsIn(StringRef system, StringRef definition, Lowering &lowering) {
   const Model &model = lowering.theModel();
   const CompositeModel *composite = model.findComposite(system);
   auto staysWhole = [&](const CompositeModel &inner) {

@@ -17,7 +17,7 @@ namespace tenon {
 namespace {
 
 /// A definition with one argument list, lowered in isolation, and the copies that have these arguments.
-struct InstanceAlone {
+struct IsolatedInstance {
   std::vector<size_t> copies;
   LeafNetwork network;
   Copy itself;
@@ -25,7 +25,7 @@ struct InstanceAlone {
 };
 
 struct LinkOptions {
-  bool joinsEnds = false; ///< True if all channels of a part count as one link.
+  bool joinsEnds = false;  ///< True if all channels of a part count as one link.
   bool byInstance = false; ///< True if each instance of a definition gets its own protocols.
   BalanceLimits balances;
 };
@@ -35,10 +35,10 @@ enum class GuaranteeDetail { Nothing, ActionsOfGoal, Channels, Values };
 
 class LinkDrafter {
 public:
-  LinkDrafter(SystemWithContracts given, ArrayRef<InstanceAlone> instances, const Task &task, const Budget &budget)
-      : argument(std::move(given)), goal(argument.watcher), labels(*argument.whole.network.table), task(task),
+  LinkDrafter(SystemWithContracts given, ArrayRef<IsolatedInstance> instances, const Task &task, const Budget &budget)
+      : argument(std::move(given)), goal(argument.goalMonitor), labels(*argument.whole.network.table), task(task),
         budget(budget) {
-    for (const InstanceAlone &instance : instances)
+    for (const IsolatedInstance &instance : instances)
       parts.push_back({&instance, instance.ends});
   }
 
@@ -60,11 +60,11 @@ public:
 
 private:
   struct Part {
-    const InstanceAlone *alone;
+    const IsolatedInstance *alone;
     std::vector<LinkEnd> ends;
     size_t firstLink = 0; ///< The index in `links` of its first end's protocol. The others follow.
     bool isFirst = false; ///< True if no earlier part shares these protocols.
-    bool isKept = false; ///< True if the part is known to satisfy its current protocols.
+    bool isKept = false;  ///< True if the part is known to satisfy its current protocols.
     LtsRef guarantee = {};
   };
 
@@ -98,33 +98,33 @@ private:
                                     bool withGuarantee = false) const {
     Clauses clauses;
     for (auto [number, end] : enumerate(part.ends))
-      if (!addLink(clauses, links[part.firstLink + number], end, copy, whole, budget))
+      if (!addLinkProtocol(clauses, links[part.firstLink + number], end, copy, whole, budget))
         return std::nullopt;
     if (withGuarantee)
       clauses.guarantees.push_back({"guarantee", part.guarantee});
     return clausesInSystem(clauses, copy, whole, budget);
   }
 
-  bool allow(const Part &part, size_t end, const Copy &copy, const Trace &run) {
+  bool weakenToAllow(const Part &part, size_t end, const Copy &copy, const Trace &run) {
     for (Part &other : parts)
       other.isKept &= other.firstLink != part.firstLink;
-    return links[part.firstLink + end].allow(messagesAt(part.ends[end], copy, run, labels));
+    return links[part.firstLink + end].weakenToAllow(messagesAt(part.ends[end], copy, run, labels));
   }
 
   /// Checks a part in isolation, and weakens a protocol that it violates. Returns false if weakening cannot help.
   bool check(Part &part) {
-    const InstanceAlone &alone = *part.alone;
+    const IsolatedInstance &alone = *part.alone;
     std::optional<Clauses> clauses = clausesFor(part, alone.itself, alone.network);
     if (!clauses)
       return false;
     PremiseResult result = decidePremise(inductivePremise(alone.itself, *clauses, alone.network), task, budget);
     part.isKept = result.verdict == Verdict::Holds;
     return part.isKept || (result.violation && *result.violation->culprit < part.ends.size() &&
-                           allow(part, *result.violation->culprit, alone.itself, result.violation->trace));
+                           weakenToAllow(part, *result.violation->culprit, alone.itself, result.violation->trace));
   }
 
   PremiseResult conclude(bool withGoal) {
-    argument.watcher.lts = withGoal ? goal.lts : universalProperty(argument.whole.network.table);
+    argument.goalMonitor.lts = withGoal ? goal.lts : universalProperty(argument.whole.network.table);
     argument.obligations.clear();
     for (const Part &part : parts)
       for (size_t copy : part.alone->copies) {
@@ -133,7 +133,7 @@ private:
           return {};
         argument.obligations.push_back({0, copy, std::move(*clauses)});
       }
-    return decidePremiseInGroups(argument.conclusion(), task, budget);
+    return decidePremiseInGroups(argument.finalPremise(), task, budget);
   }
 
   bool weakenAssumption(const SafetySearch::Finding &violation) {
@@ -141,7 +141,7 @@ private:
     for (const Part &part : parts)
       for (size_t copy : part.alone->copies) {
         if (end < part.ends.size())
-          return allow(part, end, argument.copies[copy], violation.trace);
+          return weakenToAllow(part, end, argument.copies[copy], violation.trace);
         end -= part.ends.size();
       }
     return false;
@@ -179,7 +179,7 @@ private:
   //===--------------------------------------------------------------------===//
 
   /// Maps each rule that a part's guarantee observes at this level of detail to its label in the guarantee.
-  DenseMap<LabelId, LabelId> lettersOf(const InstanceAlone &alone, GuaranteeDetail detail) const {
+  DenseMap<LabelId, LabelId> lettersOf(const IsolatedInstance &alone, GuaranteeDetail detail) const {
     DenseSet<LabelId> watched;
     for (size_t copy : alone.copies)
       for (const auto &[rule, names] : argument.copies[copy].names)
@@ -200,7 +200,7 @@ private:
   /// Returns the projected behavior of a part under its protocols, or null if that is too expensive to compute.
   LtsRef guaranteeOf(const Part &part, GuaranteeDetail detail) const {
     constexpr uint64_t WorkOfProjection = 1'000'000;
-    const InstanceAlone &alone = *part.alone;
+    const IsolatedInstance &alone = *part.alone;
     DenseMap<LabelId, LabelId> letters = lettersOf(alone, detail);
     if (letters.empty())
       return universalProperty(alone.network.network.table);
@@ -248,7 +248,7 @@ private:
     PathPart anyName("c");
     for (auto [number, link] : enumerate(links)) {
       link.normalize();
-      families[{patternOf(link, std::vector(link.channels.size(), LabelPath(anyName))).pieces, link.facts.size()}]
+      families[{patternOf(link, std::vector(link.channels.size(), LabelPath(anyName))).fixedPieces, link.facts.size()}]
           .push_back(number);
     }
     for (ArrayRef<size_t> family : make_second_range(families))
@@ -293,9 +293,9 @@ private:
 } // namespace
 
 /// Lowers each distinct instance in isolation. Returns an empty list if that fails for any.
-static std::vector<InstanceAlone> instancesAlone(const SystemWithContracts &argument, Lowering &lowering) {
+static std::vector<IsolatedInstance> instancesAlone(const SystemWithContracts &argument, Lowering &lowering) {
   std::vector<std::vector<LinkEnd>> ends = linkEndsOf(argument.copies, argument.whole);
-  std::vector<InstanceAlone> instances;
+  std::vector<IsolatedInstance> instances;
   StringMap<size_t> positions;
   for (auto [number, copy] : enumerate(argument.copies)) {
     const SystemLeaf &border = copy.border;
@@ -308,7 +308,7 @@ static std::vector<InstanceAlone> instancesAlone(const SystemWithContracts &argu
       Copy itself = isolatedCopyOf(border.definition, border.arguments, *alone, lowering);
       instances.push_back({{}, std::move(*alone), std::move(itself), {}});
     }
-    InstanceAlone &instance = instances[known->second];
+    IsolatedInstance &instance = instances[known->second];
     instance.copies.push_back(number);
     if (isNew)
       instance.ends = ends[number];
@@ -324,9 +324,9 @@ std::string draftLinks(const SystemWithContracts &argument, const EngineTable &e
   constexpr Work LeastWork = 1'500 * WorkPerMillisecond, WorkPerCopy = 50 * WorkPerMillisecond, FullAttempts = 3;
   Work workOfAttempt = std::max<Work>(LeastWork, WorkPerCopy * argument.copies.size());
   constexpr BalanceLimits Balances[] = {{8, false}, {64, false}, {32, true}};
-  std::vector<InstanceAlone> instances = instancesAlone(argument, lowering);
+  std::vector<IsolatedInstance> instances = instancesAlone(argument, lowering);
   size_t mostEnds = 0;
-  for (const InstanceAlone &instance : instances)
+  for (const IsolatedInstance &instance : instances)
     mostEnds = std::max(mostEnds, instance.ends.size());
   Task task{.aim = SafetyAim(), .lowering = &lowering, .engines = &engines};
   Budget all;

@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace tenon {
 
-static LabelId channelBehind(const RuleName &name) {
+static LabelId channelOrLabel(const RuleName &name) {
   return name.channel == LabelTable::Tau ? name.label : name.channel;
 }
 
@@ -17,11 +17,11 @@ static LabelId channelBehind(const RuleName &name) {
 static DenseMap<LabelId, std::set<size_t>> leavesByRule(const LeafNetwork &whole) {
   DenseMap<LabelId, std::set<size_t>> users;
   for (auto [number, leaf, part] : enumerate(whole.system.leaves, whole.network.components))
-    if (!leaf.isProperty && !isImplicit(leaf))
+    if (!leaf.isProperty && !isBufferOrMemory(leaf))
       for (LabelId rule : part.lts->alphabet().labels())
         users[rule].insert(number);
   for (auto [leaf, part] : zip(whole.system.leaves, whole.network.components)) {
-    if (!isImplicit(leaf))
+    if (!isBufferOrMemory(leaf))
       continue;
     std::set<size_t> all;
     for (LabelId rule : part.lts->alphabet().labels())
@@ -40,7 +40,7 @@ std::vector<std::vector<LinkEnd>> linkEndsOf(ArrayRef<Copy> copies, const LeafNe
     DenseMap<LabelId, std::set<size_t>> partners;
     for (const auto &[rule, names] : copy.names)
       for (const RuleName &name : names)
-        partners[channelBehind(name)].merge(users.lookup(rule));
+        partners[channelOrLabel(name)].merge(users.lookup(rule));
     std::vector<LabelId> channels;
     copy_if(make_first_range(copy.channels.all()), std::back_inserter(channels),
             [&](LabelId channel) { return copy.uses.lookup(channel).reads != copy.uses.lookup(channel).writes; });
@@ -57,7 +57,7 @@ std::vector<std::vector<LinkEnd>> linkEndsOf(ArrayRef<Copy> copies, const LeafNe
 }
 
 static std::optional<LinkMessage> messageAt(const LinkEnd &end, const RuleName &name, const LabelTable &labels) {
-  auto channel = find(end, channelBehind(name));
+  auto channel = find(end, channelOrLabel(name));
   if (channel == end.end() || name.delivery == Delivery::Undefined)
     return std::nullopt;
   bool hasFailed = name.delivery == Delivery::Failed;
@@ -75,8 +75,8 @@ std::vector<LinkMessage> messagesAt(const LinkEnd &end, const Copy &copy, const 
   return messages;
 }
 
-bool addLink(Clauses &clauses, const LinkFacts &link, const LinkEnd &end, const Copy &copy, const LeafNetwork &whole,
-             const Budget &budget) {
+bool addLinkProtocol(Clauses &clauses, const LinkFacts &link, const LinkEnd &end, const Copy &copy,
+                     const LeafNetwork &whole, const Budget &budget) {
   constexpr size_t MaxLinkStates = 20'000;
   constexpr Work WorkOfStep = 300;
   MapVector<LabelId, LinkMessage> messages;

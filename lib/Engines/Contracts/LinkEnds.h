@@ -21,8 +21,8 @@ std::vector<LinkMessage> messagesAt(const LinkEnd &end, const Copy &copy, const 
 
 /// Adds the protocol of a link as a guarantee and an assumption, as addProtocol() does. Returns false if it has too
 /// many states, or the budget runs out.
-bool addLink(Clauses &clauses, const LinkFacts &link, const LinkEnd &end, const Copy &copy, const LeafNetwork &whole,
-             const Budget &budget);
+bool addLinkProtocol(Clauses &clauses, const LinkFacts &link, const LinkEnd &end, const Copy &copy,
+                     const LeafNetwork &whole, const Budget &budget);
 
 } // namespace tenon
 

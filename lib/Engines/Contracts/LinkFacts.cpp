@@ -170,7 +170,7 @@ void LinkFacts::weaken(LinkFact &fact, ArrayRef<LinkMessage> run, int64_t kept) 
   }
 }
 
-bool LinkFacts::allow(ArrayRef<LinkMessage> run) {
+bool LinkFacts::weakenToAllow(ArrayRef<LinkMessage> run) {
   State state = initial();
   if (run.empty() || any_of(run.drop_back(), [&](const LinkMessage &one) { return step(state, one) != Fault::None; }))
     return false;
@@ -183,7 +183,7 @@ bool LinkFacts::allow(ArrayRef<LinkMessage> run) {
       weaken(fact, run, kept);
   LinkChannel &channel = channels[run.back().channel];
   if (channel.sent.empty())
-    channel.rank = count_if(channels, [](const LinkChannel &other) { return !other.sent.empty(); });
+    channel.firstUseRank = count_if(channels, [](const LinkChannel &other) { return !other.sent.empty(); });
   LabelPath sent = run.back().values.take_front(channel.resultPosition());
   widenSpans(channel.sent, sent);
   if (fault == Fault::Result || channel.resultPosition() == SIZE_MAX)
@@ -192,7 +192,9 @@ bool LinkFacts::allow(ArrayRef<LinkMessage> run) {
 }
 
 void LinkFacts::normalize() {
-  auto rankOf = [&](const LinkFact::Field &field) { return std::pair(channels[field.channel].rank, field.place); };
+  auto rankOf = [&](const LinkFact::Field &field) {
+    return std::pair(channels[field.channel].firstUseRank, field.place);
+  };
   erase_if(facts, std::mem_fn(&LinkFact::isDropped));
   for (LinkFact &fact : facts)
     if (fact.kind == LinkFact::Kind::Balance && rankOf(fact.second) < rankOf(fact.first)) {

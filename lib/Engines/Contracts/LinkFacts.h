@@ -34,7 +34,7 @@ using LinkEvent = std::pair<size_t, MessageShape>;
 struct LinkChannel {
   const ChannelModel *declared = nullptr;
   MessageSpans sent = {}, results = {}; ///< The ranges of the values sent and of the results, which may be empty.
-  size_t rank = SIZE_MAX;               ///< The channel's position in the order of first use.
+  size_t firstUseRank = SIZE_MAX;       ///< The channel's position in the order of first use.
 
   /// Returns the position in a message at which its result starts, or SIZE_MAX if there is no result.
   size_t resultPosition() const {
@@ -92,7 +92,7 @@ public:
 
   /// Weakens the facts to allow `run`, in which only the last message may be forbidden. Returns false if that was
   /// allowed already.
-  bool allow(llvm::ArrayRef<LinkMessage> run);
+  bool weakenToAllow(llvm::ArrayRef<LinkMessage> run);
   /// Removes the dropped facts, and puts the others into a canonical form and order that both ends of a link share.
   void normalize();
 

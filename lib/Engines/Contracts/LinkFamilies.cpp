@@ -107,7 +107,7 @@ struct LinkFamily {
   }
 
   std::string textAt(size_t gap) {
-    auto kind = static_cast<LinkPattern::Gap>(members.front()->pieces[gap].back());
+    auto kind = static_cast<LinkPattern::Gap>(members.front()->fixedPieces[gap].back());
     bool isFixed = all_equal(fillingsAt(gap));
     std::string text = isFixed ? members.front()->gapValues[gap] : expressionAt(gap);
     if (kind == LinkPattern::Gap::Number)
@@ -121,12 +121,12 @@ struct LinkFamily {
     const LinkPattern &first = *members.front();
     std::string body;
     for (size_t gap = 0; gap < first.gapValues.size(); ++gap)
-      body += StringRef(first.pieces[gap]).drop_back().str() + textAt(gap);
+      body += StringRef(first.fixedPieces[gap]).drop_back().str() + textAt(gap);
     std::vector<std::string> defaults;
     for (auto [position, gap] : enumerate(parameters))
       defaults.push_back(parameterName(position) + "=" + asArgument(first.gapValues[gap]));
     return formatv("property {0} = {1}\n", with(defaults),
-                   withAllReplaced(body + first.pieces.back(), LinkPattern::Name, name));
+                   withAllReplaced(body + first.fixedPieces.back(), LinkPattern::Name, name));
   }
 
   std::string with(ArrayRef<std::string> arguments) const {
@@ -141,17 +141,17 @@ std::optional<DraftedProtocols> writeProtocols(const LinkedDefinitions &definiti
   for (const auto &[definition, instances] : definitions)
     for (const LinkedInstance &instance : instances)
       for (auto [link, ofFirst] : zip(instance.links, instances.front().links)) {
-        if (link.pieces != ofFirst.pieces)
+        if (link.fixedPieces != ofFirst.fixedPieces)
           return std::nullopt;
-        families[link.pieces].members.push_back(&link);
+        families[link.fixedPieces].members.push_back(&link);
       }
   DraftedProtocols drafted;
   StringSet<> taken;
   for (const auto &[definition, instances] : definitions)
     for (auto [number, link] : enumerate(instances.front().links)) {
-      if (link.pieces.empty())
+      if (link.fixedPieces.empty())
         continue;
-      LinkFamily &family = families[link.pieces];
+      LinkFamily &family = families[link.fixedPieces];
       if (family.name.empty()) {
         family.name = unusedName("Link", model, taken);
         drafted.properties += family.define();

@@ -32,7 +32,7 @@ class LinkWriter {
 public:
   LinkWriter(const LinkFacts &link, ArrayRef<LabelPath> names) : link(link), names(names) {
     append_range(order, seq(link.channels.size()));
-    std::ranges::stable_sort(order, {}, [&](size_t channel) { return link.channels[channel].rank; });
+    std::ranges::stable_sort(order, {}, [&](size_t channel) { return link.channels[channel].firstUseRank; });
     for (const LinkFact &fact : link.facts)
       if (!fact.isDropped && fact.kind == Kind::Phases)
         phased = &fact;
@@ -286,7 +286,7 @@ LinkPattern patternOf(const LinkFacts &link, ArrayRef<LabelPath> channelNames) {
   StringRef(text).split(parts, GapMark, /*MaxSplit=*/-1, /*KeepEmpty=*/false);
   LinkPattern pattern;
   for (auto [position, part] : enumerate(parts))
-    (position % 2 == 0 ? pattern.pieces : pattern.gapValues).push_back(part.str());
+    (position % 2 == 0 ? pattern.fixedPieces : pattern.gapValues).push_back(part.str());
   return pattern;
 }
 

@@ -13,7 +13,7 @@ struct LinkPattern {
   enum class Gap : char { Number = '#', FirstPart = '^', LaterPart = '.' };
 
   /// The text after the first `=`, split at the gaps. Each piece but the last ends with the Gap that follows it.
-  std::vector<std::string> pieces;
+  std::vector<std::string> fixedPieces;
   std::vector<std::string> gapValues;
 };
 

@@ -27,7 +27,7 @@ LtsRef composedIfSmall(std::vector<Component> components, const Budget &budget) 
 /// Relabels the rules of an LTS with the names that the copy's definition has for them. All other rules become silent.
 static Lts withOwnNames(const Lts &lts, const Copy &copy, const LeafNetwork &whole) {
   return mapLabels(lts, [&](LabelId rule, SmallVectorImpl<LabelId> &images) {
-    if (whole.failures.contains(rule))
+    if (whole.failingRules.contains(rule))
       return;
     for (const RuleName &name : copy.names.lookup(rule))
       images.push_back(copy.has(name.label)                  ? name.label
@@ -91,7 +91,7 @@ private:
       clauses.assumptions.push_back({"assumption", assumption});
     Lowered<Clauses> placed = clausesInSystem(clauses, itself, alone, budget);
     return placed &&
-           decidePremiseOnce(inductivePremise(itself, *placed, alone), task, budget).verdict == Verdict::Holds &&
+           decidePremiseCached(inductivePremise(itself, *placed, alone), task, budget).verdict == Verdict::Holds &&
            whyVacuous(itself, *placed, alone, task, budget).empty();
   }
 
@@ -100,14 +100,14 @@ private:
       return claim ? smallest(withOwnNames(*claim, argument.copies[number], argument.whole))
                    : universalProperty(alone.network.table);
     };
-    DraftedContract draft{border().arguments, local(claims.ofCopies[number]), {}};
+    DraftedContract draft{border().arguments, local(claims.copyClaims[number]), {}};
     if (holds(draft))
       return draft;
     // List the other claims starting after this copy, so that all copies in a ring see their neighbors in the same
     // order.
-    std::vector<LtsRef> others = ArrayRef(claims.ofCopies).drop_front(number + 1);
-    append_range(others, ArrayRef(claims.ofCopies).take_front(number));
-    append_range(others, claims.ofOthers);
+    std::vector<LtsRef> others = ArrayRef(claims.copyClaims).drop_front(number + 1);
+    append_range(others, ArrayRef(claims.copyClaims).take_front(number));
+    append_range(others, claims.otherClaims);
     for (const LtsRef &other : others)
       if (LtsRef assumption = local(other); assumption && !assumption->alphabet().empty())
         draft.assumptions.push_back(assumption);
@@ -126,7 +126,7 @@ private:
   /// are ignored if the contract has no assumptions.
   std::optional<DraftedContract> commonClaim() const {
     std::vector<size_t> claimed;
-    copy_if(copies, std::back_inserter(claimed), [&](size_t copy) { return claims.ofCopies[copy] != nullptr; });
+    copy_if(copies, std::back_inserter(claimed), [&](size_t copy) { return claims.copyClaims[copy] != nullptr; });
     std::optional<DraftedContract> common = claimAbout(claimed.empty() ? copies.front() : claimed.front());
     if (!common)
       return std::nullopt;
@@ -138,8 +138,8 @@ private:
 
   Alphabet lettersOfProof() const {
     std::vector<LabelId> letters;
-    ArrayRef<LtsRef> watcher = argument.watcher.lts;
-    for (const LtsRef &claim : concat<const LtsRef>(claims.ofCopies, claims.ofOthers, watcher))
+    ArrayRef<LtsRef> goalMonitor = argument.goalMonitor.lts;
+    for (const LtsRef &claim : concat<const LtsRef>(claims.copyClaims, claims.otherClaims, goalMonitor))
       for (LabelId rule : claim ? claim->alphabet().labels() : std::vector<LabelId>())
         for (size_t copy : copies)
           for (const RuleName &name : argument.copies[copy].names.lookup(rule))
@@ -179,14 +179,14 @@ private:
 
 } // namespace
 
-DraftedContracts localize(const PartClaims &claims, bool exact, const SystemWithContracts &argument,
-                          const EngineTable &engines, Lowering &lowering) {
+DraftedContracts contractsFromClaims(const PartClaims &claims, bool exact, const SystemWithContracts &argument,
+                                     const EngineTable &engines, Lowering &lowering) {
   MapVector<std::string, std::vector<size_t>, StringMap<unsigned>> instances;
   StringSet<> claimed, failed;
   for (auto [number, copy] : enumerate(argument.copies)) {
     instances[instanceName(copy.border.definition, copy.border.arguments, *lowering.theModel().labels)].push_back(
         number);
-    if (claims.ofCopies[number] || argument.obligations.empty())
+    if (claims.copyClaims[number] || argument.obligations.empty())
       claimed.insert(copy.border.definition);
   }
   DraftedContracts drafts;

@@ -9,12 +9,13 @@ using namespace llvm;
 namespace tenon {
 
 ContractChecker::ContractChecker(const LeafNetwork &whole, const Task &task)
-    : whole(whole), task(task), unheard(task.lowering->theDiagnostics().sourceManager()),
-      quiet(task.lowering->theModel(), unheard, task.lowering->theBudget(), task.lowering->language()) {
-  for (const Goal &goal : quiet.theModel().goals)
+    : whole(whole), task(task), discardedDiagnostics(task.lowering->theDiagnostics().sourceManager()),
+      quietLowering(task.lowering->theModel(), discardedDiagnostics, task.lowering->theBudget(),
+                    task.lowering->language()) {
+  for (const Goal &goal : quietLowering.theModel().goals)
     if (goal.contract)
       definitions.insert(goal.subject.text);
-  for (const Goal &goal : quiet.theModel().goals)
+  for (const Goal &goal : quietLowering.theModel().goals)
     if (goal.contract && !goal.contract->conditions.empty())
       definitions.erase(goal.subject.text);
 }
@@ -24,10 +25,10 @@ ContractChecker::Outcome ContractChecker::proveFrom(ArrayRef<Copy> parts, ArrayR
   ContractReport report;
   std::optional<bool> certified = true;
   for (const Obligation &obligation : obligations) {
-    PremiseResult result = discharge(obligation, parts[obligation.copy], report, budget);
+    PremiseResult result = decideAndReport(obligation, parts[obligation.copy], report, budget);
     if (result.verdict != Verdict::Holds)
       return {std::move(result), {}};
-    addCertificate(certified, result.certified);
+    mergeCertified(certified, result.certified);
   }
   DenseSet<uint32_t> replaced;
   for (const Copy &part : parts)
@@ -37,22 +38,22 @@ ContractChecker::Outcome ContractChecker::proveFrom(ArrayRef<Copy> parts, ArrayR
     if (!replaced.contains(leaf))
       subject.push_back(whole.network.components[leaf]);
   PremiseResult result = decidePremiseInGroups(inductivePremise(std::move(subject), clauses, whole), task, budget);
-  addCertificate(result.certified, certified);
-  if (copy.isAll)
+  mergeCertified(result.certified, certified);
+  if (copy.isWholeNetwork)
     addReliances(report, parts, obligations, whole);
   return {std::move(result), std::move(report)};
 }
 
 ContractChecker::Outcome ContractChecker::decide(const Copy &copy, const Clauses &clauses, const Budget &budget) {
   auto byComposing = [&](const Budget &limits) {
-    return Outcome{decidePremiseOnce(inductivePremise(copy, clauses, whole), task, limits), {}};
+    return Outcome{decidePremiseCached(inductivePremise(copy, clauses, whole), task, limits), {}};
   };
   std::vector<Copy> parts;
   if (count_if(copy.leaves, [&](uint32_t leaf) {
-        return !isImplicit(whole.system.leaves[leaf]) && !whole.system.leaves[leaf].parent;
+        return !isBufferOrMemory(whole.system.leaves[leaf]) && !whole.system.leaves[leaf].parent;
       }) > 1)
     consumeError(copiesOf(definitions, whole, *task.lowering, &copy).moveInto(parts));
-  Lowered<std::vector<Obligation>> obligations = obligationsOf(parts, whole, quiet, /*isStrict=*/false);
+  Lowered<std::vector<Obligation>> obligations = obligationsOf(parts, whole, quietLowering, /*isStrict=*/false);
   if (parts.empty() || !obligations)
     return byComposing(budget);
   // Alternate between the two methods, because the product of weak guarantees can be far larger than that of the parts.
@@ -74,17 +75,17 @@ ContractChecker::Outcome ContractChecker::decide(const Copy &copy, const Clauses
   return byComposing(budget);
 }
 
-PremiseResult ContractChecker::discharge(const Obligation &obligation, const Copy &copy, ContractReport &report,
-                                         const Budget &budget) {
+PremiseResult ContractChecker::decideAndReport(const Obligation &obligation, const Copy &copy, ContractReport &report,
+                                               const Budget &budget) {
   Outcome outcome = decide(copy, obligation.clauses, budget);
   // List the premises about the parts only once, even if the composition has several contracts.
   bool areListed = any_of(report.premises, [&](const ContractReport::Premise &other) {
     return other.goal != obligation.goal && other.engine == ContractsMethod && other.copies.back() == copy.name;
   });
   if (!areListed)
-    for (const ContractReport::Premise &premise : outcome.ofParts.premises)
+    for (const ContractReport::Premise &premise : outcome.reportOfParts.premises)
       addPremise(report, premise);
-  if (!outcome.ofParts.premises.empty())
+  if (!outcome.reportOfParts.premises.empty())
     outcome.result.engine = ContractsMethod;
   addPremise(report, reportOf(outcome.result, obligation, copy, *whole.network.table));
   return std::move(outcome.result);

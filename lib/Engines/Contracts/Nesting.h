@@ -17,13 +17,14 @@ public:
   ContractChecker(const LeafNetwork &whole, const Task &task);
 
   struct Outcome {
-    PremiseResult result;   ///< A violation is a run of inductivePremise().
-    ContractReport ofParts; ///< The premises about the parts, if the proof uses their contracts.
+    PremiseResult result;         ///< A violation is a run of inductivePremise().
+    ContractReport reportOfParts; ///< The premises about the parts, if the proof uses their contracts.
   };
   Outcome decide(const Copy &copy, const Clauses &clauses, const Budget &budget);
 
   /// Like decide(), but also adds all premises to the report.
-  PremiseResult discharge(const Obligation &obligation, const Copy &copy, ContractReport &report, const Budget &budget);
+  PremiseResult decideAndReport(const Obligation &obligation, const Copy &copy, ContractReport &report,
+                                const Budget &budget);
 
 private:
   Outcome proveFrom(llvm::ArrayRef<Copy> parts, llvm::ArrayRef<Obligation> obligations, const Copy &copy,
@@ -33,8 +34,8 @@ private:
   const Task &task;
   llvm::StringSet<> definitions; ///< The definitions whose contracts are all about actions.
   /// Discards diagnostics: a contract that does not fit a part is not an error in the composition's contract.
-  DiagnosticEngine unheard;
-  Lowering quiet;
+  DiagnosticEngine discardedDiagnostics;
+  Lowering quietLowering;
 };
 
 } // namespace tenon

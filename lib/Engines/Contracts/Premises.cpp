@@ -50,11 +50,11 @@ Expected<Lowered<SystemWithContracts>> systemWithContractsFor(const Question &qu
     return obstacle;
   if (!whole)
     return whole.failure();
-  LoweredLts watcher;
-  if (Error obstacle = monitorOfGoal(question.property, whole->network, lowering).moveInto(watcher))
+  LoweredLts goalMonitor;
+  if (Error obstacle = monitorOfGoal(question.property, whole->network, lowering).moveInto(goalMonitor))
     return obstacle;
-  if (!watcher)
-    return watcher.failure();
+  if (!goalMonitor)
+    return goalMonitor.failure();
   const Model &model = lowering.theModel();
   // If the property mentions a value that its channel lacks, lower the programs to get the default method's diagnostic.
   if (std::optional<DefinitionRef> property = model.findDefinition(question.property);
@@ -62,7 +62,7 @@ Expected<Lowered<SystemWithContracts>> systemWithContractsFor(const Question &qu
       namesMissingValue(*lowering.lts(*property), whole->system, model))
     if (Lowered<ProgramSystem> programs = lowerPrograms(question, lowering); !programs)
       return programs.failure();
-  SystemWithContracts argument{std::move(*whole), {question.property, watcher}, {}, {}};
+  SystemWithContracts argument{std::move(*whole), {question.property, goalMonitor}, {}, {}};
   StringSet<> definitions;
   for (const Goal &goal : model.goals)
     if (goal.contract)
@@ -76,9 +76,9 @@ Expected<Lowered<SystemWithContracts>> systemWithContractsFor(const Question &qu
   return Lowered<SystemWithContracts>(std::move(argument));
 }
 
-Network SystemWithContracts::watched() const {
+Network SystemWithContracts::monitoredNetwork() const {
   Network network = whole.network;
-  network.components.insert(network.components.begin(), watcher);
+  network.components.insert(network.components.begin(), goalMonitor);
   return network;
 }
 
@@ -110,7 +110,7 @@ static std::vector<std::vector<unsigned>> groupsWithError(const Network &network
   return groups;
 }
 
-Network withoutUnrelated(Network network) {
+Network withoutUnrelatedParts(Network network) {
   if (network.priority)
     return network;
   DenseSet<unsigned> related;
@@ -141,15 +141,16 @@ std::vector<Component> contractAbstractions(ArrayRef<Copy> copies, ArrayRef<Obli
   return parts;
 }
 
-Network SystemWithContracts::conclusion(ArrayRef<size_t> opened) const {
+Network SystemWithContracts::finalPremise(ArrayRef<size_t> opened) const {
   if (copies.empty())
-    return watched();
+    return monitoredNetwork();
   // The monitor ignores failing messages, because each is already an ERROR of the part that fails.
   auto unlessFailure = [&](LabelId rule, SmallVectorImpl<LabelId> &images) {
-    if (!whole.failures.contains(rule))
+    if (!whole.failingRules.contains(rule))
       images.push_back(rule);
   };
-  std::vector<Component> parts{{watcher.name, std::make_shared<const Lts>(mapLabels(*watcher.lts, unlessFailure))}};
+  std::vector<Component> parts{
+      {goalMonitor.name, std::make_shared<const Lts>(mapLabels(*goalMonitor.lts, unlessFailure))}};
   append_range(parts, contractAbstractions(copies, obligations, whole));
   DenseSet<uint32_t> replaced;
   for (auto [number, copy] : enumerate(copies))
@@ -295,14 +296,14 @@ static PremiseShape shapeOf(const Network &network) {
   return shape;
 }
 
-PremiseResult decidePremiseOnce(const Network &premise, const Task &like, const Budget &budget) {
+PremiseResult decidePremiseCached(const Network &premise, const Task &like, const Budget &budget) {
   PremiseResult &known = like.lowering->memo<ProvedPremises>()[shapeOf(premise)];
   if (known.verdict != Verdict::Holds || like.certify != known.certified.has_value())
     known = decidePremise(premise, like, budget);
   return known;
 }
 
-void addCertificate(std::optional<bool> &ofProof, std::optional<bool> ofPremise) {
+void mergeCertified(std::optional<bool> &ofProof, std::optional<bool> ofPremise) {
   if (ofPremise != true && ofProof != false)
     ofProof = ofPremise;
 }
@@ -310,13 +311,13 @@ void addCertificate(std::optional<bool> &ofProof, std::optional<bool> ofPremise)
 PremiseResult decidePremiseInGroups(const Network &premise, const Task &like, const Budget &budget) {
   std::vector<std::vector<unsigned>> groups = groupsWithError(premise);
   if (premise.priority || groups.empty())
-    return decidePremise(withoutUnrelated(premise), like, budget);
+    return decidePremise(withoutUnrelatedParts(premise), like, budget);
   PremiseResult largest;
   std::optional<bool> certified = true;
   for (const std::vector<unsigned> &group : groups) {
     std::vector<Component> members;
     append_range(members, map_range(group, [&](unsigned number) { return premise.components[number]; }));
-    PremiseResult result = decidePremiseOnce(networkWithRulesOf(premise, std::move(members)), like, budget);
+    PremiseResult result = decidePremiseCached(networkWithRulesOf(premise, std::move(members)), like, budget);
     if (result.violation) {
       result.violation->culprit = group[*result.violation->culprit];
       for (Step &step : result.violation->trace.steps)
@@ -325,7 +326,7 @@ PremiseResult decidePremiseInGroups(const Network &premise, const Task &like, co
     }
     if (result.verdict != Verdict::Holds)
       return result;
-    addCertificate(certified, result.certified);
+    mergeCertified(certified, result.certified);
     if (result.statistics.states >= largest.statistics.states)
       largest = std::move(result);
   }

@@ -38,16 +38,16 @@ std::vector<Component> contractAbstractions(llvm::ArrayRef<Copy> copies, llvm::A
 /// A system and its goal, with the contracts that apply to it.
 struct SystemWithContracts {
   LeafNetwork whole;
-  Component watcher; ///< The monitor for the goal's property.
+  Component goalMonitor; ///< The monitor for the goal's property.
   std::vector<Copy> copies;
   std::vector<Obligation> obligations;
 
   /// Returns the whole system, with the goal's monitor as its first component.
-  Network watched() const;
+  Network monitoredNetwork() const;
   /// Returns the final premise: the goal's monitor, all assumptions, all guarantees, and the parts without a contract.
   /// The `opened` copies are included in addition to their contracts. An assumption that equals a guarantee is replaced
   /// by an empty monitor.
-  Network conclusion(llvm::ArrayRef<size_t> opened = {}) const;
+  Network finalPremise(llvm::ArrayRef<size_t> opened = {}) const;
 };
 
 /// Lowers the system of a question and applies the contracts of the model. An error, possibly UnsuitableSystem,
@@ -68,7 +68,7 @@ void forEachError(const Lts &lts, llvm::function_ref<void(StateId, LabelId)> vis
 
 /// Empties the components that no chain of shared rules connects to a component with ERROR. A network with priority is
 /// returned unchanged.
-Network withoutUnrelated(Network network);
+Network withoutUnrelatedParts(Network network);
 
 /// Returns a network of these components with the rules of `other`, but without its priority.
 Network networkWithRulesOf(const Network &other, std::vector<Component> components);
@@ -86,13 +86,13 @@ struct PremiseResult {
 PremiseResult decidePremise(const Network &premise, const Task &like, const Budget &budget);
 /// Like decidePremise(), but reuses a cached proof of a network that differs only in the names of its rules. The cache
 /// belongs to the task's lowering.
-PremiseResult decidePremiseOnce(const Network &premise, const Task &like, const Budget &budget);
-/// Like decidePremiseOnce(), but decides groups of components that share no rules separately. Reports the size of the
+PremiseResult decidePremiseCached(const Network &premise, const Task &like, const Budget &budget);
+/// Like decidePremiseCached(), but decides groups of components that share no rules separately. Reports the size of the
 /// largest group.
 PremiseResult decidePremiseInGroups(const Network &premise, const Task &like, const Budget &budget);
 
 /// Merges a premise's certification status into the proof's, which is certified only if all premises are.
-void addCertificate(std::optional<bool> &ofProof, std::optional<bool> ofPremise);
+void mergeCertified(std::optional<bool> &ofProof, std::optional<bool> ofPremise);
 
 } // namespace tenon
 

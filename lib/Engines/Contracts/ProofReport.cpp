@@ -59,7 +59,7 @@ void addReliances(ContractReport &report, ArrayRef<Copy> copies, ArrayRef<Obliga
       for (LabelId rule : assumption.lts->alphabet().labels())
         for (size_t leaf : users.lookup(rule))
           if (seen.insert(owners[leaf]).second)
-            report.reliances.push_back({name, assumption.name, owners[leaf].str()});
+            report.dependencies.push_back({name, assumption.name, owners[leaf].str()});
     }
 }
 

@@ -60,13 +60,13 @@ static Trace withoutGuide(Trace trace, const Network &network) {
 std::vector<size_t> copiesRefuting(const Trace &run, const Network &premise, const SystemWithContracts &argument,
                                    const EngineTable &engines, const Budget &budget) {
   Alphabet rules = premise.rules();
-  std::vector<size_t> refusing;
+  std::vector<size_t> blockingParts;
   for (auto [number, copy] : enumerate(argument.copies)) {
     Network own = networkWithRulesOf(argument.whole.network, copy.componentsIn(argument.whole));
     if (searchGuided(own, run, rules, AfterRun::Fail, engines, budget).verdict == Verdict::Holds)
-      refusing.push_back(number);
+      blockingParts.push_back(number);
   }
-  return refusing;
+  return blockingParts;
 }
 
 std::vector<size_t> copiesRefutingTogether(const Trace &run, const Network &premise,
@@ -80,7 +80,7 @@ std::vector<size_t> copiesRefutingTogether(const Trace &run, const Network &prem
   for (size_t copy = argument.copies.size(); copy-- > 0 && share.exceeded() == Budget::Limit::None;) {
     std::vector<size_t> fewer = needed;
     llvm::erase(fewer, copy);
-    if (searchGuided(argument.conclusion(fewer), run, premise.rules(), AfterRun::Fail, engines, share).verdict ==
+    if (searchGuided(argument.finalPremise(fewer), run, premise.rules(), AfterRun::Fail, engines, share).verdict ==
         Verdict::Holds)
       needed = std::move(fewer);
   }
@@ -89,16 +89,16 @@ std::vector<size_t> copiesRefutingTogether(const Trace &run, const Network &prem
 
 ReplayResult replayInSystem(const Trace &run, const Network &premise, const SystemWithContracts &argument,
                             const EngineTable &engines, const Budget &budget) {
-  if (argument.copies.empty() && canReplayTo(argument.watched(), run, ReplayOutcome::Error))
+  if (argument.copies.empty() && canReplayTo(argument.monitoredNetwork(), run, ReplayOutcome::Error))
     return {true, {}, run};
   ReplayResult trial{false, copiesRefuting(run, premise, argument, engines, budget), {}};
-  if (!trial.refusing.empty())
+  if (!trial.blockingParts.empty())
     return trial;
-  Network whole = argument.watched();
+  Network whole = argument.monitoredNetwork();
   PremiseResult along = searchGuided(whole, run, premise.rules(), AfterRun::Fail, engines, budget);
   if (along.verdict == Verdict::Holds)
     return trial;
-  trial.isReal.reset();
+  trial.isRealRun.reset();
   if (!along.violation)
     return trial;
   // Replay the run, because the searches above ignore priority.
@@ -106,7 +106,7 @@ ReplayResult replayInSystem(const Trace &run, const Network &premise, const Syst
   std::optional<ReplayOutcome> outcome = replay(whole, real);
   if (!outcome)
     return trial;
-  trial.isReal = true;
+  trial.isRealRun = true;
   if (outcome != ReplayOutcome::Error)
     if (auto beyond = searchGuided(whole, real, whole.rules(), AfterRun::AllowAll, engines, budget).violation)
       real = withoutGuide(beyond->trace, whole);

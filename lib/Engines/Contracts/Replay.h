@@ -9,8 +9,8 @@ namespace tenon {
 
 /// The result of replaying a premise's counterexample in the whole system.
 struct ReplayResult {
-  std::optional<bool> isReal;   ///< Whether the system has the run; nullopt if a short search cannot tell.
-  std::vector<size_t> refusing; ///< The copies that cannot perform their part of the run.
+  std::optional<bool> isRealRun;     ///< Whether the system has the run; nullopt if a short search cannot tell.
+  std::vector<size_t> blockingParts; ///< The copies that cannot perform their part of the run.
   /// A run of the whole system into ERROR that starts with the replayed run. The goal's monitor is its first component.
   std::optional<Trace> violation;
 };

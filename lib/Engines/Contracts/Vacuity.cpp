@@ -31,7 +31,7 @@ std::string whyVacuous(const Copy &copy, const Clauses &clauses, const LeafNetwo
     DenseSet<LabelId> both(assumed.begin(), assumed.end());
     copy_if(allowed, std::back_inserter(rules), [&](LabelId rule) { return both.contains(rule); });
   }
-  erase_if(rules, [&](LabelId rule) { return alone.failures.contains(rule); });
+  erase_if(rules, [&](LabelId rule) { return alone.failingRules.contains(rule); });
   // If the guarantees only forbid actions, any visible action of the definition makes them non-vacuous.
   bool onlyForbids = rules.empty();
   if (onlyForbids && !clauses.assumptions.empty())

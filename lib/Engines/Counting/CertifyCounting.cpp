@@ -21,7 +21,7 @@ class CountingCertifier {
 public:
   CountingCertifier(const Network &network, const CountingProof &proof, const Budget &budget)
       : network(network), proof(proof), rest(network.restRule()), meter(budget),
-        numbers(proof.needsIntegers ? Sort::integer() : Sort::real()), context(terms),
+        numberSort(proof.needsIntegers ? Sort::integer() : Sort::real()), context(terms),
         solver(context, UINT32_MAX, SmtTheory::Linear) {}
 
   std::optional<bool> excludes(CountedFaults faults);
@@ -31,18 +31,18 @@ private:
   /// The data about one action of one leaf (an LTS of the network).
   struct Use {
     Term count = nullptr;
-    std::set<Pair> moves; ///< The source and target zones of its transitions.
+    std::set<Pair> moves;               ///< The source and target zones of its transitions.
     std::vector<Term> offers, failures; ///< The `isAt` terms of the zones that offer the action, or fail by it.
   };
   struct Leaf {
     std::vector<Use> uses;
     std::vector<StateId> samples; ///< A representative state of each zone.
-    std::vector<Term> isAt; ///< For each zone, a Boolean that is true if the leaf is in it.
+    std::vector<Term> isAt;       ///< For each zone, a Boolean that is true if the leaf is in it.
   };
 
   const Lts &ltsOf(uint32_t leaf) const { return *network.components[leaf].lts; }
   bool mayRead(uint32_t leaf, StateId state) { return meter.spend(100 * (1 + ltsOf(leaf).successors(state).size())); }
-  Term number(int64_t value) { return terms.number(numbers, DynamicAPInt(value)); }
+  Term number(int64_t value) { return terms.number(numberSort, DynamicAPInt(value)); }
   Term newCount();
   Term newSum(int64_t start, std::vector<Term> parts);
   Term isBetween(int64_t least, Term value, int64_t greatest);
@@ -61,7 +61,7 @@ private:
   const CountingProof &proof;
   RestRule rest;
   WorkMeter meter;
-  Sort numbers;
+  Sort numberSort;
   TermContext terms;
   SmtContext context;
   SmtSolver solver;
@@ -73,7 +73,7 @@ private:
 } // namespace
 
 Term CountingCertifier::newCount() {
-  Term count = terms.variable(variables++, numbers);
+  Term count = terms.variable(variables++, numberSort);
   solver.add(terms.lessEqual(number(0), count));
   return count;
 }
@@ -82,8 +82,8 @@ Term CountingCertifier::newSum(int64_t start, std::vector<Term> parts) {
   if (parts.empty())
     return number(start);
   parts.push_back(number(start));
-  Term sum = terms.variable(variables++, numbers);
-  solver.add(terms.equal(sum, terms.make(TermOp::Add, parts, numbers)));
+  Term sum = terms.variable(variables++, numberSort);
+  solver.add(terms.equal(sum, terms.make(TermOp::Add, parts, numberSort)));
   return sum;
 }
 
@@ -250,7 +250,7 @@ bool CountingCertifier::readProof() {
     for (const std::vector<int32_t> &values : proof.leaves[leaf].counters)
       if (!readCounter(leaf, values))
         return false;
-    if (proof.leaves[leaf].hasFlow)
+    if (proof.leaves[leaf].hasFlowEquations)
       readFlow(leaf);
   }
   return all_of(proof.traps, [this](const CountingProof::Trap &trap) { return readTrap(trap); });

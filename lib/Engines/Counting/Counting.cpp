@@ -26,13 +26,13 @@ private:
   using Outcome = CountingResult::Outcome;
   /// The zone options of the first and second attempt. Flow equations are far harder for the solver than counters, so a
   /// large LTS gets a zone per state only if the net stays small.
-  static constexpr ZoneOptions Coarse{.exactStates = 64, .maxSize = 200'000};
-  static constexpr ZoneOptions Fine{.exactStates = ErrorState, .maxSize = 5'000};
+  static constexpr ZoneOptions Coarse{.maxExactStates = 64, .maxSize = 200'000};
+  static constexpr ZoneOptions Fine{.maxExactStates = ErrorState, .maxSize = 5'000};
   /// The work that the solver does not count itself: starting, reading one unit of ZoneNet::size, and reporting one
   /// zone.
   static constexpr Work WorkOfStart = 10 * WorkPerMillisecond, WorkOfSize = 4'000, WorkOfZone = 3'000;
 
-  Outcome refute(Sort numbers);
+  Outcome refute(Sort numberSort);
   void showProgress() const;
   CountingProof takeProof(bool needsIntegers);
 
@@ -53,11 +53,11 @@ void CountingProver::showProgress() const {
       {.text = "equations with " + std::to_string(traps.size()) + (traps.size() == 1 ? " trap" : " traps")});
 }
 
-CountingProver::Outcome CountingProver::refute(Sort numbers) {
+CountingProver::Outcome CountingProver::refute(Sort numberSort) {
   // Charge the work in advance, so that no solver is started if another engine finishes quickly.
   if (!meter.spend(WorkOfStart + WorkOfSize * net->size))
-    return Outcome::GivenUp;
-  StateEquation equation(*net, faults, context, numbers);
+    return Outcome::Inconclusive;
+  StateEquation equation(*net, faults, context, numberSort);
   for (const std::vector<ZoneId> &trap : traps)
     equation.addTrap(trap);
   TrapFinder finder(*net, meter);
@@ -65,14 +65,14 @@ CountingProver::Outcome CountingProver::refute(Sort numbers) {
     showProgress();
     SmtAnswer answer = equation.solve(meter.budget);
     if (answer != SmtAnswer::Satisfiable)
-      return answer == SmtAnswer::Unsatisfiable ? Outcome::Proved : Outcome::GivenUp;
+      return answer == SmtAnswer::Unsatisfiable ? Outcome::Proved : Outcome::Inconclusive;
     std::vector<ZoneId> occupied = equation.occupiedZones();
     if (occupied.size() != net->leaves.size() || !meter.spend(WorkOfZone * net->zones.size()))
-      return Outcome::GivenUp;
-    std::vector<ZoneId> trap = finder.findAvoiding(occupied);
+      return Outcome::Inconclusive;
+    std::vector<ZoneId> trap = finder.findTrapAvoiding(occupied);
     if (trap.empty()) {
       hasFraction = equation.hasFraction();
-      return Outcome::Solvable;
+      return Outcome::HasFaultySolution;
     }
     equation.addTrap(trap);
     traps.push_back(std::move(trap));
@@ -83,7 +83,7 @@ CountingProof CountingProver::takeProof(bool needsIntegers) {
   CountingProof proof;
   proof.needsIntegers = needsIntegers;
   for (ZoneNet::Leaf &leaf : net->leaves) {
-    proof.leaves.push_back({std::move(leaf.zoneOf), {}, leaf.hasFlow});
+    proof.leaves.push_back({std::move(leaf.zoneOf), {}, leaf.hasFlowEquations});
     for (uint32_t &zone : proof.leaves.back().zoneOf)
       zone -= leaf.firstZone;
     for (Counter &counter : leaf.counters)
@@ -102,15 +102,15 @@ CountingProof CountingProver::takeProof(bool needsIntegers) {
 CountingResult CountingProver::run() {
   net = divideIntoZones(network, Coarse, meter);
   if (!net || net->zones.size() > meter.budget.stateLimit())
-    return {meter.isStopped() ? Outcome::GivenUp : Outcome::TooLarge};
+    return {meter.isStopped() ? Outcome::Inconclusive : Outcome::TooLarge};
   Outcome outcome = refute(Sort::real());
-  if (outcome == Outcome::Solvable && net->isCoarse)
+  if (outcome == Outcome::HasFaultySolution && net->isCoarse)
     if (std::optional<ZoneNet> finer = divideIntoZones(network, Fine, meter)) {
       net = std::move(finer);
       traps.clear();
       outcome = refute(Sort::real());
     }
-  bool needsIntegers = outcome == Outcome::Solvable && hasFraction;
+  bool needsIntegers = outcome == Outcome::HasFaultySolution && hasFraction;
   if (needsIntegers)
     outcome = refute(Sort::integer());
   return {outcome, outcome == Outcome::Proved ? takeProof(needsIntegers) : CountingProof()};

@@ -18,7 +18,7 @@ static bool hasStepToError(const Network &network) {
 static std::string whyNoProof(CountingResult::Outcome outcome, CountedFaults faults) {
   if (outcome == CountingResult::Outcome::TooLarge)
     return "the components have too many states that are not values of counters";
-  if (outcome == CountingResult::Outcome::GivenUp)
+  if (outcome == CountingResult::Outcome::Inconclusive)
     return "the equations are too hard for the solver";
   std::string fault = !faults.error ? "a deadlock" : faults.deadlock ? "both a deadlock and ERROR" : "a violation";
   return "the counts of the actions do not rule out " + fault;
@@ -26,15 +26,15 @@ static std::string whyNoProof(CountingResult::Outcome outcome, CountedFaults fau
 
 /// Returns the work limit for the solver, whose search over unbounded integers may not terminate. The limit is low if
 /// other engines are running, since most proofs are found quickly.
-static Work patienceFor(const Network &network, const Task &task) {
+static Work workLimitFor(const Network &network, const Task &task) {
   constexpr Work Alone = 25'000 * WorkPerMillisecond;
   constexpr Work AmongRivals = 300 * WorkPerMillisecond, ForEachLeaf = 5 * WorkPerMillisecond;
-  return task.hasRivals ? std::min(Alone, AmongRivals + ForEachLeaf * network.components.size()) : Alone;
+  return task.runsBesideOthers ? std::min(Alone, AmongRivals + ForEachLeaf * network.components.size()) : Alone;
 }
 
 static Expected<Finding> safetyByCounting(const Network &network, SafetyAim aim, const Task &task,
                                           const Budget &budget) {
-  Work patience = patienceFor(network, task);
+  Work patience = workLimitFor(network, task);
   Work most =
       task.maxStates == 0 ? patience : std::min(patience, SaturatingMultiply(task.maxStates, WorkPerLimitState));
   Budget own;

@@ -8,17 +8,17 @@ using namespace llvm;
 
 namespace tenon::counting {
 
-StateEquation::StateEquation(const ZoneNet &net, CountedFaults faults, SmtContext &context, Sort numbers)
-    : net(net), terms(context.terms()), numbers(numbers), solver(context, DefaultSmtEffort, SmtTheory::Linear),
+StateEquation::StateEquation(const ZoneNet &net, CountedFaults faults, SmtContext &context, Sort numberSort)
+    : net(net), terms(context.terms()), numberSort(numberSort), solver(context, DefaultSmtEffort, SmtTheory::Linear),
       isOccupied(net.zones.size()) {
   for (const std::vector<uint32_t> &roles : net.rules) {
     bool isBlocked = any_of(roles, [&](uint32_t role) { return net.roles[role].moves.empty(); });
-    firings.push_back(isBlocked ? constant(0) : addUnknown(0));
+    firingCounts.push_back(isBlocked ? constant(0) : addUnknown(0));
   }
   for (const ZoneNet::Leaf &leaf : net.leaves)
     addLeaf(leaf);
   Term never = terms.boolean(false);
-  solver.add(terms.orOf({faults.error ? canFail() : never, faults.deadlock ? isDeadlock() : never}));
+  solver.add(terms.orOf({faults.error ? errorCondition() : never, faults.deadlock ? isDeadlock() : never}));
 }
 
 //===----------------------------------------------------------------------===//
@@ -28,11 +28,11 @@ StateEquation::StateEquation(const ZoneNet &net, CountedFaults faults, SmtContex
 Term StateEquation::sumOf(ArrayRef<Term> parts) {
   if (parts.size() < 2)
     return parts.empty() ? constant(0) : parts.front();
-  return terms.make(TermOp::Add, parts, numbers);
+  return terms.make(TermOp::Add, parts, numberSort);
 }
 
 Term StateEquation::addUnknown(int64_t least) {
-  unknowns.push_back(terms.variable(static_cast<VariableId>(terms.size()), numbers));
+  unknowns.push_back(terms.variable(static_cast<VariableId>(terms.size()), numberSort));
   solver.add(terms.lessEqual(constant(least), unknowns.back()));
   return unknowns.back();
 }
@@ -51,7 +51,7 @@ Term StateEquation::addCounter(const ZoneNet::Leaf &leaf, size_t index) {
   std::vector<Term> changes;
   for (uint32_t role = leaf.firstRole; role < leaf.endRole; ++role)
     if (int32_t effect = leaf.counters[index].effects[role - leaf.firstRole])
-      changes.push_back(terms.multiply(constant(effect), firings[net.roles[role].rule]));
+      changes.push_back(terms.multiply(constant(effect), firingCounts[net.roles[role].rule]));
   ZoneNet::Range whole = wholeRange(leaf, index);
   Term value = addUnknown(whole.least);
   solver.add(terms.lessEqual(value, constant(whole.greatest)));
@@ -77,14 +77,14 @@ void StateEquation::addFlow(const ZoneNet::Leaf &leaf) {
     for (auto [source, target] : role.moves) {
       if (source == target)
         continue;
-      counts.push_back(role.moves.size() == 1 ? firings[role.rule] : addUnknown(0));
+      counts.push_back(role.moves.size() == 1 ? firingCounts[role.rule] : addUnknown(0));
       balances[target - leaf.firstZone].push_back(counts.back());
       balances[source - leaf.firstZone].push_back(terms.multiply(constant(-1), counts.back()));
     }
     bool hasLoop = counts.size() < role.moves.size();
     Term all = sumOf(counts);
     if (role.moves.size() > 1 && !counts.empty())
-      solver.add(hasLoop ? terms.lessEqual(all, firings[role.rule]) : terms.equal(all, firings[role.rule]));
+      solver.add(hasLoop ? terms.lessEqual(all, firingCounts[role.rule]) : terms.equal(all, firingCounts[role.rule]));
   }
   for (ZoneId zone = leaf.firstZone; zone < leaf.endZone; ++zone) {
     Term balance = addUnknown(0);
@@ -95,14 +95,14 @@ void StateEquation::addFlow(const ZoneNet::Leaf &leaf) {
 }
 
 void StateEquation::addLeaf(const ZoneNet::Leaf &leaf) {
-  if (leaf.hasFlow)
+  if (leaf.hasFlowEquations)
     addFlow(leaf);
   for (size_t index = 0; index < leaf.counters.size(); ++index) {
     Term value = addCounter(leaf, index);
     ZoneNet::Range whole = wholeRange(leaf, index);
     for (ZoneId zone = leaf.firstZone; zone < leaf.endZone; ++zone) {
       Term fits = isWithin(value, net.zones[zone].ranges[index], whole);
-      if (leaf.hasFlow)
+      if (leaf.hasFlowEquations)
         solver.add(terms.implies(isOccupied[zone], fits));
       else
         isOccupied[zone] = fits;
@@ -145,7 +145,7 @@ Term StateEquation::hasRestStanding(uint32_t leaf, unsigned standings) {
 Term StateEquation::isEnabled(ArrayRef<uint32_t> roles) {
   std::vector<Term> offers;
   for (uint32_t role : roles)
-    offers.push_back(isIn(net.roles[role].leaf, net.roles[role].offering));
+    offers.push_back(isIn(net.roles[role].leaf, net.roles[role].offeringZones));
   return terms.andOf(offers);
 }
 
@@ -169,13 +169,13 @@ Term StateEquation::isDeadlock() {
   return terms.andOf(conditions);
 }
 
-Term StateEquation::canFail() {
+Term StateEquation::errorCondition() {
   std::vector<Term> cases;
   for (const std::vector<uint32_t> &roles : net.rules) {
     std::vector<Term> failures;
     for (uint32_t role : roles)
-      if (!net.roles[role].failing.empty())
-        failures.push_back(isIn(net.roles[role].leaf, net.roles[role].failing));
+      if (!net.roles[role].failingZones.empty())
+        failures.push_back(isIn(net.roles[role].leaf, net.roles[role].failingZones));
     if (!failures.empty())
       cases.push_back(terms.andOf({terms.orOf(failures), isEnabled(roles)}));
   }

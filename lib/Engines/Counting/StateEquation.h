@@ -14,8 +14,8 @@ namespace tenon::counting {
 /// numbers, and that these zones form a deadlock or enable a step to ERROR.
 class StateEquation {
 public:
-  /// `numbers` is the sort of the unknowns, which is Int or Real.
-  StateEquation(const ZoneNet &net, CountedFaults faults, SmtContext &context, Sort numbers);
+  /// `numberSort` is the sort of the unknowns, which is Int or Real.
+  StateEquation(const ZoneNet &net, CountedFaults faults, SmtContext &context, Sort numberSort);
 
   /// Requires that some leaf is in one of these zones.
   void addTrap(llvm::ArrayRef<ZoneId> trap) { solver.add(inAnyOf(trap)); }
@@ -27,7 +27,7 @@ public:
   bool hasFraction() const;
 
 private:
-  Term constant(int64_t value) { return terms.number(numbers, llvm::DynamicAPInt(value)); }
+  Term constant(int64_t value) { return terms.number(numberSort, llvm::DynamicAPInt(value)); }
   Term sumOf(llvm::ArrayRef<Term> parts);
   Term addUnknown(int64_t least);
   Term addCounter(const ZoneNet::Leaf &leaf, size_t index);
@@ -41,15 +41,15 @@ private:
   Term isEnabled(llvm::ArrayRef<uint32_t> roles);
   Term mayRest();
   Term isDeadlock();
-  Term canFail();
+  Term errorCondition();
 
   const ZoneNet &net;
   TermContext &terms;
-  Sort numbers;
+  Sort numberSort;
   SmtSolver solver;
   std::vector<Term> unknowns;
-  std::vector<Term> firings;    ///< How often each rule has fired.
-  std::vector<Term> isOccupied; ///< A Boolean for each zone, true for exactly one zone of each leaf.
+  std::vector<Term> firingCounts; ///< How often each rule has fired.
+  std::vector<Term> isOccupied;   ///< A Boolean for each zone, true for exactly one zone of each leaf.
 };
 
 } // namespace tenon::counting

@@ -7,11 +7,11 @@ using namespace llvm;
 namespace tenon::counting {
 
 TrapFinder::TrapFinder(const ZoneNet &net, WorkMeter &meter)
-    : net(net), meter(meter), arrivals(net.zones.size()), exits(net.roles.size()), isRemoved(net.zones.size()),
-      initialZones(net.leaves.size()) {
+    : net(net), meter(meter), incomingMoves(net.zones.size()), exitCounts(net.roles.size()),
+      isRemoved(net.zones.size()), initialZoneCount(net.leaves.size()) {
   for (uint32_t role = 0; role < net.roles.size(); ++role)
     for (auto [source, target] : net.roles[role].moves)
-      arrivals[target].push_back({role, source});
+      incomingMoves[target].push_back({role, source});
   for (const std::vector<uint32_t> &roles : net.rules)
     closedRoleCounts.push_back(roles.size());
 }
@@ -20,8 +20,8 @@ void TrapFinder::remove(ZoneId zone) {
   if (isRemoved[zone])
     return;
   isRemoved[zone] = true;
-  removed.push_back(zone);
-  initialZones -= isInitial(zone);
+  removedZones.push_back(zone);
+  initialZoneCount -= isInitial(zone);
 }
 
 void TrapFinder::removeSourcesOf(uint32_t rule) {
@@ -35,48 +35,48 @@ void TrapFinder::removeSourcesOf(uint32_t rule) {
 
 /// Shrinks the set to the greatest trap that it contains. Returns false if there is none.
 bool TrapFinder::shrinkToTrap() {
-  for (; followed < removed.size() && initialZones != 0; ++followed) {
-    ZoneId zone = removed[followed];
-    if (isNeeded[zone])
+  for (; processedRemovals < removedZones.size() && initialZoneCount != 0; ++processedRemovals) {
+    ZoneId zone = removedZones[processedRemovals];
+    if (isZoneNeeded[zone])
       return false;
-    meter.count(20 + 10 * arrivals[zone].size());
-    for (auto [role, source] : arrivals[zone]) {
+    meter.count(20 + 10 * incomingMoves[zone].size());
+    for (auto [role, source] : incomingMoves[zone]) {
       uint32_t rule = net.roles[role].rule;
-      if (exits[role]++ == 0 && --closedRoleCounts[rule] == 0)
+      if (exitCounts[role]++ == 0 && --closedRoleCounts[rule] == 0)
         removeSourcesOf(rule);
       else if (closedRoleCounts[rule] == 0)
         remove(source);
     }
   }
-  return initialZones != 0;
+  return initialZoneCount != 0;
 }
 
 /// Undoes all removals of zones except the first `count`.
-void TrapFinder::restore(size_t count) {
-  for (; followed > count; --followed)
-    for (Arrival arrival : arrivals[removed[followed - 1]])
-      if (--exits[arrival.role] == 0)
+void TrapFinder::undoRemovals(size_t count) {
+  for (; processedRemovals > count; --processedRemovals)
+    for (IncomingMove arrival : incomingMoves[removedZones[processedRemovals - 1]])
+      if (--exitCounts[arrival.role] == 0)
         ++closedRoleCounts[net.roles[arrival.role].rule];
-  for (; removed.size() > count; removed.pop_back()) {
-    isRemoved[removed.back()] = false;
-    initialZones += isInitial(removed.back());
+  for (; removedZones.size() > count; removedZones.pop_back()) {
+    isRemoved[removedZones.back()] = false;
+    initialZoneCount += isInitial(removedZones.back());
   }
 }
 
-std::vector<ZoneId> TrapFinder::findAvoiding(ArrayRef<ZoneId> occupied) {
-  restore(0);
-  isNeeded.assign(net.zones.size(), false);
+std::vector<ZoneId> TrapFinder::findTrapAvoiding(ArrayRef<ZoneId> occupied) {
+  undoRemovals(0);
+  isZoneNeeded.assign(net.zones.size(), false);
   for (ZoneId zone : occupied)
     remove(zone);
   if (!shrinkToTrap())
     return {};
   // Minimize the trap, because a smaller one excludes more solutions.
   for (ZoneId zone = 0; zone < net.zones.size() && meter.spend(10); ++zone) {
-    size_t before = removed.size();
+    size_t before = removedZones.size();
     remove(zone);
     if (!shrinkToTrap()) {
-      restore(before);
-      isNeeded[zone] = true;
+      undoRemovals(before);
+      isZoneNeeded[zone] = true;
     }
   }
   std::vector<ZoneId> trap;

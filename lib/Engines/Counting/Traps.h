@@ -15,10 +15,10 @@ public:
 
   /// Returns a sorted trap that avoids the `occupied` zones, or an empty list if there is none, which takes linear time
   /// to find out. The trap is minimal unless the meter stops; minimizing takes up to quadratic time.
-  std::vector<ZoneId> findAvoiding(llvm::ArrayRef<ZoneId> occupied);
+  std::vector<ZoneId> findTrapAvoiding(llvm::ArrayRef<ZoneId> occupied);
 
 private:
-  struct Arrival {
+  struct IncomingMove {
     uint32_t role;
     ZoneId source;
   };
@@ -27,18 +27,18 @@ private:
   void remove(ZoneId zone);
   void removeSourcesOf(uint32_t rule);
   bool shrinkToTrap();
-  void restore(size_t count);
+  void undoRemovals(size_t count);
 
   const ZoneNet &net;
   WorkMeter &meter;
-  std::vector<std::vector<Arrival>> arrivals; ///< The moves into each zone.
-  std::vector<ZoneId> removed;                ///< The zones outside the set, in the order of their removal.
-  size_t followed = 0; ///< The number of `removed` zones that the two counts below reflect.
-  std::vector<uint32_t> exits; ///< For each role, the number of its moves that end outside the set.
+  std::vector<std::vector<IncomingMove>> incomingMoves; ///< The moves into each zone.
+  std::vector<ZoneId> removedZones;                     ///< The zones outside the set, in the order of their removal.
+  size_t processedRemovals = 0;           ///< The number of `removedZones` zones that the two counts below reflect.
+  std::vector<uint32_t> exitCounts;       ///< For each role, the number of its moves that end outside the set.
   std::vector<uint32_t> closedRoleCounts; ///< For each rule, the number of roles whose moves all end inside.
   std::vector<bool> isRemoved;
-  std::vector<bool> isNeeded; ///< For each zone, true if the set is known to contain no trap without it.
-  size_t initialZones;        ///< The number of initial zones left in the set.
+  std::vector<bool> isZoneNeeded; ///< For each zone, true if the set is known to contain no trap without it.
+  size_t initialZoneCount;        ///< The number of initial zones left in the set.
 };
 
 } // namespace tenon::counting

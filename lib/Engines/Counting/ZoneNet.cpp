@@ -90,10 +90,10 @@ void LeafDivider::addZoneLike(StateId state) {
   net.size += 1 + leaf.counters.size();
   for (Transition step : lts.successors(state)) {
     ZoneNet::Role &role = net.roles[leaf.firstRole + step.action];
-    if (role.offering.empty() || role.offering.back() != zone)
-      role.offering.push_back(zone);
+    if (role.offeringZones.empty() || role.offeringZones.back() != zone)
+      role.offeringZones.push_back(zone);
     if (step.target == ErrorState)
-      role.failing.push_back(zone);
+      role.failingZones.push_back(zone);
   }
 }
 
@@ -110,8 +110,8 @@ bool LeafDivider::addZones() {
   std::vector<StateId> states(lts.stateCount());
   std::iota(states.begin(), states.end(), 0);
   leaf.counters = findCounters(lts, meter);
-  leaf.hasFlow = !sortByOnlyCounter(states);
-  bool isExact = leaf.hasFlow && lts.stateCount() <= options.exactStates;
+  leaf.hasFlowEquations = !sortByOnlyCounter(states);
+  bool isExact = leaf.hasFlowEquations && lts.stateCount() <= options.maxExactStates;
   if (isExact)
     leaf.counters.clear(); // With one state per zone, the flow equations imply those of the counters.
   leaf.firstZone = net.zones.size();
@@ -121,12 +121,12 @@ bool LeafDivider::addZones() {
     if (!mayVisit(state))
       return false;
     Behavior behavior = behaviorOf(state);
-    if (isExact || (!leaf.hasFlow && !open.contains(behavior)))
+    if (isExact || (!leaf.hasFlowEquations && !open.contains(behavior)))
       open.clear();
     auto [entry, isNew] = open.try_emplace(std::move(behavior), net.zones.size());
     if (isNew)
       addZoneLike(state);
-    net.isCoarse |= leaf.hasFlow && !isNew;
+    net.isCoarse |= leaf.hasFlowEquations && !isNew;
     putIntoZone(state, entry->second);
   }
   leaf.endZone = net.zones.size();

@@ -32,13 +32,14 @@ struct ZoneNet {
     std::vector<Counter> counters;
     /// True if the flow into and out of each zone is counted. Otherwise the leaf has one counter, and its zones are
     /// disjoint ranges of that counter, in ascending order.
-    bool hasFlow = true;
+    bool hasFlowEquations = true;
   };
   /// The transitions of one leaf in one rule.
   struct Role {
     uint32_t leaf = 0, rule = 0;
-    std::set<std::pair<ZoneId, ZoneId>> moves = {};  ///< The (source, target) pairs, except for moves to ERROR.
-    std::vector<ZoneId> offering = {}, failing = {}; ///< The sorted zones with a transition, and with one to ERROR.
+    std::set<std::pair<ZoneId, ZoneId>> moves = {}; ///< The (source, target) pairs, except for moves to ERROR.
+    std::vector<ZoneId> offeringZones = {},
+                        failingZones = {}; ///< The sorted zones with a transition, and with one to ERROR.
   };
 
   RestRule rest;
@@ -52,7 +53,7 @@ struct ZoneNet {
 };
 
 struct ZoneOptions {
-  StateId exactStates; ///< A leaf with flow and at most this many states gets a zone for each state.
+  StateId maxExactStates; ///< A leaf with flow and at most this many states gets a zone for each state.
   uint64_t maxSize;
 };
 

@@ -41,7 +41,7 @@ public:
 
   // As in InterfaceResult.
   LtsRef judged;
-  LetterByCondition byCondition;
+  LetterByCondition letterByCondition;
 
 private:
   // The system and what is seen of it.
@@ -72,7 +72,7 @@ private:
   const std::string componentName = question.componentName(model).str();
   InterfaceEvidence result;
   std::optional<ProgramSystem> system;
-  std::vector<LabelId> outside; ///< As in OpenPart.
+  std::vector<LabelId> environmentActions; ///< As in OpenPart.
   std::vector<VisibleLabel> visible;
   std::vector<LabelUse> uses; ///< By label of the view.
   bool mayForbidHarmlessValues = false;
@@ -91,7 +91,7 @@ LoweredInPlace DataInterfaceTask::lower() {
   if (!part)
     return part.failure();
   system = std::move(part->system);
-  outside = std::move(part->outside);
+  environmentActions = std::move(part->environmentActions);
   result.notes = std::move(part->notes);
   return expandWithinBudget(*system, lowering, {.arithmetic = true});
 }
@@ -180,7 +180,8 @@ VisibleLabel DataInterfaceTask::visibleLabel(LabelId label) const {
 LoweredInPlace DataInterfaceTask::chooseLabels() {
   std::vector<LabelId> all = allLabels(), chosen;
   if (options.alphabet.empty()) {
-    Lowered<std::vector<LabelId>> seen = visibleByDefault(lowering, question, all, outside, /*isMayMust=*/true);
+    Lowered<std::vector<LabelId>> seen =
+        visibleByDefault(lowering, question, all, environmentActions, /*isMayMust=*/true);
     if (!seen)
       return seen.failure();
     chosen = std::move(*seen);
@@ -382,7 +383,7 @@ void DataInterfaceTask::keep(const LetterAutomaton &automaton, const OpenProgram
   if (hasPlainLetters(automaton))
     return;
   // The copy of the system keeps the terms of the conditions alive.
-  byCondition = [conditional, all = uses, owner = *system](LabelPath name, ArrayRef<Rational> values) {
+  letterByCondition = [conditional, all = uses, owner = *system](LabelPath name, ArrayRef<Rational> values) {
     for (const auto &[letter, label] : conditional)
       if (owner.labels->path(label) == name && meetsCondition(letter.condition, all[letter.label], values))
         return label;
@@ -506,7 +507,7 @@ std::optional<InterfaceResult> findByPredicates(Lowering &lowering, const Interf
                                                 const InterfaceOptions &options) {
   DataInterfaceTask task(lowering, question, options);
   std::optional<InterfaceEvidence> found = task.find();
-  return found ? std::optional(InterfaceResult{std::move(*found), task.judged, task.byCondition}) : std::nullopt;
+  return found ? std::optional(InterfaceResult{std::move(*found), task.judged, task.letterByCondition}) : std::nullopt;
 }
 
 } // namespace tenon

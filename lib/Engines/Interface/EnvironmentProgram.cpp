@@ -155,7 +155,7 @@ void EnvironmentProgram::addFollowing(uint32_t state, const Group &group) {
     ProgramAction action;
     action.label = use.label;
     action.guardAfter = condition ? terms.substitute(condition, asInput) : nullptr;
-    action.takesUndefined = letter == group.undefined;
+    action.acceptsUndefined = letter == group.undefined;
     if (std::optional<Location> to = locationFor(automaton.target(state, letter)))
       add(state, action, *to);
   };

@@ -22,7 +22,7 @@ public:
       : lowering(lowering), model(lowering.theModel()), question(question), component(component), property(property) {}
 
   std::optional<std::vector<LabelId>> byPrefixes(ArrayRef<std::string> prefixes);
-  Lowered<std::vector<LabelId>> byModel(std::vector<LabelId> outside);
+  Lowered<std::vector<LabelId>> byModel(std::vector<LabelId> environmentActions);
 
 private:
   std::vector<LabelId> allLabels() const;
@@ -79,9 +79,10 @@ std::vector<LabelId> namedStepsOf(const SystemModel &system, LabelTable &labels)
 }
 
 Lowered<std::vector<LabelId>> visibleByDefault(Lowering &lowering, const InterfaceQuestion &question,
-                                               std::vector<LabelId> labels, ArrayRef<LabelId> outside, bool isMayMust) {
+                                               std::vector<LabelId> labels, ArrayRef<LabelId> environmentActions,
+                                               bool isMayMust) {
   const Model &model = lowering.theModel();
-  DenseSet<LabelId> foreign(outside.begin(), outside.end());
+  DenseSet<LabelId> foreign(environmentActions.begin(), environmentActions.end());
   std::vector<LabelId> own = labels;
   erase_if(own, [&](LabelId label) { return foreign.contains(label); });
   Lowered<DenseSet<LabelId>> shared = sharedActions(lowering, question.component, own, isMayMust);
@@ -108,7 +109,7 @@ static bool canDo(const Lts &lts, LabelId label) {
   return false;
 }
 
-Lowered<std::vector<LabelId>> Selection::byModel(std::vector<LabelId> outside) {
+Lowered<std::vector<LabelId>> Selection::byModel(std::vector<LabelId> environmentActions) {
   std::vector<LabelId> labels = allLabels();
   // A buffer has its clearing in its alphabet even if nobody clears it.
   if (const SystemModel *data = model.findSystem(question.componentName(model)))
@@ -116,16 +117,17 @@ Lowered<std::vector<LabelId>> Selection::byModel(std::vector<LabelId> outside) {
       for (LabelId clearing : labelsInSystem(buffer.component->alphabet.front(), buffer, *model.labels))
         if (!canDo(component, clearing) && !(property && property->alphabet().contains(clearing)))
           std::erase(labels, clearing);
-  copy_if(labels, std::back_inserter(outside), [&](LabelId label) { return !component.alphabet().contains(label); });
-  return visibleByDefault(lowering, question, std::move(labels), outside, /*isMayMust=*/false);
+  copy_if(labels, std::back_inserter(environmentActions),
+          [&](LabelId label) { return !component.alphabet().contains(label); });
+  return visibleByDefault(lowering, question, std::move(labels), environmentActions, /*isMayMust=*/false);
 }
 
 Lowered<std::vector<LabelId>> visibleLabels(Lowering &lowering, const InterfaceQuestion &question, const Lts &component,
-                                            const Lts *property, ArrayRef<LabelId> outside,
+                                            const Lts *property, ArrayRef<LabelId> environmentActions,
                                             ArrayRef<std::string> prefixes) {
   Selection selection(lowering, question, component, property);
   if (prefixes.empty())
-    return selection.byModel(outside);
+    return selection.byModel(environmentActions);
   return selection.byPrefixes(prefixes);
 }
 

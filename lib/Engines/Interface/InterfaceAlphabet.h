@@ -10,13 +10,13 @@ namespace tenon {
 /// Returns the visible labels of a component and an optional property, as specified for InterfaceOptions::alphabet.
 /// Reports an error if a prefix matches no label.
 Lowered<std::vector<LabelId>> visibleLabels(Lowering &lowering, const InterfaceQuestion &question, const Lts &component,
-                                            const Lts *property, llvm::ArrayRef<LabelId> outside,
+                                            const Lts *property, llvm::ArrayRef<LabelId> environmentActions,
                                             llvm::ArrayRef<std::string> prefixes);
 
-/// Returns those `labels` that an environment sees if no alphabet is given. They include all of `outside`, the actions
-/// that only the environment performs.
+/// Returns those `labels` that an environment sees if no alphabet is given. They include all of `environmentActions`,
+/// the actions that only the environment performs.
 Lowered<std::vector<LabelId>> visibleByDefault(Lowering &lowering, const InterfaceQuestion &question,
-                                               std::vector<LabelId> labels, llvm::ArrayRef<LabelId> outside,
+                                               std::vector<LabelId> labels, llvm::ArrayRef<LabelId> environmentActions,
                                                bool isMayMust);
 
 /// Returns the labels that `step` declares in a system.

@@ -86,8 +86,8 @@ private:
   const ChannelNames &channels = lowering.channelsOf(question.componentName(model));
   InterfaceEvidence result;
   LtsRef component, property;
-  LtsRef system; ///< The component composed with the property.
-  std::vector<LabelId> outside; ///< The actions that only the environment performs.
+  LtsRef system;                           ///< The component composed with the property.
+  std::vector<LabelId> environmentActions; ///< The actions that only the environment performs.
   Alphabet alphabet;
   LtsRef judged; ///< The interface that was found or given.
 };
@@ -104,7 +104,7 @@ std::optional<InterfaceEvidence> InterfaceTask::unknown(const LoweringFailure &f
   result.verdict = Verdict::Unknown;
   result.reason = failure.reason;
   result.report.reset();
-  if (!outside.empty())
+  if (!environmentActions.empty())
     result.notes = {"the interface grows with all that an environment can do" +
                     optionAdvice("; --alphabet can leave accesses to shared variables out")};
   return std::move(result);
@@ -117,7 +117,7 @@ std::optional<InterfaceEvidence> InterfaceTask::unknown(const LoweringFailure &f
 static std::vector<LabelId> openOperationsOf(Lowering &lowering, const InterfaceQuestion &question) {
   const SystemModel *data = lowering.theModel().findSystem(lowering.theModel().definitionName(question.component));
   std::optional<ProgramSystem> system =
-      data && data->isFlat ? lowerSystem(*data, lowering, {.isOpen = true}) : std::nullopt;
+      data && data->hasProvidersOrBuffers ? lowerSystem(*data, lowering, {.isOpen = true}) : std::nullopt;
   return system ? openOperations(*system) : std::vector<LabelId>();
 }
 
@@ -143,7 +143,7 @@ LoweredLts InterfaceTask::lowerComponent() {
   Lowered<OpenPart> part = lowerOpenPart(lowering, question, options, /*isWatched=*/!question.observer.empty());
   if (!part)
     return part.failure();
-  outside = std::move(part->outside);
+  environmentActions = std::move(part->environmentActions);
   result.notes = std::move(part->notes);
   Expected<Lts> states = lowerToLts(part->system, budget);
   if (!states)
@@ -241,14 +241,14 @@ LoweredInPlace InterfaceTask::prepare(Lts *given) {
   if (LoweredInPlace composed = compose(); !composed)
     return composed;
   Lowered<std::vector<LabelId>> visible =
-      visibleLabels(lowering, question, *component, property.get(), outside, options.alphabet);
+      visibleLabels(lowering, question, *component, property.get(), environmentActions, options.alphabet);
   if (!visible)
     return visible.failure();
   if (options.alphabet.empty()) // Open operations need the environment, so they are always visible.
     for (LabelId label : channels.expandChannels(openOperationsOf(lowering, question), component->alphabet()))
       if (component->alphabet().contains(label))
         visible->push_back(label);
-  if (LabelId skip = model.labels->intern(SkipLetter); is_contained(outside, skip))
+  if (LabelId skip = model.labels->intern(SkipLetter); is_contained(environmentActions, skip))
     visible->push_back(skip);
   if (given && !channels.empty())
     *given = overSystemLabels(*given);
@@ -325,8 +325,8 @@ void InterfaceTask::describe(const FoundInterface &found) {
     report.safe = false;
     result.verdict = Verdict::Violated;
     result.reason = "in every environment: " + componentName + " comes to ERROR by itself";
-    if (thread && thread->ownFailure) {
-      result.counterexample = thread->ownFailure;
+    if (thread && thread->internalFailure) {
+      result.counterexample = thread->internalFailure;
       return;
     }
     LtsBuilder nothing(alphabet);
@@ -464,7 +464,7 @@ static InterfaceEvidence declinedInterface(std::string reason) {
 
 /// Makes the verdict unknown because the interface does not cover the whole file, but keeps the interface in the
 /// report.
-static void leaveOpen(InterfaceEvidence &found, const Twine &clause) {
+static void leaveUndecided(InterfaceEvidence &found, const Twine &clause) {
   found.verdict = Verdict::Unknown;
   found.reason += (", but " + clause).str();
   found.certified.reset();
@@ -526,9 +526,9 @@ static void noteClearings(InterfaceEvidence &found, const SystemModel &data, Lab
 
 /// Withdraws a claim of safety if the model uses the component in a way that no environment can. An environment can
 /// only observe and block the communication within the component, not join it. A run to ERROR stays valid.
-static std::optional<InterfaceEvidence> unlessOthersJoinIn(std::optional<InterfaceEvidence> found, Lowering &lowering,
-                                                           const InterfaceQuestion &question,
-                                                           ConstraintReading reading) {
+static std::optional<InterfaceEvidence> withdrawIfUncovered(std::optional<InterfaceEvidence> found, Lowering &lowering,
+                                                            const InterfaceQuestion &question,
+                                                            ConstraintReading reading) {
   const Model &model = lowering.theModel();
   const SystemModel *data = model.findSystem(question.componentName(model));
   if (!found || !found->report || (!found->report->safe && !found->report->bestSafe))
@@ -540,7 +540,7 @@ static std::optional<InterfaceEvidence> unlessOthersJoinIn(std::optional<Interfa
   bool restricts = found->report->outcome != InterfaceReport::Outcome::All;
   if (std::string step = data ? describeIndivisibleStep(*data, question.propertyName(model), model, restricts) : "";
       !step.empty()) {
-    if (std::string doubt = whyNotFaultless(lowering, question, reading); !doubt.empty())
+    if (std::string doubt = whyNotProvedSafe(lowering, question, reading); !doubt.empty())
       return declinedInterface(step + "; " + doubt);
     found->notes.push_back(
         "it may not cover all that another component does in one step, but a search has shown that " + data->name +
@@ -550,19 +550,19 @@ static std::optional<InterfaceEvidence> unlessOthersJoinIn(std::optional<Interfa
   if (!joined && !joined.failure().isLimit())
     return std::nullopt;
   std::string name = question.componentName(model).str();
-  if (joined && !joined->inSubject) {
+  if (joined && !joined->nameInSubject) {
     if (data)
       noteClearings(*found, *data, *model.labels);
-    if (joined->inProperty && found->verdict == Verdict::Holds)
-      leaveOpen(*found, "it does not cover a composition in which '" + model.labels->text(*joined->inProperty) +
-                            "' can happen without " + name);
+    if (joined->nameInProperty && found->verdict == Verdict::Holds)
+      leaveUndecided(*found, "it does not cover a composition in which '" +
+                                 model.labels->text(*joined->nameInProperty) + "' can happen without " + name);
     return found;
   }
-  InterfaceEvidence unknown =
-      declinedInterface(!joined ? joined.failure().reason
-                                : "'" + model.labels->text(*joined->inSubject).str() + "' is used both within " + name +
-                                      " and outside of it, which an interface cannot tell apart; ask about a "
-                                      "composition that has all its users");
+  InterfaceEvidence unknown = declinedInterface(
+      !joined ? joined.failure().reason
+              : "'" + model.labels->text(*joined->nameInSubject).str() + "' is used both within " + name +
+                    " and outside of it, which an interface cannot tell apart; ask about a "
+                    "composition that has all its users");
   unknown.technique = found->technique;
   return unknown;
 }
@@ -584,7 +584,8 @@ std::optional<InterfaceResult> analyzeOpenThread(const OpenThread &thread, Lower
 static std::optional<InterfaceResult> checkByPredicates(Lowering &lowering, const InterfaceQuestion &question,
                                                         const Lts &given, const InterfaceOptions &options) {
   std::optional<InterfaceResult> found = findByPredicates(lowering, question, options);
-  if (!found || found->evidence.verdict != Verdict::Holds || found->evidence.certified == false || found->byCondition)
+  if (!found || found->evidence.verdict != Verdict::Holds || found->evidence.certified == false ||
+      found->letterByCondition)
     return std::nullopt;
   // Use the found interface in place of the component: with ERROR for what it forbids, it has the same legal words.
   OpenThread legal{question.componentName(lowering.theModel()).str(),
@@ -616,7 +617,7 @@ std::optional<InterfaceResult> analyzeDefinition(Lowering &lowering, const Inter
     return InterfaceResult{declinedInterface(std::move(why))};
   std::optional<InterfaceResult> judged = judgeByFittingMethod(lowering, question, options, given);
   std::optional<InterfaceEvidence> found =
-      judged ? unlessOthersJoinIn(std::move(judged->evidence), lowering, question, options.reading) : std::nullopt;
+      judged ? withdrawIfUncovered(std::move(judged->evidence), lowering, question, options.reading) : std::nullopt;
   if (!found)
     return std::nullopt;
   judged->evidence = std::move(*found);
@@ -641,7 +642,7 @@ void weakenForOtherConstants(InterfaceEvidence &found, StringRef definition, Low
     return;
   found.reason += ", for its default constants only";
   if (found.verdict == Verdict::Holds)
-    leaveOpen(found, other->system + " has " + instanceName(definition, other->arguments, *model.labels));
+    leaveUndecided(found, other->system + " has " + instanceName(definition, other->arguments, *model.labels));
 }
 
 /// Analyzes the definition in isolation, and then weakens the answer if a system in the file escapes it. A system can
@@ -661,7 +662,7 @@ static std::optional<InterfaceEvidence> judgeComposed(Lowering &lowering, const 
     found.notes.push_back("it fails in " + system + ", which " + (restricts ? "breaks the interface or " : "") +
                           "does what no environment of " + question.componentName(model).str() + " by itself can");
     if (!restricts && found.verdict == Verdict::Holds)
-      leaveOpen(found, "not in " + system);
+      leaveUndecided(found, "not in " + system);
   }
   return std::move(found);
 }
@@ -683,7 +684,7 @@ static std::optional<InterfaceEvidence> findForGoal(Lowering &lowering, const In
   if (!threads)
     return findInterface(lowering, question, options);
   std::vector<ThreadInterface> all = interfacesOfThreads(*threads, lowering, question, options);
-  return all.empty() ? std::nullopt : std::optional(asOneAnswer(all));
+  return all.empty() ? std::nullopt : std::optional(mergeThreadInterfaces(all));
 }
 
 namespace {

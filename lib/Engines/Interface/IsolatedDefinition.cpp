@@ -22,8 +22,8 @@ namespace tenon {
 bool hasPropertyNames(const SystemModel &system, const InterfaceQuestion &question, Lowering &lowering) {
   const Model &model = lowering.theModel();
   const ObserverModel *observer = model.findObserver(question.propertyName(model));
-  DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
-  return !observer || bindObserver(*observer, system, model, unheard);
+  DiagnosticEngine discardedDiagnostics(lowering.theDiagnostics().sourceManager());
+  return !observer || bindObserver(*observer, system, model, discardedDiagnostics);
 }
 
 bool IsolatedDefinition::isQuestionApplicable(ConstraintReading reading) const {
@@ -36,12 +36,12 @@ bool IsolatedDefinition::isQuestionApplicable(ConstraintReading reading) const {
   return hasNamesOfThreads() && hasRestrictionsOfThreads() &&
          whyConditionsDependOnOthers(*alone, question.observer, shared, model).empty() &&
          (describeIndivisibleStep(*alone, question.propertyName(model), model, /*restricts=*/false).empty() ||
-          whyNotFaultless(lowering, question, reading).empty());
+          whyNotProvedSafe(lowering, question, reading).empty());
 }
 
-std::vector<Neighborhood> IsolatedDefinition::copies() const {
-  std::vector<Neighborhood> places;
-  for (ComponentCopy &copy : occurrencesIn(whole, alone->name, model))
+std::vector<InstanceContext> IsolatedDefinition::instances() const {
+  std::vector<InstanceContext> places;
+  for (ComponentOccurrence &copy : occurrencesIn(whole, alone->name, model))
     places.push_back({&whole, std::move(copy)});
   return places;
 }
@@ -68,7 +68,7 @@ bool IsolatedDefinition::hasNamesOfThreads() const {
   auto isAsInCode = [&](LabelId action) {
     return is_contained(thread.component->alphabet, action) && !hasOneOf(names.actions(), whole, lowering);
   };
-  return all_of(copies(), [&](const Neighborhood &place) {
+  return all_of(instances(), [&](const InstanceContext &place) {
     return names.actionsGainedIn(place).empty() && all_of(names.namesLostIn(place), isAsInCode) &&
            all_of(names.leavesRenamedIn(place), isThread);
   });
@@ -77,7 +77,7 @@ bool IsolatedDefinition::hasNamesOfThreads() const {
 /// Returns true if each `bound` and `initially` of the definition restricts the same variables in the system. Otherwise
 /// the definition would lack some runs of its threads.
 bool IsolatedDefinition::hasRestrictionsOfThreads() const {
-  auto keepsNamesOfDescendants = [&](const Neighborhood &place) {
+  auto keepsNamesOfDescendants = [&](const InstanceContext &place) {
     return all_of(alone->leaves, [&](const SystemLeaf &general) {
       const SystemLeaf *leaf = counterpartOf(general, *alone, place);
       return !general.parent || (leaf && leaf->name == general.name);
@@ -85,7 +85,7 @@ bool IsolatedDefinition::hasRestrictionsOfThreads() const {
   };
   return all_of(alone->restrictions, [&](const Restriction &own) {
     auto isSame = [&](const Restriction &other) { return other.written == own.written; };
-    return !own.written || (any_of(whole.restrictions, isSame) && all_of(copies(), keepsNamesOfDescendants));
+    return !own.written || (any_of(whole.restrictions, isSame) && all_of(instances(), keepsNamesOfDescendants));
   });
 }
 
@@ -118,8 +118,8 @@ bool IsolatedDefinition::isConstrainedBySystem() const {
 }
 
 IsolatedNames IsolatedDefinition::namesOf(uint32_t thread) const {
-  Neighborhood place{&whole, ComponentCopy()};
-  for (BitVector family = familyOf(thread, whole); unsigned member : family.set_bits())
+  InstanceContext place{&whole, ComponentOccurrence()};
+  for (BitVector family = threadAndDescendants(thread, whole); unsigned member : family.set_bits())
     place.copy.leaves.insert(&whole.leaves[member]);
   LabelTable &labels = *model.labels;
   IsolatedNames names;

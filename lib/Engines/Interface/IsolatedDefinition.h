@@ -33,7 +33,7 @@ public:
   IsolatedNames namesOf(uint32_t thread) const;
 
 private:
-  std::vector<Neighborhood> copies() const;
+  std::vector<InstanceContext> instances() const;
   bool hasNamesOfThreads() const;
   bool hasRestrictionsOfThreads() const;
 

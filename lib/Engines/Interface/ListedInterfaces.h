@@ -18,7 +18,7 @@ struct InterfaceResult {
   InterfaceEvidence evidence;
   /// The found or given interface in the form that Interface.h expects, or null if there is none.
   LtsRef automaton = {};
-  LetterByCondition byCondition = {}; ///< Empty if every letter is a plain label.
+  LetterByCondition letterByCondition = {}; ///< Empty if every letter is a plain label.
 };
 
 /// Implements checkInterface(), or findInterface() if `given` is null.

@@ -41,29 +41,29 @@ SystemModel leavesOfFile(const Model &model) {
   return system;
 }
 
-ComponentCopy occurrenceInFile(const SystemModel &file, StringRef name, const SystemModel *parts) {
+ComponentOccurrence occurrenceInFile(const SystemModel &file, StringRef name, const SystemModel *parts) {
   StringSet<> own{name};
   if (parts)
     for (const SystemLeaf &leaf : parts->leaves)
       own.insert(leaf.definition);
-  ComponentCopy copy;
+  ComponentOccurrence copy;
   for (const SystemLeaf &leaf : file.leaves)
     if (own.contains(leaf.definition))
       copy.leaves.insert(&leaf);
   return copy;
 }
 
-static void addStartedThreads(const SystemModel &system, ComponentCopy &copy) {
+static void addStartedThreads(const SystemModel &system, ComponentOccurrence &copy) {
   for (const SystemLeaf &leaf : system.leaves)
     for (const SystemLeaf *child = &leaf; child->parent; child = &system.leaves[*child->parent])
       if (copy.leaves.contains(&system.leaves[*child->parent]))
         copy.leaves.insert(&leaf);
 }
 
-/// Fills in ComponentCopy::actionsOfThreads. A system numbers all threads of one name together, so the instance's
+/// Fills in ComponentOccurrence::actionsOfThreads. A system numbers all threads of one name together, so the instance's
 /// threads are matched by order with those of the isolated definition.
 static void addActionsOfThreads(const SystemModel &system, const SystemModel &alone, LabelTable &labels,
-                                ComponentCopy &copy) {
+                                ComponentOccurrence &copy) {
   StringMap<std::deque<const SystemLeaf *>> started;
   for (const SystemLeaf &leaf : system.leaves)
     if (leaf.parent && copy.leaves.contains(&system.leaves[*leaf.parent]))
@@ -81,25 +81,25 @@ static void addActionsOfThreads(const SystemModel &system, const SystemModel &al
   }
 }
 
-std::vector<ComponentCopy> occurrencesIn(const SystemModel &system, StringRef name, const Model &model) {
+std::vector<ComponentOccurrence> occurrencesIn(const SystemModel &system, StringRef name, const Model &model) {
   auto isBorder = [&](const LabelOperation *operation) {
     return operation->kind == LabelOperation::Kind::Enclose && operation->composite->name.text == name;
   };
   auto addsPrefix = [](const LabelOperation *operation) {
     return operation->kind == LabelOperation::Kind::Prefix || operation->kind == LabelOperation::Kind::Share;
   };
-  std::vector<ComponentCopy> copies;
-  MapVector<const LabelOperation *, ComponentCopy> byBorder;
+  std::vector<ComponentOccurrence> copies;
+  MapVector<const LabelOperation *, ComponentOccurrence> byBorder;
   for (const SystemLeaf &leaf : system.leaves) {
     bool isWhole = leaf.definition == name;
     auto border = isWhole ? leaf.operations.begin() : find_if(leaf.operations, isBorder);
     if (!isWhole && border == leaf.operations.end())
       continue;
-    ComponentCopy &copy = isWhole ? copies.emplace_back() : byBorder[*border];
+    ComponentOccurrence &copy = isWhole ? copies.emplace_back() : byBorder[*border];
     if (copy.leaves.empty()) {
       copy.outside.operations.assign(border, leaf.operations.end());
       bool hasArguments = isWhole ? !leaf.arguments.empty() : (*border)->instance != name;
-      copy.isPlain = !hasArguments && none_of(copy.outside.operations, addsPrefix);
+      copy.hasNoPrefixOrArgs = !hasArguments && none_of(copy.outside.operations, addsPrefix);
       copy.isNested = any_of(copy.outside.operations, [&](const LabelOperation *operation) {
         return operation->kind == LabelOperation::Kind::Enclose && !isBorder(operation);
       });
@@ -107,7 +107,7 @@ std::vector<ComponentCopy> occurrencesIn(const SystemModel &system, StringRef na
     copy.leaves.insert(&leaf);
   }
   append_range(copies, make_second_range(byBorder));
-  for (ComponentCopy &copy : copies) {
+  for (ComponentOccurrence &copy : copies) {
     addStartedThreads(system, copy);
     if (const SystemModel *alone = model.findSystem(name))
       addActionsOfThreads(system, *alone, *model.labels, copy);
@@ -115,8 +115,8 @@ std::vector<ComponentCopy> occurrencesIn(const SystemModel &system, StringRef na
   return copies;
 }
 
-Neighborhood neighborhoodOf(ComponentCopy copy, const SystemModel &whole, const Model &model) {
-  Neighborhood place{&whole, std::move(copy)};
+InstanceContext contextOfInstance(ComponentOccurrence copy, const SystemModel &whole, const Model &model) {
+  InstanceContext place{&whole, std::move(copy)};
   for (const SystemLeaf &leaf : whole.leaves) {
     bool isMemory = leaf.component && (leaf.component->isShared || leaf.component->isBuffer);
     if (!isMemory && !isDeclaredProperty(leaf.definition, model) && !place.copy.leaves.contains(&leaf))
@@ -125,11 +125,11 @@ Neighborhood neighborhoodOf(ComponentCopy copy, const SystemModel &whole, const 
   return place;
 }
 
-std::vector<Neighborhood> neighborhoodsOf(StringRef name, const Model &model) {
-  std::vector<Neighborhood> places;
+std::vector<InstanceContext> instanceContextsOf(StringRef name, const Model &model) {
+  std::vector<InstanceContext> places;
   for (const SystemModel *whole : compositionsOf(model))
-    for (ComponentCopy &copy : occurrencesIn(*whole, name, model))
-      places.push_back(neighborhoodOf(std::move(copy), *whole, model));
+    for (ComponentOccurrence &copy : occurrencesIn(*whole, name, model))
+      places.push_back(contextOfInstance(std::move(copy), *whole, model));
   return places;
 }
 

@@ -10,20 +10,20 @@
 namespace tenon {
 
 /// One instance of the analyzed component in a system.
-struct ComponentCopy {
+struct ComponentOccurrence {
   SystemLeaf outside; ///< A dummy leaf that holds the label operators which apply to the whole instance.
   /// The instance's processes and components, with the threads that they start.
   llvm::DenseSet<const SystemLeaf *> leaves;
   /// The system's names for each action of a thread that the definition itself starts.
   llvm::DenseMap<LabelId, std::vector<LabelId>> actionsOfThreads;
-  bool isPlain = true;   ///< True if the instance has neither a prefix nor arguments.
-  bool isNested = false; ///< True if the instance is inside another composite of the system.
+  bool hasNoPrefixOrArgs = true; ///< True if the instance has neither a prefix nor arguments.
+  bool isNested = false;         ///< True if the instance is inside another composite of the system.
 };
 
 /// One instance of a definition, and the components that run in parallel with it.
-struct Neighborhood {
+struct InstanceContext {
   const SystemModel *whole;
-  ComponentCopy copy;
+  ComponentOccurrence copy;
   /// The components and processes outside the instance.
   std::vector<const SystemLeaf *> partners = {};
 };
@@ -39,15 +39,15 @@ SystemModel leavesOfFile(const Model &model);
 
 /// Returns the instance of a definition in the result of leavesOfFile(). If `parts` is given, its leaves stand for the
 /// definition.
-ComponentCopy occurrenceInFile(const SystemModel &file, llvm::StringRef name, const SystemModel *parts);
+ComponentOccurrence occurrenceInFile(const SystemModel &file, llvm::StringRef name, const SystemModel *parts);
 
 /// Returns the instances of a definition in a system. They point into `system`.
-std::vector<ComponentCopy> occurrencesIn(const SystemModel &system, llvm::StringRef name, const Model &model);
+std::vector<ComponentOccurrence> occurrencesIn(const SystemModel &system, llvm::StringRef name, const Model &model);
 
-Neighborhood neighborhoodOf(ComponentCopy copy, const SystemModel &whole, const Model &model);
+InstanceContext contextOfInstance(ComponentOccurrence copy, const SystemModel &whole, const Model &model);
 
 /// Lists each instance of a definition with data in the model's composites, and in the components that start threads.
-std::vector<Neighborhood> neighborhoodsOf(llvm::StringRef name, const Model &model);
+std::vector<InstanceContext> instanceContextsOf(llvm::StringRef name, const Model &model);
 
 } // namespace tenon
 

@@ -27,7 +27,7 @@ public:
   Lowered<OpenPart> run(bool isWatched) {
     if (LoweredInPlace lowered = lower(isWatched); !lowered)
       return lowered.failure();
-    return OpenPart{std::move(*system), std::move(outside), std::move(notes)};
+    return OpenPart{std::move(*system), std::move(environmentActions), std::move(notes)};
   }
 
 private:
@@ -45,7 +45,7 @@ private:
   const std::string componentName = question.componentName(model).str(),
                     propertyName = question.propertyName(model).str();
   std::optional<ProgramSystem> system;
-  std::vector<LabelId> outside;
+  std::vector<LabelId> environmentActions;
   std::vector<std::string> notes;
 };
 
@@ -146,7 +146,7 @@ LoweredInPlace PartLowering::addForeignActions() {
     transition.action = action;
     environment.transitions.push_back(transition);
     environment.events.push_back(label);
-    outside.push_back(label);
+    environmentActions.push_back(label);
   }
   if (!environment.events.empty())
     system->components.push_back(std::move(environment));
@@ -173,7 +173,7 @@ LoweredInPlace PartLowering::addAccesses(const SystemModel &data) {
   for (std::vector<LabelId> *labels : {&others->channels, &others->events}) {
     llvm::sort(*labels);
     labels->erase(llvm::unique(*labels), labels->end());
-    append_range(outside, *labels);
+    append_range(environmentActions, *labels);
   }
   system->components.push_back(std::move(*others));
   return IsLowered;

@@ -11,7 +11,7 @@ struct OpenPart {
   ProgramSystem system;
   /// The actions that only the environment performs: its accesses to shared variables, and the property's actions that
   /// the component lacks.
-  std::vector<LabelId> outside;
+  std::vector<LabelId> environmentActions;
   std::vector<std::string> notes;
 };
 

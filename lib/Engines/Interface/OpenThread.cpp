@@ -59,8 +59,8 @@ private:
   const ProgramSystem &system = open.system;
   const Program &program = system.components[thread];
   FiniteStates states{system};
-  std::map<VariableId, SmallDomain> room; ///< The assumed range of each integer with a large domain.
-  std::set<VariableId> confined; ///< The variables for which leaving that range counts as ERROR.
+  std::map<VariableId, SmallDomain> assumedRanges; ///< The assumed range of each integer with a large domain.
+  std::set<VariableId> confined;                   ///< The variables for which leaving that range counts as ERROR.
   DenseMap<std::pair<uint32_t, uint32_t>, LabelId> statementLabels;
   SetVector<LabelId> visible;
   SetVector<LabelId> unseen; ///< The labels of steps with an open partner (OtherThreads.h), which lead to ERROR.
@@ -144,7 +144,7 @@ std::optional<LabelId> ThreadExplorer::labelOf(const FiniteStates::Successor &ne
 
 std::optional<VariableId> ThreadExplorer::findEscaped(const Place &place, ValueRow row) const {
   const RowLayout &layout = survey.cells.layout;
-  for (const auto &[id, range] : room)
+  for (const auto &[id, range] : assumedRanges)
     for (int64_t value : states.isLive(place, id) ? row.slice(layout.offset(id), layout.size(id)) : ValueRow())
       if (value < range.low || value > range.high)
         return id;
@@ -234,7 +234,7 @@ LoweredInPlace ThreadExplorer::explore() {
     std::optional<VariableId> escaped = findEscaped(states.place(state), states.row(state));
     if (escaped && confined.insert(*escaped).second) {
       if (survey.ranges.contains(*escaped))
-        room[*escaped] = survey.ranges.at(*escaped);
+        assumedRanges[*escaped] = survey.ranges.at(*escaped);
       return IsLowered;
     }
     std::optional<Edges> edges = escaped ? Edges{{escape, ErrorState}} : edgesFrom(state);
@@ -312,9 +312,9 @@ void ThreadExplorer::chooseLetters(std::vector<LabelId> &internal) {
     if (letter.matchesPrefixes(prefixes, *system.labels) && letter.label != LabelTable::Tau) {
       visible.insert(letter.label);
       if (letter.kind == Kind::Start)
-        result.starts.push_back(letter.label);
+        result.startLetters.push_back(letter.label);
       if (letter.parts.size() > 1)
-        result.compounds[letter.label] = letter.parts;
+        result.compoundLetters[letter.label] = letter.parts;
     } else if (letter.kind == Kind::Action) {
       internal.push_back(letter.label);
     }
@@ -329,7 +329,7 @@ void ThreadExplorer::watchWideNumbers() {
     greatest = std::max({greatest, -range.low, range.high});
   for (auto [id, variable] : enumerate(system.variables))
     if (!variable.isScratch && !smallDomainOf(variable))
-      room[id] = {-2 * greatest - 1, 2 * greatest + 1};
+      assumedRanges[id] = {-2 * greatest - 1, 2 * greatest + 1};
 }
 
 Lowered<OpenThread> ThreadExplorer::run(const SystemModel &whole) {
@@ -346,14 +346,14 @@ Lowered<OpenThread> ThreadExplorer::run(const SystemModel &whole) {
                            " as an ERROR: no run of " + whole.name + " shows what the partner does in that case");
   result.escape = confined.empty() ? result.name + " can meet a partner as it never does in " + whole.name
                                    : "an integer can leave the range that it has in " + whole.name;
-  if (!open.unanswered.empty())
-    result.notes.push_back("it does not cover " + describeActions(open.unanswered, *system.labels) +
+  if (!open.partnerlessActions.empty())
+    result.notes.push_back("it does not cover " + describeActions(open.partnerlessActions, *system.labels) +
                            " or what follows, since no run of " + whole.name + " has a partner there");
   for (VariableId id : confined) {
     StringRef name = system.variables[id].name;
     name.consume_front(program.name + ".");
-    result.notes.push_back(("it counts as an ERROR if '" + name + "' leaves " + Twine(room[id].low) + ".." +
-                            Twine(room[id].high) + ", where it stays in " + whole.name)
+    result.notes.push_back(("it counts as an ERROR if '" + name + "' leaves " + Twine(assumedRanges[id].low) + ".." +
+                            Twine(assumedRanges[id].high) + ", where it stays in " + whole.name)
                                .str());
   }
   system.labels->sortUnique(internal);
@@ -361,7 +361,7 @@ Lowered<OpenThread> ThreadExplorer::run(const SystemModel &whole) {
     if (!visible.contains(label))
       result.internal.push_back(system.labels->text(label).str());
   result.visible.assign(visible.begin(), visible.end());
-  result.ownFailure = findOwnFailure();
+  result.internalFailure = findOwnFailure();
   if (failsInSystem(survey, open.isOwn))
     result.failingRuns.push_back(runsOverLetters(survey, open, prefixes, result.visible));
   return std::move(result);

@@ -19,13 +19,13 @@ struct OpenThread {
   std::vector<std::string> internal = {}; ///< The actions that no environment sees.
   std::vector<std::string> notes = {};
   /// Maps each visible label that combines several accesses or actions to its parts.
-  std::map<LabelId, std::vector<LabelId>> compounds = {};
+  std::map<LabelId, std::vector<LabelId>> compoundLetters = {};
   /// `lts` without its escapes, or null if it has none. An *escape* is a step in which an integer leaves its assumed
   /// range, or the thread synchronizes in a way that the SystemSurvey has not seen. `lts` treats it as an ERROR.
   LtsRef withoutEscapes = {};
-  std::string escape = {};            ///< A user-visible phrase that describes the escape.
-  std::optional<Run> ownFailure = {}; ///< A shortest run to a real ERROR that has no visible label.
-  std::vector<LabelId> starts = {}; ///< The visible labels that start the thread.
+  std::string escape = {};                 ///< A user-visible phrase that describes the escape.
+  std::optional<Run> internalFailure = {}; ///< A shortest run to a real ERROR that has no visible label.
+  std::vector<LabelId> startLetters = {};  ///< The visible labels that start the thread.
   /// The surveyed runs (SystemRuns.h) for each thread that this one represents and that fails in its system.
   std::vector<LtsRef> failingRuns = {};
 };

@@ -26,14 +26,14 @@ private:
   struct Draft {
     ThreadLetter::Kind kind = ThreadLetter::Kind::Access;
     ProgramAction action = {};
-    bool isEarly = false;
+    bool isEnabledAtStart = false;
     std::vector<LabelId> parts = {};
     std::vector<uint32_t> steps = {};
   };
 
   void findOwnParts();
   void findUsedCells();
-  std::string whyEntangled() const;
+  std::string whyStepsInseparable() const;
   Accesses accessesOfOthers(const ObservedStep &step) const;
   std::string withAccesses(std::string name, const Accesses &accesses) const;
   std::vector<LabelId> partsOf(StringRef action, const Accesses &accesses) const;
@@ -75,7 +75,7 @@ bool ThreadLetter::matchesPrefixes(ArrayRef<std::string> prefixes, const LabelTa
   return kind == Kind::Start || kind == Kind::Skip || isListed(label) || any_of(parts, isListed);
 }
 
-BitVector familyOf(uint32_t thread, const SystemModel &whole) {
+BitVector threadAndDescendants(uint32_t thread, const SystemModel &whole) {
   BitVector family;
   for (auto [number, leaf] : enumerate(whole.leaves))
     family.push_back(number == thread || (leaf.parent && family[*leaf.parent]));
@@ -95,7 +95,7 @@ static bool takesPartIn(const Program &program, LabelId rule) {
 }
 
 void LetterCollector::findOwnParts() {
-  isOwn = familyOf(thread, whole);
+  isOwn = threadAndDescendants(thread, whole);
   for (size_t number = 0; const Program &buffer : system.components) {
     auto isOtherUser = [&](const auto &other) {
       return other.index() != number && !isOwn[other.index()] &&
@@ -139,7 +139,7 @@ void LetterCollector::findUsedCells() {
   }
 }
 
-std::string LetterCollector::whyEntangled() const {
+std::string LetterCollector::whyStepsInseparable() const {
   for (LabelId rule : ownRules) {
     bool isChannel = false, isEvent = false, hasHalves = false;
     for (const Program &program : system.components) {
@@ -157,7 +157,7 @@ std::string LetterCollector::whyEntangled() const {
 }
 
 /// Returns the relevant accesses that the other threads make in a step. The variable identifies who accesses it,
-/// because whyEntangled() has rejected partners that share a written variable within one step.
+/// because whyStepsInseparable() has rejected partners that share a written variable within one step.
 LetterCollector::Accesses LetterCollector::accessesOfOthers(const ObservedStep &step) const {
   std::vector<VariableId> theirs;
   for (auto mover : step.movers)
@@ -306,7 +306,7 @@ void LetterCollector::addDraft(uint32_t stepNumber) {
     draft.kind = ThreadLetter::Kind::Skip;
   }
   Draft &kept = drafts.try_emplace({name, draft.action.label, draft.action.kind, accesses}, draft).first->second;
-  kept.isEarly |= step.isEarly;
+  kept.isEnabledAtStart |= step.isEnabledAtStart;
   kept.steps.push_back(stepNumber);
 }
 
@@ -389,8 +389,8 @@ void LetterCollector::findUnanswered() {
   for (auto [rule, writes] : ends)
     if (ownRules.contains(rule) && takesPartIn(result.system.components.back(), rule) &&
         !ends.contains({rule, !writes}))
-      result.unanswered.push_back(labels.plain(rule));
-  labels.sortUnique(result.unanswered);
+      result.partnerlessActions.push_back(labels.plain(rule));
+  labels.sortUnique(result.partnerlessActions);
 }
 
 /// Replaces each other thread by a passive holder of its variables. Returns a component, as yet without steps, that has
@@ -418,7 +418,7 @@ Program LetterCollector::replaceOthers() {
 Lowered<ThreadWithEnvironment> LetterCollector::run() {
   using Kind = ThreadLetter::Kind;
   findOwnParts();
-  if (std::string why = whyEntangled(); !why.empty())
+  if (std::string why = whyStepsInseparable(); !why.empty())
     return LoweringFailure{Budget::Limit::States, why};
   findUsedCells();
   for (uint32_t step = 0; step < survey.steps.size(); ++step)
@@ -430,7 +430,7 @@ Lowered<ThreadWithEnvironment> LetterCollector::run() {
   // Make the start silent only if it can happen in the initial state, and its step does nothing else.
   bool startsEarly = all_of(make_second_range(drafts), [](const Draft &draft) {
     return draft.kind != Kind::Start ||
-           (draft.isEarly && draft.parts.size() == 1 && draft.action.label == LabelTable::Tau);
+           (draft.isEnabledAtStart && draft.parts.size() == 1 && draft.action.label == LabelTable::Tau);
   });
   DenseMap<LabelId, Kind> kinds;
   for (const auto &[key, draft] : drafts) {

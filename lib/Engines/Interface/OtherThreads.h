@@ -29,7 +29,7 @@ struct ThreadLetter {
     Skip, ///< Stands for all other steps, if an invariant with `old` can observe them.
   };
   Kind kind = Kind::Access;
-  LabelId label = LabelTable::Tau; ///< The letter's label; tau for a start that needs no preparation.
+  LabelId label = LabelTable::Tau;    ///< The letter's label; tau for a start that needs no preparation.
   std::vector<LabelId> parts = {};    ///< The letter's action and each of its reads and writes, as separate labels.
   std::vector<LabelId> accesses = {}; ///< The labels of only its reads and writes.
   std::vector<uint32_t> steps = {};   ///< The steps of the survey that the letter stands for.
@@ -49,11 +49,11 @@ struct ThreadWithEnvironment {
   std::vector<ThreadLetter> letters = {};
   llvm::BitVector isOwn = {}; ///< Marks the thread, the threads that it starts, and the buffers that only they use.
   /// The actions at which the thread would wait forever, since no run has a partner.
-  std::vector<LabelId> unanswered = {};
+  std::vector<LabelId> partnerlessActions = {};
 };
 
 /// Returns a bit for each leaf, set for `thread` and the threads that it starts, directly or transitively.
-llvm::BitVector familyOf(uint32_t thread, const SystemModel &whole);
+llvm::BitVector threadAndDescendants(uint32_t thread, const SystemModel &whole);
 
 /// Returns true if some run starts the leaf with this index.
 bool isEverStarted(const SystemSurvey &survey, uint32_t thread);

@@ -65,8 +65,8 @@ static void addOutsideUses(const ComponentModel &other, const Model &model, Outs
     (s.kind == Kind::Enqueue ? use.sends : s.kind == Kind::Dequeue ? use.receives : use.clears) = true;
   };
   auto dropCondition = [&](const ir::Expr &e) {
-    if (e.variable && e.variable->storage == ir::Storage::Shared && (e.variable->isCond || e.variable->waiters))
-      uses.erase(std::string(e.variable->isCond ? e.variable->name : e.variable->waiters->name));
+    if (e.variable && e.variable->storage == ir::Storage::Shared && (e.variable->isCond || e.variable->builtinCond))
+      uses.erase(std::string(e.variable->isCond ? e.variable->name : e.variable->builtinCond->name));
   };
   walk(*other.checked, {noteQueue, dropCondition, /*entersCalls=*/true});
 }
@@ -84,7 +84,8 @@ std::vector<const ComponentModel *> outsideUsersOf(const SystemModel &part, cons
   std::set<std::string> own = sharedNamesOf(part);
   auto isOwn = [&](const VariableModel &variable) { return own.contains(variable.written.root); };
   std::vector<const SystemLeaf *> partners;
-  for (const Neighborhood &place : own.empty() ? std::vector<Neighborhood>() : neighborhoodsOf(part.name, model))
+  for (const InstanceContext &place :
+       own.empty() ? std::vector<InstanceContext>() : instanceContextsOf(part.name, model))
     append_range(partners, place.partners);
   std::vector<const ComponentModel *> users;
   for (const ComponentModel &other : model.components) {

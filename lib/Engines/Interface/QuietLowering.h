@@ -10,12 +10,13 @@ namespace tenon {
 /// A lowering for an attempt that the user has not asked for. It reports nothing, and can have limits of its own.
 struct QuietLowering {
   explicit QuietLowering(Lowering &outer)
-      : unheard(outer.theDiagnostics().sourceManager()), lowering(outer.theModel(), unheard, limits, outer.language()) {
+      : discardedDiagnostics(outer.theDiagnostics().sourceManager()),
+        lowering(outer.theModel(), discardedDiagnostics, limits, outer.language()) {
     limits.inherit(outer.theBudget());
   }
 
   Budget limits;
-  DiagnosticEngine unheard;
+  DiagnosticEngine discardedDiagnostics;
   Lowering lowering;
 };
 

@@ -26,7 +26,7 @@ public:
   ActionUsers(SystemModel flattened, const Model &model) : system(std::move(flattened)), model(model) {}
 
   /// Adds to `shared` those of the instance's `labels` in which a leaf outside the instance takes part.
-  LoweredInPlace addShared(const ComponentCopy &copy, ArrayRef<LabelId> labels, Lowering &lowering,
+  LoweredInPlace addShared(const ComponentOccurrence &copy, ArrayRef<LabelId> labels, Lowering &lowering,
                            DenseSet<LabelId> &shared);
 
   const SystemModel system;
@@ -113,7 +113,7 @@ bool ActionUsers::isUsedBy(const DenseSet<const SystemLeaf *> &leaves, ArrayRef<
   });
 }
 
-LoweredInPlace ActionUsers::addShared(const ComponentCopy &copy, ArrayRef<LabelId> labels, Lowering &lowering,
+LoweredInPlace ActionUsers::addShared(const ComponentOccurrence &copy, ArrayRef<LabelId> labels, Lowering &lowering,
                                       DenseSet<LabelId> &shared) {
   if (LoweredInPlace found = findUsers(lowering); !found)
     return found;
@@ -194,17 +194,17 @@ Lowered<DenseSet<LabelId>> sharedActions(Lowering &lowering, const DefinitionRef
   DenseSet<LabelId> shared, sharedByVariants, sharedFurtherOut;
   bool isPart = false;
   for (ActionUsers *users : known.containing.lookup(name))
-    for (const ComponentCopy &copy : occurrencesIn(users->system, name, model)) {
-      bool ignoresNesting = users->system.isFlat || (isMayMust && model.findSystem(users->system.name));
+    for (const ComponentOccurrence &copy : occurrencesIn(users->system, name, model)) {
+      bool ignoresNesting = users->system.hasProvidersOrBuffers || (isMayMust && model.findSystem(users->system.name));
       bool isDirect = !copy.isNested || ignoresNesting;
-      isPart |= isDirect && copy.isPlain && !neighborhoodOf(copy, users->system, model).partners.empty();
-      DenseSet<LabelId> &found = !isDirect ? sharedFurtherOut : copy.isPlain ? shared : sharedByVariants;
+      isPart |= isDirect && copy.hasNoPrefixOrArgs && !contextOfInstance(copy, users->system, model).partners.empty();
+      DenseSet<LabelId> &found = !isDirect ? sharedFurtherOut : copy.hasNoPrefixOrArgs ? shared : sharedByVariants;
       if (LoweredInPlace added = users->addShared(copy, labels, lowering, found); !added)
         return added.failure();
     }
   if (!isPart) {
     std::shared_ptr<ActionUsers> composite = known.composites.lookup(name);
-    ComponentCopy copy =
+    ComponentOccurrence copy =
         occurrenceInFile(known.file->system, name, composite ? &composite->system : model.findSystem(name));
     if (LoweredInPlace added = known.file->addShared(copy, labels, lowering, shared); !added)
       return added.failure();
@@ -214,7 +214,7 @@ Lowered<DenseSet<LabelId>> sharedActions(Lowering &lowering, const DefinitionRef
     return shared;
   bool seesParts = isMayMust && component.kind == DefinitionKind::Composite;
   if (seesParts)
-    if (LoweredInPlace added = known.file->addShared(ComponentCopy(), labels, lowering, shared); !added)
+    if (LoweredInPlace added = known.file->addShared(ComponentOccurrence(), labels, lowering, shared); !added)
       return added.failure();
   if (!isPart || seesParts)
     shared.insert(sharedFurtherOut.begin(), sharedFurtherOut.end());

@@ -34,7 +34,7 @@ std::optional<SpawnedThreads> findSpawnedThreads(const Model &model, StringRef n
         threads.leaves.push_back(number);
     if (threads.leaves.empty())
       continue;
-    threads.isChosen = !system.empty() || threads.first().definition != name;
+    threads.isNamedByUser = !system.empty() || threads.first().definition != name;
     return threads;
   }
   return std::nullopt;

@@ -21,7 +21,7 @@ static std::string suffixOfScalars(DataType type, ArrayRef<Rational> value) {
   if (std::optional<ContainerMembers> members = membersOfValue(type, value)) {
     suffix = "." + std::to_string(members->all.size());
     for (const ContainerMembers::Member &member : members->all)
-      suffix += suffixOfScalars(type.element(), member.value) + (member.isDoubled ? ".twice" : "");
+      suffix += suffixOfScalars(type.element(), member.value) + (member.isDuplicated ? ".twice" : "");
     return suffix;
   }
   for (auto [scalar, number] : zip(type.scalars(), value))

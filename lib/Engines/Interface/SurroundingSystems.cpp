@@ -17,7 +17,7 @@ namespace tenon {
 /// Returns the systems that contain the definition, each with a bit set for the leaves that belong to its instances.
 static MapVector<const SystemModel *, BitVector> systemsAround(StringRef definition, const Model &model) {
   MapVector<const SystemModel *, BitVector> systems;
-  for (const Neighborhood &place : neighborhoodsOf(definition, model)) {
+  for (const InstanceContext &place : instanceContextsOf(definition, model)) {
     if (place.whole->name == definition)
       continue;
     BitVector &isOwn = systems.try_emplace(place.whole, place.whole->leaves.size()).first->second;
@@ -43,8 +43,8 @@ static std::string whyUnwatched(const SystemModel &whole, Lowering &lowering, co
   const Model &model = lowering.theModel();
   const SystemModel &alone = *model.findSystem(question.componentName(model));
   WatchedNames names(alone, lowering, question);
-  for (ComponentCopy &copy : occurrencesIn(whole, alone.name, model)) {
-    Neighborhood place{&whole, std::move(copy)};
+  for (ComponentOccurrence &copy : occurrencesIn(whole, alone.name, model)) {
+    InstanceContext place{&whole, std::move(copy)};
     std::vector<LabelId> unseen = names.namesLostIn(place);
     copy_if(names.actions(), std::back_inserter(unseen), [&](LabelId action) {
       return !names.isOwn(action) && labelsInSystem(action, place.copy.outside, *model.labels) != std::vector{action};
@@ -57,13 +57,14 @@ static std::string whyUnwatched(const SystemModel &whole, Lowering &lowering, co
   return whyPropertyIsRenamed(whole, lowering, question);
 }
 
-static FaultlessQuestions::Key keyOf(const InterfaceQuestion &question, ConstraintReading reading, const Model &model) {
+static ProvedSafeQuestions::Key keyOf(const InterfaceQuestion &question, ConstraintReading reading,
+                                      const Model &model) {
   return {question.componentName(model).str(), question.propertyName(model).str(), reading};
 }
 
-std::string whyNotFaultless(Lowering &lowering, const InterfaceQuestion &question, ConstraintReading reading) {
+std::string whyNotProvedSafe(Lowering &lowering, const InterfaceQuestion &question, ConstraintReading reading) {
   const Model &model = lowering.theModel();
-  std::set<FaultlessQuestions::Key> &faultless = lowering.memo<FaultlessQuestions>().keys;
+  std::set<ProvedSafeQuestions::Key> &faultless = lowering.memo<ProvedSafeQuestions>().keys;
   if (faultless.contains(keyOf(question, reading, model)))
     return "";
   StringRef definition = question.componentName(model);
@@ -73,13 +74,14 @@ std::string whyNotFaultless(Lowering &lowering, const InterfaceQuestion &questio
   QuietLowering quiet(lowering);
   for (const auto &[whole, isOwn] : systems) {
     Lowered<SystemSurvey> survey = surveyOf(*whole, quiet.lowering, question, reading);
-    if (survey && survey->failing.any())
+    if (survey && survey->failedComponents.any())
       return failsInSystem(*survey, isOwn) ? "it fails in " + whole->name
                                            : whole->name + " fails in another part, which ends its runs";
     if (!survey && !survey.failure().isLimit())
       return whole->name + " has an error";
-    if (!survey || survey->gap)
-      return whole->name + " could not be searched for that: " + (survey ? *survey->gap : survey.failure()).reason;
+    if (!survey || survey->whyIncomplete)
+      return whole->name +
+             " could not be searched for that: " + (survey ? *survey->whyIncomplete : survey.failure()).reason;
     if (std::string why = whyUnwatched(*whole, quiet.lowering, question); !why.empty())
       return why;
   }
@@ -89,7 +91,7 @@ std::string whyNotFaultless(Lowering &lowering, const InterfaceQuestion &questio
 
 std::vector<std::string> systemsWithFailure(Lowering &lowering, const InterfaceQuestion &question,
                                             ConstraintReading reading) {
-  if (lowering.memo<FaultlessQuestions>().keys.contains(keyOf(question, reading, lowering.theModel())))
+  if (lowering.memo<ProvedSafeQuestions>().keys.contains(keyOf(question, reading, lowering.theModel())))
     return {};
   StringRef definition = question.componentName(lowering.theModel());
   QuietLowering quiet(lowering);

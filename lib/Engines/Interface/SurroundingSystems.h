@@ -14,8 +14,8 @@
 
 namespace tenon {
 
-/// A cache, kept by a lowering, of the questions for which whyNotFaultless() has found no problem.
-struct FaultlessQuestions {
+/// A cache, kept by a lowering, of the questions for which whyNotProvedSafe() has found no problem.
+struct ProvedSafeQuestions {
   using Key = std::tuple<std::string, std::string, ConstraintReading>; ///< Component, property and reading.
   std::set<Key> keys;
 };
@@ -23,7 +23,7 @@ struct FaultlessQuestions {
 /// Returns an empty string if a search shows that the question's component fails in no system of the model. The
 /// component must have data. That needs at least one such system, each exposing it under the names that the property
 /// uses, and a complete search of each without any failure. Otherwise returns the reason, as in "it fails in Main".
-std::string whyNotFaultless(Lowering &lowering, const InterfaceQuestion &question, ConstraintReading reading);
+std::string whyNotProvedSafe(Lowering &lowering, const InterfaceQuestion &question, ConstraintReading reading);
 
 /// Returns the names of the systems in which a brief search finds a failure of the component or the property.
 std::vector<std::string> systemsWithFailure(Lowering &lowering, const InterfaceQuestion &question,

@@ -11,7 +11,7 @@ namespace tenon {
 using WordOfStep = function_ref<std::vector<LabelId>(const ObservedStep &, const ThreadLetter *)>;
 
 bool failsInSystem(const SystemSurvey &survey, const BitVector &isOwn) {
-  return survey.failing.back() || survey.failing.anyCommon(isOwn);
+  return survey.failedComponents.back() || survey.failedComponents.anyCommon(isOwn);
 }
 
 /// Returns the labels for each surveyed step, or nullopt for an access that the prefixes exclude.
@@ -53,7 +53,7 @@ static LtsRef runsOverWords(const SystemSurvey &survey, const ThreadWithEnvironm
     }
     builder.add(from, word.empty() ? LabelTable::Tau : word.front(), to);
   }
-  for (auto [state, who] : survey.failures)
+  for (auto [state, who] : survey.failingStates)
     if (who == thread.isOwn.size() || thread.isOwn[who])
       builder.add(state, LabelTable::Tau, ErrorState);
   return std::make_shared<const Lts>(builder.build("runs", LtsBuilder::Keep::Reachable, start));
@@ -75,15 +75,16 @@ LtsRef runsOverLetters(const SystemSurvey &survey, const ThreadWithEnvironment &
 /// Returns the interface's letter for a label, or tau if it has none. `path` is a name of `length` parts, followed by
 /// the values. An interface from predicate abstraction has one letter for all values that it does not distinguish.
 static LabelId letterFor(LabelPath path, size_t length, ArrayRef<Rational> values, const Alphabet &alphabet,
-                         const LetterByCondition &byCondition) {
+                         const LetterByCondition &letterByCondition) {
   for (LabelPath name : {path, path.take_front(length)})
     if (std::optional<LabelId> label = alphabet.table()->find(name); label && alphabet.contains(*label))
       return *label;
-  return byCondition ? byCondition(path.take_front(length), values) : LabelTable::Tau;
+  return letterByCondition ? letterByCondition(path.take_front(length), values) : LabelTable::Tau;
 }
 
 LtsRef runsOverAccesses(const SystemSurvey &survey, const ThreadWithEnvironment &thread, ArrayRef<std::string> prefixes,
-                        const IsolatedNames &names, const Alphabet &alphabet, const LetterByCondition &byCondition) {
+                        const IsolatedNames &names, const Alphabet &alphabet,
+                        const LetterByCondition &letterByCondition) {
   const LabelTable &labels = *survey.system.labels;
   auto actionAlone = [&](const ObservedStep &step) {
     LabelId rule = labels.plain(transitionAt(survey.system, step.movers.front()).action.label);
@@ -97,13 +98,13 @@ LtsRef runsOverAccesses(const SystemSurvey &survey, const ThreadWithEnvironment 
     std::vector<Rational> values;
     for (const DataValue &value : step.message)
       append_range(values, value.elements);
-    return letterFor(joinedPath(name, rest), name.size(), values, alphabet, byCondition);
+    return letterFor(joinedPath(name, rest), name.size(), values, alphabet, letterByCondition);
   };
   auto accessAlone = [&](LabelPath path) {
     std::vector<Rational> values;
     if (std::optional<int64_t> number = path.back().number())
       values.emplace_back(DynamicAPInt(*number));
-    return letterFor(path, path.size() - values.size(), values, alphabet, byCondition);
+    return letterFor(path, path.size() - values.size(), values, alphabet, letterByCondition);
   };
   auto wordOf = [&](const ObservedStep &step, const ThreadLetter *letter) {
     std::vector<LabelId> word{actionAlone(step)};

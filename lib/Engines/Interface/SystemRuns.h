@@ -28,11 +28,11 @@ using IsolatedNames = std::map<LabelId, LabelId>;
 using LetterByCondition = std::function<LabelId(LabelPath name, llvm::ArrayRef<Rational> values)>;
 
 /// Returns the surveyed runs over the alphabet of an interface of the thread's definition. Such an interface also sees
-/// the thread's own actions, and sees a step with several accesses as a sequence of them. `byCondition` is empty if no
-/// letter has a condition.
+/// the thread's own actions, and sees a step with several accesses as a sequence of them. `letterByCondition` is empty
+/// if no letter has a condition.
 LtsRef runsOverAccesses(const SystemSurvey &survey, const ThreadWithEnvironment &thread,
                         llvm::ArrayRef<std::string> prefixes, const IsolatedNames &names, const Alphabet &alphabet,
-                        const LetterByCondition &byCondition);
+                        const LetterByCondition &letterByCondition);
 
 } // namespace tenon
 

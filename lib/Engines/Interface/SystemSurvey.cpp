@@ -63,7 +63,7 @@ private:
 
   Instances &instancesOf(const SystemStep &step);
   uint32_t record(const FiniteStates::Successor &next, ValueRow row);
-  bool isAsAtFirst(const Place &place, ValueRow row) const;
+  bool hasInitialValues(const Place &place, ValueRow row) const;
   std::optional<VariableId> widenRanges(const Place &place, ValueRow row);
   bool isViolated(uint32_t state, ValueRow row);
   bool noteFailures(uint32_t state, ValueRow row);
@@ -182,7 +182,7 @@ uint32_t SystemSurveyor::record(const FiniteStates::Successor &next, ValueRow ro
   return entry->second;
 }
 
-bool SystemSurveyor::isAsAtFirst(const Place &place, ValueRow row) const {
+bool SystemSurveyor::hasInitialValues(const Place &place, ValueRow row) const {
   auto isUnchanged = [&](VariableElement scalar) {
     size_t position = cells.layout.offset(scalar.first) + scalar.second;
     return system.variables[scalar.first].initial && row[position] == firstRow[position];
@@ -235,8 +235,8 @@ bool SystemSurveyor::noteFailures(uint32_t state, ValueRow row) {
   if (failed.empty() ? isViolated(state, row) : system.monitor && place.back() == ErrorLocation)
     failed.push_back(system.components.size());
   for (uint32_t who : failed) {
-    survey.failing.set(who);
-    survey.failures.emplace_back(state, who);
+    survey.failedComponents.set(who);
+    survey.failingStates.emplace_back(state, who);
   }
   return !failed.empty();
 }
@@ -269,7 +269,7 @@ LoweredInPlace SystemSurveyor::run(const std::string &name, const Budget &budget
                              "'" + system.variables[*growing].name + "' takes hundreds of values in " + name};
     if (hasFailed)
       continue;
-    bool isEarly = isAsAtFirst(place, row);
+    bool isEnabledAtStart = hasInitialValues(place, row);
     SmallVector<SystemSurvey::Edge> edges;
     auto visit = [&](const FiniteStates::Successor &next) {
       if (next.step.isCut)
@@ -277,7 +277,7 @@ LoweredInPlace SystemSurveyor::run(const std::string &name, const Budget &budget
       edges.push_back({state, next.state, std::nullopt});
       if (next.step.movers.front().first < system.components.size()) {
         edges.back().step = record(next, row);
-        survey.steps[*edges.back().step].isEarly |= isEarly;
+        survey.steps[*edges.back().step].isEnabledAtStart |= isEnabledAtStart;
       }
     };
     if (uint64_t steps = most; !states.successors(state, steps, visit) || states.size() > most)
@@ -296,7 +296,7 @@ Lowered<SystemSurvey> surveySystem(ProgramSystem system, const std::string &name
   if (!FiniteStates::canEnumerate(system))
     return LoweringFailure{Budget::Limit::States, "the values of " + name + " cannot be listed"};
   SystemSurvey survey{std::move(system)};
-  survey.failing.resize(survey.system.components.size() + 1);
+  survey.failedComponents.resize(survey.system.components.size() + 1);
   // Keep all variables of each cell in the states, because a label shows the whole value even if the steps read only
   // part of it.
   for (const StateCell &cell : survey.cells.all())
@@ -304,7 +304,7 @@ Lowered<SystemSurvey> surveySystem(ProgramSystem system, const std::string &name
       if (!is_contained(survey.system.observed, id))
         survey.system.observed.push_back(id);
   if (LoweredInPlace listed = SystemSurveyor(survey).run(name, budget); !listed)
-    survey.gap = listed.failure();
+    survey.whyIncomplete = listed.failure();
   return survey;
 }
 

@@ -18,7 +18,7 @@ struct ObservedStep {
   bool fails = false;
   /// True if the step can occur while the monitor and all cells have their initial values, except for cells that start
   /// or join threads.
-  bool isEarly = false;
+  bool isEnabledAtStart = false;
 };
 
 struct SystemSurvey {
@@ -26,7 +26,7 @@ struct SystemSurvey {
   StateCells cells{system};
   std::vector<ObservedStep> steps = {};
   std::map<VariableId, SmallDomain> ranges = {}; ///< The observed range of each number with a large domain.
-  llvm::BitVector failing = {};                  ///< The components that reach ERROR. The last bit is for the monitor.
+  llvm::BitVector failedComponents = {};         ///< The components that reach ERROR. The last bit is for the monitor.
 
   struct Edge {
     uint32_t from, to;
@@ -34,10 +34,10 @@ struct SystemSurvey {
   };
   uint32_t stateCount = 0, initialCount = 0; ///< The initial states have the lowest numbers.
   std::vector<Edge> edges = {};
-  /// Each failing state, paired with the index in `failing` of the component that failed.
-  std::vector<std::pair<uint32_t, uint32_t>> failures = {};
+  /// Each failing state, paired with the index in `failedComponents` of the component that failed.
+  std::vector<std::pair<uint32_t, uint32_t>> failingStates = {};
   /// The reason why the search stopped early, if it did. The steps and failures found so far are still real.
-  std::optional<LoweringFailure> gap = {};
+  std::optional<LoweringFailure> whyIncomplete = {};
 
   /// Returns the system's label for the action of a step, including the values of its message.
   LabelId actionOf(const ObservedStep &step) const;

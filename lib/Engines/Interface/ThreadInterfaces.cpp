@@ -46,8 +46,9 @@ private:
   Lowered<SystemSurvey> surveyBriefly();
   std::vector<uint32_t> failingCopies(const SystemSurvey &survey) const;
   bool mayAllowFailure(const InterfaceResult &general, const SystemSurvey &survey, uint32_t copy) const;
-  bool stands(const InterfaceResult &general, const Lowered<SystemSurvey> &survey) const;
-  Results labelled(InterfaceResult general, const Lowered<SystemSurvey> &survey, const Twine &cause = "") const;
+  bool isValidForThreads(const InterfaceResult &general, const Lowered<SystemSurvey> &survey) const;
+  Results withIsolationNotes(InterfaceResult general, const Lowered<SystemSurvey> &survey,
+                             const Twine &cause = "") const;
   Results unknown(const LoweringFailure &failure, const Lowered<SystemSurvey> &survey) const;
   bool needsSystem(const Lowered<SystemSurvey> &survey);
   Results fromSystem(bool mayFallBack);
@@ -85,7 +86,7 @@ std::optional<InterfaceResult> ThreadInterfaceTask::byDefinition(Lowering &withi
 std::optional<InterfaceResult> ThreadInterfaceTask::byDefinitionQuietly(bool mayDiverge) {
   constexpr double SecondsForPredicates = 5;
   QuietLowering quiet(lowering);
-  quiet.lowering.memo<FaultlessQuestions>() = lowering.memo<FaultlessQuestions>();
+  quiet.lowering.memo<ProvedSafeQuestions>() = lowering.memo<ProvedSafeQuestions>();
   if (mayDiverge && !whyInfinite(alone.system()).empty())
     quiet.limits.limitTo(SecondsForPredicates);
   return byDefinition(quiet.lowering);
@@ -100,11 +101,11 @@ Lowered<SystemSurvey> ThreadInterfaceTask::surveyBriefly() {
 /// Returns the instances of the definition, spawned or composed, that fail in the survey. A failure of the property or
 /// of a thread that the instance starts counts too.
 std::vector<uint32_t> ThreadInterfaceTask::failingCopies(const SystemSurvey &survey) const {
-  std::vector<uint32_t> failing;
+  std::vector<uint32_t> failedComponents;
   for (auto [number, leaf] : enumerate(whole.leaves))
-    if (leaf.definition == definition && failsInSystem(survey, familyOf(number, whole)))
-      failing.push_back(number);
-  return failing;
+    if (leaf.definition == definition && failsInSystem(survey, threadAndDescendants(number, whole)))
+      failedComponents.push_back(number);
+  return failedComponents;
 }
 
 /// Returns true if the interface may allow a run of the system in which this instance fails.
@@ -114,7 +115,7 @@ bool ThreadInterfaceTask::mayAllowFailure(const InterfaceResult &general, const 
   if (!thread || !general.automaton)
     return true;
   LtsRef runs = runsOverAccesses(survey, *thread, options.alphabet, alone.namesOf(copy), general.automaton->alphabet(),
-                                 general.byCondition);
+                                 general.letterByCondition);
   WordSearch search = findWronglyAllowed(*runs, *general.automaton, budget);
   return search.word || search.limit != Budget::Limit::None;
 }
@@ -129,7 +130,7 @@ static bool hasCompoundLetter(const Alphabet &alphabet, const OutsideUses &uses)
 }
 
 /// Returns true if the answer for the isolated definition is also valid for the threads that the system spawns.
-bool ThreadInterfaceTask::stands(const InterfaceResult &general, const Lowered<SystemSurvey> &survey) const {
+bool ThreadInterfaceTask::isValidForThreads(const InterfaceResult &general, const Lowered<SystemSurvey> &survey) const {
   const InterfaceEvidence &found = general.evidence;
   // The run to ERROR may need an argument that the system never passes.
   if (!given && found.verdict == Verdict::Violated)
@@ -142,17 +143,18 @@ bool ThreadInterfaceTask::stands(const InterfaceResult &general, const Lowered<S
 }
 
 /// Returns the answer for the isolated definition, with notes that it is not about the spawned threads.
-ThreadInterfaceTask::Results ThreadInterfaceTask::labelled(InterfaceResult general, const Lowered<SystemSurvey> &survey,
-                                                           const Twine &cause) const {
+ThreadInterfaceTask::Results ThreadInterfaceTask::withIsolationNotes(InterfaceResult general,
+                                                                     const Lowered<SystemSurvey> &survey,
+                                                                     const Twine &cause) const {
   InterfaceEvidence &found = general.evidence;
   if (alone.hasOtherConstants())
     weakenForOtherConstants(found, definition, lowering);
   found.notes.push_back((definition + " is taken by itself, and not as " + whole.name + " starts it" + cause).str());
   if (found.verdict == Verdict::Holds && survey && !failingCopies(*survey).empty())
     found.notes.push_back("it fails in " + whole.name + optionAdvice("; --system asks about its threads there"));
-  else if (found.verdict == Verdict::Holds && survey && survey->failing.any())
+  else if (found.verdict == Verdict::Holds && survey && survey->failedComponents.any())
     found.notes.push_back(whole.name + " fails in another part");
-  if (found.report && found.report->safe && (!survey || survey->gap))
+  if (found.report && found.report->safe && (!survey || survey->whyIncomplete))
     found.notes.push_back("it was not tested on all runs of " + whole.name + ", which may do what it does not cover");
   return {{definition, std::move(found)}};
 }
@@ -171,37 +173,40 @@ ThreadInterfaceTask::Results ThreadInterfaceTask::unknown(const LoweringFailure 
 
 ThreadInterfaceTask::Results ThreadInterfaceTask::fromSystem(bool mayFallBack) {
   Lowered<SystemSurvey> survey = surveyForThreads(threads, lowering, question, options.reading);
-  auto [all, isFinal, isConfined] = survey ? interfacesInSystem(threads, *survey, lowering, question, options, given)
-                                           : InterfacesInSystem{survey.failure()};
-  if (!mayFallBack || isFinal || (!all && !all.failure().hasTooManyStates()))
+  auto [all, forbidsFallback, usesSurveyedRanges] =
+      survey ? interfacesInSystem(threads, *survey, lowering, question, options, given)
+             : InterfacesInSystem{survey.failure()};
+  if (!mayFallBack || forbidsFallback || (!all && !all.failure().hasTooManyStates()))
     return all ? std::move(*all) : unknown(all.failure(), survey);
   if (!all) {
     std::optional<InterfaceResult> general = byDefinition(lowering);
     if (!general)
       return {};
-    return stands(*general, survey) ? labelled(std::move(*general), survey, ", because " + all.failure().reason)
-                                    : unknown(all.failure(), survey);
+    return isValidForThreads(*general, survey)
+               ? withIsolationNotes(std::move(*general), survey, ", because " + all.failure().reason)
+               : unknown(all.failure(), survey);
   }
   // Try the isolated definition, which may have an interface although its threads have none: its environment can refuse
   // its actions, and predicate abstraction needs no ranges.
   bool mayHold = hasVerdict(*all, Verdict::Violated)
                      ? !alone.hasOtherConstants()
                      : hasVerdict(*all, Verdict::Unknown) && (given || !whyInfinite(alone.system()).empty());
-  std::optional<InterfaceResult> general = mayHold ? byDefinitionQuietly(isConfined || given) : std::nullopt;
+  std::optional<InterfaceResult> general = mayHold ? byDefinitionQuietly(usesSurveyedRanges || given) : std::nullopt;
   Verdict verdict = general ? general->evidence.verdict : Verdict::Unknown;
-  if (verdict != Verdict::Unknown && verdict != asOneAnswer(*all).verdict && stands(*general, survey))
-    return labelled(std::move(*general), survey);
+  if (verdict != Verdict::Unknown && verdict != mergeThreadInterfaces(*all).verdict &&
+      isValidForThreads(*general, survey))
+    return withIsolationNotes(std::move(*general), survey);
   return std::move(*all);
 }
 
 /// Returns true if the isolated definition has no interface that is valid for its threads.
 bool ThreadInterfaceTask::needsSystem(const Lowered<SystemSurvey> &survey) {
   std::optional<InterfaceResult> general = byDefinitionQuietly(/*mayDiverge=*/true);
-  return general && (general->evidence.verdict != Verdict::Holds || !stands(*general, survey));
+  return general && (general->evidence.verdict != Verdict::Holds || !isValidForThreads(*general, survey));
 }
 
 ThreadInterfaceTask::Results ThreadInterfaceTask::run() {
-  if (threads.isChosen || !alone.isQuestionApplicable(options.reading))
+  if (threads.isNamedByUser || !alone.isQuestionApplicable(options.reading))
     return fromSystem(/*mayFallBack=*/false);
   if (options.method == InterfaceOptions::Method::MayMust ? alone.hasOtherConstants() : alone.isConstrainedBySystem())
     return fromSystem(/*mayFallBack=*/true);
@@ -212,31 +217,32 @@ ThreadInterfaceTask::Results ThreadInterfaceTask::run() {
   std::optional<InterfaceResult> general = byDefinition(lowering);
   if (!general)
     return {};
-  if (!stands(*general, survey))
+  if (!isValidForThreads(*general, survey))
     return fromSystem(/*mayFallBack=*/false);
   // The threads may have an interface where their definition has none, as when a parent prepares them.
   if (!given && general->evidence.verdict != Verdict::Holds && survey &&
-      (!survey->gap || failingCopies(*survey).empty()))
-    if (Results all = fromSystem(/*mayFallBack=*/false); all.empty() || asOneAnswer(all).verdict == Verdict::Holds)
+      (!survey->whyIncomplete || failingCopies(*survey).empty()))
+    if (Results all = fromSystem(/*mayFallBack=*/false);
+        all.empty() || mergeThreadInterfaces(all).verdict == Verdict::Holds)
       return all;
-  return labelled(std::move(*general), survey);
+  return withIsolationNotes(std::move(*general), survey);
 }
 
 std::vector<ThreadInterface> interfacesOfThreads(const SpawnedThreads &threads, Lowering &lowering,
                                                  const InterfaceQuestion &question, const InterfaceOptions &options,
                                                  const GivenInterfaces &given) {
   std::vector<ThreadInterface> all = ThreadInterfaceTask(threads, lowering, question, options, given).run();
-  if (threads.isChosen || all.empty())
+  if (threads.isNamedByUser || all.empty())
     return all;
   // Check the instances in the other systems too, but report them only if the answer does not hold there.
   const std::string &definition = threads.first().definition;
   for (const SystemModel *system : systemsOfFile(lowering)) {
     auto isComposedHere = [&](const DefinitionUse &use) { return use.system == system->name && !use.isSpawned; };
-    if (system == threads.system || asOneAnswer(all).verdict != Verdict::Holds)
+    if (system == threads.system || mergeThreadInterfaces(all).verdict != Verdict::Holds)
       continue;
     std::vector<ThreadInterface> more;
     if (std::optional<SpawnedThreads> others = findSpawnedThreads(lowering.theModel(), definition, system->name)) {
-      others->isChosen = false;
+      others->isNamedByUser = false;
       more = ThreadInterfaceTask(*others, lowering, question, options, given).run();
     } else if (none_of(usesOfDefinition(definition, lowering), isComposedHere)) {
       continue;
@@ -254,7 +260,7 @@ std::vector<ThreadInterface> interfacesOfThreads(const SpawnedThreads &threads, 
   return all;
 }
 
-InterfaceEvidence asOneAnswer(ArrayRef<ThreadInterface> all) {
+InterfaceEvidence mergeThreadInterfaces(ArrayRef<ThreadInterface> all) {
   auto badness = [](const ThreadInterface &one) {
     const InterfaceEvidence &found = one.evidence;
     return std::tuple(found.certified == false, found.verdict == Verdict::Violated, found.verdict == Verdict::Unknown,

@@ -29,7 +29,7 @@ public:
       : threads(threads), survey(survey), lowering(lowering), question(question), options(options) {}
   Lowered<std::vector<ThreadInterface>> run(const GivenInterfaces &given);
 
-  bool isFinal = false, isConfined = false; ///< These have the same meaning as in InterfacesInSystem.
+  bool forbidsFallback = false, usesSurveyedRanges = false; ///< These have the same meaning as in InterfacesInSystem.
 
 private:
   Lowered<std::vector<OpenThread>> openThreads();
@@ -72,9 +72,9 @@ static DenseSet<LabelId> rulesOfActors(const ProgramSystem &system, const System
 static void disarmProperties(ProgramSystem &system, const SystemModel &whole, StringRef definition,
                              const Model &model) {
   DenseSet<LabelId> ofActors = rulesOfActors(system, whole, model);
-  std::vector<ComponentCopy> copies = occurrencesIn(whole, definition, model);
+  std::vector<ComponentOccurrence> copies = occurrencesIn(whole, definition, model);
   for (auto [leaf, program] : zip(whole.leaves, system.components)) {
-    auto hasLeaf = [own = &leaf](const ComponentCopy &copy) { return copy.leaves.contains(own); };
+    auto hasLeaf = [own = &leaf](const ComponentOccurrence &copy) { return copy.leaves.contains(own); };
     if (!isWatcher(leaf, model) || any_of(copies, hasLeaf))
       continue;
     erase_if(program.events, [&](LabelId rule) { return ofActors.contains(rule); });
@@ -184,7 +184,7 @@ Lowered<std::vector<OpenThread>> ThreadJudge::openThreads() {
     auto hasPrefix = [&](LabelId label) { return hasListedPrefix(label, prefix, *model.labels); };
     auto hasLetter = [&](const OpenThread &thread) {
       return any_of(thread.visible, hasPrefix) ||
-             any_of(thread.compounds, [&](const auto &letter) { return any_of(letter.second, hasPrefix); });
+             any_of(thread.compoundLetters, [&](const auto &letter) { return any_of(letter.second, hasPrefix); });
     };
     if (none_of(all, hasLetter))
       return notInSystem("no step of the other threads that concerns " + definition + " begins with '" + prefix + "'");
@@ -251,13 +251,13 @@ std::string ThreadJudge::whyUnconfirmed(const OpenThread &thread, const Lts &int
 }
 
 static bool forbidsEachStart(const OpenThread &thread, const Lts &interface, const Budget &budget) {
-  if (thread.starts.empty())
+  if (thread.startLetters.empty())
     return false;
   // Redirect each start to ERROR. The interface is safe, so it can allow no other path to ERROR.
   const Alphabet &alphabet = thread.lts->alphabet();
   LtsBuilder marked(alphabet);
   marked.copy(*thread.lts, [&](StateId, const Transition &edge) {
-    return is_contained(thread.starts, alphabet.label(edge.action)) ? ErrorState : edge.target;
+    return is_contained(thread.startLetters, alphabet.label(edge.action)) ? ErrorState : edge.target;
   });
   return !findWronglyAllowed(marked.build(thread.name), interface, budget).word;
 }
@@ -269,7 +269,7 @@ void ThreadJudge::refuteEachStart(InterfaceEvidence &found, const OpenThread &th
   starting.copy(interface);
   StateId started = starting.addState();
   for (Action letter : interface.alphabet().actions())
-    if (is_contained(thread.starts, interface.alphabet().label(letter)))
+    if (is_contained(thread.startLetters, interface.alphabet().label(letter)))
       for (StateId state : seq(interface.stateCount()))
         starting.addAction(state, letter, started);
   Lts withStarts = starting.build(interface.name());
@@ -318,7 +318,7 @@ std::optional<InterfaceEvidence> ThreadJudge::judge(const OpenThread &thread, co
     refuteEachStart(found, thread, *judged->automaton);
   else if (found.report->safe && any_of(thread.failingRuns, std::mem_fn(&Lts::hasError)))
     found.notes.push_back(whole.name + " does not keep to it");
-  else if (found.report->safe && survey.failing.any())
+  else if (found.report->safe && survey.failedComponents.any())
     found.notes.push_back(whole.name + (thread.failingRuns.empty() ? " fails in another part, which ends its runs"
                                                                    : " fails through an access that is left out"));
   return found;
@@ -327,7 +327,7 @@ std::optional<InterfaceEvidence> ThreadJudge::judge(const OpenThread &thread, co
 /// Corrects the evidence for escapes (steps that leave the surveyed values), which were treated as ERROR but are not
 /// faults. Only a run to a real ERROR refutes safety, and a safe interface may forbid too much.
 void ThreadJudge::discountEscapes(InterfaceEvidence &found, OpenThread thread, const Lts *interface) {
-  if (!thread.withoutEscapes || !found.report || (!interface && thread.ownFailure))
+  if (!thread.withoutEscapes || !found.report || (!interface && thread.internalFailure))
     return;
   if (found.report->safe) {
     if (found.verdict == Verdict::Holds) {
@@ -356,11 +356,12 @@ Lowered<std::vector<ThreadInterface>> ThreadJudge::run(const GivenInterfaces &gi
     if (given && !interface)
       return std::nullopt;
     auto hasCompound = [&](auto isMeant) {
-      return any_of(thread.compounds, [&](const auto &letter) { return isMeant(model.labels->text(letter.first)); });
+      return any_of(thread.compoundLetters,
+                    [&](const auto &letter) { return isMeant(model.labels->text(letter.first)); });
     };
     if (interface) {
-      isFinal |= (thread.name != definition && interface->name() == name) ||
-                 hasCompound([&](StringRef letter) { return interface->alphabet().find(letter).has_value(); });
+      forbidsFallback |= (thread.name != definition && interface->name() == name) ||
+                         hasCompound([&](StringRef letter) { return interface->alphabet().find(letter).has_value(); });
       if (std::string why = whyForeign(thread, *interface); !why.empty())
         return notInSystem(why);
     }
@@ -370,14 +371,14 @@ Lowered<std::vector<ThreadInterface>> ThreadJudge::run(const GivenInterfaces &gi
     if (!found)
       return std::nullopt;
     discountEscapes(*found, thread, interface.get());
-    isConfined |= thread.withoutEscapes != nullptr;
+    usesSurveyedRanges |= thread.withoutEscapes != nullptr;
     // The isolated definition could still differ: its environment can refuse its actions, and treats a compound letter
     // as a sequence of accesses.
-    isFinal |=
-        !interface && thread.ownFailure && options.alphabet.empty() && threads.first().component->alphabet.empty();
+    forbidsFallback |=
+        !interface && thread.internalFailure && options.alphabet.empty() && threads.first().component->alphabet.empty();
     if (found->report && found->report->allowed)
-      isFinal |= !options.alphabet.empty() ||
-                 !hasCompound([&](StringRef letter) { return is_contained(*found->report->allowed, letter); });
+      forbidsFallback |= !options.alphabet.empty() ||
+                         !hasCompound([&](StringRef letter) { return is_contained(*found->report->allowed, letter); });
     results.push_back({thread.name, std::move(*found)});
   }
   return results;
@@ -386,11 +387,11 @@ Lowered<std::vector<ThreadInterface>> ThreadJudge::run(const GivenInterfaces &gi
 InterfacesInSystem interfacesInSystem(const SpawnedThreads &threads, const SystemSurvey &survey, Lowering &lowering,
                                       const InterfaceQuestion &question, const InterfaceOptions &options,
                                       const GivenInterfaces &given) {
-  if (survey.gap)
-    return {*survey.gap};
+  if (survey.whyIncomplete)
+    return {*survey.whyIncomplete};
   ThreadJudge judge(threads, survey, lowering, question, options);
   Lowered<std::vector<ThreadInterface>> all = judge.run(given);
-  return {std::move(all), judge.isFinal, judge.isConfined};
+  return {std::move(all), judge.forbidsFallback, judge.usesSurveyedRanges};
 }
 
 } // namespace tenon

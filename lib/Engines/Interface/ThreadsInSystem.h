@@ -33,8 +33,8 @@ struct InterfacesInSystem {
   Lowered<std::vector<ThreadInterface>> all = {};
   /// True if no answer for the isolated definition may replace this one: a given interface is written for the threads,
   /// or they have a fault that the definition's environment cannot prevent either.
-  bool isFinal = false;
-  bool isConfined = false; ///< True if a thread was explored only within the values that it has in the system.
+  bool forbidsFallback = false;
+  bool usesSurveyedRanges = false; ///< True if a thread was explored only within the values that it has in the system.
 };
 
 /// Like interfacesOfThreads(), but never falls back on the definition in isolation.

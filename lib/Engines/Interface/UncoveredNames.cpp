@@ -101,7 +101,7 @@ static std::array<LabelId, 3> labelsOfBuffer(const SystemLeaf &buffer, const Mod
 
 /// Returns true if `buffer` corresponds to the subject's buffer `own` in this instance. A buffer is renamed along with
 /// its first user, which may be a partner outside the instance.
-static bool isSameBuffer(const SystemLeaf &own, const SystemLeaf &buffer, const ComponentCopy &copy,
+static bool isSameBuffer(const SystemLeaf &own, const SystemLeaf &buffer, const ComponentOccurrence &copy,
                          const Model &model) {
   LabelTable &labels = *model.labels;
   for (auto [ownLabel, label] : zip(labelsOfBuffer(own, model), labelsOfBuffer(buffer, model))) {
@@ -123,7 +123,7 @@ static bool isSameBuffer(const SystemLeaf &own, const SystemLeaf &buffer, const 
 }
 
 /// Returns the partners of an instance, and the system's buffers that the isolated subject does not have.
-static Leaves leavesOutside(const Neighborhood &place, const SystemModel &subject, const Model &model) {
+static Leaves leavesOutside(const InstanceContext &place, const SystemModel &subject, const Model &model) {
   Leaves buffers;
   append_range(buffers, make_pointer_range(make_filter_range(place.whole->leaves, isBufferLeaf)));
   for (const SystemLeaf &own : make_filter_range(subject.leaves, isBufferLeaf)) {
@@ -173,7 +173,7 @@ static bool meetAsNamesakes(const NameUses &one, const NameUses &other) {
 
 /// Returns true if several components that clear a buffer may synchronize in the isolated subject but not in the
 /// system, or vice versa. That depends on the final name of the clear action, and on its other users.
-static bool mayChangeClearing(const NameUses &own, const NameUses &others, const ComponentCopy &copy) {
+static bool mayChangeClearing(const NameUses &own, const NameUses &others, const ComponentOccurrence &copy) {
   auto relabels = [](const LabelOperation *operation) { return operation->kind == LabelOperation::Kind::Relabel; };
   return own.isClearing && own.hasSeveralActors &&
          (others.hasBuffer || others.firstEnd || (others.isClearing && !own.hasBuffer) ||
@@ -181,7 +181,7 @@ static bool mayChangeClearing(const NameUses &own, const NameUses &others, const
 }
 
 static Lowered<std::vector<LabelId>> joinedAt(const UsesByName &own, const SystemModel &subject,
-                                              const Neighborhood &place, Lowering &lowering) {
+                                              const InstanceContext &place, Lowering &lowering) {
   const Model &model = lowering.theModel();
   Leaves outside = leavesOutside(place, subject, model);
   if (none_of(make_second_range(own), dependsOnProcesses))
@@ -207,10 +207,11 @@ static Lowered<std::vector<LabelId>> joinedAt(const UsesByName &own, const Syste
   return joined;
 }
 
-static std::vector<Neighborhood> placesOf(const SystemModel &subject, const SystemModel &file, const Model &model) {
-  std::vector<Neighborhood> places = neighborhoodsOf(subject.name, model);
-  if (none_of(places, [](const Neighborhood &place) { return place.copy.isPlain && !place.partners.empty(); }))
-    places.push_back(neighborhoodOf(occurrenceInFile(file, subject.name, &subject), file, model));
+static std::vector<InstanceContext> placesOf(const SystemModel &subject, const SystemModel &file, const Model &model) {
+  std::vector<InstanceContext> places = instanceContextsOf(subject.name, model);
+  if (none_of(places,
+              [](const InstanceContext &place) { return place.copy.hasNoPrefixOrArgs && !place.partners.empty(); }))
+    places.push_back(contextOfInstance(occurrenceInFile(file, subject.name, &subject), file, model));
   return places;
 }
 
@@ -233,8 +234,8 @@ static Lowered<UncoveredNames> joinedInModel(const InterfaceQuestion &question, 
 
   UncoveredNames result;
   SystemModel file = leavesOfFile(model);
-  for (const Neighborhood &place : placesOf(subject, file, model))
-    for (auto [own, found] : {std::pair(&*alone, &result.inSubject), {&watched, &result.inProperty}}) {
+  for (const InstanceContext &place : placesOf(subject, file, model))
+    for (auto [own, found] : {std::pair(&*alone, &result.nameInSubject), {&watched, &result.nameInProperty}}) {
       Lowered<std::vector<LabelId>> joined = joinedAt(*own, subject, place, lowering);
       if (!joined)
         return joined.failure();

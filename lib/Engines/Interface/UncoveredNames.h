@@ -15,8 +15,8 @@ namespace tenon {
 
 /// Channels, operations or actions that the model uses in a way that no environment can.
 struct UncoveredNames {
-  std::optional<LabelId> inSubject;  ///< A name that gives the subject steps which it lacks in isolation.
-  std::optional<LabelId> inProperty; ///< A name that the property observes without the subject taking part.
+  std::optional<LabelId> nameInSubject;  ///< A name that gives the subject steps which it lacks in isolation.
+  std::optional<LabelId> nameInProperty; ///< A name that the property observes without the subject taking part.
 };
 
 /// Finds such names in each composition and `spawn` that contains the subject or, if there is none, in the rest of the

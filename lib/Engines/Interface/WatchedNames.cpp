@@ -37,7 +37,7 @@ Lowered<std::vector<LabelId>> actionsOfProperty(const InterfaceQuestion &questio
 }
 
 /// Match by position, because a system numbers all threads of one definition together.
-const SystemLeaf *counterpartOf(const SystemLeaf &general, const SystemModel &alone, const Neighborhood &place) {
+const SystemLeaf *counterpartOf(const SystemLeaf &general, const SystemModel &alone, const InstanceContext &place) {
   auto isAlike = [&](const SystemLeaf &leaf) { return leaf.definition == general.definition; };
   ptrdiff_t earlier = std::count_if(alone.leaves.data(), &general, isAlike);
   for (const SystemLeaf &leaf : place.whole->leaves)
@@ -74,17 +74,17 @@ static std::vector<std::pair<LabelId, LabelId>> namesAtAllLevels(const SystemLea
       for (LabelId name : way)
         names.emplace_back(label, name);
     };
-    followLabel(label, leaf, labels, note);
+    traceLabelRenaming(label, leaf, labels, note);
     if (lowering.theModel().findChannel(label))
       for (const ExtendedLabel &message : extendedLabelsOf(label, leaf, labels))
-        followLabel(labels.extended(label, message.parts), leaf, labels, note);
+        traceLabelRenaming(labels.extended(label, message.parts), leaf, labels, note);
   }
   return names;
 }
 
 WatchedNames::WatchedNames(const SystemModel &alone, Lowering &lowering, const InterfaceQuestion &question)
     : alone(alone), lowering(lowering), question(question),
-      watched(actionsOfProperty(question, alone, lowering).value_or(std::vector<LabelId>())) {}
+      propertyActions(actionsOfProperty(question, alone, lowering).value_or(std::vector<LabelId>())) {}
 
 bool WatchedNames::isOwn(LabelId action) const {
   // Only a channel, an operation or a step with arguments covers longer labels. A plain `door` does not cover
@@ -99,7 +99,7 @@ bool WatchedNames::isOwn(LabelId action) const {
 }
 
 /// The names at all levels count, because a property can be composed at any level of a system.
-std::vector<LabelId> WatchedNames::namesGivenTo(const Neighborhood &place) const {
+std::vector<LabelId> WatchedNames::namesAddedIn(const InstanceContext &place) const {
   DenseSet<std::pair<LabelId, LabelId>> namedAlone;
   for (const SystemLeaf &leaf : alone.leaves)
     for (std::pair<LabelId, LabelId> named : namesAtAllLevels(leaf, lowering))
@@ -113,7 +113,7 @@ std::vector<LabelId> WatchedNames::namesGivenTo(const Neighborhood &place) const
 }
 
 /// Returns true if the system contains the property as a part, and renames its `action` to an action of the instance.
-bool WatchedNames::meetsCopyAsPart(LabelId action, const Neighborhood &place) const {
+bool WatchedNames::isRenamedToInstance(LabelId action, const InstanceContext &place) const {
   for (const SystemLeaf &part : place.whole->leaves) {
     if (part.definition != question.propertyName(model) || place.copy.leaves.contains(&part))
       continue;
@@ -125,30 +125,31 @@ bool WatchedNames::meetsCopyAsPart(LabelId action, const Neighborhood &place) co
   return false;
 }
 
-std::vector<LabelId> WatchedNames::actionsGainedIn(const Neighborhood &place) const {
-  if (watched.empty())
+std::vector<LabelId> WatchedNames::actionsGainedIn(const InstanceContext &place) const {
+  if (propertyActions.empty())
     return {};
-  std::vector<LabelId> given = namesGivenTo(place), gained;
-  for (LabelId action : watched)
-    if (mayBeAmong(action, given, labels) || (meetsCopyAsPart(action, place) && !isOwn(action)))
+  std::vector<LabelId> given = namesAddedIn(place), gained;
+  for (LabelId action : propertyActions)
+    if (mayBeAmong(action, given, labels) || (isRenamedToInstance(action, place) && !isOwn(action)))
       gained.push_back(action);
   return gained;
 }
 
-std::vector<LabelId> WatchedNames::namesLostIn(const Neighborhood &place) const {
+std::vector<LabelId> WatchedNames::namesLostIn(const InstanceContext &place) const {
   std::vector<LabelId> lost;
   for (const SystemLeaf &general : alone.leaves) {
     const SystemLeaf *leaf = counterpartOf(general, alone, place);
     for (LabelId label : labelsOf(general, lowering)) {
       std::vector<LabelId> byItself = shownNames(label, general, model);
       if (byItself != (leaf ? shownNames(label, *leaf, model) : shownNames(byItself, place.copy.outside, model)))
-        copy_if(byItself, std::back_inserter(lost), [&](LabelId name) { return mayBeAmong(name, watched, labels); });
+        copy_if(byItself, std::back_inserter(lost),
+                [&](LabelId name) { return mayBeAmong(name, propertyActions, labels); });
     }
   }
   return lost;
 }
 
-std::vector<const SystemLeaf *> WatchedNames::leavesRenamedIn(const Neighborhood &place) const {
+std::vector<const SystemLeaf *> WatchedNames::leavesRenamedIn(const InstanceContext &place) const {
   StringSet<> read = namesReadBy(question.propertyName(model), model);
   std::vector<const SystemLeaf *> renamed;
   for (const SystemLeaf &general : alone.leaves) {
@@ -171,11 +172,11 @@ std::string whyPropertyNeedsSystem(const SystemModel &alone, Lowering &lowering,
   // one's environment.
   std::vector<std::pair<const SystemModel *, LabelId>> taken;
   DenseSet<const SystemModel *> withPlainCopy;
-  for (const Neighborhood &place : neighborhoodsOf(alone.name, model)) {
+  for (const InstanceContext &place : instanceContextsOf(alone.name, model)) {
     std::vector<LabelId> gained = names.actionsGainedIn(place);
     if (auto action = find_if_not(gained, isOwn); action != gained.end())
       taken.emplace_back(place.whole, *action);
-    else if (names.namesGivenTo(place).empty() && names.namesLostIn(place).empty())
+    else if (names.namesAddedIn(place).empty() && names.namesLostIn(place).empty())
       withPlainCopy.insert(place.whole);
   }
   for (auto [whole, action] : taken)

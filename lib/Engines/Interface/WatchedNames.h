@@ -25,37 +25,37 @@ Lowered<std::vector<LabelId>> actionsOfProperty(const InterfaceQuestion &questio
 
 /// Returns the leaf of an instance that corresponds to the leaf `general` of the isolated definition. May return null,
 /// as for a buffer.
-const SystemLeaf *counterpartOf(const SystemLeaf &general, const SystemModel &alone, const Neighborhood &place);
+const SystemLeaf *counterpartOf(const SystemLeaf &general, const SystemModel &alone, const InstanceContext &place);
 
 class WatchedNames {
 public:
   /// `alone` is the question's component in isolation. It must have the variables that the property names.
   WatchedNames(const SystemModel &alone, Lowering &lowering, const InterfaceQuestion &question);
 
-  llvm::ArrayRef<LabelId> actions() const { return watched; }
+  llvm::ArrayRef<LabelId> actions() const { return propertyActions; }
   /// Returns true if the isolated definition has this action.
   bool isOwn(LabelId action) const;
 
   /// Returns the names that the instance's actions have at some level of its system, but not in the isolated
   /// definition.
-  std::vector<LabelId> namesGivenTo(const Neighborhood &place) const;
+  std::vector<LabelId> namesAddedIn(const InstanceContext &place) const;
   /// Returns the property's actions that can refer to something in the instance that they do not refer to in isolation.
-  std::vector<LabelId> actionsGainedIn(const Neighborhood &place) const;
+  std::vector<LabelId> actionsGainedIn(const InstanceContext &place) const;
   /// Returns the observed names of the isolated definition that the instance hides, or also exposes under other names.
-  std::vector<LabelId> namesLostIn(const Neighborhood &place) const;
+  std::vector<LabelId> namesLostIn(const InstanceContext &place) const;
   /// Returns the leaves of the isolated definition whose variables the property may read, and that are renamed in the
   /// instance.
-  std::vector<const SystemLeaf *> leavesRenamedIn(const Neighborhood &place) const;
+  std::vector<const SystemLeaf *> leavesRenamedIn(const InstanceContext &place) const;
 
 private:
-  bool meetsCopyAsPart(LabelId action, const Neighborhood &place) const;
+  bool isRenamedToInstance(LabelId action, const InstanceContext &place) const;
 
   const SystemModel &alone;
   Lowering &lowering;
   const InterfaceQuestion &question;
   const Model &model = lowering.theModel();
   LabelTable &labels = *model.labels;
-  std::vector<LabelId> watched;
+  std::vector<LabelId> propertyActions;
 };
 
 /// Returns an explanation if a system gives one of the component's actions a name that the property uses and the

@@ -19,7 +19,7 @@ using namespace llvm;
 namespace tenon {
 
 bool observesStuttering(const ProgramSystem &system) {
-  return watchesSteps(system) && any_of(system.monitor->program.transitions, [&](const ProgramTransition &test) {
+  return hasStepInvariant(system) && any_of(system.monitor->program.transitions, [&](const ProgramTransition &test) {
            return test.breach && conditionAfter(test.breach, SystemStep(), system) != system.terms->boolean(false);
          });
 }
@@ -86,7 +86,7 @@ struct Meeting {
   const ComponentModel *component;
   LabelId label;
   ActionKind kind;
-  bool hasPartners = true; ///< False for a named step, which does not synchronize.
+  bool hasPartners = true;              ///< False for a named step, which does not synchronize.
   std::array<UsedNames, 2> halves = {}; ///< The variables used before and after the communication.
 };
 
@@ -143,9 +143,9 @@ static bool mayJoinLabels(const SystemModel &part, const Model &model) {
       return is_contained({Kind::Prefix, Kind::Share, Kind::Relabel}, operation->kind);
     });
   };
-  return any_of(part.leaves, renames) || any_of(neighborhoodsOf(part.name, model), [&](const Neighborhood &place) {
-           return any_of(place.whole->leaves, renames);
-         });
+  return any_of(part.leaves, renames) ||
+         any_of(instanceContextsOf(part.name, model),
+                [&](const InstanceContext &place) { return any_of(place.whole->leaves, renames); });
 }
 
 /// Returns true if the partner uses one of these variables, and at least one of the two sides writes it.
@@ -244,7 +244,7 @@ std::string WholeStepFinder::findWithinStep(bool restricts) const {
 /// Returns true if the step may have another partner with variables. Errs toward true, because the steps of buffers are
 /// not recorded.
 bool WholeStepFinder::mayMeetOthers(const Meeting &meeting) const {
-  auto hasCopies = [&](const Neighborhood &place) {
+  auto hasCopies = [&](const InstanceContext &place) {
     return count_if(place.whole->leaves,
                     [&](const SystemLeaf &leaf) { return leaf.definition == meeting.component->declaredName; }) > 1;
   };
@@ -255,7 +255,7 @@ bool WholeStepFinder::mayMeetOthers(const Meeting &meeting) const {
   return meeting.hasPartners &&
          (meeting.kind != ActionKind::Event || any_of(part.leaves, isBufferLeaf) || any_of(outside, isOtherPartner) ||
           any_of(inside, [&](ArrayRef<Meeting> ofLeaf) { return any_of(ofLeaf, isPartner); }) ||
-          any_of(neighborhoodsOf(part.name, model), hasCopies));
+          any_of(instanceContextsOf(part.name, model), hasCopies));
 }
 
 std::string WholeStepFinder::findSeenBy(const Watcher &watcher) const {

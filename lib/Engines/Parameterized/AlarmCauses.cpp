@@ -23,13 +23,13 @@ static std::vector<std::string> variableNamesIn(ArrayRef<Term> terms, const Fami
 
 SizeObstacle explainAlarm(const ViewOutcome &outcome, const ClassifiedSystem &classified) {
   const FamilySystem &system = classified.system;
-  if (!outcome.alarm)
+  if (!outcome.failingRule)
     return {system.parametric->programs.variables[system.fields[outcome.unboundedField].variable].range,
             "the proof cannot show that a variable stays within its range"};
-  const FamilyRule &alarm = *outcome.alarm;
+  const FamilyRule &failingRule = *outcome.failingRule;
   if (!outcome.approximatedRules.empty()) {
     const FamilyRule *guessed =
-        is_contained(outcome.approximatedRules, &alarm) ? &alarm : outcome.approximatedRules.front();
+        is_contained(outcome.approximatedRules, &failingRule) ? &failingRule : outcome.approximatedRules.front();
     return {guessed->range, "the proof cannot follow the arithmetic on a number that has no fixed bound"};
   }
   auto isInexact = [&](FieldId field) {
@@ -37,11 +37,11 @@ SizeObstacle explainAlarm(const ViewOutcome &outcome, const ClassifiedSystem &cl
     return !hasFewValues(system.fields[field]) && (all.families.empty() || all.hasCounter);
   };
   if (std::vector<std::string> names = variableNamesIn(outcome.undecidedComparisons, system, isInexact); !names.empty())
-    return {alarm.range, "the proof knows " + joinAsProse(names) + " too roughly to rule out a failure"};
-  std::vector<std::string> names = variableNamesIn(alarm.guard, system, [](FieldId) { return true; });
-  return {alarm.range, "the proof looks at a few threads at a time, and " +
-                           (names.empty() ? "cannot" : "learns too little about " + joinAsProse(names) + " to") +
-                           " rule out a failure"};
+    return {failingRule.range, "the proof knows " + joinAsProse(names) + " too roughly to rule out a failure"};
+  std::vector<std::string> names = variableNamesIn(failingRule.guard, system, [](FieldId) { return true; });
+  return {failingRule.range, "the proof looks at a few threads at a time, and " +
+                                 (names.empty() ? "cannot" : "learns too little about " + joinAsProse(names) + " to") +
+                                 " rule out a failure"};
 }
 
 } // namespace tenon

@@ -10,7 +10,8 @@ namespace tenon {
 LinearValue linearValueOf(const Rational &number, Cases &cases) {
   if (std::optional<int64_t> small = trackedNumber(number))
     return {*small};
-  return cases.fresh(number.numerator > 0 ? ValueBounds{.low = LargestTracked} : ValueBounds{.high = -LargestTracked});
+  return cases.freshSymbol(number.numerator > 0 ? ValueBounds{.low = LargestTracked}
+                                                : ValueBounds{.high = -LargestTracked});
 }
 
 /// If the value has a small range, splits into one case per value and returns that constant. Otherwise returns it
@@ -24,7 +25,7 @@ static LinearValue pinnedIfNarrow(const LinearValue &amount, Cases &cases) {
 }
 
 static LinearValue guessedWithin(const LinearValue &low, const LinearValue &high, Cases &cases) {
-  LinearValue result = cases.fresh();
+  LinearValue result = cases.freshSymbol();
   cases.assumeAtMost(low, result);
   cases.assumeAtMost(result, high);
   cases.hasApproximated = true;
@@ -96,7 +97,7 @@ LinearValue applyToLinearValues(TermOp op, const Sort &result, ArrayRef<LinearVa
   if (op == TermOp::BitAnd && b.isConstant() && b.constant >= 0)
     return guessedWithin({}, b, cases);
   cases.hasApproximated = true;
-  return cases.fresh();
+  return cases.freshSymbol();
 }
 
 } // namespace tenon

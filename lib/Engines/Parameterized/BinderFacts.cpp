@@ -42,7 +42,8 @@ public:
   void addWitness() override {
     if (!state.isTrueInSolution(hasAny) || std::exchange(hasWitness, true))
       return;
-    state.assume(terms.implies(hasAny, terms.andOf({qualifies(picked), terms.equal(result, at(parts.body, picked))})));
+    state.assume(terms.implies(
+        hasAny, terms.andOf({qualifies(picked), terms.equal(result, instantiatedAt(parts.body, picked))})));
   }
 
 private:
@@ -55,8 +56,8 @@ private:
   }
 
   Term qualifies(Term index) const {
-    return terms.andOf(
-        {isInRange(index), at(parts.filter, index), isExists ? at(parts.body, index) : terms.boolean(true)});
+    return terms.andOf({isInRange(index), instantiatedAt(parts.filter, index),
+                        isExists ? instantiatedAt(parts.body, index) : terms.boolean(true)});
   }
 
   Term isNoBetter(Term index) const {
@@ -64,9 +65,9 @@ private:
     case TermOp::First:
       return terms.lessEqual(picked, index);
     case TermOp::Minimum:
-      return terms.lessEqual(result, at(parts.body, index));
+      return terms.lessEqual(result, instantiatedAt(parts.body, index));
     case TermOp::Maximum:
-      return terms.lessEqual(at(parts.body, index), result);
+      return terms.lessEqual(instantiatedAt(parts.body, index), result);
     default:
       return terms.boolean(true);
     }
@@ -95,7 +96,7 @@ public:
       return;
     Exception next{terms.integer(std::ssize(exceptions) % 2), state.symbol(Sort::boolean()), state.symbol()};
     Term isException = terms.andOf(
-        {isInRange(next.index), named.lacks(next.index), terms.notEqual(summandAt(next.index), next.usual)});
+        {isInRange(next.index), named.differsFromAll(next.index), terms.notEqual(summandAt(next.index), next.usual)});
     Term usualRest = terms.multiply(next.usual, unnamed());
     Term isUsual = terms.andOf({terms.equal(rest(), usualRest), terms.less(high, next.index)});
     state.assume(terms.ifThenElse(next.exists, isException, isUsual));
@@ -120,7 +121,9 @@ private:
     boundRest();
   }
 
-  Term summandAt(Term index) const { return at(terms.ifThenElse(parts.filter, parts.body, terms.integer(0)), index); }
+  Term summandAt(Term index) const {
+    return instantiatedAt(terms.ifThenElse(parts.filter, parts.body, terms.integer(0)), index);
+  }
   Term rest() const { return terms.subtract(result, named.total); }
   Term unnamed() const {
     Term length = terms.subtract(terms.add(high, terms.integer(1)), low);

@@ -30,7 +30,7 @@ protected:
   BinderFacts(Term binder, FamilyState &state, Grounding grounding);
   virtual void addInstance(Term index) = 0;
   Term isInRange(Term index) const { return terms.andOf({terms.lessEqual(low, index), terms.lessEqual(index, high)}); }
-  Term at(Term part, Term index) const { return ground(terms.instantiate(part, parts.index, index)); }
+  Term instantiatedAt(Term part, Term index) const { return ground(terms.instantiate(part, parts.index, index)); }
 
   FamilyState &state;
   TermContext &terms;

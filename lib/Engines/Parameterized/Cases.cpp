@@ -56,20 +56,20 @@ static ValueBounds withDifference(ValueBounds sum, ScaledDifference difference, 
     return bound == Zone::Unbounded || std::abs(more) > LargestTracked ? Zone::Unbounded
                                                                        : bound + difference.factor * more;
   };
-  return {-add(-sum.low, zone.most(difference.minus, difference.plus)),
-          add(sum.high, zone.most(difference.plus, difference.minus))};
+  return {-add(-sum.low, zone.upperBound(difference.minus, difference.plus)),
+          add(sum.high, zone.upperBound(difference.plus, difference.minus))};
 }
 
 void Cases::reset() {
   zone.clear();
-  over = false;
+  dropped = false;
 }
 
 void Cases::first() {
   choices.clear();
   zone = start;
   depth = 0;
-  over = false;
+  dropped = false;
 }
 
 bool Cases::next() {
@@ -79,29 +79,29 @@ bool Cases::next() {
     return false;
   zone = start;
   depth = 0;
-  over = false;
+  dropped = false;
   return true;
 }
 
 int64_t Cases::choose(int64_t count) {
-  if (over || count == 1)
+  if (dropped || count == 1)
     return 0;
-  ++splits;
+  ++splitCount;
   if (depth == choices.size())
     choices.push_back({0, count});
   assert(choices[depth].count == count && "a computation repeats itself");
   return choices[depth++].taken;
 }
 
-LinearValue Cases::fresh(ValueBounds within) {
+LinearValue Cases::freshSymbol(ValueBounds within) {
   if (within.low == within.high)
     return {within.low};
   Zone::Symbol symbol = zone.add();
   assert(symbol <= UINT16_MAX && "no memory holds such a zone");
   if (std::abs(within.high) <= LargestTracked)
-    zone.limit(symbol, Zone::Zero, within.high);
+    zone.addBound(symbol, Zone::Zero, within.high);
   if (std::abs(within.low) <= LargestTracked)
-    zone.limit(Zone::Zero, symbol, -within.low);
+    zone.addBound(Zone::Zero, symbol, -within.low);
   return LinearValue::of(symbol);
 }
 
@@ -109,7 +109,7 @@ LinearValue Cases::combine(const LinearValue &a, const LinearValue &b, int64_t f
   if (std::optional<LinearValue> sum = combined(a, b, factor))
     return *sum;
   hasApproximated = true;
-  return fresh();
+  return freshSymbol();
 }
 
 LinearValue Cases::simplify(const LinearValue &amount) {
@@ -117,7 +117,7 @@ LinearValue Cases::simplify(const LinearValue &amount) {
     return amount;
   if (LinearValue shorter = withoutAliases(amount); shorter.isSimple())
     return shorter;
-  LinearValue result = fresh(boundsOf(amount));
+  LinearValue result = freshSymbol(boundsOf(amount));
   for (LinearValue::Multiple multiple : amount.multiples()) {
     LinearValue other = LinearValue::of(multiple.symbol);
     ValueBounds distance = boundsOfDifference(amount, other);
@@ -134,10 +134,10 @@ LinearValue Cases::withoutAliases(const LinearValue &amount) const {
   std::optional<LinearValue> sum = LinearValue{amount.constant};
   for (LinearValue::Multiple multiple : amount.multiples()) {
     Zone::Symbol root = Zone::Zero;
-    while (zone.most(multiple.symbol, root) != -zone.most(root, multiple.symbol))
+    while (zone.upperBound(multiple.symbol, root) != -zone.upperBound(root, multiple.symbol))
       ++root;
     LinearValue value =
-        (root == Zone::Zero ? LinearValue() : LinearValue::of(root)).plus(zone.most(multiple.symbol, root));
+        (root == Zone::Zero ? LinearValue() : LinearValue::of(root)).plus(zone.upperBound(multiple.symbol, root));
     sum = sum ? combined(*sum, value, multiple.factor) : std::nullopt;
   }
   return sum.value_or(amount);
@@ -182,10 +182,10 @@ int64_t Cases::clampedDifference(const LinearValue &a, const LinearValue &b, int
   if (a.isConstant() && b.isConstant())
     return std::clamp(a.constant - b.constant, low, high);
   ValueBounds bounds = boundsOfDifference(a, b);
-  int64_t least = std::clamp(bounds.low, low, high), most = std::clamp(bounds.high, low, high);
-  if (least == most)
+  int64_t least = std::clamp(bounds.low, low, high), upperBound = std::clamp(bounds.high, low, high);
+  if (least == upperBound)
     return least;
-  int64_t value = least + choose(most - least + 1);
+  int64_t value = least + choose(upperBound - least + 1);
   assumeClamped(a, b, value, low, high);
   return value;
 }
@@ -199,7 +199,7 @@ void Cases::assumeClamped(const LinearValue &a, const LinearValue &b, int64_t va
 
 void Cases::assumeAtMost(const LinearValue &a, const LinearValue &b) {
   if (a.isSimple() && b.isSimple())
-    over |= !zone.limit(a.row[0].symbol, b.row[0].symbol, b.constant - a.constant);
+    dropped |= !zone.addBound(a.row[0].symbol, b.row[0].symbol, b.constant - a.constant);
   else if (std::optional<LinearValue> difference = combined(a, b, -1))
     assumeNotPositive(withoutAliases(*difference));
   else
@@ -208,9 +208,10 @@ void Cases::assumeAtMost(const LinearValue &a, const LinearValue &b) {
 
 void Cases::assumeNotPositive(const LinearValue &amount) {
   if (std::optional<ScaledDifference> difference = asDifference(amount.multiples()))
-    over |= !zone.limit(difference->plus, difference->minus, divideFloorSigned(-amount.constant, difference->factor));
+    dropped |=
+        !zone.addBound(difference->plus, difference->minus, divideFloorSigned(-amount.constant, difference->factor));
   else if (boundsOf(amount).low > 0)
-    over = true;
+    dropped = true;
   else
     hasApproximated = true;
 }

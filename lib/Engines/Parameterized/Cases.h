@@ -58,13 +58,13 @@ public:
   bool next();
 
   /// Returns true if the current case has been dropped, which makes all its results meaningless.
-  bool isOver() const { return over; }
-  void drop() { over = true; }
+  bool isDropped() const { return dropped; }
+  void drop() { dropped = true; }
 
   /// Splits into one case for each number below `count`, and returns that of the current case.
   int64_t choose(int64_t count);
   /// Returns a fresh integer of which only the bounds are known.
-  LinearValue fresh(ValueBounds within = {});
+  LinearValue freshSymbol(ValueBounds within = {});
   /// Returns `a + factor * b`.
   LinearValue combine(const LinearValue &a, const LinearValue &b, int64_t factor);
   /// Returns an equal value for which isSimple() holds.
@@ -86,7 +86,7 @@ public:
 
   /// Set whenever a result is less precise than its operands would allow. The caller clears it.
   bool hasApproximated = false;
-  uint64_t splits = 0; ///< The number of case splits so far.
+  uint64_t splitCount = 0; ///< The number of case splits so far.
 
 private:
   struct Choice {
@@ -100,7 +100,7 @@ private:
   Zone start, zone;
   std::vector<Choice> choices;
   size_t depth = 0;
-  bool over = false;
+  bool dropped = false;
 };
 
 } // namespace tenon

@@ -11,7 +11,7 @@ namespace tenon {
 static FamilyRule ruleOfInitialStates(const FamilySystem &system) {
   FamilyRule rule{.guard = system.initially};
   for (auto [number, field] : enumerate(system.fields))
-    if (field.initial && field.matters)
+    if (field.initial && field.isRelevant)
       rule.updates.push_back({static_cast<FieldId>(number), field.initial});
   return rule;
 }
@@ -22,7 +22,7 @@ static DistinctSum namedChangesOf(FieldId column, FamilyStep &step) {
   DistinctSum changes(state);
   for (const FamilyRule::Update &update : step.rule.updates)
     for (Term test : update.field == column ? subtermsOf(update.value) : std::vector<Term>()) {
-      if (test->op() != TermOp::Equal || test->operand(0) != state.system.each ||
+      if (test->op() != TermOp::Equal || test->operand(0) != state.system.elementIndex ||
           !test->operand(1)->freeIndices().empty())
         continue;
       const StatePoint &point = state.pointAt(state.system.fields[column].family, step.ground(test->operand(1)));
@@ -42,7 +42,7 @@ static Term totalAfterStep(FieldId column, Term before, FamilyStep &step) {
   Term after = state.symbol(), zero = terms.integer(0);
 
   const StatePoint &other = state.pointAt(family, state.symbol());
-  Term changesOther = terms.andOf({state.isMember(other), changes.lacks(other.position),
+  Term changesOther = terms.andOf({state.isMember(other), changes.differsFromAll(other.position),
                                    terms.notEqual(step.valueAfter(column, &other), other.elements.at(column))});
   state.assume(terms.orOf({changesOther, terms.equal(after, terms.add(before, changes.total))}));
 
@@ -119,7 +119,7 @@ private:
   bool isAlwaysPartOfLarger(const FamilyTuple &families) const {
     int64_t leastMembers = 0;
     for (const MemberFamily &family : system.families)
-      leastMembers += invariant.proof.leastSize + family.surplus;
+      leastMembers += invariant.proof.leastSize + family.sizeOffset;
     return std::ssize(families) < std::min<int64_t>(invariant.proof.members, leastMembers);
   }
 

@@ -71,7 +71,7 @@ private:
 
 /// Returns the definition of the property that a parametric system checks: its invariant, or the property process that
 /// was added to its parts. May return null.
-static const ast::Definition *propertyOfOpenSystem(const ParametricSystem &parametric, const SystemModel &parts,
+static const ast::Definition *parametricPropertyOf(const ParametricSystem &parametric, const SystemModel &parts,
                                                    const Model &model) {
   const char *place = parametric.violationRange.Start.getPointer();
   for (const ast::Definition *definition : model.source.definitions)
@@ -89,7 +89,7 @@ static const ast::Definition *propertyOfOpenSystem(const ParametricSystem &param
 
 static bool failsInSource(const reference::Expansion &state) {
   auto fails = [](const reference::Step &step) { return step.target == reference::ErrorState && !step.isDoubtful; };
-  return !state.conditions.all() || (state.allAccept && state.watcherFails) || any_of(state.steps, fails);
+  return !state.conditions.all() || (state.allAccept && state.monitorFails) || any_of(state.steps, fails);
 }
 
 static std::optional<bool> coversStatesOf(reference::System &source, StateCover &cover, const Budget &budget) {
@@ -128,7 +128,7 @@ std::optional<bool> certifyCover(const ViewInvariant &invariant, const Model &mo
   const SystemModel &sized = resized->hasData(system.name) ? *resized->findSystem(system.name) : *parts;
   Lowering lowering(*resized, diagnostics, budget, language);
   std::unique_ptr<reference::System> source;
-  reference::SystemOptions options{.property = propertyOfOpenSystem(*system.parametric, *parts, *resized)};
+  reference::SystemOptions options{.property = parametricPropertyOf(*system.parametric, *parts, *resized)};
   if (errorToBool(interpret(sized, lowering, options).moveInto(source)))
     return std::nullopt;
   StateCover cover(invariant, sized, size);

@@ -12,18 +12,18 @@ class ShapeBuilder {
 public:
   ShapeBuilder(const FamilySystem &system, const ClassifiedSystem &classified, unsigned members)
       : system(system), classified(classified), members(members) {
-    shape.ofMember.resize(system.families.size());
-    shape.ofPair.assign(system.families.size(), shape.ofMember);
+    shape.perMember.resize(system.families.size());
+    shape.perPair.assign(system.families.size(), shape.perMember);
   }
 
   ViewShape run() {
     add(FamilySystem::SizeField, NoField, classified.classOf(FamilySystem::SizeField).nearZero);
     std::vector<FieldId> related;
     for (FieldId field = FamilySystem::SizeField + 1; field < classified.uses.size(); ++field) {
-      if (!system.fields[field].matters)
+      if (!system.fields[field].isRelevant)
         continue;
       addValue(field, field);
-      if (isPosition(field) || (!hasFewValues(system.fields[field]) && !classified.uses[field].isLimit))
+      if (isPosition(field) || (!hasFewValues(system.fields[field]) && !classified.uses[field].isComparisonBound))
         related.push_back(field);
     }
     for (const Ledger &ledger : system.ledgers) {
@@ -40,7 +40,7 @@ public:
 
 private:
   bool isPosition(FieldId field) const { return system.fields[field].role == Field::Role::Position; }
-  static int64_t strideOf(const NumberClass &all) { return std::max<int64_t>(all.stride, 1); }
+  static int64_t strideOf(const NumberClass &all) { return std::max<int64_t>(all.maxIncrement, 1); }
 
   static void addTo(std::vector<FieldDifference> &row, FieldDifference::Operand left, FieldDifference::Operand right,
                     NumberWindow window) {
@@ -56,7 +56,7 @@ private:
   /// Adds a difference that involves at most one member.
   void add(FieldId left, FieldId right, NumberWindow window) {
     FamilyId family = std::min(familyOf(left), familyOf(right));
-    addTo(family == NoFamily ? shape.shared : shape.ofMember[family], {left}, {right}, window);
+    addTo(family == NoFamily ? shape.shared : shape.perMember[family], {left}, {right}, window);
   }
 
   /// Adds the differences between a field and zero, and between it and N, with windows that suit the field `like`.
@@ -73,19 +73,20 @@ private:
       const MemberFamily &family = system.families[number];
       int64_t first = use.origin - classified.uses[family.position].origin;
       nearZero.add({first - 1, first});
-      nearSize.add(NumberWindow{-1, 1}.shifted(first + family.surplus));
+      nearSize.add(NumberWindow{-1, 1}.shifted(first + family.sizeOffset));
     }
     if (isPosition(field)) {
       nearZero.low = 0;
-      nearSize.high = system.families[type.family].surplus - 1;
-    } else if (use.isLimit) {
+      nearSize.high = system.families[type.family].sizeOffset - 1;
+    } else if (use.isComparisonBound) {
       nearZero = use.nearZero;
       nearSize = use.nearSize;
     } else if (all.families.empty()) {
       // Widen the window, since a value may go beyond the constants that it is compared with and return. A product or
       // remainder needs a larger margin.
       constexpr int64_t MarginOfComputed = 8;
-      nearZero = nearZero.widened((members - 1) * (all.isComputed ? MarginOfComputed * strideOf(all) : all.stride));
+      nearZero =
+          nearZero.widened((members - 1) * (all.hasNonlinearUse ? MarginOfComputed * strideOf(all) : all.maxIncrement));
     }
     add(field, NoField, nearZero);
     add(field, FamilySystem::SizeField, nearSize);
@@ -94,17 +95,18 @@ private:
   /// Adds the differences between two fields of the same class, which may be the same column.
   void relate(FieldId left, FieldId right) {
     const NumberClass &all = classified.classOf(left);
-    bool isCompared = classified.compared.contains({right, left});
-    bool isCounted = all.hasCounter || (all.families.empty() && (all.stride > 0 || all.reach > 0 || all.isComputed));
+    bool isCompared = classified.comparedFields.contains({right, left});
+    bool isCounted = all.hasCounter || (all.families.empty() &&
+                                        (all.maxIncrement > 0 || all.maxComparedDistance > 0 || all.hasNonlinearUse));
     NumberWindow order = NumberWindow{-1, 1}.shifted(classified.uses[left].origin - classified.uses[right].origin);
     if (isPosition(left) && isPosition(right)) {
-      if (left == right ? all.reach > 0 : isCompared)
-        addBetweenMembers(left, right, order.widened(all.reach));
+      if (left == right ? all.maxComparedDistance > 0 : isCompared)
+        addBetweenMembers(left, right, order.widened(all.maxComparedDistance));
     } else if (isPosition(left) || isPosition(right)) {
-      addWithinMember(left, right, order.widened(all.reach));
+      addWithinMember(left, right, order.widened(all.maxComparedDistance));
       addBetweenMembers(left, right, order);
     } else if (isCounted) {
-      addWithinMember(left, right, order.widened(std::max(all.stride, all.reach)));
+      addWithinMember(left, right, order.widened(std::max(all.maxIncrement, all.maxComparedDistance)));
       if (all.isShared)
         addBetweenMembers(left, right, order);
     } else if (isCompared) {
@@ -123,9 +125,9 @@ private:
     if (members < 2 || ofLeft == NoFamily || ofRight == NoFamily)
       return;
     if (ofLeft >= ofRight)
-      addTo(shape.ofPair[ofRight][ofLeft], {left, true}, {right, false}, window);
+      addTo(shape.perPair[ofRight][ofLeft], {left, true}, {right, false}, window);
     if (ofLeft <= ofRight && left != right)
-      addTo(shape.ofPair[ofLeft][ofRight], {left, false}, {right, true}, window);
+      addTo(shape.perPair[ofLeft][ofRight], {left, false}, {right, true}, window);
   }
 
   const FamilySystem &system;

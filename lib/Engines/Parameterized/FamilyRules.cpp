@@ -49,7 +49,7 @@ public:
   std::optional<std::variant<FamilySystem, SizeObstacle>> run() {
     assert(!programs.monitor && !programs.bound && "an open system has neither");
     constexpr uint32_t UnusedIndex = (uint32_t(1) << 31) - (uint32_t(1) << 16);
-    system.each = terms.index(UnusedIndex, std::nullopt, std::nullopt);
+    system.elementIndex = terms.index(UnusedIndex, std::nullopt, std::nullopt);
     system.add(Field{.role = Field::Role::Size});
     addFamilies();
     addLocations();
@@ -87,14 +87,15 @@ private:
 
   void addFamilies() {
     for (const ParametricSystem::Family &family : parametric.families) {
-      FamilyId number = system.add(MemberFamily{family.name, family.firstNumber, family.surplus});
+      FamilyId number = system.add(MemberFamily{family.name, family.firstNumber, family.sizeOffset});
       for (auto [first, second] : zip_equal(family.components[0], family.components[1])) {
         owners[first] = {number, 0};
         owners[second] = {number, 1};
         twins.emplace_back(first, second);
       }
       for (VariableId id : family.positions)
-        homes[id] = {.first = system.families[number].position, .owner = owners[programs.variables[id].component]};
+        variableFields[id] = {.first = system.families[number].position,
+                              .owner = owners[programs.variables[id].component]};
     }
   }
 
@@ -123,7 +124,7 @@ private:
       bool isSize = parametric.size == terms.variable(id, variable.sort);
       bool isSelector =
           is_contained(map_range(parametric.selectors, std::mem_fn(&ParametricSystem::Selector::array)), id);
-      if (isSize || isSelector || homes[id].first != NoField)
+      if (isSize || isSelector || variableFields[id].first != NoField)
         continue;
       owned[variable.component].push_back(id);
       if (!isSecond(variable.component))
@@ -131,11 +132,11 @@ private:
     }
     for (auto [first, second] : twins)
       for (auto [original, copy] : zip_equal(owned[first], owned[second])) {
-        homes[copy] = homes[original];
-        homes[copy].owner = owners[second];
+        variableFields[copy] = variableFields[original];
+        variableFields[copy].owner = owners[second];
       }
     for (const ParametricSystem::Selector &selector : parametric.selectors) {
-      VariableFields &home = homes[selector.array] = homes[selector.variable];
+      VariableFields &home = variableFields[selector.array] = variableFields[selector.variable];
       home.isParametric = true;
       home.owner.reset();
     }
@@ -146,7 +147,7 @@ private:
     constexpr uint32_t MaxElements = 1024;
     const ProgramVariable &variable = variables[id];
     auto array = find_if(parametric.arrays, [&](const ParametricSystem::Array &one) { return one.variable == id; });
-    VariableFields &home = homes[id];
+    VariableFields &home = variableFields[id];
     home.first = static_cast<FieldId>(system.fields.size());
     home.isParametric = array != parametric.arrays.end();
     home.width = home.isParametric ? array->width : scalarCountOf(variable.sort);
@@ -169,7 +170,7 @@ private:
                        .high = type.high,
                        .isColumn = home.isParametric || home.owner,
                        .family = home.owner ? home.owner->first : NoFamily,
-                       .arraySurplus = home.isParametric ? std::optional(array->surplus) : std::nullopt,
+                       .arraySurplus = home.isParametric ? std::optional(array->sizeOffset) : std::nullopt,
                        .variable = id,
                        .element = element});
   }
@@ -178,11 +179,11 @@ private:
     for (Field &field : system.fields) {
       if (field.role != Field::Role::Data || !programs.variables[field.variable].initial)
         continue;
-      FieldTerms translator(system, homes, variables);
-      translator.positions[{field.family, 0}] = system.each;
-      field.initial =
-          translator.partOf(programs.variables[field.variable].initial, homes[field.variable], field.element);
-      refuse(programs.variables[field.variable].range, translator.problem);
+      FieldTerms translator(system, variableFields, variables);
+      translator.positions[{field.family, 0}] = system.elementIndex;
+      field.initial = translator.fieldValueOf(programs.variables[field.variable].initial,
+                                              variableFields[field.variable], field.element);
+      refuse(programs.variables[field.variable].range, translator.whyUntranslatable);
     }
     Term whole = programs.initially ? programs.initially : terms.boolean(true);
     std::vector<Term> conditions;
@@ -194,16 +195,16 @@ private:
   bool isShortenedLength(VariableId id) const { return room != 0 && capacityOfColumn(variables[id]) > room; }
 
   bool startsWithinRoom() {
-    for (auto [id, variable, home] : enumerate(variables, homes)) {
+    for (auto [id, variable, home] : enumerate(variables, variableFields)) {
       bool hasFields = home.first != NoField && system.fields[home.first].variable == id;
       if (!hasFields || (!isShortenedLength(id) && home.kept.size() == home.width))
         continue;
       // Arrays with an element per thread need the full capacity, because no rule checks the lengths of their lists.
       if (!variable.initial || home.isParametric)
         return false;
-      FieldTerms translator(system, homes, variables);
+      FieldTerms translator(system, variableFields, variables);
       for (uint32_t element = 0; element < home.width; ++element) {
-        Term value = translator.partOf(variable.initial, home, element);
+        Term value = translator.fieldValueOf(variable.initial, home, element);
         if (!binary_search(home.kept, element) && value != home.padding)
           return false;
         if (isShortenedLength(id) && isTooLong(value) != terms.boolean(false))
@@ -218,26 +219,26 @@ private:
   /// Translates one conjunct of `initially`. A condition on the first representative is generalized to all members. An
   /// untranslatable one is dropped, which only adds initial states.
   Term initialCondition(Term part) {
-    FieldTerms plain(system, homes, variables);
-    if (Term condition = plain.scalarOf(part); plain.problem.empty())
+    FieldTerms plain(system, variableFields, variables);
+    if (Term condition = plain.scalarOf(part); plain.whyUntranslatable.empty())
       return condition;
     for (FamilyId family = 0; family < system.families.size(); ++family) {
-      FieldTerms translator(system, homes, variables);
-      translator.positions[{family, 0}] = system.each;
-      if (Term condition = translator.scalarOf(part); translator.problem.empty())
-        return terms.notOf(terms.bind(TermOp::Exists, system.each, terms.integer(0), system.lastPosition(family),
-                                      terms.boolean(true), terms.notOf(condition)));
+      FieldTerms translator(system, variableFields, variables);
+      translator.positions[{family, 0}] = system.elementIndex;
+      if (Term condition = translator.scalarOf(part); translator.whyUntranslatable.empty())
+        return terms.notOf(terms.bind(TermOp::Exists, system.elementIndex, terms.integer(0),
+                                      system.lastPosition(family), terms.boolean(true), terms.notOf(condition)));
     }
     return terms.boolean(true);
   }
 
   void addLiveness() {
-    std::vector<Term> watching = parametric.mayMove;
+    std::vector<Term> watching = parametric.extraGuards;
     watching.push_back(parametric.violation);
     std::set<FieldId> watched;
     for (Term term : watching)
       for (VariableId id : term ? variablesOf(term) : std::vector<VariableId>())
-        watched.insert(homes[id].first);
+        watched.insert(variableFields[id].first);
     std::vector<std::vector<BitVector>> live;
     live.reserve(programs.components.size());
     for (const Program &program : programs.components)
@@ -248,7 +249,7 @@ private:
       const ProgramVariable &variable = programs.variables[field.variable];
       field.location = variable.isShared ? NoField : locations[variable.component];
       for (const BitVector &at : live[variable.component])
-        field.isLiveAt.push_back(at[field.variable] || watched.contains(homes[field.variable].first));
+        field.isLiveAt.push_back(at[field.variable] || watched.contains(variableFields[field.variable].first));
     }
   }
 
@@ -305,7 +306,7 @@ private:
     // The work per pair of array elements, since each element may be copied from any other.
     constexpr Work WorkOfSource = 200;
     FamilyRule rule{.fails = is_contained(step.target, ErrorLocation), .range = source.transition->range};
-    FieldTerms translator(system, homes, variables);
+    FieldTerms translator(system, variableFields, variables);
     for (uint32_t component : participantsOf(source))
       if (const auto &owner = owners[component]; owner && !translator.positions.contains(*owner)) {
         rule.movers.push_back(owner->first);
@@ -321,23 +322,23 @@ private:
     for (uint32_t component : participantsOf(source)) {
       Term position = owners[component] ? translator.positions.at(*owners[component]) : nullptr;
       if (FieldId location = locations[component]; location != NoField) {
-        rule.starts.push_back(
+        rule.locationChanges.push_back(
             {location, position ? position->variable() - FirstInput : 0, place[component], step.target[component]});
         conditions.push_back(terms.equal(position ? system.element(location, position) : system.scalar(location),
                                          terms.integer(place[component])));
         if (step.target[component] != place[component])
           addUpdate(rule, location, position, terms.integer(step.target[component]));
       }
-      if (!parametric.mayMove.empty() && parametric.mayMove[component])
-        conditions.push_back(translator.scalarOf(parametric.mayMove[component]));
+      if (!parametric.extraGuards.empty() && parametric.extraGuards[component])
+        conditions.push_back(translator.scalarOf(parametric.extraGuards[component]));
     }
     conditions.push_back(translator.scalarOf(step.guard));
     rule.guard = terms.andOf(conditions);
     std::vector<Term> overflows;
     for (const SystemStep::Update &update : step.updates) {
-      const VariableFields &home = homes[update.variable];
+      const VariableFields &home = variableFields[update.variable];
       for (uint32_t part = 0; part < home.kept.size() && goesOn(WorkOfSource * home.kept.size()); ++part) {
-        Term value = translator.partOf(update.value, home, home.kept[part]);
+        Term value = translator.fieldValueOf(update.value, home, home.kept[part]);
         addUpdate(rule, home.first + part, home.owner ? translator.positions.at(*home.owner) : nullptr, value);
         if (isShortenedLength(update.variable))
           overflows.push_back(isTooLong(value));
@@ -347,14 +348,14 @@ private:
       if (SMRange range = transitionAt(programs, mover).range;
           step.target[mover.first] == ErrorLocation && range.isValid())
         rule.range = range;
-    refuse(rule.range, translator.problem);
+    refuse(rule.range, translator.whyUntranslatable);
     if (!rule.fails && !overflows.empty()) {
       keep({.movers = rule.movers,
             .inputs = rule.inputs,
-            .starts = rule.starts,
+            .locationChanges = rule.locationChanges,
             .guard = terms.andOf({rule.guard, terms.orOf(overflows)}),
             .fails = true,
-            .outgrowsRoom = true,
+            .overflowsList = true,
             .range = rule.range});
       // Exclude the overflow from the normal rule, or a step merged after it would read padding instead of a list
       // element.
@@ -370,7 +371,8 @@ private:
     auto update = find_if(rule.updates, [&](const FamilyRule::Update &one) { return one.field == field; });
     if (update == rule.updates.end())
       update = rule.updates.insert(update, {field, system.unchanged(field)});
-    update->value = position ? terms.ifThenElse(terms.equal(system.each, position), value, update->value) : value;
+    update->value =
+        position ? terms.ifThenElse(terms.equal(system.elementIndex, position), value, update->value) : value;
   }
 
   /// Adds a rule unless it has no effect or is a duplicate. The second representative yields the same rules as the
@@ -382,17 +384,17 @@ private:
       key.insert(key.end(), {input.low.value_or(INT64_MIN), input.high.value_or(INT64_MAX)});
     for (const FamilyRule::Update &update : rule.updates)
       key.insert(key.end(), {update.field, update.value->id()});
-    bool matters = rule.guard != terms.boolean(false) && (rule.fails || !rule.updates.empty());
-    if (matters && kept.insert(std::move(key)).second)
+    bool isRelevant = rule.guard != terms.boolean(false) && (rule.fails || !rule.updates.empty());
+    if (isRelevant && kept.insert(std::move(key)).second)
       system.rules.push_back(std::move(rule));
   }
 
   void addViolation() {
     if (!parametric.violation)
       return;
-    FieldTerms translator(system, homes, variables);
+    FieldTerms translator(system, variableFields, variables);
     keep({.guard = translator.scalarOf(parametric.violation), .fails = true, .range = parametric.violationRange});
-    refuse(parametric.violationRange, translator.problem);
+    refuse(parametric.violationRange, translator.whyUntranslatable);
   }
 
   void dropWhatNoGuardReads() {
@@ -404,7 +406,7 @@ private:
         values[update.field].push_back(update.value);
     }
     for (Field &field : system.fields)
-      field.matters = field.role != Field::Role::Data;
+      field.isRelevant = field.role != Field::Role::Data;
     // Visit each subterm only once, because the values of an array's elements share most of them.
     for (DenseSet<Term> seen; !pending.empty();) {
       Term term = pending.back();
@@ -414,12 +416,12 @@ private:
       append_range(pending, term->operands());
       if (term->op() != TermOp::Variable)
         continue;
-      if (VariableId id = term->variable(); id < FirstInput && !std::exchange(system.fields[id].matters, true))
+      if (VariableId id = term->variable(); id < FirstInput && !std::exchange(system.fields[id].isRelevant, true))
         append_range(pending, values[id]);
     }
     for (FamilyRule &rule : system.rules)
       llvm::erase_if(rule.updates,
-                     [&](const FamilyRule::Update &update) { return !system.fields[update.field].matters; });
+                     [&](const FamilyRule::Update &update) { return !system.fields[update.field].isRelevant; });
   }
 
   FamilySystem system;
@@ -431,7 +433,7 @@ private:
       room == 0 ? programs.variables : withShortLists(programs.variables, room);
   TermContext &terms = *programs.terms;
   size_t termsPaid = terms.size();
-  std::vector<VariableFields> homes{programs.variables.size()};
+  std::vector<VariableFields> variableFields{programs.variables.size()};
   std::vector<std::optional<Representative>> owners{programs.components.size()};
   std::vector<FieldId> locations = std::vector(programs.components.size(), NoField);
   std::vector<std::pair<uint32_t, uint32_t>> twins; ///< The corresponding components of the two representatives.
@@ -444,7 +446,7 @@ private:
 std::variant<FamilySystem, SizeObstacle> familySystemOf(const std::shared_ptr<const ParametricSystem> &parametric,
                                                         ListRoom &room, const Budget &budget) {
   for (;; room.growTowards(greatestCapacityOf(parametric->programs)))
-    if (auto made = FamilyBuilder(parametric, room.ofStates().items, budget).run())
+    if (auto made = FamilyBuilder(parametric, room.stateRoom().items, budget).run())
       return std::move(*made);
 }
 

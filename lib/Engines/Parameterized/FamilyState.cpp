@@ -40,16 +40,16 @@ Term FamilyState::symbolFor(Term number) {
 const StatePoint &FamilyState::addPoint(StatePoint point) {
   point.elements[system.families[point.family].position] = point.position;
   for (auto [number, field] : enumerate(system.fields))
-    if (field.isColumn && field.family == point.family && field.matters)
+    if (field.isColumn && field.family == point.family && field.isRelevant)
       addValue(point.elements, number);
   for (const StatePoint &other : points) {
     if (other.family != point.family)
       continue;
-    if (other.isOrdered && point.isOrdered) {
+    if (other.isOrderedMember && point.isOrderedMember) {
       assume(terms.less(other.position, point.position));
       continue;
     }
-    Term coincide = isSame(other.position, point.position);
+    Term coincide = equalityOf(other.position, point.position);
     for (auto [field, value] : point.elements)
       assume(terms.implies(coincide, terms.equal(other.elements.at(field), value)));
   }
@@ -59,7 +59,7 @@ const StatePoint &FamilyState::addPoint(StatePoint point) {
 const StatePoint &FamilyState::addMember(FamilyId family, FieldValues fixed) {
   StatePoint point{family, symbol(), std::move(fixed)};
   assume(isMember(point));
-  point.isOrdered = true;
+  point.isOrderedMember = true;
   return addPoint(std::move(point));
 }
 
@@ -72,11 +72,11 @@ const StatePoint &FamilyState::pointAt(FamilyId family, Term position) {
 }
 
 Term FamilyState::countOf(FamilyId family) const {
-  return terms.add(scalar(FamilySystem::SizeField), terms.integer(system.families[family].surplus));
+  return terms.add(scalar(FamilySystem::SizeField), terms.integer(system.families[family].sizeOffset));
 }
 
 Term FamilyState::isMember(const StatePoint &point) const {
-  if (point.isOrdered)
+  if (point.isOrderedMember)
     return terms.boolean(true);
   return terms.andOf({isWithin(point.position, 0, std::nullopt), terms.less(point.position, countOf(point.family))});
 }
@@ -85,11 +85,11 @@ Term FamilyState::normalized(Term number) const {
   return termOf(terms, linearForm(number), Sort::integer());
 }
 
-Term FamilyState::isSame(Term a, Term b) const {
+Term FamilyState::equalityOf(Term a, Term b) const {
   Term distance = normalized(terms.subtract(a, b));
   if (isConstant(distance))
     return terms.equal(distance, terms.integer(0));
-  auto ordered = make_filter_range(points, std::mem_fn(&StatePoint::isOrdered));
+  auto ordered = make_filter_range(points, std::mem_fn(&StatePoint::isOrderedMember));
   for (const StatePoint &one : ordered)
     for (const StatePoint &other : ordered)
       if (one.family == other.family && distance == normalized(terms.subtract(one.position, other.position)))
@@ -130,7 +130,7 @@ SmtAnswer FamilyState::check(const Budget &budget) {
   return solver.check(budget);
 }
 
-Rational FamilyState::solved(Term term) const {
+Rational FamilyState::valueInSolution(Term term) const {
   std::optional<DataValue> value = solver.value(term);
   return value ? value->scalar() : Rational();
 }
@@ -139,22 +139,22 @@ StatePoints FamilyState::membersInSolution() const {
   std::map<std::pair<FamilyId, DynamicAPInt>, const StatePoint *> sorted;
   for (const StatePoint &point : points)
     if (isTrueInSolution(isMember(point)))
-      sorted.try_emplace({point.family, solved(point.position).numerator}, &point);
+      sorted.try_emplace({point.family, valueInSolution(point.position).numerator}, &point);
   StatePoints members;
   append_range(members, make_second_range(sorted));
   return members;
 }
 
-Term DistinctSum::lacks(Term index) const {
+Term DistinctSum::differsFromAll(Term index) const {
   SmallVector<Term> differences;
   for (Term earlier : indices)
-    differences.push_back(state.terms.notOf(state.isSame(earlier, index)));
+    differences.push_back(state.terms.notOf(state.equalityOf(earlier, index)));
   return state.terms.andOf(differences);
 }
 
 Term DistinctSum::add(Term index, Term exists, Term summand) {
   TermContext &terms = state.terms;
-  Term counts = terms.andOf({exists, lacks(index)});
+  Term counts = terms.andOf({exists, differsFromAll(index)});
   indices.push_back(index);
   total = terms.add(total, terms.ifThenElse(counts, summand, terms.integer(0)));
   count = terms.add(count, state.numberOf(counts));

@@ -26,7 +26,7 @@ struct StatePoint {
   FamilyId family = NoFamily;
   Term position = nullptr;
   FieldValues elements = {};
-  bool isOrdered = false; ///< True if the point comes from FamilyState::addMember().
+  bool isOrderedMember = false; ///< True if the point comes from FamilyState::addMember().
 };
 using StatePoints = std::vector<const StatePoint *>;
 
@@ -53,7 +53,7 @@ public:
   Term isMember(const StatePoint &point) const;
   /// Returns the condition that two integers are equal. It is a constant if their difference is, or if both are ordered
   /// members.
-  Term isSame(Term a, Term b) const;
+  Term equalityOf(Term a, Term b) const;
   /// Returns an integer term in a canonical form, which all equal sums share.
   Term normalized(Term number) const;
   /// Converts a value of any sort to an integer.
@@ -68,10 +68,10 @@ public:
   bool hasNewFacts() const { return !newFacts.empty(); }
   SmtAnswer check(const Budget &budget);
 
-  /// solved() and isTrueInSolution() evaluate a term in the solution of the last check. That only guides the choice of
-  /// further facts.
-  Rational solved(Term term) const;
-  bool isTrueInSolution(Term condition) const { return solved(condition).numerator != 0; }
+  /// valueInSolution() and isTrueInSolution() evaluate a term in the solution of the last check. That only guides the
+  /// choice of further facts.
+  Rational valueInSolution(Term term) const;
+  bool isTrueInSolution(Term condition) const { return valueInSolution(condition).numerator != 0; }
   /// Returns one point for each distinct member that the points denote in the solution, sorted by family and position.
   StatePoints membersInSolution() const;
 
@@ -96,7 +96,7 @@ struct DistinctSum {
   explicit DistinctSum(const FamilyState &state) : state(state), total(state.terms.integer(0)), count(total) {}
 
   /// Returns the condition that `index` differs from all indices added so far.
-  Term lacks(Term index) const;
+  Term differsFromAll(Term index) const;
   /// Adds a summand, and returns the condition under which it counts. Equal indices must agree on `exists`.
   Term add(Term index, Term exists, Term summand);
   /// Returns the condition that `rest` can be the sum of `others` summands that lie within the bounds.

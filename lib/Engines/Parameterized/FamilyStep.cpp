@@ -88,7 +88,7 @@ Term FamilyStep::groundUncached(Term term) {
   for (Term operand : term->operands())
     operands.push_back(ground(operand));
   if (op == TermOp::Equal && operands[0]->sort().kind == SortKind::Int)
-    return state.isSame(operands[0], operands[1]);
+    return state.equalityOf(operands[0], operands[1]);
   return operators.linearized(terms.make(op, operands, term->sort()));
 }
 
@@ -99,7 +99,7 @@ Term FamilyStep::valueAfter(FieldId field, const StatePoint *point) {
   if (!point)
     return ground(update->value);
   Term index = terms.add(point->position, terms.integer(proof.system.fields[field].offset));
-  return ground(terms.instantiate(update->value, proof.system.each, index));
+  return ground(terms.instantiate(update->value, proof.system.elementIndex, index));
 }
 
 /// Adds facts that rule out the current solution. Those that introduce new points or may not converge come last. A

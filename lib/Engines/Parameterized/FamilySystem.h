@@ -39,10 +39,11 @@ struct Field {
   Role role = Role::Data;
   Sort sort = Sort::integer();                ///< The sort of one element.
   std::optional<int64_t> low = {}, high = {}; ///< Bounds that all elements always respect. Both are set or neither.
-  /// The initial value, or null if it is arbitrary. It may mention N and, in a column, FamilySystem::each.
+  /// The initial value, or null if it is arbitrary. It may mention N and, in a column, FamilySystem::elementIndex.
   Term initial = nullptr;
 
-  bool matters = true; ///< If false, no guard depends on the field, no rule mentions it, and its family may be unset.
+  bool isRelevant =
+      true; ///< If false, no guard depends on the field, no rule mentions it, and its family may be unset.
 
   bool isColumn = false;
   /// Element p + `offset` of a column belongs to the member of `family` at position p. The other elements are
@@ -50,7 +51,7 @@ struct Field {
   FamilyId family = NoFamily;
   int64_t offset = 0;
   std::optional<int64_t> arraySurplus =
-      {}; ///< If the column comes from a ParametricSystem::Array, that array's `surplus`.
+      {}; ///< If the column comes from a ParametricSystem::Array, that array's `sizeOffset`.
 
   /// The location field of the thread that owns this field, if any. Views drop the field wherever it is not live.
   FieldId location = NoField;
@@ -63,10 +64,10 @@ struct Field {
   uint32_t component = 0; ///< The program that a Location field belongs to.
 };
 
-/// A family of N + `surplus` members. A family without a name has no threads, and only holds array elements.
+/// A family of N + `sizeOffset` members. A family without a name has no threads, and only holds array elements.
 struct MemberFamily {
   std::string name;
-  int64_t firstNumber = 0, surplus = 0;
+  int64_t firstNumber = 0, sizeOffset = 0;
   FieldId position = NoField;
 };
 
@@ -81,7 +82,7 @@ struct FamilyRule {
     uint32_t mover = 0; ///< An index into `movers`, if the location is a column.
     Location at = 0, to = 0;
   };
-  /// An assignment. For a column, `value` is the new value of the element at FamilySystem::each.
+  /// An assignment. For a column, `value` is the new value of the element at FamilySystem::elementIndex.
   struct Update {
     FieldId field = NoField;
     Term value = nullptr;
@@ -89,12 +90,12 @@ struct FamilyRule {
   /// The families of the distinct members that take part in the step. Their positions are the first inputs.
   llvm::SmallVector<FamilyId, 2> movers = {};
   std::vector<Input> inputs = {}; ///< Input i is the variable FirstInput + i.
-  std::vector<Start> starts = {};
+  std::vector<Start> locationChanges = {};
   Term guard = nullptr;
   std::vector<Update> updates = {}; ///< Simultaneous assignments.
   bool fails = false;               ///< True for a failure rule, whose guard must never hold.
   /// True if the rule fails only because a list would outgrow its fields. The other rules omit such steps.
-  bool outgrowsRoom = false;
+  bool overflowsList = false;
   llvm::SMRange range = {};
 };
 
@@ -116,8 +117,8 @@ struct FamilySystem {
   std::vector<Ledger> ledgers = {};
   /// The steps that threads postpone, as (location field, location before, location after).
   std::set<std::tuple<FieldId, Location, Location>> postponedSteps = {};
-  Term each = nullptr;      ///< The Index term that ranges over the elements of a column.
-  Term initially = nullptr; ///< The initial condition. It mentions only N and fields without an initial value.
+  Term elementIndex = nullptr; ///< The Index term that ranges over the elements of a column.
+  Term initially = nullptr;    ///< The initial condition. It mentions only N and fields without an initial value.
 
   TermContext &terms() const { return *parametric->programs.terms; }
   Term scalar(FieldId field) const { return terms().variable(field, fields[field].sort); }
@@ -128,10 +129,10 @@ struct FamilySystem {
     return terms().select(terms().variable(column, Sort::array(fields[column].sort, UINT32_MAX)), index);
   }
   /// Returns the value of an update that changes nothing.
-  Term unchanged(FieldId field) const { return fields[field].isColumn ? element(field, each) : scalar(field); }
+  Term unchanged(FieldId field) const { return fields[field].isColumn ? element(field, elementIndex) : scalar(field); }
   Term moverPosition(uint32_t mover) const { return terms().variable(FirstInput + mover, Sort::integer()); }
   Term lastPosition(FamilyId family) const {
-    return terms().add(scalar(SizeField), terms().integer(families[family].surplus - 1));
+    return terms().add(scalar(SizeField), terms().integer(families[family].sizeOffset - 1));
   }
   FieldId add(Field field) {
     fields.push_back(std::move(field));

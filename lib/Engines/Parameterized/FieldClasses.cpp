@@ -22,7 +22,7 @@ public:
     for (auto [number, family] : enumerate(system.families))
       classOf(family.position).families.push_back(number);
     for (FieldId field = 0; field < fieldCount; ++field)
-      if (system.fields[field].arraySurplus && system.fields[field].matters)
+      if (system.fields[field].arraySurplus && system.fields[field].isRelevant)
         findFamilyOf(field);
     for (Holder holder = 0; holder < found.holders; ++holder)
       if (classOf(holder).families.empty())
@@ -30,10 +30,10 @@ public:
     for (const NumberUses::Link &link : found.links)
       noteLink(link);
     findCounters();
-    for (const NumberUses::Mark &mark : found.marks)
+    for (const NumberUses::ConstantUse &mark : found.constantUses)
       noteMark(mark);
-    for (Holder holder : found.computed)
-      classOf(holder).isComputed = true;
+    for (Holder holder : found.nonlinearHolders)
+      classOf(holder).hasNonlinearUse = true;
     for (FieldId field = 0; field < fieldCount; ++field)
       noteField(field);
     return std::move(result);
@@ -86,7 +86,7 @@ private:
     Holder index = fieldCount + column;
     std::vector<FamilyId> &families = classOf(index).families;
     if (families.empty()) {
-      families.push_back(system.add(MemberFamily{.name = {}, .surplus = *system.fields[column].arraySurplus}));
+      families.push_back(system.add(MemberFamily{.name = {}, .sizeOffset = *system.fields[column].arraySurplus}));
       result.uses.push_back({places[index].root, places[index].origin});
     }
     auto direct = find_if(found.links, [&](const NumberUses::Link &link) {
@@ -108,21 +108,22 @@ private:
     NumberClass &all = classOf(link.left);
     FieldId left = fieldOf(link.left), right = fieldOf(link.right);
     if (link.kind == Kind::Assign) {
-      all.stride = std::max<int64_t>({all.stride, std::abs(mismatchOf(link)), link.isPartial});
+      all.maxIncrement = std::max<int64_t>({all.maxIncrement, std::abs(mismatchOf(link)), link.isPartial});
       if (left != NoField && (left != right || link.distance != 0 || link.isPartial))
-        result.uses[left].isLimit = false;
+        result.uses[left].isComparisonBound = false;
       return;
     }
     // Subtract 1 for an order, because a strict one is recorded with a distance of 1.
-    all.reach = std::max(all.reach, link.isPartial ? 0 : std::abs(mismatchOf(link)) - (link.kind == Kind::Order));
+    all.maxComparedDistance =
+        std::max(all.maxComparedDistance, link.isPartial ? 0 : std::abs(mismatchOf(link)) - (link.kind == Kind::Order));
     for (FieldId field : {left, right})
       if (field != NoField && link.kind != Kind::Order)
-        result.uses[field].isLimit = false;
+        result.uses[field].isComparisonBound = false;
     if (left == NoField || right == NoField)
       return;
-    result.compared.insert(std::minmax(left, right));
-    if (link.left >= fieldCount && result.uses[right].indexes == NoFamily)
-      result.uses[right].indexes = system.fields[left].family;
+    result.comparedFields.insert(std::minmax(left, right));
+    if (link.left >= fieldCount && result.uses[right].indexedFamily == NoFamily)
+      result.uses[right].indexedFamily = system.fields[left].family;
   }
 
   /// Marks the counters: scalars that members write, and whose value flows back to them through assignments that change
@@ -150,7 +151,7 @@ private:
 
   /// Adds a constant to the windows of its class. Skips a member's number that is assigned to an identity, as at the
   /// start of a loop, since views need not track it.
-  void noteMark(const NumberUses::Mark &mark) {
+  void noteMark(const NumberUses::ConstantUse &mark) {
     NumberClass &all = classOf(mark.holder);
     NumberWindow window = mark.window.shifted(-places[mark.holder].origin);
     if (mark.kind == Kind::Assign && mark.holder < fieldCount)
@@ -158,7 +159,7 @@ private:
     if (mark.kind == Kind::Assign && !all.families.empty() && !all.hasCounter) {
       const MemberFamily &family = system.families[all.families.front()];
       int64_t first = -result.uses[family.position].origin;
-      if (mark.isNearSize ? window.low < first + family.surplus - 1 : window.high > first)
+      if (mark.isNearSize ? window.low < first + family.sizeOffset - 1 : window.high > first)
         return;
     }
     (mark.isNearSize ? all.nearSize : all.nearZero).add(window);
@@ -168,7 +169,7 @@ private:
     const Field &field = system.fields[number];
     FieldUse &use = result.uses[number];
     use.origin = places[number].origin;
-    use.isLimit &= field.initial != nullptr;
+    use.isComparisonBound &= field.initial != nullptr;
     classOf(number).isShared |= !field.isColumn || field.arraySurplus;
     if (hasFewValues(field))
       classOf(number).nearZero.add(NumberWindow{*field.low, *field.high}.widened(1).shifted(-use.origin));

@@ -19,9 +19,9 @@ struct NumberClass {
   /// The windows of values that the uses of the class distinguish: near zero, and near N. They apply to a field with
   /// origin 0.
   NumberWindow nearZero = {}, nearSize = {};
-  int64_t stride = 0; ///< The largest amount that an assignment adds or subtracts.
-  int64_t reach = 0;  ///< The greatest distance at which two of its numbers are compared.
-  bool isComputed = false;
+  int64_t maxIncrement = 0;        ///< The largest amount that an assignment adds or subtracts.
+  int64_t maxComparedDistance = 0; ///< The greatest distance at which two of its numbers are compared.
+  bool hasNonlinearUse = false;
   bool hasCounter = false;
   bool isShared = false; ///< True if the class has a field that belongs to no member's threads.
 };
@@ -31,9 +31,9 @@ struct FieldUse {
   /// The field's offset. Two identities denote the same position if they differ by as much as their origins.
   int64_t origin = 0;
   NumberWindow nearZero = {}, nearSize = {}; ///< The windows that cover the constants assigned to the field.
-  bool isLimit = true;         ///< True if the field is only assigned constants, and only used in order comparisons.
-  bool isCounter = false;      ///< True if members add to the field.
-  FamilyId indexes = NoFamily; ///< The family of a column that the field indexes, if any.
+  bool isComparisonBound = true; ///< True if the field is only assigned constants, and only used in order comparisons.
+  bool isCounter = false;        ///< True if members add to the field.
+  FamilyId indexedFamily = NoFamily; ///< The family of a column that the field indexes, if any.
 };
 
 struct ClassifiedSystem {
@@ -41,7 +41,7 @@ struct ClassifiedSystem {
   std::vector<NumberClass> classes = {};
   std::vector<FieldUse> uses = {}; ///< Indexed by field.
   /// The pairs of fields that occur in one comparison, the lower ID first.
-  std::set<std::pair<FieldId, FieldId>> compared = {};
+  std::set<std::pair<FieldId, FieldId>> comparedFields = {};
 
   const NumberClass &classOf(FieldId field) const { return classes[uses[field].numberClass]; }
 };

@@ -19,7 +19,7 @@ const ProgramVariable *declarationOf(FieldId field, const FamilySystem &system) 
 
 std::string fieldName(FieldId field, const FamilySystem &system) {
   const ProgramVariable *variable = declarationOf(field, system);
-  if (!variable || !variable->item.isScalar() || variable->written->type.isPadded())
+  if (!variable || !variable->item.isScalar() || variable->written->type.mayHaveUnusedSlots())
     return "";
   ArrayRef<PartStep> steps = variable->written->steps;
   if (std::optional<ArrayRef<PartStep>> outer = stepsToPrimitive(*variable->written)) {

@@ -11,22 +11,22 @@ using namespace llvm;
 namespace tenon {
 
 Term FieldTerms::refuse(const Sort &sort, StringRef why) {
-  if (problem.empty())
-    problem = why;
+  if (whyUntranslatable.empty())
+    whyUntranslatable = why;
   return terms.number(sort, {});
 }
 
 Term FieldTerms::scalarOf(Term term) {
-  if (Term found = known.lookup({term, nullptr}))
+  if (Term found = translations.lookup({term, nullptr}))
     return found;
   Term result = translate(term);
-  return known[{term, nullptr}] = result;
+  return translations[{term, nullptr}] = result;
 }
 
-Term FieldTerms::partOf(Term value, const VariableFields &home, uint32_t element) {
+Term FieldTerms::fieldValueOf(Term value, const VariableFields &home, uint32_t element) {
   if (value->sort().kind != SortKind::Array)
     return scalarOf(value);
-  Term start = home.isParametric ? terms.multiply(terms.integer(home.width), system.each) : terms.integer(0);
+  Term start = home.isParametric ? terms.multiply(terms.integer(home.width), system.elementIndex) : terms.integer(0);
   Term held = elementOf(value, terms.add(start, terms.integer(element)));
   const Field &field = system.fields[home.first];
   if (!field.arraySurplus || !value->hasBinders())
@@ -34,7 +34,8 @@ Term FieldTerms::partOf(Term value, const VariableFields &home, uint32_t element
   // A column may have elements beyond the array's length. Give these a default, because no step checks what a loop
   // would store there.
   Term length = terms.add(system.scalar(FamilySystem::SizeField), terms.integer(*field.arraySurplus));
-  Term exists = terms.andOf({terms.lessEqual(terms.integer(0), system.each), terms.less(system.each, length)});
+  Term exists =
+      terms.andOf({terms.lessEqual(terms.integer(0), system.elementIndex), terms.less(system.elementIndex, length)});
   return terms.ifThenElse(exists, held, terms.number(field.sort, integral(field.low.value_or(0))));
 }
 
@@ -44,7 +45,7 @@ Term FieldTerms::translate(Term term) {
   if (term->sort().kind == SortKind::Real)
     return refuse(term->sort(), "a step computes with `real` numbers");
   if (term->op() == TermOp::Result)
-    return scalarOf(unrolled(term));
+    return scalarOf(unrollResult(term));
   if (term->op() == TermOp::Variable)
     return fieldOf(term, 0);
   if (term->op() == TermOp::Select)
@@ -60,7 +61,7 @@ Term FieldTerms::translate(Term term) {
 }
 
 /// Returns a result of a loop by unrolling it. A loop over a list is unrolled only for the elements that have fields.
-Term FieldTerms::unrolled(Term result) {
+Term FieldTerms::unrollResult(Term result) {
   constexpr int MaxRounds = 128;
   Term loop = result->operand(0);
   if (!loops.contains(loop)) {
@@ -77,7 +78,7 @@ Term FieldTerms::unrolled(Term result) {
 Term FieldTerms::fieldOf(Term variable, uint32_t part) {
   if (variable->variable() >= FirstInput)
     return inputs[variable->variable() - FirstInput][part];
-  const VariableFields &home = homes[variable->variable()];
+  const VariableFields &home = variableFields[variable->variable()];
   const Field &field = system.fields[home.first + part];
   if (!home.owner)
     return system.scalar(home.first + part);
@@ -88,20 +89,20 @@ Term FieldTerms::fieldOf(Term variable, uint32_t part) {
 }
 
 Term FieldTerms::elementOf(Term array, Term index) {
-  if (Term found = known.lookup({array, index}))
+  if (Term found = translations.lookup({array, index}))
     return found;
   Term result = translateElement(array, index);
-  return known[{array, index}] = result;
+  return translations[{array, index}] = result;
 }
 
 Term FieldTerms::translateElement(Term array, Term index) {
   switch (array->op()) {
   case TermOp::Variable:
     if (isParametric(array))
-      return parametricElement(homes[array->variable()], index);
+      return parametricElement(variableFields[array->variable()], index);
     if (array->variable() >= FirstInput)
-      return oneOf(index, array->sort().length, [&](uint32_t part) { return fieldOf(array, part); });
-    return oneOf(index, homes[array->variable()], [&](uint32_t part) { return fieldOf(array, part); });
+      return selectElement(index, array->sort().length, [&](uint32_t part) { return fieldOf(array, part); });
+    return selectElement(index, variableFields[array->variable()], [&](uint32_t part) { return fieldOf(array, part); });
   case TermOp::Fill:
     return scalarOf(array->operand(0));
   case TermOp::Tabulate:
@@ -120,13 +121,13 @@ Term FieldTerms::translateElement(Term array, Term index) {
                             elementOf(parts.array, index));
   }
   default:
-    return elementOf(unrolled(array), index);
+    return elementOf(unrollResult(array), index);
   }
 }
 
 /// Selects `valueAt(index)` by a chain of conditionals. The last element is the default, because a step rules out an
 /// index that is out of range.
-Term FieldTerms::oneOf(Term index, uint32_t count, function_ref<Term(uint32_t)> valueAt) {
+Term FieldTerms::selectElement(Term index, uint32_t count, function_ref<Term(uint32_t)> valueAt) {
   std::optional<int64_t> fixed = isConstant(index) ? trackedNumber(index->constant()) : std::nullopt;
   if (fixed && *fixed >= 0 && *fixed < count)
     return valueAt(*fixed);
@@ -138,9 +139,9 @@ Term FieldTerms::oneOf(Term index, uint32_t count, function_ref<Term(uint32_t)> 
 
 /// Selects an element of a variable. `valueOfPart` receives the index among the variable's fields; elements without a
 /// field yield the padding.
-Term FieldTerms::oneOf(Term index, const VariableFields &home, function_ref<Term(uint32_t)> valueOfPart) {
+Term FieldTerms::selectElement(Term index, const VariableFields &home, function_ref<Term(uint32_t)> valueOfPart) {
   if (home.kept.size() == home.width)
-    return oneOf(index, home.width, valueOfPart);
+    return selectElement(index, home.width, valueOfPart);
   Term result = home.padding;
   for (uint32_t part = home.kept.size(); part-- > 0;)
     result = terms.ifThenElse(terms.equal(index, terms.integer(home.kept[part])), valueOfPart(part), result);
@@ -164,20 +165,20 @@ Term FieldTerms::parametricElement(const VariableFields &home, Term index) {
   Term rest = termOf(terms, whole, Sort::integer());
   Term column = byWidth(TermOp::Remainder, terms.add(byWidth(TermOp::Remainder, rest), terms.integer(home.width)));
   Term at = terms.add(termOf(terms, row, Sort::integer()), byWidth(TermOp::Divide, terms.subtract(rest, column)));
-  return oneOf(column, home, [&](uint32_t part) { return system.element(home.first + part, at); });
+  return selectElement(column, home, [&](uint32_t part) { return system.element(home.first + part, at); });
 }
 
 bool FieldTerms::isParametric(Term array) {
   switch (array->op()) {
   case TermOp::Variable:
-    return array->variable() < FirstInput && homes[array->variable()].isParametric;
+    return array->variable() < FirstInput && variableFields[array->variable()].isParametric;
   case TermOp::Store:
   case TermOp::Copy:
     return isParametric(array->operand(0));
   case TermOp::IfThenElse:
     return isParametric(array->operand(1)) || isParametric(array->operand(2));
   case TermOp::Result:
-    return isParametric(unrolled(array));
+    return isParametric(unrollResult(array));
   default:
     return false;
   }
@@ -193,7 +194,7 @@ Term FieldTerms::equalArrays(Term a, Term b) {
 }
 
 /// Unrolls a binder over the indices from `least` to `most`. Its filter must include the tests of its bounds.
-static Term writtenOutBinder(TermOp op, const BinderParts &parts, int64_t least, int64_t most, TermContext &terms) {
+static Term unrollBinder(TermOp op, const BinderParts &parts, int64_t least, int64_t most, TermContext &terms) {
   Term result = parts.otherwise ? parts.otherwise : terms.number(parts.body->sort(), {});
   Term hasValue = terms.boolean(false);
   for (int64_t i = most; i >= least; --i) {
@@ -233,7 +234,7 @@ Term FieldTerms::binder(Term term) {
   if (first && last && *last - *first < MaxInstances) {
     parts.filter =
         terms.andOf({terms.lessEqual(parts.low, parts.index), terms.lessEqual(parts.index, parts.high), parts.filter});
-    return writtenOutBinder(term->op(), parts, *first, *last, terms);
+    return unrollBinder(term->op(), parts, *first, *last, terms);
   }
   if (own.low && !isConstant(parts.low))
     parts.filter = terms.andOf({terms.lessEqual(terms.number(Sort::integer(), *own.low), parts.index), parts.filter});

@@ -30,17 +30,17 @@ struct VariableFields {
 class FieldTerms {
 public:
   /// `variables` are the program variables, with the ranges of their fields.
-  FieldTerms(const FamilySystem &system, llvm::ArrayRef<VariableFields> homes,
+  FieldTerms(const FamilySystem &system, llvm::ArrayRef<VariableFields> variableFields,
              llvm::ArrayRef<ProgramVariable> variables)
-      : system(system), terms(system.terms()), homes(homes), variables(variables) {}
+      : system(system), terms(system.terms()), variableFields(variableFields), variables(variables) {}
 
   Term scalarOf(Term term);
   /// Returns the value of the field for one element of a variable, given the value of the whole variable.
-  Term partOf(Term value, const VariableFields &home, uint32_t element);
+  Term fieldValueOf(Term value, const VariableFields &home, uint32_t element);
 
   std::map<Representative, Term> positions;
   std::vector<std::vector<Term>> inputs; ///< The elements of each input of the step.
-  std::string problem;                   ///< After an untranslatable term, a user-visible phrase that says why.
+  std::string whyUntranslatable;         ///< After an untranslatable term, a user-visible phrase that says why.
 
 private:
   Term translate(Term term);
@@ -48,20 +48,21 @@ private:
   Term translateElement(Term array, Term index);
   Term fieldOf(Term variable, uint32_t part);
   Term parametricElement(const VariableFields &home, Term index);
-  Term oneOf(Term index, uint32_t count, llvm::function_ref<Term(uint32_t)> valueAt);
-  Term oneOf(Term index, const VariableFields &home, llvm::function_ref<Term(uint32_t)> valueOfPart);
+  Term selectElement(Term index, uint32_t count, llvm::function_ref<Term(uint32_t)> valueAt);
+  Term selectElement(Term index, const VariableFields &home, llvm::function_ref<Term(uint32_t)> valueOfPart);
   Term equalArrays(Term a, Term b);
   Term binder(Term term);
-  Term unrolled(Term result);
+  Term unrollResult(Term result);
   bool isParametric(Term array);
   Term refuse(const Sort &sort, llvm::StringRef why);
 
   const FamilySystem &system;
   TermContext &terms;
-  llvm::ArrayRef<VariableFields> homes;
+  llvm::ArrayRef<VariableFields> variableFields;
   llvm::ArrayRef<ProgramVariable> variables;
-  llvm::DenseMap<std::pair<Term, Term>, Term> known; ///< A cache, keyed by the term and, for an array, the index.
-  llvm::DenseMap<Term, std::vector<Term>> loops;     ///< The results of the loops that have been unrolled.
+  llvm::DenseMap<std::pair<Term, Term>, Term>
+      translations;                              ///< A cache, keyed by the term and, for an array, the index.
+  llvm::DenseMap<Term, std::vector<Term>> loops; ///< The results of the loops that have been unrolled.
 };
 
 } // namespace tenon

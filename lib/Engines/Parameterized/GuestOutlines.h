@@ -19,11 +19,11 @@ public:
       : proof(proof), store(store), roles(2 * proof.system.rules.size()) {}
 
   /// Returns the outline of a member's row for a rule of the system.
-  int32_t of(int32_t row, const FamilyRule &rule, bool isLeader);
+  int32_t outlineOf(int32_t row, const FamilyRule &rule, bool isLeader);
 
 private:
   struct Role {
-    llvm::BitVector seen;          ///< A bit for each field that the rule reads; empty until first use.
+    llvm::BitVector readFields;    ///< A bit for each field that the rule reads; empty until first use.
     std::vector<int32_t> outlines; ///< The cached outline of each row, or -1.
   };
 

@@ -76,7 +76,8 @@ bool InvariantFacts::isViewInSolution(const StatePoints &members) const {
   SmallVector<ViewCode> row;
   for (const PlacedDifference &difference : table.differences) {
     Code code = codeOf(difference, members, {});
-    row.push_back(state.isTrueInSolution(code.isLive) ? difference.codeOf(state.solved(code.difference)) : DeadCode);
+    row.push_back(state.isTrueInSolution(code.isLive) ? difference.codeOf(state.valueInSolution(code.difference))
+                                                      : DeadCode);
   }
   return table.rows.contains(row);
 }

@@ -16,7 +16,8 @@ public:
       : system(system), terms(system.terms()), isWatched(system.fields.size()) {
     for (const FamilyRule &rule : system.rules)
       for (FieldId field : fieldsOf(rule))
-        if (none_of(rule.starts, [&](const FamilyRule::Start &start) { return start.location == threadOf(field); }))
+        if (none_of(rule.locationChanges,
+                    [&](const FamilyRule::Start &start) { return start.location == threadOf(field); }))
           isWatched.set(field);
     for (const FamilyRule &rule : system.rules)
       entries.push_back({rule, isLocal(rule)});
@@ -31,7 +32,7 @@ public:
         ++entry;
         continue;
       }
-      putOff(entry->rule);
+      postpone(entry->rule);
       entry = entries.erase(entry);
     }
     keepReachable();
@@ -58,9 +59,9 @@ private:
   }
 
   bool isLocal(const FamilyRule &rule) const {
-    if (rule.fails || rule.starts.size() != 1)
+    if (rule.fails || rule.locationChanges.size() != 1)
       return false;
-    const FamilyRule::Start &start = rule.starts.front();
+    const FamilyRule::Start &start = rule.locationChanges.front();
     auto isOwn = [&](FieldId field) { return threadOf(field) == start.location && !isWatched[field]; };
     return rule.inputs.size() == (system.fields[start.location].isColumn ? 1 : 0) && start.to != start.at &&
            all_of(fieldsOf(rule), isOwn);
@@ -68,13 +69,13 @@ private:
 
   /// Merges a local step into each rule that can follow it. The new rules are appended and visited too, since a second
   /// participant may be at the same location.
-  void putOff(const FamilyRule &local) {
-    const FamilyRule::Start &step = local.starts.front();
+  void postpone(const FamilyRule &local) {
+    const FamilyRule::Start &step = local.locationChanges.front();
     system.postponedSteps.insert({step.location, step.at, step.to});
     for (const FamilyRule::Update &update : local.updates)
       system.fields[update.field].mayBePostponed = true;
     for (const Entry &next : entries)
-      for (auto [number, start] : enumerate(next.rule.starts)) {
+      for (auto [number, start] : enumerate(next.rule.locationChanges)) {
         if (start.location != step.location || start.at != step.to)
           continue;
         ++made;
@@ -85,7 +86,7 @@ private:
 
   /// Returns the rule `next`, preceded by a local step of its participant with the index `start`.
   FamilyRule joined(const FamilyRule &local, FamilyRule next, size_t start) const {
-    Term position = system.moverPosition(next.starts[start].mover);
+    Term position = system.moverPosition(next.locationChanges[start].mover);
     auto ofMover = [&](Term term) {
       return terms.substitute(term, [&](VariableId id) { return id == FirstInput ? position : nullptr; });
     };
@@ -95,9 +96,9 @@ private:
     auto storedIn = [&](VariableId id) -> Term {
       if (!stored.contains(id))
         return nullptr;
-      return system.fields[id].isColumn ? terms.tabulate(system.each, UINT32_MAX, stored[id]) : stored[id];
+      return system.fields[id].isColumn ? terms.tabulate(system.elementIndex, UINT32_MAX, stored[id]) : stored[id];
     };
-    next.starts[start].at = local.starts.front().at;
+    next.locationChanges[start].at = local.locationChanges.front().at;
     next.guard = terms.andOf({ofMover(local.guard), terms.substitute(next.guard, storedIn)});
     std::map<FieldId, Term> results = stored;
     for (const FamilyRule::Update &update : std::exchange(next.updates, {}))
@@ -114,10 +115,10 @@ private:
       return reached.contains({start.location, start.at}) ||
              system.fields[start.location].initial == terms.integer(start.at);
     };
-    auto isPossible = [&](const Entry &entry) { return all_of(entry.rule.starts, isReached); };
+    auto isPossible = [&](const Entry &entry) { return all_of(entry.rule.locationChanges, isReached); };
     for (size_t before = SIZE_MAX; std::exchange(before, reached.size()) != reached.size();)
       for (const Entry &entry : make_filter_range(entries, isPossible))
-        for (const FamilyRule::Start &start : entry.rule.starts)
+        for (const FamilyRule::Start &start : entry.rule.locationChanges)
           if (!entry.rule.fails)
             reached.insert({start.location, start.to});
     system.rules.clear();

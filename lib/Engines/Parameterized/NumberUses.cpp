@@ -20,7 +20,7 @@ public:
   std::optional<NumberUses> run() {
     look(system.initially);
     for (auto [number, field] : enumerate(system.fields))
-      if (field.initial && field.matters)
+      if (field.initial && field.isRelevant)
         update(number, field.initial);
     for (const FamilyRule &rule : system.rules) {
       holders.clear();
@@ -91,7 +91,7 @@ private:
     if (isPlain)
       return;
     NumberWindow window{value - (kind != Kind::Order || factor < 0), value + (kind != Kind::Order || factor > 0)};
-    uses.marks.push_back({kind, left, sum.sizes != 0, window});
+    uses.constantUses.push_back({kind, left, sum.sizes != 0, window});
   }
 
   void assign(Holder target, Term value) {
@@ -104,7 +104,7 @@ private:
   }
 
   void update(FieldId field, Term value) {
-    holders[system.each] = indexHolderOf(field, system);
+    holders[system.elementIndex] = indexHolderOf(field, system);
     assigned.clear();
     look(value);
     if (value->sort() == Sort::integer() && !meter.isStopped())
@@ -117,9 +117,9 @@ private:
     for (Term part : subtermsOf(whole)) {
       if (!meter.spend(WorkOfPart))
         return;
-      // Skip subterms seen before, of which array elements share many. Those with `each` differ, since its holder
-      // changes per update.
-      if (!part->mentionsIndex(system.each) && !seen.insert(part).second)
+      // Skip subterms seen before, of which array elements share many. Those with `elementIndex` differ, since its
+      // holder changes per update.
+      if (!part->mentionsIndex(system.elementIndex) && !seen.insert(part).second)
         continue;
       TermOp op = part->op();
       if (op == TermOp::Select)
@@ -155,16 +155,16 @@ private:
   void lookAtRing(Term remainder) {
     meet(Kind::Equal, holderOf(remainder), remainder->operand(0));
     compare(Kind::Order, remainder->operand(1), remainder->operand(0));
-    uses.marks.push_back({Kind::Equal, holderOf(remainder), false, {-1, 1}});
+    uses.constantUses.push_back({Kind::Equal, holderOf(remainder), false, {-1, 1}});
   }
 
   void lookAtOperator(Term result) {
-    uses.computed.push_back(holderOf(result));
+    uses.nonlinearHolders.push_back(holderOf(result));
     for (Term operand : result->operands()) {
       Sum sum = operand->sort() == Sort::integer() ? plus({}, operand, 1) : Sum();
-      append_range(uses.computed, make_first_range(sum.multiples));
+      append_range(uses.nonlinearHolders, make_first_range(sum.multiples));
       if (isConstant(operand) && result->op() == TermOp::Remainder)
-        uses.marks.push_back({Kind::Assign, holderOf(result), false, {-1, std::abs(sum.constant)}});
+        uses.constantUses.push_back({Kind::Assign, holderOf(result), false, {-1, std::abs(sum.constant)}});
     }
   }
 
@@ -172,7 +172,7 @@ private:
   WorkMeter meter;
   NumberUses uses;
   DenseMap<Term, Holder> holders; ///< The holder of each subterm of the current rule.
-  DenseSet<Term> seen; ///< The visited subterms of the current rule.
+  DenseSet<Term> seen;            ///< The visited subterms of the current rule.
   DenseSet<std::pair<Holder, Term>> assigned;
 };
 

@@ -37,7 +37,7 @@ struct NumberUses {
   };
   /// A use that relates a holder to a constant, or to N plus a constant. The window covers all values that this use
   /// distinguishes.
-  struct Mark {
+  struct ConstantUse {
     Kind kind;
     Holder holder;
     bool isNearSize;
@@ -46,8 +46,8 @@ struct NumberUses {
 
   Holder holders = 0;
   std::vector<Link> links;
-  std::vector<Mark> marks;
-  std::vector<Holder> computed; ///< The operands and results of nonlinear operators.
+  std::vector<ConstantUse> constantUses;
+  std::vector<Holder> nonlinearHolders; ///< The operands and results of nonlinear operators.
 };
 
 /// Returns the holder for the index of a column. If the column has a family, that is the family's position field.

@@ -44,7 +44,7 @@ void OperatorFacts::boundDivision(Term term, Term result) {
 void OperatorFacts::assumeWithSolved(Term term, Term result, size_t first, size_t count) {
   SmallVector<Term, 3> operands(term->operands()), cases;
   for (Term &operand : MutableArrayRef(operands).slice(first, count)) {
-    Term value = terms.number(operand->sort(), state.solved(operand));
+    Term value = terms.number(operand->sort(), state.valueInSolution(operand));
     cases.push_back(terms.notEqual(operand, value));
     operand = value;
   }

@@ -19,7 +19,7 @@ public:
 
   /// Returns a fresh index within the bounds.
   LinearValue witness() {
-    LinearValue index = cases.fresh();
+    LinearValue index = cases.freshSymbol();
     cases.assumeAtMost(low, index);
     cases.assumeAtMost(index, high);
     return index;
@@ -31,7 +31,7 @@ public:
     SmallVector<LinearValue, 4> found;
     for (auto [family, offset] : anchors)
       for (unsigned member = 0; member < owner.state.size(); ++member) {
-        if (owner.state.familyOf(member) != family || (onlyMet && !owner.state.hasMet(member)))
+        if (owner.state.familyOf(member) != family || (onlyMet && !owner.state.isMemberInUse(member)))
           continue;
         LinearValue index = owner.state.positionOf(member).plus(offset);
         if (cases.isAtMost(low, index) && cases.isAtMost(index, high))
@@ -42,7 +42,7 @@ public:
 
   /// Instantiates a universal claim: calls `assumeAt` for the index of each present member, without requesting guests.
   void forAll(function_ref<void(const LinearValue &)> assumeAt) {
-    SaveAndRestore quiet(owner.mayRequest, false);
+    SaveAndRestore quiet(owner.mayRequestGuest, false);
     for (const LinearValue &index : ofMembers(/*onlyMet=*/false))
       assumeAt(index);
   }
@@ -100,7 +100,7 @@ void PartialEvaluator::findSumsComparedWithN() {
 
 LinearValue PartialEvaluator::binder(Term term) {
   if (term->op() != TermOp::Exists)
-    return term->op() == TermOp::Sum ? sum(term) : extreme(term);
+    return term->op() == TermOp::Sum ? sum(term) : evaluateExtremum(term);
   bool outcome = cases.choose(2);
   assumeExists(term, outcome);
   return {outcome};
@@ -120,7 +120,7 @@ void PartialEvaluator::assumeExists(Term term, bool outcome) {
 }
 
 /// Evaluates a Minimum, Maximum or First.
-LinearValue PartialEvaluator::extreme(Term term) {
+LinearValue PartialEvaluator::evaluateExtremum(Term term) {
   Instances all(*this, term);
   if (cases.choose(2) == 0) {
     if (isConstant(all.parts.filter)) // The filter is true, or the term would have been folded.
@@ -179,11 +179,11 @@ LinearValue PartialEvaluator::sum(Term term) {
     others = others.plus(-1);
     return summand;
   };
-  for (const LinearValue &index : all.ofMembers(/*onlyMet=*/mayRequest))
+  for (const LinearValue &index : all.ofMembers(/*onlyMet=*/mayRequestGuest))
     if (!isCounted(index))
       count(index);
 
-  for (unsigned round = 0, rounds = mayRequest ? state.remainingGuests() : 0; round < rounds; ++round) {
+  for (unsigned round = 0, rounds = mayRequestGuest ? state.remainingGuests() : 0; round < rounds; ++round) {
     int64_t usual = sumsComparedWithN.contains(term->id()) && round % 2 == 0;
     if (cases.choose(2) == 0) {
       all.forAll([&](const LinearValue &index) {
@@ -198,7 +198,7 @@ LinearValue PartialEvaluator::sum(Term term) {
   }
 
   auto [low, high] = boundsOfSummand(all.parts.body, system);
-  LinearValue rest = cases.fresh();
+  LinearValue rest = cases.freshSymbol();
   if (low != -Zone::Unbounded)
     cases.assumeAtMost(cases.combine({}, others, low), rest);
   if (high != Zone::Unbounded)

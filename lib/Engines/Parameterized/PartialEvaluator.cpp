@@ -18,12 +18,12 @@ LinearValue PartialEvaluator::valueOf(Term term) {
   Memo &memo = memos[term->id()];
   if (memo.caseNumber >= caseNumber)
     return memo.value;
-  if (cases.isOver())
+  if (cases.isDropped())
     return {};
   ++evaluations;
   LinearValue value = compute(term);
   // Do not cache a value computed while guest requests are disabled, or a later use would skip its requests.
-  if (mayRequest && term->freeIndices().empty()) {
+  if (mayRequestGuest && term->freeIndices().empty()) {
     memo.caseNumber = isConstant(term) && value.isConstant() ? UINT64_MAX : caseNumber;
     memo.value = value;
   }
@@ -49,7 +49,7 @@ LinearValue PartialEvaluator::compute(Term term) {
     return bound->second;
   }
   case TermOp::Select:
-    return state.elementOf(term->operand(0)->variable(), valueOf(term->operand(1)), mayRequest);
+    return state.elementOf(term->operand(0)->variable(), valueOf(term->operand(1)), mayRequestGuest);
   case TermOp::Not:
     return {!holds(term->operand(0))};
   case TermOp::And:
@@ -76,24 +76,24 @@ LinearValue PartialEvaluator::compute(Term term) {
 bool PartialEvaluator::compare(Term comparison) {
   LinearValue a = valueOf(comparison->operand(0));
   LinearValue b = valueOf(comparison->operand(1));
-  uint64_t splits = cases.splits;
+  uint64_t splitCount = cases.splitCount;
   bool outcome = comparison->op() == TermOp::Equal ? cases.isEqual(a, b)
                                                    : cases.isAtMost(a.plus(comparison->op() == TermOp::Less), b);
-  if (cases.splits != splits && !state.isForecast && !std::exchange(memos[comparison->id()].isUndecided, true))
+  if (cases.splitCount != splitCount && !state.isForecast && !std::exchange(memos[comparison->id()].isUndecided, true))
     undecidedComparisons.push_back(comparison);
   return outcome;
 }
 
 void PartialEvaluator::assume(Term condition, bool outcome) {
   TermOp op = condition->op();
-  if (cases.isOver())
+  if (cases.isDropped())
     return;
   if (op == TermOp::Not) {
     assume(condition->operand(0), !outcome);
   } else if (op == (outcome ? TermOp::And : TermOp::Or)) {
     for (Term part : condition->operands())
       assume(part, outcome);
-  } else if ((op == TermOp::And || op == TermOp::Or) && condition->hasBinders() && mayRequest) {
+  } else if ((op == TermOp::And || op == TermOp::Or) && condition->hasBinders() && mayRequestGuest) {
     // Choose one operand directly. Evaluating the earlier ones first could use up the limit on guests.
     assume(condition->operand(cases.choose(std::ssize(condition->operands()))), outcome);
   } else if (op == TermOp::Exists) {

@@ -52,7 +52,7 @@ private:
   // Defined in PartialBinders.cpp.
   LinearValue binder(Term term);
   void assumeExists(Term term, bool outcome);
-  LinearValue extreme(Term term);
+  LinearValue evaluateExtremum(Term term);
   LinearValue sum(Term term);
   llvm::ArrayRef<Anchor> anchorsOf(Term binder);
   void findSumsComparedWithN();
@@ -63,7 +63,7 @@ private:
   uint64_t caseNumber = 0;
   std::vector<Memo> memos; ///< Indexed by term ID.
   llvm::SmallVector<std::pair<Term, LinearValue>, 4> indices;
-  bool mayRequest = true;
+  bool mayRequestGuest = true;
   std::map<uint32_t, llvm::SmallVector<Anchor, 2>> anchors; ///< The anchors of each binder, by term ID.
   std::set<uint32_t> sumsComparedWithN;                     ///< The sums that are compared with N.
 };

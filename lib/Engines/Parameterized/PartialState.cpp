@@ -11,32 +11,32 @@ PartialState::PartialState(const ViewProof &proof) : proof(proof), system(proof.
 bool PartialState::load(const ViewCodes &given, const Guests &invited, const ShareBounds &shares) {
   codes = given;
   guests = invited;
-  loaded = 0;
+  loadedSlotCount = 0;
   beginCase();
   values.resize(std::max(values.size(), (size() + 1) * system.fields.size()));
   hasValue.resize(values.size());
   cases.reset();
-  set(FamilySystem::SizeField, cases.fresh({.low = proof.leastSize}));
+  set(FamilySystem::SizeField, cases.freshSymbol({.low = proof.leastSize}));
   loadMembers();
   loadRow(proof.shape.shared, codes.shared, 0, 0);
-  for (unsigned later = 0; later < size() && !cases.isOver(); ++later) {
-    loadRow(proof.shape.ofMember[familyOf(later)], codes.members[later], later, later);
+  for (unsigned later = 0; later < size() && !cases.isDropped(); ++later) {
+    loadRow(proof.shape.perMember[familyOf(later)], codes.members[later], later, later);
     for (unsigned earlier = 0; earlier < later; ++earlier)
-      loadRow(proof.shape.ofPair[familyOf(earlier)][familyOf(later)], codes.pairs[pairNumber(earlier, later)], earlier,
+      loadRow(proof.shape.perPair[familyOf(earlier)][familyOf(later)], codes.pairs[pairNumber(earlier, later)], earlier,
               later);
   }
   for (const Ledger &ledger : system.ledgers)
     if (all_of(ledger.shares, [&](FieldId share) { return shares.contains(share); }))
       loadLedger(ledger, shares);
-  loaded = filled.size();
+  loadedSlotCount = filledSlots.size();
   cases.saveStart();
-  return !cases.isOver();
+  return !cases.isDropped();
 }
 
 void PartialState::loadMembers() {
   for (unsigned member = 0; member < size(); ++member) {
     FamilyId family = familyOf(member);
-    LinearValue position = cases.fresh();
+    LinearValue position = cases.freshSymbol();
     set(slotOf(system.families[family].position, member), position);
     bool isFirst = member == 0 || familyOf(member - 1) != family;
     cases.assumeAtMost(isFirst ? LinearValue() : positionOf(member - 1).plus(1), position);
@@ -87,20 +87,20 @@ void PartialState::loadLedger(const Ledger &ledger, const ShareBounds &shares) {
 }
 
 void PartialState::beginCase() {
-  for (; filled.size() > loaded; filled.pop_back())
-    hasValue[filled.back()] = false;
-  met = 0;
+  for (; filledSlots.size() > loadedSlotCount; filledSlots.pop_back())
+    hasValue[filledSlots.back()] = false;
+  usedGuestCount = 0;
 }
 
 void PartialState::set(size_t slot, const LinearValue &value) {
   values[slot] = value;
   hasValue[slot] = true;
-  filled.push_back(slot);
+  filledSlots.push_back(slot);
 }
 
 LinearValue PartialState::anyValueOf(FieldId field) {
   const Field &type = system.fields[field];
-  return cases.fresh(type.low ? ValueBounds{*type.low, *type.high} : ValueBounds());
+  return cases.freshSymbol(type.low ? ValueBounds{*type.low, *type.high} : ValueBounds());
 }
 
 LinearValue PartialState::valueOf(FieldId field, unsigned member) {
@@ -110,26 +110,27 @@ LinearValue PartialState::valueOf(FieldId field, unsigned member) {
   return values[slot];
 }
 
-LinearValue PartialState::elementOf(FieldId column, const LinearValue &index, bool mayRequest) {
+LinearValue PartialState::elementOf(FieldId column, const LinearValue &index, bool mayRequestGuest) {
   FamilyId family = system.fields[column].family;
   LinearValue position = index.plus(-system.fields[column].offset);
   for (unsigned member = 0; member < size(); ++member)
-    if (familyOf(member) == family && (!mayRequest || hasMet(member)) && cases.isEqual(position, positionOf(member)))
+    if (familyOf(member) == family && (!mayRequestGuest || isMemberInUse(member)) &&
+        cases.isEqual(position, positionOf(member)))
       return valueOf(column, member);
-  if (!mayRequest || remainingGuests() == 0 || (isForecast && hasMetAll()) || !cases.isAtMost({}, position) ||
+  if (!mayRequestGuest || remainingGuests() == 0 || (isForecast && usesAllGuests()) || !cases.isAtMost({}, position) ||
       cases.isAtMost(countOf(family), position))
     return anyValueOf(column);
-  std::optional<unsigned> guest = request(family);
+  std::optional<unsigned> guest = requestGuest(family);
   if (!guest)
     return {};
   cases.assumeEqual(position, positionOf(*guest));
   return valueOf(column, *guest);
 }
 
-std::optional<unsigned> PartialState::request(FamilyId family) {
-  if (!hasMetAll() && familyOf(guests[met]) == family)
-    return guests[met++];
-  if (hasMetAll() && !cases.isOver() && !is_contained(requests, family))
+std::optional<unsigned> PartialState::requestGuest(FamilyId family) {
+  if (!usesAllGuests() && familyOf(guests[usedGuestCount]) == family)
+    return guests[usedGuestCount++];
+  if (usesAllGuests() && !cases.isDropped() && !is_contained(requests, family))
     requests.push_back(family);
   cases.drop();
   return std::nullopt;

@@ -46,16 +46,18 @@ public:
   }
   LinearValue valueOf(FieldId field, unsigned member);
   bool isKnownToHave(size_t slot, const LinearValue &value) const { return hasValue[slot] && values[slot] == value; }
-  /// Returns an element of a column. If it belongs to no member so far, requests a guest, provided that `mayRequest` is
-  /// set and there is room for one. Otherwise the value is arbitrary.
-  LinearValue elementOf(FieldId column, const LinearValue &index, bool mayRequest);
+  /// Returns an element of a column. If it belongs to no member so far, requests a guest, provided that
+  /// `mayRequestGuest` is set and there is room for one. Otherwise the value is arbitrary.
+  LinearValue elementOf(FieldId column, const LinearValue &index, bool mayRequestGuest);
 
   /// Returns true if a member belongs to the view, or is a guest that has already been requested in this case.
-  bool hasMet(unsigned member) const { return !llvm::is_contained(llvm::drop_begin(guests, met), member); }
-  bool hasMetAll() const { return met == guests.size(); }
-  unsigned remainingGuests() const { return maxGuests - std::min(met, maxGuests); }
+  bool isMemberInUse(unsigned member) const {
+    return !llvm::is_contained(llvm::drop_begin(guests, usedGuestCount), member);
+  }
+  bool usesAllGuests() const { return usedGuestCount == guests.size(); }
+  unsigned remainingGuests() const { return maxGuests - std::min(usedGuestCount, maxGuests); }
   /// Returns the next guest. If there is none, records the request and drops the case.
-  std::optional<unsigned> request(FamilyId family);
+  std::optional<unsigned> requestGuest(FamilyId family);
 
   Cases cases;
   ViewCodes codes;
@@ -72,16 +74,16 @@ private:
   void set(size_t slot, const LinearValue &value);
   LinearValue anyValueOf(FieldId field);
   LinearValue countOf(FamilyId family) const {
-    return values[FamilySystem::SizeField].plus(system.families[family].surplus);
+    return values[FamilySystem::SizeField].plus(system.families[family].sizeOffset);
   }
 
   const ViewProof &proof;
   const FamilySystem &system;
   std::vector<LinearValue> values; ///< Indexed by slotOf().
   std::vector<uint8_t> hasValue;
-  std::vector<size_t> filled; ///< The slots that have a value, starting with those that load() set.
-  size_t loaded = 0;
-  unsigned met = 0;
+  std::vector<size_t> filledSlots; ///< The slots that have a value, starting with those that load() set.
+  size_t loadedSlotCount = 0;
+  unsigned usedGuestCount = 0;
 };
 
 } // namespace tenon

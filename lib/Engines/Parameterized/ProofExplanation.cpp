@@ -97,14 +97,14 @@ private:
 };
 
 /// Builds the sentences that explain a proof for one thread of a family.
-class ThreadGrounds {
+class ThreadExplainer {
 public:
-  ThreadGrounds(const ViewProof &proof, FieldId location, const SourceMgr &sources)
+  ThreadExplainer(const ViewProof &proof, FieldId location, const SourceMgr &sources)
       : proof(proof), thread(location), family(proof.system.fields[location].family),
         name(proof.system.families[family].name),
         program(proof.system.parametric->programs.components[proof.system.fields[location].component]),
         sources(sources), anywhere(blankStop()) {
-    ArrayRef<FieldDifference> row = proof.shape.ofMember[family];
+    ArrayRef<FieldDifference> row = proof.shape.perMember[family];
     codeOfLocation = find_if(row, [&](const FieldDifference &one) { return one.left.field == location; }) - row.begin();
     for (const ViewCodes &view : proof.views)
       if (view.members.size() <= 2 && count(view.families, family) == std::ssize(view.members))
@@ -153,7 +153,7 @@ private:
     SeenCodes shared, own;
   };
 
-  Stop blankStop() const { return {SeenCodes(proof.shape.shared), SeenCodes(proof.shape.ofMember[family])}; }
+  Stop blankStop() const { return {SeenCodes(proof.shape.shared), SeenCodes(proof.shape.perMember[family])}; }
 
   /// Returns the key of a location. Where there is no source line, as at the end or in an FSP process, the line is 0
   /// and the text is a description.
@@ -259,7 +259,7 @@ static std::string ledgerText(const Ledger &ledger, const ViewProof &proof) {
   std::vector<std::string> parts;
   for (FieldId share : ledger.shares) {
     FamilyId family = proof.system.fields[share].family;
-    SeenCodes seen(proof.shape.ofMember[family]);
+    SeenCodes seen(proof.shape.perMember[family]);
     for (const ViewCodes &view : proof.views)
       if (ArrayRef(view.families) == ArrayRef(family))
         seen.add(view.members.front());
@@ -290,7 +290,7 @@ std::vector<std::string> explainProof(const ViewProof &proof, const SourceMgr &s
       sentences.push_back(ledgerText(ledger, proof));
   for (auto [number, field] : enumerate(system.fields))
     if (field.role == Field::Role::Location && field.isColumn)
-      ThreadGrounds(proof, number, sources).write(sentences);
+      ThreadExplainer(proof, number, sources).write(sentences);
   return sentences;
 }
 

@@ -36,7 +36,7 @@ public:
   }
 
 private:
-  /// A total, and the summand (`part`) of the member at FamilySystem::each.
+  /// A total, and the summand (`part`) of the member at FamilySystem::elementIndex.
   struct Total {
     Term whole, part;
   };
@@ -44,7 +44,7 @@ private:
   Total totalOf(const Ledger &any, const Rational &factor) const {
     Term times = terms.number(Sort::integer(), factor);
     return {terms.multiply(times, terms.subtract(system.scalar(any.counter), system.scalar(any.base))),
-            terms.multiply(times, system.element(any.shares.front(), system.each))};
+            terms.multiply(times, system.element(any.shares.front(), system.elementIndex))};
   }
 
   /// Returns the term as a total if it is another counter of the family, or a sum with one summand per member.
@@ -60,12 +60,12 @@ private:
     if (!isConstant(sum.low) || !excess.isConstant() || !isZero(excess.constant))
       return std::nullopt;
     Term summand = terms.ifThenElse(sum.filter, sum.body, terms.integer(0));
-    return Total{term, terms.instantiate(summand, sum.index, terms.add(system.each, sum.low))};
+    return Total{term, terms.instantiate(summand, sum.index, terms.add(system.elementIndex, sum.low))};
   }
 
   Term exceedsSomewhere(const Total &a, const Total &b) const {
-    return terms.bind(TermOp::Exists, system.each, terms.integer(0), system.lastPosition(family), terms.boolean(true),
-                      terms.less(b.part, a.part));
+    return terms.bind(TermOp::Exists, system.elementIndex, terms.integer(0), system.lastPosition(family),
+                      terms.boolean(true), terms.less(b.part, a.part));
   }
 
   /// Returns `a <= b` without the summands of the rule's first participant. These are known, so comparing the rest is
@@ -74,7 +74,7 @@ private:
     auto ofOthers = [&](const Total &total) {
       if (rule.movers.empty() || rule.movers.front() != family)
         return total.whole;
-      return terms.subtract(total.whole, terms.instantiate(total.part, system.each, system.moverPosition(0)));
+      return terms.subtract(total.whole, terms.instantiate(total.part, system.elementIndex, system.moverPosition(0)));
     };
     Term left = ofOthers(a);
     return terms.lessEqual(left, ofOthers(b));

@@ -25,7 +25,7 @@ public:
             .role = Field::Role::Share, .initial = terms.integer(0), .isColumn = true, .family = rule.movers.front()}));
     for (FamilyRule &rule : system.rules)
       if (Term value = storedBy(rule))
-        book(rule, value);
+        addShareUpdates(rule, value);
     system.ledgers.push_back(ledger);
   }
 
@@ -50,15 +50,15 @@ private:
   Shareholder shareholderOf(const FamilyRule &rule) const {
     if (!rule.movers.empty())
       return {rule.movers.front(), system.moverPosition(0), terms.boolean(true)};
-    for (const FamilyRule::Start &start : rule.starts)
+    for (const FamilyRule::Start &start : rule.locationChanges)
       for (auto [number, field, use] : enumerate(classified.system.fields, classified.uses)) {
-        if (field.location != start.location || !field.isLiveAt[start.at] || !hasShares(use.indexes))
+        if (field.location != start.location || !field.isLiveAt[start.at] || !hasShares(use.indexedFamily))
           continue;
-        int64_t first = use.origin - classified.uses[system.families[use.indexes].position].origin;
+        int64_t first = use.origin - classified.uses[system.families[use.indexedFamily].position].origin;
         Term position = terms.add(system.scalar(number), terms.integer(-first));
-        return {use.indexes, position,
+        return {use.indexedFamily, position,
                 terms.andOf({terms.lessEqual(terms.integer(0), position),
-                             terms.lessEqual(position, system.lastPosition(use.indexes))})};
+                             terms.lessEqual(position, system.lastPosition(use.indexedFamily))})};
       }
     return {.exists = terms.boolean(false)};
   }
@@ -79,7 +79,7 @@ private:
         value, termOf(terms, linearForm(terms.subtract(value, system.scalar(ledger.counter))), Sort::integer()));
   }
 
-  void book(FamilyRule &rule, Term value) const {
+  void addShareUpdates(FamilyRule &rule, Term value) const {
     Shareholder holder = shareholderOf(rule);
     auto update = [&](FieldId field, Term isChanged) {
       Term old = system.unchanged(field);
@@ -94,7 +94,7 @@ private:
     };
     update(ledger.base, terms.notOf(holder.exists));
     for (FieldId share : ledger.shares)
-      update(share, system.fields[share].family == holder.family ? terms.equal(system.each, holder.position)
+      update(share, system.fields[share].family == holder.family ? terms.equal(system.elementIndex, holder.position)
                                                                  : terms.boolean(false));
   }
 

@@ -45,12 +45,12 @@ std::variant<SizeProver, SizeObstacle> SizeProver::make(const Model &model, cons
                         constant, system, room, budget);
   if (const auto *obstacle = std::get_if<SizeObstacle>(&made))
     return *obstacle;
-  return SizeProver(model, sources, std::get<0>(std::move(made)), room.ofStates().items);
+  return SizeProver(model, sources, std::get<0>(std::move(made)), room.stateRoom().items);
 }
 
-static bool outgrowsRoom(const ViewOutcome &outcome, const FamilySystem &system) {
-  if (outcome.alarm)
-    return outcome.alarm->outgrowsRoom;
+static bool overflowsList(const ViewOutcome &outcome, const FamilySystem &system) {
+  if (outcome.failingRule)
+    return outcome.failingRule->overflowsList;
   const Field &field = system.fields[outcome.unboundedField];
   return field.role == Field::Role::Data && field.high &&
          *field.high < capacityOfColumn(system.parametric->programs.variables[field.variable]);
@@ -60,7 +60,7 @@ static bool outgrowsRoom(const ViewOutcome &outcome, const FamilySystem &system)
 static bool searchForProof(const ClassifiedSystem &system, unsigned members, SizeAttempt &result,
                            const Budget &budget) {
   for (const MemberFamily &family : system.system.families)
-    result.leastSize = std::max(result.leastSize, members - family.surplus);
+    result.leastSize = std::max(result.leastSize, members - family.sizeOffset);
   std::vector<FieldId> counters;
   for (auto [number, field, use] : enumerate(system.system.fields, system.uses))
     if (use.isCounter && field.initial)
@@ -77,10 +77,10 @@ static bool searchForProof(const ClassifiedSystem &system, unsigned members, Siz
     if (outcome.isClosed) {
       result.outcome = SizeAttempt::Outcome::Proved;
       result.proof = proof;
-    } else if (outcome.alarm || outcome.unboundedField != NoField) {
+    } else if (outcome.failingRule || outcome.unboundedField != NoField) {
       result.outcome = SizeAttempt::Outcome::Alarm;
-      result.doubt = explainAlarm(outcome, system);
-      return outgrowsRoom(outcome, proof->system);
+      result.alarmCause = explainAlarm(outcome, system);
+      return overflowsList(outcome, proof->system);
     } else if (outcome.unboundedCounter != NoField) {
       llvm::erase(counters, outcome.unboundedCounter);
       continue;
@@ -101,7 +101,7 @@ SizeAttempt SizeProver::attempt(unsigned members, int64_t leastSize, const Budge
     made = classifiedRulesOf(first.parametric, first.constant, first.name, room, budget);
     const auto *obstacle = std::get_if<SizeObstacle>(&made);
     if (obstacle && budget.exceeded() == Budget::Limit::None) {
-      result.doubt = *obstacle;
+      result.alarmCause = *obstacle;
       break;
     }
     result.outcome = SizeAttempt::Outcome::Stopped;

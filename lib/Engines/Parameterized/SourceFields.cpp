@@ -47,7 +47,7 @@ static uint32_t memberNumberOf(VariableId id, ArrayRef<ProgramVariable> variable
 SourceFields::SourceFields(const FamilySystem &system, const SystemModel &sized, int64_t size)
     : system(system), size(size) {
   for (auto [number, field] : enumerate(system.fields))
-    if (field.role == Field::Role::Data && field.matters && !field.mayBePostponed)
+    if (field.role == Field::Role::Data && field.isRelevant && !field.mayBePostponed)
       addSlotsOf(number, sized);
 }
 

@@ -18,7 +18,7 @@ public:
   SourceFields(const FamilySystem &system, const SystemModel &sized, int64_t size);
 
   /// Returns the number of members of a family, or 1 for NoFamily.
-  int64_t countOf(FamilyId family) const { return family == NoFamily ? 1 : size + system.families[family].surplus; }
+  int64_t countOf(FamilyId family) const { return family == NoFamily ? 1 : size + system.families[family].sizeOffset; }
   void load(reference::System &source, reference::State state);
   /// Returns the value of a field, or nullopt if the state has none. `position` is 0 unless the field is a column.
   std::optional<Rational> valueOf(FieldId field, int64_t position) const;

@@ -32,9 +32,9 @@ static std::vector<PlacedDifference> placedDifferencesOf(const ViewShape &shape,
   };
   place(shape.shared, 0, 0);
   for (unsigned later = 0; later < families.size(); ++later) {
-    place(shape.ofMember[families[later]], later, later);
+    place(shape.perMember[families[later]], later, later);
     for (unsigned earlier = 0; earlier < later; ++earlier)
-      place(shape.ofPair[families[earlier]][families[later]], earlier, later);
+      place(shape.perPair[families[earlier]][families[later]], earlier, later);
   }
   return placed;
 }
@@ -53,7 +53,7 @@ static CodeDiagram::Row rowOfMembers(const ViewCodes &view, ArrayRef<unsigned> m
 static std::vector<ShareRange> rangesOfShare(FieldId share, const ViewProof &proof) {
   using Extremes = std::pair<ViewCode, ViewCode>;
   const Field &field = proof.system.fields[share];
-  ArrayRef<FieldDifference> differences = proof.shape.ofMember[field.family];
+  ArrayRef<FieldDifference> differences = proof.shape.perMember[field.family];
   const FieldDifference *kept = find_if(
       differences, [&](const FieldDifference &one) { return one.left.field == share && one.right.field == NoField; });
   assert(kept != differences.end() && field.location == NoField && "a view always has the shares of its members");

@@ -34,8 +34,9 @@ struct FieldDifference {
 /// The differences that views record. Members are sorted by family, and then by position.
 struct ViewShape {
   std::vector<FieldDifference> shared;
-  std::vector<std::vector<FieldDifference>> ofMember;            ///< Indexed by family.
-  std::vector<std::vector<std::vector<FieldDifference>>> ofPair; ///< Indexed by the earlier family, then the later one.
+  std::vector<std::vector<FieldDifference>> perMember; ///< Indexed by family.
+  std::vector<std::vector<std::vector<FieldDifference>>>
+      perPair; ///< Indexed by the earlier family, then the later one.
 };
 
 /// The codes of a shape's differences in one state, for some of its members.

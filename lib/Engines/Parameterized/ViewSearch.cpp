@@ -29,7 +29,7 @@ static bool changesOnlyLeader(Term value, FieldId column, const FamilySystem &sy
     return true;
   if (value->op() != TermOp::IfThenElse || !changesOnlyLeader(value->operand(2), column, system))
     return false;
-  if (Term test = value->operand(0); test->op() == TermOp::Equal && test->operand(0) == system.each) {
+  if (Term test = value->operand(0); test->op() == TermOp::Equal && test->operand(0) == system.elementIndex) {
     LinearForm offset = linearForm(test->operand(1));
     offset.add(linearForm(system.moverPosition(0)), integral(-1));
     if (offset.isConstant() && offset.constant == integral(system.fields[column].offset))
@@ -93,9 +93,9 @@ private:
     /// The family from which `move` needs a guest. NoFamily invites any member, with its own moves.
     FamilyId family = NoFamily;
     ViewMove move = {};
-    Forecast forecast = {true}; ///< The forecast for an arbitrary guest.
+    Forecast forecast = {true};              ///< The forecast for an arbitrary guest.
     std::vector<GuestForecast> byGuest = {}; ///< The forecasts for particular guests, sorted by key.
-    ViewId since = 0; ///< Extensions that use only earlier views have been processed.
+    ViewId since = 0;                        ///< Extensions that use only earlier views have been processed.
   };
 
   struct Group {
@@ -114,7 +114,7 @@ private:
   };
 
   bool goesOn() const {
-    return !meter.isStopped() && !outcome.alarm && outcome.unboundedCounter == NoField &&
+    return !meter.isStopped() && !outcome.failingRule && outcome.unboundedCounter == NoField &&
            steps.unboundedField == NoField;
   }
 
@@ -146,7 +146,7 @@ private:
 
   Options optionsOf(const Configuration &view) {
     Options found;
-    if (!goesOn() || !steps.enter(view, {}, {}))
+    if (!goesOn() || !steps.loadConfiguration(view, {}, {}))
       return found;
     FamilyId family = view.size() == 0 ? NoFamily : store->familyOf(view.member(0));
     auto mayBegin = [&](const FamilyRule::Start &start) {
@@ -154,8 +154,8 @@ private:
     };
     meter.count(WorkOfCandidate * system.rules.size());
     for (auto [number, rule] : enumerate(system.rules)) {
-      if ((rule.movers.empty() ? NoFamily : rule.movers.front()) != family || !all_of(rule.starts, mayBegin) ||
-          !steps.mayTake({&rule}))
+      if ((rule.movers.empty() ? NoFamily : rule.movers.front()) != family || !all_of(rule.locationChanges, mayBegin) ||
+          !steps.mayBeEnabled({&rule}))
         continue;
       (rule.fails ? found.failures : found.steps).push_back(&rule);
       if (!rule.fails && !isPrivate[number])
@@ -173,7 +173,8 @@ private:
   }
 
   void noteShares(Group &group, const ViewCodes &view) {
-    for (auto [number, difference, code] : enumerate(proof.shape.ofMember[view.families.front()], view.members.front()))
+    for (auto [number, difference, code] :
+         enumerate(proof.shape.perMember[view.families.front()], view.members.front()))
       for (const Ledger &ledger : system.ledgers) {
         if (!is_contained(ledger.shares, difference.left.field) || difference.right.field != NoField)
           continue;
@@ -218,7 +219,7 @@ private:
       addMoves(moves, ofSingles.steps, 0);
     for (unsigned member = 0; member < view.size(); ++member)
       addMoves(moves, options[store->viewOfMember(view, member)]->steps, member);
-    if (take(group, view, {}, moves) && members > 0)
+    if (takeMove(group, view, {}, moves) && members > 0)
       group.invitations.push_back({view});
   }
 
@@ -230,12 +231,13 @@ private:
   ArrayRef<const FamilyRule *> rulesFor(const Invitation &invitation, const ViewStore::Guest &guest) const {
     if (invitation.family != NoFamily)
       return {&invitation.move.rule, store->familyOf(guest.row) == invitation.family};
-    return invitation.configuration.size() == 0 ? options[guest.alone]->failures : options[guest.alone]->publicSteps;
+    return invitation.configuration.size() == 0 ? options[guest.singleView]->failures
+                                                : options[guest.singleView]->publicSteps;
   }
 
   decltype(GuestForecast::key) keyOf(const Invitation &invitation, const ViewStore::Guest &guest,
                                      const FamilyRule *rule) {
-    return {outlines.of(guest.row, *rule, invitation.family == NoFamily), guest.place, rule};
+    return {outlines.outlineOf(guest.row, *rule, invitation.family == NoFamily), guest.place, rule};
   }
 
   void answer(Group &group, Invitation &invitation) {
@@ -244,7 +246,7 @@ private:
         auto key = keyOf(invitation, guest, rule);
         auto known = std::ranges::lower_bound(invitation.byGuest, key, {}, &GuestForecast::key);
         return known == invitation.byGuest.end() || known->key != key || known->forecast.isIncomplete ||
-               !known->forecast.missing.empty();
+               !known->forecast.missingViews.empty();
       });
     };
     auto isIncomplete = [&] { return goesOn() && !invitation.forecast.isCoveredBy(*store); };
@@ -267,25 +269,25 @@ private:
       auto key = keyOf(invitation, guest, rule);
       auto known = std::ranges::lower_bound(invitation.byGuest, key, {}, &GuestForecast::key);
       if (known == invitation.byGuest.end() || known->key != key) {
-        bool isPossible =
-            steps.enter(invitation.configuration.with(guest.place, std::get<0>(key)), guests, group.shares);
+        bool isPossible = steps.loadConfiguration(invitation.configuration.withMember(guest.place, std::get<0>(key)),
+                                                  guests, group.shares);
         known = invitation.byGuest.insert(known, {key, isPossible ? steps.forecast(move) : Forecast()});
       }
       if (!known->forecast.isCoveredBy(*store))
         moves.push_back(move);
     }
     if (!moves.empty())
-      take(group, whole, guests, moves);
+      takeMove(group, whole, guests, moves);
   }
 
   /// Takes the moves in a configuration, and registers invitations for those that need more guests. Returns false if no
   /// state has the configuration.
-  bool take(Group &group, const Configuration &configuration, const Guests &guests, ArrayRef<ViewMove> moves) {
-    if (!steps.enter(configuration, guests, group.shares))
+  bool takeMove(Group &group, const Configuration &configuration, const Guests &guests, ArrayRef<ViewMove> moves) {
+    if (!steps.loadConfiguration(configuration, guests, group.shares))
       return false;
     for (const ViewMove &move : moves) {
-      if (steps.take(move) && move.rule->fails)
-        outcome.alarm = move.rule;
+      if (steps.takeMove(move) && move.rule->fails)
+        outcome.failingRule = move.rule;
       SmallVector<FamilyId, 2> requests(steps.requests());
       if (Forecast forecast = requests.empty() ? Forecast() : steps.forecast(move); !forecast.isCoveredBy(*store))
         for (FamilyId family : requests)
@@ -304,8 +306,8 @@ private:
   std::shared_ptr<ViewStore> store;
   ViewSteps steps;
   GuestOutlines outlines;
-  BitVector isPrivate; ///< For each rule, whether it changes only its leader's fields.
-  std::map<int32_t, Group> groups; ///< The groups, keyed by the shared row.
+  BitVector isPrivate;                           ///< For each rule, whether it changes only its leader's fields.
+  std::map<int32_t, Group> groups;               ///< The groups, keyed by the shared row.
   std::vector<std::unique_ptr<Options>> options; ///< The candidate rules of each view with at most one member.
   std::deque<Group *> agenda;
   ViewOutcome outcome;

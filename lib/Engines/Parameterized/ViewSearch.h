@@ -8,10 +8,10 @@
 namespace tenon {
 
 struct ViewOutcome {
-  bool isClosed = false;              ///< True if the fixpoint was reached, so that the proof has its views.
-  const FamilyRule *alarm = nullptr;  ///< A failure rule that the views do not exclude.
-  FieldId unboundedCounter = NoField; ///< A counter with a share that seems unbounded.
-  FieldId unboundedField = NoField;   ///< A field that may leave its bounds, which counts as an alarm; see ViewSteps.h.
+  bool isClosed = false;                   ///< True if the fixpoint was reached, so that the proof has its views.
+  const FamilyRule *failingRule = nullptr; ///< A failure rule that the views do not exclude.
+  FieldId unboundedCounter = NoField;      ///< A counter with a share that seems unbounded.
+  FieldId unboundedField = NoField; ///< A field that may leave its bounds, which counts as an alarm; see ViewSteps.h.
   uint64_t views = 0, steps = 0;
   /// The rules and comparisons in which precision was lost; see ViewSteps.h.
   std::vector<const FamilyRule *> approximatedRules = {};

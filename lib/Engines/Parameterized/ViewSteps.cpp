@@ -12,16 +12,16 @@ static constexpr Work WorkOfCase = 250, WorkOfTerm = 30, WorkOfCode = 25;
 
 ViewSteps::ViewSteps(const ViewProof &proof, ViewStore &store, WorkMeter &meter)
     : proof(proof), system(proof.system), store(store), meter(meter), state(proof), evaluator(system, state),
-      isKept(system.fields.size()) {
+      isTrackedField(system.fields.size()) {
   auto note = [&](ArrayRef<FieldDifference> differences) {
     for (const FieldDifference &difference : differences)
       for (FieldId field : {difference.left.field, difference.right.field})
         if (field != NoField)
-          isKept.set(field);
+          isTrackedField.set(field);
   };
   note(proof.shape.shared);
-  for_each(proof.shape.ofMember, note);
-  for (const auto &rows : proof.shape.ofPair)
+  for_each(proof.shape.perMember, note);
+  for (const auto &rows : proof.shape.perPair)
     for_each(rows, note);
 }
 
@@ -30,33 +30,33 @@ void ViewSteps::addInitialViews(ArrayRef<FamilyId> families) {
   auto blank = [](ArrayRef<FieldDifference> differences) { return std::vector(differences.size(), DeadCode); };
   Configuration any(store.rowOf(blank(proof.shape.shared)));
   for (auto [later, family] : enumerate(families)) {
-    any = any.with(later, store.memberRowOf(family, blank(proof.shape.ofMember[family])));
+    any = any.withMember(later, store.memberRowOf(family, blank(proof.shape.perMember[family])));
     for (unsigned earlier = 0; earlier < later; ++earlier)
-      any.pair(earlier, later) = store.rowOf(blank(proof.shape.ofPair[families[earlier]][family]));
+      any.pair(earlier, later) = store.rowOf(blank(proof.shape.perPair[families[earlier]][family]));
   }
   FamilyRule start{.guard = system.initially};
   for (auto [number, field] : enumerate(system.fields))
     if (field.initial)
       start.updates.push_back({static_cast<FieldId>(number), field.initial});
   state.maxGuests = 0;
-  if (enter(any, {}, {}))
+  if (loadConfiguration(any, {}, {}))
     forEachCase({&start}, [&] {
       applyUpdates(start);
-      if (Configuration after = viewAfter(); !cases.isOver())
-        keep(after);
+      if (Configuration after = viewAfter(); !cases.isDropped())
+        addSuccessorView(after);
       return true;
     });
 }
 
-bool ViewSteps::enter(const Configuration &configuration, const Guests &guests, const ShareBounds &shares) {
+bool ViewSteps::loadConfiguration(const Configuration &configuration, const Guests &guests, const ShareBounds &shares) {
   uint32_t members = 0;
-  own.clear();
+  viewMembers.clear();
   for (unsigned member = 0; member < configuration.size(); ++member)
     if (!is_contained(guests, member)) {
-      own.push_back(member);
+      viewMembers.push_back(member);
       members |= uint32_t(1) << member;
     }
-  view = configuration.part(members);
+  view = configuration.projectedOnto(members);
   bool isPossible = state.load(store.codesOf(configuration), guests, shares);
   meter.count(WorkOfCase + WorkOfCode * state.codes.shared.size());
   for (ArrayRef<ViewCode> codes : concat<ArrayRef<ViewCode>>(state.codes.members, state.codes.pairs))
@@ -73,9 +73,9 @@ void ViewSteps::forEachCase(const ViewMove &move, function_ref<bool()> visit) {
     evaluator.beginCase();
     chooseMovers(move);
     for (const FamilyRule::Input &input : drop_begin(move.rule->inputs, move.rule->movers.size()))
-      evaluator.inputs.push_back(cases.fresh(input.low ? ValueBounds{*input.low, *input.high} : ValueBounds()));
+      evaluator.inputs.push_back(cases.freshSymbol(input.low ? ValueBounds{*input.low, *input.high} : ValueBounds()));
     evaluator.assume(move.rule->guard, true);
-    if (!cases.isOver() && !visit())
+    if (!cases.isDropped() && !visit())
       break;
   } while (meter.spend(WorkOfCase + WorkOfTerm * std::exchange(evaluator.evaluations, 0)) && cases.next());
 }
@@ -86,8 +86,8 @@ void ViewSteps::chooseMovers(const ViewMove &move) {
     std::optional<unsigned> mover = move.leader;
     if (!movers.empty())
       mover = choosePartner(family, movers);
-    else if (!state.hasMet(move.leader))
-      mover = state.request(family);
+    else if (!state.isMemberInUse(move.leader))
+      mover = state.requestGuest(family);
     if (!mover)
       return;
     movers.push_back(*mover);
@@ -96,13 +96,13 @@ void ViewSteps::chooseMovers(const ViewMove &move) {
 }
 
 std::optional<unsigned> ViewSteps::choosePartner(FamilyId family, ArrayRef<unsigned> movers) {
-  for (unsigned member : own)
+  for (unsigned member : viewMembers)
     if (state.familyOf(member) == family && !is_contained(movers, member) && cases.choose(2) == 0)
       return member;
-  return state.request(family);
+  return state.requestGuest(family);
 }
 
-bool ViewSteps::mayTake(const ViewMove &move) {
+bool ViewSteps::mayBeEnabled(const ViewMove &move) {
   bool isPossible = false;
   state.maxGuests = 0;
   forEachCase(move, [&] {
@@ -119,25 +119,25 @@ void ViewSteps::forEachResult(const ViewMove &move, function_ref<bool(const Conf
   state.maxGuests = GuestsOfStep + (move.rule->fails ? proof.members : 0);
   forEachCase(move, [&] {
     applyUpdates(*move.rule);
-    if (cases.isOver() || !state.hasMetAll())
+    if (cases.isDropped() || !state.usesAllGuests())
       return true;
     Configuration after = viewAfter();
-    return cases.isOver() || visit(after);
+    return cases.isDropped() || visit(after);
   });
 }
 
-void ViewSteps::keep(const Configuration &after) {
+void ViewSteps::addSuccessorView(const Configuration &after) {
   if (outOfBounds != NoField)
     unboundedField = outOfBounds;
   store.add(after);
 }
 
-bool ViewSteps::take(const ViewMove &move) {
+bool ViewSteps::takeMove(const ViewMove &move) {
   bool isPossible = false;
   forEachResult(move, [&](const Configuration &after) {
     isPossible = true;
     ++steps;
-    keep(after);
+    addSuccessorView(after);
     return !move.rule->fails;
   });
   if (cases.hasApproximated && !is_contained(approximatedRules, move.rule))
@@ -153,8 +153,8 @@ Forecast ViewSteps::forecast(const ViewMove &move) {
   Forecast result;
   forEachResult(move, [&](const Configuration &after) {
     if (!store.contains(after))
-      result.missing.push_back(after);
-    result.isIncomplete = move.rule->fails || outOfBounds != NoField || result.missing.size() > MostMissing;
+      result.missingViews.push_back(after);
+    result.isIncomplete = move.rule->fails || outOfBounds != NoField || result.missingViews.size() > MostMissing;
     return !result.isIncomplete;
   });
   return result.isIncomplete || !state.requests.empty() ? Forecast{true} : result;
@@ -165,11 +165,11 @@ void ViewSteps::applyUpdates(const FamilyRule &rule) {
   outOfBounds = NoField;
   for (const FamilyRule::Update &update : rule.updates) {
     const Field &field = system.fields[update.field];
-    if (!isKept[update.field])
+    if (!isTrackedField[update.field])
       continue;
     if (!field.isColumn)
       applyUpdate(update, 0);
-    for (unsigned member : own)
+    for (unsigned member : viewMembers)
       if (field.isColumn && state.familyOf(member) == field.family)
         applyUpdate(update, member);
   }
@@ -177,9 +177,9 @@ void ViewSteps::applyUpdates(const FamilyRule &rule) {
 
 void ViewSteps::applyUpdate(const FamilyRule::Update &update, unsigned member) {
   const Field &field = system.fields[update.field];
-  LinearValue value = field.isColumn
-                          ? evaluator.valueAt(update.value, system.each, state.positionOf(member).plus(field.offset))
-                          : evaluator.valueOf(update.value);
+  LinearValue value =
+      field.isColumn ? evaluator.valueAt(update.value, system.elementIndex, state.positionOf(member).plus(field.offset))
+                     : evaluator.valueOf(update.value);
   size_t slot = state.slotOf(update.field, member);
   if (state.isKnownToHave(slot, value))
     return;
@@ -214,11 +214,11 @@ bool ViewSteps::isLiveAfter(FieldId field, unsigned member) {
 
 /// Computes into `row` the codes after the step's changes. Returns true if they differ from `before` and the case has
 /// not been dropped.
-bool ViewSteps::recode(ArrayRef<FieldDifference> differences, ArrayRef<ViewCode> before, unsigned earlier,
-                       unsigned later) {
+bool ViewSteps::recomputeCodes(ArrayRef<FieldDifference> differences, ArrayRef<ViewCode> before, unsigned earlier,
+                               unsigned later) {
   row.assign(before.begin(), before.end());
   meter.count(WorkOfCode * row.size());
-  for (size_t i = 0; i < row.size() && !cases.isOver(); ++i) {
+  for (size_t i = 0; i < row.size() && !cases.isDropped(); ++i) {
     const auto &[left, right, low, high] = differences[i];
     unsigned ofLeft = left.isOfLaterMember ? later : earlier, ofRight = right.isOfLaterMember ? later : earlier;
     if (!isLiveAfter(left.field, ofLeft) || !isLiveAfter(right.field, ofRight)) {
@@ -228,22 +228,22 @@ bool ViewSteps::recode(ArrayRef<FieldDifference> differences, ArrayRef<ViewCode>
       row[i] = static_cast<ViewCode>(cases.clampedDifference(minuend, valueAfter(right.field, ofRight), low, high));
     }
   }
-  return !cases.isOver() && before != ArrayRef(row);
+  return !cases.isDropped() && before != ArrayRef(row);
 }
 
 /// Returns the view after the step's changes. The result is meaningless if the case has been dropped.
 Configuration ViewSteps::viewAfter() {
   const ViewShape &shape = proof.shape;
   Configuration after = view;
-  if (recode(shape.shared, state.codes.shared, 0, 0))
+  if (recomputeCodes(shape.shared, state.codes.shared, 0, 0))
     after.shared() = store.rowOf(row);
-  for (unsigned j = 0; j < own.size(); ++j) {
-    FamilyId family = state.familyOf(own[j]);
-    if (recode(shape.ofMember[family], state.codes.members[own[j]], own[j], own[j]))
+  for (unsigned j = 0; j < viewMembers.size(); ++j) {
+    FamilyId family = state.familyOf(viewMembers[j]);
+    if (recomputeCodes(shape.perMember[family], state.codes.members[viewMembers[j]], viewMembers[j], viewMembers[j]))
       after.member(j) = store.memberRowOf(family, row);
     for (unsigned i = 0; i < j; ++i)
-      if (recode(shape.ofPair[state.familyOf(own[i])][family], state.codes.pairs[pairNumber(own[i], own[j])], own[i],
-                 own[j]))
+      if (recomputeCodes(shape.perPair[state.familyOf(viewMembers[i])][family],
+                         state.codes.pairs[pairNumber(viewMembers[i], viewMembers[j])], viewMembers[i], viewMembers[j]))
         after.pair(i, j) = store.rowOf(row);
   }
   meter.count(WorkOfCase);

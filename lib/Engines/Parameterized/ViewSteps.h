@@ -21,12 +21,12 @@ struct ViewMove {
 /// of them are known.
 struct Forecast {
   bool isIncomplete = false; ///< True if the move may also fail, or produce other views.
-  std::vector<Configuration> missing = {};
+  std::vector<Configuration> missingViews = {};
 
   bool isCoveredBy(const ViewStore &store) {
-    while (!missing.empty() && store.contains(missing.back()))
-      missing.pop_back();
-    return !isIncomplete && missing.empty();
+    while (!missingViews.empty() && store.contains(missingViews.back()))
+      missingViews.pop_back();
+    return !isIncomplete && missingViews.empty();
   }
 };
 
@@ -39,18 +39,18 @@ public:
   void addInitialViews(llvm::ArrayRef<FamilyId> families);
 
   /// Sets the configuration for the next moves. Returns false if no state can have it.
-  bool enter(const Configuration &configuration, const Guests &guests, const ShareBounds &shares);
+  bool loadConfiguration(const Configuration &configuration, const Guests &guests, const ShareBounds &shares);
   /// Returns the location of a thread in the configuration.
   Location locationOf(FieldId location, unsigned member) { return state.valueOf(location, member).constant; }
 
   /// Adds the successor views of a move, over the members other than the guests, and returns true if there is one. A
   /// failure rule adds none. Skips the cases that need fewer or more guests than the configuration has.
-  bool take(const ViewMove &move);
+  bool takeMove(const ViewMove &move);
   /// Returns the families from which the last move needed another guest.
   llvm::ArrayRef<FamilyId> requests() const { return state.requests; }
   /// Returns true if a move may be enabled with some guests.
-  bool mayTake(const ViewMove &move);
-  /// Returns the Forecast of a move. Like take(), skips the cases that need fewer guests.
+  bool mayBeEnabled(const ViewMove &move);
+  /// Returns the Forecast of a move. Like takeMove(), skips the cases that need fewer guests.
   Forecast forecast(const ViewMove &move);
 
   uint64_t steps = 0;
@@ -72,10 +72,10 @@ private:
   const LinearValue *changeOf(FieldId field, unsigned member) const;
   LinearValue valueAfter(FieldId field, unsigned member);
   bool isLiveAfter(FieldId field, unsigned member);
-  bool recode(llvm::ArrayRef<FieldDifference> differences, llvm::ArrayRef<ViewCode> before, unsigned earlier,
-              unsigned later);
+  bool recomputeCodes(llvm::ArrayRef<FieldDifference> differences, llvm::ArrayRef<ViewCode> before, unsigned earlier,
+                      unsigned later);
   Configuration viewAfter();
-  void keep(const Configuration &after);
+  void addSuccessorView(const Configuration &after);
 
   const ViewProof &proof;
   const FamilySystem &system;
@@ -84,13 +84,13 @@ private:
   PartialState state;
   Cases &cases = state.cases;
   PartialEvaluator evaluator;
-  llvm::BitVector isKept; ///< For each field, true if some difference reads it.
+  llvm::BitVector isTrackedField; ///< For each field, true if some difference reads it.
 
-  Configuration view{0};              ///< The current configuration without its guests.
-  llvm::SmallVector<unsigned, 4> own; ///< The indices of the members of `view` in the configuration.
+  Configuration view{0};                      ///< The current configuration without its guests.
+  llvm::SmallVector<unsigned, 4> viewMembers; ///< The indices of the members of `view` in the configuration.
   llvm::SmallVector<std::pair<size_t, LinearValue>, 8> changes; ///< Pairs of a slot and its new value.
   FieldId outOfBounds = NoField; ///< A field whose new value in the current case is out of bounds.
-  std::vector<ViewCode> row;     ///< The result of recode().
+  std::vector<ViewCode> row;     ///< The result of recomputeCodes().
 };
 
 } // namespace tenon

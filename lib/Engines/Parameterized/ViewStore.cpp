@@ -21,7 +21,7 @@ std::optional<int32_t> CodeRows::find(ArrayRef<int32_t> row) const {
   return found == numbers.end() ? std::nullopt : std::optional(found->second);
 }
 
-Configuration Configuration::part(uint32_t members) const {
+Configuration Configuration::projectedOnto(uint32_t members) const {
   Configuration result(shared());
   for (unsigned later = 0; later < count; ++later) {
     if (!(members >> later & 1))
@@ -35,7 +35,7 @@ Configuration Configuration::part(uint32_t members) const {
   return result;
 }
 
-Configuration Configuration::with(unsigned place, int32_t row) const {
+Configuration Configuration::withMember(unsigned place, int32_t row) const {
   Configuration result(shared());
   result.count = count + 1;
   result.rows.resize(offsetOf(result.count));
@@ -75,14 +75,14 @@ ViewId ViewStore::add(const Configuration &view) {
     return *known;
   SmallVector<ViewId, 4> parts;
   for (unsigned place = 0; place < view.size(); ++place)
-    parts.push_back(add(view.part(~(uint32_t(1) << place))));
+    parts.push_back(add(view.projectedOnto(~(uint32_t(1) << place))));
   ViewId number = views.insert(view.key()).first;
   completions.emplace_back();
-  newest.push_back(number);
+  newestViewWith.push_back(number);
   for (unsigned place = 0; place < view.size(); ++place) {
-    ViewId alone = viewOfMember(view, place);
-    completions[parts[place]].push_back({number, {alone, view.member(place), place}});
-    newest[alone] = number;
+    ViewId singleView = viewOfMember(view, place);
+    completions[parts[place]].push_back({number, {singleView, view.member(place), place}});
+    newestViewWith[singleView] = number;
   }
   if (view.size() == 2)
     pairs[{parts[1], parts[0]}].push_back(number);
@@ -98,14 +98,15 @@ public:
        function_ref<bool(const Guest &, const Configuration &)> visit)
       : store(store), given(given), since(since), anchors(std::min(given.size(), store.members - 1)), visit(visit) {
     for (unsigned member = 0; member < given.size(); ++member)
-      alone.push_back(store.viewOfMember(given, member));
+      singleView.push_back(store.viewOfMember(given, member));
   }
 
   uint64_t run(function_ref<bool(const Guest &)> isWanted) {
     // A new extension needs a new view that contains one of the given members.
-    if (given.size() > 0 && store.members > 1 && all_of(alone, [&](ViewId view) { return store.newest[view] < since; }))
+    if (given.size() > 0 && store.members > 1 &&
+        all_of(singleView, [&](ViewId view) { return store.newestViewWith[view] < since; }))
       return given.size();
-    ViewId anchored = *store.views.find(given.part((uint32_t(1) << anchors) - 1).key());
+    ViewId anchored = *store.views.find(given.projectedOnto((uint32_t(1) << anchors) - 1).key());
     for (size_t i = 0, count = store.completions[anchored].size(); i < count && goesOn; ++i) {
       Completion completion = store.completions[anchored][i];
       unsigned last = completion.guest.place < anchors ? completion.guest.place : given.size();
@@ -127,8 +128,8 @@ private:
     candidates.clear();
     ViewId latest = completion.view;
     for (unsigned other = anchors; store.members > 1 && other < given.size(); ++other) {
-      auto entry =
-          store.pairs.find(other < place ? std::pair(alone[other], guest.alone) : std::pair(guest.alone, alone[other]));
+      auto entry = store.pairs.find(other < place ? std::pair(singleView[other], guest.singleView)
+                                                  : std::pair(guest.singleView, singleView[other]));
       if (entry == store.pairs.end())
         return;
       candidates.emplace_back(ArrayRef(entry->second));
@@ -136,7 +137,7 @@ private:
     }
     if (store.members <= 2 && latest < since)
       return;
-    Configuration whole = given.with(place, guest.row), view = store[completion.view];
+    Configuration whole = given.withMember(place, guest.row), view = store[completion.view];
     for (unsigned anchor = 0; anchor < anchors; ++anchor)
       whole.pair(anchor + (anchor >= place), place) =
           view.pair(anchor + (anchor >= completion.guest.place), completion.guest.place);
@@ -159,7 +160,7 @@ private:
       if (static_cast<unsigned>(std::popcount(some)) != store.members || !(some >> guest.place & 1))
         continue;
       tried += 2 * store.members;
-      std::optional<ViewId> view = store.views.find(whole.part(some).key());
+      std::optional<ViewId> view = store.views.find(whole.projectedOnto(some).key());
       if (!view)
         return;
       latest = std::max(latest, *view);
@@ -172,7 +173,7 @@ private:
   const ViewId since;
   const unsigned anchors;
   const function_ref<bool(const Guest &, const Configuration &)> visit;
-  SmallVector<ViewId, 4> alone;
+  SmallVector<ViewId, 4> singleView;
   Guest guest{};
   SmallVector<SmallVector<ViewId, 12>, 4> candidates; ///< The two-member views for each member after the anchors.
   uint64_t tried = 0;

@@ -43,9 +43,9 @@ public:
   int32_t pair(unsigned i, unsigned j) const { return rows[offsetOf(std::max(i, j)) + 1 + std::min(i, j)]; }
 
   /// Returns the projection onto the members whose bits are set.
-  Configuration part(uint32_t members) const;
+  Configuration projectedOnto(uint32_t members) const;
   /// Returns a copy with one more member at index `place`. The new pairs get the empty row, which constrains nothing.
-  Configuration with(unsigned place, int32_t row) const;
+  Configuration withMember(unsigned place, int32_t row) const;
 
 private:
   static size_t offsetOf(size_t member) { return 1 + member * (member + 1) / 2; }
@@ -80,7 +80,7 @@ public:
 
   /// A member that may extend a configuration at index `place`.
   struct Guest {
-    ViewId alone; ///< The view that has only this member.
+    ViewId singleView; ///< The view that has only this member.
     int32_t row;
     unsigned place;
   };
@@ -101,7 +101,7 @@ private:
   const unsigned members;
   CodeRows codes, memberCodes, views;
   std::vector<std::vector<Completion>> completions; ///< Indexed by view.
-  std::vector<ViewId> newest;                       ///< For each one-member view, the latest view that contains it.
+  std::vector<ViewId> newestViewWith;               ///< For each one-member view, the latest view that contains it.
   /// The two-member views, keyed by the one-member views of their members.
   llvm::DenseMap<std::pair<ViewId, ViewId>, llvm::SmallVector<ViewId, 2>> pairs;
 };

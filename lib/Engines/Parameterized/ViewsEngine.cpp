@@ -62,7 +62,7 @@ static Expected<PropertyProof> proveFromSize(const Task &task, const Sizes &size
       return problem(sizes.constant + " is too small for a proof");
     if (attempt.outcome == SizeAttempt::Outcome::Proved)
       return PropertyProof{prover, attempt.proof};
-    why = attempt.doubt.clause;
+    why = attempt.alarmCause.clause;
   }
   return problem(why);
 }
@@ -70,10 +70,11 @@ static Expected<PropertyProof> proveFromSize(const Task &task, const Sizes &size
 /// Proves each property that the task follows from. Each proof also rules out ERROR.
 static Expected<std::vector<PropertyProof>> proveAllFromSize(const Task &task, const Sizes &sizes,
                                                              const Budget &budget) {
-  if (!isSameWithOverride(task.lowering->theModel(), sizes.constant))
+  if (!isOverrideNeutral(task.lowering->theModel(), sizes.constant))
     return problem("a parameter is also named " + sizes.constant);
   std::vector<PropertyProof> proofs;
-  for (const std::string &property : task.followsFrom->empty() ? std::vector{std::string()} : *task.followsFrom) {
+  for (const std::string &property :
+       task.impliedByProperties->empty() ? std::vector{std::string()} : *task.impliedByProperties) {
     Expected<PropertyProof> proof = proveFromSize(task, sizes, property, budget);
     if (!proof)
       return proof.takeError();
@@ -115,7 +116,7 @@ public:
 
   std::string obstacle(const Task &task) const override {
     const auto *aim = std::get_if<SafetyAim>(&task.aim);
-    if (!aim || aim->wantDeadlock || !task.followsFrom)
+    if (!aim || aim->wantDeadlock || !task.impliedByProperties)
       return "the question is not about ERROR, an invariant or a safety property";
     if (!task.lowering->theModel().analyzeAgain)
       return "one size is to be searched";
@@ -141,9 +142,9 @@ public:
     constexpr Work Alone = 25'000 * WorkPerMillisecond, AmongRivals = 2000 * WorkPerMillisecond;
     Budget own;
     own.inherit(budget);
-    own.limitWork(task.hasRivals ? AmongRivals : Alone);
+    own.limitWork(task.runsBesideOthers ? AmongRivals : Alone);
     std::vector<std::string> reasons;
-    for (const Sizes &sizes : likelySizesOf(task, task.hasRivals)) {
+    for (const Sizes &sizes : likelySizesOf(task, task.runsBesideOthers)) {
       Expected<std::vector<PropertyProof>> proofs = proveAllFromSize(task, sizes, own);
       if (proofs)
         return findingOfProofs(task, sizes, std::move(*proofs));

@@ -32,21 +32,21 @@ public:
   /// Adds an unconstrained symbol.
   Symbol add() {
     if (count == stride)
-      widen();
+      growStride();
     bounds.resize(size_t(count + 1) * stride, Unbounded);
     bounds[count * stride + count] = 0;
     return count++;
   }
 
   /// Returns the upper bound of a - b.
-  int64_t most(Symbol a, Symbol b) const { return bounds[a * stride + b]; }
+  int64_t upperBound(Symbol a, Symbol b) const { return bounds[a * stride + b]; }
 
   /// Adds the constraint a - b <= bound in O(size²) time. Returns false and changes nothing if that would leave no
   /// solution.
-  bool limit(Symbol a, Symbol b, int64_t bound) {
-    if (most(a, b) <= bound)
+  bool addBound(Symbol a, Symbol b, int64_t bound) {
+    if (upperBound(a, b) <= bound)
       return true;
-    if (most(b, a) < -bound)
+    if (upperBound(b, a) < -bound)
       return false;
     const int64_t *fromB = &bounds[b * stride];
     for (Symbol i = 0; i < count; ++i) {
@@ -62,7 +62,7 @@ public:
   }
 
 private:
-  void widen() {
+  void growStride() {
     Symbol wider = stride + 4;
     std::vector<int64_t> rows(size_t(count) * wider, Unbounded);
     for (Symbol i = 0; i < count; ++i)

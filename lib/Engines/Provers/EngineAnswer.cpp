@@ -18,10 +18,10 @@ struct PackedAnswer {
   std::string terms = {}; ///< The variables and the condition of each lemma, as a TermWriter has written them.
 };
 
-void carryMembers(Parcel &parcel, PackedAnswer &packed) {
+void serializeMembers(Parcel &parcel, PackedAnswer &packed) {
   EngineAnswer &plain = packed.plain;
-  parcel.carry(plain.verdict, plain.reason, plain.isCut, plain.limit, plain.places, plain.trace, plain.sets,
-               plain.depth, packed.boundVariables, packed.terms);
+  parcel.serialize(plain.verdict, plain.reason, plain.isCut, plain.limit, plain.places, plain.trace, plain.sets,
+                   plain.depth, packed.boundVariables, packed.terms);
 }
 
 } // namespace

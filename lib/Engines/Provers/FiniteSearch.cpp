@@ -26,8 +26,8 @@ static bool hasLargeLoops(const ProgramSystem &system) {
 }
 
 FiniteSearch::FiniteSearch(const ProgramSystem &source, Options wanted, const Budget &limits)
-    : system(source), options(std::move(wanted)), opening(statesBeforeReduction(system)),
-      room(options.shared ? 0 : FirstListLength) {
+    : system(source), options(std::move(wanted)), openingStateLimit(statesBeforeReduction(system)),
+      room(options.distributedSearch ? 0 : FirstListLength) {
   if (!options.wantError && system.monitor)
     options.passes = {};
   // Disable the reductions if steps have many inputs. An eager step is tried after each successor, so their input
@@ -36,9 +36,9 @@ FiniteSearch::FiniteSearch(const ProgramSystem &source, Options wanted, const Bu
     options.passes = {.dropUnused = options.passes.dropUnused};
   options.passes.narrowFields = true;
   // A search that is too short to unroll loops is also too short for proving symmetry on loops.
-  options.passes.symmetry &= options.mayUnrollLoops || options.shared || !needsExpansion(system);
-  if (options.notesBound && system.bound && system.cuts == CutSteps::Vanish && !options.shared)
-    withCuts.emplace(system).cuts = CutSteps::Stay;
+  options.passes.symmetry &= options.mayUnrollLoops || options.distributedSearch || !needsExpansion(system);
+  if (options.reportsBoundHit && system.bound && system.cuts == CutSteps::Vanish && !options.distributedSearch)
+    systemWithCutSteps.emplace(system).cuts = CutSteps::Stay;
 
   budget.inherit(limits);
   // Allow one more state, for the artificial state before the initial ones.
@@ -73,42 +73,43 @@ static const Budget &watchingSteps(Budget &own, const Budget &limits, const Comp
 
 FiniteSearch::Stage::Stage(const ProgramSystem &system, StepPlan given, const SafetyOptions &options,
                            const Budget &limits, Work &done)
-    : searched(system), how(options), plan(std::move(given)), steps(system, plan, options.wantError),
+    : searched(system), safetyOptions(options), plan(std::move(given)), steps(system, plan, options.wantError),
       search(steps, options, watchingSteps(budget, limits, steps, done)) {}
 
 SearchStatistics FiniteSearch::Stage::statistics() const {
-  SearchStatistics result = seen.statistics;
+  SearchStatistics result = searchResult.statistics;
   result.states -= std::min<uint64_t>(result.states, 1);
   result.transitions -= std::min(result.transitions, steps.initialCount());
   result.depth -= std::min<uint64_t>(result.depth, 1);
   return result;
 }
 
-uint64_t FiniteSearch::Stage::portion(uint64_t least) const {
+uint64_t FiniteSearch::Stage::nextSliceSize(uint64_t least) const {
   constexpr uint64_t GreatestPortion = 1'000'000;
   return std::clamp(statistics().transitions / 8, least, GreatestPortion);
 }
 
 void FiniteSearch::Stage::advance(uint64_t transitions) {
   StateSearch::Status reached = search.advance(transitions);
-  seen = {reached, search.statistics(), search.hasSeenError(), search.hasSeenDeadlock(), steps.isIncomplete()};
+  searchResult = {reached, search.statistics(), search.hasSeenError(), search.hasSeenDeadlock(), steps.isIncomplete()};
 }
 
 FiniteSearch::Status FiniteSearch::Stage::status() const {
-  return seen.isIncomplete || seen.status == StateSearch::Status::OutOfBudget ? Status::GivenUp
-         : seen.status == StateSearch::Status::Found                          ? Status::Violated
-         : seen.status == StateSearch::Status::Exhausted                      ? Status::Exhausted
-                                                                              : Status::Running;
+  return searchResult.isIncomplete || searchResult.status == StateSearch::Status::OutOfBudget ? Status::GivenUp
+         : searchResult.status == StateSearch::Status::Found                                  ? Status::Violated
+         : searchResult.status == StateSearch::Status::Exhausted                              ? Status::Exhausted
+                                                                                              : Status::Running;
 }
 
-void FiniteSearch::open(std::optional<Stage> &stage, const ProgramSystem &searched, StepPlan plan, SafetyOptions how) {
-  plan.room = room.ofStates();
+void FiniteSearch::startStage(std::optional<Stage> &stage, const ProgramSystem &searched, StepPlan plan,
+                              SafetyOptions safetyOptions) {
+  plan.room = room.stateRoom();
   plan.dropsCuts = &searched != &system;
-  stage.emplace(searched, std::move(plan), how, budget, searchWork);
+  stage.emplace(searched, std::move(plan), safetyOptions, budget, searchWork);
 }
 
-void FiniteSearch::openPlain() {
-  open(plain, systemToSearch(), planSteps(systemToSearch(), {}), searchOptions(/*isLarge=*/false));
+void FiniteSearch::startUnreducedStage() {
+  startStage(unreducedStage, systemToSearch(), planSteps(systemToSearch(), {}), searchOptions(/*isLarge=*/false));
 }
 
 /// Charges the work of compiling to the budget, but not to `searchWork`. planInTurns() accounts for it by giving the
@@ -127,35 +128,36 @@ void FiniteSearch::advance(std::optional<Stage> &stage, uint64_t transitions) {
   if (!room.growIfOutgrown(stage->steps))
     return;
   if (!stage->plan.limitsLists)
-    return open(stage, stage->searched, std::move(stage->plan), stage->how);
+    return startStage(stage, stage->searched, std::move(stage->plan), stage->safetyOptions);
   options.passes.longestList = room.lengthInProofs();
-  large.reset();
+  reducedStage.reset();
   endOpening();
 }
 
 /// Returns true if it is time to apply the reductions. Each stage recompiles the steps, so the opening is skipped if
 /// they are very large.
 bool FiniteSearch::isOpeningOver() const {
-  return counts.states > opening || (options.isKnownNotTiny && hasCompoundSteps(system)) ||
+  return counts.states > openingStateLimit || (options.skipsQuickSearch && hasCompoundSteps(system)) ||
          (options.isUserQuestion && hasLargeLoops(system));
 }
 
-std::optional<bool> FiniteSearch::meetsBound() const {
+std::optional<bool> FiniteSearch::hitsBound() const {
   if (hasSeenCut)
     return true;
-  bool hasLooked = (plain || large) && present().searched.cuts == CutSteps::Stay && !options.shared;
-  return hasLooked && present().status() == Status::Exhausted ? std::optional(false) : std::nullopt;
+  bool hasLooked =
+      (unreducedStage || reducedStage) && currentStage().searched.cuts == CutSteps::Stay && !options.distributedSearch;
+  return hasLooked && currentStage().status() == Status::Exhausted ? std::optional(false) : std::nullopt;
 }
 
-std::vector<std::string> FiniteSearch::changedForMonitor() const {
+std::vector<std::string> FiniteSearch::changedMonitorVariables() const {
   std::set<VariableId> watched;
-  if (system.monitor && (plain || large))
+  if (system.monitor && (unreducedStage || reducedStage))
     for (const ProgramTransition &test : system.monitor->program.transitions)
       for (VariableId id : test.action.variablesRead())
         watched.insert(id);
   std::vector<std::string> names;
   for (VariableId id : watched)
-    if (present().steps.hasSeenChangeOf(id))
+    if (currentStage().steps.hasSeenChangeOf(id))
       names.push_back(system.variables[id].name);
   return names;
 }
@@ -163,7 +165,8 @@ std::vector<std::string> FiniteSearch::changedForMonitor() const {
 bool FiniteSearch::isSmallForInvariant() const {
   constexpr uint64_t FewNumbers = 512, FewInAll = 50'000;
   uint64_t numbers = RowLayout(system.variables).offset(system.variables.size());
-  return counts.states <= opening && !isReduced() && (numbers <= FewNumbers || numbers * counts.states <= FewInAll);
+  return counts.states <= openingStateLimit && !isReduced() &&
+         (numbers <= FewNumbers || numbers * counts.states <= FewInAll);
 }
 
 /// Searches without the slow passes until the work of all stages reaches `due`. Returns false if the search has
@@ -172,7 +175,7 @@ bool FiniteSearch::isSmallForInvariant() const {
 bool FiniteSearch::searchInterim(const ProgramSystem &searched, Work due) {
   constexpr uint64_t SmallPortion = 1000;
   Activity activity("searching");
-  if (!large && searchWork < due) {
+  if (!reducedStage && searchWork < due) {
     StepPasses quick = options.passes;
     quick.symmetry = false;
     // Skip these passes for large loops, because each builds and scans every step again.
@@ -181,20 +184,20 @@ bool FiniteSearch::searchInterim(const ProgramSystem &searched, Work due) {
     // Use one thread, because the progress of several threads per slice depends on the machine.
     SafetyOptions alone = searchOptions(/*isLarge=*/true);
     alone.jobs = 1;
-    open(large, searched, planSteps(searched, quick, budget), alone);
+    startStage(reducedStage, searched, planSteps(searched, quick, budget), alone);
   }
-  while (searchWork < due && large->status() == Status::Running)
-    advance(large, large->portion(SmallPortion));
-  return !large || (large->status() != Status::Violated && large->status() != Status::Exhausted);
+  while (searchWork < due && reducedStage->status() == Status::Running)
+    advance(reducedStage, reducedStage->nextSliceSize(SmallPortion));
+  return !reducedStage || (reducedStage->status() != Status::Violated && reducedStage->status() != Status::Exhausted);
 }
 
 /// Estimates the work of proving symmetry on loops that are too long to unroll.
 static Work workOfProof(const ProgramSystem &system) {
-  constexpr double WorkOfRound = 150'000, MostWork = 5000 * WorkPerMillisecond;
+  constexpr double WorkOfIteration = 150'000, MostWork = 5000 * WorkPerMillisecond;
   // The proof's circuit has a copy of each term for each slot of a container.
   constexpr unsigned UsualLength = 12;
   uint64_t places = std::clamp(greatestCapacityOf(system), 1U, UsualLength);
-  double work = WorkOfRound * countCopies(system, withShortLists(system.variables, places)) +
+  double work = WorkOfIteration * countCopies(system, withShortLists(system.variables, places)) +
                 double(places * workOfCompiling(system));
   return static_cast<Work>(std::min(work, MostWork));
 }
@@ -213,9 +216,9 @@ static double workOfPlanningAtLimit(const Budget &budget, double bitsOfSymmetry)
 void FiniteSearch::guessLongestList() {
   if (!room.needsLengthGuess(system))
     return;
-  if (!plain && !large)
-    openPlain();
-  room.guessLengths(system, (large ? large : plain)->steps);
+  if (!unreducedStage && !reducedStage)
+    startUnreducedStage();
+  room.guessLengths(system, (reducedStage ? reducedStage : unreducedStage)->steps);
   options.passes.longestList = room.lengthInProofs();
 }
 
@@ -225,7 +228,7 @@ std::optional<StepPlan> FiniteSearch::planInTurns(const ProgramSystem &searched)
   constexpr Work LongProof = 300 * WorkPerMillisecond, WorkOfPlace = 2000;
   constexpr double BitsOfEvenShare = 6, LeastShare = 0.2, GreatestShare = 8;
   double bits = options.passes.symmetry ? bitsOfSymmetry(searched) : 0;
-  bool mayUnrollLoops = needsCopies(searched, options.passes);
+  bool mayUnrollLoops = needsPlanExpansion(searched, options.passes);
   double share = std::clamp(std::pow(bits / BitsOfEvenShare, 2), mayUnrollLoops && !searched.bound ? 1 : LeastShare,
                             GreatestShare);
 
@@ -254,8 +257,10 @@ std::optional<StepPlan> FiniteSearch::planInTurns(const ProgramSystem &searched)
     planned += work;
     budget.progress(
         {.text = (bits == 0 ? "planning the search" : "looking for symmetry") +
-                 (large ? ", beside a search of " + std::to_string(large->statistics().states) + " states" : "")});
-    if (large && large->status() == Status::GivenUp && double(planned) > workOfPlanningAtLimit(budget, bits))
+                 (reducedStage ? ", beside a search of " + std::to_string(reducedStage->statistics().states) + " states"
+                               : "")});
+    if (reducedStage && reducedStage->status() == Status::GivenUp &&
+        double(planned) > workOfPlanningAtLimit(budget, bits))
       return isNeeded = false;
     return isNeeded =
                planned <= headStart || searchInterim(searched, before + Work(double(planned - headStart) / share));
@@ -269,40 +274,43 @@ std::optional<StepPlan> FiniteSearch::planInTurns(const ProgramSystem &searched)
 void FiniteSearch::endOpening() {
   const ProgramSystem &searched = systemToSearch();
   // If the user has asked for the passes, plan them to the end, even if the search would finish sooner without them.
-  bool plansAlone = options.shared || (!options.opens && options.mayUnrollLoops);
+  bool plansAlone = options.distributedSearch || (!options.hasOpeningPhase && options.mayUnrollLoops);
   // Estimating list lengths needs compiled steps, so skip it if large ones would be compiled just for that.
-  if (plansAlone || (options.mayUnrollLoops && (plain || !hasLargeLoops(searched))))
+  if (plansAlone || (options.mayUnrollLoops && (unreducedStage || !hasLargeLoops(searched))))
     guessLongestList();
   std::optional<StepPlan> plan = plansAlone               ? planWithExpansion(searched, options.passes, budget)
                                  : options.mayUnrollLoops ? planInTurns(searched)
                                                           : planSteps(searched, options.passes, budget);
   if (plan) {
     failedProofs = asymmetriesOf(*plan);
-    if (!large || leavesFewerStates(*plan, large->plan) || (options.jobs > 1 && large->status() == Status::Running))
-      open(large, searched, std::move(*plan), searchOptions(/*isLarge=*/true));
+    if (!reducedStage || leavesFewerStates(*plan, reducedStage->plan) ||
+        (options.jobs > 1 && reducedStage->status() == Status::Running))
+      startStage(reducedStage, searched, std::move(*plan), searchOptions(/*isLarge=*/true));
   }
-  if (!large->steps.reduces())
-    plain.reset();
+  if (!reducedStage->steps.reduces())
+    unreducedStage.reset();
 
-  if (options.shared)
-    large->seen = options.shared(system, options.passes, searchOptions(true), budget);
+  if (options.distributedSearch)
+    reducedStage->searchResult = options.distributedSearch(system, options.passes, searchOptions(true), budget);
 }
 
 FiniteSearch::Status FiniteSearch::advance(bool inPortions) {
-  if (!large && (!options.opens || isOpeningOver()))
+  if (!reducedStage && (!options.hasOpeningPhase || isOpeningOver()))
     endOpening();
-  else if (!plain && !large)
-    openPlain();
-  if (present().status() == Status::Running)
-    advance(large ? large : plain, inPortions || !large ? present().portion() : UINT64_MAX);
-  if (present().status() != Status::GivenUp || present().statistics().states > counts.states)
-    counts = present().statistics();
+  else if (!unreducedStage && !reducedStage)
+    startUnreducedStage();
+  if (currentStage().status() == Status::Running)
+    advance(reducedStage ? reducedStage : unreducedStage,
+            inPortions || !reducedStage ? currentStage().nextSliceSize() : UINT64_MAX);
+  if (currentStage().status() != Status::GivenUp || currentStage().statistics().states > counts.states)
+    counts = currentStage().statistics();
   // If the opening has hit the state limit, try the passes, which may keep the search within it.
-  if (!large && plain->status() == Status::GivenUp && !isIncomplete() && counts.states >= budget.stateLimit()) {
+  if (!reducedStage && unreducedStage->status() == Status::GivenUp && !isIncomplete() &&
+      counts.states >= budget.stateLimit()) {
     endOpening();
     return advance(inPortions);
   }
-  return present().status();
+  return currentStage().status();
 }
 
 FiniteSearch::Status FiniteSearch::advance() {
@@ -317,51 +325,52 @@ FiniteSearch::Status FiniteSearch::finish(uint64_t maxStates) {
   if (inPortions)
     options.jobs = 1;
   if (maxStates != 0)
-    options.shared = nullptr;
+    options.distributedSearch = nullptr;
   Status status = Status::Running;
   while (status == Status::Running && (maxStates == 0 || counts.states < maxStates))
     status = budget.exceeded() == Budget::Limit::None ? advance(inPortions) : Status::GivenUp;
   return status;
 }
 
-bool FiniteSearch::isFaultless() const {
+bool FiniteSearch::isErrorAndDeadlockFree() const {
   return (!system.monitor || (options.wantError && onlyWatches(*system.monitor, system))) && !reachesError() &&
-         !present().seen.hasSeenDeadlock;
+         !currentStage().searchResult.hasSeenDeadlock;
 }
 
 /// Returns the state limit of the search for a shortest run. That search uses no symmetry, so it gets only a short try
 /// if symmetry has merged very many states.
 uint64_t FiniteSearch::statesForShortestRun() const {
   constexpr uint64_t Usual = uint64_t(1) << 20, Short = Usual / 16;
-  double merged = double(counts.states) * (estimateOrbitSize(large->plan) - 1);
+  double merged = double(counts.states) * (estimateOrbitSize(reducedStage->plan) - 1);
   return (merged > double(Usual) ? Short : Usual) + counts.states;
 }
 
 std::optional<ProgramRun> FiniteSearch::run(const Task &task) {
   constexpr uint64_t StepsOfState = 16;
   auto runOf = [&](Stage &stage) {
-    bool isShared = options.shared && large && &stage == &*large;
-    std::optional<StatePath> path = isShared ? std::move(stage.seen.path) : stage.search.path();
+    bool isShared = options.distributedSearch && reducedStage && &stage == &*reducedStage;
+    std::optional<StatePath> path = isShared ? std::move(stage.searchResult.path) : stage.search.path();
     return path ? stage.steps.runAlong(*path, budget) : std::nullopt;
   };
   if (!isReduced() || !task.needsShortRun)
-    return runOf(large ? *large : *plain);
-  std::optional<ProgramRun> found = runOf(*large);
+    return runOf(reducedStage ? *reducedStage : *unreducedStage);
+  std::optional<ProgramRun> found = runOf(*reducedStage);
   isShortening = true;
   // The verdict is known, so use a budget whose work gives the other engines no more turns.
-  if (task.shorteningBudget && !task.hasRivals) {
+  if (task.shorteningBudget && !task.runsBesideOthers) {
     uint64_t limit = budget.stateLimit();
     budget.inherit(*task.shorteningBudget);
     if (limit != UINT64_MAX)
       budget.setMaxStates(limit);
   }
-  if (!plain)
-    openPlain();
+  if (!unreducedStage)
+    startUnreducedStage();
   uint64_t most = statesForShortestRun();
-  while (plain->status() == Status::Running && plain->statistics().states < most &&
-         plain->statistics().transitions < StepsOfState * most)
-    advance(plain, plain->portion());
-  std::optional<ProgramRun> shortest = plain->status() == Status::Violated ? runOf(*plain) : std::nullopt;
+  while (unreducedStage->status() == Status::Running && unreducedStage->statistics().states < most &&
+         unreducedStage->statistics().transitions < StepsOfState * most)
+    advance(unreducedStage, unreducedStage->nextSliceSize());
+  std::optional<ProgramRun> shortest =
+      unreducedStage->status() == Status::Violated ? runOf(*unreducedStage) : std::nullopt;
   return shortest ? std::move(shortest) : std::move(found);
 }
 

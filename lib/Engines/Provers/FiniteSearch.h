@@ -26,11 +26,11 @@ public:
     bool wantError = true, wantDeadlock = false;
     unsigned jobs = 1;
     StepPasses passes = StepPasses::all();
-    bool opens = true;             ///< If false, the opening phase is skipped.
-    DistributedSearch shared = {}; ///< If set, the distributed search that runs after the opening.
-    bool mayUnrollLoops = true; ///< True if the passes may unroll loops. A distributed search always does.
-    bool isKnownNotTiny = false;   ///< True if an earlier search has shown that the system is not tiny.
-    bool notesBound = false;       ///< True if the caller needs meetsBound().
+    bool hasOpeningPhase = true;              ///< If false, the opening phase is skipped.
+    DistributedSearch distributedSearch = {}; ///< If set, the distributed search that runs after the opening.
+    bool mayUnrollLoops = true;    ///< True if the passes may unroll loops. A distributed search always does.
+    bool skipsQuickSearch = false; ///< True if an earlier search has shown that the system is not tiny.
+    bool reportsBoundHit = false;  ///< True if the caller needs hitsBound().
     bool isUserQuestion =
         false; ///< True for the user's own question. An auxiliary one usually ends within a few states.
     std::function<void(double)> onSymmetry = {}; ///< Receives the estimated reduction factor of symmetry.
@@ -45,24 +45,24 @@ public:
   /// the number of jobs.
   Status finish(uint64_t maxStates);
   /// After GivenUp, returns true if steps were left out, and false if a limit was reached.
-  bool isIncomplete() const { return (plain || large) && present().seen.isIncomplete; }
+  bool isIncomplete() const { return (unreducedStage || reducedStage) && currentStage().searchResult.isIncomplete; }
 
   /// Returns true if there are few enough states to write an invariant. For more, that would take far longer than the
   /// search.
   bool isSmallForInvariant() const;
   const SearchStatistics &statistics() const { return counts; }
   size_t stateCount() const { return counts.states; }
-  bool isReduced() const { return large && large->steps.reduces(); }
+  bool isReduced() const { return reducedStage && reducedStage->steps.reduces(); }
   llvm::ArrayRef<Asymmetry> asymmetries() const { return failedProofs; }
   /// Returns whether the `bound` cuts off a step. This is known once the search has seen one, or is exhausted and has
   /// looked for them.
-  std::optional<bool> meetsBound() const;
+  std::optional<bool> hitsBound() const;
   /// Returns the names of some variables that the monitor reads and that a step has changed.
-  std::vector<std::string> changedForMonitor() const;
-  bool reachesError() const { return (plain || large) && present().seen.hasSeenError; }
+  std::vector<std::string> changedMonitorVariables() const;
+  bool reachesError() const { return (unreducedStage || reducedStage) && currentStage().searchResult.hasSeenError; }
   /// After Exhausted, returns true if the search has also shown that the system without its monitor reaches neither
   /// ERROR nor a deadlock.
-  bool isFaultless() const;
+  bool isErrorAndDeadlockFree() const;
 
   /// After Violated, returns the counterexample, or nullopt if the budget runs out. If the task needs a short run, it
   /// is canonical (ProgramAnswer::run) unless only the passes make it reachable in time.
@@ -74,25 +74,28 @@ private:
     /// Continues the search for about this many transitions.
     void advance(uint64_t transitions);
     /// Returns the size of the next slice. Slices grow, because each restarts the threads.
-    uint64_t portion(uint64_t least = 20'000) const;
+    uint64_t nextSliceSize(uint64_t least = 20'000) const;
     Status status() const;
     /// Returns the statistics, without the artificial state before the initial ones.
     SearchStatistics statistics() const;
 
     const ProgramSystem &searched;
-    SafetyOptions how;
+    SafetyOptions safetyOptions;
     StepPlan plan;
     Budget budget; ///< A budget that runs out as soon as the compiled steps omit a step.
     CompiledSteps steps;
     StateSearch search;
-    StepsSearch seen;
+    StepsSearch searchResult;
   };
 
-  const Stage &present() const { return large ? *large : *plain; }
+  const Stage &currentStage() const { return reducedStage ? *reducedStage : *unreducedStage; }
   SafetyOptions searchOptions(bool isLarge) const;
-  const ProgramSystem &systemToSearch() const { return withCuts && !hasSeenCut ? *withCuts : system; }
-  void open(std::optional<Stage> &stage, const ProgramSystem &searched, StepPlan plan, SafetyOptions how);
-  void openPlain();
+  const ProgramSystem &systemToSearch() const {
+    return systemWithCutSteps && !hasSeenCut ? *systemWithCutSteps : system;
+  }
+  void startStage(std::optional<Stage> &stage, const ProgramSystem &searched, StepPlan plan,
+                  SafetyOptions safetyOptions);
+  void startUnreducedStage();
   void chargeCompilation(Stage &stage);
   void advance(std::optional<Stage> &stage, uint64_t transitions);
   bool isOpeningOver() const;
@@ -107,14 +110,14 @@ private:
   Options options;
   /// A copy of the system that keeps the steps which its `bound` cuts off, if these are to be detected. It is searched
   /// until one is seen.
-  std::optional<ProgramSystem> withCuts;
-  uint64_t opening; ///< The number of states after which the opening ends.
+  std::optional<ProgramSystem> systemWithCutSteps;
+  uint64_t openingStateLimit; ///< The number of states after which the opening ends.
   ListRoom room;
   bool isShortening = false, hasSeenCut = false;
   Work searchWork = 0; ///< The work of all stages, without compilation.
   std::vector<Asymmetry> failedProofs;
   Budget budget;
-  std::optional<Stage> plain, large;
+  std::optional<Stage> unreducedStage, reducedStage;
   SearchStatistics counts;
 };
 

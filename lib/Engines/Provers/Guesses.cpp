@@ -57,7 +57,7 @@ private:
   std::vector<std::vector<SampledState>> samples;
   Term position = terms.variable(graph.firstFree(), Sort::integer());
   SetVector<Term> constants, remainders;
-  SetVector<Term> cases; ///< The comparisons in the system, and their negations.
+  SetVector<Term> cases;      ///< The comparisons in the system, and their negations.
   SetVector<Term> conditions; ///< Variants of these comparisons, and fitted equations.
   SetVector<Term> properties; ///< The stores and tests of array elements, as conditions on index `position`.
 };

@@ -64,7 +64,7 @@ static bool isHardForSolvers(const ProgramSystem &system) {
 
 /// Returns true if an explicit search is worth trying. Only that search reaches the end of a long count in a wide
 /// range. And where the solver is slow, unbounded integers often take few values anyway.
-static bool suitsSingleStates(const ProgramSystem &system, const Budget &budget) {
+static bool suitsExplicitSearch(const ProgramSystem &system, const Budget &budget) {
   constexpr size_t ManyPlaces = 1000;
   auto isBounded = [](const ProgramVariable &variable) { return variable.low || smallDomainOf(variable); };
   if (all_of(system.variables, isBounded) || hasThreads(system) || isHardForSolvers(system))
@@ -98,13 +98,13 @@ static void proveByStates(ProgramAnswer &answer, const FiniteSearch &search, con
   answer.verdict = Verdict::Holds;
   answer.invariant = std::move(invariant);
   answer.hasFewStates = search.isSmallForInvariant();
-  answer.isFaultless = search.isFaultless();
+  answer.isErrorAndDeadlockFree = search.isErrorAndDeadlockFree();
 }
 
 /// Runs the explicit search until it has `most` states, but for at least one slice. An integer without small bounds is
 /// stored in 32 bits.
-static ProgramAnswer searchSingleStates(const Task &task, const ProgramCheckOptions &options, size_t most,
-                                        const Budget &budget) {
+static ProgramAnswer searchExplicitly(const Task &task, const ProgramCheckOptions &options, size_t most,
+                                      const Budget &budget) {
   using Status = FiniteSearch::Status;
   const ProgramSystem &system = *task.programs;
   ProgramAnswer answer;
@@ -148,7 +148,7 @@ static ProgramAnswer searchWithoutSolver(const Task &task, const ProgramCheckOpt
                                          const std::optional<ExpansionFailure> &obstacle, const Budget &budget) {
   constexpr size_t UnboundedStates = 1'000'000;
   size_t most = options.maxSets != 0 ? 0 : all_of(task.programs->variables, smallDomainOf) ? SIZE_MAX : UnboundedStates;
-  ProgramAnswer answer = searchSingleStates(task, options, most, budget);
+  ProgramAnswer answer = searchExplicitly(task, options, most, budget);
   if (answer.verdict != Verdict::Unknown)
     return answer;
   answer.obstacle = obstacle;
@@ -162,11 +162,11 @@ static ProgramAnswer searchWithoutSolver(const Task &task, const ProgramCheckOpt
 static ProgramAnswer searchAnyData(Task task, const ProgramCheckOptions &options, const Budget &budget) {
   const ProgramSystem &system = *task.programs;
   if (options.maxStates != 0)
-    return searchSingleStates(task, options, options.maxStates, budget);
+    return searchExplicitly(task, options, options.maxStates, budget);
   if (!hasSolver())
     return searchWithoutSolver(task, options, std::nullopt, budget);
   if (all_of(system.variables, smallDomainOf) || hasThreads(system) || isHardForSolvers(system))
-    if (ProgramAnswer first = searchSingleStates(task, options, 0, budget);
+    if (ProgramAnswer first = searchExplicitly(task, options, 0, budget);
         first.engine || budget.exceeded() != Budget::Limit::None)
       return first;
   if (options.maxSets != 0)
@@ -208,19 +208,19 @@ public:
   std::string obstacle(const Task &task) const override {
     if (!task.programs)
       return "it is for deadlock and safety of systems with data";
-    return task.hasRivals && !hasSolver() ? needsSolver() : "";
+    return task.runsBesideOthers && !hasSolver() ? needsSolver() : "";
   }
 
 protected:
   Expected<Finding> conclude(const ProgramAnswer &answer, const Task &task, const Budget &budget) const {
-    if (answer.run && !replays(*answer.run, caller.optionsOf(task).goal == ReachabilityGoal::Deadlock))
+    if (answer.run && !isConfirmedByReplay(*answer.run, caller.optionsOf(task).goal == ReachabilityGoal::Deadlock))
       return replayError();
     Finding finding = caller.findingOf(answer, task, budget);
     if (finding.verdict() != Verdict::Unknown)
       return finding;
     finding.limit = answer.limit == Budget::Limit::None ? budget.exceeded() : answer.limit;
     // Report a limit, since a finding without one would stop the other engines too.
-    if (task.hasRivals && finding.limit == Budget::Limit::None)
+    if (task.runsBesideOthers && finding.limit == Budget::Limit::None)
       finding.limit = Budget::Limit::States;
     return finding;
   }
@@ -237,12 +237,12 @@ public:
   std::string obstacle(const Task &task) const override {
     if (task.maxStates != 0 || task.maxSets != 0)
       return "only a short look is wanted";
-    return task.hasRivals ? ProverRow::obstacle(task) : whyNotFinite(task);
+    return task.runsBesideOthers ? ProverRow::obstacle(task) : whyNotFinite(task);
   }
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
-    if (!FiniteStates::canEnumerate(*task.programs) || !suitsSingleStates(*task.programs, budget))
+    if (!FiniteStates::canEnumerate(*task.programs) || !suitsExplicitSearch(*task.programs, budget))
       return problem("the data is unbounded");
-    ProgramAnswer answer = searchSingleStates(task, caller.optionsOf(task), SIZE_MAX, budget);
+    ProgramAnswer answer = searchExplicitly(task, caller.optionsOf(task), SIZE_MAX, budget);
     if (!answer.engine && answer.limit == Budget::Limit::None)
       return problem("a value or a step is too large for single states");
     return conclude(answer, task, budget);
@@ -255,7 +255,7 @@ class ThreadStatesRow : public SingleStatesRow {
 public:
   using SingleStatesRow::SingleStatesRow;
 
-  bool isOpenEnded() const override { return true; }
+  bool handlesInfiniteStates() const override { return true; }
 
   std::string obstacle(const Task &task) const override {
     if (task.maxStates != 0 || task.maxSets != 0 || !task.programs)
@@ -272,7 +272,7 @@ public:
       : ProverRow(ProgramEngine::Search, std::move(given), "symbolic",
                   "reason about the data of components, which may be unbounded") {}
 
-  bool isOpenEnded() const override { return true; }
+  bool handlesInfiniteStates() const override { return true; }
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
     return conclude(searchAnyData(task, caller.optionsOf(task), budget), task, budget);
   }
@@ -316,10 +316,11 @@ private:
 
 void addProverEngines(EngineTable &table, const ProverAdapter &caller) {
   auto addSolver = [&](ProgramEngine engine, const Engine *follows = nullptr, bool quantifiers = false) {
-    table.add(std::make_unique<SolverRow>(engine, caller, quantifiers), Turn{.suits = suitsSolver, .follows = follows});
+    table.add(std::make_unique<SolverRow>(engine, caller, quantifiers),
+              Turn{.suitsTask = suitsSolver, .follows = follows});
     return table.schedule().turns.back().engine;
   };
-  if (!caller.hasSearchOfStates)
+  if (!caller.hasExplicitSearch)
     table.add(std::make_unique<SingleStatesRow>(caller));
   table.add(std::make_unique<ThreadStatesRow>(caller));
   table.add(std::make_unique<AnyDataRow>(caller));

@@ -12,7 +12,7 @@ namespace tenon {
 struct ProverAdapter {
   std::function<ProgramCheckOptions(const Task &)> optionsOf;
   std::function<Finding(const ProgramAnswer &, const Task &, const Budget &)> findingOf;
-  bool hasSearchOfStates = false; ///< True if the table already has the explicit search for finite data.
+  bool hasExplicitSearch = false; ///< True if the table already has the explicit search for finite data.
 };
 
 void addProverEngines(EngineTable &table, const ProverAdapter &caller);

@@ -25,13 +25,14 @@ SolverProofs::SolverProofs(const Task &task, const ProgramCheckOptions &options,
   if (options.maxSets != 0)
     limits.limitWork(QuickExpansion);
   if (needsExpansion(system, {.arithmetic = true}))
-    failure = expandForSolver(copies.emplace(system), limits);
+    failure = expandForSolver(expandedSystem.emplace(system), limits);
   if (failure)
     return;
   Budget places;
   places.inherit(budget);
   places.limitWork(QuickGraph);
-  graph.emplace(copies ? *copies : system, options.goal).complete(MaxPlaces, options.maxSets != 0 ? places : budget);
+  graph.emplace(expandedSystem ? *expandedSystem : system, options.goal)
+      .complete(MaxPlaces, options.maxSets != 0 ? places : budget);
   facts.resize(graph->size());
   if (const auto *bytes = std::any_cast<std::string>(&task.handover))
     takeFacts(EngineAnswer::unpack(*system.terms, *bytes).value_or(EngineAnswer()).lemmas);
@@ -61,7 +62,7 @@ std::any SolverProofs::handover() const {
   return EngineAnswer{Verdict::Unknown, lemmasOfFacts(facts), ""}.pack();
 }
 
-EngineAnswer SolverProofs::apart(function_ref<EngineAnswer(const Budget &, bool)> work) {
+EngineAnswer SolverProofs::runSeparately(function_ref<EngineAnswer(const Budget &, bool)> work) {
   constexpr Work WorkOfStart = 10 * WorkPerMillisecond;
   std::string bytes = runInWorker(task, budget, [&](const Budget &limits, bool isInWorker) {
     EngineAnswer found;
@@ -175,7 +176,7 @@ ProgramAnswer SolverProofs::searchSets() {
     }
     return found;
   };
-  return answerOf(ProgramEngine::Search, apart(work));
+  return answerOf(ProgramEngine::Search, runSeparately(work));
 }
 
 /// Returns true if the facts (octagons and congruences together) rule out the node's violation, or every step into the
@@ -199,7 +200,7 @@ bool SolverProofs::factsExclude(uint32_t node, const Budget &limits) {
 }
 
 ProgramAnswer SolverProofs::analyzeIntervals() {
-  EngineAnswer found = apart([this](const Budget &limits, bool) -> EngineAnswer {
+  EngineAnswer found = runSeparately([this](const Budget &limits, bool) -> EngineAnswer {
     IntervalAnalysis analysis(*graph, limits);
     if (!analysis.run())
       return {Verdict::Unknown, {}, "there are too many places and variables"};
@@ -233,19 +234,19 @@ ProgramAnswer SolverProofs::askSpacer(bool quantifiers) {
     BlockGraph blocks(*graph, facts);
     return isInWorker ? solveBySpacer(blocks, quantifiers, 0, limits) : solveInAttempts(blocks, quantifiers, limits);
   };
-  return answerOf(ProgramEngine::Spacer, apart(work));
+  return answerOf(ProgramEngine::Spacer, runSeparately(work));
 }
 
 ProgramAnswer SolverProofs::guessAndCheck() {
   auto work = [this](const Budget &limits, bool) { return checkGuesses(*graph, lemmasOfFacts(facts), limits); };
-  return answerOf(ProgramEngine::Induction, apart(work));
+  return answerOf(ProgramEngine::Induction, runSeparately(work));
 }
 
 ProgramAnswer SolverProofs::searchBackwards() {
   auto work = [this](const Budget &limits, bool) {
     return solveBackwards(BlockGraph(*graph, facts), limits, maxSets());
   };
-  return answerOf(ProgramEngine::Induction, apart(work));
+  return answerOf(ProgramEngine::Induction, runSeparately(work));
 }
 
 } // namespace tenon

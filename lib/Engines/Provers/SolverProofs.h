@@ -15,7 +15,7 @@ namespace tenon {
 /// Returns the budget for certifying a proof. An engine that has no competitors uses the lowering's budget, so that no
 /// other engine gets a turn meanwhile.
 inline const Budget &certificationBudget(const Task &task, const Budget &own) {
-  return task.lowering && !task.hasRivals ? task.lowering->theBudget() : own;
+  return task.lowering && !task.runsBesideOthers ? task.lowering->theBudget() : own;
 }
 
 /// Builds the graph of control states of a task's programs, and runs engines on it, each by runInWorker().
@@ -43,7 +43,7 @@ public:
   std::any handover() const;
 
 private:
-  EngineAnswer apart(llvm::function_ref<EngineAnswer(const Budget &, bool isInWorker)> work);
+  EngineAnswer runSeparately(llvm::function_ref<EngineAnswer(const Budget &, bool isInWorker)> work);
   ProgramAnswer answerOf(ProgramEngine engine, const EngineAnswer &found) const;
   ProgramInvariant invariantOf(const EngineAnswer &found) const;
   void addRun(ProgramAnswer &answer, llvm::ArrayRef<uint32_t> trace) const;
@@ -57,7 +57,7 @@ private:
   const Budget &budget;
   std::optional<ExpansionFailure> failure;
   /// The expanded system that the graph is built from, if the solver cannot accept the original.
-  std::optional<ProgramSystem> copies;
+  std::optional<ProgramSystem> expandedSystem;
   std::optional<StepGraph> graph;
   SmtContext smt;
   NodeFacts facts;

@@ -17,7 +17,7 @@ namespace tenon {
 static void certify(ProgramEvidence &result, const ProgramSystem &system, ReachabilityGoal asked,
                     const ProgramAnswer &answer, const Budget &budget) {
   if (answer.run)
-    result.certified = replays(*answer.run, asked == ReachabilityGoal::Deadlock);
+    result.certified = isConfirmedByReplay(*answer.run, asked == ReachabilityGoal::Deadlock);
   if (answer.verdict != Verdict::Holds)
     return;
   if (answer.engine == ProgramEngine::States && hasFewInputs(system))
@@ -38,7 +38,7 @@ static ReachabilityGoal goalOf(const Task &task) {
 }
 
 static bool hasWrongTrace(const ProgramAnswer &answer, const Task &task) {
-  return answer.run && !replays(*answer.run, goalOf(task) == ReachabilityGoal::Deadlock);
+  return answer.run && !isConfirmedByReplay(*answer.run, goalOf(task) == ReachabilityGoal::Deadlock);
 }
 
 static Finding findingOf(const ProgramAnswer &answer, const Task &task, const Budget &budget) {
@@ -56,7 +56,7 @@ static Finding findingOf(const ProgramAnswer &answer, const Task &task, const Bu
   if (answer.verdict == Verdict::Unknown)
     result.notes = answer.notes;
   if (answer.verdict == Verdict::Holds && answer.reachesError)
-    result.reason = EndsInError;
+    result.reason = EndsInErrorRemark;
   if (answer.verdict == Verdict::Holds && answer.engine == ProgramEngine::States)
     result.reachesError = answer.reachesError;
   if (answer.invariant)
@@ -69,7 +69,7 @@ static Finding findingOf(const ProgramAnswer &answer, const Task &task, const Bu
     certify(result, system, goalOf(task), answer,
             answer.engine == ProgramEngine::States ? budget : certificationBudget(task, budget));
   Budget::Limit limit = result.verdict == Verdict::Unknown ? budget.exceeded() : Budget::Limit::None;
-  return {.found = std::move(result), .limit = limit, .isFaultless = answer.isFaultless};
+  return {.found = std::move(result), .limit = limit, .isErrorAndDeadlockFree = answer.isErrorAndDeadlockFree};
 }
 
 static StepPasses passesOf(Reductions reductions) {
@@ -103,9 +103,9 @@ public:
     bool isGlance = !task.question && task.maxStates != 0 && task.maxStates != UINT64_MAX;
     FiniteSearch search(*task.programs,
                         {aim.wantError, aim.wantDeadlock, task.jobs,
-                         visitsAll && !task.wantsPasses ? StepPasses() : passesOf(options.reductions),
-                         !task.wantsPasses, options.sharedSteps, !isGlance, task.isKnownNotTiny, task.notesBound,
-                         task.question && task.maxStates == 0, task.onSymmetry},
+                         visitsAll && !task.forcesReductions ? StepPasses() : passesOf(options.reductions),
+                         !task.forcesReductions, options.sharedSteps, !isGlance, task.skipsQuickSearch,
+                         task.reportsBoundHit, task.question && task.maxStates == 0, task.onSymmetry},
                         budget);
     FiniteSearch::Status status = search.finish(task.maxStates);
     if (search.isIncomplete())
@@ -114,9 +114,9 @@ public:
     answer.states = search.stateCount();
     auto conclude = [&] {
       Finding finding = findingOf(answer, task, budget);
-      finding.meetsBound = search.meetsBound();
+      finding.hitsBound = search.hitsBound();
       auto &evidence = std::get<ProgramEvidence>(finding.found);
-      evidence.changedVariables = search.changedForMonitor();
+      evidence.changedVariables = search.changedMonitorVariables();
       for (const Asymmetry &asymmetry : search.asymmetries())
         evidence.verboseNotes.push_back(asymmetry.describe(*task.programs, sourcesOf(task)));
       return finding;
@@ -137,7 +137,7 @@ public:
     if (status == FiniteSearch::Status::Exhausted) {
       answer.verdict = Verdict::Holds;
       answer.reachesError = search.reachesError();
-      answer.isFaultless = search.isFaultless();
+      answer.isErrorAndDeadlockFree = search.isErrorAndDeadlockFree();
       answer.hasFewStates = search.isSmallForInvariant();
       if (answer.hasFewStates && task.showsInvariant)
         answer.invariant = invariantOfStates(*task.programs, budget);
@@ -181,7 +181,7 @@ void addEnginesForData(EngineTable &table, Reductions reductions) {
       how.engines = {/*States=*/true, /*Search=*/true};
     return how;
   };
-  addProverEngines(table, {optionsOf, findingOf, /*hasSearchOfStates=*/true});
+  addProverEngines(table, {optionsOf, findingOf, /*hasExplicitSearch=*/true});
 }
 
 } // namespace tenon

@@ -39,9 +39,9 @@ void ActionClauses::addClauses(const Goal &contract) {
       if (!channels.find(channels.channelOf(label)) && !is_contained(program.events, label))
         return context.decline("the assumption '" + assumption.name + "' names " + context.model.labels->text(label) +
                                ", which '" + leaf.definition + "' does not have");
-  for (bool isAssumed : {true, false})
-    for (auto [number, automaton] : enumerate(isAssumed ? written->assumptions : written->guarantees))
-      clauses.push_back({isAssumed, number < written->followed, &contract, automaton});
+  for (bool isAssumption : {true, false})
+    for (auto [number, automaton] : enumerate(isAssumption ? written->assumptions : written->guarantees))
+      clauses.push_back({isAssumption, number < written->followed, &contract, automaton});
 }
 
 /// Adds a state variable for each clause, after the program's own variables and before the shared ones. The leaf gets
@@ -112,7 +112,7 @@ ActionClauses::Breaks ActionClauses::addStores(ProgramAction &action) {
     if (next->op() == TermOp::Variable)
       continue;
     action.stores.push_back({clause.variable, nullptr, next});
-    Term &broken = clause.isAssumed ? breaks.assumption : breaks.guarantee;
+    Term &broken = clause.isAssumption ? breaks.assumption : breaks.guarantee;
     broken = terms.orOf({broken, terms.equal(next, terms.integer(clause.broken()))});
   }
   return breaks;
@@ -191,7 +191,7 @@ ProgramAction ActionClauses::anyActionLike(const ProgramAction &action) {
   any.message = action.message;
   any.inputs = action.inputs;
   any.blocksOutOfRange = action.blocksOutOfRange;
-  any.storable = action.storable;
+  any.receiverBounds = action.receiverBounds;
   any.isCompound = true;
   any.sent = chooseValues(typesSentBy(action), any);
   auto isSpelled = [&](const ChannelModel &step) { return step.label == action.label && step.message; };

@@ -13,7 +13,7 @@
 namespace tenon::rely {
 
 struct ActionClause {
-  bool isAssumed, isFromProtocol;
+  bool isAssumption, isFromProtocol;
   const Goal *contract;
   Component automaton;
   VariableId variable = 0; ///< The variable for the automaton's state, numbered within its leaf.

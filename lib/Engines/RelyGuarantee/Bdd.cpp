@@ -32,16 +32,16 @@ static size_t fewestNodesToCollect() {
 }
 
 BddTable::BddTable(const Budget &budget)
-    : budget(budget), nodes{{LevelOfConstants, 0, 0}, {LevelOfConstants, 1, 1}}, handles(2),
-      nextCollection(fewestNodesToCollect()), slots(FirstSlots), results(FirstSlots / SlotsPerResult) {}
+    : budget(budget), nodes{{LevelOfConstants, 0, 0}, {LevelOfConstants, 1, 1}}, handleCounts(2),
+      nextCollection(fewestNodesToCollect()), slots(FirstSlots), operationCache(FirstSlots / SlotsPerResult) {}
 
 bool BddTable::spend(Work work) {
-  unreported += work;
-  if (unreported >= WorkPerMillisecond) {
-    reported += unreported;
-    stop(budget.spend(std::exchange(unreported, 0)));
+  unreportedWork += work;
+  if (unreportedWork >= WorkPerMillisecond) {
+    reportedWork += unreportedWork;
+    stop(budget.spend(std::exchange(unreportedWork, 0)));
   }
-  return !isSpent();
+  return !isOutOfBudget();
 }
 
 static uint32_t hashOf(Level level, uint32_t low, uint32_t high) {
@@ -70,21 +70,21 @@ void BddTable::collectGarbage() {
   isLive.set(0, 2);
   SmallVector<Id> pending;
   for (Id id = 2; id < nodes.size(); ++id)
-    if (handles[id] > 0)
+    if (handleCounts[id] > 0)
       pending.push_back(id);
   while (!pending.empty())
     if (Id id = pending.pop_back_val(); !isLive[id]) {
       isLive.set(id);
       pending.append({nodes[id].low, nodes[id].high});
     }
-  freed.clear();
+  freeNodes.clear();
   for (Id id = nodes.size(); id-- > 0;)
     if (!isLive[id]) {
       nodes[id] = {};
-      freed.push_back(id);
+      freeNodes.push_back(id);
     }
   fillSlots(slots.size());
-  for (Result &known : results)
+  for (Result &known : operationCache)
     if (!isLive[known.call.a] || !isLive[known.call.b] || !isLive[known.call.c] || !isLive[known.node])
       known = {};
   // A collection scans the whole table, so wait until a fixed fraction of it has filled up.
@@ -104,25 +104,25 @@ void BddTable::grow() {
       !budget.allows(count * (sizeof(Id) + (sizeof(Node) + sizeof(uint32_t)) / 2 + sizeof(Result) / SlotsPerResult)))
     return stop(Budget::Limit::Memory);
   fillSlots(count);
-  for (const Result &known : std::exchange(results, std::vector<Result>(count / SlotsPerResult)))
+  for (const Result &known : std::exchange(operationCache, std::vector<Result>(count / SlotsPerResult)))
     resultOf(known.call) = known;
 }
 
 BddTable::Id BddTable::make(Level level, Id low, Id high) {
-  if (low == high || isSpent())
+  if (low == high || isOutOfBudget())
     return low;
   if (2 * nodesInUse() >= slots.size())
     grow();
   uint32_t hash = hashOf(level, low, high), &slot = slotOf({level, low, high}, hash);
   if (slot != 0)
     return slot & IdMask;
-  if (freed.empty()) {
-    freed.push_back(nodes.size());
+  if (freeNodes.empty()) {
+    freeNodes.push_back(nodes.size());
     nodes.emplace_back();
-    handles.push_back(0);
+    handleCounts.push_back(0);
   }
-  Id id = freed.back();
-  freed.pop_back();
+  Id id = freeNodes.back();
+  freeNodes.pop_back();
   nodes[id] = {level, low, high};
   slot = (hash & ~IdMask) | id;
   return id;
@@ -130,7 +130,7 @@ BddTable::Id BddTable::make(Level level, Id low, Id high) {
 
 BddTable::Result &BddTable::resultOf(const Call &call) {
   size_t hash = mixed(uint64_t(call.a) << 32 | call.b, uint64_t(call.operation) << 32 | call.c);
-  return results[hash & (results.size() - 1)];
+  return operationCache[hash & (operationCache.size() - 1)];
 }
 
 BddTable::Id BddTable::remember(const Call &call, Id node) {
@@ -143,7 +143,7 @@ BddTable::Id BddTable::branch(Id node, Level level, bool value) const {
   return top.level != level ? node : value ? top.high : top.low;
 }
 
-BddTable::Id BddTable::choose(Id condition, Id then, Id otherwise) {
+BddTable::Id BddTable::ifThenElse(Id condition, Id then, Id otherwise) {
   if (condition <= 1)
     return condition ? then : otherwise;
   then = then == condition ? 1 : then;
@@ -158,12 +158,12 @@ BddTable::Id BddTable::choose(Id condition, Id then, Id otherwise) {
   if (!spend(WorkOfCall))
     return 0;
   Level top = std::min({nodes[condition].level, nodes[then].level, nodes[otherwise].level});
-  Id low = choose(branch(condition, top, false), branch(then, top, false), branch(otherwise, top, false));
-  Id high = choose(branch(condition, top, true), branch(then, top, true), branch(otherwise, top, true));
+  Id low = ifThenElse(branch(condition, top, false), branch(then, top, false), branch(otherwise, top, false));
+  Id high = ifThenElse(branch(condition, top, true), branch(then, top, true), branch(otherwise, top, true));
   return remember(call, make(top, low, high));
 }
 
-bool BddTable::meets(Id a, Id b) {
+bool BddTable::intersects(Id a, Id b) {
   if (a <= 1 || b <= 1 || a == b)
     return a != 0 && b != 0;
   Call call{Operation::Meets, a, b, 0};
@@ -172,8 +172,8 @@ bool BddTable::meets(Id a, Id b) {
   if (!spend(WorkOfCall))
     return false;
   Level top = std::min(nodes[a].level, nodes[b].level);
-  return remember(call, meets(branch(a, top, false), branch(b, top, false)) ||
-                            meets(branch(a, top, true), branch(b, top, true)));
+  return remember(call, intersects(branch(a, top, false), branch(b, top, false)) ||
+                            intersects(branch(a, top, true), branch(b, top, true)));
 }
 
 BddTable::Id BddTable::andExists(Id bits, Id a, Id b) {
@@ -183,7 +183,7 @@ BddTable::Id BddTable::andExists(Id bits, Id a, Id b) {
   while (nodes[bits].level < top)
     bits = nodes[bits].high;
   if (bits <= 1)
-    return choose(a, b, 0);
+    return ifThenElse(a, b, 0);
   Call call{Operation::AndExists, bits, a, b};
   if (const Result &known = resultOf(call); known.call == call)
     return known.node;
@@ -194,7 +194,7 @@ BddTable::Id BddTable::andExists(Id bits, Id a, Id b) {
   if (isForgotten && low == 1)
     return remember(call, 1);
   Id high = andExists(bits, branch(a, top, true), branch(b, top, true));
-  return remember(call, isForgotten ? choose(low, 1, high) : make(top, low, high));
+  return remember(call, isForgotten ? ifThenElse(low, 1, high) : make(top, low, high));
 }
 
 BddTable::Id BddTable::simplify(Id node, Id care) {
@@ -209,7 +209,7 @@ BddTable::Id BddTable::simplify(Id node, Id care) {
     return 0;
   Node top = nodes[node];
   if (nodes[care].level < top.level)
-    return remember(call, simplify(node, choose(nodes[care].low, 1, nodes[care].high)));
+    return remember(call, simplify(node, ifThenElse(nodes[care].low, 1, nodes[care].high)));
   Id lowCare = branch(care, top.level, false), highCare = branch(care, top.level, true);
   Id low = simplify(top.low, lowCare), high = simplify(top.high, highCare);
   return remember(call, lowCare == 0 ? high : highCare == 0 ? low : make(top.level, low, high));
@@ -225,28 +225,28 @@ BddTable::Id BddTable::shift(Id node, Row row) {
     return 0;
   Node top = nodes[node];
   Id low = shift(top.low, row), high = shift(top.high, row);
-  assert(isSpent() || (top.level | After) < std::min(nodes[low].level, nodes[high].level));
+  assert(isOutOfBudget() || (top.level | After) < std::min(nodes[low].level, nodes[high].level));
   return remember(call, make((top.level & ~Level(After)) | row, low, high));
 }
 
 Bdd::Bdd(BddTable *owner, uint32_t node) : table(node > 1 ? owner : nullptr), node(node) {
   if (table)
-    ++table->handles[node];
+    ++table->handleCounts[node];
 }
 
 Bdd::~Bdd() {
   if (table)
-    --table->handles[node];
+    --table->handleCounts[node];
 }
 
-bool Bdd::meets(const Bdd &other) const {
-  return table ? table->meets(node, other.node) : isTrue() && !other.isFalse();
+bool Bdd::intersects(const Bdd &other) const {
+  return table ? table->intersects(node, other.node) : isTrue() && !other.isFalse();
 }
 
-Bdd Bdd::choose(const Bdd &then, const Bdd &otherwise) const {
+Bdd Bdd::ifThenElse(const Bdd &then, const Bdd &otherwise) const {
   if (!table)
     return isTrue() ? then : otherwise;
-  return table->finish(table->choose(node, then.node, otherwise.node));
+  return table->finish(table->ifThenElse(node, then.node, otherwise.node));
 }
 
 Bdd Bdd::andExists(const Bdd &bits, const Bdd &other) const {
@@ -257,7 +257,7 @@ Bdd Bdd::restrictTo(const Bdd &care) const {
   return table ? table->finish(table->simplify(node, care.node)) : *this;
 }
 
-Bdd Bdd::in(Row row) const {
+Bdd Bdd::movedToRow(Row row) const {
   return table ? table->finish(table->shift(node, row)) : *this;
 }
 

@@ -43,27 +43,27 @@ public:
   static Bdd of(bool value) { return {nullptr, value}; }
   bool isFalse() const { return node == 0; }
   bool isTrue() const { return node == 1; }
-  bool meets(const Bdd &other) const;
+  bool intersects(const Bdd &other) const;
 
   /// If-then-else: returns `then` where this function holds, and `otherwise` elsewhere.
-  Bdd choose(const Bdd &then, const Bdd &otherwise) const;
-  Bdd implies(const Bdd &other) const { return choose(other, of(true)); }
-  Bdd iff(const Bdd &other) const { return choose(other, ~other); }
-  Bdd without(const Bdd &other) const { return other.choose(of(false), *this); }
+  Bdd ifThenElse(const Bdd &then, const Bdd &otherwise) const;
+  Bdd implies(const Bdd &other) const { return ifThenElse(other, of(true)); }
+  Bdd iff(const Bdd &other) const { return ifThenElse(other, ~other); }
+  Bdd without(const Bdd &other) const { return other.ifThenElse(of(false), *this); }
   /// Returns the conjunction of this and `other`, with the bits of the cube `bits` existentially quantified.
   Bdd andExists(const Bdd &bits, const Bdd &other = of(true)) const;
   /// Returns a function that equals this one where `care` holds, and is usually smaller. This is the operator
   /// "restrict" of Coudert and Madre ("A unified framework for the formal verification of sequential circuits", 1990).
   Bdd restrictTo(const Bdd &care) const;
   /// Returns this function with all its bits moved to `row`. It must not depend on both rows of a bit.
-  Bdd in(Row row) const;
+  Bdd movedToRow(Row row) const;
   /// Returns the number of satisfying assignments over `bits` bits, which must include all that it depends on.
   llvm::APInt count(unsigned bits) const;
 
-  Bdd operator~() const { return choose(of(false), of(true)); }
-  Bdd operator&(const Bdd &other) const { return choose(other, of(false)); }
-  Bdd operator|(const Bdd &other) const { return choose(of(true), other); }
-  Bdd operator^(const Bdd &other) const { return choose(~other, other); }
+  Bdd operator~() const { return ifThenElse(of(false), of(true)); }
+  Bdd operator&(const Bdd &other) const { return ifThenElse(other, of(false)); }
+  Bdd operator|(const Bdd &other) const { return ifThenElse(of(true), other); }
+  Bdd operator^(const Bdd &other) const { return ifThenElse(~other, other); }
   Bdd &operator&=(const Bdd &other) { return *this = *this & other; }
   Bdd &operator|=(const Bdd &other) { return *this = *this | other; }
   bool operator==(const Bdd &other) const { return node == other.node; }
@@ -90,12 +90,12 @@ public:
   BddTable &operator=(const BddTable &) = delete;
 
   Bdd bit(Level level) { return {this, make(level, 0, 1)}; }
-  Budget::Limit limit() const { return reached; }
-  bool isSpent() const { return reached != Budget::Limit::None; }
-  void stop(Budget::Limit why) { reached = isSpent() ? reached : why; }
+  Budget::Limit limit() const { return exceededLimit; }
+  bool isOutOfBudget() const { return exceededLimit != Budget::Limit::None; }
+  void stop(Budget::Limit why) { exceededLimit = isOutOfBudget() ? exceededLimit : why; }
   /// Charges work to the budget, and returns false if it has run out.
   bool spend(Work work);
-  Work spent() const { return reported + unreported; }
+  Work spent() const { return reportedWork + unreportedWork; }
 
 private:
   friend class Bdd;
@@ -122,7 +122,7 @@ private:
   uint32_t &slotOf(const Node &node, uint32_t hash);
   void fillSlots(size_t count);
   void grow();
-  size_t nodesInUse() const { return nodes.size() - freed.size(); }
+  size_t nodesInUse() const { return nodes.size() - freeNodes.size(); }
   /// Wraps an operation's result in a handle. No other Id is in use then, so this may collect garbage.
   Bdd finish(Id result);
   void collectGarbage();
@@ -130,23 +130,23 @@ private:
   Id remember(const Call &call, Id node);
   Id branch(Id node, Level level, bool value) const;
 
-  Id choose(Id condition, Id then, Id otherwise);
-  bool meets(Id a, Id b);
+  Id ifThenElse(Id condition, Id then, Id otherwise);
+  bool intersects(Id a, Id b);
   Id andExists(Id bits, Id a, Id b);
   Id simplify(Id node, Id care);
   Id shift(Id node, Row row);
 
   const Budget &budget;
-  Budget::Limit reached = Budget::Limit::None;
-  Work reported = 0, unreported = 0;
+  Budget::Limit exceededLimit = Budget::Limit::None;
+  Work reportedWork = 0, unreportedWork = 0;
   std::vector<Node> nodes;
-  std::vector<uint32_t> handles; ///< The number of Bdd objects that refer to each node.
-  std::vector<Id> freed;         ///< The free nodes. Both their branches are 0.
-  size_t nextCollection;         ///< The number of nodes in use that triggers the next collection.
+  std::vector<uint32_t> handleCounts; ///< The number of Bdd objects that refer to each node.
+  std::vector<Id> freeNodes;          ///< The free nodes. Both their branches are 0.
+  size_t nextCollection;              ///< The number of nodes in use that triggers the next collection.
   /// The unique table. Each slot has an Id and, above it, some bits of the node's hash, so that a lookup need not load
   /// other nodes.
   std::vector<uint32_t> slots;
-  std::vector<Result> results; ///< The operation cache. A later call overwrites an earlier one.
+  std::vector<Result> operationCache; ///< The operation cache. A later call overwrites an earlier one.
 };
 
 } // namespace tenon::rely

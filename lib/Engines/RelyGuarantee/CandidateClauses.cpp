@@ -34,7 +34,7 @@ private:
   const SystemWithViews &system;
   const ViewGraph &graph = system.graph;
   size_t position = find(graph.threads, leaf) - graph.threads.begin();
-  StateRow blank; ///< The default row, for variables that the views do not have.
+  StateRow blank;                                   ///< The default row, for variables that the views do not have.
   std::vector<std::pair<size_t, unsigned>> sources; ///< Pairs of an index in the row and its slot in a view.
   std::map<Sight, uint32_t> numbers;
   std::vector<const Sight *> sights;
@@ -153,7 +153,7 @@ namespace {
 struct SampledLiteral {
   Literal literal;
   bool isNamed;
-  bool restricts; ///< True if the literal constrains what the step does.
+  bool restricts;         ///< True if the literal constrains what the step does.
   BitVector isFalse = {}; ///< For each sample, whether the literal is false in it.
 };
 
@@ -209,10 +209,10 @@ std::vector<DraftClause> candidateClauses(StringRef definition, bool isGuarantee
   std::vector<SampledLiteral> sampled;
   std::vector<Literal> literals;
   std::set<std::vector<bool>> samples;
-  for (auto [copy, part] : zip(plan.cast.copies, plan.partNumbers)) {
+  for (auto [copy, part] : zip(plan.lowered.copies, plan.partNumbers)) {
     if (copy.definition != definition)
       continue;
-    const PremisePrograms &alone = plan.parts[part]->cast;
+    const PremisePrograms &alone = plan.parts[part]->lowered;
     if (sampled.empty()) {
       sampled = literalsOf(alone, isGuarantee);
       append_range(literals, map_range(sampled, std::mem_fn(&SampledLiteral::literal)));

@@ -20,7 +20,8 @@ static Bdd forAllCells(ArrayRef<const Cell *> cells, function_ref<Bdd(const Cell
 Words wordsIn(ArrayRef<const Cell *> cells, Row row) {
   Words words;
   for (const Cell *cell : cells)
-    (cell->position == Cell::SparePlaces ? words.rest : words.listed[cell->position]) = cell->value[row];
+    (cell->position == Cell::SparePlaces ? words.defaultValue : words.listedElements[cell->position]) =
+        cell->value[row];
   return words;
 }
 
@@ -51,7 +52,7 @@ Bdd renamed(Bdd function, ArrayRef<const Cell *> from, ArrayRef<const Cell *> to
 
 Bdd oneStepOf(Bdd steps, ArrayRef<const Cell *> cells) {
   auto prefer = [&](const Bdd &condition) {
-    if (steps.meets(condition))
+    if (steps.intersects(condition))
       steps &= condition;
   };
   for (const Cell *cell : cells)

@@ -25,7 +25,7 @@ public:
 private:
   /// A group of equal instances of a definition that gets a contract.
   struct DraftedPart {
-    size_t number, contract; ///< Its indices in a plan's parts, and in `contracts`.
+    size_t number, contract;             ///< Its indices in a plan's parts, and in `contracts`.
     std::map<uint32_t, Condition> atoms; ///< The BDD of each atom. Only `steps` and `reads` are set.
   };
   struct Candidate {
@@ -80,14 +80,15 @@ std::optional<size_t> ClauseSearch::contractOf(const PremisePlan &part) const {
 std::shared_ptr<PremisePlan> ClauseSearch::planOf(Subject subject) const {
   auto plan = std::make_shared<PremisePlan>(std::move(subject), context);
   for (const std::shared_ptr<PremisePlan> &part : plan->parts) {
-    PremisePrograms &cast = part->cast;
+    PremisePrograms &lowered = part->lowered;
     auto isUnreadable = [&](VariableId inRow) {
-      VariableId id = inRow % cast.roles.size();
-      const ProgramVariable &variable = cast.programs.variables[id];
-      return cast.roles[id] == VariableRole::Fixed || (!variable.initial && lacksRange(variable));
+      VariableId id = inRow % lowered.roles.size();
+      const ProgramVariable &variable = lowered.programs.variables[id];
+      return lowered.roles[id] == VariableRole::Fixed || (!variable.initial && lacksRange(variable));
     };
     if (contractOf(*part))
-      erase_if(cast.clauses, [&](const LoweredClause &atom) { return any_of(variablesOf(atom.term), isUnreadable); });
+      erase_if(lowered.clauses,
+               [&](const LoweredClause &atom) { return any_of(variablesOf(atom.term), isUnreadable); });
   }
   return plan;
 }
@@ -98,16 +99,17 @@ void ClauseSearch::addParts() {
     std::optional<size_t> contract = contractOf(*plan);
     if (!contract)
       continue;
-    SymbolicSystem scene(plan->cast, context);
+    SymbolicSystem symbolic(plan->lowered, context);
     DraftedPart &part = parts.emplace_back(DraftedPart{number, *contract, {}});
-    for (const LoweredClause &clause : plan->cast.clauses) {
+    for (const LoweredClause &clause : plan->lowered.clauses) {
       Condition &atom = part.atoms[atomOf(clause)];
-      atom.steps = scene.stepsOf(clause.term);
+      atom.steps = symbolic.stepsOf(clause.term);
       for (VariableId inRow : variablesOf(clause.term))
-        atom.reads.push_back(inRow % plan->cast.roles.size());
+        atom.reads.push_back(inRow % plan->lowered.roles.size());
     }
-    Bdd ofOthers = allUnchanged(cellsWithout(scene.all, scene.shared)) & scene.mutexes.keepsSubjectLocks();
-    Bdd ofItself = scene.mutexes.follows(Holder::Subject) & scene.mutexes.unlocksOnlyOwn(Holder::Subject);
+    Bdd ofOthers = allUnchanged(cellsWithout(symbolic.all, symbolic.shared)) & symbolic.mutexes.keepsSubjectLocks();
+    Bdd ofItself =
+        symbolic.mutexes.tracksHeldMutexes(Holder::Subject) & symbolic.mutexes.unlocksOnlyOwn(Holder::Subject);
     none.conditions.push_back({Condition{.name = "", .steps = ofOthers, .isTrusted = true},
                                Condition{.name = "", .steps = ofItself, .isTrusted = true}});
   }
@@ -136,12 +138,12 @@ Condition ClauseSearch::conditionOf(const DraftClause &clause, const DraftedPart
     auto atom = part.atoms.find(literal.atom);
     if (atom == part.atoms.end())
       continue;
-    Bdd value = literal.time == Literal::Time::Old ? atom->second.steps.in(Before) : atom->second.steps;
+    Bdd value = literal.time == Literal::Time::Old ? atom->second.steps.movedToRow(Before) : atom->second.steps;
     truth |= literal.isPositive ? value : ~value;
     append_range(condition.reads, atom->second.reads);
   }
   if (isAboutStates(clause))
-    condition.states = truth.in(Before);
+    condition.states = truth.movedToRow(Before);
   else
     condition.steps = truth;
   return condition;
@@ -155,8 +157,8 @@ bool ClauseSearch::strengthen(Trust &trust, size_t candidate) const {
     if (part.contract != added.contract)
       continue;
     Condition clause = conditionOf(added.clause, part), &all = conditions[added.isGuarantee];
-    Bdd steps = clause.steps & clause.states.implies(clause.states.in(After));
-    if (!all.steps.meets(~steps))
+    Bdd steps = clause.steps & clause.states.implies(clause.states.movedToRow(After));
+    if (!all.steps.intersects(~steps))
       continue;
     isStronger = true;
     trust.last = candidate;
@@ -181,11 +183,12 @@ bool ClauseSearch::isProved(ArrayRef<size_t> checked, const Trust &trust) {
     if (!context.table.spend(WorkOfPart * (parts.size() + 1)))
       return false;
     for (auto [part, trusted] : zip(parts, trust.conditions)) {
-      CandidateConditions tried{{trusted[0]}, {trusted[1]}};
+      CandidateConditions candidateConditions{{trusted[0]}, {trusted[1]}};
       for (size_t number : checked)
         if (const Candidate &one = candidates[number]; one.contract == part.contract)
-          (one.isGuarantee ? tried.guarantees : tried.assumptions).push_back(conditionOf(one.clause, part));
-      plan->parts[part.number]->tried = std::move(tried);
+          (one.isGuarantee ? candidateConditions.guarantees : candidateConditions.assumptions)
+              .push_back(conditionOf(one.clause, part));
+      plan->parts[part.number]->candidateConditions = std::move(candidateConditions);
     }
     Premise premise(plan, context);
     premise.check(premise.declaredStart());

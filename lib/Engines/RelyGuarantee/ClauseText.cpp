@@ -49,7 +49,7 @@ std::string textOfClauses(ArrayRef<DraftClause> clauses, ArrayRef<Atom> atoms) {
   std::vector<std::string> texts;
   std::vector<Implication> implications;
   for (DraftClause clause : clauses) {
-    if (const Atom &first = atoms[clause.front().atom]; first.isNamed) {
+    if (const Atom &first = atoms[clause.front().atom]; first.isInvariantName) {
       texts.push_back(first.text);
       continue;
     }

@@ -71,7 +71,7 @@ private:
 
 static std::vector<Way> waysOf(LabelId label, const SystemLeaf &leaf, const Model &model) {
   std::vector<Way> ways;
-  followLabel(label, leaf, *model.labels, [&](ArrayRef<LabelId> way, size_t) { ways.push_back(way); });
+  traceLabelRenaming(label, leaf, *model.labels, [&](ArrayRef<LabelId> way, size_t) { ways.push_back(way); });
   return ways;
 }
 

@@ -26,11 +26,11 @@ struct CandidateConditions {
 };
 
 struct Conditions {
-  Conditions(const SymbolicSystem &scene, Context &context, const CandidateConditions *tried = nullptr);
+  Conditions(const SymbolicSystem &symbolic, Context &context, const CandidateConditions *tried = nullptr);
 
   std::vector<Condition> assumptions, guarantees, goals;
   /// The assumptions that copies make about actions, each with the index of its copy.
-  std::vector<std::pair<uint32_t, Condition>> awaited;
+  std::vector<std::pair<uint32_t, Condition>> actionAssumptions;
   bool readOwnVariables = false; ///< True if a clause's condition reads a variable of the subject's own.
 };
 

@@ -33,7 +33,7 @@ struct Context {
   /// Records that these cells must represent all values of their variables, which needs more room if any is shortened.
   void requireAllValuesOf(llvm::ArrayRef<const Cell *> given) { needsMoreRoom |= isAnyShortened(given); }
 
-  bool hasStopped() const { return table.isSpent(); }
+  bool hasStopped() const { return table.isOutOfBudget(); }
   /// Records that the method does not apply, with a reason that can follow "because".
   void decline(const llvm::Twine &clause) {
     if (!hasStopped())

@@ -7,7 +7,7 @@ using namespace llvm;
 namespace tenon::rely {
 
 Bdd CopySteps::stepsAmong(const Bdd &steps) const {
-  if (any_of(invariants, [&](const Bdd &invariant) { return !invariant.meets(steps); }))
+  if (any_of(invariants, [&](const Bdd &invariant) { return !invariant.intersects(steps); }))
     return {};
   Bdd among = relation & steps;
   for (const Bdd &invariant : invariants)
@@ -18,10 +18,10 @@ Bdd CopySteps::stepsAmong(const Bdd &steps) const {
 /// Prepares `crowd` for a union with `other`. Restricts its steps to those that need none of the other's mutexes,
 /// records their clashes with its assumptions, and keeps only the common invariants separate.
 static void fitBeside(CopySteps &crowd, const CopySteps &other) {
-  crowd.relation &= other.spares;
-  crowd.clashes &= other.spares;
-  for (const Bdd &against : make_second_range(other.disturbances))
-    crowd.clashes |= crowd.stepsAmong(against);
+  crowd.relation &= other.mutexesAvailable;
+  crowd.mutualViolations &= other.mutexesAvailable;
+  for (const Bdd &against : make_second_range(other.assumptionViolations))
+    crowd.mutualViolations |= crowd.stepsAmong(against);
   for (const Bdd &invariant : std::exchange(crowd.invariants, {}))
     if (is_contained(other.invariants, invariant))
       crowd.invariants.push_back(invariant);
@@ -33,10 +33,10 @@ CopySteps unionOf(CopySteps a, CopySteps b) {
   fitBeside(a, b);
   fitBeside(b, a);
   a.relation |= b.relation;
-  a.clashes |= b.clashes;
-  a.spares &= b.spares;
-  for (const auto &[clause, against] : b.disturbances)
-    a.disturbances[clause] |= against;
+  a.mutualViolations |= b.mutualViolations;
+  a.mutexesAvailable &= b.mutexesAvailable;
+  for (const auto &[clause, against] : b.assumptionViolations)
+    a.assumptionViolations[clause] |= against;
   return a;
 }
 

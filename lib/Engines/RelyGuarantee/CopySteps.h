@@ -17,9 +17,10 @@ struct CopySteps {
   std::vector<Bdd> invariants = {}; ///< Conditions on the cells after a step.
   /// The steps of others that violate the copies' assumptions, by the text of the clause. One diagram for several
   /// clauses could have the product of their sizes.
-  std::map<std::string, Bdd> disturbances = {};
-  Bdd clashes = {};           ///< The steps of one copy that violate an assumption of another.
-  Bdd spares = Bdd::of(true); ///< The states in which the copies need no mutex that another moving copy holds.
+  std::map<std::string, Bdd> assumptionViolations = {};
+  Bdd mutualViolations = {}; ///< The steps of one copy that violate an assumption of another.
+  Bdd mutexesAvailable =
+      Bdd::of(true); ///< The states in which the copies need no mutex that another moving copy holds.
 
   /// Returns those of `steps` that the copies can take.
   Bdd stepsAmong(const Bdd &steps) const;

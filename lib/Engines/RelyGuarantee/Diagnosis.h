@@ -13,14 +13,14 @@ struct Diagnosis {
     Error,      ///< A program reaches ERROR.
     Unlock,     ///< A program frees a mutex that it does not hold.
     Guarantee,  ///< The subject violates its clause `name`.
-    Assumption, ///< The assumption `name` of the copy `relier` is violated.
+    Assumption, ///< The assumption `name` of the copy `assumingPart` is violated.
     Goal,
-    Unseen, ///< The goal reads a copy's variable `name`, which the contracts constrain too little.
+    UntrackedVariable, ///< The goal reads a copy's variable `name`, which the contracts constrain too little.
   };
   Kind kind = Kind::Error;
-  std::string name, relier;
+  std::string name, assumingPart;
   const Goal *contract = nullptr; ///< The contract that has the clause.
-  std::optional<ContractReport::Gap> gap;
+  std::optional<ContractReport::UnmetAssumption> unmetAssumption;
   std::optional<Run> run; ///< Missing only after an internal error.
 };
 

@@ -46,9 +46,9 @@ private:
     VariableId column;
   };
 
-  void add(const std::string &text, bool isNamed = false) {
+  void add(const std::string &text, bool isInvariantName = false) {
     if (known.insert(text).second)
-      atoms.push_back({text, isNamed});
+      atoms.push_back({text, isInvariantName});
   }
   const ProgramVariable &columnOf(const Part &part) const { return system.programs.variables[part.column]; }
   void findIdentities(const ComponentModel &component);
@@ -123,7 +123,7 @@ void AtomCollector::addInvariants() {
         ir::walk(*condition, {.expression = [&](const ir::Expr &e) { addTest(e); }});
     }
     if (isAboutShared)
-      add(invariant->name, /*isNamed=*/true);
+      add(invariant->name, /*isInvariantName=*/true);
   }
 }
 

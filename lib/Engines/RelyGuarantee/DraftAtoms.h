@@ -23,7 +23,7 @@ struct SystemWithViews {
 /// A condition without Boolean connectives, as source text for a clause.
 struct Atom {
   std::string text;
-  bool isNamed = false; ///< True for the name of an invariant, which can only form a clause on its own.
+  bool isInvariantName = false; ///< True for the name of an invariant, which can only form a clause on its own.
 };
 
 /// Returns true if a clause of the variable's own component can name it.

@@ -43,7 +43,7 @@ static Expected<Lts> protocolOf(StringRef definition, ArrayRef<LabelId> channels
     StateId first = builder.stateCount();
     builder.reserveStates(first + static_cast<StateId>(graph.views.size()));
     auto stateOf = [&](uint32_t view) { return keepsOrder ? first + view : Lts::initial(); };
-    for (uint32_t view = 0; view < graph.initialViews; ++view)
+    for (uint32_t view = 0; view < graph.initialViewCount; ++view)
       builder.add(Lts::initial(), LabelTable::Tau, stateOf(view));
     for (const ViewGraph::Edge &edge : graph.edges)
       if (graph.views[edge.from][position] != ViewGraph::Absent)

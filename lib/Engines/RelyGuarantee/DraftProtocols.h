@@ -11,8 +11,8 @@ namespace tenon::rely {
 enum class ProtocolDetail {
   None,
   Values, ///< A protocol says which messages a channel has.
-  Order, ///< It also gives their order on each channel.
-  Joint, ///< It gives the order across all channels of a thread.
+  Order,  ///< It also gives their order on each channel.
+  Joint,  ///< It gives the order across all channels of a thread.
 };
 
 struct DraftedProtocols {

@@ -6,9 +6,9 @@ using namespace llvm;
 
 namespace tenon::rely {
 
-Exploration::Exploration(const SymbolicSystem &scene, Context &context, bool mayFail, EdgeList edgesFrom)
-    : scene(scene), context(context), mayFail(mayFail), edgesFrom(std::move(edgesFrom)),
-      bitsBefore(bitsOf(scene.all, Before)) {}
+Exploration::Exploration(const SymbolicSystem &symbolic, Context &context, bool mayFail, EdgeList edgesFrom)
+    : symbolic(symbolic), context(context), mayFail(mayFail), edgesFrom(std::move(edgesFrom)),
+      bitsBefore(bitsOf(symbolic.all, Before)) {}
 
 static Situation situationAfter(Situation situation, const Move &move) {
   situation.place = move.step.target;
@@ -29,7 +29,7 @@ static Bdd faultsFrom(const Bdd &states, const Edge &edge) {
 }
 
 Bdd Exploration::imageOf(const Bdd &steps, const Edge &edge) const {
-  return edge.targets & steps.andExists(bitsBefore, edge.relation).in(Before);
+  return edge.targets & steps.andExists(bitsBefore, edge.relation).movedToRow(Before);
 }
 
 Bdd Exploration::after(const Bdd &states, const Edge &edge) const {
@@ -43,7 +43,7 @@ void Exploration::arrive(const Situation &situation, Arrival arrival) {
   if (arrival.states.isFalse())
     return;
   if (node.pending.isFalse())
-    (arrival.from && arrival.from->first.running != situation.running ? later : queue).push_back(&entry);
+    (arrival.from && arrival.from->first.running != situation.running ? deferred : queue).push_back(&entry);
   node.reached |= arrival.states;
   node.pending |= arrival.states;
   node.arrivals.push_back(arrival);
@@ -53,14 +53,14 @@ std::optional<Path> Exploration::run(const Situation &first, const Bdd &states, 
   constexpr Work WorkOfEdge = 500;
   nodes.clear();
   queue.clear();
-  later.clear();
-  if (mayFail && states.meets(start.faults))
-    return Path{{first, start, oneStepOf(states & start.faults, scene.all)}};
-  skippedViolation = states.meets(start.faults);
+  deferred.clear();
+  if (mayFail && states.intersects(start.faults))
+    return Path{{first, start, oneStepOf(states & start.faults, symbolic.all)}};
+  skippedViolation = states.intersects(start.faults);
   arrive(first, {after(states, start), {}, nullptr, nullptr});
   while (!isComplete() && nodes.size() <= most && !context.hasStopped()) {
     if (queue.empty())
-      std::swap(queue, later);
+      std::swap(queue, deferred);
     Entry *entry = queue.front();
     queue.pop_front();
     auto &[situation, node] = *entry;
@@ -69,8 +69,8 @@ std::optional<Path> Exploration::run(const Situation &first, const Bdd &states, 
       node.edges = edgesFrom(situation);
     for (const Edge &edge : node.edges) {
       context.table.spend(WorkOfEdge);
-      context.needsMoreRoom |= sources.meets(edge.outgrowsRoom);
-      if (edge.move && !sources.meets(edge.relation))
+      context.needsMoreRoom |= sources.intersects(edge.overflowsList);
+      if (edge.move && !sources.intersects(edge.relation))
         continue;
       Bdd faults = faultsFrom(sources, edge);
       if (!faults.isFalse()) {
@@ -86,18 +86,18 @@ std::optional<Path> Exploration::run(const Situation &first, const Bdd &states, 
 }
 
 Path Exploration::pathTo(const Entry *entry, const Edge &last, const Bdd &steps, const Edge &start) const {
-  Bdd bitsAfter = bitsOf(scene.all, After);
-  Path path{{entry->first, last, oneStepOf(steps, scene.all)}};
+  Bdd bitsAfter = bitsOf(symbolic.all, After);
+  Path path{{entry->first, last, oneStepOf(steps, symbolic.all)}};
   while (entry) {
     Bdd state = path.back().values.andExists(bitsAfter);
-    auto arrival = find_if(entry->second.arrivals, [&](const Arrival &one) { return one.states.meets(state); });
+    auto arrival = find_if(entry->second.arrivals, [&](const Arrival &one) { return one.states.intersects(state); });
     if (context.hasStopped())
       break;
     if (arrival->from)
       path.push_back({arrival->from->first, *arrival->edge,
-                      oneStepOf(state.in(After)&arrival->edge->relation & arrival->sources, scene.all)});
+                      oneStepOf(state.movedToRow(After) & arrival->edge->relation & arrival->sources, symbolic.all)});
     else
-      path.push_back({entry->first, start, state & state.in(After)});
+      path.push_back({entry->first, start, state & state.movedToRow(After)});
     entry = arrival->from;
   }
   std::reverse(path.begin(), path.end());

@@ -22,8 +22,8 @@ struct Situation {
 /// A set of steps from one Situation to another.
 struct Edge {
   enum class Kind {
-    Start, ///< The edge into the initial situation, which changes nothing.
-    Test, ///< A check of a state. It has no steps, and its faults are the forbidden states.
+    Start,       ///< The edge into the initial situation, which changes nothing.
+    Test,        ///< A check of a state. It has no steps, and its faults are the forbidden states.
     Program,     ///< A step of the programs.
     Copy,        ///< A copy does what its guarantees allow.
     Environment, ///< The environment does what the subject's assumptions allow.
@@ -36,7 +36,7 @@ struct Edge {
   /// The edge's steps in any of these sets are faults too. They are computed only for reached states.
   llvm::SmallVector<Bdd, 2> forbidden = {};
   const Move *move = nullptr;
-  Bdd outgrowsRoom = {}; ///< The states in which the edge may lack steps that make a list too long for its cells.
+  Bdd overflowsList = {}; ///< The states in which the edge may lack steps that make a list too long for its cells.
 };
 
 /// One step on an edge, with a value for each cell before and after it.
@@ -52,11 +52,11 @@ using Path = std::vector<PathStep>;
 class Exploration {
 public:
   using EdgeList = std::function<std::vector<Edge>(const Situation &)>;
-  Exploration(const SymbolicSystem &scene, Context &context, bool mayFail, EdgeList edgesFrom);
+  Exploration(const SymbolicSystem &symbolic, Context &context, bool mayFail, EdgeList edgesFrom);
 
   /// Returns a path whose last step is a fault, if it finds one. Stops after more than `most` situations.
   std::optional<Path> run(const Situation &first, const Bdd &states, const Edge &start, size_t most);
-  bool isComplete() const { return queue.empty() && later.empty(); }
+  bool isComplete() const { return queue.empty() && deferred.empty(); }
   /// Returns true if it has skipped a fault after which the real system continues, which is any fault but ERROR.
   bool hasSkippedViolation() const { return skippedViolation; }
   Bdd after(const Bdd &states, const Edge &edge) const;
@@ -81,7 +81,7 @@ private:
   void arrive(const Situation &situation, Arrival arrival);
   Path pathTo(const Entry *entry, const Edge &last, const Bdd &steps, const Edge &start) const;
 
-  const SymbolicSystem &scene;
+  const SymbolicSystem &symbolic;
   Context &context;
   bool mayFail;
   bool skippedViolation = false;
@@ -91,7 +91,7 @@ private:
   std::deque<Entry *> queue;
   /// Situations that were reached by starting or joining a thread. They wait until `queue` is empty, so that their
   /// states are processed together.
-  std::deque<Entry *> later;
+  std::deque<Entry *> deferred;
 };
 
 } // namespace tenon::rely

@@ -54,7 +54,7 @@ LoweredInPlace addGoalMonitor(ProgramSystem &programs, const SystemModel &system
   if (!property)
     return property.failure();
   programs.monitor = monitorOf(*property->lts, *programs.terms);
-  followValuesInMonitor(programs, system, model);
+  matchMessagesInMonitor(programs, system, model);
   return IsLowered;
 }
 

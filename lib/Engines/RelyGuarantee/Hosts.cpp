@@ -83,8 +83,8 @@ static bool mayHaveLostStarts(const Premise &host) {
 /// Returns true if the search of a host may have lost a value of an `int`, in its own steps or in those of a copy.
 static bool mayHaveCutInts(const Premise &host) {
   return host.context.cells.hasInts &&
-         (!overflowIn(host).empty() || host.scene.receivesAnyInt ||
-          any_of(host.parts, [](const Part &part) { return part.premise->scene.receivesAnyInt; }));
+         (!overflowIn(host).empty() || host.symbolic.receivesAnyInt ||
+          any_of(host.parts, [](const Part &part) { return part.premise->symbolic.receivesAnyInt; }));
 }
 
 /// Returns true if the copies of the contract hold from all possible start states. `distrustful` is the same host after
@@ -109,8 +109,8 @@ static bool holdsFromAllStarts(Premise &host, const Premise &distrustful) {
 
 /// Returns the states of a composed host right after it has spawned the thread of a leaf.
 static Bdd statesAfterSpawn(const Premise &whole, uint32_t leaf) {
-  VariableId flag = startFlagOf(whole.cast.programs.components[leaf]);
-  Term set = whole.cast.programs.terms->boolean(true);
+  VariableId flag = startFlagOf(whole.lowered.programs.components[leaf]);
+  Term set = whole.lowered.programs.terms->boolean(true);
   auto spawns = [&](const SystemStep::Update &update) { return update.variable == flag && update.value == set; };
   Bdd states;
   for (const Exploration::Node &node : make_second_range(whole.exploration.situations()))
@@ -124,7 +124,7 @@ static Bdd statesAfterSpawn(const Premise &whole, uint32_t leaf) {
 /// is too large.
 static bool checkFromRealStarts(Premise &host) {
   Subject subject = host.original;
-  subject.usesParts = subject.trustsParts = false;
+  subject.replacesParts = subject.trustsParts = false;
   subject.tracked.clear();
   Premise whole(std::move(subject), host.context);
   whole.check(whole.declaredStart(), FewSituations);
@@ -134,10 +134,10 @@ static bool checkFromRealStarts(Premise &host) {
   for (Part &part : host.parts) {
     if (!part.premise->subject.mayFail() || host.failedPart)
       continue;
-    if (host.cast.copies[part.copies.front()].isSpawned) {
+    if (host.lowered.copies[part.copies.front()].isSpawned) {
       part.starts = {};
       for (uint32_t copy : part.copies)
-        part.starts |= whole.startsOf(*part.premise, statesAfterSpawn(whole, host.cast.copies[copy].leaves.front()));
+        part.starts |= whole.startsOf(*part.premise, statesAfterSpawn(whole, host.lowered.copies[copy].leaves.front()));
     }
     part.premise->verdict.reset();
     if (part.starts.isFalse())
@@ -171,9 +171,9 @@ static bool checkAfterBreach(Premise &host) {
 /// Returns true if the host's `initially` restricts a copy's own variables. The copy's premise ignores that, and starts
 /// with all values.
 static bool restrictsOwnStart(const Premise &host, const Part &part) {
-  const ProgramSystem &programs = host.cast.programs;
+  const ProgramSystem &programs = host.lowered.programs;
   return programs.initially && any_of(variablesOf(programs.initially), [&](VariableId id) {
-           std::optional<uint32_t> copy = host.cast.copyOfLeaf[programs.variables[id].component];
+           std::optional<uint32_t> copy = host.lowered.copyOfLeaf[programs.variables[id].component];
            return copy && is_contained(part.copies, *copy);
          });
 }
@@ -191,15 +191,16 @@ static CheckedCopies checkInHost(Premise &host) {
       return checkInHost(tracking);
     }
   auto startsWrongly = [&](const Part &part) {
-    return part.premise->subject.mayFail() && part.starts.meets(part.violatingStarts);
+    return part.premise->subject.mayFail() && part.starts.intersects(part.violatingStarts);
   };
   if (host.failedPart ? host.mayHaveSpuriousStarts : !isUnsettled && any_of(host.parts, startsWrongly))
     checkFromRealStarts(host);
   else if (isUnsettled && !checkFromRealStarts(host))
-    declineForStarts(*host.subject.focus, host.subject.system, host.context);
+    declineForStarts(*host.subject.checkedContract, host.subject.system, host.context);
   if (host.failedPart && restrictsOwnStart(host, *host.failedPart))
-    host.context.decline("'" + host.subject.focus->subject.text + "' breaks it if its variables start with any " +
-                         "numbers, but '" + host.subject.system.name + "' rules some out; give them initializers");
+    host.context.decline("'" + host.subject.checkedContract->subject.text +
+                         "' breaks it if its variables start with any " + "numbers, but '" + host.subject.system.name +
+                         "' rules some out; give them initializers");
   host.context.mayTruncateInts |= mayHaveCutInts(host);
   host.context.mayViolateAtStart |= any_of(host.parts, startsWrongly);
   // Check the copies whose assumptions are false at every start, which were skipped so far. These checks are vacuous.
@@ -218,13 +219,13 @@ static CheckedCopies checkInHost(Premise &host) {
     if (host.context.mayTruncateInts)
       host.context.wantedBits = std::max(host.context.wantedBits, Context::WideIntBits);
     host.context.decline("an int in '" + host.subject.system.name + "' outgrows the proof before '" +
-                         host.subject.focus->subject.text + "' starts");
+                         host.subject.checkedContract->subject.text + "' starts");
     return {};
   }
   // A copy that never starts is checked from the declared values. That happens here if it has peers, which only its
   // host supplies.
   for (Part &part : host.parts)
-    if (checked.empty() && part.premise->subject.mayFail() && part.premise->subject.identity) {
+    if (checked.empty() && part.premise->subject.mayFail() && part.premise->subject.ownLeaf) {
       part.premise->check(part.premise->declaredStart());
       checked.push_back(std::move(part.premise));
     }
@@ -252,7 +253,7 @@ static std::vector<VariableId> storedAroundGroup(const Premise &group, const Goa
         if (program.variables[id].isShared)
           stored.insert(program.variables[id].name);
   std::vector<VariableId> variables;
-  for (auto [id, variable, role] : enumerate(group.cast.programs.variables, group.cast.roles))
+  for (auto [id, variable, role] : enumerate(group.lowered.programs.variables, group.lowered.roles))
     if (role == VariableRole::Shared && stored.contains(variable.name))
       variables.push_back(id);
   return variables;
@@ -262,7 +263,7 @@ static std::vector<VariableId> storedAroundGroup(const Premise &group, const Goa
 /// compose.
 static std::optional<Bdd> realStartsOf(const ComponentModel &group, const CellList &cells, const Goal &contract,
                                        const SystemModel &host, Context &context) {
-  Premise whole({.system = host, .usesParts = false, .focus = &contract, .trustsParts = false}, context);
+  Premise whole({.system = host, .replacesParts = false, .checkedContract = &contract, .trustsParts = false}, context);
   if (context.hasStopped())
     return std::nullopt;
   whole.check(whole.declaredStart(), FewSituations);
@@ -272,7 +273,7 @@ static std::optional<Bdd> realStartsOf(const ComponentModel &group, const CellLi
   for (auto [number, leaf] : enumerate(host.leaves))
     if (leaf.component == &group && leaf.parent)
       starts |= statesAfterSpawn(whole, number);
-  return starts.andExists(bitsOf(cellsWithout(whole.scene.all, cells), Before));
+  return starts.andExists(bitsOf(cellsWithout(whole.symbolic.all, cells), Before));
 }
 
 /// Returns the instances of a contract's definition that spawn other threads.
@@ -331,11 +332,12 @@ static std::unique_ptr<Premise> checkSpawnedGroup(const Goal &contract, const Co
   CellList open;
   bool hasOpenInt = false;
   for (VariableId id : storedAroundGroup(*premise, contract, host)) {
-    append_range(open, premise->scene.cellsOf(id));
-    hasOpenInt |= lacksRange(premise->cast.programs.variables[id]);
+    append_range(open, premise->symbolic.cellsOf(id));
+    hasOpenInt |= lacksRange(premise->lowered.programs.variables[id]);
   }
   context.requireAllValuesOf(open);
-  Bdd starts = premise->declaredStart().andExists(bitsOf(open, Before)) & premise->scene.wellFormed.in(Before);
+  Bdd starts =
+      premise->declaredStart().andExists(bitsOf(open, Before)) & premise->symbolic.wellFormed.movedToRow(Before);
   checkOrCompose(premise, starts);
   Bdd violatingStarts = starts.without(statesOfAll(premise->conditions.assumptions));
   if (context.hasStopped() || (premise->verdict == Verdict::Holds && !hasOpenInt && violatingStarts.isFalse()))
@@ -346,7 +348,7 @@ static std::unique_ptr<Premise> checkSpawnedGroup(const Goal &contract, const Co
   if (isStarted && (premise = unchecked()))
     checkOrCompose(premise, starts & *real);
   context.mayTruncateInts |= !real && hasOpenInt;
-  context.mayViolateAtStart |= violatingStarts.meets(real.value_or(starts));
+  context.mayViolateAtStart |= violatingStarts.intersects(real.value_or(starts));
   // A failure may be spurious, because the isolated group gets arbitrary values for its run-time arguments.
   if (premise && premise->verdict != Verdict::Holds &&
       (!isStarted || hasRuntimeArgument(group.arguments, context.model)))
@@ -389,7 +391,7 @@ std::unique_ptr<Premise> checkContractGoal(const Goal &contract, const SystemMod
                                            const std::vector<Value> &arguments, Context &context) {
   CheckedCopies checked;
   if (system) {
-    Premise host({.system = *system, .focus = &contract}, context);
+    Premise host({.system = *system, .checkedContract = &contract}, context);
     if (!context.hasStopped() && any_of(host.parts, [](const Part &part) { return part.premise->subject.mayFail(); }))
       checked = checkInHost(host);
     checkGroups(contract, *system, context, checked);

@@ -29,9 +29,9 @@ Bdd Mutexes::holdsNone(Holder holder, ArrayRef<const Cell *> exceptLocks) const 
   return forAll([&](size_t i) { return Bdd::of(is_contained(exceptLocks, locked[i])) | ~holds(holder, i); });
 }
 
-Bdd Mutexes::follows(Holder holder) const {
+Bdd Mutexes::tracksHeldMutexes(Holder holder) const {
   return forAll([&](size_t i) {
-    return holds(holder, i, After).iff(locked[i]->unchanged.choose(holds(holder, i), locked[i]->truth(After)));
+    return holds(holder, i, After).iff(locked[i]->unchanged.ifThenElse(holds(holder, i), locked[i]->truth(After)));
   });
 }
 
@@ -53,7 +53,8 @@ Bdd Mutexes::isPossible(Holder copy) const {
 Bdd Mutexes::withRelierAsMover(const Bdd &states) const {
   Bdd united = forAll(
       [&](size_t i) { return holds(Holder::Mover, i, After).iff(holds(Holder::Mover, i) | holds(Holder::Relier, i)); });
-  return states.andExists(bitsOf(of(Holder::Mover), Before) & bitsOf(of(Holder::Relier), Before), united).in(Before);
+  return states.andExists(bitsOf(of(Holder::Mover), Before) & bitsOf(of(Holder::Relier), Before), united)
+      .movedToRow(Before);
 }
 
 } // namespace tenon::rely

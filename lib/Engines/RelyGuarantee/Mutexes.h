@@ -15,7 +15,7 @@ namespace tenon::rely {
 enum class Holder {
   Subject,  ///< Any part of the subject. This is what `holds(m)` means.
   Programs, ///< A part without a contract.
-  Mover, ///< The copy that takes a step. The cells of Mover and Relier are not part of a state.
+  Mover,    ///< The copy that takes a step. The cells of Mover and Relier are not part of a state.
   Relier,   ///< The copy whose assumptions that step must satisfy.
 };
 
@@ -27,7 +27,7 @@ public:
   const CellList &of(Holder holder) const { return held[static_cast<size_t>(holder)]; }
   Bdd holdsNone(Holder holder, llvm::ArrayRef<const Cell *> exceptLocks = {}) const;
   /// Returns the steps after which `holder` has the mutexes that the step locked, and no longer those that it unlocked.
-  Bdd follows(Holder holder) const;
+  Bdd tracksHeldMutexes(Holder holder) const;
   /// Returns the steps that unlock only mutexes that `holder` has.
   Bdd unlocksOnlyOwn(Holder holder) const;
   /// Returns the steps that unlock no mutex that the subject holds.

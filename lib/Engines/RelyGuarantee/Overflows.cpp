@@ -13,14 +13,14 @@ namespace tenon::rely {
 /// Maps the name of each value that may overflow to the shared states in which it does.
 static std::map<std::string, Bdd> overflowsOf(const Premise &premise) {
   std::map<std::string, Bdd> all;
-  Bdd hidden = bitsOf(cellsWithout(premise.scene.all, premise.scene.shared), Before);
+  Bdd hidden = bitsOf(cellsWithout(premise.symbolic.all, premise.symbolic.shared), Before);
   std::map<const Part *, std::map<std::string, Bdd>> inner;
   for (const Part &part : premise.parts)
     inner[&part] = overflowsOf(*part.premise);
   for (const auto &[situation, node] : premise.exploration.situations()) {
     auto add = [&, reached = node.reached](const std::map<std::string, Bdd> &overflows) {
       for (const auto &[name, states] : overflows)
-        if (reached.meets(states))
+        if (reached.intersects(states))
           all[name] |= reached.andExists(hidden, states);
     };
     for (const Edge &edge : node.edges)
@@ -38,16 +38,16 @@ std::string overflowIn(const Premise &premise) {
 }
 
 bool nearsIntLimit(const Premise &premise) {
-  const SymbolicSystem &scene = premise.scene;
+  const SymbolicSystem &symbolic = premise.symbolic;
   CellList numbers;
-  for (auto [id, variable, role] : enumerate(scene.programs.variables, premise.cast.roles))
+  for (auto [id, variable, role] : enumerate(symbolic.programs.variables, premise.lowered.roles))
     if (role == VariableRole::Shared && lacksRange(variable))
-      append_range(numbers, scene.cellsOf(id));
+      append_range(numbers, symbolic.cellsOf(id));
   for (const Exploration::Node &node : make_second_range(premise.exploration.situations()))
     for (const Cell *cell : numbers) {
       // Treat the outer half of the range as its limit, because a clause may skip values, such as all odd ones.
       const Word &value = cell->value[Before];
-      if (node.reached.meets(~value.isWithin(cell->low.shifted(-1), cell->high.shifted(-1))))
+      if (node.reached.intersects(~value.isWithin(cell->low.shifted(-1), cell->high.shifted(-1))))
         return true;
     }
   return false;
@@ -55,12 +55,13 @@ bool nearsIntLimit(const Premise &premise) {
 
 /// Returns the conditions that the assumptions put on a step of the environment, over the rows of Sema/ContractScope.h.
 static std::vector<Term> assumedSteps(const Premise &premise) {
-  const ProgramSystem &programs = premise.scene.programs;
+  const ProgramSystem &programs = premise.symbolic.programs;
   TermContext &terms = *programs.terms;
   auto count = static_cast<VariableId>(programs.variables.size());
   std::vector<Term> all;
   for (auto [clause, assumption] :
-       zip(make_filter_range(premise.cast.clauses, [](const LoweredClause &one) { return !one.written->isGuarantee; }),
+       zip(make_filter_range(premise.lowered.clauses,
+                             [](const LoweredClause &one) { return !one.written->isGuarantee; }),
            premise.conditions.assumptions)) {
     auto keepsIt = [&](const Exploration::Node &node) { return node.reached.without(assumption.states).isFalse(); };
     Term before = terms.substitute(
@@ -72,11 +73,11 @@ static std::vector<Term> assumedSteps(const Premise &premise) {
 }
 
 bool mayJumpBeyondCells(const Premise &premise) {
-  const ProgramSystem &programs = premise.scene.programs;
+  const ProgramSystem &programs = premise.symbolic.programs;
   TermContext &terms = *programs.terms;
   DynamicAPInt size = powerOfTwo(premise.context.cells.intBits);
   std::vector<Term> known, leaves;
-  for (auto [id, variable, role] : enumerate(programs.variables, premise.cast.roles)) {
+  for (auto [id, variable, role] : enumerate(programs.variables, premise.lowered.roles)) {
     Term after = terms.variable(id, variable.sort),
          before = terms.variable(id + programs.variables.size(), variable.sort);
     auto isWithin = [&](Term value, const DynamicAPInt &end) {
@@ -105,7 +106,7 @@ bool mayJumpBeyondCells(const Premise &premise) {
 }
 
 bool isEnvironmentTruncated(const Premise &premise) {
-  return premise.scene.receivesAnyInt || nearsIntLimit(premise) || mayJumpBeyondCells(premise);
+  return premise.symbolic.receivesAnyInt || nearsIntLimit(premise) || mayJumpBeyondCells(premise);
 }
 
 /// Splits a condition into conjuncts at each `&&`, and at each `forall` with constant bounds.
@@ -134,7 +135,7 @@ static void addConjuncts(Term term, TermContext &terms, std::vector<Term> &conju
 /// Returns the conjuncts of an assumption. With `withMembers`, it is first unrolled for the full capacity of its lists,
 /// so that each element has its own conjuncts.
 static std::vector<Term> conjunctsOf(const Condition &assumption, bool withMembers, const Premise &premise) {
-  const ProgramSystem &programs = premise.scene.programs;
+  const ProgramSystem &programs = premise.symbolic.programs;
   Lowered<Term> term = assumption.term;
   if (withMembers)
     term = expandClauseTerm(*term, programs.variables, *programs.terms, premise.context.lowering.theBudget());
@@ -150,21 +151,21 @@ static std::vector<Term> conjunctsOf(const Condition &assumption, bool withMembe
 /// applied first. If they bound the lengths, restarting with more room is cheaper than applying the others.
 Bdd statesWithLongerLists(const Premise &premise, const Bdd &steps, ArrayRef<VariableId> open,
                           ArrayRef<Condition> assumptions) {
-  const SymbolicSystem &scene = premise.scene;
+  const SymbolicSystem &symbolic = premise.symbolic;
   Cells &cells = premise.context.cells;
   std::map<VariableId, CellList> whole;
   CellList added;
   auto makeWhole = [&](VariableId id) {
     if (!whole.contains(id))
-      append_range(added, whole[id] = cells.unshortenedOf(scene.programs.variables[id]));
+      append_range(added, whole[id] = cells.unshortenedOf(symbolic.programs.variables[id]));
   };
   std::set<VariableId> members;
   Bdd longer, full;
   for (VariableId id : open) {
-    if (!isAnyShortened(scene.cellsOf(id)))
+    if (!isAnyShortened(symbolic.cellsOf(id)))
       continue;
     // Treat the length of an inner list that always fits as an element of the outer list.
-    const ProgramVariable &variable = scene.programs.variables[id];
+    const ProgramVariable &variable = symbolic.programs.variables[id];
     if (!cells.isShortenedLength(variable)) {
       members.insert(id);
       continue;
@@ -185,20 +186,20 @@ Bdd statesWithLongerLists(const Premise &premise, const Bdd &steps, ArrayRef<Var
         if (longer.isFalse() || (!withMembers && !read.empty()))
           continue;
         llvm::for_each(read, makeWhole);
-        Bdd holds = scene.stepsOf(part, whole);
+        Bdd holds = symbolic.stepsOf(part, whole);
         longer &= assumption.isInvariant ? holds : assumption.states.implies(holds);
       }
   };
   keepAssumptions(/*withMembers=*/false);
   // Apply `wellFormed` late: it orders the elements of sets, so it is large, and `longer` is usually empty by now.
-  longer = longer & scene.wellFormed & allInRange(scene.shared, Before);
-  if (longer.meets(full))
+  longer = longer & symbolic.wellFormed & allInRange(symbolic.shared, Before);
+  if (longer.intersects(full))
     keepAssumptions(/*withMembers=*/true);
-  return longer.andExists(bitsOf(added, After) & bitsOf(scene.all, After));
+  return longer.andExists(bitsOf(added, After) & bitsOf(symbolic.all, After));
 }
 
-static bool usesShortenedList(const SystemStep &step, const SymbolicSystem &scene) {
-  auto isShortened = [&](VariableId id) { return id < FirstInput && isAnyShortened(scene.cellsOf(id)); };
+static bool usesShortenedList(const SystemStep &step, const SymbolicSystem &symbolic) {
+  auto isShortened = [&](VariableId id) { return id < FirstInput && isAnyShortened(symbolic.cellsOf(id)); };
   auto readsOne = [&](Term term) { return any_of(variablesOf(term), isShortened); };
   return readsOne(step.guard) || any_of(step.message, readsOne) ||
          any_of(step.updates, [&](const SystemStep::Update &update) {
@@ -213,12 +214,12 @@ static bool mayStartWithLongerList(const Premise &part, ArrayRef<const Cell *> l
     return cell->position == Cell::SparePlaces || is_contained(lengths, cell);
   };
   std::vector<VariableId> lists;
-  for (auto [id, role] : enumerate(part.cast.roles))
-    if (role == VariableRole::Shared && any_of(part.scene.cellsOf(id), mayBeLonger))
+  for (auto [id, role] : enumerate(part.lowered.roles))
+    if (role == VariableRole::Shared && any_of(part.symbolic.cellsOf(id), mayBeLonger))
       lists.push_back(id);
   // Treat the start as the end of an arbitrary step, after which each assumption without `old` holds.
   std::vector<Condition> atStart;
-  for (const LoweredClause &clause : part.cast.clauses)
+  for (const LoweredClause &clause : part.lowered.clauses)
     if (!clause.written->isGuarantee && !clause.written->isAboutSteps)
       atStart.push_back({.name = {}, .term = clause.withBinders, .isInvariant = true});
   return !statesWithLongerLists(part, Bdd::of(true), lists, atStart).isFalse();
@@ -237,9 +238,9 @@ bool startsDependOnLongerLists(const Premise &host, ArrayRef<const Cell *> store
   if (lengths.empty())
     return false;
 
-  auto usesList = [&](const Edge &edge) { return edge.move && usesShortenedList(edge.move->step, host.scene); };
+  auto usesList = [&](const Edge &edge) { return edge.move && usesShortenedList(edge.move->step, host.symbolic); };
   for (const Exploration::Node &node : make_second_range(host.exploration.situations()))
-    if (node.reached.meets(full) && any_of(node.edges, usesList))
+    if (node.reached.intersects(full) && any_of(node.edges, usesList))
       return true;
   return any_of(host.parts, [&](const Part &part) {
     return part.premise->subject.mayFail() && mayStartWithLongerList(*part.premise, lengths);

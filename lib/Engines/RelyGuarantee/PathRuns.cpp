@@ -12,7 +12,7 @@ namespace tenon::rely {
 uint32_t moverOf(const PathStep &step, const Premise &premise) {
   ArrayRef<uint32_t> running = step.from.running;
   return *find_if(running.drop_back(),
-                  [&](uint32_t copy) { return !premise.singles[copy].stepsAmong(step.values).isFalse(); });
+                  [&](uint32_t copy) { return !premise.stepsOfEachCopy[copy].stepsAmong(step.values).isFalse(); });
 }
 
 std::vector<std::string> describeState(ArrayRef<VariableId> shown, ArrayRef<DataValue> values,
@@ -22,7 +22,7 @@ std::vector<std::string> describeState(ArrayRef<VariableId> shown, ArrayRef<Data
   for (VariableId id : shown) {
     Valuation value = valuationOf(programs, id, values[id]);
     const DeclaredVariable *whole = declared.find(id);
-    std::vector<std::string> own = describeValues(value, /*withInner=*/true);
+    std::vector<std::string> own = describeValues(value, /*withInternal=*/true);
     if (whole && whole->columns.size() > 1)
       own = {whole->owner + whole->root + " = " + textOf(whole->type, whole->valueIn(values))};
     copy_if(own, std::back_inserter(texts), [&](const std::string &text) { return !is_contained(texts, text); });
@@ -46,7 +46,7 @@ static std::vector<DataValue> inputsOf(const PathStep &step) {
 
 /// Gives a program with one location a transition that stores what the step changes.
 static SystemStep addChange(ProgramSystem &programs, uint32_t mover, const PathStep &step,
-                            const SymbolicSystem &scene) {
+                            const SymbolicSystem &symbolic) {
   TermContext &terms = *programs.terms;
   Program &program = programs.components[mover];
   SystemStep taken;
@@ -57,7 +57,7 @@ static SystemStep addChange(ProgramSystem &programs, uint32_t mover, const PathS
   transition.text = step.edge.kind == Edge::Kind::Copy ? "(as guaranteed)" : "(as assumed)";
   transition.action.kind = ActionKind::Assign;
   transition.action.isCompound = true;
-  std::vector<DataValue> before = scene.valuesIn(step.values, Before), after = scene.valuesIn(step.values, After);
+  std::vector<DataValue> before = symbolic.valuesIn(step.values, Before), after = symbolic.valuesIn(step.values, After);
   for (VariableId id = 0; id < after.size(); ++id)
     if (before[id] != after[id]) {
       taken.updates.push_back({id, constantOf(terms, after[id])});
@@ -67,13 +67,13 @@ static SystemStep addChange(ProgramSystem &programs, uint32_t mover, const PathS
 }
 
 std::optional<Run> runOf(const Path &path, const Premise &premise, std::optional<uint32_t> lastMover) {
-  const SymbolicSystem &scene = premise.scene;
-  ProgramSystem programs = scene.programs;
+  const SymbolicSystem &symbolic = premise.symbolic;
+  ProgramSystem programs = symbolic.programs;
   programs.initially = nullptr;
   programs.initialRows = nullptr;
   ProgramRun found;
-  found.initialValues = scene.valuesIn(path.front().values, Before);
-  for (auto [variable, value, role] : zip(programs.variables, found.initialValues, premise.cast.roles)) {
+  found.initialValues = symbolic.valuesIn(path.front().values, Before);
+  for (auto [variable, value, role] : zip(programs.variables, found.initialValues, premise.lowered.roles)) {
     variable.initial = constantOf(*programs.terms, value);
     variable.isScratch |= role == VariableRole::Absent;
   }
@@ -81,10 +81,10 @@ std::optional<Run> runOf(const Path &path, const Premise &premise, std::optional
     if (step.edge.move) {
       found.append(programs, step.edge.move->step, inputsOf(step));
     } else if (step.edge.kind == Edge::Kind::Environment) {
-      found.append(programs, addChange(programs, programs.components.size() - 1, step, scene), {});
+      found.append(programs, addChange(programs, programs.components.size() - 1, step, symbolic), {});
     } else if (step.edge.kind == Edge::Kind::Copy) {
       uint32_t copy = &step == &path.back() && lastMover ? *lastMover : moverOf(step, premise);
-      found.append(programs, addChange(programs, premise.cast.copies[copy].leaves.front(), step, scene), {});
+      found.append(programs, addChange(programs, premise.lowered.copies[copy].leaves.front(), step, symbolic), {});
     }
   }
   if (premise.context.hasStopped())
@@ -95,12 +95,13 @@ std::optional<Run> runOf(const Path &path, const Premise &premise, std::optional
     return std::nullopt;
   const ConcreteState &last = replay.last;
   if (!replay.isViolation && replay.length != 0)
-    for (auto [role, replayed, meant] : zip(premise.cast.roles, last.values, scene.valuesIn(path.back().values, After)))
+    for (auto [role, replayed, meant] :
+         zip(premise.lowered.roles, last.values, symbolic.valuesIn(path.back().values, After)))
       if (role == VariableRole::Shared && replayed != meant)
         return std::nullopt;
   Run run = tenon::runOf(programs, found);
   if (!replay.isViolation) {
-    run.ending = Run::Ending::Open;
+    run.ending = Run::Ending::Unfinished;
     run.leaves.clear();
   }
   return run;

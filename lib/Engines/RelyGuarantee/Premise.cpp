@@ -20,19 +20,19 @@ static std::shared_ptr<PremisePlan> orderedPlanOf(Subject subject, Context &cont
 Premise::Premise(Subject given, Context &context) : Premise(orderedPlanOf(std::move(given), context), context) {}
 
 Premise::Premise(std::shared_ptr<PremisePlan> ordered, Context &context)
-    : context(context), plan(std::move(ordered)), scene(cast, context),
-      conditions(scene, context, plan->tried ? &*plan->tried : nullptr),
-      exploration(scene, context, subject.mayFail(),
+    : context(context), plan(std::move(ordered)), symbolic(lowered, context),
+      conditions(symbolic, context, plan->candidateConditions ? &*plan->candidateConditions : nullptr),
+      exploration(symbolic, context, subject.mayFail(),
                   [this](const Situation &situation) { return edgesFrom(situation); }) {
-  ownStart = scene.initialValuesOf(VariableRole::Own) & scene.mutexes.holdsNone(Holder::Subject) &
-             scene.mutexes.holdsNone(Holder::Programs);
+  ownStart = symbolic.initialValuesOf(VariableRole::Own) & symbolic.mutexes.holdsNone(Holder::Subject) &
+             symbolic.mutexes.holdsNone(Holder::Programs);
   prepareSteps();
   addParts();
 }
 
 void Premise::addParts() {
-  singles.resize(cast.copies.size());
-  ends.resize(cast.copies.size());
+  stepsOfEachCopy.resize(lowered.copies.size());
+  finalStates.resize(lowered.copies.size());
   for (const std::shared_ptr<PremisePlan> &part : plan->parts) {
     if (context.hasStopped())
       return;
@@ -47,18 +47,18 @@ void Premise::addParts() {
 void Premise::prepareSteps() {
   std::vector<VariableId> openVariables;
   CellList open;
-  for (auto [id, variable, role] : enumerate(cast.programs.variables, cast.roles))
+  for (auto [id, variable, role] : enumerate(lowered.programs.variables, lowered.roles))
     if (role == VariableRole::Shared && (!subject.open || subject.open->contains(variable.name))) {
       openVariables.push_back(id);
-      append_range(open, scene.cellsOf(id));
+      append_range(open, symbolic.cellsOf(id));
     }
-  nothingChanges = allUnchanged(scene.all);
+  nothingChanges = allUnchanged(symbolic.all);
   if (!open.empty()) {
-    environment.relation = allUnchanged(cellsWithout(scene.all, open)) & scene.mutexes.keepsSubjectLocks();
+    environment.relation = allUnchanged(cellsWithout(symbolic.all, open)) & symbolic.mutexes.keepsSubjectLocks();
     if (isAnyShortened(open))
-      environment.outgrowsRoom =
+      environment.overflowsList =
           statesWithLongerLists(*this, environment.relation, openVariables, conditions.assumptions);
-    environment.targets = scene.wellFormed.in(Before);
+    environment.targets = symbolic.wellFormed.movedToRow(Before);
     for (const Condition &assumption : conditions.assumptions)
       if (assumption.isInvariant)
         environment.targets &= assumption.states;
@@ -69,25 +69,25 @@ void Premise::prepareSteps() {
     if (!promise.isTrusted)
       violationsByAny.push_back(~promise.steps);
   violationsByPrograms = violationsByAny;
-  violationsByPrograms.push_back(~scene.mutexes.unlocksOnlyOwn(Holder::Programs));
-  for (const Condition &assumption : make_second_range(conditions.awaited))
+  violationsByPrograms.push_back(~symbolic.mutexes.unlocksOnlyOwn(Holder::Programs));
+  for (const Condition &assumption : make_second_range(conditions.actionAssumptions))
     violationsByPrograms.push_back(~assumption.steps);
 }
 
 Bdd Premise::declaredStart() const {
-  Bdd start = scene.initialValuesOf(VariableRole::Shared);
-  if (!cast.programs.initially)
+  Bdd start = symbolic.initialValuesOf(VariableRole::Shared);
+  if (!lowered.programs.initially)
     return start;
   CellList absent;
-  for (VariableId id : variablesOf(cast.programs.initially))
-    if (cast.roles[id] == VariableRole::Absent)
-      append_range(absent, scene.cellsOf(id));
-  return start.andExists(bitsOf(absent, Before), scene.statesOf(cast.programs.initially));
+  for (VariableId id : variablesOf(lowered.programs.initially))
+    if (lowered.roles[id] == VariableRole::Absent)
+      append_range(absent, symbolic.cellsOf(id));
+  return start.andExists(bitsOf(absent, Before), symbolic.statesOf(lowered.programs.initially));
 }
 
 Situation Premise::firstSituation() const {
-  Situation first{initialPlace(cast.programs), {}};
-  for (auto [number, copy] : enumerate(cast.copies))
+  Situation first{initialPlace(lowered.programs), {}};
+  for (auto [number, copy] : enumerate(lowered.copies))
     if (!copy.isSpawned)
       first.running.push_back(number);
   return first;
@@ -103,7 +103,7 @@ CopySteps Premise::stepsOfCopies(ArrayRef<uint32_t> running) {
   if (running.empty())
     return {};
   if (running.size() == 1)
-    return singles[running.front()];
+    return stepsOfEachCopy[running.front()];
   auto [entry, isNew] = stepsByCopies.try_emplace(running.vec());
   if (isNew) {
     uint32_t middle = running.back() & -llvm::bit_floor(running.front() ^ running.back());
@@ -115,62 +115,64 @@ CopySteps Premise::stepsOfCopies(ArrayRef<uint32_t> running) {
 }
 
 Edge Premise::edgeOf(const CopySteps &crowd) const {
-  Bdd moverBits = bitsOf(scene.mutexes.of(Holder::Mover), Before), faults = crowd.clashes;
+  Bdd moverBits = bitsOf(symbolic.mutexes.of(Holder::Mover), Before), faults = crowd.mutualViolations;
   for (const Bdd &wrong : violationsByAny)
     faults |= crowd.stepsAmong(wrong);
-  return {Edge::Kind::Copy, crowd.relation.andExists(moverBits), allOf(crowd.invariants).in(Before),
+  return {Edge::Kind::Copy, crowd.relation.andExists(moverBits), allOf(crowd.invariants).movedToRow(Before),
           faults.andExists(moverBits)};
 }
 
 Edge Premise::startEdge() const {
   Situation first = firstSituation();
-  Bdd wrong = Bdd::of(isViolation(cast.programs, first.place)) | ~statesOfAll(conditions.guarantees);
+  Bdd wrong = Bdd::of(isViolation(lowered.programs, first.place)) | ~statesOfAll(conditions.guarantees);
   for (const Part &part : parts)
-    if (!cast.copies[part.copies.front()].isSpawned)
+    if (!lowered.copies[part.copies.front()].isSpawned)
       wrong |= part.violatingStarts;
   return {.kind = Edge::Kind::Start, .relation = nothingChanges, .faults = wrong & nothingChanges};
 }
 
-Edge Premise::edgeOf(const Move &move, const Situation &situation, ArrayRef<Bdd> disturbances) const {
-  Edge edge{.kind = Edge::Kind::Program, .relation = move.relation, .move = &move, .outgrowsRoom = move.outgrowsRoom};
+Edge Premise::edgeOf(const Move &move, const Situation &situation, ArrayRef<Bdd> assumptionViolations) const {
+  Edge edge{.kind = Edge::Kind::Program, .relation = move.relation, .move = &move, .overflowsList = move.overflowsList};
   for (uint32_t copy : move.threads.joined)
     if (binary_search(situation.running, copy))
-      edge.relation &= ends[copy];
+      edge.relation &= finalStates[copy];
   edge.forbidden = {Bdd::of(move.fails)};
   if (subject.trustsParts) {
     append_range(edge.forbidden, violationsByPrograms);
-    append_range(edge.forbidden, disturbances);
+    append_range(edge.forbidden, assumptionViolations);
     for (uint32_t copy : move.threads.started)
-      edge.forbidden.push_back(partOf(copy).violatingStarts.in(After));
+      edge.forbidden.push_back(partOf(copy).violatingStarts.movedToRow(After));
   }
   llvm::erase(edge.forbidden, Bdd());
   return edge;
 }
 
 const Premise::EnvironmentEdges &Premise::environmentEdgesOf(const Situation &situation) {
-  if (auto known = surroundings.find(situation.running); known != surroundings.end())
+  if (auto known = edgesByRunning.find(situation.running); known != edgesByRunning.end())
     return known->second;
   CopySteps crowd = stepsOfCopies(situation.running);
   EnvironmentEdges around{{}, {}, edgeOf(crowd), environment};
   for (const Condition &goal : conditions.goals)
     around.tests.push_back({.kind = Edge::Kind::Test, .faults = statesViolating(goal, situation) & nothingChanges});
-  for (const Bdd &against : make_second_range(crowd.disturbances)) {
-    around.disturbances.push_back(against.andExists(bitsOf(scene.mutexes.of(Holder::Mover), Before)));
-    around.environment.faults |= environment.targets.in(After)&around.disturbances.back() & environment.relation;
+  for (const Bdd &against : make_second_range(crowd.assumptionViolations)) {
+    around.assumptionViolations.push_back(against.andExists(bitsOf(symbolic.mutexes.of(Holder::Mover), Before)));
+    around.environment.faults |=
+        environment.targets.movedToRow(After) & around.assumptionViolations.back() & environment.relation;
   }
-  return surroundings.emplace(situation.running, std::move(around)).first->second;
+  return edgesByRunning.emplace(situation.running, std::move(around)).first->second;
 }
 
 std::vector<Edge> Premise::edgesFrom(const Situation &situation) {
   const EnvironmentEdges &around = environmentEdgesOf(situation);
   std::vector<Edge> edges = around.tests;
   auto isThere = [&](auto mover) {
-    std::optional<uint32_t> copy = mover.first < cast.copyOfLeaf.size() ? cast.copyOfLeaf[mover.first] : std::nullopt;
+    std::optional<uint32_t> copy =
+        mover.first < lowered.copyOfLeaf.size() ? lowered.copyOfLeaf[mover.first] : std::nullopt;
     return !copy || binary_search(situation.running, *copy);
   };
-  for (const Move &move : scene.movesFrom(situation.place))
+  for (const Move &move : symbolic.movesFrom(situation.place))
     if (all_of(move.step.movers, isThere))
-      edges.push_back(edgeOf(move, situation, around.disturbances));
+      edges.push_back(edgeOf(move, situation, around.assumptionViolations));
   edges.push_back(around.copies);
   edges.push_back(around.environment);
   return edges;
@@ -179,18 +181,18 @@ std::vector<Edge> Premise::edgesFrom(const Situation &situation) {
 Bdd Premise::statesViolating(const Condition &goal, const Situation &situation) const {
   std::map<uint32_t, std::vector<VariableId>> absent;
   for (VariableId id : goal.reads)
-    if (cast.roles[id] == VariableRole::Absent)
-      absent[*cast.copyOfLeaf[cast.programs.variables[id].component]].push_back(id);
+    if (lowered.roles[id] == VariableRole::Absent)
+      absent[*lowered.copyOfLeaf[lowered.programs.variables[id].component]].push_back(id);
   // The Mover cells accumulate the mutexes held by the copies so far, since no two copies can hold the same one.
-  Bdd against = scene.mutexes.holdsNone(Holder::Mover).without(goal.states);
+  Bdd against = symbolic.mutexes.holdsNone(Holder::Mover).without(goal.states);
   for (const auto &[copy, variables] : absent) {
     CellList cells;
     for (VariableId id : variables)
-      append_range(cells, scene.cellsOf(id));
+      append_range(cells, symbolic.cellsOf(id));
     Bdd possible = valuesOfCopy(*this, copy, variables, binary_search(situation.running, copy));
-    against = scene.mutexes.withRelierAsMover(against.andExists(bitsOf(cells, Before), possible));
+    against = symbolic.mutexes.withRelierAsMover(against.andExists(bitsOf(cells, Before), possible));
   }
-  return against.andExists(bitsOf(scene.mutexes.of(Holder::Mover), Before));
+  return against.andExists(bitsOf(symbolic.mutexes.of(Holder::Mover), Before));
 }
 
 //===----------------------------------------------------------------------===//
@@ -202,7 +204,7 @@ bool Premise::covers(const Bdd &start) const {
   Bdd starts = start & ownStart & statesOfAll(conditions.assumptions);
   // A state in which a guarantee is false may have been reached through other threads, but starting in it is a
   // violation that must be reported.
-  if (!exploration.hasSkippedViolation() && starts.meets(startEdge().faults))
+  if (!exploration.hasSkippedViolation() && starts.intersects(startEdge().faults))
     return false;
   Bdd states = exploration.after(starts, startEdge());
   return states.without(first == exploration.situations().end() ? Bdd() : first->second.reached).isFalse();
@@ -210,7 +212,7 @@ bool Premise::covers(const Bdd &start) const {
 
 Bdd Premise::startsOf(const Premise &part, const Bdd &states) const {
   return states.andExists(
-      bitsOf(cellsWithout(cellsWithout(scene.all, part.scene.shared), part.scene.arguments), Before));
+      bitsOf(cellsWithout(cellsWithout(symbolic.all, part.symbolic.shared), part.symbolic.arguments), Before));
 }
 
 void Premise::addStarts(uint32_t copy, const Bdd &states) {
@@ -219,16 +221,16 @@ void Premise::addStarts(uint32_t copy, const Bdd &states) {
 
 void Premise::addStartsOfComposed(const Bdd &start) {
   for (const Part &part : parts)
-    if (!cast.copies[part.copies.front()].isSpawned)
+    if (!lowered.copies[part.copies.front()].isSpawned)
       addStarts(part.copies.front(), start);
 }
 
 /// Returns true if an edge depends on the abstraction of a copy, so that the real system may lack some of its steps.
-static bool restsOnStandIn(const Edge &edge, const PremisePrograms &cast) {
+static bool restsOnAbstraction(const Edge &edge, const PremisePrograms &lowered) {
   if (!edge.move)
     return edge.kind == Edge::Kind::Copy && !edge.relation.isFalse();
-  return cast.missesJoin || any_of(edge.move->step.movers, [&](auto mover) {
-           return mover.first < cast.copyOfLeaf.size() && cast.copyOfLeaf[mover.first];
+  return lowered.hasConditionalJoin || any_of(edge.move->step.movers, [&](auto mover) {
+           return mover.first < lowered.copyOfLeaf.size() && lowered.copyOfLeaf[mover.first];
          });
 }
 
@@ -237,7 +239,7 @@ static bool restsOnStandIn(const Edge &edge, const PremisePrograms &cast) {
 bool Premise::addStartsOfThreads() {
   for (const Exploration::Node &node : make_second_range(exploration.situations()))
     for (const Edge &edge : node.edges) {
-      mayHaveSpuriousStarts |= restsOnStandIn(edge, cast);
+      mayHaveSpuriousStarts |= restsOnAbstraction(edge, lowered);
       for (uint32_t copy : edge.move ? ArrayRef(edge.move->threads.started) : ArrayRef<uint32_t>())
         if (Bdd states = exploration.after(node.reached, edge); !states.isFalse())
           addStarts(copy, states);
@@ -257,22 +259,22 @@ bool Premise::checkParts() {
     const Premise &inner = *part.premise;
     for (uint32_t copy : part.copies) {
       if (copy != part.copies.front() && subject.tracked.empty()) {
-        singles[copy] = singles[part.copies.front()];
-        ends[copy] = ends[part.copies.front()];
+        stepsOfEachCopy[copy] = stepsOfEachCopy[part.copies.front()];
+        finalStates[copy] = finalStates[part.copies.front()];
         continue;
       }
-      singles[copy] = copyStepsOf(*this, copy);
-      if (cast.copies[copy].isSpawned) {
-        singles[copy].relation |= nothingChanges; // Starting a thread is such a step.
-        ends[copy] = finalStatesOf(*this, copy);
+      stepsOfEachCopy[copy] = copyStepsOf(*this, copy);
+      if (lowered.copies[copy].isSpawned) {
+        stepsOfEachCopy[copy].relation |= nothingChanges; // Starting a thread is such a step.
+        finalStates[copy] = finalStatesOf(*this, copy);
       }
     }
-    for (const Cell *cell : inner.scene.shared)
-      if (inner.scene.written.contains(cell))
-        scene.written.insert(cell);
+    for (const Cell *cell : inner.symbolic.shared)
+      if (inner.symbolic.written.contains(cell))
+        symbolic.written.insert(cell);
   }
   stepsByCopies.clear();
-  surroundings.clear();
+  edgesByRunning.clear();
   return !context.hasStopped();
 }
 
@@ -297,11 +299,11 @@ void Premise::check(Bdd start, size_t most) {
 /// Returns the shared cells that the code of a part writes.
 static CellList cellsStoredBy(const Premise &part) {
   CellList stored;
-  for (const Program &program : part.cast.programs.components)
+  for (const Program &program : part.lowered.programs.components)
     for (const ProgramTransition &transition : program.transitions)
       for (VariableId id : transition.action.variablesWritten())
-        if (part.cast.roles[id] == VariableRole::Shared)
-          append_range(stored, part.scene.cellsOf(id));
+        if (part.lowered.roles[id] == VariableRole::Shared)
+          append_range(stored, part.symbolic.cellsOf(id));
   return stored;
 }
 
@@ -311,17 +313,17 @@ void Premise::findAllStarts() {
     return;
   CellList tracked;
   for (auto [leaf, id] : subject.tracked)
-    append_range(tracked, scene.cellsOf(cast.firstVariables[leaf] + id));
+    append_range(tracked, symbolic.cellsOf(lowered.firstVariables[leaf] + id));
   context.requireAllValuesOf(tracked);
-  CellList untracked = cellsWithout(scene.all, tracked);
+  CellList untracked = cellsWithout(symbolic.all, tracked);
   CellList storedByAny;
   for (const Part &part : parts) {
     CellList stored = cellsStoredBy(*part.premise);
     append_range(storedByAny, stored);
-    Bdd steps = allUnchanged(cellsWithout(untracked, stored)) & scene.wellFormed & allInRange(tracked, After);
+    Bdd steps = allUnchanged(cellsWithout(untracked, stored)) & symbolic.wellFormed & allInRange(tracked, After);
     for (uint32_t copy : part.copies) {
-      singles[copy] = {steps};
-      ends[copy] = Bdd::of(true);
+      stepsOfEachCopy[copy] = {steps};
+      finalStates[copy] = Bdd::of(true);
     }
   }
   Bdd start = declaredStart() & ownStart;
@@ -334,7 +336,7 @@ void Premise::findAllStarts() {
 bool mayFailSpuriously(const Premise &premise) {
   if (!premise.failedPart)
     return premise.fault.has_value();
-  return premise.cast.copies[premise.failedPart->copies.front()].isSpawned && premise.mayHaveSpuriousStarts;
+  return premise.lowered.copies[premise.failedPart->copies.front()].isSpawned && premise.mayHaveSpuriousStarts;
 }
 
 void checkOrCompose(std::unique_ptr<Premise> &premise, const Bdd &start) {
@@ -342,7 +344,7 @@ void checkOrCompose(std::unique_ptr<Premise> &premise, const Bdd &start) {
   if (premise->verdict == Verdict::Holds || premise->parts.empty() || premise->context.hasStopped())
     return;
   Subject subject = premise->original;
-  subject.usesParts = false;
+  subject.replacesParts = false;
   subject.tracked.clear();
   auto whole = std::make_unique<Premise>(std::move(subject), premise->context);
   whole->check(start, FewSituations);

@@ -68,14 +68,14 @@ public:
   Context &context;
   const std::shared_ptr<PremisePlan> plan;
   const Subject &original = plan->original, &subject = plan->subject;
-  const PremisePrograms &cast = plan->cast;
-  SymbolicSystem scene;
+  const PremisePrograms &lowered = plan->lowered;
+  SymbolicSystem symbolic;
   const Conditions conditions;
   Exploration exploration;
   Bdd ownStart; ///< The initial values of all cells but the shared ones.
   std::vector<Part> parts;
-  std::vector<CopySteps> singles; ///< The steps of each single copy.
-  std::vector<Bdd> ends;          ///< The states in which each copy may have ended.
+  std::vector<CopySteps> stepsOfEachCopy; ///< The steps of each single copy.
+  std::vector<Bdd> finalStates;           ///< The states in which each copy may have ended.
 
   /// The verdict. It is unset before check(), and if a part has failed.
   std::optional<Verdict> verdict;
@@ -88,7 +88,7 @@ private:
   /// The edges and conditions shared by all situations with the same running copies.
   struct EnvironmentEdges {
     std::vector<Edge> tests;
-    std::vector<Bdd> disturbances;
+    std::vector<Bdd> assumptionViolations;
     Edge copies, environment;
   };
 
@@ -102,7 +102,7 @@ private:
   CopySteps stepsOfCopies(llvm::ArrayRef<uint32_t> running);
   Edge edgeOf(const CopySteps &crowd) const;
   Edge startEdge() const;
-  Edge edgeOf(const Move &move, const Situation &situation, llvm::ArrayRef<Bdd> disturbances) const;
+  Edge edgeOf(const Move &move, const Situation &situation, llvm::ArrayRef<Bdd> assumptionViolations) const;
   const EnvironmentEdges &environmentEdgesOf(const Situation &situation);
   std::vector<Edge> edgesFrom(const Situation &situation);
 
@@ -110,7 +110,7 @@ private:
   Edge environment{Edge::Kind::Environment};
   std::vector<Bdd> violationsByAny, violationsByPrograms; ///< The steps that violate each condition.
   std::map<std::vector<uint32_t>, CopySteps> stepsByCopies;
-  std::map<std::vector<uint32_t>, EnvironmentEdges> surroundings; ///< Keyed by the running copies.
+  std::map<std::vector<uint32_t>, EnvironmentEdges> edgesByRunning; ///< Keyed by the running copies.
 };
 
 /// Returns true if a premise's failure may be spurious: more knowledge about its copies could rule it out.

@@ -7,9 +7,9 @@ using namespace llvm;
 namespace tenon::rely {
 
 PremisePlan::PremisePlan(Subject given, Context &context, ArrayRef<ProgramVariable> around)
-    : original(std::move(given)), subject(original), cast(lowerSubject(subject, around, context)) {
+    : original(std::move(given)), subject(original), lowered(lowerSubject(subject, around, context)) {
   StringMap<uint32_t> known;
-  for (auto [number, copy] : enumerate(cast.copies)) {
+  for (auto [number, copy] : enumerate(lowered.copies)) {
     std::string key = instanceName(copy.definition, copy.arguments, *context.model.labels);
     if (any_of(copy.contracts, mentionsPeers)) // Clauses about peers can distinguish equal copies.
       key += " " + std::to_string(number);
@@ -22,7 +22,7 @@ PremisePlan::PremisePlan(Subject given, Context &context, ArrayRef<ProgramVariab
         context.fail();
         return;
       }
-      parts.push_back(std::make_shared<PremisePlan>(std::move(*alone), context, cast.programs.variables));
+      parts.push_back(std::make_shared<PremisePlan>(std::move(*alone), context, lowered.programs.variables));
     }
     partNumbers.push_back(entry->second);
   }
@@ -31,41 +31,41 @@ PremisePlan::PremisePlan(Subject given, Context &context, ArrayRef<ProgramVariab
 }
 
 bool PremisePlan::canTrack(uint32_t copy, VariableId own) const {
-  const PremisePrograms &inner = parts[partNumbers[copy]]->cast;
-  return !cast.copies[copy].isGroup && inner.roles[own] == VariableRole::Own && !is_contained(inner.parameters, own);
+  const PremisePrograms &inner = parts[partNumbers[copy]]->lowered;
+  return !lowered.copies[copy].isGroup && inner.roles[own] == VariableRole::Own && !is_contained(inner.parameters, own);
 }
 
 /// Tracks the variables of peers that the parts' clauses read. A part treats them as shared variables, so this premise
 /// must see each change.
 void PremisePlan::trackVariablesOfPeers(Context &context) {
   StringMap<VariableId> ids;
-  for (auto [id, variable] : enumerate(cast.programs.variables))
+  for (auto [id, variable] : enumerate(lowered.programs.variables))
     if (!variable.isShared)
       ids[variable.name] = id;
   for (const std::shared_ptr<PremisePlan> &part : parts)
-    for (VariableId inPart : part->cast.ofPeers) {
-      const ProgramVariable &variable = part->cast.programs.variables[inPart];
+    for (VariableId inPart : part->lowered.peerVariables) {
+      const ProgramVariable &variable = part->lowered.programs.variables[inPart];
       VariableId id = ids.at(variable.name);
-      assert(context.cells.keyOf(variable) == context.cells.keyOf(cast.programs.variables[id]));
-      if (cast.roles[id] == VariableRole::Own)
+      assert(context.cells.keyOf(variable) == context.cells.keyOf(lowered.programs.variables[id]));
+      if (lowered.roles[id] == VariableRole::Own)
         continue;
-      uint32_t leaf = cast.programs.variables[id].component;
-      if (!cast.copyOfLeaf[leaf] || !canTrack(*cast.copyOfLeaf[leaf], id - cast.firstVariables[leaf]))
+      uint32_t leaf = lowered.programs.variables[id].component;
+      if (!lowered.copyOfLeaf[leaf] || !canTrack(*lowered.copyOfLeaf[leaf], id - lowered.firstVariables[leaf]))
         return context.decline("a clause of '" + part->subject.system.name + "' reads '" + variable.name +
                                "', which changes in a step that no guarantee describes");
-      cast.roles[id] = VariableRole::Own;
-      subject.tracked.emplace(leaf, id - cast.firstVariables[leaf]);
+      lowered.roles[id] = VariableRole::Own;
+      subject.tracked.emplace(leaf, id - lowered.firstVariables[leaf]);
     }
 }
 
 std::set<std::pair<uint32_t, VariableId>> PremisePlan::observedVariables() const {
   std::set<std::pair<uint32_t, VariableId>> observed = subject.tracked;
-  for (VariableId id : variablesInConditions(cast))
-    if (uint32_t leaf = cast.programs.variables[id].component; cast.copyOfLeaf[leaf])
-      observed.emplace(leaf, id - cast.firstVariables[leaf]);
-  for (auto [copy, part] : zip(cast.copies, partNumbers))
-    for (VariableId id : variablesInConditions(parts[part]->cast))
-      if (!copy.isGroup && parts[part]->cast.roles[id] == VariableRole::Own)
+  for (VariableId id : variablesInConditions(lowered))
+    if (uint32_t leaf = lowered.programs.variables[id].component; lowered.copyOfLeaf[leaf])
+      observed.emplace(leaf, id - lowered.firstVariables[leaf]);
+  for (auto [copy, part] : zip(lowered.copies, partNumbers))
+    for (VariableId id : variablesInConditions(parts[part]->lowered))
+      if (!copy.isGroup && parts[part]->lowered.roles[id] == VariableRole::Own)
         observed.emplace(copy.leaves.front(), id);
   return observed;
 }
@@ -73,7 +73,7 @@ std::set<std::pair<uint32_t, VariableId>> PremisePlan::observedVariables() const
 std::optional<Subject> PremisePlan::refinedSubject() const {
   Subject finer = original;
   for (auto [leaf, id] : observedVariables())
-    if (canTrack(*cast.copyOfLeaf[leaf], id))
+    if (canTrack(*lowered.copyOfLeaf[leaf], id))
       finer.tracked.emplace(leaf, id);
   return finer.tracked == subject.tracked ? std::nullopt : std::optional(std::move(finer));
 }

@@ -14,10 +14,10 @@ struct PremisePlan {
 
   const Subject original;
   Subject subject; ///< The original, plus the variables that the clauses need.
-  PremisePrograms cast;
+  PremisePrograms lowered;
   std::vector<std::shared_ptr<PremisePlan>> parts; ///< Equal copies share one plan.
   std::vector<uint32_t> partNumbers;               ///< For each copy, its index in `parts`.
-  std::optional<CandidateConditions> tried;
+  std::optional<CandidateConditions> candidateConditions;
 
   /// Returns true if a variable of a copy changes only in steps that the copy's premise has.
   bool canTrack(uint32_t copy, VariableId own) const;

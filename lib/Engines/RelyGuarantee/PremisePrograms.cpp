@@ -20,17 +20,17 @@ using namespace llvm;
 
 namespace tenon::rely {
 
-static void addActionClauses(PremisePrograms &cast, SystemParts &parts, Subject &subject, Context &context) {
+static void addActionClauses(PremisePrograms &lowered, SystemParts &parts, Subject &subject, Context &context) {
   std::vector<SystemLeaf> &leaves = subject.system.leaves;
-  cast.actionClauses.resize(leaves.size());
-  cast.copyOfLeaf.resize(leaves.size());
-  for (auto [number, copy] : enumerate(cast.copies))
+  lowered.actionClauses.resize(leaves.size());
+  lowered.copyOfLeaf.resize(leaves.size());
+  for (auto [number, copy] : enumerate(lowered.copies))
     for (uint32_t leaf : copy.leaves) {
       ArrayRef<const Goal *> kept = subject.trustsParts ? ArrayRef(copy.contracts) : ArrayRef<const Goal *>();
       ActionClauses clauses(leaves[leaf], parts.programs[leaf], kept, *parts.terms, context);
       clauses.addAbstractLocation();
-      cast.actionClauses[leaf] = clauses.all();
-      cast.copyOfLeaf[leaf] = number;
+      lowered.actionClauses[leaf] = clauses.all();
+      lowered.copyOfLeaf[leaf] = number;
     }
   if (none_of(subject.contracts, mentionsActions))
     return;
@@ -39,21 +39,21 @@ static void addActionClauses(PremisePrograms &cast, SystemParts &parts, Subject 
                            "actions and variables; write one contract for each kind");
   ActionClauses own(leaves.front(), parts.programs.front(), subject.contracts, *parts.terms, context);
   own.instrumentProgram();
-  cast.actionClauses.front() = own.all();
+  lowered.actionClauses.front() = own.all();
 }
 
-static bool isAboutSteps(const PremisePrograms &cast, const Subject &subject) {
+static bool isAboutSteps(const PremisePrograms &lowered, const Subject &subject) {
   for (const Goal *goal : subject.contracts)
     for (const ContractModel::Condition &condition : goal->contract->conditions)
       if (condition.isGuarantee && condition.isAboutSteps)
         return true;
-  return watchesSteps(cast.programs);
+  return hasStepInvariant(lowered.programs);
 }
 
 /// Declines synchronized steps that a premise cannot model. It treats a copy's share of such a step as a separate step.
 /// That is equivalent only if the order of the shares does not matter, and no condition compares the states around the
 /// whole step.
-static void checkJointSteps(const PremisePrograms &cast, const Subject &subject, Context &context) {
+static void checkJointSteps(const PremisePrograms &lowered, const Subject &subject, Context &context) {
   struct Uses {
     std::set<uint32_t> programs;
     std::set<ActionKind> kinds;
@@ -61,11 +61,11 @@ static void checkJointSteps(const PremisePrograms &cast, const Subject &subject,
     std::set<std::optional<uint32_t>> users, storers;
     bool isContested = false;
   };
-  const ProgramSystem &programs = cast.programs;
+  const ProgramSystem &programs = lowered.programs;
   bool hidesCopies =
-      none_of(cast.copies, [](const ContractCopy &copy) { return any_of(copy.contracts, mentionsPeers); });
+      none_of(lowered.copies, [](const ContractCopy &copy) { return any_of(copy.contracts, mentionsPeers); });
   std::map<LabelId, Uses> labels;
-  for (auto [number, program, copy] : enumerate(programs.components, cast.copyOfLeaf))
+  for (auto [number, program, copy] : enumerate(programs.components, lowered.copyOfLeaf))
     for (const ProgramTransition &transition : program.transitions) {
       const ProgramAction &action = transition.action;
       // A premise's environment cannot perform its half of a rendezvous.
@@ -84,7 +84,7 @@ static void checkJointSteps(const PremisePrograms &cast, const Subject &subject,
     StringRef name = programs.labels->plainText(label);
     if (uses.isContested && uses.users.size() > 1)
       context.decline("the partners in '" + name + "' use the same shared variables within that step");
-    if (uses.storers.size() > 1 && isAboutSteps(cast, subject))
+    if (uses.storers.size() > 1 && isAboutSteps(lowered, subject))
       context.decline("`old` compares the states around '" + name + "', in which several parts store values");
     if (!subject.contracts.empty() && uses.programs.size() > 1 &&
         uses.kinds.contains(ActionKind::Read) != uses.kinds.contains(ActionKind::Write))
@@ -92,7 +92,7 @@ static void checkJointSteps(const PremisePrograms &cast, const Subject &subject,
   }
 }
 
-static void keepOnlyStandIn(Program &program) {
+static void keepOnlyAbstraction(Program &program) {
   auto last = static_cast<Location>(program.locations.size() - 1);
   program.transitions = program.from(last).vec();
   for (ProgramTransition &transition : program.transitions) {
@@ -105,26 +105,26 @@ static void keepOnlyStandIn(Program &program) {
 }
 
 /// Condition variables are Fixed: a wait may always wake spuriously, so no state is lost if no thread ever sleeps.
-static VariableRole roleOf(const ProgramVariable &variable, const PremisePrograms &cast) {
+static VariableRole roleOf(const ProgramVariable &variable, const PremisePrograms &lowered) {
   if (variable.written && variable.written->isCond)
     return VariableRole::Fixed;
   if (variable.isShared && !variable.linksThreads)
     return VariableRole::Shared;
-  return cast.copyOfLeaf[variable.component] ? VariableRole::Absent : VariableRole::Own;
+  return lowered.copyOfLeaf[variable.component] ? VariableRole::Absent : VariableRole::Own;
 }
 
-static void assignRoles(PremisePrograms &cast, const SystemModel &system) {
-  for (const ProgramVariable &variable : cast.programs.variables)
-    cast.roles.push_back(roleOf(variable, cast));
+static void assignRoles(PremisePrograms &lowered, const SystemModel &system) {
+  for (const ProgramVariable &variable : lowered.programs.variables)
+    lowered.roles.push_back(roleOf(variable, lowered));
   VariableId first = 0;
-  for (auto [leaf, clauses] : zip(system.leaves, cast.actionClauses)) {
-    cast.firstVariables.push_back(first);
+  for (auto [leaf, clauses] : zip(system.leaves, lowered.actionClauses)) {
+    lowered.firstVariables.push_back(first);
     for (const ActionClause &clause : clauses)
-      cast.roles[first + clause.variable] = VariableRole::Own;
+      lowered.roles[first + clause.variable] = VariableRole::Own;
     for (const VariableModel &column : leaf.component ? ArrayRef(leaf.component->variables) : ArrayRef<VariableModel>())
       if (VariableId id = first++;
-          cast.roles[id] == VariableRole::Own && (column.isLocal || column.isScratch) && !column.linksThreads)
-        cast.locals.push_back(id);
+          lowered.roles[id] == VariableRole::Own && (column.isLocal || column.isScratch) && !column.linksThreads)
+        lowered.locals.push_back(id);
   }
 }
 
@@ -147,18 +147,18 @@ static void restoreRangesOfPeers(ProgramSystem &programs, const Subject &subject
 
 /// Makes the peers' variables Shared if a clause reads them, and Absent otherwise. A list or record counts as read as a
 /// whole, since its columns only form a value together.
-static void assignRolesOfPeers(PremisePrograms &cast, const Subject &subject) {
-  ArrayRef<ProgramVariable> variables = cast.programs.variables;
+static void assignRolesOfPeers(PremisePrograms &lowered, const Subject &subject) {
+  ArrayRef<ProgramVariable> variables = lowered.programs.variables;
   auto firstColumnOf = [&](VariableId id) { return id - (variables[id].written ? variables[id].written->column : 0); };
   std::set<VariableId> read;
-  for (VariableId id : variablesInConditions(cast))
+  for (VariableId id : variablesInConditions(lowered))
     read.insert(firstColumnOf(id));
-  VariableId first = cast.firstVariables[subject.system.leaves.size() - subject.peers.size()];
-  llvm::erase_if(cast.locals, [&](VariableId id) { return id >= first; });
+  VariableId first = lowered.firstVariables[subject.system.leaves.size() - subject.peers.size()];
+  llvm::erase_if(lowered.locals, [&](VariableId id) { return id >= first; });
   for (VariableId id = first; id < variables.size(); ++id) {
-    cast.roles[id] = read.contains(firstColumnOf(id)) ? VariableRole::Shared : VariableRole::Absent;
-    if (cast.roles[id] == VariableRole::Shared)
-      cast.ofPeers.push_back(id);
+    lowered.roles[id] = read.contains(firstColumnOf(id)) ? VariableRole::Shared : VariableRole::Absent;
+    if (lowered.roles[id] == VariableRole::Shared)
+      lowered.peerVariables.push_back(id);
   }
 }
 
@@ -172,17 +172,17 @@ static ir::ExprRef boundClauseOf(const ContractModel::Condition &clause, const S
     return bindClause(clause, subject.arguments, alone, diagnostics);
   }
   DiagnosticEngine unheard(diagnostics.sourceManager());
-  if (subject.identity)
+  if (subject.ownLeaf)
     if (ir::ExprRef bound =
-            bindClause(clause, subject.arguments, inPlaceOf(*subject.identity, subject.system), unheard))
+            bindClause(clause, subject.arguments, renamedAsLeaf(*subject.ownLeaf, subject.system), unheard))
       return bound;
   context.decline("the clause " + clause.name.text + " names a part that the system around '" + subject.system.name +
                   "' does not have");
   return nullptr;
 }
 
-static void lowerClauses(PremisePrograms &cast, const Subject &subject, Context &context) {
-  const ProgramSystem &programs = cast.programs;
+static void lowerClauses(PremisePrograms &lowered, const Subject &subject, Context &context) {
+  const ProgramSystem &programs = lowered.programs;
   unsigned room = context.cells.room;
   std::vector<ProgramVariable> variables = room == 0 ? programs.variables : withShortLists(programs.variables, room);
   for (const Goal *goal : subject.contracts)
@@ -193,15 +193,15 @@ static void lowerClauses(PremisePrograms &cast, const Subject &subject, Context 
           whole ? expandClauseTerm(*whole, variables, *programs.terms, context.lowering.theBudget()) : whole;
       if (!term)
         return context.fail(term.failure());
-      cast.clauses.push_back({goal, &clause, *term, *whole});
+      lowered.clauses.push_back({goal, &clause, *term, *whole});
     }
 }
 
-std::vector<Term> termsOfConditions(const PremisePrograms &cast) {
+std::vector<Term> termsOfConditions(const PremisePrograms &lowered) {
   std::vector<Term> terms;
-  append_range(terms, map_range(cast.clauses, std::mem_fn(&LoweredClause::term)));
-  if (cast.invariant)
-    for (const ProgramTransition &test : cast.invariant->program.transitions) {
+  append_range(terms, map_range(lowered.clauses, std::mem_fn(&LoweredClause::term)));
+  if (lowered.invariant)
+    for (const ProgramTransition &test : lowered.invariant->program.transitions) {
       append_range(terms, test.action.terms());
       if (test.breach)
         terms.push_back(test.breach);
@@ -209,15 +209,15 @@ std::vector<Term> termsOfConditions(const PremisePrograms &cast) {
   return terms;
 }
 
-std::set<VariableId> variablesInConditions(const PremisePrograms &cast) {
+std::set<VariableId> variablesInConditions(const PremisePrograms &lowered) {
   std::set<VariableId> variables;
-  for (Term term : termsOfConditions(cast))
+  for (Term term : termsOfConditions(lowered))
     for (VariableId id : variablesOf(term))
-      variables.insert(id % cast.programs.variables.size());
+      variables.insert(id % lowered.programs.variables.size());
   return variables;
 }
 
-static void lowerInto(PremisePrograms &cast, Subject &subject, ArrayRef<ProgramVariable> around, Context &context) {
+static void lowerInto(PremisePrograms &lowered, Subject &subject, ArrayRef<ProgramVariable> around, Context &context) {
   SystemModel &system = subject.system;
   if (std::string why = whyDeclined(featuresOf(system), FeaturesOfPremises); !why.empty())
     return context.decline(why);
@@ -226,26 +226,27 @@ static void lowerInto(PremisePrograms &cast, Subject &subject, ArrayRef<ProgramV
   std::vector<const Goal *> inner = contractsWithin(system, context.model);
   for (const Goal *goal : concat<const Goal *>(subject.contracts, inner))
     addVariablesOf(*goal->contract, system);
-  cast.copies = copiesIn(subject, context.model);
+  lowered.copies = copiesIn(subject, context.model);
   append_range(system.leaves, subject.peers);
   ProgramOptions options{.keepsChoices = true};
   Lowered<SystemParts> parts = lowerParts(system, context.lowering, options);
   if (!parts)
     return context.fail(parts.failure());
-  addActionClauses(cast, *parts, subject, context);
+  addActionClauses(lowered, *parts, subject, context);
   if (context.hasStopped())
     return;
   Lowered<ProgramSystem> joined = joinParts(system, std::move(*parts), context.lowering, options);
   if (!joined)
     return context.fail(joined.failure());
-  cast.programs = std::move(*joined);
+  lowered.programs = std::move(*joined);
   if (!subject.peers.empty())
-    restoreRangesOfPeers(cast.programs, subject, around);
+    restoreRangesOfPeers(lowered.programs, subject, around);
   if (subject.question)
-    if (LoweredInPlace watched = addGoalMonitor(cast.programs, system, *subject.question, context.lowering); !watched)
+    if (LoweredInPlace watched = addGoalMonitor(lowered.programs, system, *subject.question, context.lowering);
+        !watched)
       return context.fail(watched.failure());
-  checkJointSteps(cast, subject, context);
-  lowerClauses(cast, subject, context);
+  checkJointSteps(lowered, subject, context);
+  lowerClauses(lowered, subject, context);
 }
 
 static bool distinguishesValues(const Program &program) {
@@ -265,32 +266,32 @@ static bool passesInts(const Context &context) {
 }
 
 PremisePrograms lowerSubject(Subject &subject, ArrayRef<ProgramVariable> around, Context &context) {
-  PremisePrograms cast;
-  lowerInto(cast, subject, around, context);
+  PremisePrograms lowered;
+  lowerInto(lowered, subject, around, context);
   if (context.hasStopped())
     return {};
-  ProgramSystem &programs = cast.programs;
-  assignRoles(cast, subject.system);
+  ProgramSystem &programs = lowered.programs;
+  assignRoles(lowered, subject.system);
   if (!subject.peers.empty())
-    assignRolesOfPeers(cast, subject);
+    assignRolesOfPeers(lowered, subject);
   for (auto [leaf, variable] : subject.tracked)
-    cast.roles[cast.firstVariables[leaf] + variable] = VariableRole::Own;
-  cast.isClosed = subject.question != nullptr;
+    lowered.roles[lowered.firstVariables[leaf] + variable] = VariableRole::Own;
+  lowered.isClosed = subject.question != nullptr;
   context.distinguishesValues |= any_of(programs.components, distinguishesValues) ||
                                  (programs.monitor && distinguishesValues(programs.monitor->program));
-  cast.passesInts = passesInts(context);
-  linkSpawnedCopies(cast, context);
+  lowered.passesInts = passesInts(context);
+  linkSpawnedCopies(lowered, context);
   if (!subject.system.leaves.empty() && programs.components.front().isSpawned)
-    startAsSpawned(cast);
-  for (auto [program, copy] : zip(programs.components, cast.copyOfLeaf))
+    startAsSpawned(lowered);
+  for (auto [program, copy] : zip(programs.components, lowered.copyOfLeaf))
     if (copy)
-      keepOnlyStandIn(program);
+      keepOnlyAbstraction(program);
   if (programs.monitor && programs.monitor->role == Monitor::Role::Invariant)
-    cast.invariant = std::exchange(programs.monitor, std::nullopt);
+    lowered.invariant = std::exchange(programs.monitor, std::nullopt);
   Program &environment = programs.components.emplace_back();
   environment.name = EnvironmentName;
   environment.locations.emplace_back().name = "Contract";
-  return cast;
+  return lowered;
 }
 
 } // namespace tenon::rely

@@ -50,7 +50,7 @@ struct PremisePrograms {
   std::vector<VariableId> locals; ///< The Own variables that no clause or goal can name.
   /// The variables that a spawned subject sets at its start, which no guarantee describes.
   std::vector<VariableId> parameters;
-  std::vector<VariableId> ofPeers;        ///< The variables of peers that the clauses read.
+  std::vector<VariableId> peerVariables;  ///< The variables of peers that the clauses read.
   std::vector<VariableId> firstVariables; ///< The first variable of each leaf.
   std::vector<ContractCopy> copies;
   std::vector<std::optional<uint32_t>> copyOfLeaf;
@@ -58,15 +58,15 @@ struct PremisePrograms {
   std::map<std::pair<uint32_t, uint32_t>, ThreadChanges> threadChanges; ///< Keyed by program and transition.
   /// The monitor of a goal about variables. The monitor of a goal about actions is part of `programs`.
   std::optional<Monitor> invariant;
-  bool isClosed = false;   ///< True for the system of a goal, where no contract constrains what the environment sends.
-  bool missesJoin = false; ///< True if a step joins a copy on only some of its paths; the join is then ignored.
-  bool passesInts = false; ///< True if some message, call or step label has a number without a range.
+  bool isClosed = false; ///< True for the system of a goal, where no contract constrains what the environment sends.
+  bool hasConditionalJoin = false; ///< True if a step joins a copy on only some of its paths; the join is then ignored.
+  bool passesInts = false;         ///< True if some message, call or step label has a number without a range.
 };
 
 /// Returns the terms of the clauses and of the invariant.
-std::vector<Term> termsOfConditions(const PremisePrograms &cast);
+std::vector<Term> termsOfConditions(const PremisePrograms &lowered);
 /// Returns the variables that the clauses and the invariant read, in any row.
-std::set<VariableId> variablesInConditions(const PremisePrograms &cast);
+std::set<VariableId> variablesInConditions(const PremisePrograms &lowered);
 
 /// Lowers a subject, and adds the variables that the clauses need to its system. The result is meaningless if the
 /// context has stopped. For a part of another premise, `around` has the variables of that premise.

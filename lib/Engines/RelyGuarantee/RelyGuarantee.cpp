@@ -24,13 +24,13 @@ namespace {
 class RelyGuaranteeEngine : public Engine {
 public:
   explicit RelyGuaranteeEngine(std::unique_ptr<Engine> other)
-      : Engine(other->name, other->summary, Input::Source), ofActions(std::move(other)) {}
+      : Engine(other->name, other->summary, Input::Source), engineForActions(std::move(other)) {}
 
-  std::string obstacleInSchedule(const Task &task) const override { return ofActions->obstacleInSchedule(task); }
+  std::string obstacleInSchedule(const Task &task) const override { return engineForActions->obstacleInSchedule(task); }
 
   std::string obstacle(const Task &task) const override {
     if (!isAboutThreads(task))
-      return ofActions->obstacle(task);
+      return engineForActions->obstacle(task);
     return contractOf(task) || canProve(*task.question, task.lowering->theModel())
                ? ""
                : "it is for invariants, errorfree, and properties and safety formulas over actions";
@@ -38,12 +38,13 @@ public:
 
   /// Acceptance is listed for the search of a system in which no part has a contract. Premises decline it.
   FeatureSet features(const Task &task) const override {
-    return isAboutThreads(task) ? FeaturesOfPremises | FeatureSet{Feature::Acceptance} : ofActions->features(task);
+    return isAboutThreads(task) ? FeaturesOfPremises | FeatureSet{Feature::Acceptance}
+                                : engineForActions->features(task);
   }
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
     if (!isAboutThreads(task)) {
-      Expected<Finding> finding = ofActions->run(task, budget);
+      Expected<Finding> finding = engineForActions->run(task, budget);
       if (finding && finding->verdict() == Verdict::Holds && contractOf(task)) {
         Lowered<std::string> why = whyChannelIsPrivate(task.question->system, ClosedCopies::All, *task.lowering);
         if (!why)
@@ -97,8 +98,9 @@ private:
       return hasConditions(contract) || (hasSuchParts && !mentionsActions(contract));
     // The engine for actions can decompose only compositions, not a component that spawns threads.
     bool isParent = system && model.findComponent(question.system) && countActiveLeaves(*system) > 1;
-    return system && (hasSuchParts || isParent || !featuresOf(task, input).isSubsetOf(ofActions->features(task)) ||
-                      model.findObserver(question.property) || isAboutVariables(question, model));
+    return system &&
+           (hasSuchParts || isParent || !featuresOf(task, input).isSubsetOf(engineForActions->features(task)) ||
+            model.findObserver(question.property) || isAboutVariables(question, model));
   }
 
   /// Converts a checked premise to a finding. The premise may be null if the context has stopped.
@@ -126,7 +128,7 @@ private:
     ListRoom room(2);
     Work workBefore = 0;
     for (unsigned digits = Context::InitialIntBits;;) {
-      Context context(*task.lowering, budget, digits, room.ofStates().items);
+      Context context(*task.lowering, budget, digits, room.stateRoom().items);
       Expected<Finding> finding = findingOf(check(context).get(), context, budget);
       if (!context.mustRestart() || context.failure || (finding && finding->verdict() == Verdict::Violated))
         return finding;
@@ -271,14 +273,14 @@ private:
     }
   }
 
-  std::unique_ptr<Engine> ofActions;
+  std::unique_ptr<Engine> engineForActions;
 };
 
 } // namespace
 } // namespace rely
 
-std::unique_ptr<Engine> relyGuaranteeEngine(std::unique_ptr<Engine> ofActions) {
-  return std::make_unique<rely::RelyGuaranteeEngine>(std::move(ofActions));
+std::unique_ptr<Engine> relyGuaranteeEngine(std::unique_ptr<Engine> engineForActions) {
+  return std::make_unique<rely::RelyGuaranteeEngine>(std::move(engineForActions));
 }
 
 } // namespace tenon

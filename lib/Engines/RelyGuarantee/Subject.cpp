@@ -71,7 +71,7 @@ std::vector<ContractCopy> copyCandidatesAt(uint32_t first, const SystemModel &sy
     SystemLeaf whole;
     whole.definition = border->instance;
     whole.operations = ArrayRef(leaf.operations).drop_front(level + 1);
-    all.push_back({whole.machineName(*model.labels),
+    all.push_back({whole.ltsaName(*model.labels),
                    border->composite->name.text.str(),
                    border->environment,
                    {},
@@ -104,10 +104,10 @@ static std::vector<const Goal *> usableContractsOf(const ContractCopy &copy, con
   StringRef own = subject.contracts.empty() ? StringRef(subject.system.name) : subject.contracts.front()->subject.text;
   if (copy.definition == own && copy.leaves.size() == countActiveLeaves(subject.system))
     return {};
-  if (copy.isGroup && (copy.isSpawned || subject.focus || any_of(copy.leaves, passesMessages)))
+  if (copy.isGroup && (copy.isSpawned || subject.checkedContract || any_of(copy.leaves, passesMessages)))
     return {};
-  if (subject.focus && subject.focus->subject.text == copy.definition)
-    return {subject.focus};
+  if (subject.checkedContract && subject.checkedContract->subject.text == copy.definition)
+    return {subject.checkedContract};
   std::vector<const Goal *> contracts = contractsOf(copy.definition, model);
   if (copy.isGroup || !subject.system.leaves[copy.leaves.front()].component)
     llvm::erase_if(contracts, mentionsActions);
@@ -116,7 +116,7 @@ static std::vector<const Goal *> usableContractsOf(const ContractCopy &copy, con
 
 std::vector<ContractCopy> copiesIn(const Subject &subject, const Model &model) {
   std::vector<ContractCopy> copies;
-  for (uint32_t leaf = 0; subject.usesParts && leaf < subject.system.leaves.size(); ++leaf) {
+  for (uint32_t leaf = 0; subject.replacesParts && leaf < subject.system.leaves.size(); ++leaf) {
     if (!isActive(subject.system.leaves[leaf]))
       continue;
     for (ContractCopy &copy : copyCandidatesAt(leaf, subject.system, model)) {
@@ -159,7 +159,7 @@ static void addPeers(Subject &subject, const ContractCopy &copy, const SystemMod
   for (const Goal *goal : subject.contracts)
     copy_if(goal->contract->conditions, std::back_inserter(conditions), namesPeers);
   const SystemLeaf &own = host.leaves[copy.leaves.front()];
-  subject.identity = own;
+  subject.ownLeaf = own;
   subject.peers = peersOf(own, host, conditions);
   subject.system.name = copy.name;
   subject.system.leaves.front().name = own.name;
@@ -173,7 +173,8 @@ std::optional<Subject> subjectOf(const ContractCopy &copy, const Subject &around
   if (!alone)
     return std::nullopt;
   alone->name = instanceName(copy.definition, copy.arguments, *lowering.theModel().labels);
-  Subject subject{std::move(*alone), nullptr, copy.contracts, copy.arguments, around.open, copy.isGroup, around.focus};
+  Subject subject{std::move(*alone), nullptr,      copy.contracts,        copy.arguments,
+                  around.open,       copy.isGroup, around.checkedContract};
   chooseOpenVariables(subject, [&] {
     std::vector<const ComponentModel *> others;
     for (auto [number, leaf] : enumerate(around.system.leaves))

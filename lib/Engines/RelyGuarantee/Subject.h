@@ -19,20 +19,20 @@ struct Subject {
   std::vector<Value> arguments = {};
   /// The names of the shared program variables that the environment may change; nullopt means all.
   std::optional<llvm::StringSet<>> open = llvm::StringSet<>();
-  bool usesParts = true; ///< True if the parts are replaced by their contracts.
+  bool replacesParts = true; ///< True if the parts are replaced by their contracts.
   /// If set, only the copies of this contract's definition can fail. The rest of the system just determines how they
   /// start.
-  const Goal *focus = nullptr;
+  const Goal *checkedContract = nullptr;
   /// If false, the copies are not assumed to satisfy their contracts. See Premise::findAllStarts().
   bool trustsParts = true;
   /// The variables of copies that are part of the state, as (leaf, index within it). Only guarantees change them.
   std::set<std::pair<uint32_t, VariableId>> tracked = {};
   /// If the clauses name peers, the leaf of the enclosing system that the subject is, and the other leaves whose
   /// variables the environment changes.
-  std::optional<SystemLeaf> identity = {};
+  std::optional<SystemLeaf> ownLeaf = {};
   std::vector<SystemLeaf> peers = {};
 
-  bool mayFail() const { return !focus || llvm::is_contained(contracts, focus); }
+  bool mayFail() const { return !checkedContract || llvm::is_contained(contracts, checkedContract); }
 };
 
 /// A *copy*: an instance of a definition with contracts. It is one leaf (process or component), a composition, or a

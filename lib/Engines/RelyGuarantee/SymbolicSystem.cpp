@@ -23,11 +23,11 @@ static std::vector<ProgramVariable> withOnlyShortLengths(std::vector<ProgramVari
   return room == 0 ? variables : withShortLists(std::move(variables), room);
 }
 
-SymbolicSystem::SymbolicSystem(const PremisePrograms &cast, Context &context)
-    : cast(cast), context(context), shortLengths(withOnlyShortLengths(programs.variables, context.cells.room)),
-      knownCells(cast.roles.size()) {
+SymbolicSystem::SymbolicSystem(const PremisePrograms &lowered, Context &context)
+    : lowered(lowered), context(context), shortLengths(withOnlyShortLengths(programs.variables, context.cells.room)),
+      knownCells(lowered.roles.size()) {
   std::vector<Bdd> forms;
-  for (auto [id, variable, role] : enumerate(programs.variables, cast.roles)) {
+  for (auto [id, variable, role] : enumerate(programs.variables, lowered.roles)) {
     if (role == VariableRole::Absent)
       continue;
     if (variable.low)
@@ -40,7 +40,7 @@ SymbolicSystem::SymbolicSystem(const PremisePrograms &cast, Context &context)
     if (variable.written->isMutex && variable.isShared)
       held[id] = mutexes.add(variable, context.cells);
     if (variable.written->column == 0)
-      forms.push_back(formOf(id));
+      forms.push_back(wellFormednessOf(id));
   }
   append_range(own, mutexes.of(Holder::Programs));
   append_range(all, concat<const Cell *const>(shared, own, mutexes.of(Holder::Subject)));
@@ -49,14 +49,14 @@ SymbolicSystem::SymbolicSystem(const PremisePrograms &cast, Context &context)
   context.requireAllValuesOf(arguments);
 }
 
-Bdd SymbolicSystem::formOf(VariableId first) const {
+Bdd SymbolicSystem::wellFormednessOf(VariableId first) const {
   DataType type = programs.variables[first].written->type;
   std::vector<const Word *> scalars(type.scalarCount());
   std::vector<Words> columns(type.columns().size());
   for (auto [column, words, positions] : enumerate(columns, scalarsByColumn(type))) {
     words = wordsOf(first + column, After);
     for (auto [element, position] : enumerate(positions))
-      if (cast.roles[first + column] == VariableRole::Fixed || words.listed.contains(element))
+      if (lowered.roles[first + column] == VariableRole::Fixed || words.listedElements.contains(element))
         scalars[position] = &words[element];
   }
   return isWellFormed(type, scalars);
@@ -69,7 +69,7 @@ void SymbolicSystem::requireRange(VariableId id) const {
 
 void SymbolicSystem::requireRangesAtStart() const {
   Place start = initialPlace(programs);
-  for (auto [id, variable, role] : enumerate(programs.variables, cast.roles))
+  for (auto [id, variable, role] : enumerate(programs.variables, lowered.roles))
     if (!variable.initial && role != VariableRole::Absent && isLive(id, start))
       requireRange(id);
 }
@@ -83,23 +83,23 @@ bool SymbolicSystem::isLive(VariableId id, const Place &place) const {
 }
 
 Bdd SymbolicSystem::isCleared(VariableId id, Row row) const {
-  if (auto known = cleared.find({id, row}); known != cleared.end())
+  if (auto known = clearedConditions.find({id, row}); known != clearedConditions.end())
     return known->second;
   TermContext &terms = *programs.terms;
   const ProgramVariable &variable = programs.variables[id];
   TermEncoder words(terms, context, [&](VariableId) { return wordsOf(id, row); });
-  return cleared[{id, row}] =
+  return clearedConditions[{id, row}] =
              words.truthOf(terms.equal(terms.variable(id, variable.sort), constantOf(terms, leastValue(variable))));
 }
 
 CellList SymbolicSystem::cellsOf(VariableId id) const {
-  if (knownCells[id].empty() && cast.roles[id] != VariableRole::Fixed)
+  if (knownCells[id].empty() && lowered.roles[id] != VariableRole::Fixed)
     knownCells[id] = context.cells.of(programs.variables[id]);
   return knownCells[id];
 }
 
 Words SymbolicSystem::wordsOf(VariableId id, Row row) const {
-  if (cast.roles[id] == VariableRole::Fixed)
+  if (lowered.roles[id] == VariableRole::Fixed)
     return TermEncoder(*programs.terms, context, {}).of(programs.variables[id].initial);
   return wordsIn(cellsOf(id), row);
 }
@@ -117,12 +117,12 @@ Bdd SymbolicSystem::stepsOf(Term condition, const std::map<VariableId, CellList>
 }
 
 Bdd SymbolicSystem::statesOf(Term condition) const {
-  return stepsOf(condition).in(Before);
+  return stepsOf(condition).movedToRow(Before);
 }
 
 Bdd SymbolicSystem::initialValueOf(VariableId id) const {
   const ProgramVariable &variable = programs.variables[id];
-  if (binary_search(cast.locals, id) && !isLive(id, initialPlace(programs)))
+  if (binary_search(lowered.locals, id) && !isLive(id, initialPlace(programs)))
     return isCleared(id, Before);
   if (!variable.initial) {
     context.requireAllValuesOf(cellsOf(id));
@@ -142,8 +142,8 @@ Bdd SymbolicSystem::initialValueOf(VariableId id) const {
 
 Bdd SymbolicSystem::initialValuesOf(VariableRole role) const {
   std::vector<Bdd> parts;
-  for (VariableId id = 0; id < cast.roles.size(); ++id)
-    if (cast.roles[id] == role)
+  for (VariableId id = 0; id < lowered.roles.size(); ++id)
+    if (lowered.roles[id] == role)
       parts.push_back(initialValueOf(id));
   return allOf(std::move(parts));
 }
@@ -173,7 +173,7 @@ CellList SymbolicSystem::cellsOfInput(const SystemStep &step, size_t position) {
   size_t choices = 0;
   for (auto mover : step.movers)
     choices += transitionAt(programs, mover).action.choices.size();
-  if (lacksRange(type) && (cast.isClosed || position + choices >= step.inputs.size()))
+  if (lacksRange(type) && (lowered.isClosed || position + choices >= step.inputs.size()))
     context.decline("`" + describeStep(programs, step) + "` takes any integer; give it a range");
   receivesAnyInt |= lacksRange(type);
   return context.cells.of(type);
@@ -182,11 +182,11 @@ CellList SymbolicSystem::cellsOfInput(const SystemStep &step, size_t position) {
 /// Returns the condition that a new value has the padding in every slot for which the variable has no cell.
 static Bdd keepsSparePlaces(const Words &value, const Words &variable, uint64_t length) {
   std::vector<Bdd> parts;
-  for (const auto &[position, word] : value.listed)
-    if (!variable.listed.contains(position))
-      parts.push_back(word.equals(variable.rest));
-  if (parts.size() + variable.listed.size() < length)
-    parts.push_back(value.rest.equals(variable.rest));
+  for (const auto &[position, word] : value.listedElements)
+    if (!variable.listedElements.contains(position))
+      parts.push_back(word.equals(variable.defaultValue));
+  if (parts.size() + variable.listedElements.size() < length)
+    parts.push_back(value.defaultValue.equals(variable.defaultValue));
   return allOf(std::move(parts));
 }
 
@@ -196,7 +196,7 @@ static Words wordsWithinRoom(ArrayRef<const Cell *> cells) {
   Words words = wordsIn(cells, Before);
   for (const Cell *cell : cells)
     if (const Word &length = cell->value[Before]; cell->isShortened && cell->position != Cell::SparePlaces)
-      words.listed[cell->position] = length.selectIf(cell->admits(length));
+      words.listedElements[cell->position] = length.selectIf(cell->admits(length));
   return words;
 }
 
@@ -217,7 +217,7 @@ Move SymbolicSystem::moveOf(const SystemStep &step) {
   std::vector<Bdd> effects;
   Bdd outgrows;
   std::vector<VariableId> dead;
-  copy_if(cast.locals, std::back_inserter(dead), [&](VariableId id) { return !isLive(id, step.target); });
+  copy_if(lowered.locals, std::back_inserter(dead), [&](VariableId id) { return !isLive(id, step.target); });
   for (VariableId id : dead) {
     append_range(changed, cellsOf(id));
     effects.push_back(isCleared(id, After));
@@ -226,7 +226,7 @@ Move SymbolicSystem::moveOf(const SystemStep &step) {
     if (binary_search(dead, update.variable))
       continue;
     Term before = programs.terms->variable(update.variable, update.value->sort());
-    if (cast.roles[update.variable] == VariableRole::Fixed)
+    if (lowered.roles[update.variable] == VariableRole::Fixed)
       enabled &= words.truthOf(programs.terms->equal(update.value, before));
     Bdd overflow;
     for (const Cell *cell : cellsOf(update.variable)) {
@@ -242,22 +242,23 @@ Move SymbolicSystem::moveOf(const SystemStep &step) {
       (cell->isShortened ? outgrows : overflow) |= enabled.without(cell->admits(value));
     }
     const ProgramVariable &variable = programs.variables[update.variable];
-    move.overflows[variable.isScratch ? quoteOf(variable.range) : variable.name] |= overflow.andExists(inputBits);
+    move.overflows[variable.isScratch ? shortSourceText(variable.range) : variable.name] |=
+        overflow.andExists(inputBits);
   }
-  for (Term value : cast.passesInts && !move.fails ? ArrayRef(step.message) : ArrayRef<Term>())
+  for (Term value : lowered.passesInts && !move.fails ? ArrayRef(step.message) : ArrayRef<Term>())
     for (int64_t i : seq(std::max<int64_t>(value->sort().length, 1)))
       move.overflows[describeStep(programs, step)] |=
           enabled.andExists(inputBits, ~context.cells.of({}).front()->admits(words.of(value)[i]));
   written.insert(changed.begin(), changed.end());
   for (Holder holder : {Holder::Subject, Holder::Programs}) {
     append_range(changed, mutexes.of(holder));
-    effects.push_back(mutexes.follows(holder));
+    effects.push_back(mutexes.tracksHeldMutexes(holder));
   }
-  move.outgrowsRoom = outgrows.andExists(inputBits);
+  move.overflowsList = outgrows.andExists(inputBits);
   move.withInputs = enabled.without(outgrows) & allOf(std::move(effects)) & allUnchanged(cellsWithout(all, changed));
   move.relation = move.withInputs.andExists(inputBits);
   for (auto mover : step.movers)
-    if (auto changes = cast.threadChanges.find(mover); changes != cast.threadChanges.end()) {
+    if (auto changes = lowered.threadChanges.find(mover); changes != lowered.threadChanges.end()) {
       append_range(move.threads.started, changes->second.started);
       append_range(move.threads.joined, changes->second.joined);
     }
@@ -268,7 +269,9 @@ ArrayRef<Move> SymbolicSystem::movesFrom(const Place &place) {
   auto [entry, isNew] = moves.try_emplace(place);
   if (!isNew)
     return entry->second;
-  auto isOfCopy = [&](auto mover) { return mover.first < cast.copyOfLeaf.size() && cast.copyOfLeaf[mover.first]; };
+  auto isOfCopy = [&](auto mover) {
+    return mover.first < lowered.copyOfLeaf.size() && lowered.copyOfLeaf[mover.first];
+  };
   for (const SystemStep &step : stepsFrom(programs, place))
     if (!step.updates.empty() || step.target != place || !all_of(step.movers, isOfCopy))
       entry->second.push_back(moveOf(step));
@@ -279,7 +282,7 @@ std::vector<DataValue> SymbolicSystem::valuesIn(const Bdd &step, Row row) const 
   std::vector<DataValue> values;
   for (auto [id, variable] : enumerate(programs.variables)) {
     DataValue &value = values.emplace_back(leastValue(variable));
-    if (cast.roles[id] == VariableRole::Absent)
+    if (lowered.roles[id] == VariableRole::Absent)
       continue;
     Words words = wordsOf(id, row);
     for (auto [position, element] : enumerate(value.elements.edit()))

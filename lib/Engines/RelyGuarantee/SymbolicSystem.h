@@ -24,7 +24,7 @@ struct Move {
   Bdd relation;   ///< `withInputs` with the inputs quantified away.
   /// The states in which the step would produce a value that its cells cannot hold, by the name of that value.
   std::map<std::string, Bdd> overflows;
-  Bdd outgrowsRoom; ///< The states in which the step would make a list too long for its cells.
+  Bdd overflowsList; ///< The states in which the step would make a list too long for its cells.
   ThreadChanges threads;
   bool fails = false; ///< True if the step leads to ERROR.
 };
@@ -32,7 +32,7 @@ struct Move {
 class SymbolicSystem {
 public:
   /// Both arguments must outlive this object.
-  SymbolicSystem(const PremisePrograms &cast, Context &context);
+  SymbolicSystem(const PremisePrograms &lowered, Context &context);
 
   /// Returns the cells of a variable. A Fixed variable has none.
   CellList cellsOf(VariableId id) const;
@@ -49,8 +49,8 @@ public:
   /// Decodes the values of all variables in a single step. An Absent variable has its least value.
   std::vector<DataValue> valuesIn(const Bdd &step, Row row) const;
 
-  const PremisePrograms &cast;
-  const ProgramSystem &programs = cast.programs;
+  const PremisePrograms &lowered;
+  const ProgramSystem &programs = lowered.programs;
   Mutexes mutexes;
   CellList shared, arguments;
   CellList own; ///< All cells of a state but the shared ones and those of Holder::Subject.
@@ -64,7 +64,7 @@ private:
   void requireRangesAtStart() const;
   bool isLive(VariableId id, const Place &place) const;
   Bdd isCleared(VariableId id, Row row) const;
-  Bdd formOf(VariableId first) const;
+  Bdd wellFormednessOf(VariableId first) const;
   CellList cellsOfInput(const SystemStep &step, size_t position);
   Move moveOf(const SystemStep &step);
 
@@ -74,7 +74,7 @@ private:
   llvm::DenseMap<VariableId, CellList> held;
   mutable std::vector<CellList> knownCells;                      ///< Indexed by variable.
   mutable std::map<uint32_t, std::vector<llvm::BitVector>> live; ///< The live variables, by program and location.
-  mutable std::map<std::pair<VariableId, Row>, Bdd> cleared;
+  mutable std::map<std::pair<VariableId, Row>, Bdd> clearedConditions;
   std::map<Place, std::vector<Move>> moves;
 };
 

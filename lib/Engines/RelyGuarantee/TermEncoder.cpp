@@ -33,7 +33,7 @@ const Words &TermEncoder::of(Term term) {
     value = computeArray(term);
   else
     value = {sort.kind == SortKind::Bits ? computeScalar(term).lowBits(sort.width) : computeScalar(term)};
-  context.table.spend(WorkOfWord * value.listed.size());
+  context.table.spend(WorkOfWord * value.listedElements.size());
   return known[term] = std::move(value);
 }
 
@@ -59,7 +59,7 @@ static auto positionsBetween(const Word &first, const Word &last, Term array) {
 static std::set<int64_t> listedInEither(const Words &a, const Words &b) {
   std::set<int64_t> positions;
   for (const Words *array : {&a, &b})
-    for (int64_t position : make_first_range(array->listed))
+    for (int64_t position : make_first_range(array->listedElements))
       positions.insert(position);
   return positions;
 }
@@ -73,21 +73,21 @@ Words TermEncoder::computeArray(Term term) {
     const Word &index = operand(term, 1);
     elements = of(term->operand(0));
     for (int64_t i : positionsBetween(index, index, term))
-      elements.listed.insert_or_assign(i, operand(term, 2).selectIf(index.equals(Word(i)), elements[i]));
+      elements.listedElements.insert_or_assign(i, operand(term, 2).selectIf(index.equals(Word(i)), elements[i]));
     return elements;
   }
   case TermOp::IfThenElse: {
     Bdd condition = truthOf(term->operand(0));
     const Words &a = of(term->operand(1)), &b = of(term->operand(2));
-    elements.rest = a.rest.selectIf(condition, b.rest);
+    elements.defaultValue = a.defaultValue.selectIf(condition, b.defaultValue);
     for (int64_t i : listedInEither(a, b))
-      elements.listed[i] = a[i].selectIf(condition, b[i]);
+      elements.listedElements[i] = a[i].selectIf(condition, b[i]);
     return elements;
   }
   default:
     assert(term->op() == TermOp::Tabulate);
     for (int64_t i : seq(int64_t(term->sort().length)))
-      elements.listed[i] = of(terms.instantiate(term->operand(1), term->operand(0), terms.integer(i))).front();
+      elements.listedElements[i] = of(terms.instantiate(term->operand(1), term->operand(0), terms.integer(i))).front();
     return elements;
   }
 }
@@ -96,9 +96,9 @@ Words TermEncoder::computeArray(Term term) {
 Word TermEncoder::elementAt(Term array, const Word &index) {
   const Words &elements = of(array);
   auto positions = positionsBetween(index, index, array);
-  Word element = elements.rest.selectIf(index.isWithin(Word(), Word(int64_t(array->sort().length) - 1)));
-  auto end = elements.listed.lower_bound(*positions.begin() + int64_t(positions.size()));
-  for (const auto &[i, value] : make_range(elements.listed.lower_bound(*positions.begin()), end))
+  Word element = elements.defaultValue.selectIf(index.isWithin(Word(), Word(int64_t(array->sort().length) - 1)));
+  auto end = elements.listedElements.lower_bound(*positions.begin() + int64_t(positions.size()));
+  for (const auto &[i, value] : make_range(elements.listedElements.lower_bound(*positions.begin()), end))
     element = value.selectIf(index.equals(Word(i)), element);
   return element;
 }
@@ -114,7 +114,7 @@ Words TermEncoder::computeCopy(Term term) {
     Word from = Word(i) + shift;
     Bdd isCopied = Word(i).isWithin(first, last) & from.isWithin(Word(), lastOfSource);
     if (!isCopied.isFalse())
-      elements.listed.insert_or_assign(
+      elements.listedElements.insert_or_assign(
           i, elementAt(parts.source, from.selectIf(isCopied)).selectIf(isCopied, elements[i]));
   }
   return elements;
@@ -126,7 +126,7 @@ Bdd TermEncoder::computeEquality(Term term) {
   for (int64_t i : listedInEither(left, right))
     parts.push_back(left[i].equals(right[i]));
   if (parts.size() < std::max<uint64_t>(term->operand(0)->sort().length, 1))
-    parts.push_back(left.rest.equals(right.rest));
+    parts.push_back(left.defaultValue.equals(right.defaultValue));
   return allOf(std::move(parts));
 }
 
@@ -195,7 +195,7 @@ Word TermEncoder::computeScalar(Term term) {
 
 Word TermEncoder::computeByExponent(Term term) {
   const Word &base = operand(term, 0), &exponent = operand(term, 1);
-  if (exponent.greatest() > MaxComputedDigits) {
+  if (exponent.greatest() > MaxComputedBits) {
     context.decline("the exponent of a power or the distance of a shift has no small range");
     return {};
   }

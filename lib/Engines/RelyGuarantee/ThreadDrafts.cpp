@@ -128,7 +128,8 @@ void ThreadDrafter::tryProtocols(std::vector<DraftedContract> &contracts, const 
       text += headOf(contract, protocols) + " guarantees\n";
       lines.push_back(nullptr);
       for (Atom &atom : contract.atoms) {
-        text += (atom.isNamed ? atom.text : "[" + atom.text + "]") + (&atom == &contract.atoms.back() ? ";\n" : ",\n");
+        text += (atom.isInvariantName ? atom.text : "[" + atom.text + "]") +
+                (&atom == &contract.atoms.back() ? ";\n" : ",\n");
         lines.push_back(&atom);
       }
     }

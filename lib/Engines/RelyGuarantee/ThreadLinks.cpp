@@ -49,31 +49,31 @@ static bool alwaysAwaits(const ProgramAction &action, VariableId link) {
   return guard && !action.defined && (guard->op() == TermOp::And ? any_of(guard->operands(), isWait) : isWait(guard));
 }
 
-void linkSpawnedCopies(PremisePrograms &cast, Context &context) {
-  ProgramSystem &programs = cast.programs;
-  std::vector<Links> links(cast.copies.size());
+void linkSpawnedCopies(PremisePrograms &lowered, Context &context) {
+  ProgramSystem &programs = lowered.programs;
+  std::vector<Links> links(lowered.copies.size());
   DenseMap<VariableId, uint32_t> startedBy;
   DenseMap<VariableId, std::vector<uint32_t>> joinedBy;
-  for (auto [number, copy, own] : enumerate(cast.copies, links)) {
+  for (auto [number, copy, own] : enumerate(lowered.copies, links)) {
     if (!copy.isSpawned)
       continue;
     own = linksOf(programs.components[copy.leaves.front()], programs);
-    cast.roles[own.runs] = VariableRole::Fixed;
+    lowered.roles[own.runs] = VariableRole::Fixed;
     startedBy[own.runs] = number;
     joinedBy[own.runs].push_back(number);
     if (own.ended)
       joinedBy[*own.ended].push_back(number);
   }
-  for (auto [number, program, copy] : enumerate(programs.components, cast.copyOfLeaf))
+  for (auto [number, program, copy] : enumerate(programs.components, lowered.copyOfLeaf))
     for (uint32_t position = 0; !copy && !startedBy.empty() && position < program.transitions.size(); ++position) {
       ProgramAction &action = program.transitions[position].action;
-      ThreadChanges &changes = cast.threadChanges[{number, position}];
+      ThreadChanges &changes = lowered.threadChanges[{number, position}];
       // Missing a join is sound: the thread only seems to run longer.
       for (VariableId id : action.variablesRead())
         if (alwaysAwaits(action, id))
           append_range(changes.joined, joinedBy.lookup(id));
         else
-          cast.missesJoin |= joinedBy.contains(id);
+          lowered.hasConditionalJoin |= joinedBy.contains(id);
       for (const ProgramAction::Store &store : std::exchange(action.stores, {}))
         if (!startedBy.contains(store.variable))
           action.stores.push_back(store);
@@ -87,20 +87,20 @@ void linkSpawnedCopies(PremisePrograms &cast, Context &context) {
     }
 }
 
-void startAsSpawned(PremisePrograms &cast) {
-  ProgramSystem &programs = cast.programs;
+void startAsSpawned(PremisePrograms &lowered) {
+  ProgramSystem &programs = lowered.programs;
   Program &thread = programs.components.front();
   auto isLink = [&](VariableId id) { return programs.variables[id].linksThreads && programs.variables[id].isShared; };
-  for (VariableId id = 0; id < cast.roles.size(); ++id)
+  for (VariableId id = 0; id < lowered.roles.size(); ++id)
     if (isLink(id))
-      cast.roles[id] = VariableRole::Fixed;
+      lowered.roles[id] = VariableRole::Fixed;
   assert(thread.from(thread.initial).size() == 1);
   const ProgramTransition &start = thread.from(thread.initial).front();
   for (const ProgramAction::Store &store : start.action.stores)
     if (isLink(store.variable))
-      cast.roles[store.variable] = VariableRole::Argument;
+      lowered.roles[store.variable] = VariableRole::Argument;
     else if (std::exchange(programs.variables[store.variable].initial, store.value) != store.value)
-      cast.parameters.push_back(store.variable);
+      lowered.parameters.push_back(store.variable);
   thread.initial = start.to;
   thread.isSpawned = false;
   for (ProgramTransition &transition : thread.transitions)

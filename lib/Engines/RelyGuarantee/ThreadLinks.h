@@ -12,10 +12,10 @@ VariableId startFlagOf(const Program &thread);
 
 /// Fills `cast.threadChanges`, and removes all waits for the end of a spawned copy. The copies must still have their
 /// programs.
-void linkSpawnedCopies(PremisePrograms &cast, Context &context);
+void linkSpawnedCopies(PremisePrograms &lowered, Context &context);
 
 /// Makes an isolated spawned thread start with its arguments in its parameters, and not signal its end.
-void startAsSpawned(PremisePrograms &cast);
+void startAsSpawned(PremisePrograms &lowered);
 
 } // namespace tenon::rely
 

@@ -24,7 +24,7 @@ std::string surveyedStatement(const Move &move, const ProgramSystem &programs) {
 class Surveyor {
 public:
   Surveyor(Premise &premise, ThreadSurvey &survey) : premise(premise), survey(survey) {
-    for (auto [id, role] : enumerate(premise.cast.roles))
+    for (auto [id, role] : enumerate(premise.lowered.roles))
       if (role == VariableRole::Shared)
         watched.insert(id);
     for (const Condition &guarantee : premise.conditions.guarantees)
@@ -43,10 +43,10 @@ public:
     survey.taken = summaryOf(takenLinks);
     survey.canIdle = !survey.written.effects.empty() && canIdle();
     unsigned bits = 0;
-    for (const Cell *cell : scene.shared)
+    for (const Cell *cell : symbolic.shared)
       bits += 2 * cell->bitCount;
     survey.sharedSteps =
-        llvm::toString(sharedSteps.without(allUnchanged(scene.shared)).count(bits), 10, /*Signed=*/false);
+        llvm::toString(sharedSteps.without(allUnchanged(symbolic.shared)).count(bits), 10, /*Signed=*/false);
   }
 
 private:
@@ -91,7 +91,7 @@ private:
     Bdd doing = link.effects.empty() ? Bdd() : steps;
     for (const SystemStep::Update &update : move.step.updates) {
       Bdd changing =
-          watched.contains(update.variable) ? steps.without(allUnchanged(scene.cellsOf(update.variable))) : Bdd();
+          watched.contains(update.variable) ? steps.without(allUnchanged(symbolic.cellsOf(update.variable))) : Bdd();
       if (!changing.isFalse())
         link.effects.push_back({ThreadEffect::Kind::Change, programs.variables[update.variable].name});
       doing |= changing;
@@ -110,7 +110,7 @@ private:
       pending.pop_back();
       if (isViolation(programs, place) || !seen.insert(place).second)
         continue;
-      for (const Move &move : scene.movesFrom(place))
+      for (const Move &move : symbolic.movesFrom(place))
         if (Bdd steps = move.relation; !move.fails) {
           links.push_back(linkOf(place, move, steps));
           pending.push_back(move.step.target);
@@ -150,7 +150,7 @@ private:
   }
 
   Bdd before(const Bdd &states, const Edge &edge) const {
-    return (states & edge.targets).in(After).andExists(bitsAfter, edge.relation);
+    return (states & edge.targets).movedToRow(After).andExists(bitsAfter, edge.relation);
   }
 
   /// Returns the reached states from which the environment alone can get to one of `states`.
@@ -165,7 +165,7 @@ private:
   }
 
   void visit(const Place &place, const Exploration::Node &node) {
-    Bdd moving, &working = hopeful[place];
+    Bdd moving, &working = progressStates[place];
     std::string statement;
     for (const Edge &edge : node.edges) {
       if (!edge.move)
@@ -182,44 +182,45 @@ private:
       }
       steps = steps.without(faults);
       if (!steps.isFalse() && !premise.context.hasStopped()) {
-        sharedSteps |= steps.andExists(bitsOf(cellsWithout(scene.all, scene.shared)));
+        sharedSteps |= steps.andExists(bitsOf(cellsWithout(symbolic.all, symbolic.shared)));
         takenLinks.push_back(linkOf(place, *edge.move, steps));
         working |= steps.andExists(bitsAfter);
       }
     }
     if (premise.context.hasStopped())
       return;
-    survey.canKeepMutex |= hasEnded(place) && node.reached.meets(~scene.mutexes.holdsNone(Holder::Subject));
+    survey.canKeepMutex |= hasEnded(place) && node.reached.intersects(~symbolic.mutexes.holdsNone(Holder::Subject));
     if (hasEnded(place) || programs.components.front().locations[place.front()].idle)
       working = node.reached;
     else if (!statement.empty() && withHelp(moving, node) != node.reached)
-      survey.stalls.insert(statement);
+      survey.blockingStatements.insert(statement);
   }
 
   bool canIdle() {
     for (bool hasGrown = true; hasGrown && !premise.context.hasStopped();) {
       hasGrown = false;
       for (const auto &[situation, node] : reverse(premise.exploration.situations())) {
-        Bdd states = hopeful[situation.place];
+        Bdd states = progressStates[situation.place];
         for (const Edge &edge : node.edges)
           if (edge.move && states != node.reached)
-            states |= node.reached & before(hopeful[edge.move->step.target], edge);
+            states |= node.reached & before(progressStates[edge.move->step.target], edge);
         states = withHelp(states, node);
-        hasGrown |= std::exchange(hopeful[situation.place], states) != states;
+        hasGrown |= std::exchange(progressStates[situation.place], states) != states;
       }
     }
-    return any_of(premise.exploration.situations(),
-                  [&](const Exploration::Entry &entry) { return hopeful[entry.first.place] != entry.second.reached; });
+    return any_of(premise.exploration.situations(), [&](const Exploration::Entry &entry) {
+      return progressStates[entry.first.place] != entry.second.reached;
+    });
   }
 
   Premise &premise;
   ThreadSurvey &survey;
-  SymbolicSystem &scene = premise.scene;
-  const ProgramSystem &programs = scene.programs;
-  Bdd bitsAfter = bitsOf(scene.all, After), sharedSteps;
+  SymbolicSystem &symbolic = premise.symbolic;
+  const ProgramSystem &programs = symbolic.programs;
+  Bdd bitsAfter = bitsOf(symbolic.all, After), sharedSteps;
   std::set<VariableId> watched;
   std::vector<Link> takenLinks;
-  std::map<Place, Bdd> hopeful; ///< The states from which some run leads to an effect or a fault.
+  std::map<Place, Bdd> progressStates; ///< The states from which some run leads to an effect or a fault.
 };
 
 /// The premise of a ThreadCase, and its start states. The premise is null after an error.
@@ -245,7 +246,7 @@ private:
     premise.reset();
     if (!subject || context.hasStopped())
       return;
-    subject->usesParts = false;
+    subject->replacesParts = false;
     subject->contracts.clear();
     for (const std::string &title : thread.contracts)
       subject->contracts.push_back(findContract(context.model, thread.definition, title));
@@ -257,7 +258,7 @@ private:
     for (const SystemModel &system : context.model.systems) {
       if (none_of(system.leaves, isThread))
         continue;
-      Subject host{.system = system, .focus = &contract};
+      Subject host{.system = system, .checkedContract = &contract};
       for (const ContractCopy &copy : copiesIn(host, context.model)) {
         if (!isThread(system.leaves[copy.leaves.front()]) || copy.arguments != thread.arguments)
           continue;
@@ -273,16 +274,16 @@ private:
   /// but the intended one.
   bool takeGivenStart() {
     start = Bdd::of(true);
-    for (auto [id, variable, role] : enumerate(premise->cast.programs.variables, premise->cast.roles)) {
+    for (auto [id, variable, role] : enumerate(premise->lowered.programs.variables, premise->lowered.roles)) {
       if (role != VariableRole::Shared && role != VariableRole::Argument)
         continue;
       if (auto given = thread.start.find(variable.name); given != thread.start.end()) {
-        Words words = premise->scene.wordsOf(id, Before);
+        Words words = premise->symbolic.wordsOf(id, Before);
         for (auto [position, value] :
              enumerate(ArrayRef(given->second.elements.all()).take_front(std::max<uint64_t>(variable.sort.length, 1))))
           start &= words[position].equals(Word(value.numerator));
       } else if (role == VariableRole::Shared) {
-        start &= premise->scene.initialValueOf(id);
+        start &= premise->symbolic.initialValueOf(id);
       } else {
         return false;
       }
@@ -317,13 +318,13 @@ ThreadSurvey surveyThread(const ThreadCase &thread, bool despiteFault, Lowering 
     for (const rely::PathStep &step : *premise.fault)
       if (step.edge.move) {
         ++survey.depth;
-        survey.fault = rely::surveyedStatement(*step.edge.move, premise.cast.programs);
+        survey.fault = rely::surveyedStatement(*step.edge.move, premise.lowered.programs);
       }
     if (!despiteFault)
       return survey;
     // Set the focus to a dummy contract, so that the premise skips its faulty steps and continues.
     rely::Subject lenient = premise.original;
-    lenient.focus = &another;
+    lenient.checkedContract = &another;
     alone.premise = std::make_unique<rely::Premise>(std::move(lenient), context);
     alone.premise->check(alone.start);
   }

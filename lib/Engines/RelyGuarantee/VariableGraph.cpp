@@ -8,14 +8,14 @@ namespace tenon::rely {
 
 /// Returns the variables that no chain of steps relates to any variable that a clause can name, such as the counter of
 /// a loop around `spawn`.
-static std::vector<VariableId> aloofVariablesOf(const PremisePrograms &cast) {
-  auto named = static_cast<VariableId>(cast.roles.size());
+static std::vector<VariableId> unrelatedVariablesOf(const PremisePrograms &lowered) {
+  auto named = static_cast<VariableId>(lowered.roles.size());
   IntEqClasses related(named + 1);
   for (VariableId id = 0; id < named; ++id)
-    if (!binary_search(cast.locals, id) &&
-        !(cast.programs.variables[id].linksThreads && cast.roles[id] != VariableRole::Argument))
+    if (!binary_search(lowered.locals, id) &&
+        !(lowered.programs.variables[id].linksThreads && lowered.roles[id] != VariableRole::Argument))
       related.join(id, named);
-  for (const Program &program : cast.programs.components)
+  for (const Program &program : lowered.programs.components)
     for (const ProgramTransition &transition : program.transitions) {
       const ProgramAction &action = transition.action;
       std::vector<VariableId> used = action.variablesRead();
@@ -29,7 +29,7 @@ static std::vector<VariableId> aloofVariablesOf(const PremisePrograms &cast) {
     }
   std::vector<VariableId> aloof;
   for (VariableId id = 0; id < named; ++id)
-    if (cast.roles[id] == VariableRole::Own && related.findLeader(id) != related.findLeader(named))
+    if (lowered.roles[id] == VariableRole::Own && related.findLeader(id) != related.findLeader(named))
       aloof.push_back(id);
   return aloof;
 }
@@ -40,7 +40,7 @@ static std::map<std::string, std::vector<const ProgramVariable *>> familiesOf(co
   for (auto [owner, id] : plan.observedVariables()) {
     const SystemLeaf &leaf = plan.subject.system.leaves[owner];
     families[leaf.definition + "." + leaf.component->variables[id].name].push_back(
-        &plan.cast.programs.variables[plan.cast.firstVariables[owner] + id]);
+        &plan.lowered.programs.variables[plan.lowered.firstVariables[owner] + id]);
   }
   return families;
 }
@@ -97,19 +97,19 @@ private:
   }
 
   Naming addVertices(const PremisePlan &plan) {
-    ArrayRef<ProgramVariable> variables = plan.cast.programs.variables;
+    ArrayRef<ProgramVariable> variables = plan.lowered.programs.variables;
     for (const auto &[name, family] : familiesOf(plan))
       addVariables(name, family);
     Naming vertices;
-    for (auto [variable, role] : zip(variables, plan.cast.roles)) {
+    for (auto [variable, role] : zip(variables, plan.lowered.roles)) {
       if (role != VariableRole::Absent && role != VariableRole::Fixed)
         addVariables(variable.name, {&variable});
       auto known = vertexOfKey.find(cells.keyOf(variable));
       vertices.push_back(known == vertexOfKey.end() ? std::nullopt : std::optional(known->second));
     }
-    for (VariableId id : aloofVariablesOf(plan.cast))
+    for (VariableId id : unrelatedVariablesOf(plan.lowered))
       graph.vertices[*vertices[id]].isUnrelated = true;
-    for (VariableId id : plan.cast.locals)
+    for (VariableId id : plan.lowered.locals)
       if (variables[id].sort.length == 0 && cells.digitsOf(variables[id]) <= MaxUninterleavedBits)
         temporaries.try_emplace(*vertices[id]);
     return vertices;
@@ -119,41 +119,41 @@ private:
   /// copies in the enclosing premise.
   Naming addPremise(const PremisePlan &plan) {
     Naming outer = addVertices(plan);
-    addLinksOf(plan.cast, outer);
+    addLinksOf(plan.lowered, outer);
     for (auto [number, part] : enumerate(plan.parts)) {
-      const ContractCopy &copy = plan.cast.copies[find(plan.partNumbers, number) - plan.partNumbers.begin()];
+      const ContractCopy &copy = plan.lowered.copies[find(plan.partNumbers, number) - plan.partNumbers.begin()];
       Naming inner = addPremise(*part), asCopy = inner;
       const ComponentModel *component = plan.subject.system.leaves[copy.leaves.front()].component;
       if (copy.isGroup || !component)
         continue;
       for (VariableId id = 0; id < component->variables.size(); ++id)
-        if (std::optional<uint32_t> twin = outer[plan.cast.firstVariables[copy.leaves.front()] + id];
+        if (std::optional<uint32_t> twin = outer[plan.lowered.firstVariables[copy.leaves.front()] + id];
             twin && inner[id]) {
           asCopy[id] = twin;
           mix({*twin, *inner[id]}, Layout::ByDigits);
           link({*twin, *inner[id]}, WeightOfStep);
         }
       if (asCopy != inner)
-        addLinksOf(part->cast, asCopy);
+        addLinksOf(part->lowered, asCopy);
     }
     return outer;
   }
 
-  void addLinksOf(const PremisePrograms &cast, const Naming &vertices) {
+  void addLinksOf(const PremisePrograms &lowered, const Naming &vertices) {
     naming = vertices;
     supports.clear();
-    for (Term condition : termsOfConditions(cast))
+    for (Term condition : termsOfConditions(lowered))
       supportOf(condition, WeightOfClause);
-    supportOf(cast.programs.initially, WeightOfStep);
+    supportOf(lowered.programs.initially, WeightOfStep);
     std::map<VariableId, Vertices> columns;
-    for (auto [id, variable] : enumerate(cast.programs.variables)) {
+    for (auto [id, variable] : enumerate(lowered.programs.variables)) {
       addStore({static_cast<VariableId>(id), nullptr, variable.initial});
       if (variable.written && naming[id])
         columns[id - variable.written->column].push_back(*naming[id]);
     }
     for (const Vertices &declared : make_second_range(columns))
       link(declared, WeightOfStep);
-    for (const Program &program : cast.programs.components)
+    for (const Program &program : lowered.programs.components)
       for (const ProgramTransition &transition : program.transitions)
         addAction(transition.action);
   }
@@ -287,7 +287,7 @@ private:
     for (uint32_t a : vertices)
       for (uint32_t b : vertices)
         if (a != b)
-          graph.vertices[a].ties[b] += share;
+          graph.vertices[a].edgeWeights[b] += share;
   }
 
   const Cells &cells;
@@ -296,7 +296,7 @@ private:
   StringMap<uint32_t> vertexOfKey;
   std::map<Vertices, uint64_t> links;
   std::map<uint32_t, std::set<uint32_t>> temporaries; ///< Each local scalar, with the wide numbers it is used with.
-  std::set<uint32_t> meetThemselves; ///< The arrays with several elements in one computation.
+  std::set<uint32_t> meetThemselves;                  ///< The arrays with several elements in one computation.
   Naming naming;
   DenseMap<Term, Support> supports; ///< A cache, valid for the current `naming`.
 };

@@ -18,8 +18,9 @@ struct VariableGraph {
     Layout layout = Layout::Short;
     uint64_t length = 1;
     std::vector<const ProgramVariable *> variables = {}; ///< Empty if the vertex stands for the inputs of steps.
-    bool isUnrelated = false;               ///< True if it is unrelated to anything that a clause can name.
-    std::map<uint32_t, uint64_t> ties = {}; ///< The edge weights by neighbor. A term with fewer variables weighs more.
+    bool isUnrelated = false; ///< True if it is unrelated to anything that a clause can name.
+    std::map<uint32_t, uint64_t> edgeWeights =
+        {}; ///< The edge weights by neighbor. A term with fewer variables weighs more.
   };
   std::vector<Vertex> vertices;
   /// The classes of vertices whose bits must be interleaved: wide numbers that occur in one computation, or arrays

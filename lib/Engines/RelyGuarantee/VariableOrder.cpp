@@ -12,13 +12,13 @@ namespace {
 
 /// The rank of an item in the order. A controlling variable precedes what it controls, as an index precedes its array.
 /// Unrelated variables come first, so that states which differ only in these share the rest of the BDD.
-enum class OrderStage : uint8_t { Aloof, Short, Long, LongArray, Array, Copies };
+enum class OrderStage : uint8_t { Unrelated, Short, Long, LongArray, Array, Copies };
 
 /// A vertex or a block of vertices that is to be ordered.
 struct OrderItem {
   StringRef name;
-  std::map<uint32_t, uint64_t> ties;
-  OrderStage stage = OrderStage::Aloof; ///< The item follows all its neighbors of earlier stages.
+  std::map<uint32_t, uint64_t> edgeWeights;
+  OrderStage stage = OrderStage::Unrelated; ///< The item follows all its neighbors of earlier stages.
 };
 
 } // namespace
@@ -29,7 +29,7 @@ static OrderStage stageOf(const VariableGraph::Vertex &vertex) {
   if (vertex.length > 1)
     return OrderStage::LongArray;
   if (vertex.isUnrelated)
-    return OrderStage::Aloof;
+    return OrderStage::Unrelated;
   return vertex.layout == Layout::Short ? OrderStage::Short : OrderStage::Long;
 }
 
@@ -42,13 +42,13 @@ static std::vector<uint32_t> greedyOrderOf(ArrayRef<OrderItem> items) {
   auto rankOf = [&](uint32_t item) {
     const Progress &own = progress[item];
     auto all = static_cast<double>(own.allTies);
-    return std::tuple(own.awaited > 0, items[item].stage != OrderStage::Aloof,
+    return std::tuple(own.awaited > 0, items[item].stage != OrderStage::Unrelated,
                       -static_cast<double>(own.placedTies) / all, items[item].stage, -all, items[item].name, item);
   };
   auto isEarlier = [&](uint32_t a, uint32_t b) { return rankOf(a) < rankOf(b); };
   std::set<uint32_t, decltype(isEarlier)> waiting(isEarlier);
   for (auto [number, item] : enumerate(items)) {
-    for (auto [other, weight] : item.ties) {
+    for (auto [other, weight] : item.edgeWeights) {
       progress[number].allTies += weight;
       progress[number].awaited += items[other].stage < item.stage;
     }
@@ -58,7 +58,7 @@ static std::vector<uint32_t> greedyOrderOf(ArrayRef<OrderItem> items) {
   while (!waiting.empty()) {
     const OrderItem &next = items[order.emplace_back(*waiting.begin())];
     waiting.erase(waiting.begin());
-    for (auto [other, weight] : next.ties)
+    for (auto [other, weight] : next.edgeWeights)
       if (waiting.erase(other)) {
         progress[other].placedTies += weight;
         progress[other].awaited -= next.stage < items[other].stage;
@@ -74,9 +74,9 @@ static std::vector<OrderItem> itemsOfBlocks(const VariableGraph &graph) {
     OrderItem &item = items[graph.blocks[number]];
     item.name = std::max<StringRef>(item.name, vertex.name);
     item.stage = std::max(item.stage, stageOf(vertex));
-    for (auto [other, weight] : vertex.ties)
+    for (auto [other, weight] : vertex.edgeWeights)
       if (graph.blocks[other] != graph.blocks[number])
-        item.ties[graph.blocks[other]] += weight;
+        item.edgeWeights[graph.blocks[other]] += weight;
   }
   return items;
 }
@@ -98,7 +98,7 @@ void orderVariables(const PremisePlan &plan, Context &context) {
   for (auto [number, vertex] : enumerate(graph.vertices)) {
     if (std::optional<uint32_t> known = knownBlockOf(vertex, cells))
       blocks[graph.blocks[number]] = known;
-    singles.push_back({vertex.name, vertex.ties});
+    singles.push_back({vertex.name, vertex.edgeWeights});
   }
   std::vector<uint32_t> order = greedyOrderOf(itemsOfBlocks(graph));
   for (uint32_t block : reverse(order))

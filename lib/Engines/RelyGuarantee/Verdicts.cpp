@@ -13,7 +13,7 @@ namespace tenon::rely {
 
 static SearchStatistics statisticsOf(const Premise &premise) {
   unsigned bits = 0;
-  for (const Cell *cell : premise.scene.all)
+  for (const Cell *cell : premise.symbolic.all)
     bits += cell->bitCount;
   APInt states = APInt::getZero(bits + 64);
   for (const Exploration::Node &node : make_second_range(premise.exploration.situations()))
@@ -43,10 +43,10 @@ static ContractReport::Premise entryOf(const Premise &premise) {
         (clause.isGuarantee ? entry.guaranteedConditions : entry.assumedConditions).emplace_back(clause.name.text);
   if (!premise.parts.empty())
     return entry;
-  for (const ActionClause &clause : premise.cast.actionClauses.front())
+  for (const ActionClause &clause : premise.lowered.actionClauses.front())
     if (!clause.isFromProtocol)
-      (clause.isAssumed ? entry.assumptions : entry.guarantees).push_back(clause.automaton.name);
-    else if (clause.isAssumed)
+      (clause.isAssumption ? entry.assumptions : entry.guarantees).push_back(clause.automaton.name);
+    else if (clause.isAssumption)
       entry.followed.push_back(clause.automaton.name);
   return entry;
 }
@@ -58,7 +58,7 @@ static const Premise *addEntries(const Premise &premise, std::vector<std::string
     if (!part.premise->verdict && &part != premise.failedPart)
       continue;
     std::vector<std::string> names;
-    append_range(names, map_range(part.copies, [&](uint32_t copy) { return premise.cast.copies[copy].name; }));
+    append_range(names, map_range(part.copies, [&](uint32_t copy) { return premise.lowered.copies[copy].name; }));
     const Premise *last = addEntries(*part.premise, std::move(names), report);
     if (&part == premise.failedPart)
       return last;
@@ -70,21 +70,22 @@ static const Premise *addEntries(const Premise &premise, std::vector<std::string
 static void addReliances(const Premise &premise, ContractReport &report) {
   // Use one copy of each definition as a representative, since listing all pairs of threads would add nothing.
   MapVector<StringRef, SmallVector<uint32_t, 2>> samples;
-  for (auto [number, copy] : enumerate(premise.cast.copies))
+  for (auto [number, copy] : enumerate(premise.lowered.copies))
     if (samples[copy.definition].size() < 2)
       samples[copy.definition].push_back(number);
   for (ArrayRef<uint32_t> reliers : make_second_range(samples)) {
-    const Premise &relier = *premise.partOf(reliers.front()).premise;
-    for (const Condition &assumption : relier.conditions.assumptions)
+    const Premise &assumingPart = *premise.partOf(reliers.front()).premise;
+    for (const Condition &assumption : assumingPart.conditions.assumptions)
       for (ArrayRef<uint32_t> movers : make_second_range(samples)) {
-        const SymbolicSystem &mover = premise.partOf(movers.back()).premise->scene;
+        const SymbolicSystem &mover = premise.partOf(movers.back()).premise->symbolic;
         auto isWritten = [&](VariableId id) {
-          return relier.cast.roles[id] == VariableRole::Shared &&
-                 any_of(relier.scene.cellsOf(id), [&](const Cell *cell) { return mover.written.contains(cell); });
+          return assumingPart.lowered.roles[id] == VariableRole::Shared &&
+                 any_of(assumingPart.symbolic.cellsOf(id),
+                        [&](const Cell *cell) { return mover.written.contains(cell); });
         };
         if (movers.back() != reliers.front() && any_of(assumption.reads, isWritten))
-          report.reliances.push_back(
-              {premise.cast.copies[reliers.front()].name, assumption.name, premise.cast.copies[movers.back()].name});
+          report.dependencies.push_back({premise.lowered.copies[reliers.front()].name, assumption.name,
+                                         premise.lowered.copies[movers.back()].name});
       }
   }
 }
@@ -100,10 +101,11 @@ static std::string clauseNamed(StringRef kind, const Diagnosis &found) {
 /// track, which may be the cause.
 static std::string shortcomingOf(const Premise &premise) {
   for (auto [leaf, id] : premise.plan->observedVariables())
-    if (!premise.plan->canTrack(*premise.cast.copyOfLeaf[leaf], id))
-      return "the proof cannot follow " + premise.cast.programs.variables[premise.cast.firstVariables[leaf] + id].name +
+    if (!premise.plan->canTrack(*premise.lowered.copyOfLeaf[leaf], id))
+      return "the proof cannot follow " +
+             premise.lowered.programs.variables[premise.lowered.firstVariables[leaf] + id].name +
              " from step to step, and without that the guarantees do not ";
-  if (premise.cast.missesJoin)
+  if (premise.lowered.hasConditionalJoin)
     return "the proof cannot follow a join on only some paths of a step, and without that the guarantees do not ";
   return "the guarantees are too weak: they do not ";
 }
@@ -113,7 +115,7 @@ static std::string reasonFor(const Diagnosis &found, const Premise &premise, con
   const std::string weak = shortcomingOf(premise);
   bool isAlone = premise.parts.empty();
   switch (found.kind) {
-  case Diagnosis::Kind::Unseen:
+  case Diagnosis::Kind::UntrackedVariable:
     return weak + "say enough about " + found.name;
   case Diagnosis::Kind::Error:
     return isAlone ? who + " reaches ERROR, although no assumption is broken"
@@ -121,11 +123,11 @@ static std::string reasonFor(const Diagnosis &found, const Premise &premise, con
   case Diagnosis::Kind::Unlock:
     return (isAlone ? who : "a part without a contract") + " frees a mutex that it does not hold";
   case Diagnosis::Kind::Assumption:
-    if (found.gap && found.gap->mover.empty())
-      return found.relier + " starts while " + clauseNamed("assumption", found) + " is false";
-    if (found.gap && premise.fault->back().edge.move)
-      return found.gap->mover + " may deny " + found.relier + " " + clauseNamed("assumption", found);
-    return weak + "give " + found.relier + " " + clauseNamed("assumption", found);
+    if (found.unmetAssumption && found.unmetAssumption->mover.empty())
+      return found.assumingPart + " starts while " + clauseNamed("assumption", found) + " is false";
+    if (found.unmetAssumption && premise.fault->back().edge.move)
+      return found.unmetAssumption->mover + " may deny " + found.assumingPart + " " + clauseNamed("assumption", found);
+    return weak + "give " + found.assumingPart + " " + clauseNamed("assumption", found);
   case Diagnosis::Kind::Guarantee:
     return isAlone ? who + " breaks " + clauseNamed("guarantee", found)
                    : weak + "give " + premise.subject.system.name + " " + clauseNamed("guarantee", found);
@@ -136,7 +138,7 @@ static std::string reasonFor(const Diagnosis &found, const Premise &premise, con
 }
 
 /// Makes the verdict unknown if an `int` may have overflowed its cells, because the premise has omitted those steps.
-static void mindIntegers(RuleEvidence &evidence, const Premise &premise) {
+static void reportIntOverflow(RuleEvidence &evidence, const Premise &premise) {
   Context &context = premise.context;
   std::string name = context.cells.hasInts && !context.mayTruncateInts ? overflowIn(premise) : "";
   if (!context.mayTruncateInts && name.empty())
@@ -160,7 +162,7 @@ std::optional<RuleEvidence> evidenceOf(const Premise &premise) {
   addReliances(premise, report);
   if (!last.fault) {
     evidence.verdict = *last.verdict;
-    mindIntegers(evidence, premise);
+    reportIntOverflow(evidence, premise);
     return evidence;
   }
   ContractReport::Premise &entry = report.premises.back();
@@ -177,7 +179,7 @@ std::optional<RuleEvidence> evidenceOf(const Premise &premise) {
     evidence.verdict = Verdict::Violated;
     evidence.counterexample = std::move(found.run);
   } else {
-    report.gap = std::move(found.gap);
+    report.unmetAssumption = std::move(found.unmetAssumption);
     report.run = std::move(found.run);
   }
   return evidence;
@@ -188,7 +190,7 @@ std::string whyVacuous(const Premise &premise) {
   for (const Exploration::Node &node : make_second_range(premise.exploration.situations())) {
     starts |= !node.reached.isFalse();
     for (const Edge &edge : node.edges) {
-      if (edge.kind != Edge::Kind::Environment && node.reached.meets(edge.relation))
+      if (edge.kind != Edge::Kind::Environment && node.reached.intersects(edge.relation))
         return "";
       couldMove |= edge.move != nullptr;
     }

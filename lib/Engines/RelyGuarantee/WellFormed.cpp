@@ -26,7 +26,7 @@ static Bdd precedesNext(DataType type, ArrayRef<const Word *> scalars) {
   Bdd less;
   for (size_t size = type.scalarCount(), i = size; i-- > 0;)
     if (scalars[i])
-      less = scalars[i]->equals(*scalars[size + i]).choose(less, scalars[i]->isLess(*scalars[size + i]));
+      less = scalars[i]->equals(*scalars[size + i]).ifThenElse(less, scalars[i]->isLess(*scalars[size + i]));
   return less;
 }
 

@@ -18,7 +18,7 @@ Word::Word(std::vector<Bdd> given) : digits(std::move(given)) {
 }
 
 DynamicAPInt Word::least(Bdd within) const {
-  DynamicAPInt value(within.meets(isNegative()) ? -1 : 0);
+  DynamicAPInt value(within.intersects(isNegative()) ? -1 : 0);
   if (value < 0)
     within &= isNegative();
   for (size_t i = width() - 1; i-- > 0;) {
@@ -40,8 +40,8 @@ Bdd Word::equals(const Word &other) const {
 Bdd Word::isLess(const Word &other) const {
   Bdd less;
   for (size_t i = 0; i + 1 < std::max(width(), other.width()); ++i)
-    less = (*this)[i].iff(other[i]).choose(less, other[i]);
-  return isNegative().iff(other.isNegative()).choose(less, isNegative());
+    less = (*this)[i].iff(other[i]).ifThenElse(less, other[i]);
+  return isNegative().iff(other.isNegative()).ifThenElse(less, isNegative());
 }
 
 Word Word::bitwise(const Word &other, function_ref<Bdd(const Bdd &, const Bdd &)> combine) const {
@@ -52,7 +52,7 @@ Word Word::bitwise(const Word &other, function_ref<Bdd(const Bdd &, const Bdd &)
 }
 
 Word Word::selectIf(const Bdd &condition, const Word &otherwise) const {
-  return bitwise(otherwise, [&](const Bdd &a, const Bdd &b) { return condition.choose(a, b); });
+  return bitwise(otherwise, [&](const Bdd &a, const Bdd &b) { return condition.ifThenElse(a, b); });
 }
 
 Word Word::operator~() const {
@@ -78,7 +78,7 @@ Word Word::plus(const Word &other, Bdd carry) const {
   for (size_t i = 0; i < sum.size(); ++i) {
     Bdd differ = (*this)[i] ^ other[i];
     sum[i] = differ ^ carry;
-    carry = differ.choose(carry, other[i]);
+    carry = differ.ifThenElse(carry, other[i]);
   }
   return Word(std::move(sum));
 }

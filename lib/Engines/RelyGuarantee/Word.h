@@ -62,12 +62,12 @@ private:
 
 /// The symbolic value of a term. An array is sparse, so the unused slots of a list cost nothing.
 struct Words {
-  Word rest; ///< The value of a scalar, or of each element that is not listed.
-  std::map<int64_t, Word> listed = {};
+  Word defaultValue; ///< The value of a scalar, or of each element that is not listed.
+  std::map<int64_t, Word> listedElements = {};
 
   const Word &operator[](int64_t position) const {
-    auto found = listed.find(position);
-    return found == listed.end() ? rest : found->second;
+    auto found = listedElements.find(position);
+    return found == listedElements.end() ? defaultValue : found->second;
   }
   const Word &front() const { return (*this)[0]; }
 };

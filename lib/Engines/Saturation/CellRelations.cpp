@@ -38,8 +38,8 @@ void CellRelations::noteValue(uint32_t level, uint32_t value) {
     return;
   at.isNoted[value] = true;
   ++notedCount;
-  const Integer &number = at.noted.emplace_back(at.constants[value])->constant().numerator;
-  if (at.isWide && (at.noted.size() > MaxWideValues || number < INT32_MIN || number > INT32_MAX)) {
+  const Integer &number = at.notedConstants.emplace_back(at.constants[value])->constant().numerator;
+  if (at.isWide && (at.notedConstants.size() > MaxWideValues || number < INT32_MIN || number > INT32_MAX)) {
     hasOverflowed = true;
     meter.stop(Budget::Limit::States);
   }
@@ -103,7 +103,7 @@ static void replaceSummands(SmallVectorImpl<Term> &summands, Term sum, Term cons
 
 /// Substitutes `constant` for the subterm `part` in the guard and the required terms. Returns false if the guard
 /// becomes false.
-bool CellRelations::assume(Term part, Term constant, Term &guard, RequiredTerms &needs) {
+bool CellRelations::assume(Term part, Term constant, Term &guard, RequiredTerms &requiredTerms) {
   uint32_t level = topOf(part);
   factsOf(part) = {level, ++epoch, constant};
   auto isDone = [&](Term term) { return topOf(term) < level || factsOf(term).epoch == epoch; };
@@ -120,11 +120,11 @@ bool CellRelations::assume(Term part, Term constant, Term &guard, RequiredTerms 
     });
     root = resultOf(root);
   };
-  meter.spend(60 + 30 * needs.size());
+  meter.spend(60 + 30 * requiredTerms.size());
   replace(guard);
   if (guard == falsity)
     return false;
-  for (RequiredTerm &need : needs)
+  for (RequiredTerm &need : requiredTerms)
     replace(need.term);
   return true;
 }
@@ -147,33 +147,33 @@ Term CellRelations::pivotOf(Term term) {
 // Relations
 //===----------------------------------------------------------------------===//
 
-CellRelations::Residue CellRelations::intern(Term guard, RequiredTerms needs) {
-  erase_if(needs, [&](const RequiredTerm &need) {
+CellRelations::Residue CellRelations::intern(Term guard, RequiredTerms requiredTerms) {
+  erase_if(requiredTerms, [&](const RequiredTerm &need) {
     return need.isWrite ? need.term == levels[need.level].name : need.level == 0 || isConstant(need.term);
   });
-  meter.spend(150 + 40 * needs.size());
-  if (guard == falsity || (guard == truth && needs.empty()))
+  meter.spend(150 + 40 * requiredTerms.size());
+  if (guard == falsity || (guard == truth && requiredTerms.empty()))
     return guard == truth ? Same : Never;
-  if (auto known = residueNumbers.find({guard, needs}); known != residueNumbers.end())
+  if (auto known = residueNumbers.find({guard, requiredTerms}); known != residueNumbers.end())
     return known->second;
-  Parts &parts = residues.emplace_back(Parts{guard, ArrayRef(needs).copy(memory), topOf(guard)});
-  for (const RequiredTerm &need : needs)
+  Parts &parts = residues.emplace_back(Parts{guard, ArrayRef(requiredTerms).copy(memory), topOf(guard)});
+  for (const RequiredTerm &need : requiredTerms)
     parts.top = std::max({parts.top, need.level, topOf(need.term)});
   meter.spend(300);
-  return residueNumbers[{guard, parts.needs}] = residues.size() - 1;
+  return residueNumbers[{guard, parts.requiredTerms}] = residues.size() - 1;
 }
 
 CellRelations::Residue CellRelations::residueOf(const Command &command, bool writes) {
-  RequiredTerms needs;
-  for (auto [element, index] : command.lookups)
-    needs.push_back({topOf(element), false, index});
+  RequiredTerms requiredTerms;
+  for (auto [element, index] : command.indexedReads)
+    requiredTerms.push_back({topOf(element), false, index});
   if (writes) {
     for (auto [number, level] : positionsOf(command, levelOf, meter))
-      needs.push_back({level, false, number});
+      requiredTerms.push_back({level, false, number});
     for (auto [cell, value] : command.writes)
-      needs.push_back({levelOf[cell], true, value});
+      requiredTerms.push_back({levelOf[cell], true, value});
   }
-  return intern(command.guard, std::move(needs));
+  return intern(command.guard, std::move(requiredTerms));
 }
 
 RelationId CellRelations::unite(std::vector<Residue> members) {
@@ -224,7 +224,7 @@ void CellRelations::expand(RelationId id, Rows &rows) {
     return invert(whole.forward, rows);
 
   rows.skip = whole.lower;
-  rows.learn = [this, id](uint32_t value) { return movesOf(id, value); };
+  rows.computeMoves = [this, id](uint32_t value) { return movesOf(id, value); };
   for (Residue member : whole.members) {
     Term guard = residues[member].guard, wanted = nullptr;
     for (Term test : guard->op() == TermOp::And ? guard->operands() : ArrayRef(guard))
@@ -238,14 +238,15 @@ void CellRelations::expand(RelationId id, Rows &rows) {
 
 /// Adds the moves of one residue, after the level's current value has been substituted. Guesses the lower-level values
 /// that this level's writes and indices need.
-void CellRelations::addMoves(Term guard, RequiredTerms needs, PendingMoves &lesson) {
+void CellRelations::addMoves(Term guard, RequiredTerms requiredTerms, PendingMoves &lesson) {
   uint32_t level = top(lesson.relation), to = lesson.value;
-  auto *open = find_if(needs, [&](const RequiredTerm &need) { return need.level == level && !isConstant(need.term); });
-  if (open == needs.end()) {
-    for (const RequiredTerm &need : needs)
+  auto *open =
+      find_if(requiredTerms, [&](const RequiredTerm &need) { return need.level == level && !isConstant(need.term); });
+  if (open == requiredTerms.end()) {
+    for (const RequiredTerm &need : requiredTerms)
       to = need.level == level && need.isWrite ? numberOf(level, need.term) : to;
-    erase_if(needs, [&](const RequiredTerm &need) { return need.level == level; });
-    lesson.moves.push_back({lesson.value, to, intern(guard, std::move(needs))});
+    erase_if(requiredTerms, [&](const RequiredTerm &need) { return need.level == level; });
+    lesson.moves.push_back({lesson.value, to, intern(guard, std::move(requiredTerms))});
     return;
   }
   Term pivot = pivotOf(open->term), truths[] = {falsity, truth};
@@ -255,12 +256,12 @@ void CellRelations::addMoves(Term guard, RequiredTerms needs, PendingMoves &less
     sums = valuesOfCount(pivot, terms, meter);
     guesses = sums;
   } else if (pivot->sort().kind != SortKind::Bool) {
-    guesses = levels[topOf(pivot)].noted;
+    guesses = levels[topOf(pivot)].notedConstants;
     levels[topOf(pivot)].dependentMoves.emplace_back(lesson.relation, lesson.value);
   }
   for (Term guess : guesses) {
     Term narrower = guard;
-    RequiredTerms left = needs;
+    RequiredTerms left = requiredTerms;
     if (!meter.spend(400) || !assume(pivot, guess, narrower, left))
       continue;
     narrower = terms.andOf({narrower, terms.equal(pivot, guess)});
@@ -279,9 +280,9 @@ ArrayRef<Move> CellRelations::movesOf(RelationId id, uint32_t value) {
   for (Term wanted : {Term(), level.constants[value]})
     for (Residue member : whole.byValue.lookup(wanted)) {
       Term guard = residues[member].guard;
-      RequiredTerms needs(residues[member].needs);
-      if (!meter.isStopped() && assume(level.name, level.constants[value], guard, needs))
-        addMoves(guard, std::move(needs), lesson);
+      RequiredTerms requiredTerms(residues[member].requiredTerms);
+      if (!meter.isStopped() && assume(level.name, level.constants[value], guard, requiredTerms))
+        addMoves(guard, std::move(requiredTerms), lesson);
     }
   if (meter.isStopped())
     return {};

@@ -62,7 +62,7 @@ private:
   using RequiredTerms = llvm::SmallVector<RequiredTerm, 4>;
   struct Parts {
     Term guard = nullptr;
-    llvm::ArrayRef<RequiredTerm> needs = {};
+    llvm::ArrayRef<RequiredTerm> requiredTerms = {};
     uint32_t top = 0;
   };
   /// A union of residues with the same top level, and the relation of the lower ones.
@@ -79,7 +79,7 @@ private:
   struct Level {
     Term name = nullptr;
     bool isWide = false;
-    std::vector<Term> constants, noted;
+    std::vector<Term> constants, notedConstants;
     std::vector<bool> isNoted;
     llvm::DenseMap<Term, uint32_t> numbers;
     /// The (relation, source value) pairs whose moves guessed this level's value. A new value invalidates those moves.
@@ -99,13 +99,13 @@ private:
 
   TermFacts &factsOf(Term term);
   uint32_t topOf(Term term);
-  bool assume(Term part, Term constant, Term &guard, RequiredTerms &needs);
+  bool assume(Term part, Term constant, Term &guard, RequiredTerms &requiredTerms);
   Term pivotOf(Term term);
-  Residue intern(Term guard, RequiredTerms needs);
+  Residue intern(Term guard, RequiredTerms requiredTerms);
   void expand(RelationId id, Rows &rows) override;
   void invert(RelationId forward, Rows &rows);
   llvm::ArrayRef<Move> movesOf(RelationId id, uint32_t value);
-  void addMoves(Term guard, RequiredTerms needs, PendingMoves &lesson);
+  void addMoves(Term guard, RequiredTerms requiredTerms, PendingMoves &lesson);
 
   TermContext &terms;
   Term truth, falsity;

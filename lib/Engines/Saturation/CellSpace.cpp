@@ -20,11 +20,11 @@ namespace {
 /// The symbolic state space of a system of guarded commands, with a diagram level for each cell.
 class CellSpace final : public Saturator {
 public:
-  CellSpace(CommandSystem &system, Order given, bool &hasOverflowed, Meter &meter, size_t firstCollection);
+  CellSpace(CommandSystem &system, Order given, bool &hasOverflowed, Meter &meter, size_t firstCollectionBytes);
 
   Node reachAll() override;
   /// Returns the states of a set that violate the property, or have a step to ERROR.
-  Node failingAmong(Node set) { return forest.subtract(set, lacking(height(), set, relations.unite(failures))); }
+  Node failingAmong(Node set) { return forest.subtract(set, withoutStepIn(height(), set, relations.unite(failures))); }
   Node deadAmong(Node set);
   /// Returns a run to one of these reachable states, or nullopt if the meter stops.
   std::optional<ProgramRun> runTo(Node targets, bool fails);
@@ -43,8 +43,8 @@ private:
 
 } // namespace
 
-CellSpace::CellSpace(CommandSystem &system, Order given, bool &hasOverflowed, Meter &meter, size_t firstCollection)
-    : Saturator(std::move(given), relations, meter, firstCollection), system(system),
+CellSpace::CellSpace(CommandSystem &system, Order given, bool &hasOverflowed, Meter &meter, size_t firstCollectionBytes)
+    : Saturator(std::move(given), relations, meter, firstCollectionBytes), system(system),
       relations(system, levelOf, hasOverflowed, meter), failures{relations.residueOf({system.violation}, false)} {
   std::vector<std::vector<CellRelations::Residue>> moving(frames.size()), failing(frames.size());
   for (const Command &command : system.commands) {
@@ -94,7 +94,7 @@ Node CellSpace::deadAmong(Node set) {
   std::vector<CellRelations::Residue> excuses{relations.residueOf({system.rest}, false)};
   for (const Command &command : system.commands)
     excuses.push_back(relations.residueOf(command, false));
-  return lacking(height(), set, relations.unite(std::move(excuses)));
+  return withoutStepIn(height(), set, relations.unite(std::move(excuses)));
 }
 
 bool CellSpace::leadToAll(Node reachable, const BitVector &usable, ArrayRef<std::vector<Command>> targets) {
@@ -112,7 +112,7 @@ bool CellSpace::leadToAll(Node reachable, const BitVector &usable, ArrayRef<std:
     std::vector<CellRelations::Residue> residues;
     for (const Command &condition : conditions)
       residues.push_back(relations.residueOf(condition, false));
-    Node there = forest.subtract(reachable, lacking(height(), reachable, relations.unite(std::move(residues))));
+    Node there = forest.subtract(reachable, withoutStepIn(height(), reachable, relations.unite(std::move(residues))));
     return there != Empty && closure(there, reachable) == reachable && !meter.isStopped();
   });
 }
@@ -210,7 +210,7 @@ static ReachableIn<CellSpace> exploreCells(CommandSystem &system, bool stopsAtEr
     }
     if (meter.isStopped() || !made.insert(order).second)
       return nullptr;
-    return std::make_unique<CellSpace>(system, std::move(order), hasOverflowed, meter, options.firstCollection);
+    return std::make_unique<CellSpace>(system, std::move(order), hasOverflowed, meter, options.firstCollectionBytes);
   };
   return explore<CellSpace>(make, stopsAtError, options, meter);
 }
@@ -231,9 +231,9 @@ CommandSearch saturateCommands(CommandSystem &system, bool wantsDeadlock, Meter 
   auto [space, states] = exploreCells(system, !wantsDeadlock, search.hasOverflowed, options, meter);
   Node faults = !space ? Empty : wantsDeadlock ? space->deadAmong(states) : space->failingAmong(states);
   if (faults != Empty && !meter.isStopped()) {
-    meter.news = "a fault is reachable, but the long trace there is not complete";
+    meter.progressText = "a fault is reachable, but the long trace there is not complete";
     search.run = space->runTo(faults, !wantsDeadlock);
-    meter.news = search.run ? nullptr : meter.news;
+    meter.progressText = search.run ? nullptr : meter.progressText;
   } else if (!meter.isStopped()) {
     search.reachesError = wantsDeadlock && space->failingAmong(states) != Empty;
     if (options.evidence)

@@ -29,7 +29,7 @@ public:
 
 private:
   APInt below(uint32_t level, Node node, RelationId relation);
-  void findWays();
+  void countPathsToNodes();
   bool spend(size_t operations) { return space.meter.spend(operations * (width <= 64 ? 20 : 45 + width / 32)); }
 
   Saturator &space;
@@ -47,7 +47,7 @@ static double stepBitsOf(const StateSpace &space) {
   double choices = 0;
   for (const Event &event : space.encoding->events) {
     double bits = 0;
-    for (const Part &part : event.moves.value_or(Conjunction())) {
+    for (const VariableEffect &part : event.moves.value_or(Conjunction())) {
       size_t most = 1;
       for (size_t i = 0; i + most < part.effect->size(); ++i)
         while (i + most < part.effect->size() && (*part.effect)[i + most].first == (*part.effect)[i].first)
@@ -90,7 +90,7 @@ APInt Counter::below(uint32_t level, Node node, RelationId relation) {
   return known[{node, relation}] = sum;
 }
 
-void Counter::findWays() {
+void Counter::countPathsToNodes() {
   layers = space.forest.layers(set);
   ways = {{set, APInt(width, 1)}};
   for (const std::vector<Node> &layer : reverse(layers))
@@ -108,7 +108,7 @@ APInt Counter::pairs(ArrayRef<RelationId> relations) {
   if (set == Empty)
     return sum;
   if (layers.empty())
-    findWays();
+    countPathsToNodes();
   for (RelationId relation : relations) {
     uint32_t level = space.table.top(relation);
     for (Node node : relation == Never || space.meter.isStopped() ? ArrayRef<Node>() : ArrayRef(layers[level]))
@@ -188,10 +188,11 @@ Expected<CompositionSize> countComposition(const Network &network, const Budget 
   if (Reachable reachable = explore(network, /*stopsAtError=*/false, options, meter); reachable.space) {
     StateSpace &space = *reachable.space;
     Node dead = space.withoutSteps(reachable.states, [](const Event &) { return true; });
-    if (space.forest.size(space.without(dead, space.encoding->unfinished)) > 1 && !meter.isStopped())
+    if (space.forest.size(space.withoutConditions(dead, space.encoding->unfinishedConditions)) > 1 &&
+        !meter.isStopped())
       return createStringError("it can end in several ways, which only composing it makes one");
-    size.deadlocks =
-        countStates(space, space.forest.subtract(dead, space.without(dead, space.encoding->deadlockConditions)));
+    size.deadlocks = countStates(
+        space, space.forest.subtract(dead, space.withoutConditions(dead, space.encoding->deadlockConditions)));
     Counter counter(space, reachable.states);
     size.states = counter.states();
     std::tie(size.transitions, size.errorTransitions) =

@@ -56,14 +56,14 @@ std::vector<Variable> separateVariables(const Network &network) {
 }
 
 /// The transitions of one variable in one event.
-struct Encoding::Share {
+struct Encoding::VariableSteps {
   uint32_t variable;
   Effect moves = {}, enabled = {}, failing = {};
 };
 
 Encoding::Encoding(const Network &network, const PossibleBehavior &possible, std::vector<Variable> given, Meter &meter)
-    : network(network), variables(std::move(given)), places(network.components.size()) {
-  MapVector<LabelId, std::pair<Event, std::vector<Share>>> rules;
+    : network(network), variables(std::move(given)), componentPositions(network.components.size()) {
+  MapVector<LabelId, std::pair<Event, std::vector<VariableSteps>>> rules;
   for (auto [number, component] : enumerate(network.components))
     for (LabelId rule : component.lts->alphabet().labels())
       if (meter.spend(60) && possible.rules.contains(rule))
@@ -73,15 +73,15 @@ Encoding::Encoding(const Network &network, const PossibleBehavior &possible, std
     const Variable &variable = variables[v];
     const Lts &lts = *variable.lts;
     for (auto [member, component] : enumerate(variable.components))
-      places[component] = {v, member};
-    std::vector<Share> shares(lts.alphabet().size() + 1, Share{v});
+      componentPositions[component] = {v, member};
+    std::vector<VariableSteps> shares(lts.alphabet().size() + 1, VariableSteps{v});
     values.emplace_back();
     for (uint32_t value = 0; value < lts.stateCount() && meter.spend(20 + 60 * lts.successors(value).size()); ++value) {
       if (variable.tuples.empty() && !possible.states[variable.components.front()][value])
         continue;
       values.back().push_back(value);
       for (const Transition &t : lts.successors(value)) {
-        Share &share = shares[t.action];
+        VariableSteps &share = shares[t.action];
         if (share.enabled.empty() || share.enabled.back().first != value)
           share.enabled.emplace_back(value, value);
         if (t.target == ErrorState)
@@ -116,24 +116,24 @@ void Encoding::addPart(Conjunction &conjunction, uint32_t variable, Effect effec
   conjunction.push_back({variable, &known->first, known->second});
 }
 
-void Encoding::addEvent(Event event, ArrayRef<Share> shares) {
-  if (any_of(shares, [](const Share &share) { return share.enabled.empty(); }))
+void Encoding::addEvent(Event event, ArrayRef<VariableSteps> shares) {
+  if (any_of(shares, [](const VariableSteps &share) { return share.enabled.empty(); }))
     return;
   event.isLow = network.isLow(event.rule);
-  if (none_of(shares, [](const Share &share) { return share.moves.empty(); }))
+  if (none_of(shares, [](const VariableSteps &share) { return share.moves.empty(); }))
     event.moves.emplace();
-  for (const Share &share : shares) {
+  for (const VariableSteps &share : shares) {
     addPart(event.enabled, share.variable, share.enabled);
     if (event.moves) {
       addPart(*event.moves, share.variable, share.moves);
       event.changesState |= !isCondition(share.moves);
     }
   }
-  for (const Share &share : shares) {
+  for (const VariableSteps &share : shares) {
     if (share.failing.empty())
       continue;
     Conjunction &failure = event.failures.emplace_back(event.enabled);
-    erase_if(failure, [&](const Part &part) { return part.variable == share.variable; });
+    erase_if(failure, [&](const VariableEffect &part) { return part.variable == share.variable; });
     addPart(failure, share.variable, share.failing);
   }
   events.push_back(std::move(event));
@@ -145,12 +145,12 @@ void Encoding::addRestRule(Meter &meter) {
   auto addMissing = [&](std::vector<Conjunction> &conditions, ArrayRef<std::pair<uint32_t, unsigned>> members) {
     std::map<uint32_t, Effect> allowed;
     for (const auto &member : members) {
-      uint32_t component = member.first, v = places[component].first;
+      uint32_t component = member.first, v = componentPositions[component].first;
       auto [effect, isNew] = allowed.try_emplace(v);
       for (uint32_t value : isNew ? ArrayRef(values[v]) : ArrayRef<uint32_t>())
         effect->second.emplace_back(value, value);
       erase_if(effect->second, [&](auto move) {
-        StateId state = variables[v].stateOf(places[component].second, move.first);
+        StateId state = variables[v].stateOf(componentPositions[component].second, move.first);
         return rule.standing(component, *network.components[component].lts, state) & member.second;
       });
       meter.spend(300 + 20 * values[v].size());
@@ -160,17 +160,17 @@ void Encoding::addRestRule(Meter &meter) {
       addPart(conditions.back(), v, std::move(effect));
   };
   if (!rule.isPossible()) {
-    deadlockConditions = unfinished = {Conjunction()};
+    deadlockConditions = unfinishedConditions = {Conjunction()};
     return;
   }
-  for (uint32_t component = 0; component < places.size(); ++component)
+  for (uint32_t component = 0; component < componentPositions.size(); ++component)
     addMissing(deadlockConditions, {{component, rule.allowed(component)}});
   for (const RestRule::Cover &cover : rule.covers())
     addMissing(deadlockConditions, std::vector<std::pair<uint32_t, unsigned>>(cover.begin(), cover.end()));
-  unfinished = rule.canEnd() ? deadlockConditions : std::vector{Conjunction()};
-  for (uint32_t component = 0; component < places.size(); ++component)
+  unfinishedConditions = rule.canEnd() ? deadlockConditions : std::vector{Conjunction()};
+  for (uint32_t component = 0; component < componentPositions.size(); ++component)
     if (rule.allowed(component) & RestRule::AtEnd)
-      addMissing(unfinished, {{component, RestRule::AtEnd}});
+      addMissing(unfinishedConditions, {{component, RestRule::AtEnd}});
 }
 
 } // namespace tenon::diagram

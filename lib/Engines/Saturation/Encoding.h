@@ -24,14 +24,14 @@ struct Variable {
 /// Sorted pairs of a value before and a value after. An effect that changes no value is a condition.
 using Effect = std::vector<std::pair<uint32_t, uint32_t>>;
 
-struct Part {
+struct VariableEffect {
   uint32_t variable;
   const Effect *effect;
   uint32_t number; ///< Equal effects have equal numbers.
 };
 
 /// Parts that happen simultaneously, while all other variables stay unchanged.
-using Conjunction = llvm::SmallVector<Part, 2>;
+using Conjunction = llvm::SmallVector<VariableEffect, 2>;
 
 /// A synchronization rule, or the silent steps of one component.
 struct Event {
@@ -74,13 +74,13 @@ public:
   /// A state without steps is a deadlock if one of these conditions holds.
   std::vector<Conjunction> deadlockConditions;
   /// A state is the END of the whole network if none of these conditions holds.
-  std::vector<Conjunction> unfinished;
+  std::vector<Conjunction> unfinishedConditions;
   /// For each component, its variable and its index within that variable.
-  std::vector<std::pair<uint32_t, uint32_t>> places;
+  std::vector<std::pair<uint32_t, uint32_t>> componentPositions;
 
 private:
-  struct Share;
-  void addEvent(Event event, llvm::ArrayRef<Share> shares);
+  struct VariableSteps;
+  void addEvent(Event event, llvm::ArrayRef<VariableSteps> shares);
   void addPart(Conjunction &conjunction, uint32_t variable, Effect effect);
   void addRestRule(Meter &meter);
 

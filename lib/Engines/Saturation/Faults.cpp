@@ -15,10 +15,10 @@ static std::optional<SafetySearch::Finding> errorAmong(const Reachable &reachabl
   Node failing = space.forest.subtract(reachable.states, space.withoutFailures(reachable.states));
   if (failing == Empty || space.meter.isStopped())
     return std::nullopt;
-  Point last = space.pick(failing);
-  space.meter.news = "ERROR is reachable, but the long trace there is not complete";
+  Point last = space.pickState(failing);
+  space.meter.progressText = "ERROR is reachable, but the long trace there is not complete";
   SafetySearch::Finding finding{{space.path(space.initial(), last)}, {}};
-  space.meter.news = space.meter.isStopped() ? space.meter.news : nullptr;
+  space.meter.progressText = space.meter.isStopped() ? space.meter.progressText : nullptr;
   const Step &step = finding.trace.steps.emplace_back(space.failingStep(last));
   finding.culprit = step.movers[find(step.targets, ErrorState) - step.targets.begin()];
   return space.meter.isStopped() ? std::nullopt : std::optional(std::move(finding));
@@ -27,12 +27,12 @@ static std::optional<SafetySearch::Finding> errorAmong(const Reachable &reachabl
 static std::optional<SafetySearch::Finding> deadlockAmong(const Reachable &reachable) {
   StateSpace &space = *reachable.space;
   Node dead = space.withoutSteps(reachable.states, [](const Event &) { return true; });
-  dead = space.forest.subtract(dead, space.without(dead, space.encoding->deadlockConditions));
+  dead = space.forest.subtract(dead, space.withoutConditions(dead, space.encoding->deadlockConditions));
   if (dead == Empty || space.meter.isStopped())
     return std::nullopt;
-  space.meter.news = "a deadlock is reachable, but the long trace there is not complete";
-  SafetySearch::Finding finding{{space.path(space.initial(), space.pick(dead))}, {}};
-  space.meter.news = space.meter.isStopped() ? space.meter.news : nullptr;
+  space.meter.progressText = "a deadlock is reachable, but the long trace there is not complete";
+  SafetySearch::Finding finding{{space.path(space.initial(), space.pickState(dead))}, {}};
+  space.meter.progressText = space.meter.isStopped() ? space.meter.progressText : nullptr;
   return space.meter.isStopped() ? std::nullopt : std::optional(std::move(finding));
 }
 

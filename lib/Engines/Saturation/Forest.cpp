@@ -16,14 +16,16 @@ namespace tenon::diagram {
 
 static constexpr size_t FirstSlots = 1024;
 
-Forest::Forest(Meter &meter, size_t firstCollection)
-    : meter(meter), records(2), sizes{0, 1}, recent(FirstSlots), stored(FirstSlots), nextCollection(firstCollection) {
-  fillUnique(FirstSlots);
+Forest::Forest(Meter &meter, size_t firstCollectionBytes)
+    : meter(meter), records(2), sizes{0, 1}, lossyCache(FirstSlots), imageCache(FirstSlots),
+      nextCollection(firstCollectionBytes) {
+  rehashUniqueTable(FirstSlots);
 }
 
 size_t Forest::bytes() const {
-  return edgeCount * sizeof(Edge) + records.size() * (sizeof(Record) + sizeof(double)) + unique.size() * sizeof(Slot) +
-         recent.size() * sizeof(CacheEntry) + stored.size() * sizeof(ImageEntry);
+  return edgeCount * sizeof(Edge) + records.size() * (sizeof(Record) + sizeof(double)) +
+         uniqueTable.size() * sizeof(Slot) + lossyCache.size() * sizeof(CacheEntry) +
+         imageCache.size() * sizeof(ImageEntry);
 }
 
 bool Forest::mayGrow(size_t more) {
@@ -41,21 +43,21 @@ bool Forest::mayGrow(size_t more) {
 // Nodes
 //===----------------------------------------------------------------------===//
 
-void Forest::fillUnique(size_t slots) {
-  if (!mayGrow(slots * sizeof(Slot)) && !unique.empty())
+void Forest::rehashUniqueTable(size_t slots) {
+  if (!mayGrow(slots * sizeof(Slot)) && !uniqueTable.empty())
     return;
-  unique.assign(slots, {});
+  uniqueTable.assign(slots, {});
   for (Node node = Unit + 1; node < records.size(); ++node) {
     if (records[node].size == 0)
       continue;
     size_t at = records[node].hash & (slots - 1);
-    while (unique[at].node != Empty)
+    while (uniqueTable[at].node != Empty)
       at = (at + 1) & (slots - 1);
-    unique[at] = {records[node].hash, node};
+    uniqueTable[at] = {records[node].hash, node};
   }
 }
 
-const Edge *Forest::place(ArrayRef<Edge> wanted) {
+const Edge *Forest::allocateEdges(ArrayRef<Edge> wanted) {
   if (arena.empty() || arena.back().size() + wanted.size() > arena.back().capacity())
     arena.emplace_back().reserve(
         std::max(wanted.size(), std::min(edgeCount + FirstSlots, 2 * LargePage / sizeof(Edge))));
@@ -68,39 +70,40 @@ Node Forest::intern(ArrayRef<Edge> wanted) {
   for (Edge edge : wanted)
     mixed = (std::rotl(mixed, 29) ^ std::bit_cast<uint64_t>(edge)) * 0x9E3779B97F4A7C15;
   uint32_t hash = mix(mixed, 0);
-  size_t mask = unique.size() - 1, at = hash & mask;
+  size_t mask = uniqueTable.size() - 1, at = hash & mask;
   spend(2);
-  for (; unique[at].node != Empty; at = (at + 1) & mask)
-    if (unique[at].hash == hash && edges(unique[at].node) == wanted)
-      return unique[at].node;
+  for (; uniqueTable[at].node != Empty; at = (at + 1) & mask)
+    if (uniqueTable[at].hash == hash && edges(uniqueTable[at].node) == wanted)
+      return uniqueTable[at].node;
 
-  if (unused.empty()) {
+  if (freeNodes.empty()) {
     if (records.size() == records.capacity() && !mayGrow(records.size() * (sizeof(Record) + sizeof(double))))
       return Empty;
-    unused.push_back(static_cast<Node>(records.size()));
+    freeNodes.push_back(static_cast<Node>(records.size()));
     records.emplace_back();
     sizes.emplace_back();
   }
-  Node node = unused.back();
-  unused.pop_back();
+  Node node = freeNodes.back();
+  freeNodes.pop_back();
   double total = 0;
   for (Edge edge : wanted)
     total += sizes[edge.child];
-  records[node] = {place(wanted), static_cast<uint32_t>(wanted.size()), hash};
+  records[node] = {allocateEdges(wanted), static_cast<uint32_t>(wanted.size()), hash};
   sizes[node] = std::min(total, std::numeric_limits<double>::max());
-  greatest = std::max(greatest, sizes[node]);
-  unique[at] = {hash, node};
+  greatestSetSize = std::max(greatestSetSize, sizes[node]);
+  uniqueTable[at] = {hash, node};
   meter.spend(20 + 6 * wanted.size());
   if (!meter.budget.allowsStates(nodeCount()))
     meter.stop(Budget::Limit::Memory);
-  if (2 * nodeCount() > unique.size())
-    fillUnique(2 * unique.size());
+  if (2 * nodeCount() > uniqueTable.size())
+    rehashUniqueTable(2 * uniqueTable.size());
   return node;
 }
 
 Node Forest::finish(size_t start) {
-  Node node = start == pending.size() || meter.isStopped() ? Empty : intern(ArrayRef(pending).drop_front(start));
-  pending.resize(start);
+  Node node =
+      start == pendingEdges.size() || meter.isStopped() ? Empty : intern(ArrayRef(pendingEdges).drop_front(start));
+  pendingEdges.resize(start);
   return node;
 }
 
@@ -162,21 +165,21 @@ Node Forest::merge(Node a, Node b) {
   const Edge *l = left.begin(), *r = right.begin();
   while (l != left.end() && r != right.end()) {
     if (l->value != r->value) {
-      pending.push_back(l->value < r->value ? *l++ : *r++);
+      pendingEdges.push_back(l->value < r->value ? *l++ : *r++);
       continue;
     }
     push(l->value, unite(l->child, r->child));
     ++l, ++r;
   }
   for (const Edge &edge : l != left.end() ? ArrayRef(l, left.end()) : ArrayRef(r, right.end()))
-    pending.push_back(edge);
+    pendingEdges.push_back(edge);
   meter.spend(2 * accessCost + 3 * (left.size() + right.size()));
-  ArrayRef<Edge> both = ArrayRef(pending).drop_front(start);
+  ArrayRef<Edge> both = ArrayRef(pendingEdges).drop_front(start);
   Node same = both == left ? a : both == right ? b : Empty;
   if (same == Empty)
-    return remember(key, finish(start));
-  pending.resize(start);
-  return remember(key, same);
+    return storeRecent(key, finish(start));
+  pendingEdges.resize(start);
+  return storeRecent(key, same);
 }
 
 Node Forest::subtract(Node a, Node b) {
@@ -191,23 +194,23 @@ Node Forest::subtract(Node a, Node b) {
   for (Edge edge : edges(a))
     push(edge.value, subtract(edge.child, child(b, edge.value)));
   meter.spend(2 * accessCost + 8 * edges(a).size());
-  return remember(key, finish(start));
+  return storeRecent(key, finish(start));
 }
 
 //===----------------------------------------------------------------------===//
 // Caches
 //===----------------------------------------------------------------------===//
 
-Node Forest::remember(CacheEntry key, Node result) {
+Node Forest::storeRecent(CacheEntry key, Node result) {
   if (meter.isStopped())
     return Empty;
   key.result = result;
-  recent[key.hash() & (recent.size() - 1)] = key;
-  if (++recentCount > 2 * recent.size() && recent.size() < 4 * unique.size() &&
-      mayGrow(2 * recent.size() * sizeof(CacheEntry))) {
-    for (const CacheEntry &entry : std::exchange(recent, LargeTable<CacheEntry>(2 * recent.size())))
+  lossyCache[key.hash() & (lossyCache.size() - 1)] = key;
+  if (++recentCount > 2 * lossyCache.size() && lossyCache.size() < 4 * uniqueTable.size() &&
+      mayGrow(2 * lossyCache.size() * sizeof(CacheEntry))) {
+    for (const CacheEntry &entry : std::exchange(lossyCache, LargeTable<CacheEntry>(2 * lossyCache.size())))
       if (entry.node != Empty)
-        recent[entry.hash() & (recent.size() - 1)] = entry;
+        lossyCache[entry.hash() & (lossyCache.size() - 1)] = entry;
     recentCount = 0;
   }
   return result;
@@ -220,28 +223,28 @@ static void insertEntry(LargeTable<ImageEntry> &table, const ImageEntry &entry) 
   table[at] = entry;
 }
 
-bool Forest::lookUp(ImageEntry &key) const {
-  size_t mask = stored.size() - 1, at = key.hash() & mask;
-  while (stored[at].node != Empty && stored[at].key() != key.key())
+bool Forest::lookUpImage(ImageEntry &key) const {
+  size_t mask = imageCache.size() - 1, at = key.hash() & mask;
+  while (imageCache[at].node != Empty && imageCache[at].key() != key.key())
     at = (at + 1) & mask;
-  key.result = stored[at].result;
-  return stored[at].node != Empty;
+  key.result = imageCache[at].result;
+  return imageCache[at].node != Empty;
 }
 
-void Forest::fillStored(size_t slots) {
+void Forest::rehashImageCache(size_t slots) {
   if (mayGrow(slots * sizeof(ImageEntry)))
-    for (const ImageEntry &entry : std::exchange(stored, LargeTable<ImageEntry>(slots)))
+    for (const ImageEntry &entry : std::exchange(imageCache, LargeTable<ImageEntry>(slots)))
       if (entry.node != Empty)
-        insertEntry(stored, entry);
+        insertEntry(imageCache, entry);
 }
 
-Node Forest::store(ImageEntry key, Node result) {
+Node Forest::storeImage(ImageEntry key, Node result) {
   if (meter.isStopped())
     return Empty;
   key.result = result;
-  insertEntry(stored, key);
-  if (5 * ++storedCount > 3 * stored.size())
-    fillStored(2 * stored.size());
+  insertEntry(imageCache, key);
+  if (5 * ++storedCount > 3 * imageCache.size())
+    rehashImageCache(2 * imageCache.size());
   return result;
 }
 
@@ -258,7 +261,7 @@ void Forest::mark(Node root, std::vector<bool> &isAlive) const {
 }
 
 void Forest::collect(ArrayRef<Node> roots) {
-  if (!mayGrow(stored.size() * sizeof(ImageEntry) + edgeCount * sizeof(Edge)))
+  if (!mayGrow(imageCache.size() * sizeof(ImageEntry) + edgeCount * sizeof(Edge)))
     return;
   spend(nodeCount() + storedCount);
   std::vector<bool> isAlive(records.size());
@@ -269,30 +272,30 @@ void Forest::collect(ArrayRef<Node> roots) {
     return isAlive[entry.node] && isAlive[entry.base] && isAlive[entry.within];
   };
   // Keep the cached results for live nodes. They are likely to be needed again, and may have been very expensive.
-  for (const ImageEntry &entry : stored)
+  for (const ImageEntry &entry : imageCache)
     if (isAboutLiving(entry))
       mark(entry.result, isAlive);
   storedCount = 0;
-  for (const ImageEntry &entry : std::exchange(stored, LargeTable<ImageEntry>(stored.size())))
+  for (const ImageEntry &entry : std::exchange(imageCache, LargeTable<ImageEntry>(imageCache.size())))
     if (entry.node != Empty && isAboutLiving(entry) && isAlive[entry.result]) {
-      insertEntry(stored, entry);
+      insertEntry(imageCache, entry);
       ++storedCount;
     }
-  std::fill(recent.begin(), recent.end(), CacheEntry());
+  std::fill(lossyCache.begin(), lossyCache.end(), CacheEntry());
 
   std::vector<LargeTable<Edge>> old = std::exchange(arena, {});
-  unused.clear();
+  freeNodes.clear();
   edgeCount = 0;
   for (Node node = static_cast<Node>(records.size()) - 1; node > Unit; --node) {
     if (isAlive[node]) {
-      records[node].edges = place(edges(node));
+      records[node].edges = allocateEdges(edges(node));
     } else {
       records[node] = {};
-      unused.push_back(node);
+      freeNodes.push_back(node);
     }
   }
   old.clear();
-  fillUnique(unique.size());
+  rehashUniqueTable(uniqueTable.size());
   // Raise the threshold even if little survives, so that a search cannot keep losing the results that it needs next.
   nextCollection = std::max(nextCollection + nextCollection / 8, 3 * bytesInUse());
 }

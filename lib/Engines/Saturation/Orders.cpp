@@ -48,7 +48,7 @@ struct Clusters {
   void join(uint32_t a, uint32_t b, Meter &meter);
 
   const std::vector<std::map<uint32_t, double>> &pairs; ///< The weight between each pair of variables.
-  std::vector<std::map<uint32_t, double>> ties; ///< The weight between each pair of rows.
+  std::vector<std::map<uint32_t, double>> ties;         ///< The weight between each pair of rows.
   std::vector<Order> rows;
   std::vector<double> masses; ///< For each row, the total weight of all pairs with one of its variables.
   std::vector<uint32_t> rowOf, positions;
@@ -164,11 +164,11 @@ double OrderSearch::tops(const Order &order) const {
 //===----------------------------------------------------------------------===//
 
 Order OrderSearch::forced(Order order) const {
-  constexpr int Patience = 8, MostRounds = 200;
+  constexpr int Patience = 8, MaxIterations = 200;
   Order best = order;
   double least = spans(order);
   for (int round = 0, last = 0;
-       round < MostRounds && round - last < Patience && meter.spend(5 * pins + 50 * order.size()); ++round) {
+       round < MaxIterations && round - last < Patience && meter.spend(5 * pins + 50 * order.size()); ++round) {
     std::vector<uint32_t> positions = positionsOf(order);
     std::vector<double> pull(order.size()), weights(order.size());
     for (const Link &link : links) {
@@ -328,7 +328,7 @@ Order OrderSearch::sifted(Order order, double topWeight) const {
 Order orderOf(ArrayRef<EventVariables> all, size_t count, OrderRecipe recipe, Meter &meter) {
   std::vector<Link> links = linksOfEvents(all, meter);
   OrderSearch events(links, count, meter),
-      search(recipe.measure == OrderRecipe::Ties ? tiesOf(links, count, meter) : links, count, meter);
+      search(recipe.measure == OrderRecipe::PairAffinities ? tiesOf(links, count, meter) : links, count, meter);
   Order order(count);
   std::iota(order.begin(), order.end(), 0);
   auto turn = [&] {
@@ -353,7 +353,7 @@ Order orderOf(const Encoding &encoding, OrderRecipe recipe, Meter &meter) {
     if (!event.changesState)
       continue;
     auto &[touched, changed] = events.emplace_back();
-    for (const Part &part : *event.moves) {
+    for (const VariableEffect &part : *event.moves) {
       touched.push_back(part.variable);
       if (any_of(*part.effect, [](auto move) { return move.first != move.second; }))
         changed.push_back(part.variable);

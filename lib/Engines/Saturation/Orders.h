@@ -27,7 +27,7 @@ struct OrderRecipe {
     Spans, ///< The sum of the spans of the events.
     Tops,  ///< Spans plus the sum of the events' top levels, which draws shared variables down.
     /// The distances of pairs, weighted by how exclusively they depend on each other. Shared variables count little.
-    Ties
+    PairAffinities
   } measure;
   /// True to reverse the order. By default, the end with more events is at the bottom.
   bool isReversed = false;

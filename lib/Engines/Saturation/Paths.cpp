@@ -15,14 +15,14 @@ using namespace llvm;
 namespace tenon::diagram {
 
 struct Saturator::History {
-  Point point; ///< The current state, which moves backward step by step.
+  Point point;                 ///< The current state, which moves backward step by step.
   std::vector<Change> changes; ///< The steps found so far, in reverse order.
   std::map<std::tuple<Node, RelationId, Node>, std::vector<Firing>> logs = {};
 };
 
 /// Traces `history.point`, a state that the request adds to its base, back to a state of the request's node. Records
 /// the steps of saturation in the history, and returns the change made by the request's own relation.
-Saturator::Change Saturator::undo(uint32_t level, const Request &request, History &history) {
+Saturator::Change Saturator::traceBack(uint32_t level, const Request &request, History &history) {
   if (level == 0 || request.relation == Same)
     return {};
   auto [known, isNew] = history.logs.try_emplace({request.node, request.relation, request.base});
@@ -33,7 +33,7 @@ Saturator::Change Saturator::undo(uint32_t level, const Request &request, Histor
     build(level, request);
     frames[level].log = nullptr;
     for (const Firing &firing : log)
-      kept.insert(kept.end(), {firing.source, firing.before, firing.after});
+      gcRoots.insert(gcRoots.end(), {firing.source, firing.before, firing.after});
     stable_sort(log, [](const Firing &a, const Firing &b) { return a.move.to < b.move.to; });
   }
   uint32_t &value = history.point[level - 1];
@@ -45,10 +45,10 @@ Saturator::Change Saturator::undo(uint32_t level, const Request &request, Histor
     const Firing *firing = partition_point(own.drop_back(), [&](const Firing &other) {
       return !forest.contains(other.after, ArrayRef(history.point).take_front(level - 1));
     });
-    Change change = undo(level - 1, {firing->source, firing->move.next, firing->before}, history);
+    Change change = traceBack(level - 1, {firing->source, firing->move.next, firing->before}, history);
     if (firing->move.from != value)
       change.emplace_back(level, std::exchange(value, firing->move.from));
-    if (!firing->isOwn)
+    if (!firing->isLevelEvent)
       return change;
     history.changes.push_back(std::move(change));
   }
@@ -56,17 +56,17 @@ Saturator::Change Saturator::undo(uint32_t level, const Request &request, Histor
 }
 
 std::vector<Saturator::Change> Saturator::pathTo(Point &point, Node from) {
-  size_t keptBefore = kept.size();
-  kept.push_back(from);
+  size_t keptBefore = gcRoots.size();
+  gcRoots.push_back(from);
   History history{std::move(point), {}};
-  undo(height(), {from, Never}, history);
-  kept.resize(keptBefore);
+  traceBack(height(), {from, Never}, history);
+  gcRoots.resize(keptBefore);
   point = std::move(history.point);
   std::reverse(history.changes.begin(), history.changes.end());
   return std::move(history.changes);
 }
 
-Point Saturator::pick(Node set) {
+Point Saturator::pickState(Node set) {
   Point point(height());
   for (uint32_t &value : reverse(point)) {
     Edge edge = forest.edges(set)[random() % forest.edges(set).size()];
@@ -92,7 +92,7 @@ std::vector<Step> StateSpace::path(const Point &from, Point to) {
   for (bool isLow : {false, true})
     for (const Event &event : encoding->events)
       if (meter.spend(40) && event.isLow == isLow && event.changesState)
-        for (const Part &part : *event.moves)
+        for (const VariableEffect &part : *event.moves)
           eventsAt[levelOf[part.variable]].push_back(&event);
   std::vector<Step> steps;
   Point before = from, after = from;
@@ -103,7 +103,7 @@ std::vector<Step> StateSpace::path(const Point &from, Point to) {
       after[level - 1] = value;
     const Event *event = *find_if(eventsAt[change.front().first], [&](const Event *candidate) {
       size_t changed = 0;
-      auto fits = [&](const Part &part) {
+      auto fits = [&](const VariableEffect &part) {
         std::pair move(before[levelOf[part.variable] - 1], after[levelOf[part.variable] - 1]);
         changed += move.first != move.second;
         meter.spend(20);
@@ -120,20 +120,21 @@ std::vector<Step> StateSpace::path(const Point &from, Point to) {
 
 std::vector<StateId> StateSpace::configuration(const Point &point) const {
   std::vector<StateId> states;
-  for (auto [variable, member] : encoding->places)
+  for (auto [variable, member] : encoding->componentPositions)
     states.push_back(encoding->variables[variable].stateOf(member, point[levelOf[variable] - 1]));
   return states;
 }
 
 bool StateSpace::holds(const Conjunction &condition, const Point &point) const {
-  return all_of(condition,
-                [&](const Part &part) { return !movesFrom(*part.effect, point[levelOf[part.variable] - 1]).empty(); });
+  return all_of(condition, [&](const VariableEffect &part) {
+    return !movesFrom(*part.effect, point[levelOf[part.variable] - 1]).empty();
+  });
 }
 
 Step StateSpace::stepOf(const Event &event, const Point &target) const {
   Step step{encoding->network.visible(event.rule), event.rule, event.movers};
   for (uint32_t mover : event.movers) {
-    auto [variable, member] = encoding->places[mover];
+    auto [variable, member] = encoding->componentPositions[mover];
     step.targets.push_back(encoding->variables[variable].stateOf(member, target[levelOf[variable] - 1]));
   }
   return step;
@@ -160,7 +161,7 @@ Step StateSpace::failingStep(const Point &point) const {
 Step StateSpace::anyStep(Point &point) const {
   const Event &event =
       firstEvent(*encoding, [&](const Event &candidate) { return candidate.moves && holds(*candidate.moves, point); });
-  for (const Part &part : *event.moves) {
+  for (const VariableEffect &part : *event.moves) {
     uint32_t &value = point[levelOf[part.variable] - 1];
     value = movesFrom(*part.effect, value).front().second;
   }

@@ -50,12 +50,21 @@ private:
 bool OrderRace::admit() {
   using enum OrderRecipe::Start;
   using enum OrderRecipe::Measure;
-  static constexpr std::pair<OrderRecipe, bool /*isMerged*/> Entries[] = {
-      {{Clustered, Ties}, false},       {{Forced, Tops}, false},          {{Forced, Ties}, false},
-      {{Clustered, Ties, true}, false}, {{Forced, Tops, true}, true},     {{Clustered, Spans}, true},
-      {{Clustered, Ties}, true},        {{Declared, Spans}, false},       {{Forced, Ties, true}, true},
-      {{Clustered, Spans, true}, true}, {{Declared, Spans, true}, false}, {{Forced, Spans}, true},
-      {{Forced, Spans, true}, false},   {{Clustered, Spans}, false},      {{Clustered, Tops}, true}};
+  static constexpr std::pair<OrderRecipe, bool /*isMerged*/> Entries[] = {{{Clustered, PairAffinities}, false},
+                                                                          {{Forced, Tops}, false},
+                                                                          {{Forced, PairAffinities}, false},
+                                                                          {{Clustered, PairAffinities, true}, false},
+                                                                          {{Forced, Tops, true}, true},
+                                                                          {{Clustered, Spans}, true},
+                                                                          {{Clustered, PairAffinities}, true},
+                                                                          {{Declared, Spans}, false},
+                                                                          {{Forced, PairAffinities, true}, true},
+                                                                          {{Clustered, Spans, true}, true},
+                                                                          {{Declared, Spans, true}, false},
+                                                                          {{Forced, Spans}, true},
+                                                                          {{Forced, Spans, true}, false},
+                                                                          {{Clustered, Spans}, false},
+                                                                          {{Clustered, Tops}, true}};
   while (entered < std::size(Entries) && !meter.isStopped()) {
     auto [recipe, isMerged] = Entries[(options.firstOrder + entered++) % std::size(Entries)];
     std::unique_ptr<Saturator> space = make(recipe, isMerged);
@@ -72,7 +81,7 @@ bool OrderRace::admit() {
 /// Continues a runner with `share` more work. Returns the reachable states, or Empty if it has not finished.
 Node OrderRace::advance(Runner &runner, Work share) {
   // Resuming has a cost, so accumulate small shares.
-  if ((runner.credit += share) < options.firstTurn / 4)
+  if ((runner.credit += share) < options.firstTurnWork / 4)
     return Empty;
   meter.allow(std::exchange(runner.credit, 0));
   Node states = runner.space->reachAll();
@@ -85,14 +94,14 @@ ReachableIn<Saturator> OrderRace::run() {
   // If computing the first order took long, give it about as long to run.
   Work before = meter.spent();
   admit();
-  for (Work share = options.firstTurn * (1 + (meter.spent() - before) / SaturationOptions().firstTurn);
+  for (Work share = options.firstTurnWork * (1 + (meter.spent() - before) / SaturationOptions().firstTurnWork);
        !meter.isStopped(); share += share / 3) {
     size_t known = runners.size();
     for (size_t rank = 0; rank < runners.size() || (rank < known + 2 && admit()); ++rank) {
       Runner &runner = runners[rank];
       if (Node states = advance(runner, rank < known ? share / ((rank + 1) * (rank + 1)) : share / 2);
           states != Empty) {
-        runner.space->kept.push_back(states);
+        runner.space->gcRoots.push_back(states);
         return {std::move(runner.space), states};
       }
       if (meter.isStopped())
@@ -126,7 +135,7 @@ Reachable explore(const Network &network, bool stopsAtError, const SaturationOpt
     Order order = orderOf(*chosen, recipe, meter);
     if (meter.isStopped() || !made.emplace(chosen == grouped, order).second)
       return nullptr;
-    return std::make_unique<StateSpace>(chosen, std::move(order), meter, options.firstCollection);
+    return std::make_unique<StateSpace>(chosen, std::move(order), meter, options.firstCollectionBytes);
   };
   return explore<StateSpace>(make, stopsAtError, options, meter);
 }

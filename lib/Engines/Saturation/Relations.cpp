@@ -26,9 +26,10 @@ Relations::Choice Relations::intern(Term term) {
 
 Relations::Choice Relations::choiceOf(const Conjunction &conjunction) {
   Conjunction parts = conjunction;
-  sort(parts, [&](const Part &a, const Part &b) { return levels[a.variable] < levels[b.variable]; });
+  sort(parts,
+       [&](const VariableEffect &a, const VariableEffect &b) { return levels[a.variable] < levels[b.variable]; });
   Choice choice = Same;
-  for (const Part &part : parts)
+  for (const VariableEffect &part : parts)
     choice = intern({levels[part.variable], part.number, choice, Never, part.effect});
   return choice;
 }

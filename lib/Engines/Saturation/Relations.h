@@ -36,14 +36,14 @@ struct Rows {
   /// The index in `moves` at which each value's moves start; empty if few values have moves.
   std::vector<uint32_t> starts;
   /// If set, computes the moves of a value on demand. The result stays valid.
-  std::function<llvm::ArrayRef<Move>(uint32_t value)> learn;
+  std::function<llvm::ArrayRef<Move>(uint32_t value)> computeMoves;
 
   llvm::ArrayRef<Move> of(uint32_t value) const {
     const Move *first = moves.data(), *last = first + moves.size();
     if (!starts.empty())
       return {first + starts[value], first + starts[value + 1]};
-    if (learn)
-      return learn(value);
+    if (computeMoves)
+      return computeMoves(value);
     first = std::partition_point(first, last, [&](const Move &move) { return move.from < value; });
     return {first, std::find_if(first, last, [&](const Move &move) { return move.from != value; })};
   }

@@ -101,12 +101,12 @@ static Expected<Finding> faultOfPrograms(const Engine &engine, const Task &task,
   SaturationOptions options{isUnlimited ? 0 : task.maxStates, task.certify ? &set : nullptr, countingWorkOf(task)};
   // Limit the work if some variable has no small range, since saturation may then never end and other engines must get
   // a turn.
-  bool isOnTrial = !task.hasRivals && options.maxStates == 0 && !all_of(system.variables, smallDomainOf);
+  bool isOnTrial = !task.runsBesideOthers && options.maxStates == 0 && !all_of(system.variables, smallDomainOf);
   diagram::Meter meter(budget, isOnTrial ? Trial : diagram::workLimitOf(options));
   auto commands = std::make_shared<CommandSystem>(*copies, StepPasses{.dropUnused = !task.wantsCounts}, !isDeadlock,
                                                   [&](Work work) { return meter.spend(work); });
-  CommandSearch search =
-      commands->isOpen ? CommandSearch{.hasOverflowed = true} : saturateCommands(*commands, isDeadlock, meter, options);
+  CommandSearch search = commands->hasUnlistedStarts ? CommandSearch{.hasOverflowed = true}
+                                                     : saturateCommands(*commands, isDeadlock, meter, options);
   if (!search.run && (search.hasOverflowed || (isOnTrial && search.limit == Budget::Limit::States)))
     return problem(whyNoNetwork(task));
   ProgramEvidence result;
@@ -117,7 +117,7 @@ static Expected<Finding> faultOfPrograms(const Engine &engine, const Task &task,
     Budget shortening;
     shortening.inherit(task.shorteningBudget ? *task.shorteningBudget : budget);
     search.run = shortenRun(system, isDeadlock, translateRun(system, *copies, std::move(*search.run)), shortening);
-    if (!replays(*search.run, isDeadlock))
+    if (!isConfirmedByReplay(*search.run, isDeadlock))
       return engine.replayError();
     result.verdict = Verdict::Violated;
     result.counterexample = runOf(system, *search.run, task.detail);
@@ -129,7 +129,7 @@ static Expected<Finding> faultOfPrograms(const Engine &engine, const Task &task,
     result.verdict = Verdict::Holds;
     if (isDeadlock)
       result.reachesError = search.reachesError;
-    result.reason = search.reachesError ? EndsInError : "";
+    result.reason = search.reachesError ? EndsInErrorRemark : "";
     if (task.certify)
       finding.certificate = [copies, commands, set = std::move(set), isDeadlock](const Budget &limits) {
         return certifyCommands(*commands, set, isDeadlock, limits);
@@ -191,7 +191,7 @@ std::optional<SearchStatistics> saturateThreads(const SystemModel &system, Lower
     return std::nullopt;
   Task task{.aim = SafetyAim(), .programs = &*programs};
   auto copies =
-      SaturationEngine().objection(task).empty() ? expectedToStdOptional(copiesFor(task, budget)) : std::nullopt;
+      SaturationEngine().whyUnsupported(task).empty() ? expectedToStdOptional(copiesFor(task, budget)) : std::nullopt;
   if (!copies)
     return std::nullopt;
 
@@ -200,7 +200,7 @@ std::optional<SearchStatistics> saturateThreads(const SystemModel &system, Lower
   diagram::Meter meter(budget);
   CommandSystem commands(watched, {.keepsRoles = true}, /*stopsAtViolation=*/true,
                          [&](Work work) { return meter.spend(work); });
-  if (commands.isOpen || meter.isStopped())
+  if (commands.hasUnlistedStarts || meter.isStopped())
     return std::nullopt;
 
   // A thread's target is the set of states where it may rest, or has a step in which it acts.
@@ -216,13 +216,13 @@ std::optional<SearchStatistics> saturateThreads(const SystemModel &system, Lower
     if (!usable.back())
       continue;
 
-    named.changesReader = true;
+    named.changesSharedOrReader = true;
     BitVector ifChanging = plainRoleOf(named, watched, system.leaves, passive).acts;
     for (unsigned thread : ifChanging.set_bits())
       targets[thread].push_back(
-          {always.acts[thread] ? command.guard : commands.terms.andOf({command.guard, command.changesReader}),
+          {always.acts[thread] ? command.guard : commands.terms.andOf({command.guard, command.changesSharedOrReader}),
            {},
-           command.lookups});
+           command.indexedReads});
   }
   return proveAlwaysReachable(commands, usable, targets, meter);
 }

@@ -27,9 +27,9 @@ static std::vector<uint32_t> levelsOf(const Order &order) {
   return levels;
 }
 
-Saturator::Saturator(Order given, RelationTable &table, Meter &meter, size_t firstCollection)
-    : order(std::move(given)), levelOf(levelsOf(order)), meter(meter), forest(meter, firstCollection), table(table),
-      frames(height() + 1) {}
+Saturator::Saturator(Order given, RelationTable &table, Meter &meter, size_t firstCollectionBytes)
+    : order(std::move(given)), levelOf(levelsOf(order)), meter(meter), forest(meter, firstCollectionBytes),
+      table(table), frames(height() + 1) {}
 
 //===----------------------------------------------------------------------===//
 // Saturation
@@ -45,17 +45,17 @@ inline Node Saturator::fire(uint32_t level, Request request) {
   ImageEntry entry = request.key();
   if (!forest.spend(1))
     return Empty;
-  if (forest.lookUp(entry))
+  if (forest.lookUpImage(entry))
     return entry.result;
-  if (auto known = unfinished.find(entry.key()); known != unfinished.end()) {
+  if (auto known = interruptedImages.find(entry.key()); known != interruptedImages.end()) {
     hasSeenError = true;
     return known->second;
   }
   Node result = build(level, request);
-  return hasSeenError ? unfinished[entry.key()] = result : forest.store(entry, result);
+  return hasSeenError ? interruptedImages[entry.key()] = result : forest.storeImage(entry, result);
 }
 
-inline void Saturator::apply(uint32_t level, const Move &move, Node source, Node within, bool isOwn) {
+inline void Saturator::apply(uint32_t level, const Move &move, Node source, Node within, bool isLevelEvent) {
   Frame &frame = frames[level];
   if (move.to >= frame.slots.size())
     frame.slots.resize(move.to + 1);
@@ -66,12 +66,12 @@ inline void Saturator::apply(uint32_t level, const Move &move, Node source, Node
   if (grown == slot.child || grown == Empty)
     return;
   if (frame.log)
-    frame.log->push_back({move, source, slot.child, grown, isOwn});
+    frame.log->push_back({move, source, slot.child, grown, isLevelEvent});
   if (slot.child == Empty) {
     frame.used.push_back(move.to);
     table.noteValue(level, move.to);
   } else {
-    frame.former.push_back(slot.child);
+    frame.formerChildren.push_back(slot.child);
   }
   slot.child = grown;
   if (!std::exchange(slot.isQueued, true))
@@ -83,9 +83,9 @@ void Saturator::saturate(uint32_t level, Node within) {
   for (size_t next = 0; next < frame.queue.size() && !hasSeenError && !meter.isStopped(); ++next) {
     uint32_t value = frame.queue[next];
     frame.slots[value].isQueued = false;
-    for (RelationId failing : isWatching ? ArrayRef(frame.failing) : ArrayRef<RelationId>())
+    for (RelationId failing : stopsOnError ? ArrayRef(frame.failing) : ArrayRef<RelationId>())
       for (const Move &move : table.rows(failing).of(value))
-        hasSeenError = hasSeenError || meets(level - 1, frame.slots[value].child, move.next);
+        hasSeenError = hasSeenError || hasStepFrom(level - 1, frame.slots[value].child, move.next);
     for (RelationId relation : within == Empty ? frame.forward : frame.backward) {
       ArrayRef<Move> moves = table.rows(relation).of(value);
       for (const Move &move : moves)
@@ -125,7 +125,7 @@ Node Saturator::build(uint32_t level, const Request &request) {
   meter.spend(30 + 6 * count + 8 * frame.used.size());
   frame.used.clear();
   frame.queue.clear();
-  frame.former.clear();
+  frame.formerChildren.clear();
   Node result = hasGrown ? forest.finish(start) : request.base;
   // Every node is part of the reachable states, even in a backward closure, so its size is a lower bound.
   meter.reachable = std::max(meter.reachable, forest.greatestSize());
@@ -135,13 +135,13 @@ Node Saturator::build(uint32_t level, const Request &request) {
 /// Collects garbage. The operands of the active calls need no roots, since they are reachable from the first call's
 /// operands or from the frames.
 void Saturator::collect() {
-  std::vector<Node> roots = kept;
+  std::vector<Node> roots = gcRoots;
   for (const Frame &frame : frames) {
-    append_range(roots, frame.former);
+    append_range(roots, frame.formerChildren);
     for (uint32_t value : frame.used)
       roots.push_back(frame.slots[value].child);
   }
-  for (const auto &[key, result] : unfinished)
+  for (const auto &[key, result] : interruptedImages)
     roots.insert(roots.end(), {std::get<0>(key), std::get<2>(key), result});
   forest.collect(roots);
 }
@@ -149,11 +149,11 @@ void Saturator::collect() {
 Node Saturator::closure(Node from, Node within) {
   if (within == Empty) {
     hasSeenError = false;
-    unfinished.clear();
+    interruptedImages.clear();
   }
-  kept.insert(kept.end(), {from, within});
+  gcRoots.insert(gcRoots.end(), {from, within});
   Node states = fire(height(), {from, Never, Empty, within});
-  kept.resize(kept.size() - 2);
+  gcRoots.resize(gcRoots.size() - 2);
   return states;
 }
 
@@ -161,7 +161,7 @@ Node Saturator::closure(Node from, Node within) {
 // Conditions
 //===----------------------------------------------------------------------===//
 
-bool Saturator::meets(uint32_t level, Node node, RelationId relation) {
+bool Saturator::hasStepFrom(uint32_t level, Node node, RelationId relation) {
   if (relation <= Same)
     return relation == Same;
   CacheEntry key{node, relation, MeetsTag};
@@ -172,16 +172,16 @@ bool Saturator::meets(uint32_t level, Node node, RelationId relation) {
   const Rows *rows = table.top(relation) == level ? &table.rows(relation) : nullptr;
   bool isMet = any_of(forest.edges(node), [&](Edge edge) {
     meter.spend(6);
-    return meets(level - 1, edge.child, rows ? rows->skip : relation) ||
-           (rows &&
-            any_of(rows->of(edge.value), [&](const Move &move) { return meets(level - 1, edge.child, move.next); }));
+    return hasStepFrom(level - 1, edge.child, rows ? rows->skip : relation) ||
+           (rows && any_of(rows->of(edge.value),
+                           [&](const Move &move) { return hasStepFrom(level - 1, edge.child, move.next); }));
   });
   forest.spend(2);
-  return forest.remember(key, isMet ? Unit : Empty) == Unit;
+  return forest.storeRecent(key, isMet ? Unit : Empty) == Unit;
 }
 
 /// Applies the lowest events first, because they often leave no states for the others to examine.
-Node Saturator::lacking(uint32_t level, Node node, RelationId relation) {
+Node Saturator::withoutStepIn(uint32_t level, Node node, RelationId relation) {
   if (relation == Never || node == Empty)
     return node;
   CacheEntry key{node, relation, LackingTag};
@@ -192,14 +192,14 @@ Node Saturator::lacking(uint32_t level, Node node, RelationId relation) {
   const Rows *rows = table.top(relation) == level ? &table.rows(relation) : nullptr;
   size_t start = forest.begin();
   for (Edge edge : forest.edges(node)) {
-    Node rest = lacking(level - 1, edge.child, rows ? rows->skip : relation);
+    Node rest = withoutStepIn(level - 1, edge.child, rows ? rows->skip : relation);
     for (const Move &move : rows ? rows->of(edge.value) : ArrayRef<Move>())
-      rest = lacking(level - 1, rest, move.next);
+      rest = withoutStepIn(level - 1, rest, move.next);
     forest.push(edge.value, rest);
     meter.spend(10);
   }
   forest.spend(2);
-  return forest.remember(key, forest.finish(start));
+  return forest.storeRecent(key, forest.finish(start));
 }
 
 } // namespace tenon::diagram

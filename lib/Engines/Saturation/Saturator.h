@@ -14,7 +14,7 @@ namespace tenon::diagram {
 
 /// The operations on sets of states that need only relations. Results are meaningless once the meter has stopped.
 /// Garbage is collected only within closure() and pathTo(), which protect their operands; any other set that must
-/// survive such a call has to be in `kept`.
+/// survive such a call has to be in `gcRoots`.
 class Saturator {
 public:
   /// The levels that a step changes, with their values after it.
@@ -28,7 +28,7 @@ public:
 
   /// Makes closure() stop as soon as it meets a state with a step to ERROR. The result then contains that state, and a
   /// path to it.
-  void watchForError() { isWatching = true; }
+  void watchForError() { stopsOnError = true; }
   /// Returns the closure() of the initial states.
   virtual Node reachAll() = 0;
   /// Returns the states that are reachable from a set, by saturation. With `within`, instead returns the states of
@@ -40,22 +40,22 @@ public:
   std::vector<Change> pathTo(Point &point, Node from);
 
   /// Returns true if the relation has a step from some state of the node.
-  bool meets(uint32_t level, Node node, RelationId relation);
+  bool hasStepFrom(uint32_t level, Node node, RelationId relation);
   /// Returns the states of the node from which the relation has no step.
-  Node lacking(uint32_t level, Node node, RelationId relation);
+  Node withoutStepIn(uint32_t level, Node node, RelationId relation);
   /// Returns some state of a nonempty set. The choice is pseudo-random, and the same in each run.
-  Point pick(Node set);
+  Point pickState(Node set);
 
   const Order order;
   const std::vector<uint32_t> levelOf; ///< The level of each variable.
   Meter &meter;
   Forest forest;
   RelationTable &table;
-  std::vector<Node> kept;
+  std::vector<Node> gcRoots;
 
 protected:
   /// Only stores the reference to `table`, which need not be constructed yet.
-  Saturator(Order order, RelationTable &table, Meter &meter, size_t firstCollection);
+  Saturator(Order order, RelationTable &table, Meter &meter, size_t firstCollectionBytes);
 
   /// The arguments of fire(), which computes the least saturated set that contains `base` and the image of `node`.
   /// `base` is saturated.
@@ -71,7 +71,7 @@ protected:
   struct Firing {
     Move move;
     Node source, before, after;
-    bool isOwn; ///< True if the event's top is this level; false for the event whose image is being built.
+    bool isLevelEvent; ///< True if the event's top is this level; false for the event whose image is being built.
   };
   /// The node that is being built at a level. The recursion never builds two at one level.
   struct Frame {
@@ -81,7 +81,7 @@ protected:
     };
     std::vector<Slot> slots; ///< Indexed by value.
     std::vector<uint32_t> used, queue;
-    std::vector<Node> former; ///< Earlier children, kept so that cached work survives a pause.
+    std::vector<Node> formerChildren; ///< Earlier children, kept so that cached work survives a pause.
     std::vector<Firing> *log = nullptr;
     /// The relations whose top is this level.
     llvm::SmallVector<RelationId, 2> forward, backward, failing;
@@ -95,14 +95,14 @@ private:
 
   Node fire(uint32_t level, Request request);
   Node build(uint32_t level, const Request &request);
-  void apply(uint32_t level, const Move &move, Node source, Node within, bool isOwn);
+  void apply(uint32_t level, const Move &move, Node source, Node within, bool isLevelEvent);
   void saturate(uint32_t level, Node within);
   void collect();
-  Change undo(uint32_t level, const Request &request, History &history);
+  Change traceBack(uint32_t level, const Request &request, History &history);
 
-  bool isWatching = false;
+  bool stopsOnError = false;
   /// The image computations that were in progress when ERROR was seen.
-  llvm::DenseMap<std::tuple<Node, RelationId, Node, Node>, Node> unfinished;
+  llvm::DenseMap<std::tuple<Node, RelationId, Node, Node>, Node> interruptedImages;
   std::minstd_rand random;
 };
 

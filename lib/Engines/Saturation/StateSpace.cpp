@@ -15,8 +15,8 @@ static std::vector<uint32_t> sizesOf(const Encoding &encoding, const Order &orde
   return sizes;
 }
 
-StateSpace::StateSpace(std::shared_ptr<const Encoding> source, Order given, Meter &meter, size_t firstCollection)
-    : Saturator(std::move(given), relations, meter, firstCollection), encoding(std::move(source)),
+StateSpace::StateSpace(std::shared_ptr<const Encoding> source, Order given, Meter &meter, size_t firstCollectionBytes)
+    : Saturator(std::move(given), relations, meter, firstCollectionBytes), encoding(std::move(source)),
       relations(levelOf, sizesOf(*encoding, order), meter) {
   for (uint32_t level = 1; level <= height(); ++level) {
     frames[level].slots.resize(variableAt(level).lts->stateCount());
@@ -27,13 +27,13 @@ StateSpace::StateSpace(std::shared_ptr<const Encoding> source, Order given, Mete
     for (const Event &event : encoding->events)
       if (!event.isLow)
         high.push_back(relations.choiceOf(event.enabled));
-    someHighEvent = relations.unite(high);
+    highPriorityEnabled = relations.unite(high);
   }
   addEvents(Relations::Mode::Forward);
 }
 
 RelationId StateSpace::relationOf(ArrayRef<Relations::Choice> singles, bool isLow, Relations::Mode mode) {
-  return relations.relation(relations.unite(singles), isLow ? someHighEvent : Never, mode);
+  return relations.relation(relations.unite(singles), isLow ? highPriorityEnabled : Never, mode);
 }
 
 void StateSpace::addEvents(Relations::Mode mode) {
@@ -42,8 +42,8 @@ void StateSpace::addEvents(Relations::Mode mode) {
     std::vector<std::vector<Relations::Choice>> moves(frames.size()), failures(frames.size());
     auto file = [&](auto &byLevel, const Conjunction &conjunction) {
       Relations::Choice choice = relations.choiceOf(conjunction);
-      byLevel[std::max(relations.topOfChoice(choice), relations.topOfChoice(isLow ? someHighEvent : Never))].push_back(
-          choice);
+      byLevel[std::max(relations.topOfChoice(choice), relations.topOfChoice(isLow ? highPriorityEnabled : Never))]
+          .push_back(choice);
     };
     for (const Event &event : encoding->events) {
       if (event.isLow == isLow && event.changesState)
@@ -64,7 +64,7 @@ void StateSpace::addEvents(Relations::Mode mode) {
 Node StateSpace::reachBackward(Node targets, Node within) {
   if (targets == Empty || within == Empty)
     return Empty;
-  if (!std::exchange(hasBackward, true))
+  if (!std::exchange(hasBackwardRelations, true))
     addEvents(Relations::Mode::Backward);
   return closure(targets, within);
 }
@@ -78,7 +78,7 @@ Node StateSpace::withoutSteps(Node set, function_ref<bool(const Event &)> isMean
     if (meter.spend(20) && isMeant(event))
       enabled[event.isLow && isGuarded].push_back(relations.choiceOf(event.enabled));
   for (bool isLow : {false, true})
-    set = lacking(height(), set, relationOf(enabled[isLow], isLow));
+    set = withoutStepIn(height(), set, relationOf(enabled[isLow], isLow));
   return set;
 }
 
@@ -88,15 +88,15 @@ Node StateSpace::withoutFailures(Node set) {
     for (const Conjunction &failure : event.failures)
       failures[event.isLow].push_back(relations.choiceOf(failure));
   for (bool isLow : {false, true})
-    set = lacking(height(), set, relationOf(failures[isLow], isLow));
+    set = withoutStepIn(height(), set, relationOf(failures[isLow], isLow));
   return set;
 }
 
-Node StateSpace::without(Node set, ArrayRef<Conjunction> conditions) {
+Node StateSpace::withoutConditions(Node set, ArrayRef<Conjunction> conditions) {
   std::vector<Relations::Choice> singles;
   for (const Conjunction &condition : conditions)
     singles.push_back(relations.choiceOf(condition));
-  return lacking(height(), set, relationOf(singles, false));
+  return withoutStepIn(height(), set, relationOf(singles, false));
 }
 
 } // namespace tenon::diagram

@@ -12,7 +12,7 @@ namespace tenon::diagram {
 /// The sets of states of a network, and the operations that know its events.
 class StateSpace final : public Saturator {
 public:
-  StateSpace(std::shared_ptr<const Encoding> encoding, Order order, Meter &meter, size_t firstCollection);
+  StateSpace(std::shared_ptr<const Encoding> encoding, Order order, Meter &meter, size_t firstCollectionBytes);
 
   const Variable &variableAt(uint32_t level) const { return encoding->variables[order[level - 1]]; }
   Point initial() const { return Point(height()); }
@@ -33,7 +33,7 @@ public:
   /// Returns the states of a set in which none of the events selected by `isMeant` is enabled.
   Node withoutSteps(Node set, llvm::function_ref<bool(const Event &)> isMeant);
   Node withoutFailures(Node set);
-  Node without(Node set, llvm::ArrayRef<Conjunction> conditions);
+  Node withoutConditions(Node set, llvm::ArrayRef<Conjunction> conditions);
 
   /// failingStep() returns a step from `point` to ERROR. anyStep() returns a step to an ordinary state, and stores that
   /// state in `point`. Such a step must exist.
@@ -48,8 +48,8 @@ private:
   bool holds(const Conjunction &condition, const Point &point) const;
   Step stepOf(const Event &event, const Point &target) const;
 
-  Relations::Choice someHighEvent = Never;
-  bool hasBackward = false;
+  Relations::Choice highPriorityEnabled = Never;
+  bool hasBackwardRelations = false;
 };
 
 } // namespace tenon::diagram

@@ -34,7 +34,7 @@ private:
     DenseSet<LabelId> actions = {};
     std::optional<uint32_t> number = {}; ///< Its index in `result.sets`, once listed.
   };
-  Node keep(Node set) { return space.kept.emplace_back(set); }
+  Node keep(Node set) { return space.gcRoots.emplace_back(set); }
   Node avoiding(Node closed, Node targets) {
     return keep(forest.subtract(closed, space.reachBackward(targets, closed)));
   }
@@ -91,12 +91,12 @@ TerminalSearch::Terminal TerminalSearch::terminalIn(Node closed) {
   Terminal terminal;
   if (Node dead = deadAmong(closed); dead != Empty)
     closed = dead;
-  size_t keptBefore = space.kept.size();
+  size_t keptBefore = space.gcRoots.size();
   while (closed != Empty && !space.meter.isStopped()) {
-    terminal.member = forest.contains(closed, space.initial()) ? space.initial() : space.pick(closed);
+    terminal.member = forest.contains(closed, space.initial()) ? space.initial() : space.pickState(closed);
     terminal.states = keep(space.reach(terminal.member));
     closed = avoiding(terminal.states, forest.singleton(terminal.member));
-    space.kept.resize(keptBefore);
+    space.gcRoots.resize(keptBefore);
   }
   if (space.meter.isStopped())
     return {};
@@ -104,7 +104,7 @@ TerminalSearch::Terminal TerminalSearch::terminalIn(Node closed) {
   for (const Event &event : space.encoding->events) {
     RelationId enabled = space.relationOf(space.relations.choiceOf(event.enabled), event.isLow);
     uint32_t level = space.relations.top(enabled);
-    if (any_of(layers[level], [&](Node node) { return space.meets(level, node, enabled); }))
+    if (any_of(layers[level], [&](Node node) { return space.hasStepFrom(level, node, enabled); }))
       terminal.actions.insert(space.encoding->network.visible(event.rule));
   }
   return terminal;
@@ -141,7 +141,7 @@ std::optional<Point> TerminalSearch::run(ArrayRef<ProgressRequirement> requireme
   for (auto [requirement, violations] : zip(requirements, result.violations)) {
     if (space.meter.isStopped())
       break;
-    size_t keptBefore = space.kept.size();
+    size_t keptBefore = space.gcRoots.size();
     if (isViolated(requirement, first.actions)) {
       if (!first.number || result.sets[*first.number].states == 0)
         first.number = list(first, requirement);
@@ -150,7 +150,7 @@ std::optional<Point> TerminalSearch::run(ArrayRef<ProgressRequirement> requireme
       if (Terminal other = terminalIn(bad); !space.meter.isStopped())
         violations = {{list(other, requirement)}, 1};
     }
-    space.kept.resize(keptBefore);
+    space.gcRoots.resize(keptBefore);
   }
   return first.member;
 }
@@ -167,11 +167,11 @@ ProgressSearch saturateProgress(const Network &network, ArrayRef<ProgressRequire
   ProgressSearch search;
   search.violations.resize(requirements.size());
   if (Reachable reachable = explore(network, /*stopsAtError=*/false, options, meter); reachable.space) {
-    std::optional<Point> recurring = TerminalSearch(reachable, search).run(requirements);
+    std::optional<Point> terminalSetState = TerminalSearch(reachable, search).run(requirements);
     search.statistics = statisticsOf(reachable);
-    if (options.evidence && recurring && !meter.isStopped()) {
+    if (options.evidence && terminalSetState && !meter.isStopped()) {
       *options.evidence = diagramOf(reachable);
-      options.evidence->recurring = reachable.space->configuration(*recurring);
+      options.evidence->terminalSetState = reachable.space->configuration(*terminalSetState);
     }
   }
   meter.settle();

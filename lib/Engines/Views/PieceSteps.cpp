@@ -28,7 +28,7 @@ PieceSteps::PieceSteps(const ProgramSystem &system, ViewGraph &graph, WorkMeter 
       if (variable.written && variable.written->isMutex)
         graph.holderSlots[slot] = 0;
       if (variable.written && variable.written->isCond)
-        sleepers.push_back(slot);
+        conditionSlots.push_back(slot);
     }
   for (unsigned &holder : make_second_range(graph.holderSlots))
     holder = graph.slots.back().emplace_back(slot++);
@@ -40,18 +40,18 @@ PieceSteps::PieceSteps(const ProgramSystem &system, ViewGraph &graph, WorkMeter 
       if (rule.component == graph.threads[position] || any_of(rule.partners, isThread))
         involved.push_back(position);
     }
-    rulesWith[involved].push_back(number);
+    rulesByThreads[involved].push_back(number);
   }
 }
 
 size_t PieceSteps::maxThreadsPerStep() const {
   size_t most = 0;
-  for (const std::vector<uint32_t> &involved : make_first_range(rulesWith))
+  for (const std::vector<uint32_t> &involved : make_first_range(rulesByThreads))
     most = std::max(most, involved.size());
   return most;
 }
 
-bool PieceSteps::isKept(VariableId id, ArrayRef<int64_t> row) const {
+bool PieceSteps::isLiveOrObserved(VariableId id, ArrayRef<int64_t> row) const {
   const ProgramVariable &variable = system.variables[id];
   return variable.isShared || live[variable.component][row[variable.component]][id] ||
          is_contained(system.observed, id);
@@ -60,8 +60,8 @@ bool PieceSteps::isKept(VariableId id, ArrayRef<int64_t> row) const {
 /// Projects a state onto the threads that `like` has, after resetting its dead variables.
 PieceSteps::View PieceSteps::viewOf(StateRow row, const View &like) {
   for (VariableId id = 0; id < system.variables.size(); ++id)
-    if (size_t first = system.components.size() + layout.offset(id); !isKept(id, row))
-      std::copy_n(&least[first], layout.size(id), &row[first]);
+    if (size_t first = system.components.size() + layout.offset(id); !isLiveOrObserved(id, row))
+      std::copy_n(&leastRow[first], layout.size(id), &row[first]);
   View view = like;
   for (size_t owner = 0; owner < view.size(); ++owner) {
     if (view[owner] == ViewGraph::Absent)
@@ -80,15 +80,15 @@ PieceSteps::View PieceSteps::viewOf(StateRow row, const View &like) {
 std::vector<PieceSteps::View> PieceSteps::initialStates() {
   ConcreteState state{initialPlace(system), {}};
   append_range(state.values, map_range(system.variables, leastValue));
-  least = steps.rowOf(state).value_or(StateRow());
-  if (isViolation(system, state.place) || least.empty()) {
-    graph.outcome = least.empty() ? ViewGraph::Outcome::TooManyValues : ViewGraph::Outcome::Fails;
+  leastRow = steps.rowOf(state).value_or(StateRow());
+  if (isViolation(system, state.place) || leastRow.empty()) {
+    graph.outcome = leastRow.empty() ? ViewGraph::Outcome::TooManyValues : ViewGraph::Outcome::Fails;
     return {};
   }
   std::vector<VariableId> restricted = system.initially ? variablesOf(system.initially) : std::vector<VariableId>();
   std::vector<StepInput> open;
   for (auto [id, variable] : enumerate(system.variables))
-    if (!variable.initial && (isKept(id, least) || is_contained(restricted, id)))
+    if (!variable.initial && (isLiveOrObserved(id, leastRow) || is_contained(restricted, id)))
       open.push_back({system.terms->variable(id, variable.sort), variable.low, variable.high});
   if (countValues(open) > MaxTriedValues) {
     graph.outcome = ViewGraph::Outcome::TooManyValues;
@@ -145,7 +145,7 @@ void PieceSteps::addMove(const FlatStep &step, const StateRow &row, const View &
   }
   // Drop steps that change the waiters of a condition variable. A wait may always wake spuriously, so views need not
   // track them.
-  if (step.original.isCut || any_of(sleepers, [&](unsigned slot) { return next[slot] != row[slot]; }))
+  if (step.original.isCut || any_of(conditionSlots, [&](unsigned slot) { return next[slot] != row[slot]; }))
     return;
   for (auto [mutex, holder] : graph.holderSlots)
     if (next[mutex] != row[mutex])
@@ -155,7 +155,7 @@ void PieceSteps::addMove(const FlatStep &step, const StateRow &row, const View &
 
 ArrayRef<PieceSteps::Move> PieceSteps::movesOf(const View &view) {
   constexpr Work WorkOfSlot = 50;
-  auto [entry, isNew] = known.try_emplace(view);
+  auto [entry, isNew] = cachedMoves.try_emplace(view);
   std::vector<Move> &moves = entry->second;
   if (!isNew)
     return moves;
@@ -165,7 +165,7 @@ ArrayRef<PieceSteps::Move> PieceSteps::movesOf(const View &view) {
       involved.push_back(position);
   StateRow row = graph.rowOf(view);
   Place place = steps.placeOf(row);
-  for (uint32_t number : rulesWith[involved]) {
+  for (uint32_t number : rulesByThreads[involved]) {
     const SystemRule &rule = rules.all()[number];
     if (place[rule.component] != rule.transition->from || !rule.isReadyAt(place))
       continue;

@@ -29,7 +29,7 @@ public:
   size_t maxThreadsPerStep() const;
 
 private:
-  bool isKept(VariableId id, llvm::ArrayRef<int64_t> row) const;
+  bool isLiveOrObserved(VariableId id, llvm::ArrayRef<int64_t> row) const;
   View viewOf(StateRow row, const View &like);
   uint32_t eventOf(const FlatStep &step);
   void addMove(const FlatStep &step, const StateRow &row, const View &view, std::vector<Move> &moves);
@@ -41,13 +41,13 @@ private:
   ExactSteps steps{rules, /*keepsAll=*/false};
   RowLayout layout{system.variables};
   std::vector<std::vector<llvm::BitVector>> live; ///< The live variables, by component and location.
-  StateRow least;
-  std::vector<unsigned> sleepers; ///< The slots of the condition variables.
+  StateRow leastRow;
+  std::vector<unsigned> conditionSlots; ///< The slots of the condition variables.
   /// The rules, keyed by the positions of the threads that they involve.
-  std::map<std::vector<uint32_t>, std::vector<uint32_t>> rulesWith;
+  std::map<std::vector<uint32_t>, std::vector<uint32_t>> rulesByThreads;
   std::vector<std::map<StateRow, uint32_t>> pieceNumbers;
   std::map<ViewGraph::Event, uint32_t> eventNumbers;
-  std::map<View, std::vector<Move>> known;
+  std::map<View, std::vector<Move>> cachedMoves;
 };
 
 } // namespace tenon

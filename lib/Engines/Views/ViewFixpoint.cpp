@@ -48,7 +48,7 @@ private:
   std::map<View, uint32_t> numbers;
   uint32_t current = 0; ///< The view being extended. All earlier views are done.
   /// The pieces of each thread in the views up to `current`, keyed by the common piece and the thread.
-  std::map<std::pair<uint32_t, size_t>, std::set<uint32_t>> piecesBeside;
+  std::map<std::pair<uint32_t, size_t>, std::set<uint32_t>> piecesWithCommon;
   DenseSet<std::tuple<uint32_t, uint32_t, uint32_t>> edges;
 };
 
@@ -116,7 +116,7 @@ void ViewFixpoint::extend(View &view, size_t first, size_t added) {
   for (size_t thread = first; thread < threadCount && added < maxThreadsPerStep && !isOver(); ++thread) {
     if (view[thread] != ViewGraph::Absent)
       continue;
-    for (uint32_t piece : piecesBeside[{view.back(), thread}]) {
+    for (uint32_t piece : piecesWithCommon[{view.back(), thread}]) {
       view[thread] = piece;
       bool isKnown = true;
       forEachPart(view, size, [&](const View &part) {
@@ -133,12 +133,12 @@ void ViewFixpoint::extend(View &view, size_t first, size_t added) {
 void ViewFixpoint::run() {
   for (const View &state : steps.initialStates())
     forEachPart(state, size, [&](const View &view) { numberOf(view); });
-  graph.initialViews = graph.views.size();
+  graph.initialViewCount = graph.views.size();
   for (; current < graph.views.size() && !isOver(); ++current) {
     View view = graph.views[current];
     for (size_t thread = 0; thread < threadCount; ++thread)
       if (view[thread] != ViewGraph::Absent)
-        piecesBeside[{view.back(), thread}].insert(view[thread]);
+        piecesWithCommon[{view.back(), thread}].insert(view[thread]);
     extend(view, 0, 0);
   }
 }

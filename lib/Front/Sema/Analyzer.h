@@ -57,15 +57,15 @@ public:
 
   /// The channels that count as shared because one step uses several buffers, each with that step. If run() adds any,
   /// its result must be discarded.
-  llvm::DenseMap<const char *, llvm::SMRange> sharedByUse;
+  llvm::DenseMap<const char *, llvm::SMRange> implicitlySharedChannels;
   /// The number of threads that can wait on a condition variable. If a system has more, run() must be repeated.
   uint32_t maxWaiters = MinWaiters;
   /// The file-level functions checked in isolation, which happens for only one copy of a component. Each copy still
   /// checks its own calls.
   llvm::DenseSet<std::pair<const ast::ComponentDefinition *, const ast::FunctionStatement *>> checkedFunctions;
 
-  const Model *earlier = nullptr;       ///< The earlier model of analyzeAfterEdit(), or null.
-  bool reusesCode = false;              ///< True if the components of `earlier` can be reused.
+  const Model *earlier = nullptr; ///< The earlier model of analyzeAfterEdit(), or null.
+  bool reusesCode = false;        ///< True if the components of `earlier` can be reused.
   /// The definitions that cannot be reused, because they are new or call a new function.
   llvm::StringSet<> changedDefinitions;
 
@@ -150,7 +150,7 @@ public:
 
   // ResolveThreads.cpp
   void collectSpawned(llvm::ArrayRef<const ast::Definition *> definitions);
-  Value openArgument() const;
+  Value unknownArgument() const;
   std::optional<DataType> parameterType(const ast::ComponentDefinition &definition, const ast::Formal &parameter);
   /// Compiles the first instance of a component.
   void compileFirst(ComponentChecker &checker, ComponentModel &component);
@@ -275,7 +275,8 @@ public:
 
   // SharedChannels.cpp
   bool hasQueues(const ast::ChannelDefinition &definition) const {
-    return definition.capacity && (definition.isShared || sharedByUse.contains(definition.range.Start.getPointer()));
+    return definition.capacity &&
+           (definition.isShared || implicitlySharedChannels.contains(definition.range.Start.getPointer()));
   }
   void collectQueues(const ast::ChannelDefinition &definition);
   void defineQueues(const ast::ChannelDefinition &definition, DataType queue);
@@ -295,13 +296,13 @@ public:
   /// Returns the mirror of those buffers (BufferMirrors.h), or null after an error.
   ir::VariableRef mirrorOf(const ast::Identifier &name);
   void refuseLatePeeks();
-  struct BufferedName {
+  struct BufferedChannel {
     std::vector<const ast::LabelElement *> labels; ///< The labels in declarations that begin with the word.
     DataType queue;
     size_t order = 0;
-    ir::VariableRef view; ///< The mirror, created at the first peek.
+    ir::VariableRef mirror; ///< The mirror, created at the first peek.
   };
-  llvm::StringMap<BufferedName> bufferedNames;
+  llvm::StringMap<BufferedChannel> bufferedChannels;
 
   // ResolveSpecs.cpp
 
@@ -388,7 +389,7 @@ public:
   decltype(Declarations::functionOrders) &functionOrders = declarations->functionOrders;
   llvm::StringSet<> &namedByBounds = declarations->namedByBounds;
   SharedDeclarations *shared = &declarations->shared;
-  ParametricAnalysis *&open = declarations->open;
+  ParametricAnalysis *&parametric = declarations->parametric;
   struct Signature {
     llvm::SMRange range;
     std::shared_ptr<const MessageType> message; ///< Null after an error.
@@ -399,7 +400,7 @@ public:
   llvm::StringMap<llvm::SMRange> progressNames, menuNames, specNames, &macroNames = declarations->macroNames;
   using Macro = Declarations::Macro;
   llvm::StringMap<Macro> &macros = declarations->macros;
-  uint64_t callCost = 0; ///< The length of the current macro with its calls so far expanded.
+  uint64_t expandedMacroLength = 0; ///< The length of the current macro with its calls so far expanded.
   llvm::StringMap<const ast::ProcessDefinition *> processes;
   llvm::StringMap<const ast::ImportDefinition *> imports;
   llvm::StringMap<const ast::CompositeDefinition *> composites;
@@ -417,7 +418,7 @@ public:
   /// True if constants of a bits type count as numbers in a constant of another type, as in C.
   bool readsBitsAsNumbers = false;
   /// The composites flattened inside others, with default arguments.
-  llvm::DenseSet<const CompositeModel *> seenInside;
+  llvm::DenseSet<const CompositeModel *> nestedComposites;
   llvm::DenseMap<const ast::FormulaDefinition *, size_t> formulaOrders;
   llvm::DenseMap<const ast::FormulaDefinition *, const FormulaDeclaration *> formulaDeclarations;
   llvm::DenseMap<const ast::Expr *, size_t> conditionOrders; ///< The source order of each condition's formula.
@@ -432,7 +433,7 @@ public:
   llvm::StringRef whyNoVariables; ///< If set, the note on why no variable can be used here, as in a `set` definition.
   llvm::StringMap<uint32_t> localGroups; ///< The groups of local processes in the current process, by name.
   /// The processes that an error message has suggested merging.
-  llvm::EquivalenceClasses<llvm::StringRef> joinedProcesses;
+  llvm::EquivalenceClasses<llvm::StringRef> suggestedMerges;
 };
 
 } // namespace tenon

@@ -37,7 +37,7 @@ std::vector<AutomatonElaborator::State> AutomatonElaborator::build(ArrayRef<ast:
 
 /// Calls `visit` with the index variables of a local process in scope.
 template <typename Visit> void AutomatonElaborator::withVariables(const ast::LocalProcess &local, Visit visit) {
-  Scope::Region region(analyzer.scope);
+  Scope::ScopeGuard region(analyzer.scope);
   ArrayRef<IndexPattern> patterns = analyzer.resolveIndices(local.indices);
   analyzer.environment.resize(std::max<size_t>(analyzer.environment.size(), analyzer.scope.slotCount()));
   visit(patterns);
@@ -331,9 +331,10 @@ void AutomatonElaborator::expandChoice(uint32_t state, const ast::ChoiceBody &ch
   for (const ast::Alternative *alternative : choice.alternatives) {
     if (tooLarge)
       return;
-    Scope::Region region(analyzer.scope);
+    Scope::ScopeGuard region(analyzer.scope);
     std::optional<size_t> dataGuard;
-    if (alternative->guard && anyPart(*alternative->guard, [&](const ast::Expr &part) { return isData(part); })) {
+    if (alternative->guard &&
+        anySubexpression(*alternative->guard, [&](const ast::Expr &part) { return isData(part); })) {
       if (!isa<ast::ParenExpr>(alternative->guard))
         analyzer.diagnostics.error(alternative->guard->range, "a guard over data needs parentheses: `when (…)`");
       dataGuard = constraint(*alternative->guard);
@@ -472,7 +473,7 @@ void AutomatonElaborator::expandCases(uint32_t state, const ast::Alternative &al
   ++caseDepth;
   bool separately = action.kind != ast::Action::Kind::Label || bindsVariables(pattern);
   auto follow = [&](Transition step) {
-    Scope::Region region(analyzer.scope);
+    Scope::ScopeGuard region(analyzer.scope);
     uint32_t next = addTransition(state, alternative, position, std::move(step));
     if (position + 1 != alternative.actions.size())
       expandChain(next, alternative, position + 1);

@@ -13,35 +13,35 @@ using namespace llvm;
 
 namespace tenon {
 
-bool isView(const VariableModel &column) {
+bool isMirror(const VariableModel &column) {
   return column.isScratch && column.written.type.innermost().is(DataType::Kind::Queue);
 }
 
 static bool isLooker(const SystemLeaf &leaf) {
-  return leaf.component && !leaf.component->isBuffer && any_of(leaf.component->shared, isView);
+  return leaf.component && !leaf.component->isBuffer && any_of(leaf.component->shared, isMirror);
 }
 
 bool peeksIntoBuffers(const SystemModel &system) {
   return any_of(system.leaves, isLooker);
 }
 
-static std::vector<ir::VariableRef> viewsOf(const SystemLeaf &leaf) {
-  std::vector<ir::VariableRef> views;
+static std::vector<ir::VariableRef> mirrorsOf(const SystemLeaf &leaf) {
+  std::vector<ir::VariableRef> mirrors;
   if (isLooker(leaf))
-    copy_if(leaf.component->checked->shared, std::back_inserter(views), [&](const ir::VariableRef &variable) {
+    copy_if(leaf.component->checked->shared, std::back_inserter(mirrors), [&](const ir::VariableRef &variable) {
       return any_of(leaf.component->shared, [&](const VariableModel &column) {
-        return isView(column) && column.range.Start == variable->range.Start;
+        return isMirror(column) && column.range.Start == variable->range.Start;
       });
     });
-  return views;
+  return mirrors;
 }
 
 namespace {
 
 /// One channel of a mirror, as one leaf of a system sees it.
-struct ViewedChannel {
+struct MirroredChannel {
   const ChannelModel *channel = nullptr;
-  std::vector<LabelId> names; ///< The channel's names in the system.
+  std::vector<LabelId> names;        ///< The channel's names in the system.
   std::optional<size_t> buffer = {}; ///< The leaf that is the buffer of the first name.
 };
 
@@ -51,34 +51,34 @@ static const ChannelModel &inputOf(const ComponentModel &buffer, const Model &mo
   return model.channels[buffer.reads.front()];
 }
 
-static std::vector<ViewedChannel> channelsOfView(const ir::Variable &view, const SystemLeaf &looker,
-                                                 const SystemModel &system, const Model &model) {
-  std::vector<ViewedChannel> all;
+static std::vector<MirroredChannel> channelsOfMirror(const ir::Variable &mirror, const SystemLeaf &looker,
+                                                     const SystemModel &system, const Model &model) {
+  std::vector<MirroredChannel> all;
   for (const ChannelModel &channel : model.channels) {
-    if (!channel.buffer || channel.range.Start != view.range.Start || &inputOf(*channel.buffer, model) != &channel)
+    if (!channel.buffer || channel.range.Start != mirror.range.Start || &inputOf(*channel.buffer, model) != &channel)
       continue;
-    ViewedChannel viewed{&channel, labelsInSystem(channel.label, looker, *model.labels)};
+    MirroredChannel mirrored{&channel, labelsInSystem(channel.label, looker, *model.labels)};
     for (auto [number, leaf] : enumerate(system.leaves))
-      if (!viewed.buffer && !viewed.names.empty() && leaf.component && leaf.component->isBuffer &&
+      if (!mirrored.buffer && !mirrored.names.empty() && leaf.component && leaf.component->isBuffer &&
           is_contained(labelsInSystem(inputOf(*leaf.component, model).label, leaf, *model.labels),
-                       viewed.names.front()))
-        viewed.buffer = number;
-    all.push_back(std::move(viewed));
+                       mirrored.names.front()))
+        mirrored.buffer = number;
+    all.push_back(std::move(mirrored));
   }
   return all;
 }
 
 /// Whether the channel's buffer in the system matches its declaration. A relabelling can redirect a peek to the buffer
 /// of another declaration.
-static bool hasDeclaredType(const ViewedChannel &viewed, const SystemModel &system, const Model &model) {
-  const ComponentModel &buffer = *system.leaves[*viewed.buffer].component;
-  return buffer.name == viewed.channel->buffer->name && inputOf(buffer, model).type == viewed.channel->type;
+static bool hasDeclaredType(const MirroredChannel &mirrored, const SystemModel &system, const Model &model) {
+  const ComponentModel &buffer = *system.leaves[*mirrored.buffer].component;
+  return buffer.name == mirrored.channel->buffer->name && inputOf(buffer, model).type == mirrored.channel->type;
 }
 
 /// Returns the indices of a channel in the arrays of its mirror.
-static std::vector<uint32_t> positionsIn(const ir::Variable &view, LabelPath name) {
+static std::vector<uint32_t> positionsIn(const ir::Variable &mirror, LabelPath name) {
   std::vector<uint32_t> positions;
-  for (auto [part, type] : zip_equal(name.drop_front(), view.indexTypes))
+  for (auto [part, type] : zip_equal(name.drop_front(), mirror.indexTypes))
     positions.push_back(type.isEnum() ? *type.find(part.text()) : static_cast<uint32_t>(*part.number()));
   return positions;
 }
@@ -93,50 +93,50 @@ static void replaceComponent(SystemLeaf &leaf, ComponentModel component) {
 
 /// Connects each peeking leaf and each buffer to a copy of the mirror. Leaves share a copy if its channels have the
 /// same names in the system for them.
-void SystemFlattener::addViews() {
+void SystemFlattener::addMirrors() {
   std::map<const char *, std::map<std::vector<LabelId>, unsigned>> copies;
   std::map<size_t, std::vector<MirrorPlace>> places; // Keyed by the buffer's leaf.
   for (SystemLeaf &leaf : system.leaves)
-    for (const ir::VariableRef &view : viewsOf(leaf)) {
-      std::vector<ViewedChannel> channels = channelsOfView(*view, leaf, system, model);
+    for (const ir::VariableRef &mirror : mirrorsOf(leaf)) {
+      std::vector<MirroredChannel> channels = channelsOfMirror(*mirror, leaf, system, model);
       std::vector<LabelId> names;
-      for (const ViewedChannel &viewed : channels)
-        append_range(names, viewed.names);
-      auto &known = copies[view->range.Start.getPointer()];
+      for (const MirroredChannel &mirrored : channels)
+        append_range(names, mirrored.names);
+      auto &known = copies[mirror->range.Start.getPointer()];
       auto [entry, isNew] = known.try_emplace(names, static_cast<unsigned>(known.size()));
       if (entry->second != 0) {
         ComponentModel own = *leaf.component;
-        nameMirror(own, view->name, *view, entry->second);
+        nameMirror(own, mirror->name, *mirror, entry->second);
         replaceComponent(leaf, std::move(own));
       }
-      for (const ViewedChannel &viewed : channels)
-        if (isNew && viewed.buffer && hasDeclaredType(viewed, system, model))
-          places[*viewed.buffer].push_back(
-              {view, entry->second, positionsIn(*view, model.labels->path(viewed.channel->label))});
+      for (const MirroredChannel &mirrored : channels)
+        if (isNew && mirrored.buffer && hasDeclaredType(mirrored, system, model))
+          places[*mirrored.buffer].push_back(
+              {mirror, entry->second, positionsIn(*mirror, model.labels->path(mirrored.channel->label))});
     }
-  for (const auto &[buffer, views] : places)
-    replaceComponent(system.leaves[buffer], withMirrors(*system.leaves[buffer].component, views, diagnostics));
+  for (const auto &[buffer, mirrors] : places)
+    replaceComponent(system.leaves[buffer], withMirrors(*system.leaves[buffer].component, mirrors, diagnostics));
 }
 
 /// Applies `test` to each channel that some leaf peeks into. Returns a sentence that ends in the first nonempty result,
 /// or an empty string.
-static std::string firstAboutLooks(const SystemModel &system, const Model &model,
-                                   function_ref<std::string(const SystemLeaf &, const ViewedChannel &)> test) {
+static std::string firstPeekProblem(const SystemModel &system, const Model &model,
+                                    function_ref<std::string(const SystemLeaf &, const MirroredChannel &)> test) {
   for (const SystemLeaf &leaf : system.leaves)
-    for (const ir::VariableRef &view : viewsOf(leaf))
-      for (const ViewedChannel &viewed : channelsOfView(*view, leaf, system, model))
-        if (std::string clause = test(leaf, viewed); !clause.empty())
-          return leaf.name + " looks into '" + viewed.channel->name + "', " + clause;
+    for (const ir::VariableRef &mirror : mirrorsOf(leaf))
+      for (const MirroredChannel &mirrored : channelsOfMirror(*mirror, leaf, system, model))
+        if (std::string clause = test(leaf, mirrored); !clause.empty())
+          return leaf.name + " looks into '" + mirrored.channel->name + "', " + clause;
   return {};
 }
 
 std::string whyPeeksOutside(const SystemModel &system, const Model &model) {
-  return firstAboutLooks(system, model, [&](const SystemLeaf &, const ViewedChannel &viewed) -> std::string {
+  return firstPeekProblem(system, model, [&](const SystemLeaf &, const MirroredChannel &mirrored) -> std::string {
     auto usesIt = [&](const ComponentModel &component) {
       return any_of(concat<const uint32_t>(component.reads, component.writes),
-                    [&](uint32_t number) { return model.channels[number].buffer == viewed.channel->buffer; });
+                    [&](uint32_t number) { return model.channels[number].buffer == mirrored.channel->buffer; });
     };
-    if (viewed.buffer || none_of(model.components, usesIt))
+    if (mirrored.buffer || none_of(model.components, usesIt))
       return {};
     return "whose buffer is no part of " + system.name + "; check a composition in which the channel is used";
   });
@@ -154,7 +154,7 @@ static bool isUnbuffered(LabelId name, const SystemModel &system, const Model &m
 }
 
 /// Whether a step of `looker` peeks after an action that has the same name in the system as an action of the buffer.
-static bool looksBehindAction(const SystemLeaf &looker, const SystemLeaf &buffer, const Model &model) {
+static bool peeksAfterAction(const SystemLeaf &looker, const SystemLeaf &buffer, const Model &model) {
   std::vector<LabelId> names;
   for (LabelId label : {inputOf(*buffer.component, model).label, model.channels[buffer.component->writes.front()].label,
                         buffer.component->alphabet.front()})
@@ -171,19 +171,20 @@ static bool looksBehindAction(const SystemLeaf &looker, const SystemLeaf &buffer
 }
 
 std::string whyPeeksUndefined(const SystemModel &system, const Model &model) {
-  auto obstacle = [&](const SystemLeaf &looker, const ViewedChannel &viewed) -> std::string {
+  auto obstacle = [&](const SystemLeaf &looker, const MirroredChannel &mirrored) -> std::string {
     if (system.isPart)
       return "and no contract can say how the environment changes that buffer";
-    if (viewed.names.size() != 1)
+    if (mirrored.names.size() != 1)
       return "which has several buffers in " + system.name;
-    if (viewed.buffer ? !hasDeclaredType(viewed, system, model) : isUnbuffered(viewed.names.front(), system, model))
+    if (mirrored.buffer ? !hasDeclaredType(mirrored, system, model)
+                        : isUnbuffered(mirrored.names.front(), system, model))
       return "which becomes a channel of another type in " + system.name;
-    if (viewed.buffer && looksBehindAction(looker, system.leaves[*viewed.buffer], model))
+    if (mirrored.buffer && peeksAfterAction(looker, system.leaves[*mirrored.buffer], model))
       return "after an action of the same step in which that buffer takes part in " + system.name +
              "; look first, or in a step of its own";
     return {};
   };
-  std::string why = firstAboutLooks(system, model, obstacle);
+  std::string why = firstPeekProblem(system, model, obstacle);
   return why.empty() && system.isAlone ? whyPeeksOutside(system, model) : why;
 }
 

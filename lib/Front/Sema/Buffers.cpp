@@ -13,10 +13,10 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Builds the code of a buffer. Each of its steps ends by copying the contents into the mirrors in `views`.
-static ir::Unit codeOfBuffer(const ComponentModel &buffer, DataType type, ArrayRef<ir::ExprRef> views = {}) {
+/// Builds the code of a buffer. Each of its steps ends by copying the contents into the mirrors in `mirrors`.
+static ir::Unit codeOfBuffer(const ComponentModel &buffer, DataType type, ArrayRef<ir::ExprRef> mirrors = {}) {
   using Kind = ir::Stmt::Kind;
-  using Fate = ir::QueueCode::Fate;
+  using SendOutcome = ir::QueueCode::SendOutcome;
   std::vector<ir::ExprRef> fields;
   std::vector<ir::StmtRef> declarations;
   for (auto [name, field] : zip(type.members(), type.parts())) {
@@ -27,21 +27,21 @@ static ir::Unit codeOfBuffer(const ComponentModel &buffer, DataType type, ArrayR
   ir::QueueCode queue(type, fields, /*isSorted=*/false);
   ir::State state{.name = "Buffer", .isIdle = true};
   auto add = [&](std::vector<ir::StmtRef> statements) {
-    for (const ir::ExprRef &view : views)
+    for (const ir::ExprRef &mirror : mirrors)
       for (auto [number, field] : enumerate(fields))
-        statements.push_back(simple(Kind::Store, {}, memberOf(view, static_cast<uint32_t>(number)), field));
+        statements.push_back(simple(Kind::Store, {}, memberOf(mirror, static_cast<uint32_t>(number)), field));
     state.transitions.push_back({ir::atomic(buffer.range, std::move(statements))});
   };
   ir::ExprRef message = ir::temporary("message", type.element(), {});
-  for (Fate fate : queue.fates()) {
-    StringRef remark = fate == Fate::Lost ? "lost" : fate == Fate::Duplicated ? "duplicated" : "";
+  for (SendOutcome fate : queue.sendOutcomes()) {
+    StringRef remark = fate == SendOutcome::Lost ? "lost" : fate == SendOutcome::Duplicated ? "duplicated" : "";
     add({assume(queue.hasRoom()),
          ir::make(
              ir::Stmt{.kind = Kind::Receive, .target = message, .channel = buffer.reads.front(), .remark = remark}),
          queue.insert(message, fate)});
   }
   for (uint32_t place = 0; place < queue.readableSlots(); ++place)
-    add({assume(queue.isFilled(place)),
+    add({assume(queue.isSlotInUse(place)),
          ir::make(ir::Stmt{.kind = Kind::Send, .operands = {queue.messageAt(place)}, .channel = buffer.writes.front()}),
          queue.remove(place)});
   add({ir::make(ir::Stmt{.kind = Kind::Action, .labels = buffer.alphabet}), queue.clear()});
@@ -68,35 +68,35 @@ std::shared_ptr<const ComponentModel> makeBuffer(const Model &model, uint32_t in
   return buffer;
 }
 
-static std::string rootOfView(const ir::Variable &view, unsigned copy) {
-  return copy == 0 ? view.name : view.name + "#" + std::to_string(copy);
+static std::string rootOfMirror(const ir::Variable &mirror, unsigned copy) {
+  return copy == 0 ? mirror.name : mirror.name + "#" + std::to_string(copy);
 }
 
 /// The columns get names that no source can spell, since the buffer itself already has `c.length`.
-void nameMirror(ComponentModel &component, StringRef root, const ir::Variable &view, unsigned copy) {
+void nameMirror(ComponentModel &component, StringRef root, const ir::Variable &mirror, unsigned copy) {
   for (VariableModel &column : component.shared)
     if (column.written.root == root) {
-      column.name = "_" + std::to_string(copy) + "_" + view.name + column.name.substr(column.name.find('.'));
-      column.written.root = rootOfView(view, copy);
+      column.name = "_" + std::to_string(copy) + "_" + mirror.name + column.name.substr(column.name.find('.'));
+      column.written.root = rootOfMirror(mirror, copy);
       column.isScratch = true;
     }
 }
 
 ComponentModel withMirrors(ComponentModel buffer, ArrayRef<MirrorPlace> places, DiagnosticEngine &diagnostics) {
   MapVector<std::pair<const ir::Variable *, unsigned>, ir::VariableRef> copies;
-  std::vector<ir::ExprRef> views;
+  std::vector<ir::ExprRef> mirrors;
   for (const MirrorPlace &place : places) {
-    ir::VariableRef &copy = copies[{place.view.get(), place.copy}];
+    ir::VariableRef &copy = copies[{place.mirror.get(), place.copy}];
     if (!copy) {
-      auto variable = std::make_shared<ir::Variable>(*place.view);
-      variable->name = rootOfView(*place.view, place.copy);
+      auto variable = std::make_shared<ir::Variable>(*place.mirror);
+      variable->name = rootOfMirror(*place.mirror, place.copy);
       copy = std::move(variable);
     }
-    ir::ExprRef &view = views.emplace_back(ir::use(copy));
+    ir::ExprRef &mirror = mirrors.emplace_back(ir::use(copy));
     for (uint32_t position : place.positions)
-      view = partOf(view, position);
+      mirror = partOf(mirror, position);
   }
-  ir::Unit code = codeOfBuffer(buffer, places.front().view->type.innermost(), views);
+  ir::Unit code = codeOfBuffer(buffer, places.front().mirror->type.innermost(), mirrors);
   append_range(code.shared, make_second_range(copies));
   runPasses(code, {diagnostics});
   adoptCode(buffer, std::move(code));

@@ -16,7 +16,7 @@ std::shared_ptr<const ComponentModel> makeBuffer(const Model &model, uint32_t in
 
 /// The place in one copy of a mirror variable that holds the contents of a buffer (BufferMirrors.h).
 struct MirrorPlace {
-  ir::VariableRef view;
+  ir::VariableRef mirror;
   unsigned copy = 0;
   std::vector<uint32_t> positions; ///< The position in the mirror's arrays, one for each index of the channel.
 };
@@ -25,7 +25,7 @@ struct MirrorPlace {
 ComponentModel withMirrors(ComponentModel buffer, llvm::ArrayRef<MirrorPlace> places, DiagnosticEngine &diagnostics);
 
 /// Renames the shared variable `root` of a component to this copy of a mirror.
-void nameMirror(ComponentModel &component, llvm::StringRef root, const ir::Variable &view, unsigned copy);
+void nameMirror(ComponentModel &component, llvm::StringRef root, const ir::Variable &mirror, unsigned copy);
 
 /// Returns the steps that peek into a buffer after a statement that satisfies `isUse`. The buffer takes part in such a
 /// step, so it is undefined whether the peek sees the change.

@@ -40,7 +40,7 @@ private:
   bool isData(const ast::Expr &e) override { return values.isData(e); }
 
   bool isConstraint(const ast::Expr &e) override {
-    return anyPart(e, [&](const ast::Expr &part) {
+    return anySubexpression(e, [&](const ast::Expr &part) {
       Slot slot;
       const auto *name = dyn_cast<ast::NameExpr>(&part);
       return name ? (!analyzer.mayBeConstant(name->name) || values.unit.ownVariable(name->name)) &&
@@ -50,8 +50,8 @@ private:
   }
 
   size_t constraint(const ast::Expr &e) override {
-    ExprChecker::Region region(values);
-    values.situation.isWithinStep = true;
+    ExprChecker::ScopeGuard region(values);
+    values.checkContext.isWithinStep = true;
     hasFailed |= !constraints.emplace_back(values.condition(e, "a constraint"));
     return constraints.size() - 1;
   }
@@ -67,7 +67,7 @@ private:
   /// one.
   bool check(const ast::Action &action, const ir::NameRef &name, RawAction &result) {
     ast::SimpleStatement step = asSimpleStatement(action);
-    ExprChecker::Region region(values);
+    ExprChecker::ScopeGuard region(values);
     StatementChecker statements(values, /*isInAutomaton=*/true);
     result.code = action.statement ? statements.nested(*action.statement).statement
                   : name           ? statements.communication(step, name)

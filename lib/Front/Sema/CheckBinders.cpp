@@ -76,7 +76,7 @@ static DataType withoutRanges(DataType type) {
 static ExprRef withRangesOf(DataType type, const ExprRef &value) {
   if (type.isScalar() || type.isContainer())
     return value;
-  return ir::withValue(value, [&](const ExprRef &whole) {
+  return ir::evaluateOnce(value, [&](const ExprRef &whole) {
     auto partAt = [&](uint32_t part) { return withRangesOf(type.part(part), partOf(whole, part)); };
     std::vector<ExprRef> parts;
     if (!type.hasVariants()) {
@@ -85,12 +85,12 @@ static ExprRef withRangesOf(DataType type, const ExprRef &value) {
     }
     ExprRef result = ir::leastOf(type);
     if (type.isOption())
-      return choiceOf(hasVariant(whole, 1), ir::make({Op::Aggregate, type, {ir::truth(true), partAt(1)}}), result);
+      return conditionalOf(hasVariant(whole, 1), ir::make({Op::Aggregate, type, {ir::truth(true), partAt(1)}}), result);
     for (uint32_t tag = 0; tag < type.alternatives().size(); ++tag) {
       parts.clear();
       for (uint32_t field : type.fieldsOf(tag))
         parts.push_back(partAt(field));
-      result = choiceOf(hasVariant(whole, tag), ir::tagged(type, tag, parts, value->range), result);
+      result = conditionalOf(hasVariant(whole, tag), ir::unionValueOf(type, tag, parts, value->range), result);
     }
     return result;
   });
@@ -119,7 +119,7 @@ struct ExprChecker::Quantified {
 };
 
 /// Checks the index domain `subsets(e)` or `permutations(e)`.
-std::optional<IndexDomain> ExprChecker::arrangements(const ast::CallExpr &e) {
+std::optional<IndexDomain> ExprChecker::subsetsOrPermutations(const ast::CallExpr &e) {
   bool permutes = e.callee.name == "permutations";
   uint32_t most = permutes ? 8 : 16; // These give at most 65,536 values.
   std::string word = "'" + e.callee.name.str() + "'";
@@ -138,7 +138,7 @@ std::optional<IndexDomain> ExprChecker::arrangements(const ast::CallExpr &e) {
 }
 
 /// Checks the set in `[x:{a, b}]`, and infers its type from its members.
-ExprRef ExprChecker::listedValues(const ast::ListExpr &e) {
+ExprRef ExprChecker::checkListedValues(const ast::ListExpr &e) {
   std::optional<DataType> type;
   for (const ast::Expr *item : e.items) {
     ExprRef value = check(*item, type && !type->isScalar() ? type : std::nullopt);
@@ -162,7 +162,7 @@ bool ExprChecker::checkFilter(const ast::IndexSpec &index, ExprRef &filter) {
   if (!index.filter)
     return true;
   ExprRef written = condition(*index.filter, "the filter of an index");
-  filter = filter && written ? placed(bothOf(filter, written), written->range) : written;
+  filter = filter && written ? withSourceRange(bothOf(filter, written), written->range) : written;
   return filter != nullptr;
 }
 
@@ -178,7 +178,7 @@ static ExprRef withTagOnly(const ExprRef &set, StringRef name) {
   std::vector<Rational> flags(set->type.size());
   std::fill(flags.begin() + int64_t(member.firstOfVariant(*tag)),
             flags.begin() + int64_t(member.firstOfVariant(*tag + 1)), Rational(DynamicAPInt(1)));
-  return placed(ir::binary(Op::Intersection, set, ir::literal(set->type, std::move(flags))), set->range);
+  return withSourceRange(ir::binary(Op::Intersection, set, ir::literal(set->type, std::move(flags))), set->range);
 }
 
 std::optional<IndexDomain> ExprChecker::domainOf(const ast::IndexSpec &index) {
@@ -200,11 +200,11 @@ std::optional<IndexDomain> ExprChecker::domainOf(const ast::IndexSpec &index) {
     domain = ir::make({Op::Every, DataType::boolean()});
   } else if (index.setVariable() &&
              (isBuiltinCall(*index.low, "subsets") || isBuiltinCall(*index.low, "permutations"))) {
-    std::optional<IndexDomain> all = arrangements(cast<ast::CallExpr>(*index.low));
+    std::optional<IndexDomain> all = subsetsOrPermutations(cast<ast::CallExpr>(*index.low));
     analyzer.recorder.domain(index, all ? ir::make({Op::Every, ir::Values{all->domain, all->form}.type()}) : nullptr);
     return all;
   } else if (const auto *listed = dyn_cast_or_null<ast::ListExpr>(index.setVariable())) {
-    domain = listedValues(*listed);
+    domain = checkListedValues(*listed);
   } else if (index.setVariable()) {
     domain = withTagOnly(operators().asSet(check(*index.low), "an index without a range"), index.tag.name);
   } else {
@@ -218,22 +218,22 @@ std::optional<IndexDomain> ExprChecker::domainOf(const ast::IndexSpec &index) {
   return domain ? std::optional(IndexDomain{domain}) : std::nullopt;
 }
 
-bool ExprChecker::takesPartInNames(const ast::QuantifierExpr &e, StringRef variable) const {
+bool ExprChecker::indexOccursInNames(const ast::QuantifierExpr &e, StringRef variable) const {
   auto names = [&](const ast::Expr *part) {
-    return part && anyPart(*part, [&](const ast::Expr &one) {
+    return part && anySubexpression(*part, [&](const ast::Expr &one) {
              const auto *name = dyn_cast<ast::NameExpr>(&one);
              const auto *path = dyn_cast<ast::PathExpr>(&one);
              return (name && name->name == variable) || (path && path->root.name == variable);
            });
   };
   bool hasSelector = false, isInBound = false;
-  bool selects = anyPart(e, [&](const ast::Expr &part) {
+  bool selects = anySubexpression(e, [&](const ast::Expr &part) {
     if (const auto *inner = dyn_cast<ast::QuantifierExpr>(&part))
       isInBound |= any_of(inner->indices, [&](const ast::IndexSpec &index) {
         return index.high && (names(index.low) || names(index.high));
       });
     const auto *path = dyn_cast<ast::PathExpr>(&part);
-    ArrayRef<ast::PathStep> steps = path && unit.isForeign(*path) ? path->steps : ArrayRef<ast::PathStep>();
+    ArrayRef<ast::PathStep> steps = path && unit.isPathIntoComponent(*path) ? path->steps : ArrayRef<ast::PathStep>();
     while (!steps.empty() && steps.back().index)
       steps = steps.drop_back();
     hasSelector |= any_of(steps, [](const ast::PathStep &step) { return step.index != nullptr; });
@@ -262,7 +262,7 @@ ExprRef ExprChecker::instantiate(Quantified &whole, ArrayRef<ast::IndexSpec> ind
     });
   std::vector<ExprRef> parts;
   for (DataSymbol &symbol : values.listed) {
-    Region region(*this);
+    ScopeGuard region(*this);
     // The variable only identifies this instance.
     ExprRef shown = symbol.value ? symbol.value : ir::leastOf(DataType::enumeration("label", {symbol.label.str()}));
     symbol.name = indices.front().variable.value_or(ast::Identifier());
@@ -272,7 +272,7 @@ ExprRef ExprChecker::instantiate(Quantified &whole, ArrayRef<ast::IndexSpec> ind
     ExprRef part = bindAfterFilter(whole, indices);
     if (!part)
       return nullptr;
-    if (decides(whole.binder(), *parts.emplace_back(let(symbol.variable, shown, part))))
+    if (shortCircuits(whole.binder(), *parts.emplace_back(let(symbol.variable, shown, part))))
       break;
   }
   if (whole.binder() != Op::Collect || parts.empty())
@@ -284,7 +284,7 @@ ExprRef ExprChecker::instantiate(Quantified &whole, ArrayRef<ast::IndexSpec> ind
 
 /// Returns the singleton set that `set [i:R] (e)` contributes for one i. It is stored as flags, unless a sorted set is
 /// much smaller.
-ExprRef ExprChecker::singleMember(const Quantified &whole, ExprRef value, Expected wanted) {
+ExprRef ExprChecker::singletonSetOf(const Quantified &whole, ExprRef value, Expected wanted) {
   if (value && wanted && !wanted->element().isOption())
     value = unwrapped(value);
   if (!value)
@@ -313,11 +313,11 @@ ExprRef ExprChecker::operandOf(Quantified &whole) {
                                /*isNeeded=*/true);
   if (binderOf(e) == Op::Collect) {
     Expected wanted = whole.expected && whole.expected->isContainer() ? whole.expected : std::nullopt;
-    return singleMember(whole, check(*e.operand, wanted ? Expected(wanted->element()) : std::nullopt), wanted);
+    return singletonSetOf(whole, check(*e.operand, wanted ? Expected(wanted->element()) : std::nullopt), wanted);
   }
   ExprRef value = check(*e.operand);
   if (value && binderOf(e) != Op::Sum)
-    return operandOfExtreme(whole, value);
+    return minMaxOperand(whole, value);
   DataType type = e.word == ast::QuantifierExpr::Word::Count ? DataType::boolean() : DataType();
   value = operators().convert(value, type, "what '" + e.spelling() + "' is given", /*isNeeded=*/true);
   return value ? ordinalOf(value) : nullptr;
@@ -325,7 +325,7 @@ ExprRef ExprChecker::operandOf(Quantified &whole) {
 
 /// Converts one operand of a minimum or maximum to the form in which it is compared. Returns null without an error if
 /// the common type has to be widened.
-ExprRef ExprChecker::operandOfExtreme(Quantified &whole, ExprRef value) {
+ExprRef ExprChecker::minMaxOperand(Quantified &whole, ExprRef value) {
   std::string what = "what '" + whole.e.spelling().str() + "' is given";
   DataType type = whole.operand ? comparedAs(*whole.operand, value->type).value_or(*whole.operand) : value->type;
   bool areFew = whole.count <= ir::MaxElements;
@@ -340,8 +340,8 @@ ExprRef ExprChecker::operandOfExtreme(Quantified &whole, ExprRef value) {
     value = withRangesOf(type = withoutRanges(type), value);
   if (type.isOption() && type.element().is(DataType::Kind::Range)) {
     whole.option = type;
-    return ir::withValue(value, [&](const ExprRef &one) {
-      return choiceOf(hasVariant(one, 1), memberOf(one, 1), ir::number(type.element().low() - 1));
+    return ir::evaluateOnce(value, [&](const ExprRef &one) {
+      return conditionalOf(hasVariant(one, 1), memberOf(one, 1), ir::number(type.element().low() - 1));
     });
   }
   // Unbounded integers leave no number to encode `none`. If there are also too many for a set, each optional operand
@@ -355,15 +355,15 @@ ExprRef ExprChecker::operandOfExtreme(Quantified &whole, ExprRef value) {
                               "give its indices smaller ranges, and leave values out with a filter, as in "
                               "`[i:0..9 if i < n]`");
   whole.collects = true;
-  return singleMember(whole, value, std::nullopt);
+  return singletonSetOf(whole, value, std::nullopt);
 }
 
 /// Returns the neutral element for a quantifier over an empty range. Its body is checked as unused code, since it need
 /// not be valid.
-ExprRef ExprChecker::withoutValues(Quantified &whole, ArrayRef<ast::IndexSpec> indices) {
+ExprRef ExprChecker::checkEmptyQuantifier(Quantified &whole, ArrayRef<ast::IndexSpec> indices) {
   ExprRef unused;
   checkUnused([&] { unused = bind(whole, indices.drop_front()); });
-  return neutralOf(whole.binder(), unused ? unused->type : DataType::set(DataType::positions(1)));
+  return neutralValueOf(whole.binder(), unused ? unused->type : DataType::set(DataType::positions(1)));
 }
 
 ExprRef ExprChecker::bindAfterFilter(Quantified &whole, ArrayRef<ast::IndexSpec> indices) {
@@ -372,10 +372,10 @@ ExprRef ExprChecker::bindAfterFilter(Quantified &whole, ArrayRef<ast::IndexSpec>
   if (!checkFilter(indices.front(), filter))
     return nullptr;
   if (filter && filter->isConstantBool(false))
-    return withoutValues(whole, indices);
-  SaveAndRestore defers(situation.defersFailures, situation.defersFailures || (filter && !filter->constant));
+    return checkEmptyQuantifier(whole, indices);
+  SaveAndRestore defers(checkContext.defersFailures, checkContext.defersFailures || (filter && !filter->constant));
   ExprRef body = bind(whole, indices.drop_front());
-  return body ? filtered(whole.binder(), filter, body) : nullptr;
+  return body ? filteredBody(whole.binder(), filter, body) : nullptr;
 }
 
 ExprRef ExprChecker::bind(Quantified &whole, ArrayRef<ast::IndexSpec> indices) {
@@ -387,24 +387,25 @@ ExprRef ExprChecker::bind(Quantified &whole, ArrayRef<ast::IndexSpec> indices) {
     return nullptr;
   ast::Identifier name = indices.front().variable.value_or(ast::Identifier());
   const ExprRef &domain = values->domain;
-  DynamicAPInt count = (domain && isFixed(*domain) ? capacityOf(*domain) : std::nullopt).value_or(DynamicAPInt(-1));
-  if (!domain || (count > 0 && takesPartInNames(e, name.name)))
+  DynamicAPInt count =
+      (domain && hasFixedValues(*domain) ? capacityOf(*domain) : std::nullopt).value_or(DynamicAPInt(-1));
+  if (!domain || (count > 0 && indexOccursInNames(e, name.name)))
     return instantiate(whole, indices, *values);
   ir::Values all{domain, values->form};
   SaveAndRestore together(whole.count, whole.count * all.capacity().value_or(DynamicAPInt(ir::MaxElements + 1)));
 
-  Region region(*this);
-  situation.defersFailures |= count < 0;
+  ScopeGuard region(*this);
+  checkContext.defersFailures |= count < 0;
   std::shared_ptr<ir::Variable> variable = ir::newVariable(name.name, all.type(), ir::Storage::Bound, name.range);
   symbols.push_back({name, variable, DataSymbol::Kind::Quantified});
   if (count == 0)
-    return withoutValues(whole, indices);
+    return checkEmptyQuantifier(whole, indices);
   // The index's range may make a failure in the body unreachable, so defer failures. If the body may fail and has few
   // instances, check each of them to find out.
   constexpr int64_t FewInstances = 1024;
-  bool defers = std::exchange(situation.defersFailures, true);
+  bool defers = std::exchange(checkContext.defersFailures, true);
   ExprRef body = bindAfterFilter(whole, indices);
-  situation.defersFailures = defers;
+  checkContext.defersFailures = defers;
   if (!body ||
       (body->mayFail && !defers && count + int64_t(instances) <= FewInstances && !instantiate(whole, indices, *values)))
     return nullptr;
@@ -418,7 +419,7 @@ static StringRef lackOfValue(const ast::QuantifierExpr &e) {
                                : "`max` is taken of no values";
 }
 
-ExprRef ExprChecker::orElse(const Quantified &whole, const ExprRef &exists, const ExprRef &value) {
+ExprRef ExprChecker::withElseValue(const Quantified &whole, const ExprRef &exists, const ExprRef &value) {
   const ast::QuantifierExpr &e = whole.e;
   if (!e.otherwise)
     return operators().conditional(exists, value, ir::failure(value->type, lackOfValue(e)), e.range);
@@ -441,14 +442,14 @@ ExprRef ExprChecker::first(const Quantified &whole) {
   symbol.tag = index.tag.name;
   ExprRef filter;
   {
-    Region region(*this);
-    situation.defersFailures = true;
+    ScopeGuard region(*this);
+    checkContext.defersFailures = true;
     symbols.push_back(symbol);
     if (!checkFilter(index, filter))
       return nullptr;
   }
-  return firstOf(all, symbol.variable, filter,
-                 [&](const ExprRef &exists, const ExprRef &value) { return orElse(whole, exists, value); });
+  return firstMatchOf(all, symbol.variable, filter,
+                      [&](const ExprRef &exists, const ExprRef &value) { return withElseValue(whole, exists, value); });
 }
 
 ExprRef ExprChecker::quantifier(const ast::QuantifierExpr &e, Expected expected) {
@@ -458,7 +459,7 @@ ExprRef ExprChecker::quantifier(const ast::QuantifierExpr &e, Expected expected)
   // If the index is expanded into instances, `first` is computed as the minimum instead of by a search.
   const ast::IndexSpec &index = e.indices.front();
   bool searches =
-      e.word == ast::QuantifierExpr::Word::First && !(index.variable && takesPartInNames(e, index.variable->name));
+      e.word == ast::QuantifierExpr::Word::First && !(index.variable && indexOccursInNames(e, index.variable->name));
   size_t mark = diagnostics.all().size(), outerInstances = instances;
   ExprRef value = searches ? first(whole) : bind(whole, e.indices);
   while (std::exchange(whole.hasWidened, false)) {
@@ -469,20 +470,20 @@ ExprRef ExprChecker::quantifier(const ast::QuantifierExpr &e, Expected expected)
     value = bind(whole, e.indices);
   }
   if (!value || searches || (binderOf(e) != Op::Min && binderOf(e) != Op::Max))
-    return value ? placed(value, e.range) : nullptr;
+    return value ? withSourceRange(value, e.range) : nullptr;
   if (whole.collects)
     return extremeMemberOf(binderOf(e), value, [&](const ExprRef &exists, const ExprRef &found) {
-      return orElse(whole, exists, whole.mayStretch ? withRangesOf(*whole.operand, found) : found);
+      return withElseValue(whole, exists, whole.mayStretch ? withRangesOf(*whole.operand, found) : found);
     });
   if (!e.otherwise && !whole.option)
     return ir::make(
         ir::Expr{.op = Op::Present, .type = {}, .operands = {value}, .range = e.range, .text = lackOfValue(e)});
-  return ir::withValue(value, [&](const ExprRef &extreme) {
+  return ir::evaluateOnce(value, [&](const ExprRef &extreme) {
     ExprRef found = valueIfPresent(extreme);
     if (whole.option)
-      found = choiceOf(isWithin(found, whole.option->element()), converted(found, *whole.option),
-                       ir::leastOf(*whole.option));
-    return orElse(whole, ir::make({Op::HasValue, DataType::boolean(), {extreme}}), found);
+      found = conditionalOf(isWithin(found, whole.option->element()), converted(found, *whole.option),
+                            ir::leastOf(*whole.option));
+    return withElseValue(whole, ir::make({Op::HasValue, DataType::boolean(), {extreme}}), found);
   });
 }
 

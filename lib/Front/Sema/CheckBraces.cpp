@@ -14,7 +14,7 @@ using namespace llvm;
 namespace tenon {
 
 static bool hasEmptyBraces(const ast::Expr &e) {
-  return anyPart(e, [](const ast::Expr &part) {
+  return anySubexpression(e, [](const ast::Expr &part) {
     const auto *list = dyn_cast<ast::ListExpr>(&part);
     return list && list->items.empty();
   });
@@ -30,7 +30,7 @@ bool ExprChecker::refusesAmbiguousBraces(const ast::Expr &e, Expected one, Expec
     return values;
   };
   const auto first = valuesAs(one), second = valuesAs(other);
-  return anyPart(e, [&](const ast::Expr &part) {
+  return anySubexpression(e, [&](const ast::Expr &part) {
     if (!first.contains(&part) || !second.contains(&part) || first.at(&part) == second.at(&part))
       return false;
     operators().reject(part.range, "this `{}` can stand for " + first.at(&part) + " or for " + second.at(&part),
@@ -75,7 +75,7 @@ ExprChecker::Expected ExprChecker::typeFromNeighbor(const ast::Expr &operand, co
   }
   if (!hasEmptyBraces(operand) || value->type.innermost() != DataType())
     return value->type;
-  if (!lacksType(operand))
+  if (!needsExpectedType(operand))
     return std::nullopt;
   Expected declared = declaredTypeOf(neighbor, *value);
   if (!declared)
@@ -85,8 +85,8 @@ ExprChecker::Expected ExprChecker::typeFromNeighbor(const ast::Expr &operand, co
 
 /// Reports a `{}` that has two neighbors whose types give it different values. In `x == (c ? y : {})`, these are x and
 /// y.
-bool ExprChecker::refusesEmptyBeside(const ast::Expr &operand, const ast::Expr &neighbor, const ir::Expr &value) {
-  if (!hasEmptyBraces(operand) || lacksType(operand))
+bool ExprChecker::refusesAmbiguousEmpty(const ast::Expr &operand, const ast::Expr &neighbor, const ir::Expr &value) {
+  if (!hasEmptyBraces(operand) || needsExpectedType(operand))
     return false;
   Expected declared = declaredTypeOf(neighbor, value);
   return declared && declared != DataType() && refusesAmbiguousBraces(operand, std::nullopt, declared);

@@ -15,7 +15,7 @@ namespace tenon {
 /// names.
 static void collectRowParts(DataType type, const std::string &path, std::vector<std::string> &names,
                             std::vector<DataType> &parts) {
-  if (type.isEnumerable() || !type.isPadded()) {
+  if (type.isEnumerable() || !type.mayHaveUnusedSlots()) {
     names.push_back(path.empty() ? "value" : StringRef(path).ltrim('.').str());
     parts.push_back(type);
     return;
@@ -26,7 +26,8 @@ static void collectRowParts(DataType type, const std::string &path, std::vector<
                     parts);
 }
 
-/// Returns a record of the largest enumerable parts of a type, from which `anyOf` builds the values of the type.
+/// Returns a record of the largest enumerable parts of a type, from which `arbitraryValueOf` builds the values of the
+/// type.
 static DataType rowOf(DataType type) {
   std::vector<std::string> names;
   std::vector<DataType> parts;
@@ -100,8 +101,8 @@ private:
 
   ExprRef count() const {
     ExprRef place = changedPlace(/*isNumber=*/true);
-    return place ? countOne(place, word == "++" ? ir::Op::Add : ir::Op::Subtract,
-                            call.callee.form == ast::CallForm::Postfix, call.range)
+    return place ? incrementOrDecrement(place, word == "++" ? ir::Op::Add : ir::Op::Subtract,
+                                        call.callee.form == ast::CallForm::Postfix, call.range)
                  : nullptr;
   }
 
@@ -123,7 +124,7 @@ private:
       return any();
     if (word == "joinAll")
       return needsThread() && takes(0, "it waits for all threads that this one has started")
-                 ? ir::joinOf(nullptr, call.range)
+                 ? ir::joinThreadCall(nullptr, call.range)
                  : nullptr;
     if (word == "cas") {
       ExprRef place = takes(3, "it is called as in `cas(x, old, new)`") ? changedPlace(/*isNumber=*/false) : nullptr;
@@ -150,9 +151,9 @@ private:
       ExprRef low = values.checkAs(*call.arguments[0], {}, "a bound"),
               high = values.checkAs(*call.arguments[1], {}, "a bound");
       ExprRef span = low && high ? ir::binary(ir::Op::Span, low, high) : nullptr;
-      if (span && capacityOf(*span) == DynamicAPInt(0) && !values.situation.defersFailures)
+      if (span && capacityOf(*span) == DynamicAPInt(0) && !values.checkContext.defersFailures)
         return reject("this range is empty: it has no values");
-      return span ? anyOf(span, DataType(), call.range) : nullptr;
+      return span ? arbitraryValueOf(span, DataType(), call.range) : nullptr;
     }
     if (!call.type || values.variableNamed(call.type->name.name))
       return reject("'any' needs a type", Usage + "; `choose [x:s] …` takes any member of a set");
@@ -160,13 +161,13 @@ private:
     if (!type)
       return nullptr;
     if (type->is(DataType::Kind::Range) || type->parametricOffset())
-      return anyOf(ir::spanOf(*type), *type, call.range);
+      return arbitraryValueOf(ir::spanOf(*type), *type, call.range);
     // Use a record of parts if the type cannot be enumerated directly. An expression's type drops the ranges of an
     // array, and a bounded set has no numbering of its values.
     DataType whole = type->isEnumerable() && *type == type->valueType() ? *type : rowOf(*type);
     if (!whole.isEnumerable() || *type == ir::threadType())
       return reject("'any' needs a range, or another type with at most " + Twine(MaxValues) + " values", Usage);
-    return anyOf(ir::make({ir::Op::Every, whole}), *type, call.range);
+    return arbitraryValueOf(ir::make({ir::Op::Every, whole}), *type, call.range);
   }
 
   std::optional<ExprRef> method() const {
@@ -182,7 +183,7 @@ private:
     bool isThread = !variable->isMutex && !variable->isCond;
     const DataSymbol *own = values.find(root.name);
     ExprRef whole =
-        own && !own->value ? ir::use(own->variable, root.range) : values.wholeNamed({root.name, root.range});
+        own && !own->value ? ir::use(own->variable, root.range) : values.resolveVariable({root.name, root.range});
     ExprRef object = values.follow(whole, {{root.range.Start, parts.back().range.End}, parts});
     if (!object)
       return nullptr;
@@ -192,8 +193,9 @@ private:
       return variable->isMutex ? useMonitor(object) : useCond(object);
     if (!findBuiltin(BuiltinWord::Kind::OfThread, word))
       return reject("a thread has only the call `join()`", "`spawn` has started it already");
-    return takes(0, "a thread has no result; it can leave one in a shared variable") ? joinOf(object, call.range)
-                                                                                     : nullptr;
+    return takes(0, "a thread has no result; it can leave one in a shared variable")
+               ? joinThreadCall(object, call.range)
+               : nullptr;
   }
 
   ExprRef useMonitor(const ExprRef &mutex) const {
@@ -205,18 +207,18 @@ private:
     }
     if (!takes(0, "a wait with a timeout can end at any time, so write `m.unlock(); m.lock();` for it"))
       return nullptr;
-    if (analyzer.open && word != "wait")
+    if (analyzer.parametric && word != "wait")
       return parametricWake(mutex, call.range);
-    return word == "wait" ? wait(nullptr, mutex) : wake(condOf(mutex), word == "notifyAll", call.range);
+    return word == "wait" ? wait(nullptr, mutex) : signalCond(condOf(mutex), word == "notifyAll", call.range);
   }
 
   ExprRef useCond(const ExprRef &cond) const {
-    if (analyzer.open && word != "wait")
+    if (analyzer.parametric && word != "wait")
       return parametricWake(cond, call.range);
     if (!findBuiltin(BuiltinWord::Kind::OfCond, word))
       return reject("a condition variable has only the calls `wait(m)`, `signal()` and `broadcast()`");
     if (word != "wait")
-      return takes(0, "") ? wake(cond, word == "broadcast", call.range) : nullptr;
+      return takes(0, "") ? signalCond(cond, word == "broadcast", call.range) : nullptr;
     ExprRef mutex = takes(1, "it needs the mutex that the thread holds, as in `c.wait(m)`")
                         ? values.referenceArgument(*call.arguments[0], false)
                         : nullptr;
@@ -226,10 +228,10 @@ private:
   }
 
   ExprRef wait(const ExprRef &cond, const ExprRef &mutex) const {
-    if (values.situation.isWithinStep)
+    if (values.checkContext.isWithinStep)
       return reject("a wait lets other threads run, and so cannot be a part of one step",
                     "use `synchronized` in place of `atomic`, or wait with `assume(…);`");
-    return analyzer.open ? parametricWait(cond, mutex, call.range) : waitOn(cond, mutex, call.range);
+    return analyzer.parametric ? parametricWait(cond, mutex, call.range) : waitOn(cond, mutex, call.range);
   }
 
   ExprRef spawn() const {
@@ -259,7 +261,7 @@ private:
           ir::newVariable(parameter.name.name, *type, parameter.variable ? ir::Storage::Temporary : ir::Storage::Bound,
                           parameter.name.range)));
     }
-    return spawnOf(word, ir::make(std::move(parameters)), arguments, call.range);
+    return spawnCall(word, ir::make(std::move(parameters)), arguments, call.range);
   }
 
   const CallSyntax &call;

@@ -15,7 +15,7 @@ using ir::ExprRef;
 using ir::Op;
 
 std::shared_ptr<ir::Name> ExprChecker::nameOf(const ast::LabelElement &label) {
-  if (situation.isInOperation) {
+  if (checkContext.isInOperation) {
     diagnostics.error(
         label.range,
         "the body of an operation only computes: it cannot communicate, call an operation or do an action");
@@ -48,7 +48,7 @@ bool ExprChecker::expandFixed(const ast::LabelElement &label, std::vector<LabelI
         return false;
   }
   unsigned errors = diagnostics.errorCount();
-  Scope::Region region(analyzer.scope);
+  Scope::ScopeGuard region(analyzer.scope);
   const LabelPattern *pattern = analyzer.resolve(label);
   analyzer.environment.resize(std::max<size_t>(analyzer.environment.size(), analyzer.scope.slotCount()));
   return diagnostics.errorCount() == errors &&
@@ -58,9 +58,9 @@ bool ExprChecker::expandFixed(const ast::LabelElement &label, std::vector<LabelI
 
 std::shared_ptr<ir::Name> ExprChecker::withPrefix(const ir::NameRef &name) const {
   auto whole = name ? std::make_shared<ir::Name>(*name) : nullptr;
-  if (whole && situation.prefix) {
-    whole->parts.insert(whole->parts.begin(), situation.prefix->parts.begin(), situation.prefix->parts.end());
-    whole->prefixParts = situation.prefix->parts.size();
+  if (whole && checkContext.prefix) {
+    whole->parts.insert(whole->parts.begin(), checkContext.prefix->parts.begin(), checkContext.prefix->parts.end());
+    whole->prefixParts = checkContext.prefix->parts.size();
   }
   return whole;
 }
@@ -83,11 +83,11 @@ static void moveValuesTo(ArrayRef<size_t> positions, ir::Expr &call) {
 ExprRef ExprChecker::callFunction(const ast::FunctionStatement &written, const ast::LabelElement &callee,
                                   ArrayRef<const ast::Expr *> arguments, SMRange range) {
   ir::Expr result{Op::Call, {}, {}, range};
-  CheckContext inside = situation;
+  CheckContext inside = checkContext;
   std::vector<ir::VariableRef> prefixes;
   if (callee.parts.size() > 1) {
-    Region region(*this);
-    situation.isInOperation = false; // The function may never use its prefix.
+    ScopeGuard region(*this);
+    checkContext.isInOperation = false; // The function may never use its prefix.
     std::shared_ptr<ir::Name> prefix = nameOf({callee.range, callee.parts.drop_back()});
     if (!prefix)
       return nullptr;
@@ -107,14 +107,14 @@ ExprRef ExprChecker::callFunction(const ast::FunctionStatement &written, const a
       positions.push_back(prefixes.size() + byValue.size());
       byValue.push_back(argument);
     } else if (ExprRef place = withLastAsIndex(referenceArgument(*argument, !formal.isConst))) {
-      places.push_back(ir::passPlace(place, result.operands, prefixes));
+      places.push_back(ir::passByReference(place, result.operands, prefixes));
     } else {
       return nullptr;
     }
   }
   bool usesPrimitive = isOfPrimitive(written, analyzer);
   // Skip this check for a function that is checked without a caller, since its reference parameters are not bound yet.
-  if (usesPrimitive && unit.ports() && !situation.isUnused && !situation.lacksCaller &&
+  if (usesPrimitive && unit.ports() && !checkContext.isUnused && !checkContext.lacksCaller &&
       !checkReferenceArguments(written, places, diagnostics))
     return nullptr;
   size_t mark = diagnostics.all().size();
@@ -190,18 +190,18 @@ ExprRef ExprChecker::old(const ast::CallExpr &e) {
     analyzer.diagnostics.error(e.range, message).note(note);
     return nullptr;
   };
-  if (!situation.allowsOld || unit.innermostUserCall().isValid())
+  if (!checkContext.allowsOld || unit.innermostUserCall().isValid())
     return refuse("`old` can stand only in the text of an invariant or a contract",
                   unit.ports() ? "keep the earlier value in a variable"
                                : "write `invariant I = x >= old(x);`, and pass `old(x)` to a function as an argument");
   if (e.arguments.size() != 1)
     return refuse("`old` takes one expression", "`old(x)` is the value of x before the step");
-  if (situation.isOld)
+  if (checkContext.isOld)
     return refuse("this `old` stands within another one", "an invariant sees one step, so leave the inner one out");
-  Region region(*this);
-  situation.isOld = true;
+  ScopeGuard region(*this);
+  checkContext.isOld = true;
   ExprRef value = check(*e.arguments.front());
-  return value ? placed(value, e.range) : nullptr;
+  return value ? withSourceRange(value, e.range) : nullptr;
 }
 
 ExprRef ExprChecker::holds(const ast::CallExpr &e) {
@@ -210,21 +210,21 @@ ExprRef ExprChecker::holds(const ast::CallExpr &e) {
   const auto *element = dyn_cast_or_null<ast::PathExpr>(argument);
   if (!(name && isMutex(name->name)) && !(element && isMutex(element->root.name)))
     return operators().reject(e.range, "`holds` takes one mutex", "`holds(m)` is true while this thread has locked m");
-  Region region(*this);
-  situation.isHeld = true;
+  ScopeGuard region(*this);
+  checkContext.isHeld = true;
   ExprRef value = check(*argument);
-  return value ? placed(value, e.range) : nullptr;
+  return value ? withSourceRange(value, e.range) : nullptr;
 }
 
 ExprRef ExprChecker::call(const ast::CallExpr &e) {
-  if (situation.allowsHolds && isBuiltinCall(e, "holds") && !unit.innermostUserCall().isValid())
+  if (checkContext.allowsHolds && isBuiltinCall(e, "holds") && !unit.innermostUserCall().isValid())
     return holds(e);
   if (analyzer.isOld(e) && !unit.functionOf(*e.label))
     return old(e);
   if (isBuiltinCall(e, "min") || isBuiltinCall(e, "max"))
-    return extremeOfTwo(e);
+    return checkMinOrMax(e);
   if (e.callee.name == "int" || e.callee.name == "real" || e.width)
-    return conversion(e);
+    return checkConversion(e);
   if (e.label && e.label->parts.size() > 1 && isMutex(e.label->parts.front().name)) {
     if (StringRef word = e.label->parts.back().name; word.equals_insensitive("tryLock"))
       return operators().reject(e.range, "a mutex has no call '" + word + "'", foreignAdvice(WordUse::Call, word));
@@ -239,10 +239,10 @@ ExprRef ExprChecker::call(const ast::CallExpr &e) {
     // A real constant stays real, because `/` would round it as an integer.
     ExprRef value = check(*argument, DataType());
     bool isReal = value && value->constant && value->type == DataType::real();
-    values.push_back(isReal ? value : operators().convert(promoted(value), DataType(), "a parameter of a def"));
+    values.push_back(isReal ? value : operators().convert(promotedToInt(value), DataType(), "a parameter of a def"));
   }
   ExprRef value = body ? expandMacro(*body, values, diagnostics) : nullptr;
-  return value ? placed(value, e.range) : nullptr;
+  return value ? withSourceRange(value, e.range) : nullptr;
 }
 
 } // namespace tenon

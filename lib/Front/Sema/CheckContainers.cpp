@@ -31,7 +31,7 @@ std::optional<uint32_t> ExprChecker::tagOf(DataType type, const ast::Identifier 
 
 /// Returns the condition that an option has a value which satisfies `test`. So `none` has no tag, and is in no set.
 static ExprRef holdsOfSome(const ExprRef &value, function_ref<ExprRef(const ExprRef &)> test) {
-  return ir::withValue(value, [&](const ExprRef &option) {
+  return ir::evaluateOnce(value, [&](const ExprRef &option) {
     ExprRef holds = test(memberOf(option, 1));
     return holds ? ir::binary(Op::BitAnd, hasVariant(option, 1), holds) : nullptr;
   });
@@ -55,7 +55,7 @@ ExprRef ExprChecker::isMember(const ExprRef &value, const ExprRef &container) co
   // Compare with each member instead of converting. A value that does not fit the member type is then simply not a
   // member, instead of an error.
   ir::VariableRef member = ir::newVariable("member", container->type.element(), ir::Storage::Bound);
-  return ir::withValue(value, [&](const ExprRef &kept) {
+  return ir::evaluateOnce(value, [&](const ExprRef &kept) {
     ExprRef isSame = operators().binary(ast::BinaryOperator::Equal, value->range, use(member), kept);
     return isSame ? bindOver(Op::Exists, {container}, member, isSame) : nullptr;
   });
@@ -66,12 +66,13 @@ ExprRef fittingMembersOf(const ExprRef &set, DataType flags) {
   ExprRef own = converted(use(member), flags.element());
   ExprRef all = ir::literal(flags, std::vector(flags.size(), Rational(DynamicAPInt(1))));
   return bindOver(Op::Collect, {set}, member,
-                  filtered(Op::Collect, ir::binary(Op::In, own, all), ir::make({Op::SetOf, flags, {own}})), set->range);
+                  filteredBody(Op::Collect, ir::binary(Op::In, own, all), ir::make({Op::SetOf, flags, {own}})),
+                  set->range);
 }
 
-ExprRef withAnyIntegers(const ast::Expr &written, const ExprRef &value, const Analyzer &analyzer) {
+ExprRef widenedToInt(const ast::Expr &written, const ExprRef &value, const Analyzer &analyzer) {
   if (const auto *paren = dyn_cast<ast::ParenExpr>(&written))
-    return withAnyIntegers(*paren->inner, value, analyzer);
+    return widenedToInt(*paren->inner, value, analyzer);
   // A variable that a `bound` reads may be out of range within a step.
   auto mayStretch = [&](const ir::Variable &variable) { return analyzer.namedByBounds.contains(variable.name); };
   if (!isa<ast::ListExpr>(written) || value->op != Op::SetOf || !value->type.element().is(DataType::Kind::Range) ||
@@ -86,7 +87,7 @@ ExprRef withAnyIntegers(const ast::Expr &written, const ExprRef &value, const An
 static ExprRef comparedWithFlags(ast::BinaryOperator op, const ExprRef &flags, const ExprRef &sorted,
                                  const OperatorChecker &operators) {
   using Written = ast::BinaryOperator;
-  return ir::withValue(fittingMembersOf(sorted, flags->type), [&](const ExprRef &fitting) {
+  return ir::evaluateOnce(fittingMembersOf(sorted, flags->type), [&](const ExprRef &fitting) {
     auto holds = [&](Written relation) { return operators.binary(relation, sorted->range, flags, fitting); };
     ExprRef allFit = ir::binary(Op::Equal, ir::sizeOf(fitting), ir::sizeOf(sorted));
     if (op == Written::LessEqual)
@@ -108,15 +109,14 @@ static ast::BinaryOperator withSidesExchanged(ast::BinaryOperator op) {
 
 /// Applies a binary operator to checked operands. A set in braces has the type of the other operand, but may contain
 /// out-of-range numbers if it is only compared, intersected or subtracted.
-ExprRef ExprChecker::onOperands(const ast::BinaryExpr &e, const ExprRef &a, const ExprRef &b) const {
+ExprRef ExprChecker::applyBinary(const ast::BinaryExpr &e, const ExprRef &a, const ExprRef &b) const {
   auto apply = [&](const ExprRef &left, const ExprRef &right) {
     return operators().binary(e.op, e.opRange, left, right);
   };
   bool isSymmetric = e.compares() || e.op == ast::BinaryOperator::BitAnd;
   if (!a || !b || (!isSymmetric && e.op != ast::BinaryOperator::Subtract))
     return apply(a, b);
-  ExprRef left = isSymmetric ? withAnyIntegers(*e.lhs, a, analyzer) : nullptr,
-          right = withAnyIntegers(*e.rhs, b, analyzer);
+  ExprRef left = isSymmetric ? widenedToInt(*e.lhs, a, analyzer) : nullptr, right = widenedToInt(*e.rhs, b, analyzer);
   DataType other = (left ? b : a)->type;
   // A difference or intersection keeps the type of the other set, whatever the braces contain.
   if (!left != !right && other.isSortedSet() && !e.compares()) {
@@ -127,16 +127,16 @@ ExprRef ExprChecker::onOperands(const ast::BinaryExpr &e, const ExprRef &a, cons
     return apply(left ? left : a, right ? right : b);
   if (!e.compares())
     return left ? apply(fittingMembersOf(left, other), b) : apply(a, fittingMembersOf(right, other));
-  return ir::withValue(left ? left : a, [&](const ExprRef &first) {
-    return ir::withValue(right ? right : b, [&](const ExprRef &second) {
+  return ir::evaluateOnce(left ? left : a, [&](const ExprRef &first) {
+    return ir::evaluateOnce(right ? right : b, [&](const ExprRef &second) {
       return left ? comparedWithFlags(withSidesExchanged(e.op), second, first, operators())
                   : comparedWithFlags(e.op, first, second, operators());
     });
   });
 }
 
-ExprRef ExprChecker::taggedValue(const ast::Identifier &tag, ArrayRef<const ast::Expr *> items, SMRange range,
-                                 Expected expected) {
+ExprRef ExprChecker::checkTaggedValue(const ast::Identifier &tag, ArrayRef<const ast::Expr *> items, SMRange range,
+                                      Expected expected) {
   std::vector<DataType> types =
       expected && expected->isUnion() ? std::vector{*expected} : analyzer.unionsWith(tag.name);
   if (types.empty())
@@ -150,7 +150,7 @@ ExprRef ExprChecker::taggedValue(const ast::Identifier &tag, ArrayRef<const ast:
   std::vector<ExprRef> members;
   if (!number || !checkParts(types.front().alternatives()[*number], items, range, members))
     return nullptr;
-  return ir::tagged(types.front(), *number, members, range);
+  return ir::unionValueOf(types.front(), *number, members, range);
 }
 
 ExprRef ExprChecker::slice(const ast::ContainerExpr &e) {
@@ -167,8 +167,8 @@ ExprRef ExprChecker::container(const ast::ContainerExpr &e, Expected expected) {
   using Form = ast::ContainerExpr::Form;
   ExprRef value = e.form == Form::Slice ? slice(e)
                   : e.form == Form::Is  ? hasTag(check(*e.operands.front()), e.tag)
-                                        : taggedValue(e.tag, e.operands, e.range, expected);
-  return value ? placed(value, e.range) : nullptr;
+                                        : checkTaggedValue(e.tag, e.operands, e.range, expected);
+  return value ? withSourceRange(value, e.range) : nullptr;
 }
 
 ExprRef ExprChecker::partOfList(const ExprRef &list, const ast::PathStep &step) {
@@ -205,7 +205,7 @@ ExprRef ExprChecker::memberOfUnion(const ExprRef &whole, const ast::PathStep &st
   uint32_t first = fields.front().second;
   if (all_equal(make_second_range(fields)))
     return known.empty() ? presentMember(whole, first) : memberOf(whole, first);
-  return ir::withValue(whole, [&](const ExprRef &kept) {
+  return ir::evaluateOnce(whole, [&](const ExprRef &kept) {
     ExprRef value = presentMember(kept, first);
     for (auto [tag, field] : drop_begin(fields)) {
       if (value && !ir::commonType(storedType(*value), type.part(field)))
@@ -225,40 +225,40 @@ bool ExprChecker::isBuiltinCall(const ast::Expr &e, StringRef name) const {
          !unit.functionOf(*call->label) && !analyzer.operations.contains(name) && !analyzer.macroNames.contains(name);
 }
 
-ExprRef ExprChecker::extremeOfTwo(const ast::CallExpr &e) {
+ExprRef ExprChecker::checkMinOrMax(const ast::CallExpr &e) {
   StringRef word = e.callee.name;
   if (e.arguments.size() != 2)
     return operators().reject(e.range, "'" + word + "' takes two values",
                               "for the members of a set, write `" + word + " [x:s] (x)`");
-  std::pair<ExprRef, ExprRef> both = checkBoth(*e.arguments[0], *e.arguments[1], std::nullopt);
+  std::pair<ExprRef, ExprRef> both = checkOperandPair(*e.arguments[0], *e.arguments[1], std::nullopt);
   if (!both.first || !both.second)
     return nullptr;
   if (both.first->type.isContainer())
     return operators().reject(e.range,
                               "'" + word + "' compares numbers, and these are of type " + both.first->type.name());
-  ExprRef result = ir::withValue(both.first, [&](const ExprRef &a) {
-    return ir::withValue(both.second, [&](const ExprRef &b) {
+  ExprRef result = ir::evaluateOnce(both.first, [&](const ExprRef &a) {
+    return ir::evaluateOnce(both.second, [&](const ExprRef &b) {
       auto order = word == "min" ? ast::BinaryOperator::LessEqual : ast::BinaryOperator::GreaterEqual;
       return operators().conditional(operators().binary(order, e.callee.range, a, b), a, b, e.range);
     });
   });
-  return result ? placed(result, e.range) : nullptr;
+  return result ? withSourceRange(result, e.range) : nullptr;
 }
 
 /// Resolves an otherwise undeclared name as `none`, as a tag without members, or as the set of all values of a type.
-std::optional<ExprRef> ExprChecker::builtinValue(const ast::NameExpr &e, Expected expected) {
+std::optional<ExprRef> ExprChecker::resolveBuiltinValue(const ast::NameExpr &e, Expected expected) {
   if (Slot slot; analyzer.scope.find(e.name, slot) || analyzer.constants.contains(e.name))
     return std::nullopt;
   if (!analyzer.unionsWith(e.name).empty())
-    return taggedValue({e.name, e.range}, {}, e.range, expected);
+    return checkTaggedValue({e.name, e.range}, {}, e.range, expected);
   if (e.name == "none")
-    return placed(ir::leastOf(DataType::option(expected.value_or(DataType()))), e.range);
-  if (ExprRef all = analyzer.open ? analyzer.open->membersOf(e) : nullptr)
+    return withSourceRange(ir::leastOf(DataType::option(expected.value_or(DataType()))), e.range);
+  if (ExprRef all = analyzer.parametric ? analyzer.parametric->membersOf(e) : nullptr)
     return all;
   std::optional<DataType> values = expected && expected->isScalar() ? std::nullopt : analyzer.valuesNamed(e);
   if (!values || !values->isEnumerable())
     return std::nullopt;
-  return placed(ir::arbitraryValuesOf(*values), e.range);
+  return withSourceRange(ir::arbitraryValuesOf(*values), e.range);
 }
 
 } // namespace tenon

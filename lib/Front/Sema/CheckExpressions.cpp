@@ -31,7 +31,7 @@ bool alwaysEvaluatesTo(bool outcome, const ExprRef &condition) {
 }
 
 OperatorChecker ExprChecker::operators() const {
-  return {diagnostics, situation.defersFailures,
+  return {diagnostics, checkContext.defersFailures,
           !symbols.empty() && symbols.back().kind == DataSymbol::Kind::Quantified};
 }
 
@@ -40,18 +40,19 @@ void ExprChecker::checkUnused(function_ref<void()> run) {
 }
 
 std::vector<Diagnostic> ExprChecker::attempt(function_ref<void()> run) {
-  Region region(*this);
-  situation.defersFailures = situation.isUnused = true;
+  ScopeGuard region(*this);
+  checkContext.defersFailures = checkContext.isUnused = true;
   size_t mark = diagnostics.all().size();
   run();
   return diagnostics.takeSince(mark);
 }
 
-ExprRef ExprChecker::promoted(const ExprRef &e) const {
-  return e && (e->type == DataType::boolean() || analyzer.isEnumOfC(e->type)) ? placed(ordinalOf(e), e->range) : e;
+ExprRef ExprChecker::promotedToInt(const ExprRef &e) const {
+  return e && (e->type == DataType::boolean() || analyzer.isEnumOfC(e->type)) ? withSourceRange(ordinalOf(e), e->range)
+                                                                              : e;
 }
 
-ExprRef ExprChecker::asTruth(const ExprRef &e) const {
+ExprRef ExprChecker::asCondition(const ExprRef &e) const {
   if (!e || (e->type != DataType() && !e->type.is(DataType::Kind::Bits) && !analyzer.isEnumOfC(e->type)))
     return e;
   return ir::binary(Op::NotEqual, e, ir::leastOf(e->type), e->range);
@@ -59,24 +60,24 @@ ExprRef ExprChecker::asTruth(const ExprRef &e) const {
 
 ExprRef ExprChecker::checkAs(const ast::Expr &e, DataType wanted, const Twine &what) {
   ExprRef value = check(e, wanted);
-  return operators().convert(wanted == DataType::boolean()      ? asTruth(value)
-                             : wanted.valueType() == DataType() ? promoted(value)
+  return operators().convert(wanted == DataType::boolean()      ? asCondition(value)
+                             : wanted.valueType() == DataType() ? promotedToInt(value)
                                                                 : value,
                              wanted, what);
 }
 
 ExprRef ExprChecker::condition(const ast::Expr &e, const Twine &what) {
-  return operators().convert(asTruth(check(e)), DataType::boolean(), what, /*isNeeded=*/true);
+  return operators().convert(asCondition(check(e)), DataType::boolean(), what, /*isNeeded=*/true);
 }
 
 std::optional<DynamicAPInt> ExprChecker::constant(const ast::Expr &e, const Twine &what) {
-  ExprRef value = operators().convert(promoted(check(e)), DataType(), what, /*isNeeded=*/true);
+  ExprRef value = operators().convert(promotedToInt(check(e)), DataType(), what, /*isNeeded=*/true);
   if (ir::ConstantRef known = value ? computeConstant(*value) : nullptr) {
     checkUnsetLocals(value, diagnostics);
     return known->front().numerator;
   }
-  if (value && analyzer.open)
-    analyzer.open->declineDependent(e.range, what);
+  if (value && analyzer.parametric)
+    analyzer.parametric->declineDependent(e.range, what);
   else if (value)
     operators().reject(e.range, what + " must be known when the model is compiled",
                        "use numbers, constants and parameters");
@@ -93,7 +94,7 @@ static void forEachMisfit(const ExprRef &value, DataType type, function_ref<void
 }
 
 void ExprChecker::warnOutside(const ExprRef &value, DataType type) {
-  if (value && !situation.isInChoose)
+  if (value && !checkContext.isInChoose)
     forEachMisfit(value, type, [&](const ir::Expr &part, DataType range) {
       diagnostics.warning(Warning::OutOfRange, part.range,
                           "the value " + printInteger(part.number()) + " is outside of " + range.name() +
@@ -153,7 +154,7 @@ static void refuseSingleElement(const ast::Expr &written, const ir::Expr &value,
 ExprRef ExprChecker::initializer(const ast::Expr &e, DataType wanted, StringRef name) {
   size_t depth = 0;
   const ast::Expr *first = &e;
-  while (lacksType(*first) && !isa<ast::ContainerExpr>(first) &&
+  while (needsExpectedType(*first) && !isa<ast::ContainerExpr>(first) &&
          !subexpressionsOf(*first).empty()) { // A list, a `?:` or parentheses.
     depth += isa<ast::ListExpr>(first);
     first = subexpressionsOf(*first)[isa<ast::ConditionalExpr>(first) ? 1 : 0];
@@ -162,13 +163,13 @@ ExprRef ExprChecker::initializer(const ast::Expr &e, DataType wanted, StringRef 
     depth += depthOfEmpty(wanted).value_or(braceDepthOf(wanted));
   else if (labelOf(*first) == "none" && analyzer.enumerationsWith("none").empty())
     depth += depthOfEmpty(wanted).value_or(0);
-  if (wanted.isArray() && !lacksType(*first))
+  if (wanted.isArray() && !needsExpectedType(*first))
     attempt([&] {
       ExprRef value = check(*first);
       depth += value ? braceDepthOf(value->type) : 0;
     });
   if (!wanted.isArray() || depth >= braceDepthOf(wanted)) {
-    SaveAndRestore mayBeShort(situation.isInInitializer, true);
+    SaveAndRestore mayBeShort(checkContext.isInInitializer, true);
     ExprRef value = checkAs(e, wanted, "variable '" + name + "'");
     if (value && wanted.isArray())
       refuseSingleElement(e, *value, wanted, diagnostics);
@@ -198,7 +199,7 @@ static DynamicAPInt parseDigits(StringRef digits, unsigned radix) {
   return value;
 }
 
-ExprRef ExprChecker::numeral(StringRef spelling, SMRange range) {
+ExprRef ExprChecker::checkNumeral(StringRef spelling, SMRange range) {
   constexpr size_t MaxDigits = 100000;
   if (spelling.size() > MaxDigits)
     return operators().reject(range, "this number has more than " + Twine(MaxDigits) + " digits");
@@ -218,7 +219,7 @@ ExprRef ExprChecker::setOf(const ast::ListExpr &e, DataType type) {
         checkAs(*item, type.element(), type.isList() ? "an element of this list" : "a member of this set"));
     if (!value)
       return nullptr;
-    if (value->constant && !type.element().holds(*value->constant) && !situation.defersFailures)
+    if (value->constant && !type.element().holds(*value->constant) && !checkContext.defersFailures)
       return operators().reject(item->range, "a " + type.name() + " cannot hold this value");
   }
   if (type.isSequence() && members.size() > ir::MaxElements)
@@ -232,11 +233,11 @@ ExprRef ExprChecker::setOf(const ast::ListExpr &e, DataType type) {
 ExprRef ExprChecker::list(const ast::ListExpr &e, Expected expected) {
   if (expected && e.items.empty()) {
     // With a concrete N, a range might be known here.
-    if (analyzer.open && expected == DataType() && !situation.isInInitializer)
-      analyzer.open->declineDependent(e.range, "the type of this `{}`");
+    if (analyzer.parametric && expected == DataType() && !checkContext.isInInitializer)
+      analyzer.parametric->declineDependent(e.range, "the type of this `{}`");
     if (emptyValues)
       (*emptyValues)[&e] = textOf(*expected, expected->leastValue());
-    return placed(ir::leastOf(*expected), e.range);
+    return withSourceRange(ir::leastOf(*expected), e.range);
   }
   expected = unwrapOptionType(expected);
   if (expected && expected->isUnion())
@@ -249,8 +250,8 @@ ExprRef ExprChecker::list(const ast::ListExpr &e, Expected expected) {
   DataType type = *expected;
   if (type.isContainer())
     return setOf(e, type);
-  if (type.isArray() && e.items.size() < type.size() && situation.isInInitializer)
-    return paddedArray(e, type);
+  if (type.isArray() && e.items.size() < type.size() && checkContext.isInInitializer)
+    return checkShortInitializer(e, type);
   std::vector<ExprRef> parts;
   return checkParts(type, e.items, e.range, parts) ? ir::make({Op::Aggregate, type, std::move(parts), e.range})
                                                    : nullptr;
@@ -258,23 +259,23 @@ ExprRef ExprChecker::list(const ast::ListExpr &e, Expected expected) {
 
 /// Checks one item in braces. A list or sorted set is range-checked at once, because it cannot hold values that do not
 /// fit. Numbers are checked when they are stored.
-ExprRef ExprChecker::partInBraces(const ast::Expr &e, DataType wanted, const Twine &what) {
+ExprRef ExprChecker::checkItemInBraces(const ast::Expr &e, DataType wanted, const Twine &what) {
   if (!unwrapOptionType(wanted)->isSequence())
     return checkAs(e, wanted, what);
   ExprRef written = check(e, wanted), value = operators().convert(written, wanted, what);
   // A constant initializer is checked as a whole, which gives a better message.
   if (!value || ir::commonType(written->type, wanted) == wanted ||
-      (value->constant && (situation.isInInitializer || wanted.holds(*value->constant))))
+      (value->constant && (checkContext.isInInitializer || wanted.holds(*value->constant))))
     return value;
   return elementOf(ir::make({Op::SetOf, DataType::list(wanted, 1), {value}, e.range}), ir::number(0));
 }
 
 /// Checks an array initializer with too few elements. As in C, the missing ones are zero, or the nearest value in their
 /// range.
-ExprRef ExprChecker::paddedArray(const ast::ListExpr &e, DataType array) {
+ExprRef ExprChecker::checkShortInitializer(const ast::ListExpr &e, DataType array) {
   std::vector<ExprRef> elements;
   for (const ast::Expr *item : e.items)
-    if (!elements.emplace_back(partInBraces(*item, array.element(), "an element")))
+    if (!elements.emplace_back(checkItemInBraces(*item, array.element(), "an element")))
       return nullptr;
   ++paddedArrays;
   elements.resize(array.size(), ir::leastOf(array.element()));
@@ -292,13 +293,13 @@ bool ExprChecker::checkParts(DataType type, ArrayRef<const ast::Expr *> items, S
                            (type.isArray() ? " elements" : " members") + ", and this has " + Twine(items.size()),
                        type.isArray() && items.size() == 1 ? "only an initializer can leave elements out" : "");
   return items.size() == type.partCount() && all_of(seq(type.partCount()), [&](uint32_t i) {
-           return parts.emplace_back(partInBraces(
+           return parts.emplace_back(checkItemInBraces(
                       *items[i], type.part(i), type.isArray() ? "an element" : "member '" + type.members()[i] + "'")) !=
                   nullptr;
          });
 }
 
-ExprRef ExprChecker::conversion(const ast::CallExpr &e) {
+ExprRef ExprChecker::checkConversion(const ast::CallExpr &e) {
   if (e.arguments.size() != 1)
     return operators().reject(e.callee.range, "the conversion '" + e.callee.name + "' takes one value");
   Expected wanted = e.width                  ? analyzer.resolveBits(*e.width, *this)
@@ -310,11 +311,11 @@ ExprRef ExprChecker::conversion(const ast::CallExpr &e) {
                 : nullptr;
 }
 
-bool ExprChecker::lacksType(const ast::Expr &e) const {
+bool ExprChecker::needsExpectedType(const ast::Expr &e) const {
   if (const auto *paren = dyn_cast<ast::ParenExpr>(&e))
-    return lacksType(*paren->inner);
+    return needsExpectedType(*paren->inner);
   if (const auto *arms = dyn_cast<ast::ConditionalExpr>(&e))
-    return lacksType(*arms->whenTrue) && lacksType(*arms->whenFalse);
+    return needsExpectedType(*arms->whenTrue) && needsExpectedType(*arms->whenFalse);
   if (const auto *name = dyn_cast<ast::NameExpr>(&e)) {
     const DataSymbol *symbol = findValue(name->name);
     return !isDataOnly(e) && labelOf(e) && !(symbol && symbol->value);
@@ -333,24 +334,24 @@ static bool hasBraces(const ast::Expr &e) {
 }
 
 /// Checks two operands that must get the same type. `chooses` is the condition of a `?:`, if they are its arms.
-std::pair<ExprRef, ExprRef> ExprChecker::checkBoth(const ast::Expr &first, const ast::Expr &second, Expected expected,
-                                                   const ExprRef &chooses) {
+std::pair<ExprRef, ExprRef> ExprChecker::checkOperandPair(const ast::Expr &first, const ast::Expr &second,
+                                                          Expected expected, const ExprRef &chooses) {
   auto checkArm = [&](const ast::Expr &e, Expected wanted) {
-    Region region(*this);
-    situation.defersFailures |= chooses && chooses->isConstantBool(&e != &first);
+    ScopeGuard region(*this);
+    checkContext.defersFailures |= chooses && chooses->isConstantBool(&e != &first);
     return check(e, wanted);
   };
   auto isShared = [&](const ast::Expr &e) { return isa<ast::NameExpr>(e) && findShared(cast<ast::NameExpr>(e).name); };
   bool isNone = isa<ast::NameExpr>(second) && cast<ast::NameExpr>(second).name == "none" && !variableNamed("none");
-  bool isReversed = !(expected && chooses) && lacksType(first) && !isNone &&
-                    (!lacksType(second) || (isShared(second) && !isShared(first)));
+  bool isReversed = !(expected && chooses) && needsExpectedType(first) && !isNone &&
+                    (!needsExpectedType(second) || (isShared(second) && !isShared(first)));
   const ast::Expr &earlier = isReversed ? second : first, &later = isReversed ? first : second;
   ExprRef one = checkArm(earlier, expected);
-  ExprRef other = one                ? checkArm(later, typeFromNeighbor(later, earlier, one, expected))
-                  : lacksType(later) ? nullptr
-                                     : check(later);
+  ExprRef other = one                        ? checkArm(later, typeFromNeighbor(later, earlier, one, expected))
+                  : needsExpectedType(later) ? nullptr
+                                             : check(later);
   if (other && one && !expected &&
-      (refusesEmptyBeside(later, earlier, *one) || refusesEmptyBeside(earlier, later, *other)))
+      (refusesAmbiguousEmpty(later, earlier, *one) || refusesAmbiguousEmpty(earlier, later, *other)))
     return {};
   // Check the first operand again, so that the braces in `(s | {k}) == t` get the same capacity as in `t == (s | {k})`.
   if (other && one && !expected && one->type != other->type && one->type.isContainer() && other->type.isContainer() &&
@@ -361,8 +362,8 @@ std::pair<ExprRef, ExprRef> ExprChecker::checkBoth(const ast::Expr &first, const
 
 /// Checks `&&`, `||` or `==>`. Within a quantifier, an operand that a constant makes unreachable need not be valid, as
 /// in `i == N-1 || t[i+1].x`.
-ExprRef ExprChecker::junction(const ast::BinaryExpr &e) {
-  ExprRef a = e.premise ? condition(*e.premise, "the left side of `==>`") : asTruth(check(*e.lhs));
+ExprRef ExprChecker::checkLogicalOperator(const ast::BinaryExpr &e) {
+  ExprRef a = e.premise ? condition(*e.premise, "the left side of `==>`") : asCondition(check(*e.lhs));
   if (a && e.premise)
     a = operators().unary(ast::UnaryOperator::Not, a, a->range);
   bool isDecided = a && a->type == DataType::boolean() && a->isConstantBool(e.op == ast::BinaryOperator::Or);
@@ -370,22 +371,22 @@ ExprRef ExprChecker::junction(const ast::BinaryExpr &e) {
     checkUnused([&] { check(*e.rhs); });
     return a;
   }
-  Region region(*this);
-  situation.defersFailures |= alwaysEvaluatesTo(e.op == ast::BinaryOperator::Or, a);
+  ScopeGuard region(*this);
+  checkContext.defersFailures |= alwaysEvaluatesTo(e.op == ast::BinaryOperator::Or, a);
   if (e.premise)
     return operators().binary(e.op, e.opRange, a, condition(*e.rhs, "the right side of `==>`"));
   ExprRef b = a && a->type != DataType::boolean() ? check(*e.rhs, a->type)
-              : a || !lacksType(*e.rhs)           ? check(*e.rhs)
+              : a || !needsExpectedType(*e.rhs)   ? check(*e.rhs)
                                                   : nullptr;
-  return operators().binary(e.op, e.opRange, a, asTruth(b));
+  return operators().binary(e.op, e.opRange, a, asCondition(b));
 }
 
 /// Checks `x in {a, b}` as `x == a || x == b`, which needs no set type.
-ExprRef ExprChecker::isListed(const ast::BinaryExpr &e) {
+ExprRef ExprChecker::checkInLiteralSet(const ast::BinaryExpr &e) {
   ArrayRef<const ast::Expr *> items = cast<ast::ListExpr>(e.rhs)->items;
   // In `ack in {a, b}`, the type of an item determines the enumeration of `ack`.
-  const auto *typed = find_if_not(items, [&](const ast::Expr *item) { return lacksType(*item); });
-  ExprRef example = lacksType(*e.lhs) && typed != items.end() ? check(**typed) : nullptr;
+  const auto *typed = find_if_not(items, [&](const ast::Expr *item) { return needsExpectedType(*item); });
+  ExprRef example = needsExpectedType(*e.lhs) && typed != items.end() ? check(**typed) : nullptr;
   ExprRef value = check(*e.lhs, example ? typeFromNeighbor(*e.lhs, **typed, example) : std::nullopt);
   if (!value)
     return nullptr;
@@ -393,9 +394,9 @@ ExprRef ExprChecker::isListed(const ast::BinaryExpr &e) {
   std::vector<ExprRef> tests{ir::truth(false)};
   for (const ast::Expr *item : items) {
     ExprRef listed = check(*item, typeFromNeighbor(*item, *e.lhs, value));
-    if (!listed || refusesEmptyBeside(*item, *e.lhs, *value) || refusesEmptyBeside(*e.lhs, *item, *listed))
+    if (!listed || refusesAmbiguousEmpty(*item, *e.lhs, *value) || refusesAmbiguousEmpty(*e.lhs, *item, *listed))
       return nullptr;
-    if (ExprRef wider = withAnyIntegers(*item, listed, analyzer))
+    if (ExprRef wider = widenedToInt(*item, listed, analyzer))
       listed = wider;
     if (!tests.emplace_back(operators().binary(ast::BinaryOperator::Equal, item->range, use(sought), listed)))
       return nullptr;
@@ -404,20 +405,20 @@ ExprRef ExprChecker::isListed(const ast::BinaryExpr &e) {
              ir::joinAll(tests, [](const ExprRef &a, const ExprRef &b) { return ir::binary(Op::BitOr, a, b); }));
 }
 
-ExprRef ExprChecker::membership(const ast::BinaryExpr &e) {
+ExprRef ExprChecker::checkMembership(const ast::BinaryExpr &e) {
   if (isa<ast::ListExpr>(e.rhs))
-    return isListed(e);
-  ExprRef value = lacksType(*e.lhs) ? nullptr : check(*e.lhs), set = operators().asSet(check(*e.rhs), "'in'");
+    return checkInLiteralSet(e);
+  ExprRef value = needsExpectedType(*e.lhs) ? nullptr : check(*e.lhs), set = operators().asSet(check(*e.rhs), "'in'");
   if (!set || (value && refusesAmbiguousBraces(*e.lhs, std::nullopt, set->type.element())))
     return nullptr;
-  return isMember(lacksType(*e.lhs) ? check(*e.lhs, set->type.element()) : value, set);
+  return isMember(needsExpectedType(*e.lhs) ? check(*e.lhs, set->type.element()) : value, set);
 }
 
 ExprRef ExprChecker::binary(const ast::BinaryExpr &e, Expected expected) {
   if (e.op == ast::BinaryOperator::And || e.op == ast::BinaryOperator::Or)
-    return junction(e);
+    return checkLogicalOperator(e);
   if (e.op == ast::BinaryOperator::In)
-    return membership(e);
+    return checkMembership(e);
   if (e.overSets) {
     ExprRef beside;
     attempt([&] { beside = check(e.besideComparison()); });
@@ -425,7 +426,7 @@ ExprRef ExprChecker::binary(const ast::BinaryExpr &e, Expected expected) {
       return binary(*e.overSets, expected);
   }
   expected = unwrapOptionType(expected);
-  auto [a, b] = checkBoth(*e.lhs, *e.rhs, expected && expected->isContainer() ? expected : std::nullopt);
+  auto [a, b] = checkOperandPair(*e.lhs, *e.rhs, expected && expected->isContainer() ? expected : std::nullopt);
   // Convert a bool to a number only in some cases. C also does so in `0 <= x <= 3` and `x & 1 == 0`, which are nearly
   // always mistakes.
   auto countsAsNumber = [&](const ExprRef &own, const ExprRef &other) {
@@ -435,15 +436,16 @@ ExprRef ExprChecker::binary(const ast::BinaryExpr &e, Expected expected) {
             (own->type.isEnum() || (isEquality && other->constant && staysWithin(*other, DataType::positions(2)))));
   };
   if (a && b)
-    std::tie(a, b) = std::pair(countsAsNumber(a, b) ? promoted(a) : a, countsAsNumber(b, a) ? promoted(b) : b);
-  return onOperands(e, a, b);
+    std::tie(a, b) =
+        std::pair(countsAsNumber(a, b) ? promotedToInt(a) : a, countsAsNumber(b, a) ? promotedToInt(b) : b);
+  return applyBinary(e, a, b);
 }
 
 ExprRef ExprChecker::choice(const ast::ConditionalExpr &e, Expected expected) {
   ExprRef chooses = condition(*e.condition, "what stands before '?'");
   const ast::Expr &chosen = chooses && chooses->isConstantBool(true) ? *e.whenTrue : *e.whenFalse;
-  if (!chooses || !chooses->constant || !operators().isLazy || (!expected && lacksType(chosen))) {
-    auto [whenTrue, whenFalse] = checkBoth(*e.whenTrue, *e.whenFalse, expected, chooses);
+  if (!chooses || !chooses->constant || !operators().isLazy || (!expected && needsExpectedType(chosen))) {
+    auto [whenTrue, whenFalse] = checkOperandPair(*e.whenTrue, *e.whenFalse, expected, chooses);
     return operators().conditional(chooses, whenTrue, whenFalse, e.range);
   }
   // The other arm need not be valid for this value of an index. If it is valid, the result gets the common type of both
@@ -464,16 +466,16 @@ static bool isMadeOfItsLists(const ast::Expr &e) {
 }
 
 ExprRef ExprChecker::check(const ast::Expr &e, Expected expected) {
-  SaveAndRestore mayBeShort(situation.isInInitializer, situation.isInInitializer && isMadeOfItsLists(e));
+  SaveAndRestore mayBeShort(checkContext.isInInitializer, checkContext.isInInitializer && isMadeOfItsLists(e));
   return analyzer.recorder.expression(e, checkByKind(e, expected));
 }
 
 ExprRef ExprChecker::checkByKind(const ast::Expr &e, Expected expected) {
   switch (e.kind()) {
   case ast::Expr::Kind::Integer:
-    return numeral(cast<ast::IntegerExpr>(e).spelling, e.range);
+    return checkNumeral(cast<ast::IntegerExpr>(e).spelling, e.range);
   case ast::Expr::Kind::Decimal:
-    return numeral(cast<ast::DecimalExpr>(e).spelling, e.range);
+    return checkNumeral(cast<ast::DecimalExpr>(e).spelling, e.range);
   case ast::Expr::Kind::Paren:
     return check(*cast<ast::ParenExpr>(e).inner, expected);
   case ast::Expr::Kind::Name:
@@ -487,11 +489,11 @@ ExprRef ExprChecker::checkByKind(const ast::Expr &e, Expected expected) {
   case ast::Expr::Kind::Unary: {
     const auto &unary = cast<ast::UnaryExpr>(e);
     ExprRef operand = check(*unary.operand);
-    return operators().unary(unary.op, unary.op == ast::UnaryOperator::Not ? asTruth(operand) : operand, e.range);
+    return operators().unary(unary.op, unary.op == ast::UnaryOperator::Not ? asCondition(operand) : operand, e.range);
   }
   case ast::Expr::Kind::Binary: {
     ExprRef value = binary(cast<ast::BinaryExpr>(e), expected);
-    return value ? placed(value, e.range) : nullptr;
+    return value ? withSourceRange(value, e.range) : nullptr;
   }
   case ast::Expr::Kind::Conditional:
     return choice(cast<ast::ConditionalExpr>(e), expected);

@@ -61,14 +61,14 @@ bool StatementChecker::declareIndex(const ast::IndexSpec &index, DataSymbol symb
 StatementChecker::Flow StatementChecker::choose(const ast::ChooseStatement &written, ArrayRef<ast::IndexSpec> indices) {
   if (indices.empty())
     return nested(*written.body);
-  ExprChecker::Region region(values);
+  ExprChecker::ScopeGuard region(values);
   // The domain and the filter act as a guard of the first step.
-  bool isWithinStep = std::exchange(values.situation.isWithinStep, true);
+  bool isWithinStep = std::exchange(values.checkContext.isWithinStep, true);
   std::vector<ir::Values> domains = domainsOf(indices.front(), "choose");
   if (domains.empty())
     return {};
-  values.situation.defersFailures = values.situation.isInChoose = true;
-  ir::Storage storage = choosesDirectly(domains.front()) ? ir::Storage::Bound
+  values.checkContext.defersFailures = values.checkContext.isInChoose = true;
+  ir::Storage storage = canBindDirectly(domains.front()) ? ir::Storage::Bound
                         : isWithinStep                   ? ir::Storage::Temporary
                                                          : ir::Storage::Local;
   ast::Identifier name = indices.front().variable.value_or(ast::Identifier());
@@ -80,7 +80,7 @@ StatementChecker::Flow StatementChecker::choose(const ast::ChooseStatement &writ
   ir::Loop loop;
   auto checkBody = [&] {
     bool isGood = declareIndex(indices.front(), symbol, loop);
-    values.situation.isWithinStep = isWithinStep;
+    values.checkContext.isWithinStep = isWithinStep;
     return isGood ? choose(written, indices.drop_front()) : Flow();
   };
   if (domains.front().capacity() == DynamicAPInt(0))
@@ -109,7 +109,7 @@ static ir::Values asOneList(ArrayRef<ir::Values> domains) {
 }
 
 StatementChecker::Flow StatementChecker::forEach(const ast::ForEachStatement &written) {
-  ExprChecker::Region region(values);
+  ExprChecker::ScopeGuard region(values);
   std::vector<ir::Loop> indices;
   for (const ast::IndexSpec &index : written.indices) {
     std::vector<ir::Values> domains = domainsOf(index, "for");
@@ -124,9 +124,9 @@ StatementChecker::Flow StatementChecker::forEach(const ast::ForEachStatement &wr
   }
   loops.push_back(false);
   StmtRef body = nested(*written.body).statement;
-  ir::LoopTraits traits{.hasBreak = loops.back(), .isWithinStep = values.situation.isWithinStep || !unit.ports()};
+  ir::LoopTraits traits{.hasBreak = loops.back(), .isWithinStep = values.checkContext.isWithinStep || !unit.ports()};
   loops.pop_back();
-  if (body && analyzer.open)
+  if (body && analyzer.parametric)
     return {ir::parametricForEach(indices, body, written.head, traits)};
   return {body ? ir::forEach(indices, body, written.head, traits) : nullptr};
 }

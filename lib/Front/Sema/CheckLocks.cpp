@@ -11,7 +11,7 @@ namespace tenon {
 
 ir::ExprRef StatementChecker::mutexAt(const ast::LabelElement &label) {
   const ast::LabelPart &root = label.parts.front();
-  ir::ExprRef whole = values.wholeNamed({root.name, root.range});
+  ir::ExprRef whole = values.resolveVariable({root.name, root.range});
   if (!whole)
     return nullptr;
   size_t dimensions = whole->type.columns().front().steps.size();
@@ -73,7 +73,7 @@ bool StatementChecker::checkLockOperation(const ast::SynchronizedStatement &stat
 ir::NameRef StatementChecker::providerOf(const ast::SynchronizedStatement &statement) {
   if (!checkLockOperation(statement, "lock") || !checkLockOperation(statement, "unlock"))
     return nullptr;
-  if (values.situation.isWithinStep) {
+  if (values.checkContext.isWithinStep) {
     Diagnostic &error =
         diagnostics.error(statement.head, "the lock of a provider takes two calls, and one step can have only one");
     if (unit.innermostUserCall().isValid())
@@ -95,7 +95,7 @@ ir::NameRef StatementChecker::providerOf(const ast::SynchronizedStatement &state
   return unit.ports()->addCall(*lock, "lock") && unit.ports()->addCall(unlock, "unlock") ? lock : nullptr;
 }
 
-StatementChecker::Flow StatementChecker::synchronize(const ast::SynchronizedStatement &statement) {
+StatementChecker::Flow StatementChecker::checkSynchronized(const ast::SynchronizedStatement &statement) {
   ir::Stmt whole{Kind::Synchronized, statement.head};
   if (statement.lock && values.isMutex(statement.lock->parts.front().name))
     whole.target = mutexAt(*statement.lock);

@@ -14,13 +14,13 @@ static ExprRef expandMacroPart(const Expression &e, ArrayRef<ExprRef> arguments,
     return operators.convert(part(operand), type, "this operand", /*isNeeded=*/true);
   };
   if (e.typed)
-    return placed(ir::make(*e.typed), e.range);
+    return withSourceRange(ir::make(*e.typed), e.range);
   if (e.op == ExprOp::Constant && e.constant.isNumber())
     return ir::number(DynamicAPInt(e.constant.number()), e.range);
   if (e.op == ExprOp::SetSize && e.set->kind == SetPattern::Kind::Constant)
     return ir::number(DynamicAPInt(std::ssize(e.set->constant)), e.range);
   if (e.op == ExprOp::Variable)
-    return placed(arguments[e.slot], e.range);
+    return withSourceRange(arguments[e.slot], e.range);
   if (e.op == ExprOp::Conditional)
     return operators.conditional(as(e.arguments.front(), DataType::boolean()), part(e.lhs), part(e.rhs), e.range);
   if (e.op == ExprOp::Call)

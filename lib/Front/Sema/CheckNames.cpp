@@ -20,7 +20,7 @@ const DataSymbol *ExprChecker::find(StringRef name) const {
   for (const DataSymbol &symbol : reverse(symbols))
     if (symbol.name.name == name)
       return &symbol;
-  return unit.seesComponent() ? unit.ownVariable(name) : nullptr;
+  return unit.isInComponentScope() ? unit.ownVariable(name) : nullptr;
 }
 
 const DataSymbol *ExprChecker::findValue(StringRef name) const {
@@ -57,7 +57,7 @@ bool ExprChecker::checkNewName(const ast::Identifier &name, const DataSymbol *ea
     return true;
   if (earlier)
     return clash("declared already", earlier->name.range, "the earlier declaration, in the same block");
-  if (const ast::FunctionStatement *function = unit.seesComponent() ? unit.ownFunction(name.name) : nullptr)
+  if (const ast::FunctionStatement *function = unit.isInComponentScope() ? unit.ownFunction(name.name) : nullptr)
     return clash("a function already", function->name.range, "it is defined here");
   if (const ChannelModel *channel = unit.ports() ? analyzer.findChannel(name.name) : nullptr)
     return clash("the name of a channel", channel->range, "it is declared here");
@@ -68,7 +68,7 @@ bool ExprChecker::checkNewName(const ast::Identifier &name, const DataSymbol *ea
 }
 
 bool ExprChecker::declare(const DataSymbol &symbol) {
-  auto earlier = find_if(drop_begin(symbols, regionStart),
+  auto earlier = find_if(drop_begin(symbols, scopeStart),
                          [&](const DataSymbol &one) { return one.name.name == symbol.name.name; });
   bool isGood = checkNewName(symbol.name, earlier == symbols.end() ? nullptr : &*earlier);
   symbols.push_back(symbol);
@@ -92,9 +92,9 @@ bool ExprChecker::isData(const ast::Expr &e) const {
 }
 
 bool ExprChecker::isDataIndex(const ast::LabelPart &part) const {
-  return isSingleIndex(part) && anyPart(*part.index.low, [&](const ast::Expr &e) {
+  return isSingleIndex(part) && anySubexpression(*part.index.low, [&](const ast::Expr &e) {
            const auto *name = dyn_cast<ast::NameExpr>(&e);
-           return isData(e) || (name && analyzer.open && analyzer.open->valueNamed(name->name, analyzer));
+           return isData(e) || (name && analyzer.parametric && analyzer.parametric->valueNamed(name->name, analyzer));
          });
 }
 
@@ -136,13 +136,15 @@ ExprRef ExprChecker::readShared(const ast::Identifier &name) {
     return operators().reject(name.range, "'" + name.name + "' is a condition variable, which has no value",
                               "it has the calls `wait(m)`, `signal()` and `broadcast()`");
   if (!unit.ports() || !isMutex(name.name))
-    return wholeNamed(name);
+    return resolveVariable(name);
   refuseMutex(name.name, name.range, "a component cannot read or assign it");
   return nullptr;
 }
 
 static ExprRef valueOfSymbol(const DataSymbol &symbol, SMRange range) {
-  return symbol.value ? placed(symbol.value, range) : symbol.variable ? ir::use(symbol.variable, range) : nullptr;
+  return symbol.value      ? withSourceRange(symbol.value, range)
+         : symbol.variable ? ir::use(symbol.variable, range)
+                           : nullptr;
 }
 
 ExprRef ExprChecker::named(const ast::NameExpr &e, Expected expected) {
@@ -161,7 +163,7 @@ ExprRef ExprChecker::named(const ast::NameExpr &e, Expected expected) {
   bool isMember =
       label && (expected && (takesNone || expected->isUnion()) ? expected->isEnum() && expected->find(*label)
                                                                : !analyzer.enumerationsWith(*label).empty());
-  if (std::optional<ExprRef> value = isMember || findShared(e.name) ? std::nullopt : builtinValue(e, expected))
+  if (std::optional<ExprRef> value = isMember || findShared(e.name) ? std::nullopt : resolveBuiltinValue(e, expected))
     return *value;
   if (const SharedDeclaration *shared = findShared(e.name); label == e.name && shared && shared->variable && expected &&
                                                             expected->isEnum() && expected->find(*label) &&
@@ -185,13 +187,14 @@ ExprRef ExprChecker::named(const ast::NameExpr &e, Expected expected) {
 
 ExprRef ExprChecker::index(const ast::Expr &e, DataType array, StringRef root, Expected declared) {
   DataType own = array.index();
-  ExprRef index = unwrapped(check(e, lacksType(e) ? Expected(declared.value_or(own.valueType())) : std::nullopt));
+  ExprRef index =
+      unwrapped(check(e, needsExpectedType(e) ? Expected(declared.value_or(own.valueType())) : std::nullopt));
   if (index && own.isEnum() && index->type.isEnum())
     index = operators().convert(index, own, "the index of this array", /*isNeeded=*/true);
   if (index && index->type.isScalar() && index->type.isFinite())
     index = ordinalOf(index);
   index = operators().convert(index, DataType(), "the index of an array", /*isNeeded=*/true);
-  if (own.isOpen())
+  if (own.isParametric())
     return index ? ParametricAnalysis::positionIn(own, declared.value_or(own), index) : nullptr;
   DataType all = DataType::range(declared ? declared->low() : own.low(), own.high());
   ExprRef position =
@@ -201,7 +204,7 @@ ExprRef ExprChecker::index(const ast::Expr &e, DataType array, StringRef root, E
   bool mayBeStretched = index && !index->constant && !analyzer.namedByBounds.empty();
   if (!index || (staysWithin(*index, all) && !hasGaps && !mayBeStretched))
     return position;
-  if (index->constant && !staysWithin(*index, all) && !situation.defersFailures)
+  if (index->constant && !staysWithin(*index, all) && !checkContext.defersFailures)
     return operators().reject(index->range, "there is no element " + printInteger(index->number()) + " in '" + root +
                                                 "', which has the elements " + printInteger(all.low()) + " to " +
                                                 printInteger(all.high()));
@@ -213,7 +216,7 @@ ExprRef ExprChecker::index(const ast::Expr &e, DataType array, StringRef root, E
   ExprRef isDeclared = ir::binary(Op::LessEqual, ir::number(all.low()), use(kept));
   if (hasGaps)
     isDeclared = ir::bothOf(isDeclared, ir::avoidsGaps(use(kept), *declared));
-  return let(kept, index, choiceOf(isDeclared, use(kept), ir::number(-1)));
+  return let(kept, index, conditionalOf(isDeclared, use(kept), ir::number(-1)));
 }
 
 ExprRef ExprChecker::follow(ExprRef whole, ArrayRef<ast::PathStep> steps, StringRef root, SMRange range,
@@ -252,7 +255,7 @@ ExprRef ExprChecker::follow(ExprRef whole, ArrayRef<ast::PathStep> steps, String
                                 "its members are " + join(type.members(), ", "));
     }
   }
-  return whole ? placed(whole, range) : nullptr;
+  return whole ? withSourceRange(whole, range) : nullptr;
 }
 
 ExprRef ExprChecker::follow(const ExprRef &whole, const ast::LabelElement &label) {
@@ -289,13 +292,13 @@ ExprRef ExprChecker::path(const ast::PathExpr &e) {
   if (symbol && givesWay(*symbol)) {
     auto outer = find_if(reverse(symbols),
                          [&](const DataSymbol &one) { return one.name.name == e.root.name && !givesWay(one); });
-    symbol = outer != symbols.rend() ? &*outer : unit.seesComponent() ? unit.ownVariable(e.root.name) : nullptr;
+    symbol = outer != symbols.rend() ? &*outer : unit.isInComponentScope() ? unit.ownVariable(e.root.name) : nullptr;
   }
   if (symbol)
     return follow(valueOfSymbol(*symbol, e.root.range), e.steps, e.root.name, e.range);
   auto shared = analyzer.shared->find(e.root.name);
-  if (shared == analyzer.shared->end() || unit.isForeign(e))
-    return unit.foreignValue(e, *this);
+  if (shared == analyzer.shared->end() || unit.isPathIntoComponent(e))
+    return unit.valueInComponent(e, *this);
   ExprRef whole = readShared(e.root);
   return whole ? follow(whole, e.steps, e.root.name, e.range, shared->second.variable->indexTypes) : nullptr;
 }
@@ -305,7 +308,7 @@ void ExprChecker::reportNoPlace(const ast::LabelElement &label, Expected wanted)
   bool isNamed = first.kind == ast::LabelPart::Kind::Set && first.set->kind == ast::LabelSet::Kind::Named;
   Slot slot;
   if (label.parts.size() > 1 && (isNamed || (!first.name.empty() && label.parts[1].kind == ast::LabelPart::Kind::Name)))
-    unit.refuseForeignChange(label.range, isNamed ? first.set->name.name : first.name);
+    unit.refuseStoreIntoComponent(label.range, isNamed ? first.set->name.name : first.name);
   else if (analyzer.constants.contains(first.name))
     diagnostics.error(label.range, "'" + first.name + "' is a constant, and cannot be changed");
   else if (first.kind != ast::LabelPart::Kind::Name)

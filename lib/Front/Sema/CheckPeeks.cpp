@@ -20,35 +20,35 @@ bool Analyzer::hasUnsharedBuffer(StringRef name) const {
 }
 
 ir::VariableRef Analyzer::mirrorOf(const ast::Identifier &name) {
-  BufferedName &known = bufferedNames[name.name];
-  if (!known.view && known.labels.size() == 1) {
+  BufferedChannel &known = bufferedChannels[name.name];
+  if (!known.mirror && known.labels.size() == 1) {
     SaveAndRestore indices(scope, Scope());
     SaveAndRestore values(environment, Environment());
     SaveAndRestore place(order, known.order);
     size_t mark = diagnostics.all().size();
-    known.view = newQueues(*known.labels.front(), known.queue);
+    known.mirror = newQueues(*known.labels.front(), known.queue);
     diagnostics.takeSince(mark); // The declaration is valid, so report the error at the peek instead.
   }
-  if (!known.view)
+  if (!known.mirror)
     diagnostics.error(name.range, "a component can look into buffers only if they are declared like one array")
         .note("their name has no dots, and each index is an enumeration or a range of small numbers that are not "
               "negative, as in `net[0..2][Kind]`");
-  return known.view;
+  return known.mirror;
 }
 
 ir::ExprRef ComponentChecker::peekIntoBuffer(const ast::PathExpr &path, ExprChecker &checker) {
-  ir::VariableRef view = analyzer.mirrorOf(path.root);
-  if (!view)
+  ir::VariableRef mirror = analyzer.mirrorOf(path.root);
+  if (!mirror)
     return nullptr;
   const ast::PathStep *member = find_if(path.steps, [](const ast::PathStep &step) { return !step.index; });
   if (member == path.steps.end() || !findBuiltin(BuiltinWord::Kind::OfBuffer, member->name.name) ||
       member->name.name == "clear")
     return checker.operators().reject(path.range, "a component can read only the `length` and `item` of a buffer");
-  if (checker.situation.prefix)
+  if (checker.checkContext.prefix)
     return checker.operators().reject(path.range, "a function that is called with a prefix cannot look into a buffer",
                                       "look in the caller, and pass the value");
-  noteShared(view, checker.situation);
-  return checker.follow(use(view, path.root.range), path.steps, path.root.name, path.range, view->indexTypes);
+  noteShared(mirror, checker.checkContext);
+  return checker.follow(use(mirror, path.root.range), path.steps, path.root.name, path.range, mirror->indexTypes);
 }
 
 static bool changesBuffer(const ir::Stmt &s, const Model &model) {
@@ -61,19 +61,19 @@ static bool changesBuffer(const ir::Stmt &s, const Model &model) {
 
 /// Sets `late` if a peek follows a use of a buffer within one step. `isBehind` says whether such a use may precede the
 /// statement. Returns whether one may have happened by its end.
-static bool findLateLook(const ir::Stmt &s, bool isBehind, const ComponentModel &component,
+static bool findLatePeek(const ir::Stmt &s, bool isBehind, const ComponentModel &component,
                          function_ref<bool(const ir::Stmt &)> isUse, bool &late) {
   using Kind = ir::Stmt::Kind;
-  auto isOfView = [&](const ir::Variable &variable) {
-    return variable.storage == ir::Storage::Shared && isView(component.variable(variable.number));
+  auto isOfMirror = [&](const ir::Variable &variable) {
+    return variable.storage == ir::Storage::Shared && isMirror(component.variable(variable.number));
   };
   bool changes = isUse(s);
   if (isBehind || (changes && s.kind == Kind::Receive))
-    late |= any_of(expressionsOf(s), [&](const ir::ExprRef &e) { return mentions(*e, isOfView); });
+    late |= any_of(expressionsOf(s), [&](const ir::ExprRef &e) { return mentions(*e, isOfMirror); });
   bool branches = s.kind == Kind::If || s.kind == Kind::Select || s.kind == Kind::Confined;
   bool isBehindAll = isBehind || changes;
   for (const ir::StmtRef &child : s.children)
-    isBehindAll |= findLateLook(*child, branches ? isBehind : isBehindAll, component, isUse, late);
+    isBehindAll |= findLatePeek(*child, branches ? isBehind : isBehindAll, component, isUse, late);
   return isBehindAll;
 }
 
@@ -82,11 +82,11 @@ std::vector<SMRange> latePeeksOf(const ComponentModel &component, function_ref<b
   auto visit = [&](const ir::Stmt &s) {
     bool late = false;
     if (s.isAtomic())
-      findLateLook(s, false, component, isUse, late);
+      findLatePeek(s, false, component, isUse, late);
     if (late)
       steps.push_back(s.range);
   };
-  if (any_of(component.shared, isView))
+  if (any_of(component.shared, isMirror))
     walk(*component.code, {.statement = visit});
   return steps;
 }

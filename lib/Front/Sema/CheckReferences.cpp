@@ -25,11 +25,11 @@ bool ExprChecker::isMutex(StringRef name) const {
   return findShared(name) ? findShared(name)->isMutex : variableNamed(name) && variableNamed(name)->isMutex;
 }
 
-ir::ExprRef ExprChecker::wholeNamed(const ast::Identifier &name) {
+ir::ExprRef ExprChecker::resolveVariable(const ast::Identifier &name) {
   const DataSymbol *symbol = find(name.name);
   if (!symbol || symbol->kind != DataSymbol::Kind::Reference)
-    return unit.sharedVariable(name, situation);
-  return symbol->value ? placed(symbol->value, name.range) : nullptr;
+    return unit.sharedVariable(name, checkContext);
+  return symbol->value ? withSourceRange(symbol->value, name.range) : nullptr;
 }
 
 bool ExprChecker::isReference(const ast::Formal &formal) const {
@@ -96,7 +96,7 @@ ir::ExprRef ExprChecker::referenceArgument(const ast::Expr &argument, bool isCha
   if (!unit.ports() && (path || name) && (!symbol || symbol->kind == DataSymbol::Kind::Reference))
     return check(written);
   if (isMutex(root.name) || isCond(root.name))
-    return follow(wholeNamed(root), path ? path->steps : ArrayRef<ast::PathStep>(), root.name, written.range);
+    return follow(resolveVariable(root), path ? path->steps : ArrayRef<ast::PathStep>(), root.name, written.range);
   ir::ExprRef place = !isChanged || allowsChange(root) ? check(written) : nullptr;
   if (place && (root.name.empty() || !rootOf(*place) || rootOf(*place)->storage == ir::Storage::Bound))
     return operators().reject(written.range, isChanged && analyzer.constants.contains(root.name)
@@ -115,14 +115,14 @@ ir::ExprRef ExprChecker::withLastAsIndex(const ir::ExprRef &place) const {
     return place;
   std::vector<ir::ExprRef> operands = place->operands;
   ir::ExprRef whole = operands.front() = withLastAsIndex(operands.front());
-  if (!whole || !place->isFromEnd)
+  if (!whole || !place->isLastElement)
     return whole ? withOperands(place, std::move(operands)) : nullptr;
   // `last` becomes `length - 1`, which evaluates the list's own indices a second time.
   if (any_of(indicesOf(*whole), [](const ir::ExprRef &index) { return index->effects.accesses != 0; }))
     return operators().reject(place->range, "an index that takes a step cannot stand before `last` in a reference",
                               "keep that index in a variable first");
-  return placed(elementOf(whole, ir::binary(ir::Op::Subtract, memberOf(whole, 0), ir::number(1), place->range)),
-                place->range);
+  return withSourceRange(
+      elementOf(whole, ir::binary(ir::Op::Subtract, memberOf(whole, 0), ir::number(1), place->range)), place->range);
 }
 
 } // namespace tenon

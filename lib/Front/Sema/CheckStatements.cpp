@@ -78,20 +78,20 @@ ir::FunctionRef StatementChecker::body(const ast::FunctionStatement &written, ir
 }
 
 void StatementChecker::warnUnreachable(SMRange range, StringRef why) {
-  if (!values.situation.isInChoose && unit.ports())
+  if (!values.checkContext.isInChoose && unit.ports())
     diagnostics.warning(Warning::UnreachableCode, range, "this statement cannot be reached" + why);
 }
 
 StatementChecker::Flow StatementChecker::sequence(ArrayRef<const ast::Statement *> items, SMRange range,
-                                                  Declarer declareOwn) {
+                                                  Declarer declareOwnVariable) {
   std::vector<StmtRef> children;
   bool completes = true, hasWarned = false;
   for (const ast::Statement *item : items) {
-    if (declareOwn && isa<ast::FunctionStatement>(item))
+    if (declareOwnVariable && isa<ast::FunctionStatement>(item))
       continue;
     if (!completes && !isa<ast::EmptyStatement>(item) && !std::exchange(hasWarned, true))
       warnUnreachable(item->range, "");
-    Flow flow = statement(*item, declareOwn);
+    Flow flow = statement(*item, declareOwnVariable);
     completes &= flow.completes;
     children.push_back(flow.statement);
   }
@@ -99,7 +99,7 @@ StatementChecker::Flow StatementChecker::sequence(ArrayRef<const ast::Statement 
 }
 
 StatementChecker::Flow StatementChecker::nested(const ast::Statement &written) {
-  ExprChecker::Region region(values);
+  ExprChecker::ScopeGuard region(values);
   return statement(written);
 }
 
@@ -121,7 +121,7 @@ static bool comesBack(const StmtRef &s) {
   return !s || s->operands.empty() || !s->value()->function || s->value()->function->mayReturn;
 }
 
-StatementChecker::Flow StatementChecker::statement(const ast::Statement &written, Declarer declareOwn) {
+StatementChecker::Flow StatementChecker::statement(const ast::Statement &written, Declarer declareOwnVariable) {
   using Syntax = ast::Statement::Kind;
   if (!unit.ports() && needsThread(written)) {
     unit.refuseEffect(written.range);
@@ -129,7 +129,7 @@ StatementChecker::Flow StatementChecker::statement(const ast::Statement &written
   }
   switch (written.kind()) {
   case Syntax::Block: {
-    ExprChecker::Region region(values);
+    ExprChecker::ScopeGuard region(values);
     return sequence(cast<ast::BlockStatement>(written).items, written.range);
   }
   case Syntax::Function:
@@ -138,7 +138,7 @@ StatementChecker::Flow StatementChecker::statement(const ast::Statement &written
     return {};
   case Syntax::Declare: {
     const ast::Declaration &declaration = cast<ast::DeclareStatement>(written).declaration;
-    return {declareOwn ? declareOwn(declaration) : declare(declaration)};
+    return {declareOwnVariable ? declareOwnVariable(declaration) : declare(declaration)};
   }
   case Syntax::If:
     return conditional(cast<ast::IfStatement>(written).branches, cast<ast::IfStatement>(written).otherwise);
@@ -147,11 +147,11 @@ StatementChecker::Flow StatementChecker::statement(const ast::Statement &written
   case Syntax::Select:
     return select(cast<ast::SelectStatement>(written));
   case Syntax::Switch:
-    return dispatch(cast<ast::SwitchStatement>(written));
+    return checkSwitch(cast<ast::SwitchStatement>(written));
   case Syntax::Jump:
     return jump(cast<ast::JumpStatement>(written));
   case Syntax::Return:
-    return {returns(cast<ast::ReturnStatement>(written)), false};
+    return {checkReturn(cast<ast::ReturnStatement>(written)), false};
   case Syntax::Claim:
     return {claim(cast<ast::ClaimStatement>(written))};
   case Syntax::Step: {
@@ -159,15 +159,15 @@ StatementChecker::Flow StatementChecker::statement(const ast::Statement &written
     return {checked, comesBack(checked)};
   }
   case Syntax::Synchronized:
-    return synchronize(cast<ast::SynchronizedStatement>(written));
+    return checkSynchronized(cast<ast::SynchronizedStatement>(written));
   case Syntax::Fair:
     return fair(cast<ast::FairStatement>(written));
   case Syntax::When:
-    return guarded(cast<ast::WhenStatement>(written));
+    return checkWhen(cast<ast::WhenStatement>(written));
   case Syntax::Atomic:
-    return oneStep(cast<ast::AtomicStatement>(written));
+    return checkAtomic(cast<ast::AtomicStatement>(written));
   case Syntax::Idle:
-    return marked(written, Kind::Idle, statement(*cast<ast::IdleStatement>(written).marked, declareOwn));
+    return marked(written, Kind::Idle, statement(*cast<ast::IdleStatement>(written).marked, declareOwnVariable));
   case Syntax::Unfair:
     return marked(written, Kind::Unfair, nested(*cast<ast::UnfairStatement>(written).body));
   case Syntax::Choose:
@@ -190,7 +190,7 @@ StmtRef declarationOf(const ir::VariableRef &variable, const ast::Declarator &it
   SMRange name = item.name.range;
   ir::Stmt declaration = *simple(ir::Stmt::Kind::Declare, {name.Start, value ? item.initial->range.End : name.End},
                                  use(variable, name), value);
-  declaration.joinsBranch =
+  declaration.isConstantInit =
       variable->storage == ir::Storage::Local && value && value->constant && variable->type.holds(*value->constant);
   return ir::make(std::move(declaration));
 }
@@ -201,7 +201,8 @@ bool StatementChecker::markConst(DataSymbol &symbol, const ExprRef &value, const
     diagnostics.error(item.name.range, "the constant '" + item.name.name + "' needs a value");
   if (value && value->constant && value->type.isScalar() && symbol.variable->type.holds(*value->constant))
     symbol.value = folded(value);
-  if (value && analyzer.open && value->type.isScalar() && ParametricAnalysis::surelyFits(*value, symbol.variable->type))
+  if (value && analyzer.parametric && value->type.isScalar() &&
+      ParametricAnalysis::fitsForAllSizes(*value, symbol.variable->type))
     symbol.value = value;
   return item.initial != nullptr;
 }
@@ -215,7 +216,7 @@ StmtRef StatementChecker::declare(const ast::Declaration &declaration) {
     DataSymbol symbol{item.name, type ? unit.localVariable(item.name, *type) : nullptr};
     bool isGood = !declaration.isConst || markConst(symbol, value, item);
     isGood &= values.declare(symbol) && (value || !item.initial) &&
-              (!declaration.isDurable || unit.allowsLateDurable(item.name));
+              (!declaration.isDurable || unit.checkLateDurable(item.name));
     all.push_back(!isGood ? nullptr : symbol.value ? ir::block({}) : declarationOf(symbol.variable, item, value));
   }
   return ifAllChecked(Kind::Block, declaration.range, std::move(all));
@@ -223,8 +224,8 @@ StmtRef StatementChecker::declare(const ast::Declaration &declaration) {
 
 StatementChecker::Flow StatementChecker::conditional(ArrayRef<ast::IfStatement::Branch> branches,
                                                      const ast::Statement *otherwise) {
-  ExprChecker::Region region(values);
-  bool &defers = values.situation.defersFailures;
+  ExprChecker::ScopeGuard region(values);
+  bool &defers = values.checkContext.defersFailures;
   std::vector<std::pair<ExprRef, Flow>> checked;
   for (const ast::IfStatement::Branch &branch : branches) {
     ExprRef condition = values.condition(*branch.condition, "the condition of 'if'");
@@ -244,11 +245,11 @@ StatementChecker::Flow StatementChecker::conditional(ArrayRef<ast::IfStatement::
     const auto &[condition, body] = checked[i];
     if (!condition)
       return {};
-    StmtRef test =
-        ir::make(ir::Stmt{.kind = Kind::Test,
-                          .range = branches[i].head,
-                          .operands = {condition},
-                          .takesStep = values.situation.isInChoose && anyPart(*branches[i].condition, isChosen)});
+    StmtRef test = ir::make(
+        ir::Stmt{.kind = Kind::Test,
+                 .range = branches[i].head,
+                 .operands = {condition},
+                 .takesStep = values.checkContext.isInChoose && anySubexpression(*branches[i].condition, isChosen)});
     rest = {ifAllChecked(Kind::If, branches[i].head, {test, body.statement, rest.statement}),
             (body.completes && !condition->isConstantBool(false)) ||
                 (rest.completes && !condition->isConstantBool(true))};
@@ -274,7 +275,7 @@ static bool takesNoStep(const ir::Stmt &s) {
   case Kind::While:
     return s.child(0).isDecided(false);
   case Kind::Evaluate:
-    return s.value()->function && s.value()->operands.empty() && !s.takesIdle &&
+    return s.value()->function && s.value()->operands.empty() && !s.inheritsIdle &&
            takesNoStep(*s.value()->function->body);
   default:
     return s.kind == Kind::Accept || s.kind == Kind::Continue || (s.kind == Kind::Declare && s.operands.empty());
@@ -283,14 +284,14 @@ static bool takesNoStep(const ir::Stmt &s) {
 
 StatementChecker::Flow StatementChecker::loop(const ast::LoopStatement &written) {
   using Form = ast::LoopStatement::Form;
-  ExprChecker::Region region(values);
+  ExprChecker::ScopeGuard region(values);
   StmtRef start = written.declaration ? declare(*written.declaration)
                   : written.initial   ? step(*written.initial, written.initial->range)
                                       : ir::block({});
   StringRef what = written.form == Form::For ? "the condition of 'for'" : "the condition of 'while'";
   ExprRef condition = written.condition ? values.condition(*written.condition, what) : ir::truth(true);
   bool testsFirst = written.form != Form::DoWhile, isEndless = condition && condition->isConstantBool(true);
-  values.situation.defersFailures |= testsFirst && alwaysEvaluatesTo(false, condition);
+  values.checkContext.defersFailures |= testsFirst && alwaysEvaluatesTo(false, condition);
   loops.push_back(false);
   StmtRef body = nested(*written.body).statement;
   bool isLeft = loops.back();
@@ -298,7 +299,7 @@ StatementChecker::Flow StatementChecker::loop(const ast::LoopStatement &written)
   StmtRef next = written.step ? step(*written.step, written.step->range) : ir::block({});
   if (testsFirst && condition && condition->isConstantBool(false))
     warnUnreachable(written.body->range, ": the condition never holds");
-  if (isEndless && body && !written.step && !values.situation.defersFailures && takesNoStep(*body)) {
+  if (isEndless && body && !written.step && !values.checkContext.defersFailures && takesNoStep(*body)) {
     diagnostics.error(written.head, "this loop can go round for ever without a step")
         .note("each round needs an action, an assignment or a condition");
     body = nullptr;
@@ -309,11 +310,11 @@ StatementChecker::Flow StatementChecker::loop(const ast::LoopStatement &written)
 }
 
 StatementChecker::Flow StatementChecker::select(const ast::SelectStatement &written) {
-  unit.polls.insert_range(ast::pollsOf(written));
+  unit.polls.insert_range(ast::nonblockingCallsOf(written));
   std::vector<StmtRef> children;
   bool completes = false;
   for (ArrayRef<const ast::Statement *> branch : written.branches) {
-    ExprChecker::Region region(values);
+    ExprChecker::ScopeGuard region(values);
     Flow flow = sequence(branch, branch.empty() ? written.range
                                                 : SMRange(branch.front()->range.Start, branch.back()->range.End));
     completes |= flow.completes;
@@ -323,7 +324,7 @@ StatementChecker::Flow StatementChecker::select(const ast::SelectStatement &writ
 }
 
 StatementChecker::Flow StatementChecker::marked(const ast::Statement &written, Kind kind, Flow inner) {
-  if (values.situation.isWithinStep) {
+  if (values.checkContext.isWithinStep) {
     StringRef word = kind == Kind::Idle ? "idle" : kind == Kind::Unfair ? "unfair" : "accept";
     diagnostics.error(written.range, "'" + word + "' marks a place between steps, and this is within one")
         .note("write it in front of the step");
@@ -333,7 +334,7 @@ StatementChecker::Flow StatementChecker::marked(const ast::Statement &written, K
     return {ir::compound(kind, written.range)};
   if (kind == Kind::Idle && inner.statement && inner.statement->kind == Kind::Evaluate) {
     ir::Stmt call = *inner.statement;
-    call.takesIdle = true;
+    call.inheritsIdle = true;
     inner.statement = ir::make(std::move(call));
   }
   return {ifAllChecked(kind, written.range, {inner.statement}), inner.completes};
@@ -351,7 +352,7 @@ StatementChecker::Flow StatementChecker::jump(const ast::JumpStatement &written)
   return {ir::compound(isBreak ? Kind::Break : Kind::Continue, written.range), false};
 }
 
-StmtRef StatementChecker::returns(const ast::ReturnStatement &written) {
+StmtRef StatementChecker::checkReturn(const ast::ReturnStatement &written) {
   std::string name = owner ? "'" + owner->name.name.str() + "'" : "";
   if (!owner && isInAutomaton)
     diagnostics.error(written.range, "'return' stands outside of any function; the automaton form ends by `-> END`");
@@ -376,9 +377,9 @@ StmtRef StatementChecker::claim(const ast::ClaimStatement &written) {
       values.condition(*written.condition, written.isAssert ? "the condition of 'assert'" : "what 'assume' is given"));
 }
 
-StatementChecker::Flow StatementChecker::oneStep(const ast::AtomicStatement &written) {
-  ExprChecker::Region region(values);
-  values.situation.isWithinStep = true;
+StatementChecker::Flow StatementChecker::checkAtomic(const ast::AtomicStatement &written) {
+  ExprChecker::ScopeGuard region(values);
+  values.checkContext.isWithinStep = true;
   std::vector<StmtRef> parts;
   if (written.name)
     parts.push_back(nameOfStep(written));

@@ -12,7 +12,7 @@ using namespace llvm;
 namespace tenon {
 
 ir::StmtRef StatementChecker::nameOfStep(const ast::AtomicStatement &written) {
-  if (values.situation.isInOperation) {
+  if (values.checkContext.isInOperation) {
     diagnostics.error(written.name->range, "an operation is one step, and has its name already")
         .note("leave `step` and this name out");
     return nullptr;
@@ -53,7 +53,7 @@ static void appendIdentity(const ir::Expr &place, const SourceMgr &sources, std:
 
 StatementChecker::Flow StatementChecker::fair(const ast::FairStatement &written) {
   SMRange word(written.range.Start, SMLoc::getFromPointer(written.range.Start.getPointer() + written.word().size()));
-  if (values.situation.isInOperation) {
+  if (values.checkContext.isInOperation) {
     diagnostics.error(word, "an operation runs when it is called, so it has no fairness of its own")
         .note("write `" + written.word() + "` in front of the call");
     return {};
@@ -71,7 +71,8 @@ StatementChecker::Flow StatementChecker::fair(const ast::FairStatement &written)
   }
   Flow body = nested(*written.body);
   if (body.statement)
-    body.statement = withHead(written.range, ir::make(std::move(duty)), body.statement, values.situation.isWithinStep);
+    body.statement =
+        withHeadInFirstStep(written.range, ir::make(std::move(duty)), body.statement, values.checkContext.isWithinStep);
   return body;
 }
 
@@ -80,7 +81,7 @@ bool callsSteps(const ir::Stmt &simple) {
     return false;
   // A call statement takes the steps of its function, even if the function only computes.
   const ir::Function *called = simple.kind == ir::Stmt::Kind::Evaluate ? simple.value()->function.get() : nullptr;
-  bool isFound = called && !called->isSimple;
+  bool isFound = called && !called->isPartOfStatement;
   walk(simple, {.expression = [&](const ir::Expr &e) { isFound |= e.function && e.function->hasOwnSteps(); }});
   return isFound;
 }
@@ -126,14 +127,14 @@ ir::StmtRef guardedStatement(SMRange range, const ir::ExprRef &guard, const ir::
   if (isOneStep)
     return ir::atomic(range, {assume(guard), body});
   if (!changesState(*guard))
-    return withHead(range, assume(guard), body, /*isWithinStep=*/false);
+    return withHeadInFirstStep(range, assume(guard), body, /*isWithinStep=*/false);
   diagnostics.error(guard->range, "a `when` before several steps cannot change anything, or call an operation")
       .note("write it in front of each branch of a `select`, or as a step of its own: `when (…) ;`")
       .note("`when (…) atomic { … }` makes one step of several");
   return nullptr;
 }
 
-StatementChecker::Flow StatementChecker::guarded(const ast::WhenStatement &written) {
+StatementChecker::Flow StatementChecker::checkWhen(const ast::WhenStatement &written) {
   const ast::Statement &inner = *written.step;
   if (isa<ast::IdleStatement, ast::DeclareStatement>(inner)) {
     bool isIdle = isa<ast::IdleStatement>(inner);
@@ -143,13 +144,13 @@ StatementChecker::Flow StatementChecker::guarded(const ast::WhenStatement &writt
         .note(isIdle ? "`idle` comes first: `idle when (…) …`" : "declare the variable before it");
     return {};
   }
-  ExprChecker::Region region(values);
-  bool isWithinStep = std::exchange(values.situation.isWithinStep, true);
+  ExprChecker::ScopeGuard region(values);
+  bool isWithinStep = std::exchange(values.checkContext.isWithinStep, true);
   ir::ExprRef guard = values.condition(*written.condition, "the condition of 'when'");
   // Check the statement as if it were outside a step, to learn whether its calls take steps. If they do not, the same
   // code is valid within a step.
-  values.situation.isWithinStep = isWithinStep || isa<ast::JumpStatement>(inner);
-  values.situation.defersFailures |= alwaysEvaluatesTo(false, guard);
+  values.checkContext.isWithinStep = isWithinStep || isa<ast::JumpStatement>(inner);
+  values.checkContext.defersFailures |= alwaysEvaluatesTo(false, guard);
   Flow body = statement(inner);
   if (!guard || !body.statement)
     return {nullptr, body.completes};

@@ -60,7 +60,7 @@ StmtRef StatementChecker::action(const ast::SimpleStatement &written) {
                              : "a call has parentheses: `t.join();`");
   else if (values.find(root) || values.findShared(root))
     diagnostics.error(label.range, "a variable is no statement").note("an assignment is written `" + root + " = …;`");
-  else if (unit.seesComponent() && unit.ownFunction(root))
+  else if (unit.isInComponentScope() && unit.ownFunction(root))
     diagnostics.error(label.range, "'" + root + "' is a function: call it with its arguments, `" + root + "(…);`");
   else if (ir::NameRef name = values.withPrefix(values.nameOf(label)); name && unit.ports()->checkAction(*name))
     return ir::make(ir::Stmt{.kind = Kind::Action, .range = written.range, .name = name});
@@ -109,9 +109,9 @@ StmtRef StatementChecker::assignment(const ast::SimpleStatement &written) {
                         ? values.check(*written.value, type.isContainer() ? std::optional(type) : std::nullopt)
                         : ir::number(DynamicAPInt(1), written.opRange);
   if (written.op >= ast::BinaryOperator::Add)
-    operand = values.promoted(operand);
+    operand = values.promotedToInt(operand);
   if (operand && written.op == ast::BinaryOperator::BitAnd)
-    if (ExprRef wider = withAnyIntegers(*written.value, operand, analyzer))
+    if (ExprRef wider = widenedToInt(*written.value, operand, analyzer))
       operand = wider;
   if (operand && type.isContainer() && !type.isList() && ir::commonType(operand->type, type))
     operand = values.operators().convert(
@@ -179,9 +179,9 @@ StmtRef StatementChecker::communication(const ast::SimpleStatement &written, con
   StringRef root = written.target->parts.front().name;
   auto mayBeMeant = [&](const ChannelModel &channel) {
     LabelPath path = analyzer.model->labels->path(channel.label);
-    return values.situation.defersFailures
+    return values.checkContext.defersFailures
                ? root.empty() || is_contained(path, PathPart(root))
-               : values.situation.lacksCaller && path.front().text() != root && is_contained(path, PathPart(root));
+               : values.checkContext.lacksCaller && path.front().text() != root && is_contained(path, PathPart(root));
   };
   if (any_of(analyzer.model->channels, mayBeMeant))
     return ir::make(ir::Stmt{.kind = Kind::Send, .range = written.range, .operands = {ir::number(0)}, .name = name});
@@ -202,7 +202,7 @@ StmtRef StatementChecker::useQueue(const ast::SimpleStatement &written) {
     return nullptr;
   }
   indices = indices.drop_back(clears ? 1 : 0);
-  ExprRef queue = unit.sharedVariable({root.name, root.range}, values.situation);
+  ExprRef queue = unit.sharedVariable({root.name, root.range}, values.checkContext);
   if (!queue)
     return nullptr;
   const ir::Variable &declared = *queue->variable;

@@ -89,7 +89,7 @@ std::vector<StatementChecker::Flow> StatementChecker::bodiesOfCases(const ast::S
   std::vector<Flow> bodies;
   std::vector<ast::Identifier> declared;
   for (const ast::SwitchStatement::Case &one : written.cases) {
-    ExprChecker::Region region(values);
+    ExprChecker::ScopeGuard region(values);
     for (const ast::Identifier &name : declared)
       values.symbols.push_back({name});
     unsigned errors = diagnostics.errorCount();
@@ -103,7 +103,7 @@ std::vector<StatementChecker::Flow> StatementChecker::bodiesOfCases(const ast::S
 }
 
 /// Checks a `switch`. A case that falls through also gets the statements of the next one.
-StatementChecker::Flow StatementChecker::dispatch(const ast::SwitchStatement &written) {
+StatementChecker::Flow StatementChecker::checkSwitch(const ast::SwitchStatement &written) {
   ir::ExprRef value = values.check(*written.value);
   if (value && (!value->type.isScalar() || value->type == DataType::real()))
     value = values.operators().reject(value->range,

@@ -21,7 +21,7 @@ using ir::StmtRef;
 
 void ComponentChecker::run() {
   Activity activity("analyzing");
-  Activity::reach(definition.name.range.Start);
+  Activity::setSourceLine(definition.name.range.Start);
   unsigned errors = diagnostics.errorCount();
   component.isAutomaton = definition.isAutomaton;
   declareFunctions();
@@ -48,8 +48,8 @@ void ComponentChecker::run() {
     unit.body = ir::block(definition.braces, {ir::block({}, head), unit.body});
   if (component.links)
     ir::linkToParent(unit, *component.links, parameters, definition.name.range);
-  if (analyzer.open && isGood)
-    analyzer.open->completeUnit(unit, parameters, definition.name.range);
+  if (analyzer.parametric && isGood)
+    analyzer.parametric->completeUnit(unit, parameters, definition.name.range);
   if (definition.extension)
     ownPorts.extendAlphabet(*definition.extension);
   if (!isGood || diagnostics.errorCount() != errors)
@@ -61,7 +61,7 @@ void ComponentChecker::run() {
 
 bool ComponentChecker::compile() {
   Activity activity("analyzing");
-  Activity::reach(definition.name.range.Start);
+  Activity::setSourceLine(definition.name.range.Start);
   // With holes, stop after any error, because a hole in a function is reported only for the first component that calls
   // it.
   if (!component.checked || (analyzer.options.meanings && diagnostics.hasErrors()))
@@ -77,7 +77,7 @@ bool ComponentChecker::compile() {
   auto recorded = unit.shared.empty() ? nullptr : std::make_shared<ir::RecordedPorts>(ownPorts);
   ir::PassContext context{diagnostics, model.labels.get(),
                           recorded ? recorded.get() : static_cast<ir::Ports *>(&ownPorts), model.writesOutDecisions};
-  if (analyzer.open ? !analyzer.open->runPasses(unit, context) : !runPasses(unit, context, show))
+  if (analyzer.parametric ? !analyzer.parametric->runPasses(unit, context) : !runPasses(unit, context, show))
     return false;
   if (recorded)
     recorded->detach();
@@ -85,13 +85,13 @@ bool ComponentChecker::compile() {
   ownPorts.finish();
   adoptCode(component, std::move(unit));
   for (const ir::VariableRef &variable : component.checked->shared)
-    if (auto buffered = analyzer.bufferedNames.find(variable->name);
-        buffered != analyzer.bufferedNames.end() && buffered->second.view == variable)
+    if (auto buffered = analyzer.bufferedChannels.find(variable->name);
+        buffered != analyzer.bufferedChannels.end() && buffered->second.mirror == variable)
       nameMirror(component, variable->name, *variable, 0);
   summarize(component, model);
   // Skip this check for a symbolic N, which hides the elements that a loop sets. It runs on the model with a concrete N
   // instead.
-  if (!analyzer.open && !checkUnsetLocals(*component.checked, diagnostics))
+  if (!analyzer.parametric && !checkUnsetLocals(*component.checked, diagnostics))
     return false;
   return analyzer.instantiateThreads(component);
 }
@@ -101,14 +101,14 @@ const DataSymbol *ComponentChecker::ownVariable(StringRef name) const {
   return found == variables.end() ? nullptr : &found->second;
 }
 
-void ComponentChecker::noteShared(const ir::VariableRef &variable, const CheckContext &situation) {
-  if (variable && !situation.isUnused && !situation.lacksCaller && !is_contained(unit.shared, variable))
+void ComponentChecker::noteShared(const ir::VariableRef &variable, const CheckContext &checkContext) {
+  if (variable && !checkContext.isUnused && !checkContext.lacksCaller && !is_contained(unit.shared, variable))
     unit.shared.push_back(variable);
 }
 
-ExprRef ComponentChecker::sharedVariable(const ast::Identifier &name, const CheckContext &situation) {
+ExprRef ComponentChecker::sharedVariable(const ast::Identifier &name, const CheckContext &checkContext) {
   const ir::VariableRef &variable = analyzer.shared->at(name.name).variable;
-  noteShared(variable, situation);
+  noteShared(variable, checkContext);
   return variable ? use(variable, name.range) : nullptr;
 }
 
@@ -145,9 +145,9 @@ bool ComponentChecker::declareTypedParameters() {
     DataSymbol &symbol = variables[name.name] = {name, ir::newVariable(name.name, *type, ir::Storage::Own, name.range)};
     symbol.isConst = parameter.variable->isConst;
     symbol.variable->isDurable = true;
-    if (analyzer.open && analyzer.open->bindParameter(symbol, argument, component)) {
+    if (analyzer.parametric && analyzer.parametric->bindParameter(symbol, argument, component)) {
       hasFixedParameter = true;
-    } else if (argument != analyzer.openArgument()) {
+    } else if (argument != analyzer.unknownArgument()) {
       ExprRef value = analyzer.asConstantOf(*type, argument, name);
       if (!value)
         return false;
@@ -167,9 +167,9 @@ bool ComponentChecker::declareTypedParameters() {
 
 /// The author sees a fixed parameter as a variable, like that of a `choose`. So its particular value must not cause
 /// errors or warnings.
-CheckContext ComponentChecker::within(CheckContext situation) const {
-  situation.defersFailures = situation.isInChoose = hasFixedParameter;
-  return situation;
+CheckContext ComponentChecker::within(CheckContext checkContext) const {
+  checkContext.defersFailures = checkContext.isInChoose = hasFixedParameter;
+  return checkContext;
 }
 
 StmtRef ComponentChecker::checkBody() {
@@ -188,13 +188,13 @@ StmtRef ComponentChecker::checkBody() {
     isAtBeginning &= first == items.end() || declaration.range.Start.getPointer() < (*first)->range.Start.getPointer();
     std::vector<StmtRef> all;
     for (const ast::Declarator &item : declaration.items)
-      all.push_back(declareOwn(declaration, item, isAtBeginning));
+      all.push_back(declareOwnVariable(declaration, item, isAtBeginning));
     return is_contained(all, nullptr) ? nullptr : ir::block(declaration.range, std::move(all));
   };
   return StatementChecker(values).sequence(items, definition.braces, declare).statement;
 }
 
-bool ComponentChecker::allowsLateDurable(const ast::Identifier &name) {
+bool ComponentChecker::checkLateDurable(const ast::Identifier &name) {
   if (definition.restarts)
     diagnostics
         .error(name.range, "a restart would run the declaration of the durable variable '" + name.name + "' again")
@@ -205,8 +205,8 @@ bool ComponentChecker::allowsLateDurable(const ast::Identifier &name) {
 
 /// A constant initializer at the start of the component gives the initial value. Any other initializer becomes an
 /// assignment.
-StmtRef ComponentChecker::declareOwn(const ast::Declaration &declaration, const ast::Declarator &item,
-                                     bool &isAtBeginning) {
+StmtRef ComponentChecker::declareOwnVariable(const ast::Declaration &declaration, const ast::Declarator &item,
+                                             bool &isAtBeginning) {
   ExprChecker values(*this, within({}));
   StringRef name = item.name.name;
   std::optional<DataType> type = StatementChecker(values).declaredType(declaration, item);
@@ -227,10 +227,10 @@ StmtRef ComponentChecker::declareOwn(const ast::Declaration &declaration, const 
   if (type->innermost() == ir::threadType())
     variable->initial = ir::leastOf(*type)->constant;
   variable->isDurable = declaration.isDurable;
-  if (value && analyzer.open && analyzer.open->initializeOwn(variable, value, isAtBeginning))
+  if (value && analyzer.parametric && analyzer.parametric->initializeOwn(variable, value, isAtBeginning))
     return declarationOf(variable, item, isAtBeginning ? nullptr : value);
   isAtBeginning &= !value || value->constant || definition.isAutomaton;
-  if (!isAtBeginning && declaration.isDurable && !allowsLateDurable(item.name))
+  if (!isAtBeginning && declaration.isDurable && !checkLateDurable(item.name))
     return nullptr;
   if (value && isAtBeginning) {
     variable->initial = values.initialValue(value, *type, item, "assign it in an action: `" + name + " := …`");
@@ -268,7 +268,7 @@ bool ComponentChecker::offer(const ast::FunctionStatement &operation) {
       {.name = name.name, .range = operation.range, .result = message->result, .effects = {ir::Effects::HasSteps}});
   if (!body || (operation.guard && !guard))
     return false;
-  if (body->effects.has(ir::Effects::Acts) || (guard && guard->effects.has(ir::Effects::Acts)))
+  if (body->effects.has(ir::Effects::HasSideEffects) || (guard && guard->effects.has(ir::Effects::HasSideEffects)))
     analyzer.changingOperations.insert(name.name);
   ExprRef call = ir::make(ir::Expr{.op = ir::Op::Call, .type = message->result.value_or(DataType()), .function = body});
   ExprRef result = message->result ? ir::temporary(name.name, *message->result, name.range) : nullptr;
@@ -287,7 +287,7 @@ bool ComponentChecker::checkFunctions() {
     if (const auto *function = dyn_cast<ast::FunctionStatement>(item); function && function->body)
       isGood &=
           function->isOperation ? offer(*function) : check(*function, {}, within({.lacksCaller = true})) != nullptr;
-  for (const ast::FunctionStatement *function : borrowed.takeVector())
+  for (const ast::FunctionStatement *function : calledFileFunctions.takeVector())
     if (analyzer.checkedFunctions.insert({&definition, function}).second)
       isGood &= check(*function, {}, within({.lacksCaller = true})) != nullptr;
   return isGood;

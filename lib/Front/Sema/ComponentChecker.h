@@ -22,20 +22,20 @@ public:
 
   const DataSymbol *ownVariable(llvm::StringRef name) const override;
   const ast::FunctionStatement *ownFunction(llvm::StringRef name) const override { return functions.lookup(name); }
-  ir::ExprRef sharedVariable(const ast::Identifier &name, const CheckContext &situation) override;
+  ir::ExprRef sharedVariable(const ast::Identifier &name, const CheckContext &checkContext) override;
   ComponentPorts *ports() override { return &ownPorts; }
-  bool allowsLateDurable(const ast::Identifier &name) override;
+  bool checkLateDurable(const ast::Identifier &name) override;
 
   // ComponentMistakes.cpp
-  ir::ExprRef foreignValue(const ast::PathExpr &path, ExprChecker &checker) override;
-  void refuseForeignChange(llvm::SMRange where, llvm::StringRef owner) override;
+  ir::ExprRef valueInComponent(const ast::PathExpr &path, ExprChecker &checker) override;
+  void refuseStoreIntoComponent(llvm::SMRange where, llvm::StringRef owner) override;
   void reportUnknown(const ast::Identifier &name, llvm::StringRef what, const ExprChecker &checker,
                      std::optional<DataType> type) override;
   void reportUnknownFunction(const ast::LabelElement &callee, const ExprChecker &checker) override;
 
 private:
   void declareParameters(const ast::FunctionStatement &function) override;
-  void noteShared(const ir::VariableRef &variable, const CheckContext &situation);
+  void noteShared(const ir::VariableRef &variable, const CheckContext &checkContext);
   /// Returns the value of `c.length` or `c.item[i]` for an unshared buffer (CheckPeeks.cpp).
   ir::ExprRef peekIntoBuffer(const ast::PathExpr &path, ExprChecker &checker);
   /// Returns the names of the unshared variables in scope (ComponentMistakes.cpp).
@@ -46,10 +46,10 @@ private:
   void declareFunctions();
   bool declareTypedParameters();
   /// Returns the context, adjusted for code that may use a parameter with a constant argument.
-  CheckContext within(CheckContext situation) const;
+  CheckContext within(CheckContext checkContext) const;
   ir::StmtRef checkBody();
   /// Declares a top-level variable. `isAtBeginning` is true while only constants have been declared, and is updated.
-  ir::StmtRef declareOwn(const ast::Declaration &declaration, const ast::Declarator &item, bool &isAtBeginning);
+  ir::StmtRef declareOwnVariable(const ast::Declaration &declaration, const ast::Declarator &item, bool &isAtBeginning);
   bool offer(const ast::FunctionStatement &operation);
   bool checkFunctions();
   bool addCrash();

@@ -31,7 +31,7 @@ static const ast::Declarator *findOwnDeclarator(const ast::ComponentDefinition &
 
 std::vector<StringRef> ComponentChecker::visibleVariables(const ExprChecker &checker) const {
   std::vector<StringRef> visible;
-  if (seesComponent())
+  if (isInComponentScope())
     append_range(visible, variables.keys());
   for (const DataSymbol &symbol : checker.symbols)
     visible.push_back(symbol.name.name);
@@ -46,7 +46,7 @@ void ComponentChecker::reportUnknown(const ast::Identifier &written, StringRef w
         .note("`" + name + "?x` reads from it into a variable");
     return;
   }
-  if (seesComponent() && ownFunction(name)) {
+  if (isInComponentScope() && ownFunction(name)) {
     diagnostics.error(range, "'" + name + "' is a function: its arguments are missing");
     return;
   }
@@ -59,7 +59,7 @@ void ComponentChecker::reportUnknown(const ast::Identifier &written, StringRef w
       nearestName(diagnostics, name, visibleVariables(checker),
                   map_range(analyzer.scope.all(), std::mem_fn(&Scope::Variable::name)), analyzer.shared->keys());
   // Report a misspelling at each use, but a missing declaration only once.
-  if (meant.empty() && !checker.situation.isUnused && !undeclared.insert(name).second)
+  if (meant.empty() && !checker.checkContext.isUnused && !undeclared.insert(name).second)
     return;
   Diagnostic &error = diagnostics.wrongName(
       range, "no " + what + " named '" + name + "' in component '" + definition.name.name + "'", meant);
@@ -76,7 +76,7 @@ void ComponentChecker::reportUnknown(const ast::Identifier &written, StringRef w
                                                  : suggestedDeclaration(name, type.value_or(DataType()))));
 }
 
-ir::ExprRef ComponentChecker::foreignValue(const ast::PathExpr &path, ExprChecker &checker) {
+ir::ExprRef ComponentChecker::valueInComponent(const ast::PathExpr &path, ExprChecker &checker) {
   const ast::PathStep &first = path.steps.front();
   if (analyzer.hasUnsharedBuffer(path.root.name))
     return peekIntoBuffer(path, checker);
@@ -93,7 +93,7 @@ ir::ExprRef ComponentChecker::foreignValue(const ast::PathExpr &path, ExprChecke
   return nullptr;
 }
 
-void ComponentChecker::refuseForeignChange(SMRange where, StringRef owner) {
+void ComponentChecker::refuseStoreIntoComponent(SMRange where, StringRef owner) {
   if (owner == definition.name.name)
     diagnostics.error(where, "a component writes its own variables without its name");
   else

@@ -13,7 +13,7 @@ using namespace llvm;
 
 namespace tenon {
 
-void ComponentPorts::refuseIfOfChannel(LabelPath action, SMRange range) {
+void ComponentPorts::refuseChannelAsAction(LabelPath action, SMRange range) {
   LabelPath owner = action.drop_back();
   StringRef verb = action.back().text();
   std::optional<LabelId> name = owner.empty() ? std::nullopt : labels.find(owner);
@@ -50,13 +50,14 @@ bool ComponentPorts::checkAction(LabelId label, SMRange range) {
                                  ": call it with parentheses, `" + text + "(…)`");
     return false;
   }
-  refuseIfOfChannel(labels.path(label), range);
+  refuseChannelAsAction(labels.path(label), range);
   return analyzer.checkNotMessage(label, range);
 }
 
 bool ComponentPorts::checkAction(const ir::Name &name) {
   return any_of(name.parts, [](const ir::Name::Part &part) { return part.index != nullptr; }) ||
-         all_of(casesOf(name, labels).front().labels, [&](LabelId label) { return checkAction(label, name.range); });
+         all_of(labelCasesOf(name, labels).front().labels,
+                [&](LabelId label) { return checkAction(label, name.range); });
 }
 
 bool ComponentPorts::addStep(LabelId label, const ir::Name &name) {
@@ -118,7 +119,7 @@ static std::vector<StringSet<>> computedWords(LabelPath label, const ir::Name &n
   return words;
 }
 
-bool ComponentPorts::clearsUndeclared(LabelId label, const ir::Name &name) {
+bool ComponentPorts::clearsUndeclaredBuffer(LabelId label, const ir::Name &name) {
   LabelPath path = labels.path(label);
   if (path.size() < 2 || !path.back().text().ends_with("clear"))
     return false;
@@ -135,7 +136,7 @@ bool ComponentPorts::clearsUndeclared(LabelId label, const ir::Name &name) {
   });
 }
 
-const ChannelModel *ComponentPorts::channelMeant(LabelId label, const ir::Name &name) const {
+const ChannelModel *ComponentPorts::denotedChannel(LabelId label, const ir::Name &name) const {
   LabelPath rest = labels.path(label);
   for (const ir::Name::Part &part : ArrayRef(name.parts).take_front(name.prefixParts))
     rest = rest.drop_front(part.index ? 1 : labels.path(part.labels.front()).size());
@@ -143,8 +144,8 @@ const ChannelModel *ComponentPorts::channelMeant(LabelId label, const ir::Name &
   return analyzer.findChannel(own && is_contained(analyzer.model->unprefixed, *own) ? *own : label);
 }
 
-std::optional<PathBuffer> ComponentPorts::indicesIn(const ChannelModel &channel, LabelId label,
-                                                    const ir::Name &name) const {
+std::optional<PathBuffer> ComponentPorts::matchChannelName(const ChannelModel &channel, LabelId label,
+                                                           const ir::Name &name) const {
   size_t first =
       name.prefixParts != 0 && is_contained(analyzer.model->unprefixed, channel.label) ? name.prefixParts : 0;
   PathBuffer found(first, PathPart(""));
@@ -163,7 +164,7 @@ std::optional<ir::Interval> ComponentPorts::declaredIndices(const ir::Name &name
   std::vector<int64_t> all;
   for (const ChannelModel &channel : channels)
     for (LabelId label : {channel.label, channel.buffer ? channel.buffer->alphabet.front() : channel.label})
-      if (std::optional<PathBuffer> indices = indicesIn(channel, label, name))
+      if (std::optional<PathBuffer> indices = matchChannelName(channel, label, name))
         if (std::optional<int64_t> value = (*indices)[part].number())
           all.push_back(*value);
   if (all.empty())
@@ -173,19 +174,19 @@ std::optional<ir::Interval> ComponentPorts::declaredIndices(const ir::Name &name
 
 SmallVector<const ChannelModel *, 1> ComponentPorts::findChannels(const ir::Name &name) const {
   SmallVector<const ChannelModel *, 1> found;
-  std::vector<ir::LabelCase> cases = casesOf(name, labels);
+  std::vector<ir::LabelCase> cases = labelCasesOf(name, labels);
   for (const ir::LabelCase &one : cases)
-    if (const ChannelModel *channel = channelMeant(one.labels.front(), name))
+    if (const ChannelModel *channel = denotedChannel(one.labels.front(), name))
       found.push_back(channel);
   // If the types do not bound an index, there are no cases, so try all channels.
   for (const ChannelModel &channel : cases.empty() ? ArrayRef(channels) : ArrayRef<ChannelModel>())
-    if (indicesIn(channel, channel.label, name))
+    if (matchChannelName(channel, channel.label, name))
       found.push_back(&channel);
   return found;
 }
 
 void ComponentPorts::reportNoChannel(const ir::Name &name, bool isVariable) const {
-  std::vector<ir::LabelCase> cases = casesOf(name, labels);
+  std::vector<ir::LabelCase> cases = labelCasesOf(name, labels);
   std::string text =
       cases.empty() ? writtenText(name.range).str() : sourceName(labels.path(cases.front().labels.front()));
   Diagnostic &error =
@@ -205,7 +206,7 @@ void ComponentPorts::reportNoChannel(const ir::Name &name, bool isVariable) cons
 }
 
 std::optional<ir::Ports::Channel> ComponentPorts::channel(LabelId label, const ir::Stmt &use) {
-  const ChannelModel *found = channelMeant(label, *use.name);
+  const ChannelModel *found = denotedChannel(label, *use.name);
   if (!found)
     return std::nullopt;
   bool reads = use.kind == ir::Stmt::Kind::Receive;
@@ -234,7 +235,7 @@ bool ComponentPorts::addCall(ir::Name &name, StringRef operation) {
   name.signature = analyzer.operations.at(operation).message;
   name.site = static_cast<uint32_t>(sites.size());
   sites.push_back({{name.range, {}}});
-  for (const ir::LabelCase &one : casesOf(name, labels))
+  for (const ir::LabelCase &one : labelCasesOf(name, labels))
     for (LabelId label : one.labels) {
       std::optional<uint32_t> number = operationChannel(label, name.range);
       if (!number)

@@ -31,7 +31,7 @@ public:
 
   bool action(LabelId label, const ir::Name &name) override;
   std::optional<Channel> channel(LabelId label, const ir::Stmt &use) override;
-  bool clearsUndeclared(LabelId label, const ir::Name &name) override;
+  bool clearsUndeclaredBuffer(LabelId label, const ir::Name &name) override;
   std::optional<ir::Interval> declaredIndices(const ir::Name &name, size_t part) const override;
   std::optional<uint32_t> operation(LabelId label, const ir::Name &name) override;
   bool changesState(llvm::StringRef operation) const override {
@@ -46,11 +46,11 @@ private:
   };
 
   /// Returns the channel that one of the labels of a name denotes.
-  const ChannelModel *channelMeant(LabelId label, const ir::Name &name) const;
+  const ChannelModel *denotedChannel(LabelId label, const ir::Name &name) const;
   /// If the name may denote the channel, returns for each part of the name the first element of `label` that it
   /// matches. `label` is the channel's label, or that of its `clear` action.
-  std::optional<PathBuffer> indicesIn(const ChannelModel &channel, LabelId label, const ir::Name &name) const;
-  void refuseIfOfChannel(LabelPath action, llvm::SMRange range);
+  std::optional<PathBuffer> matchChannelName(const ChannelModel &channel, LabelId label, const ir::Name &name) const;
+  void refuseChannelAsAction(LabelPath action, llvm::SMRange range);
 
   Analyzer &analyzer;
   DiagnosticEngine &diagnostics = analyzer.diagnostics;

@@ -75,7 +75,7 @@ public:
   }
 
   /// A variable that no component of the system uses keeps its initial value.
-  ExprRef sharedVariable(const ast::Identifier &name, const CheckContext &situation) override {
+  ExprRef sharedVariable(const ast::Identifier &name, const CheckContext &checkContext) override {
     sharedUses.push_back(name);
     const ir::VariableRef &declared = analyzer.shared->at(name.name).variable;
     if (!declared || !system)
@@ -83,7 +83,7 @@ public:
     for (auto [number, leaf] : enumerate(system->leaves))
       if (ir::VariableRef found =
               leaf.component && leaf.component->isShared
-                  ? observe(number, name.name, situation.isOld, situation.isHeld && declared->isMutex)
+                  ? observe(number, name.name, checkContext.isOld, checkContext.isHeld && declared->isMutex)
                   : nullptr)
         return use(found, name.range);
     if (declared->initial)
@@ -95,7 +95,7 @@ public:
 
   /// A prefix of components can have the same name as a shared variable. The variable's own members and elements take
   /// precedence.
-  bool isForeign(const ast::PathExpr &path) const override {
+  bool isPathIntoComponent(const ast::PathExpr &path) const override {
     auto declared = analyzer.shared->find(path.root.name);
     if (declared == analyzer.shared->end())
       return true;
@@ -108,7 +108,7 @@ public:
     });
   }
 
-  ExprRef foreignValue(const ast::PathExpr &path, ExprChecker &checker) override {
+  ExprRef valueInComponent(const ast::PathExpr &path, ExprChecker &checker) override {
     if (system)
       return find(path, path.steps, PathPart(path.root.name), nullptr, checker);
     for (const ast::PathStep &step : path.steps)
@@ -119,7 +119,7 @@ public:
 
   /// Lets `checker` see the variables and constants of the first leaf, which is this component.
   void lookInto(const ComponentModel &component, const ExprChecker &checker) {
-    present = &checker.situation;
+    present = &checker.checkContext;
     for (bool isOld : {false, true}) {
       for (const VariableModel &column : component.variables)
         if (auto variable = observe(component, positionOf(0, isOld, false), declaredNameOf(column)))
@@ -199,8 +199,8 @@ private:
       if (const SystemLeaf &leaf = system->leaves[number]; goesBy(leaf, key)) {
         nearest = nearest && goesBy(*nearest, key) ? nearest : &leaf;
         if (leaf.component->isBuffer && step.name.name == "item")
-          return checker.follow(queueOf(number, checker.situation.isOld), steps, step.name.name, path.range);
-        if (ir::VariableRef variable = observe(number, step.name.name, checker.situation.isOld))
+          return checker.follow(queueOf(number, checker.checkContext.isOld), steps, step.name.name, path.range);
+        if (ir::VariableRef variable = observe(number, step.name.name, checker.checkContext.isOld))
           found.emplace_back(use(variable), leaf.range);
         for (const auto &[name, value] : leaf.component->constants)
           if (name == step.name.name)
@@ -227,7 +227,7 @@ private:
     if (index && !index->type.isEnum())
       index = checker.operators().convert(index, DataType(), "the index of a component", /*isNeeded=*/true);
     std::optional<PathPart> member =
-        index && analyzer.open ? analyzer.open->memberIndexAfter(key, *index) : std::nullopt;
+        index && analyzer.parametric ? analyzer.parametric->memberIndexAfter(key, *index) : std::nullopt;
     if (!index || (index->constant && !member))
       return index ? goOn(textOf(index->type, *index->constant)) : nullptr;
     std::map<int64_t, std::string> names;
@@ -240,7 +240,7 @@ private:
           names[*value] = part.text();
       }
     ir::VariableRef kept = ir::newVariable("index", index->type, ir::Storage::Bound);
-    ExprRef rest = member ? analyzer.open->ofAnyMember(goOn(member->text()), *member, use(kept)) : nullptr;
+    ExprRef rest = member ? analyzer.parametric->generalizeToMember(goOn(member->text()), *member, use(kept)) : nullptr;
     if (member && !rest)
       return nullptr;
     for (const auto &entry : reverse(names)) {

@@ -79,7 +79,7 @@ std::vector<const ObserverModel *> invariantsOf(StringRef system, const Model &m
 /// Counts the paths in a condition that start like the name of some leaf.
 static size_t ownersIn(const SystemModel &system, const ast::Expr &condition) {
   size_t count = 0;
-  anyPart(condition, [&](const ast::Expr &part) {
+  anySubexpression(condition, [&](const ast::Expr &part) {
     const auto *path = dyn_cast<ast::PathExpr>(&part);
     count += path && any_of(system.leaves, [&](const SystemLeaf &leaf) { return isRootOf(leaf, path->root.name); });
     return false;
@@ -156,7 +156,7 @@ void Analyzer::defineInvariant(const ast::InvariantDefinition &definition) {
     return;
   }
   unsigned errors = diagnostics.errorCount();
-  bool hasOld = anyPart(*definition.condition, [&](const ast::Expr &part) { return isOld(part); });
+  bool hasOld = anySubexpression(*definition.condition, [&](const ast::Expr &part) { return isOld(part); });
   auto condition = std::make_shared<const UnboundConstraint>(unboundConstraint(*definition.condition, hasOld));
   if (diagnostics.errorCount() == errors)
     model->observers.push_back(
@@ -201,10 +201,10 @@ void Analyzer::resolveCondition(const ast::Expr &condition, FormulaPattern &patt
     if (Slot slot; scope.find(name, slot) && !is_contained(map_range(used, std::mem_fn(&IndexPattern::slot)), slot))
       used.push_back({IndexPattern::Kind::Expression, range, slot, name});
   };
-  anyPart(condition, [&](const ast::Expr &part) {
+  anySubexpression(condition, [&](const ast::Expr &part) {
     if (const auto *name = dyn_cast<ast::NameExpr>(&part))
       use(name->name, name->range);
-    // anyPart() does not visit the sets that a quantifier ranges over, so assume that they use every variable.
+    // anySubexpression() does not visit the sets that a quantifier ranges over, so assume that they use every variable.
     if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&part);
         quantifier && any_of(quantifier->indices, std::mem_fn(&ast::IndexSpec::set)))
       for (const Scope::Variable &variable : scope.all())

@@ -13,8 +13,12 @@ using namespace llvm;
 namespace tenon {
 
 SystemModel isolatedLeaf(const SystemLeaf &leaf) {
-  SystemModel system{
-      .name = leaf.definition, .range = leaf.range, .leaves = {leaf}, .isAlone = true, .isPart = true, .isFlat = true};
+  SystemModel system{.name = leaf.definition,
+                     .range = leaf.range,
+                     .leaves = {leaf},
+                     .isAlone = true,
+                     .isPart = true,
+                     .hasProvidersOrBuffers = true};
   SystemLeaf &only = system.leaves.front();
   only.name = only.shownName = leaf.definition;
   only.prefix.clear();
@@ -46,9 +50,9 @@ bool namesPeers(const ContractModel::Condition &condition) {
   return condition.unbound->namesPeers;
 }
 
-bool mayName(const ContractModel::Condition &condition, const SystemLeaf &leaf) {
+bool mayReferToLeaf(const ContractModel::Condition &condition, const SystemLeaf &leaf) {
   return leaf.component && !leaf.component->isShared &&
-         anyPart(*condition.unbound->expression, [&](const ast::Expr &part) {
+         anySubexpression(*condition.unbound->expression, [&](const ast::Expr &part) {
            const auto *path = dyn_cast<ast::PathExpr>(&part);
            return path && isRootOf(leaf, path->root.name);
          });
@@ -77,12 +81,13 @@ std::vector<SystemLeaf> peersOf(const SystemLeaf &own, const SystemModel &host,
                                 ArrayRef<ContractModel::Condition> conditions) {
   std::vector<SystemLeaf> peers;
   for (const SystemLeaf &leaf : host.leaves)
-    if (&leaf != &own && any_of(conditions, [&](const ContractModel::Condition &one) { return mayName(one, leaf); }))
+    if (&leaf != &own &&
+        any_of(conditions, [&](const ContractModel::Condition &one) { return mayReferToLeaf(one, leaf); }))
       peers.push_back(withoutCode(leaf));
   return peers;
 }
 
-SystemModel inPlaceOf(const SystemLeaf &own, SystemModel alone) {
+SystemModel renamedAsLeaf(const SystemLeaf &own, SystemModel alone) {
   SystemLeaf &first = alone.leaves.front();
   first.name = own.name;
   first.prefix = own.prefix;
@@ -101,7 +106,7 @@ ir::ExprRef bindClause(const ContractModel::Condition &condition, ArrayRef<Value
 
 bool isValidAmongPeers(const ContractModel::Condition &condition, const ContractModel &contract, const SystemLeaf &own,
                        const SystemModel &host, DiagnosticEngine &diagnostics) {
-  SystemModel scope = inPlaceOf(own, isolatedLeaf(own));
+  SystemModel scope = renamedAsLeaf(own, isolatedLeaf(own));
   scope.name = host.name;
   addVariablesOf(contract, scope);
   append_range(scope.leaves, peersOf(own, host, condition));

@@ -26,7 +26,7 @@ bool isDataOnly(const ast::Expr &e) {
 
 bool refuseDataIn(const ast::Expr &e, function_ref<bool(const ast::Expr &)> isData, StringRef what, StringRef note,
                   DiagnosticEngine &diagnostics) {
-  return anyPart(e, [&](const ast::Expr &part) {
+  return anySubexpression(e, [&](const ast::Expr &part) {
     if (!isData(part))
       return false;
     diagnostics.error(part.range, what + " cannot depend on data: it is decided when the model is compiled").note(note);
@@ -54,7 +54,7 @@ private:
   }
 
   bool isIn(const ast::Expr &e) const {
-    return anyPart(e, [&](const ast::Expr &part) {
+    return anySubexpression(e, [&](const ast::Expr &part) {
       const auto *name = dyn_cast<ast::NameExpr>(&part);
       return isDataOnly(part) || (name && isShared(name->name) && !indices.contains(name->name));
     });

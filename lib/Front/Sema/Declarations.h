@@ -22,7 +22,7 @@ struct Declarations {
   struct Entry {
     llvm::SMRange range;
     size_t order = 0;
-    bool valid = false; ///< True if the definition was evaluated without errors.
+    bool valid = false;   ///< True if the definition was evaluated without errors.
     bool isExact = false; ///< True for a typed constant or a `#define`, whose numbers do not wrap around.
     Value constant;
     int32_t low = 0, high = 0;
@@ -49,8 +49,8 @@ struct Declarations {
   /// The names in `bound` conditions and their callees. No other variable may leave its range (Passes/Stretching.h).
   llvm::StringSet<> namedByBounds;
   llvm::StringMap<llvm::SMRange> macroNames;
-  llvm::StringMap<Macro> macros;      ///< The macros defined so far.
-  ParametricAnalysis *open = nullptr; ///< Set during an analysis with a symbolic N.
+  llvm::StringMap<Macro> macros;            ///< The macros defined so far.
+  ParametricAnalysis *parametric = nullptr; ///< Set during an analysis with a symbolic N.
 };
 
 } // namespace tenon

@@ -67,7 +67,7 @@ public:
                  [&](ast::Node child) { found.waits |= visitsShared(child) && awaits && !child.is<ast::Statement>(); });
     found.asserts |= claim && claim->isAssert;
     found.waits |= node.is<ast::IdleStatement>();
-    found.jumps |= node.is<ast::ReturnStatement>() && callers.empty();
+    found.mayJumpOut |= node.is<ast::ReturnStatement>() && callers.empty();
     exits += node.is<ast::JumpStatement, ast::ReturnStatement>();
     if (node.is<ast::NameExpr, ast::PathExpr>())
       access(node.as<ast::Expr>()->range, /*writes=*/false);
@@ -78,8 +78,8 @@ public:
     else if (const auto *step = node.as<ast::SimpleStatement>())
       perform(*step);
     else if (const auto *jump = node.as<ast::JumpStatement>())
-      found.jumps |= jump->word != ast::JumpStatement::Word::Accept && !isInLoop &&
-                     !(isInSwitch && jump->word == ast::JumpStatement::Word::Break);
+      found.mayJumpOut |= jump->word != ast::JumpStatement::Word::Accept && !isInLoop &&
+                          !(isInSwitch && jump->word == ast::JumpStatement::Word::Break);
   }
 
   Effects found;
@@ -169,9 +169,9 @@ private:
   }
 
   /// Records a write for an argument that is passed by reference.
-  void lend(const ast::Expr &argument) {
+  void passByReference(const ast::Expr &argument) {
     const auto *address = dyn_cast<ast::UnaryExpr>(&withoutParentheses(argument));
-    address ? lend(*address->operand) : access(withoutParentheses(argument).range, /*writes=*/true);
+    address ? passByReference(*address->operand) : access(withoutParentheses(argument).range, /*writes=*/true);
   }
 
   /// Records a built-in call that has no object. Such a call either changes its first argument or manages threads.
@@ -181,7 +181,7 @@ private:
       found.communicates |= name != "any";
       found.waits |= name == "join" || name == "joinAll";
     } else if (name != "any") {
-      lend(*arguments.front());
+      passByReference(*arguments.front());
     }
   }
 
@@ -196,7 +196,7 @@ private:
       return callPrimitive(*function, arguments);
     for (auto [formal, argument] : zip(function ? function->formals : ArrayRef<ast::Formal>(), arguments))
       if (formal.isReference && !formal.isConst)
-        lend(*argument);
+        passByReference(*argument);
     if (!function || function->isOperation || is_contained(callers, function))
       return callOperation(callee.parts.drop_back(), callee.parts.back().name);
     SaveAndRestore inner(prefix, prefixFor(callee.parts.drop_back()));
@@ -210,7 +210,7 @@ private:
   void callPrimitive(const ast::FunctionStatement &function, ArrayRef<const ast::Expr *> arguments) {
     for (auto [formal, argument] : drop_begin(zip(function.formals, arguments)))
       if (formal.isReference)
-        lend(*argument);
+        passByReference(*argument);
     found.calls.push_back({.prefix = withoutSpace(arguments.front()->range) + ".",
                            .name = function.name.name,
                            .primitive = function.formals.front().type.name.name});
@@ -224,11 +224,11 @@ private:
     OperationCall &made = found.calls.emplace_back(OperationCall{prefixFor(parts), name});
     const Symbol *root = parts.empty() ? nullptr : finder.meanings.symbolAt(parts.front().range);
     StringRef type = root && root->type ? root->type->name.name : "";
-    made.isOfMutex = (root && root->isMutex()) || type == ast::MutexWord;
-    made.isOfCond = type == ast::CondWord || (made.isOfMutex && name != MutexLock && name != MutexUnlock);
+    made.isMutexCall = (root && root->isMutex()) || type == ast::MutexWord;
+    made.isCondCall = type == ast::CondWord || (made.isMutexCall && name != MutexLock && name != MutexUnlock);
     for (const ast::Definition *definition : finder.system)
       if (const auto *provider = dyn_cast<ast::ComponentDefinition>(definition);
-          provider && !made.isOfMutex && !made.isOfCond)
+          provider && !made.isMutexCall && !made.isCondCall)
         for (const ast::FunctionStatement *operation : operationsOf(*provider))
           if (operation->name.name == name && !made.operation) {
             made.operation = operation;

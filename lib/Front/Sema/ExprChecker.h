@@ -22,26 +22,26 @@ class ExprChecker {
 public:
   using Expected = std::optional<DataType>;
 
-  /// A lexical scope, whose destructor restores `symbols` and `situation`.
-  class Region {
+  /// A lexical scope, whose destructor restores `symbols` and `checkContext`.
+  class ScopeGuard {
   public:
-    explicit Region(ExprChecker &owner)
-        : owner(owner), situation(owner.situation), outerStart(std::exchange(owner.regionStart, owner.symbols.size())) {
+    explicit ScopeGuard(ExprChecker &owner)
+        : owner(owner), checkContext(owner.checkContext),
+          outerStart(std::exchange(owner.scopeStart, owner.symbols.size())) {}
+    ~ScopeGuard() {
+      owner.symbols.resize(std::exchange(owner.scopeStart, outerStart));
+      owner.checkContext = checkContext;
     }
-    ~Region() {
-      owner.symbols.resize(std::exchange(owner.regionStart, outerStart));
-      owner.situation = situation;
-    }
-    Region(const Region &) = delete;
-    Region &operator=(const Region &) = delete;
+    ScopeGuard(const ScopeGuard &) = delete;
+    ScopeGuard &operator=(const ScopeGuard &) = delete;
 
   private:
     ExprChecker &owner;
-    CheckContext situation;
+    CheckContext checkContext;
     size_t outerStart;
   };
 
-  ExprChecker(UnitChecker &unit, CheckContext situation) : unit(unit), situation(std::move(situation)) {}
+  ExprChecker(UnitChecker &unit, CheckContext checkContext) : unit(unit), checkContext(std::move(checkContext)) {}
 
   // CheckExpressions.cpp
   /// Checks an expression. Set members and braces may have no type of their own, and then take the `expected` one.
@@ -107,7 +107,7 @@ public:
   /// Returns the variable that a name denotes, or into which it is a reference. May return null.
   const ir::Variable *variableNamed(llvm::StringRef name) const;
   /// Returns what a name denotes, even if that is a mutex or a condition variable.
-  ir::ExprRef wholeNamed(const ast::Identifier &name);
+  ir::ExprRef resolveVariable(const ast::Identifier &name);
   /// Returns true for a reference parameter. A mutex or a condition variable is one even without `&`.
   bool isReference(const ast::Formal &formal) const;
   /// Returns the symbol of a reference parameter. `argument` is null if the function is checked without a call.
@@ -120,9 +120,9 @@ public:
   bool allowsChange(const ast::Identifier &name);
 
   /// Converts a bool or a member of an `enum` to an integer. Other values are unchanged.
-  ir::ExprRef promoted(const ir::ExprRef &e) const;
+  ir::ExprRef promotedToInt(const ir::ExprRef &e) const;
   /// Converts an integer to the condition that it is not zero. Other values are unchanged.
-  ir::ExprRef asTruth(const ir::ExprRef &e) const;
+  ir::ExprRef asCondition(const ir::ExprRef &e) const;
 
   // CheckCalls.cpp
   /// Returns the name that a label spells, without the prefix of the enclosing call.
@@ -134,32 +134,32 @@ public:
   UnitChecker &unit;
   Analyzer &analyzer = unit.analyzer;
   DiagnosticEngine &diagnostics = unit.diagnostics;
-  CheckContext situation;
+  CheckContext checkContext;
   std::vector<DataSymbol> symbols; ///< The names in scope, innermost last.
 
 private:
   // CheckExpressions.cpp
   ir::ExprRef checkByKind(const ast::Expr &e, Expected expected);
-  bool lacksType(const ast::Expr &e) const;
-  std::pair<ir::ExprRef, ir::ExprRef> checkBoth(const ast::Expr &first, const ast::Expr &second, Expected expected,
-                                                const ir::ExprRef &chooses = nullptr);
-  ir::ExprRef numeral(llvm::StringRef spelling, llvm::SMRange range);
+  bool needsExpectedType(const ast::Expr &e) const;
+  std::pair<ir::ExprRef, ir::ExprRef> checkOperandPair(const ast::Expr &first, const ast::Expr &second,
+                                                       Expected expected, const ir::ExprRef &chooses = nullptr);
+  ir::ExprRef checkNumeral(llvm::StringRef spelling, llvm::SMRange range);
   ir::ExprRef list(const ast::ListExpr &e, Expected expected);
-  ir::ExprRef partInBraces(const ast::Expr &e, DataType wanted, const llvm::Twine &what);
-  ir::ExprRef paddedArray(const ast::ListExpr &e, DataType array);
+  ir::ExprRef checkItemInBraces(const ast::Expr &e, DataType wanted, const llvm::Twine &what);
+  ir::ExprRef checkShortInitializer(const ast::ListExpr &e, DataType array);
   bool checkParts(DataType type, llvm::ArrayRef<const ast::Expr *> items, llvm::SMRange range,
                   std::vector<ir::ExprRef> &parts);
   ir::ExprRef setOf(const ast::ListExpr &e, DataType type);
-  ir::ExprRef conversion(const ast::CallExpr &e);
+  ir::ExprRef checkConversion(const ast::CallExpr &e);
   ir::ExprRef binary(const ast::BinaryExpr &e, Expected expected);
-  ir::ExprRef junction(const ast::BinaryExpr &e);
-  ir::ExprRef membership(const ast::BinaryExpr &e);
-  ir::ExprRef isListed(const ast::BinaryExpr &e);
+  ir::ExprRef checkLogicalOperator(const ast::BinaryExpr &e);
+  ir::ExprRef checkMembership(const ast::BinaryExpr &e);
+  ir::ExprRef checkInLiteralSet(const ast::BinaryExpr &e);
   ir::ExprRef choice(const ast::ConditionalExpr &e, Expected expected);
 
   // CheckBraces.cpp
   Expected declaredTypeOf(const ast::Expr &written, const ir::Expr &value) const;
-  bool refusesEmptyBeside(const ast::Expr &operand, const ast::Expr &neighbor, const ir::Expr &value);
+  bool refusesAmbiguousEmpty(const ast::Expr &operand, const ast::Expr &neighbor, const ir::Expr &value);
 
   // CheckNames.cpp
   /// Like find(), but an index of the automaton form shadows a variable of the component.
@@ -177,16 +177,16 @@ private:
   ir::ExprRef quantifier(const ast::QuantifierExpr &e, Expected expected);
   ir::ExprRef bind(Quantified &whole, llvm::ArrayRef<ast::IndexSpec> indices);
   ir::ExprRef bindAfterFilter(Quantified &whole, llvm::ArrayRef<ast::IndexSpec> indices);
-  ir::ExprRef withoutValues(Quantified &whole, llvm::ArrayRef<ast::IndexSpec> indices);
+  ir::ExprRef checkEmptyQuantifier(Quantified &whole, llvm::ArrayRef<ast::IndexSpec> indices);
   ir::ExprRef operandOf(Quantified &whole);
-  ir::ExprRef operandOfExtreme(Quantified &whole, ir::ExprRef value);
-  ir::ExprRef singleMember(const Quantified &whole, ir::ExprRef value, Expected wanted);
+  ir::ExprRef minMaxOperand(Quantified &whole, ir::ExprRef value);
+  ir::ExprRef singletonSetOf(const Quantified &whole, ir::ExprRef value, Expected wanted);
   ir::ExprRef first(const Quantified &whole);
-  ir::ExprRef orElse(const Quantified &whole, const ir::ExprRef &exists, const ir::ExprRef &value);
+  ir::ExprRef withElseValue(const Quantified &whole, const ir::ExprRef &exists, const ir::ExprRef &value);
   ir::ExprRef instantiate(Quantified &whole, llvm::ArrayRef<ast::IndexSpec> indices, IndexDomain values);
-  ir::ExprRef listedValues(const ast::ListExpr &e);
-  std::optional<IndexDomain> arrangements(const ast::CallExpr &e);
-  bool takesPartInNames(const ast::QuantifierExpr &e, llvm::StringRef variable) const;
+  ir::ExprRef checkListedValues(const ast::ListExpr &e);
+  std::optional<IndexDomain> subsetsOrPermutations(const ast::CallExpr &e);
+  bool indexOccursInNames(const ast::QuantifierExpr &e, llvm::StringRef variable) const;
 
   // CheckCalls.cpp
   ir::ExprRef call(const ast::CallExpr &e);
@@ -201,22 +201,22 @@ private:
 
   // CheckContainers.cpp
   ir::ExprRef container(const ast::ContainerExpr &e, Expected expected);
-  ir::ExprRef onOperands(const ast::BinaryExpr &e, const ir::ExprRef &a, const ir::ExprRef &b) const;
+  ir::ExprRef applyBinary(const ast::BinaryExpr &e, const ir::ExprRef &a, const ir::ExprRef &b) const;
   ir::ExprRef slice(const ast::ContainerExpr &e);
   std::optional<uint32_t> tagOf(DataType type, const ast::Identifier &tag) const;
   ir::ExprRef hasTag(const ir::ExprRef &value, const ast::Identifier &tag) const;
   ir::ExprRef isMember(const ir::ExprRef &value, const ir::ExprRef &container) const;
-  ir::ExprRef taggedValue(const ast::Identifier &tag, llvm::ArrayRef<const ast::Expr *> items, llvm::SMRange range,
-                          Expected expected);
+  ir::ExprRef checkTaggedValue(const ast::Identifier &tag, llvm::ArrayRef<const ast::Expr *> items, llvm::SMRange range,
+                               Expected expected);
   ir::ExprRef partOfList(const ir::ExprRef &list, const ast::PathStep &step);
   ir::ExprRef memberOfUnion(const ir::ExprRef &whole, const ast::PathStep &step);
   bool isBuiltinCall(const ast::Expr &e, llvm::StringRef name) const;
-  ir::ExprRef extremeOfTwo(const ast::CallExpr &e);
-  std::optional<ir::ExprRef> builtinValue(const ast::NameExpr &e, Expected expected);
+  ir::ExprRef checkMinOrMax(const ast::CallExpr &e);
+  std::optional<ir::ExprRef> resolveBuiltinValue(const ast::NameExpr &e, Expected expected);
 
   /// While refusesAmbiguousBraces() runs, each `{}` records the text of its value here.
   std::map<const ast::Expr *, std::string> *emptyValues = nullptr;
-  size_t regionStart = 0;
+  size_t scopeStart = 0;
   size_t paddedArrays = 0; ///< The number of array initializers so far that omit their last elements.
   size_t instances = 0;    ///< The instances of the current outermost quantifier that were checked one by one.
 };
@@ -255,7 +255,7 @@ std::optional<ir::ExprRef> checkBuiltin(const CallSyntax &call, ExprChecker &val
 ir::ExprRef expandMacro(const Expression &body, llvm::ArrayRef<ir::ExprRef> arguments, DiagnosticEngine &diagnostics);
 
 /// Retypes braces whose numbers may be out of range as a set or list of `int`. Returns null for other values.
-ir::ExprRef withAnyIntegers(const ast::Expr &written, const ir::ExprRef &value, const Analyzer &analyzer);
+ir::ExprRef widenedToInt(const ast::Expr &written, const ir::ExprRef &value, const Analyzer &analyzer);
 
 /// Returns the members of a set that fit into a set type of flags, as a value of that type.
 ir::ExprRef fittingMembersOf(const ir::ExprRef &set, DataType flags);

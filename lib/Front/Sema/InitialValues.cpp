@@ -16,12 +16,12 @@ namespace tenon {
 static ir::ExprRef isArbitraryValue(const ComponentModel &component, uint32_t leaf, uint32_t number) {
   const VariableModel &first = component.variables[number];
   DataType type = first.written.type;
-  bool hasOpenVariants = false, hasOpenGaps = false;
+  bool hasUninitializedVariants = false, hasUninitializedGaps = false;
   for (auto [column, model] : zip(type.columns(), drop_begin(component.variables, number))) {
-    hasOpenVariants |= !model.initial && column.isInVariant;
-    hasOpenGaps |= !model.initial && column.item.hasGaps();
+    hasUninitializedVariants |= !model.initial && column.isInVariant;
+    hasUninitializedGaps |= !model.initial && column.item.hasGaps();
   }
-  if ((!hasOpenVariants && !hasOpenGaps) ||
+  if ((!hasUninitializedVariants && !hasUninitializedGaps) ||
       (first.isLocal && !is_contained(localsWithoutInitializer(component), first.range.Start)))
     return nullptr;
   std::shared_ptr<ir::Variable> variable =

@@ -89,7 +89,7 @@ void moveDiagnosticsToCall(size_t mark, SMRange call, const Analyzer &analyzer, 
 }
 
 /// Returns the text of the comment that follows a statement on its line.
-static StringRef commentBehind(SMRange statement) {
+static StringRef commentAfter(SMRange statement) {
   StringRef rest = StringRef(statement.End.getPointer()).split('\n').first;
   return rest.split("//").second.trim();
 }
@@ -102,13 +102,13 @@ public:
 
   ir::ExprRef expression(const ir::ExprRef &e) override {
     ir::ExprRef inner = rewriteParts(e);
-    return analyzer.isInLibrary(e->range) ? placed(inner, call) : inner;
+    return analyzer.isInLibrary(e->range) ? withSourceRange(inner, call) : inner;
   }
 
   ir::StmtRef statement(const ir::StmtRef &s) override {
     ir::Stmt own = *rewriteParts(s);
     if (own.kind == ir::Stmt::Kind::Assert)
-      own.remark = commentBehind(own.range);
+      own.remark = commentAfter(own.range);
     if (own.kind == ir::Stmt::Kind::Declare && own.target->variable->name == ast::PollFlag)
       own.operands = {ir::truth(isPoll)};
     // Mark the first step of a call that has several. A trace shows such a call twice, because other threads can

@@ -11,7 +11,7 @@ using namespace llvm;
 namespace tenon {
 
 /// Returns the precedence of an expression's outermost operator, if that is an infix operator.
-static std::optional<unsigned> tightnessOf(const ast::Expr &e) {
+static std::optional<unsigned> precedenceOf(const ast::Expr &e) {
   // The levels are in the order of ast::BinaryOperator.
   constexpr unsigned Levels[] = {1, 2, 3, 4, 5, 6, 6, 7, 7, 7, 7, 8, 8, 9, 9, 10, 10, 10, PowerPrecedence, 7};
   static_assert(std::size(Levels) == static_cast<size_t>(ast::BinaryOperator::In) + 1);
@@ -25,12 +25,12 @@ static bool associatesWith(ast::BinaryOperator op, const ast::BinaryExpr &text) 
   if (op != ast::BinaryOperator::Multiply)
     return op <= ast::BinaryOperator::BitAnd || op == ast::BinaryOperator::Add;
   return text.op == op &&
-         (tightnessOf(*text.lhs) != tightnessOf(text) || associatesWith(op, *cast<ast::BinaryExpr>(text.lhs)));
+         (precedenceOf(*text.lhs) != precedenceOf(text) || associatesWith(op, *cast<ast::BinaryExpr>(text.lhs)));
 }
 
 /// Whether the expression `user` changes its value if its `operand` is replaced by `text` without parentheses.
 static bool regroups(const ast::Expr &user, const ast::Expr &operand, const ast::Expr &text) {
-  std::optional<unsigned> inner = tightnessOf(text);
+  std::optional<unsigned> inner = precedenceOf(text);
   if (!inner)
     return false;
   const auto *own = dyn_cast<ast::BinaryExpr>(&text);
@@ -43,8 +43,8 @@ static bool regroups(const ast::Expr &user, const ast::Expr &operand, const ast:
     return &operand == choice->condition && !own;
   const auto *both = dyn_cast<ast::BinaryExpr>(&user);
   return both && !both->premise &&
-         (inner < tightnessOf(user) ||
-          (inner == tightnessOf(user) && &operand == both->rhs && !associatesWith(both->op, *own)));
+         (inner < precedenceOf(user) ||
+          (inner == precedenceOf(user) && &operand == both->rhs && !associatesWith(both->op, *own)));
 }
 
 namespace {
@@ -106,7 +106,7 @@ private:
   /// Whether substituting `text` for this parameter without parentheses changes the grouping in the macro's body, or in
   /// a macro that it calls.
   bool regroupsArgument(const ast::MacroDefinition &macro, const ast::Identifier &formal, const ast::Expr &text) const {
-    return ast::anyPart(*macro.value, [&](const ast::Expr &user) {
+    return ast::anySubexpression(*macro.value, [&](const ast::Expr &user) {
       if (const auto *inner = dyn_cast_or_null<ast::MacroDefinition>(directiveOf(user)))
         return any_of(zip(inner->formals, cast<ast::CallExpr>(user).arguments), [&](const auto &passed) {
           return isFormal(*std::get<1>(passed), formal) && regroupsArgument(*inner, std::get<0>(passed), text);
@@ -171,7 +171,7 @@ private:
   /// Whether evaluating an argument `times` times, instead of once, changes the steps taken. `interleaves` says whether
   /// other threads can move between two reads.
   bool takesOtherSteps(const ast::Expr &argument, Evaluations times, bool interleaves) const {
-    return ast::anyPart(argument, [&](const ast::Expr &part) {
+    return ast::anySubexpression(argument, [&](const ast::Expr &part) {
       return (interleaves && times.most > 1 && readsShared(part)) ||
              ((times.least != 1 || times.most != 1) && hasEffect(part));
     });

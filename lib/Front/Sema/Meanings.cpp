@@ -87,7 +87,7 @@ std::vector<const Symbol *> Meanings::variablesAt(SMLoc place, const ast::Defini
 }
 
 bool Meanings::isConstant(const ast::Expr &e) const {
-  return !anyPart(e, [&](const ast::Expr &part) {
+  return !anySubexpression(e, [&](const ast::Expr &part) {
     const Symbol *symbol = symbolAt(part.range);
     return symbol && (symbol->scope.isValid() || symbol->kind == SymbolKind::SharedVariable);
   });

@@ -314,7 +314,7 @@ private:
   }
 
   Meanings &meanings;
-  StringSet<> members; ///< The members of all sets.
+  StringSet<> members;                       ///< The members of all sets.
   StringMap<std::vector<SymbolId>> prefixed; ///< For each word in a prefix, the components that have it.
   // The state for the current definition.
   const ast::Definition *definition = nullptr;

@@ -50,7 +50,7 @@ std::shared_ptr<const UnboundObserver> ObserverElaborator::run() {
 
 /// FSP's index label has constants and index variables only.
 bool ObserverElaborator::isConstraint(const ast::Expr &e) {
-  return anyPart(e, [&](const ast::Expr &part) {
+  return anySubexpression(e, [&](const ast::Expr &part) {
     const auto *name = dyn_cast<ast::NameExpr>(&part);
     Slot slot;
     bool isLower = name && !analyzer.mayBeConstant(name->name);

@@ -27,7 +27,7 @@ static bool isNumberType(DataType type) {
 
 /// Converts a file-level constant that may count as a number to that number. Other values are unchanged.
 static ExprRef asFileNumber(const ExprRef &e) {
-  return e->mayBeNumber ? ir::number(e->number(), e->range) : e;
+  return e->mayFallBackToInt ? ir::number(e->number(), e->range) : e;
 }
 
 /// Whether a type is ordered but not numeric. Records and unions are ordered as they are in a set.
@@ -88,8 +88,8 @@ ExprRef OperatorChecker::cast(const ExprRef &e, DataType wanted, SMRange range) 
     return e;
   if (!e->type.isScalar() || e->type.is(DataType::Kind::Real))
     return reject(e->range, "a value of type " + e->type.name() + " cannot be converted to " + wanted.name());
-  return placed(isBitsType(wanted) ? ir::make({Op::ToBits, wanted, {ordinalOf(e)}}) : converted(ordinalOf(e), wanted),
-                range);
+  return withSourceRange(
+      isBitsType(wanted) ? ir::make({Op::ToBits, wanted, {ordinalOf(e)}}) : converted(ordinalOf(e), wanted), range);
 }
 
 ExprRef OperatorChecker::asSet(const ExprRef &e, StringRef user) const {
@@ -108,7 +108,7 @@ ExprRef OperatorChecker::unary(ast::UnaryOperator op, const ExprRef &operand, SM
                  op == ast::UnaryOperator::Not ? convert(operand, DataType::boolean(), "a condition", /*isNeeded=*/true)
                                                : unwrapped(operand),
                  range);
-  if (operand->mayBeNumber && type == DataType::boolean() && op != ast::UnaryOperator::Not)
+  if (operand->mayFallBackToInt && type == DataType::boolean() && op != ast::UnaryOperator::Not)
     return unary(op, asFileNumber(operand), range);
   auto needs = [&](StringRef what, StringRef note = {}) {
     return reject({range.Start, SMLoc::getFromPointer(range.Start.getPointer() + 1)},
@@ -121,7 +121,8 @@ ExprRef OperatorChecker::unary(ast::UnaryOperator op, const ExprRef &operand, SM
   case ast::UnaryOperator::Minus:
     return isNumberType(type) ? ir::make({Op::Negate, type, {operand}, range}) : needs("a number");
   case ast::UnaryOperator::Not:
-    return type == DataType::boolean() ? placed(negation(operand), range) : needs("a condition", "write `… == 0`");
+    return type == DataType::boolean() ? withSourceRange(negation(operand), range)
+                                       : needs("a condition", "write `… == 0`");
   case ast::UnaryOperator::Complement:
     return isIntegerType(type) ? ir::make({Op::Complement, type, {operand}, range}) : needs("an int or bits");
   case ast::UnaryOperator::Address:
@@ -151,7 +152,7 @@ bool OperatorChecker::unify(SMRange where, StringRef spelling, ExprRef &a, ExprR
     return (a = convert(a, right, "")) != nullptr;
   if (converted(b, left) || misfitNumber(b, left))
     return (b = convert(b, left, "")) != nullptr;
-  if (ExprRef &ofFile = a->mayBeNumber ? a : b; ofFile->mayBeNumber) {
+  if (ExprRef &ofFile = a->mayFallBackToInt ? a : b; ofFile->mayFallBackToInt) {
     ofFile = asFileNumber(ofFile);
     return unify(where, spelling, a, b);
   }
@@ -171,7 +172,7 @@ ExprRef OperatorChecker::conditional(const ExprRef &condition, ExprRef a, ExprRe
       .op = Op::Conditional, .type = a->type, .operands = {condition, a, b}, .range = range, .isLazy = isLazy});
 }
 
-ExprRef OperatorChecker::onContainers(Op op, SMRange where, ExprRef a, ExprRef b) const {
+ExprRef OperatorChecker::checkContainerOperator(Op op, SMRange where, ExprRef a, ExprRef b) const {
   bool isList = a->type.isList() || b->type.isList();
   Op own = isList               ? (op == Op::Add ? Op::Concat : op)
            : op == Op::BitOr    ? Op::Union
@@ -197,7 +198,7 @@ ExprRef OperatorChecker::onContainers(Op op, SMRange where, ExprRef a, ExprRef b
 }
 
 /// Checks a shift or a power.
-ExprRef OperatorChecker::counted(Op op, SMRange where, const ExprRef &a, ExprRef count) const {
+ExprRef OperatorChecker::checkShiftOrPower(Op op, SMRange where, const ExprRef &a, ExprRef count) const {
   StringRef noun = op == Op::Power ? "exponent" : "distance";
   if (!(op == Op::Power ? isNumberType(a->type) : isIntegerType(a->type)) || !isIntegerType(count->type))
     return reject(where, "'" + spellingOf(op) + "' needs " +
@@ -216,7 +217,7 @@ ExprRef OperatorChecker::counted(Op op, SMRange where, const ExprRef &a, ExprRef
   return result;
 }
 
-ExprRef OperatorChecker::onEqualTypes(Op op, SMRange where, const ExprRef &a, const ExprRef &b) const {
+ExprRef OperatorChecker::checkSameTypeOperator(Op op, SMRange where, const ExprRef &a, const ExprRef &b) const {
   DataType type = unwrapped(a)->type;
   auto refuse = [&](StringRef what) {
     return reject(where, "'" + spellingOf(op) + "' " + what + ", and these are of type " + type.name());
@@ -248,7 +249,7 @@ ExprRef OperatorChecker::binary(ast::BinaryOperator written, SMRange where, Expr
   DataType named = unwrapped(unwrapped(a)->type.innermost().isNumeric() ? b : a)->type;
   ExprRef result;
   if ((a->type.isContainer() || b->type.isContainer()) && !isEquality) {
-    result = onContainers(op, where, unwrapped(a), unwrapped(b));
+    result = checkContainerOperator(op, where, unwrapped(a), unwrapped(b));
   } else if (!named.innermost().isNumeric() && !isEquality && !(isOrderedType(named) && isComparison(op))) {
     reject(where, "values of type " + named.name() + " can only be compared" +
                       (isOrderedType(named) ? "" : ", with `==` and `!=`"));
@@ -259,11 +260,11 @@ ExprRef OperatorChecker::binary(ast::BinaryOperator written, SMRange where, Expr
                     "write `… != 0`");
     result = ir::make(ir::Expr{.op = op, .type = a->type, .operands = {a, b}, .isLazy = isLazy});
   } else if (op == Op::ShiftLeft || op == Op::ShiftRight || op == Op::Power) {
-    result = counted(op, where, a, b);
+    result = checkShiftOrPower(op, where, a, b);
   } else if (unify(where, spellingOf(op), a, b)) {
-    result = onEqualTypes(op, where, a, b);
+    result = checkSameTypeOperator(op, where, a, b);
   }
-  return result ? placed(result, range) : nullptr;
+  return result ? withSourceRange(result, range) : nullptr;
 }
 
 } // namespace tenon

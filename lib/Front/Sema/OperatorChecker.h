@@ -34,9 +34,9 @@ struct OperatorChecker {
 
 private:
   bool unify(llvm::SMRange where, llvm::StringRef spelling, ir::ExprRef &a, ir::ExprRef &b) const;
-  ir::ExprRef onContainers(ir::Op op, llvm::SMRange where, ir::ExprRef a, ir::ExprRef b) const;
-  ir::ExprRef counted(ir::Op op, llvm::SMRange where, const ir::ExprRef &a, ir::ExprRef count) const;
-  ir::ExprRef onEqualTypes(ir::Op op, llvm::SMRange where, const ir::ExprRef &a, const ir::ExprRef &b) const;
+  ir::ExprRef checkContainerOperator(ir::Op op, llvm::SMRange where, ir::ExprRef a, ir::ExprRef b) const;
+  ir::ExprRef checkShiftOrPower(ir::Op op, llvm::SMRange where, const ir::ExprRef &a, ir::ExprRef count) const;
+  ir::ExprRef checkSameTypeOperator(ir::Op op, llvm::SMRange where, const ir::ExprRef &a, const ir::ExprRef &b) const;
 };
 
 } // namespace tenon

@@ -63,12 +63,12 @@ void ParametricAnalysis::defineAll(ArrayRef<const ast::Definition *> definitions
   analyzer.collectSpelledSteps(definitions);
   analyzer.elaborateData(definitions);
   for (StringRef name : result.code.channels.keys()) // Components cannot peek into these buffers.
-    analyzer.bufferedNames.erase(name);
+    analyzer.bufferedChannels.erase(name);
 }
 
 /// Adds a provider that holds N and the shared variables that only the invariant reads.
 void ParametricAnalysis::addMemory(ArrayRef<ast::Identifier> read) {
-  ir::Variable size{.name = result.code.constant, .type = {}, .isCursor = true};
+  ir::Variable size{.name = result.code.constant, .type = {}, .isLoopCursor = true};
   std::vector<VariableModel> columns = columnsOf(size, size.name);
   columns.front().written.root = "_size";
   StringSet<> used;
@@ -100,32 +100,32 @@ void ParametricAnalysis::bindInvariant(ArrayRef<const ast::Definition *> definit
   SMRange range = condition->expression->range;
   auto isUnnumbered = [&](const ast::Expr &part) {
     const auto *path = dyn_cast<ast::PathExpr>(&part);
-    return path && unnumbered.contains(path->root.name);
+    return path && unnumberedComponents.contains(path->root.name);
   };
-  if (anyPart(*condition->expression, isUnnumbered))
+  if (anySubexpression(*condition->expression, isUnnumbered))
     result.code.decline(range, "this names threads that are not all started by one plain loop");
   CheckedCondition checked = checkCondition(*condition, result.system, analyzer.diagnostics);
   if (ExprRef value = result.compile(checked.value, analyzer.diagnostics))
-    result.invariant = placed(value, range);
+    result.invariant = withSourceRange(value, range);
   else
     declineDependent(range, "the meaning of this condition");
 }
 
 std::optional<PathPart> ParametricAnalysis::memberIndexAfter(LabelPath path, const ir::Expr &number) const {
   for (const SystemLeaf &leaf : result.system.leaves)
-    if (leaf.prefix.size() > path.size() && startsWith(leaf.prefix, path) && !result.memberIn(path))
-      if (std::optional<MemberIndex> member = result.memberIn(leaf.prefix[path.size()]);
+    if (leaf.prefix.size() > path.size() && startsWith(leaf.prefix, path) && !result.memberIndexIn(path))
+      if (std::optional<MemberIndex> member = result.memberIndexIn(leaf.prefix[path.size()]);
           member && member->side == 0 && !(number.constant && number.number() < member->range.low()))
         return leaf.prefix[path.size()];
   return std::nullopt;
 }
 
-ExprRef ParametricAnalysis::ofAnyMember(const ExprRef &value, PathPart first, const ExprRef &number) {
+ExprRef ParametricAnalysis::generalizeToMember(const ExprRef &value, PathPart first, const ExprRef &number) {
   if (!value || number->type != DataType())
     return nullptr;
   DataType numbers = result.memberIndices.at(first.text()).range;
-  return ir::withValue(number, [&](const ExprRef &kept) {
-    ExprRef position = shifted(kept, -int64_t(numbers.low()));
+  return ir::evaluateOnce(number, [&](const ExprRef &kept) {
+    ExprRef position = plusConstant(kept, -int64_t(numbers.low()));
     ir::Bindings ofMember{{ir::positionSymbol().get(), position}};
     for (const ir::VariableRef &variable : freeVariablesOf(*value)) {
       if (variable->storage != ir::Storage::Observed || variable->leaf >= result.leaves.size() ||
@@ -137,14 +137,14 @@ ExprRef ParametricAnalysis::ofAnyMember(const ExprRef &value, PathPart first, co
       ofMember[variable.get()] = elementOf(ir::use(selector), position);
     }
     ExprRef missing = ir::failure(DataType::boolean(), "no component has this index");
-    return after(choiceOf(isWithin(kept, numbers), ir::truth(true), missing), substitute(value, ofMember));
+    return after(conditionalOf(isWithin(kept, numbers), ir::truth(true), missing), substitute(value, ofMember));
   });
 }
 
 std::unique_ptr<Model> ParametricAnalysis::run(ArrayRef<const ast::SourceFile *> files) {
   const Model &original = *result.original;
   Model &model = *analyzer.model;
-  model.open = analyzer.options.parametricConstant;
+  model.parametric = analyzer.options.parametricConstant;
   model.library = original.library;
   model.spawned = original.spawned;
   model.isolated = original.isolated;

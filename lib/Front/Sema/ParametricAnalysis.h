@@ -29,16 +29,16 @@ struct ParametricInstance {
   ir::ExprRef position = {}; ///< Its position among the threads of its site.
   ir::ParametricUnit unit = {};
   std::vector<ir::StmtRef> initial = {}, restart = {}; ///< The statements that store the non-constant initial values.
-  bool hasUnknownStart = false; ///< True if an initializer may or may not be constant in the model.
+  bool hasUnknownInitialValue = false; ///< True if an initializer may or may not be constant in the model.
 };
 
 class ParametricAnalysis {
 public:
   ParametricAnalysis(const SemaOptions &options, DiagnosticEngine &diagnostics)
       : result(*options.parametricConstant), analyzer(options, diagnostics) {
-    analyzer.open = this;
+    analyzer.parametric = this;
   }
-  ~ParametricAnalysis() { analyzer.open = nullptr; }
+  ~ParametricAnalysis() { analyzer.parametric = nullptr; }
 
   // ParametricAnalysis.cpp
   std::unique_ptr<Model> run(llvm::ArrayRef<const ast::SourceFile *> files);
@@ -47,7 +47,7 @@ public:
   /// path, and `number` may be that of a member.
   std::optional<PathPart> memberIndexAfter(LabelPath path, const ir::Expr &number) const;
   /// Maps a value of the first representative, which may be null, to the same value of the member with this number.
-  ir::ExprRef ofAnyMember(const ir::ExprRef &value, PathPart first, const ir::ExprRef &number);
+  ir::ExprRef generalizeToMember(const ir::ExprRef &value, PathPart first, const ir::ExprRef &number);
 
   // ParametricDefinitions.cpp. Each of these returns nothing if no symbol is involved.
   ir::ExprRef valueNamed(llvm::StringRef name, const Analyzer &place) const;
@@ -74,7 +74,7 @@ public:
   bool initializeOwn(const std::shared_ptr<ir::Variable> &variable, const ir::ExprRef &value, bool &isAtBeginning);
   bool initializeShared(const ir::VariableRef &variable, const ir::ExprRef &value);
   /// Returns true if a value that depends on the symbols is a constant of this type for all their values.
-  static bool surelyFits(const ir::Expr &value, DataType type);
+  static bool fitsForAllSizes(const ir::Expr &value, DataType type);
   void completeUnit(ir::Unit &unit, llvm::ArrayRef<ir::VariableRef> parameters, llvm::SMRange range);
   bool runPasses(ir::Unit &unit, const ir::PassContext &context);
   /// Both functions return null after an error. initializerOf() also does so if there are no statements.
@@ -85,7 +85,7 @@ public:
   Analyzer analyzer;
   LabelTable &labels = *analyzer.model->labels;
   ParametricEvaluator evaluator{result, labels, analyzer.evaluator};
-  llvm::StringSet<> unnumbered; ///< The components whose threads have no reliable numbering.
+  llvm::StringSet<> unnumberedComponents; ///< The components whose threads have no reliable numbering.
 
 private:
   // ParametricAnalysis.cpp
@@ -99,7 +99,7 @@ private:
   void defineConstant(const ast::ConstDefinition &definition);
   void defineRange(const ast::RangeDefinition &definition);
   void defineSet(const ast::SetDefinition &definition);
-  ir::ExprRef numberOfFsp(const ast::Expr &e);
+  ir::ExprRef evaluateFspNumber(const ast::Expr &e);
 
   // ParametricSlice.cpp
   bool namesSymbol(const ast::Definition &definition) const;
@@ -107,7 +107,7 @@ private:
   // ParametricFlattener.cpp
   void flatten(llvm::ArrayRef<std::string> parts);
 
-  llvm::StringSet<> dependent; ///< The names of the constants, ranges, sets and macros that may depend on N.
+  llvm::StringSet<> dependentNames; ///< The names of the constants, ranges, sets and macros that may depend on N.
   llvm::StringMap<ir::ExprRef> spans;
   llvm::StringMap<const SetPattern *> sets;
   std::vector<ir::StmtRef> sharedInitial; ///< Initializes shared variables, and tests the constants that may fail.

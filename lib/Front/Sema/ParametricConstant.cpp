@@ -6,13 +6,13 @@ using namespace llvm;
 
 namespace tenon {
 
-PathPart ParametricConstant::partFor(MemberIndex index) {
+PathPart ParametricConstant::pathPartOf(MemberIndex index) {
   std::string range = index.range.name();
   range.replace(range.find(".."), 2, " to ");
   return PathPart(memberIndices.try_emplace((index.side == 0 ? "(i:" : "(j:") + range + ")", index).first->getKey());
 }
 
-std::optional<MemberIndex> ParametricConstant::memberIn(LabelPath path) const {
+std::optional<MemberIndex> ParametricConstant::memberIndexIn(LabelPath path) const {
   for (PathPart part : path)
     if (auto found = memberIndices.find(part.text()); found != memberIndices.end())
       return found->second;

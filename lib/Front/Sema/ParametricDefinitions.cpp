@@ -18,7 +18,7 @@ void ParametricAnalysis::define(const ast::Definition &definition) {
   analyzer.scope = Scope();
   analyzer.environment.clear();
   if (depends)
-    dependent.insert(name);
+    dependentNames.insert(name);
   if (depends && constant)
     defineConstant(*constant);
   else if (depends && isa<ast::RangeDefinition>(definition))
@@ -38,7 +38,7 @@ void ParametricAnalysis::define(const ast::Definition &definition) {
                         "'" + name + "' has several definitions, and one depends on " + result.code.constant);
 }
 
-ExprRef ParametricAnalysis::numberOfFsp(const ast::Expr &e) {
+ExprRef ParametricAnalysis::evaluateFspNumber(const ast::Expr &e) {
   const Expression *resolved = analyzer.resolve(e);
   return evaluator.number(*resolved, ParametricEnvironment(analyzer.scope.slotCount()));
 }
@@ -57,7 +57,7 @@ void ParametricAnalysis::defineConstant(const ast::ConstDefinition &definition) 
     else if (definition.type || definition.isDirective)
       value = checker.checkAs(*definition.value, type, "a constant");
     else
-      value = numberOfFsp(*definition.value);
+      value = evaluateFspNumber(*definition.value);
   });
   if (!value || value->type != type.valueType() || (value->type != DataType() && type != DataType::boolean()) ||
       !(value->constant ? staysIn32Bits(ordinalOf(value)) : dependsOnlyOnSymbols(*value)))
@@ -78,7 +78,7 @@ void ParametricAnalysis::defineConstant(const ast::ConstDefinition &definition) 
 /// As a type, it is registered like a `typedef`.
 void ParametricAnalysis::defineRange(const ast::RangeDefinition &definition) {
   StringRef name = definition.name.name;
-  ExprRef low = numberOfFsp(*definition.low), high = numberOfFsp(*definition.high);
+  ExprRef low = evaluateFspNumber(*definition.low), high = evaluateFspNumber(*definition.high);
   if (low->constant && high->constant)
     return analyzer.defineRange(definition);
   Analyzer::Entry entry = analyzer.ranges.lookup(name);
@@ -86,7 +86,7 @@ void ParametricAnalysis::defineRange(const ast::RangeDefinition &definition) {
   spans[name] = ir::binary(ir::Op::Span, low, high);
   if (std::optional<DataType> type = parametricRangeOf(low, high)) {
     entry.valid = true;
-    entry.type = result.code.admit(*type);
+    entry.type = result.code.raiseLeastSizeFor(*type);
     analyzer.records[name] = entry;
   }
 }
@@ -141,11 +141,11 @@ bool ParametricAnalysis::resolveNamedIndex(const ast::NameExpr &name, IndexPatte
 }
 
 bool ParametricAnalysis::expandChannels(const ast::LabelElement &name, std::vector<LabelId> &channels) {
-  Scope::Region region(analyzer.scope);
+  Scope::ScopeGuard region(analyzer.scope);
   const LabelPattern *pattern = analyzer.resolve(name);
   for (const GuardedLabel &one : evaluator.expand(*pattern, ParametricEnvironment(analyzer.scope.slotCount()))) {
     LabelPath path = labels.path(channels.emplace_back(one.label));
-    std::optional<MemberIndex> member = result.memberIn(path);
+    std::optional<MemberIndex> member = result.memberIndexIn(path);
     if (member && (path.size() != 2 || name.parts.front().name.empty()))
       declineDependent(name.range, "this channel has more than a name and one index, and an index");
     else if (member) {
@@ -177,7 +177,7 @@ static ExprRef intOnTrial(const ast::Expr &e, ExprChecker &checker) {
 std::optional<DataType> ParametricAnalysis::rangeOf(const ast::TypeName &type, ExprChecker &checker) {
   ExprRef low = intOnTrial(*type.low, checker), high = intOnTrial(*type.high, checker);
   std::optional<DataType> range = low && high ? parametricRangeOf(low, high) : std::nullopt;
-  return range ? std::optional(result.code.admit(*range)) : std::nullopt;
+  return range ? std::optional(result.code.raiseLeastSizeFor(*range)) : std::nullopt;
 }
 
 std::optional<DataType> ParametricAnalysis::indexOfSize(const ast::Expr &size, ExprChecker &checker) {
@@ -185,8 +185,8 @@ std::optional<DataType> ParametricAnalysis::indexOfSize(const ast::Expr &size, E
   if (Slot slot; name && spans.contains(name->name) && !checker.analyzer.scope.find(name->name, slot))
     return rangeNamed(name->name);
   ExprRef count = checker.analyzer.valuesNamed(size) ? nullptr : intOnTrial(size, checker);
-  std::optional<DataType> range = count ? parametricRangeOf(ir::number(0), shifted(count, -1)) : std::nullopt;
-  return range ? std::optional(result.code.admit(*range)) : std::nullopt;
+  std::optional<DataType> range = count ? parametricRangeOf(ir::number(0), plusConstant(count, -1)) : std::nullopt;
+  return range ? std::optional(result.code.raiseLeastSizeFor(*range)) : std::nullopt;
 }
 
 /// A set with room for all values of its type is stored as flags. `set<int, N>` gets flags for 0 to N-1. It fails for
@@ -194,7 +194,7 @@ std::optional<DataType> ParametricAnalysis::indexOfSize(const ast::Expr &size, E
 std::optional<DataType> ParametricAnalysis::setOf(DataType member, const ast::TypeName &written, ExprChecker &checker) {
   const ast::Expr *capacity = written.capacity;
   std::optional<DataType> places = capacity ? indexOfSize(*capacity, checker) : member;
-  if (!capacity && member.isOpen() && !member.isScalar())
+  if (!capacity && member.isParametric() && !member.isScalar())
     declineDependent(written.range, "the members of this set have several parts, and the range of one");
   if (!places || !places->parametricOffset())
     return std::nullopt;
@@ -206,9 +206,9 @@ std::optional<DataType> ParametricAnalysis::setOf(DataType member, const ast::Ty
 
 ExprRef ParametricAnalysis::positionIn(DataType own, DataType declared, const ExprRef &index) {
   if (own == declared)
-    return shifted(index, -int64_t(own.low()));
-  return ir::withValue(index, [&](const ExprRef &kept) {
-    return after(choiceOf(isWithin(kept, declared), ir::truth(true), ir::failure(DataType::boolean())), kept);
+    return plusConstant(index, -int64_t(own.low()));
+  return ir::evaluateOnce(index, [&](const ExprRef &kept) {
+    return after(conditionalOf(isWithin(kept, declared), ir::truth(true), ir::failure(DataType::boolean())), kept);
   });
 }
 

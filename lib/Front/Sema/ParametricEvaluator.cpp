@@ -22,7 +22,7 @@ static ExprRef isNotZero(const ExprRef &number) {
 ExprRef ParametricEvaluator::number(const Expression &e, const ParametricEnvironment &env) {
   ParametricValue value = evaluate(e, env);
   if (!value.symbolic && value.fixed.isLabel())
-    open.code.decline(e.range, "a label meets a number that depends on " + open.code.constant);
+    parametric.code.decline(e.range, "a label meets a number that depends on " + parametric.code.constant);
   return value.number();
 }
 
@@ -41,12 +41,12 @@ ParametricValue ParametricEvaluator::evaluate(const Expression &e, const Paramet
   case ExprOp::Label:
   case ExprOp::SetSize:
   case ExprOp::SetElement:
-    return ofLabels(e, env);
+    return evaluateOnLabels(e, env);
   case ExprOp::Conditional: {
     ExprRef test = condition(*e.arguments.front(), env);
     if (test->constant)
       return evaluate(test->isConstantBool(true) ? *e.lhs : *e.rhs, env);
-    return {.symbolic = choiceOf(test, number(*e.lhs, env), number(*e.rhs, env))};
+    return {.symbolic = conditionalOf(test, number(*e.lhs, env), number(*e.rhs, env))};
   }
   case ExprOp::Call: {
     ParametricEnvironment inner(e.slot);
@@ -59,16 +59,16 @@ ParametricValue ParametricEvaluator::evaluate(const Expression &e, const Paramet
   }
 }
 
-ParametricValue ParametricEvaluator::ofLabels(const Expression &e, const ParametricEnvironment &env) {
+ParametricValue ParametricEvaluator::evaluateOnLabels(const Expression &e, const ParametricEnvironment &env) {
   std::vector<GuardedLabel> all = e.label ? expand(*e.label, env) : expand(*e.set, env);
   ExprRef position = e.op == ExprOp::SetElement ? number(*e.lhs, env) : ir::number(0);
-  bool isFixed =
-      none_of(all, [&](const GuardedLabel &one) { return open.memberIn(labels.path(one.label)).has_value(); });
+  bool isFixed = none_of(
+      all, [&](const GuardedLabel &one) { return parametric.memberIndexIn(labels.path(one.label)).has_value(); });
   if (isFixed && e.op == ExprOp::SetSize)
     return {static_cast<int32_t>(all.size())};
   if (isFixed && position->constant && position->number() >= 0 && position->number() < std::ssize(all))
     return {Value::ofLabel(all[int64_t(position->number())].label, labels)};
-  open.code.decline(e.range, "this computes with labels that depend on " + open.code.constant);
+  parametric.code.decline(e.range, "this computes with labels that depend on " + parametric.code.constant);
   return {};
 }
 
@@ -104,12 +104,13 @@ ParametricValue ParametricEvaluator::apply(const Expression &e, const Parametric
                                               plain.languageOptions().ltsa));
   bool shifts = e.op == ExprOp::ShiftLeft || e.op == ExprOp::ShiftRight;
   if (!staysIn32Bits(result) || (shifts && !staysWithin(*b.number(), DataType::positions(32))))
-    open.code.decline(e.range, "FSP computes this with 32 bits, which a large " + open.code.constant + " may exceed");
+    parametric.code.decline(e.range, "FSP computes this with 32 bits, which a large " + parametric.code.constant +
+                                         " may exceed");
   const DynamicAPInt most(INT32_MAX);
   ExprRef anySize = use(ir::newVariable({}, DataType::range(DynamicAPInt(0), most), ir::Storage::Bound));
   if (!staysWithin(*substitute(result, {{ir::sizeSymbol().get(), anySize}}), DataType::range(-most - 1, most)))
-    open.code.overflowProneRange = e.range;
-  return {.symbolic = placed(result, e.range)};
+    parametric.code.overflowProneRange = e.range;
+  return {.symbolic = withSourceRange(result, e.range)};
 }
 
 ExprRef ParametricEvaluator::symbolicSpanOf(const IndexPattern &index, const ParametricEnvironment &env) {
@@ -120,11 +121,11 @@ ExprRef ParametricEvaluator::symbolicSpanOf(const IndexPattern &index, const Par
 }
 
 ParametricValue ParametricEvaluator::numberOf(MemberIndex partner) {
-  return {.symbolic = ir::shifted(use(ir::partnerSymbol(partner.side)), int64_t(partner.range.low())),
+  return {.symbolic = ir::plusConstant(use(ir::partnerSymbol(partner.side)), int64_t(partner.range.low())),
           .range = partner.range};
 }
 
-std::optional<MemberIndex> ParametricEvaluator::partnerOf(const ParametricValue &value) {
+std::optional<MemberIndex> ParametricEvaluator::representativeOf(const ParametricValue &value) {
   for (unsigned side : {0, 1})
     if (value.range && offsetFrom(value.symbolic, *ir::partnerSymbol(side)))
       return MemberIndex{*value.range, side};
@@ -138,21 +139,22 @@ std::vector<ParametricValue> ParametricEvaluator::valuesOf(const IndexPattern &i
   std::vector<ParametricValue> all;
   if (index.kind == IndexPattern::Kind::Set) {
     for (LabelId label : labelsOf(*index.set, env)) {
-      if (open.memberIn(labels.path(label)))
-        open.code.decline(index.range, "this index ranges over labels that depend on " + open.code.constant);
+      if (parametric.memberIndexIn(labels.path(label)))
+        parametric.code.decline(index.range,
+                                "this index ranges over labels that depend on " + parametric.code.constant);
       all.push_back({Value::ofLabel(label, labels)});
     }
     return all;
   }
   ExprRef low = number(*index.low, env), high = number(*index.high, env);
   if (std::optional<DataType> range = parametricRangeOf(low, high); range && !member)
-    return {numberOf({open.code.admit(*range, 2), 0}), numberOf({*range, 1})};
+    return {numberOf({parametric.code.raiseLeastSizeFor(*range, 2), 0}), numberOf({*range, 1})};
   if (!low->constant || !high->constant)
-    open.code.decline(index.range,
-                      member ? "each copy has this range, whose size is not fixed"
-                             : "this range does not go from a number to " + open.code.constant + " plus a number");
+    parametric.code.decline(index.range, member ? "each copy has this range, whose size is not fixed"
+                                                : "this range does not go from a number to " +
+                                                      parametric.code.constant + " plus a number");
   else if (high->number() - low->number() >= MaxParametricCases)
-    open.code.decline(index.range, "this range has too many values");
+    parametric.code.decline(index.range, "this range has too many values");
   else
     for (int64_t value = int64_t(low->number()); value <= high->number(); ++value)
       all.push_back({static_cast<int32_t>(value)});
@@ -165,7 +167,8 @@ std::vector<ParametricEnvironment> ParametricEvaluator::combinationsOf(ArrayRef<
   for (const IndexPattern &index : indices) {
     std::vector<ParametricValue> values = valuesOf(index, env);
     if (index.slot == NoSlot && any_of(values, [](const ParametricValue &value) { return value.symbolic != nullptr; }))
-      open.code.decline(index.range, "this range depends on " + open.code.constant + " and has no variable");
+      parametric.code.decline(index.range,
+                              "this range depends on " + parametric.code.constant + " and has no variable");
     for (ParametricEnvironment &earlier : std::exchange(all, {}))
       for (const ParametricValue &value : values) {
         if (index.slot != NoSlot)
@@ -176,24 +179,24 @@ std::vector<ParametricEnvironment> ParametricEvaluator::combinationsOf(ArrayRef<
   return all;
 }
 
-std::vector<GuardedLabel> ParametricEvaluator::asIndex(const ParametricValue &value, SMRange range,
-                                                       const ParametricEnvironment &env) {
+std::vector<GuardedLabel> ParametricEvaluator::expandAsIndex(const ParametricValue &value, SMRange range,
+                                                             const ParametricEnvironment &env) {
   auto named = [&](MemberIndex index, const ExprRef &test = ir::truth(true)) {
-    return GuardedLabel{labels.intern(LabelPath(open.partFor(index))), test, env};
+    return GuardedLabel{labels.intern(LabelPath(parametric.pathPartOf(index))), test, env};
   };
   if (!value.symbolic)
     return {{value.fixed.isLabel() ? value.fixed.label() : labels.intern(std::to_string(value.fixed.number())),
              ir::truth(true), env}};
   if (std::optional<int64_t> first = offsetFrom(value.symbolic, *ir::positionSymbol()); first && member)
     return {named({DataType::parametricRange(*first, *first + ir::sizeOffsetOf(member->range) - 1), member->side})};
-  if (std::optional<MemberIndex> partner = partnerOf(value))
+  if (std::optional<MemberIndex> partner = representativeOf(value))
     return {named(*partner)};
   if (!value.range || member) {
-    open.code.decline(range, "this index picks one of the copies by a computed number");
+    parametric.code.decline(range, "this index picks one of the copies by a computed number");
     return {};
   }
   std::vector<GuardedLabel> both;
-  for (MemberIndex partner : {MemberIndex{open.code.admit(*value.range, 2), 0}, {*value.range, 1}})
+  for (MemberIndex partner : {MemberIndex{parametric.code.raiseLeastSizeFor(*value.range, 2), 0}, {*value.range, 1}})
     both.push_back(named(partner, ir::binary(ir::Op::Equal, value.symbolic, numberOf(partner).symbolic)));
   return both;
 }
@@ -209,7 +212,7 @@ std::vector<GuardedLabel> ParametricEvaluator::expand(const LabelPattern::Part &
   for (const ParametricValue &value : valuesOf(part.index, env)) {
     if (part.index.slot != NoSlot)
       bound[part.index.slot] = value;
-    append_range(all, asIndex(value, part.index.range, bound));
+    append_range(all, expandAsIndex(value, part.index.range, bound));
   }
   return all;
 }
@@ -222,12 +225,12 @@ std::vector<GuardedLabel> ParametricEvaluator::expand(const LabelPattern &patter
         all.push_back({labels.extended(front.label, labels.path(rest.label)), bothOf(front.condition, rest.condition),
                        std::move(rest.environment)});
       if (std::ssize(all) > MaxParametricCases) {
-        open.code.decline(pattern.range, "this stands for too many labels");
+        parametric.code.decline(pattern.range, "this stands for too many labels");
         return {};
       }
     }
   for (const GuardedLabel &one : all)
-    open.writtenLabels.try_emplace(one.label, pattern.range);
+    parametric.expandedLabels.try_emplace(one.label, pattern.range);
   return all;
 }
 
@@ -243,13 +246,13 @@ std::vector<GuardedLabel> ParametricEvaluator::expand(const SetPattern &set, con
     excluded = labelsOf(*set.right, env);
     // Removing both representatives must mean removing all members. Decline if it could leave a third member in the
     // set.
-    auto isOfMember = [&](LabelId label) { return open.memberIn(labels.path(label)).has_value(); };
+    auto isOfMember = [&](LabelId label) { return parametric.memberIndexIn(labels.path(label)).has_value(); };
     auto isMember = [](const ParametricValue &value) { return value.range.has_value(); };
     if (any_of(excluded, isOfMember) && any_of(env, isMember))
-      open.code.decline(set.range, "this set may leave out single copies");
+      parametric.code.decline(set.range, "this set may leave out single copies");
   }
   for (const GuardedLabel &one : listed) {
-    open.writtenLabels.try_emplace(one.label, set.range);
+    parametric.expandedLabels.try_emplace(one.label, set.range);
     if (is_contained(excluded, one.label))
       continue;
     all.push_back({one.label, one.condition, env});
@@ -263,7 +266,7 @@ std::vector<LabelId> ParametricEvaluator::labelsOf(const SetPattern &set, const 
   std::vector<LabelId> all;
   for (const GuardedLabel &one : expand(set, env)) {
     if (!one.condition->constant)
-      open.code.decline(set.range, "this set singles out one of the copies");
+      parametric.code.decline(set.range, "this set singles out one of the copies");
     all.push_back(one.label);
   }
   return all;
@@ -280,10 +283,10 @@ std::vector<std::pair<LabelId, LabelId>> ParametricEvaluator::pairsOf(ArrayRef<c
     }
     for (const GuardedLabel &fresh : expand(*clause->newLabel, env))
       for (const GuardedLabel &old : expand(*clause->oldLabel, fresh.environment)) {
-        std::optional<MemberIndex> from = open.memberIn(labels.path(old.label)),
-                                   to = open.memberIn(labels.path(fresh.label));
+        std::optional<MemberIndex> from = parametric.memberIndexIn(labels.path(old.label)),
+                                   to = parametric.memberIndexIn(labels.path(fresh.label));
         if (from && to && from->side != to->side)
-          open.code.decline(clause->range, "this gives the actions of one copy to another");
+          parametric.code.decline(clause->range, "this gives the actions of one copy to another");
         pairs.emplace_back(old.label, fresh.label);
       }
   }

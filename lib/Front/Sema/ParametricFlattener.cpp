@@ -42,7 +42,7 @@ private:
   Model &model = *analysis.analyzer.model;
   std::vector<SystemLeaf> &leaves = result.system.leaves;
   SystemFlattener plain{analysis.analyzer, result.system};
-  StringSet<> &uncertain = analysis.unnumbered;
+  StringSet<> &uncertain = analysis.unnumberedComponents;
   SMRange uncertainSite; ///< A `spawn` that may not start all of its threads in the concrete model.
   size_t depth = 0, spawners = 0;
 };
@@ -112,11 +112,11 @@ void ParametricFlattener::addComposite(const CompositeModel &composite, ArrayRef
 ParametricEnvironment ParametricFlattener::enterMember(std::optional<MemberIndex> member, ParametricEnvironment env,
                                                        SMRange range) {
   for (ParametricValue &value : env)
-    if (std::optional<MemberIndex> partner = ParametricEvaluator::partnerOf(value)) {
+    if (std::optional<MemberIndex> partner = ParametricEvaluator::representativeOf(value)) {
       if (member && member != partner)
         analysis.declineDependent(range, "more than one of these ranges");
       member = partner;
-      value = {.symbolic = ir::shifted(use(ir::positionSymbol()), int64_t(partner->range.low()))};
+      value = {.symbolic = ir::plusConstant(use(ir::positionSymbol()), int64_t(partner->range.low()))};
     }
   if (!evaluator.member)
     evaluator.member = member;
@@ -152,7 +152,7 @@ void ParametricFlattener::addDecorated(const CompositeBodyModel &body, const Par
     SaveAndRestore outside(evaluator.member);
     size_t begin = leaves.size();
     LabelPath path = labels.path(prefix.label);
-    addOperands(body, enterMember(result.memberIn(path), prefix.environment, body.range));
+    addOperands(body, enterMember(result.memberIndexIn(path), prefix.environment, body.range));
     LabelOperation operation = plain.prefixing(LabelOperation::Kind::Prefix);
     operation.labels = {prefix.label};
     plain.apply(begin, std::move(operation));
@@ -203,28 +203,28 @@ void ParametricFlattener::addComponent(StringRef name, SMRange range, ArrayRef<V
   for (ir::SpawnSite &site : instance.unit.sites) {
     if (instance.member)
       return result.code.decline(site.range, "each '" + name + "' starts threads of its own");
-    site.isCertain &= !instance.site || instance.site->isCertain;
+    site.isExactForEveryN &= !instance.site || instance.site->isExactForEveryN;
     addThreads(site, number);
   }
 }
 
 void ParametricFlattener::addThreads(const ir::SpawnSite &site, uint32_t parent) {
-  if (!site.isCertain) {
+  if (!site.isExactForEveryN) {
     uncertain.insert(site.component);
     uncertainSite = site.range;
   }
   DataType positions = site.positions.value_or(DataType::positions(1));
-  for (unsigned copy = 0; copy < (positions.isOpen() ? 2 : int64_t(positions.valueCount())); ++copy) {
+  for (unsigned copy = 0; copy < (positions.isParametric() ? 2 : int64_t(positions.valueCount())); ++copy) {
     ParametricInstance instance{.site = &site};
-    ir::ExprRef position = positions.isOpen() ? use(ir::positionSymbol()) : ir::number(copy);
-    if (positions.isOpen())
-      instance.member = {result.code.admit(positions, 2), copy};
+    ir::ExprRef position = positions.isParametric() ? use(ir::positionSymbol()) : ir::number(copy);
+    if (positions.isParametric())
+      instance.member = {result.code.raiseLeastSizeFor(positions, 2), copy};
     if (site.positions)
       instance.position = position;
     std::vector<Value> arguments;
     for (const ir::ExprRef &argument : site.arguments) {
       ir::ExprRef value = argument ? substitute(argument, {{ir::positionSymbol().get(), position}}) : nullptr;
-      arguments.push_back(!value            ? analysis.analyzer.openArgument()
+      arguments.push_back(!value            ? analysis.analyzer.unknownArgument()
                           : value->constant ? analysis.analyzer.valueOfConstant(*value)
                                             : result.packed({.symbolic = value}, labels));
     }
@@ -266,14 +266,14 @@ void ParametricFlattener::nameThreads(size_t root) {
     } else if (all[name] > 1) {
       name += "." + std::to_string(rank);
     }
-    LabelId prefix = member ? labels.extended(labels.intern(name), result.partFor(*member)) : labels.intern(name);
+    LabelId prefix = member ? labels.extended(labels.intern(name), result.pathPartOf(*member)) : labels.intern(name);
     leaf.prefix = labels.path(prefix);
     std::vector<LabelId> own = leaf.component->alphabet;
     for (const ChannelModel &channel : model.channels)
       if (channel.buffer)
         llvm::erase(own, channel.buffer->alphabet.front());
     leaf.operations.push_back(&plain.store->emplace_back(LabelOperation{
-        .labels = {prefix}, .takesNoPrefix = [own](LabelId label) { return !binary_search(own, label); }}));
+        .labels = {prefix}, .isExemptFromPrefix = [own](LabelId label) { return !binary_search(own, label); }}));
   }
   if (leaves.size() > root + 1 && ++spawners > 1)
     result.code.decline(leaves[root].range, "several parts of the composition start threads");
@@ -293,7 +293,7 @@ void ParametricFlattener::finish() {
   plain.nameLeaves();
   result.system.restrictions.clear(); // Allowing more initial values is a sound overapproximation.
   for (const SystemLeaf &leaf : drop_begin(leaves, result.leaves.size()))
-    result.leaves.push_back({result.memberIn(leaf.prefix)});
+    result.leaves.push_back({result.memberIndexIn(leaf.prefix)});
 }
 
 void ParametricFlattener::run(ArrayRef<std::string> parts) {

@@ -24,22 +24,22 @@ static bool isFixedBySymbols(const ir::Expr &value) {
   return value.constant || dependsOnlyOnSymbols(value);
 }
 
-bool ParametricAnalysis::surelyFits(const ir::Expr &value, DataType type) {
+bool ParametricAnalysis::fitsForAllSizes(const ir::Expr &value, DataType type) {
   return dependsOnlyOnSymbols(value) && !value.mayFail && staysWithin(value, type);
 }
 
 bool ParametricAnalysis::bindParameter(DataSymbol &symbol, Value argument, ComponentModel &component) {
   ir::Variable &variable = *symbol.variable;
-  if (argument == analyzer.openArgument()) {
+  if (argument == analyzer.unknownArgument()) {
     variable.isOpen = true;
     if (instance->site)
-      instance->unit.doubtful.push_back(&variable);
-    else if (variable.type.isOpen() && !variable.type.isScalar())
+      instance->unit.possibleConstants.push_back(&variable);
+    else if (variable.type.isParametric() && !variable.type.isScalar())
       declineDependent(variable.range, "'" + variable.name + "' has no argument, and its type");
     return instance->site != nullptr;
   }
   ParametricValue given = result.unpacked(argument);
-  if (!given.symbolic && !(variable.type.isOpen() && argument.isNumber()))
+  if (!given.symbolic && !(variable.type.isParametric() && argument.isNumber()))
     return false;
   ExprRef value = given.number();
   if (variable.type == DataType::boolean() && value->type == DataType())
@@ -57,9 +57,9 @@ bool ParametricAnalysis::bindParameter(DataSymbol &symbol, Value argument, Compo
 }
 
 /// Whether a value is non-constant for every concrete N, because it always reads a non-constant variable.
-static bool surelyVaries(const ir::Expr &e, ArrayRef<const ir::Variable *> doubtful) {
+static bool surelyVaries(const ir::Expr &e, ArrayRef<const ir::Variable *> possibleConstants) {
   if (e.op == ir::Op::Variable)
-    return e.variable->storage != ir::Storage::Bound && !is_contained(doubtful, e.variable.get());
+    return e.variable->storage != ir::Storage::Bound && !is_contained(possibleConstants, e.variable.get());
   // A call or an atomic step is never folded to a constant, unlike a read or a range check.
   if (e.name || (e.function && contains(*e.function->body, std::mem_fn(&ir::Stmt::isAtomic))))
     return true;
@@ -68,41 +68,42 @@ static bool surelyVaries(const ir::Expr &e, ArrayRef<const ir::Variable *> doubt
     if (std::optional<DataType> range = parametricRangeOf(e.domain().operands[0], e.domain().operands[1]))
       isLazy = ir::sizeOffsetOf(*range) < 0;
   return any_of(ArrayRef(e.operands).take_front(isLazy ? 1 : e.operands.size()),
-                [&](const ExprRef &operand) { return surelyVaries(*operand, doubtful); });
+                [&](const ExprRef &operand) { return surelyVaries(*operand, possibleConstants); });
 }
 
 bool ParametricAnalysis::initializeOwn(const std::shared_ptr<ir::Variable> &variable, const ExprRef &value,
                                        bool &isAtBeginning) {
-  std::vector<const ir::Variable *> &doubtful = instance->unit.doubtful;
-  if (value->constant ? !variable->type.isOpen() || variable->type.holds(*value->constant)
-                      : surelyVaries(*value, doubtful))
+  std::vector<const ir::Variable *> &possibleConstants = instance->unit.possibleConstants;
+  if (value->constant ? !variable->type.isParametric() || variable->type.holds(*value->constant)
+                      : surelyVaries(*value, possibleConstants))
     return false;
-  if (!value->constant && !dependsOnSymbols(*value) && doubtful.empty())
+  if (!value->constant && !dependsOnSymbols(*value) && possibleConstants.empty())
     return false;
-  doubtful.push_back(variable.get()); // The variable may be declared `const`.
-  if (isAtBeginning ? isFixedBySymbols(*value) : surelyFits(*value, variable->type)) {
+  possibleConstants.push_back(variable.get()); // The variable may be declared `const`.
+  if (isAtBeginning ? isFixedBySymbols(*value) : fitsForAllSizes(*value, variable->type)) {
     instance->initial.push_back(assign(ir::use(variable), value, value->range));
     if (!std::exchange(variable->isDurable, true))
       instance->restart.push_back(instance->initial.back());
     return true;
   }
   // The flags of a `set<int, N>` cannot represent all of its values.
-  if (variable->isDurable || (variable->type.isOpen() && !variable->type.isScalar()))
+  if (variable->isDurable || (variable->type.isParametric() && !variable->type.isScalar()))
     declineDependent(value->range, "whether this initializer is a constant");
-  instance->hasUnknownStart = variable->isOpen = true;
+  instance->hasUnknownInitialValue = variable->isOpen = true;
   isAtBeginning = false;
   return true;
 }
 
 bool ParametricAnalysis::initializeShared(const ir::VariableRef &variable, const ExprRef &value) {
-  if (value->constant ? variable->type.holds(*value->constant) : !variable->type.isOpen() && !dependsOnSymbols(*value))
+  if (value->constant ? variable->type.holds(*value->constant)
+                      : !variable->type.isParametric() && !dependsOnSymbols(*value))
     return false;
   sharedInitial.push_back(assign(use(variable), value, value->range));
   return true;
 }
 
 void ParametricAnalysis::completeUnit(ir::Unit &unit, ArrayRef<ir::VariableRef> parameters, SMRange range) {
-  if (instance->hasUnknownStart && (unit.restart || !unit.states.empty()))
+  if (instance->hasUnknownInitialValue && (unit.restart || !unit.states.empty()))
     declineDependent(range, "whether the initializers of this component are constants");
   if (instance->site)
     linkToSite(unit, *instance->site, instance->position, parameters, range);
@@ -119,9 +120,9 @@ const ComponentModel *ParametricAnalysis::instantiate(StringRef name, ArrayRef<V
   SaveAndRestore atWork(instance, &wanted);
   const ast::ComponentDefinition &definition = *analyzer.componentDefinitions.at(name);
   if (wanted.member)
-    wanted.unit.ownNumber = [this, member = *wanted.member](int64_t first) {
+    wanted.unit.memberIndexLabel = [this, member = *wanted.member](int64_t first) {
       DataType numbers = DataType::parametricRange(first, first + ir::sizeOffsetOf(member.range) - 1);
-      return labels.intern(LabelPath(result.partFor({numbers, member.side})));
+      return labels.intern(LabelPath(result.pathPartOf({numbers, member.side})));
     };
   ComponentModel component;
   component.name = component.declaredName = name;

@@ -72,7 +72,7 @@ bool ParametricAnalysis::namesSymbol(const ast::Definition &definition) const {
   StringSet<> words;
   const auto *constant = dyn_cast<ast::ConstDefinition>(&definition);
   addWordsIn(writtenText(constant ? constant->value->range : definition.range), words);
-  return any_of(words.keys(), [&](StringRef word) { return dependent.contains(word); });
+  return any_of(words.keys(), [&](StringRef word) { return dependentNames.contains(word); });
 }
 
 } // namespace tenon

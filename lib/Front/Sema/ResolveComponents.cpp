@@ -53,7 +53,7 @@ void Analyzer::elaborateData(ArrayRef<const ast::Definition *> definitions) {
     if (const auto *variables = dyn_cast<ast::SharedDefinition>(definition))
       defineShared(*variables);
   });
-  if (open) // It checks only the instances that its system has.
+  if (parametric) // It checks only the instances that its system has.
     return;
   if (earlier)
     prepareReuse(definitions);
@@ -184,11 +184,11 @@ void Analyzer::defineChannel(const ast::ChannelDefinition &definition) {
     return capacity == 0 ? void() : defineQueues(definition, queue);
   for (const ast::LabelElement *name : definition.names) {
     std::vector<LabelId> labels;
-    if (open ? !open->expandChannels(*name, labels)
-             : !expandLabels(*name, "a channel has no variables but its own indices", labels))
+    if (parametric ? !parametric->expandChannels(*name, labels)
+                   : !expandLabels(*name, "a channel has no variables but its own indices", labels))
       continue;
     if (capacity != 0) {
-      BufferedName &buffered = bufferedNames[name->parts.front().name];
+      BufferedChannel &buffered = bufferedChannels[name->parts.front().name];
       buffered.labels.push_back(name);
       buffered.queue = queue;
       buffered.order = order;
@@ -336,7 +336,7 @@ void Analyzer::flattenComposites() {
       left.push_back(&composite);
   }
   for (CompositeModel *composite : reverse(left))
-    if (!seenInside.contains(composite))
+    if (!nestedComposites.contains(composite))
       flattenNow(*composite);
   model->takeApart = [&model = *model, &sources = diagnostics.sourceManager(),
                       language = options.language](const CompositeModel &composite, SystemModel &system) {

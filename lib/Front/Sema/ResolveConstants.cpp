@@ -23,7 +23,7 @@ ir::ExprRef Analyzer::computedAsData(const ast::Expr &e, std::optional<DataType>
   withConstants([&](ExprChecker &checker) {
     value = checker.check(e, wantsMember ? declared : std::nullopt);
     if (value && value->type.isEnum() && declared && !wantsMember)
-      value = checker.promoted(value);
+      value = checker.promotedToInt(value);
   });
   bool isGood = diagnostics.takeSince(mark).empty() && value && value->type.isScalar() &&
                 (!declared || value->type == declared || (!wantsMember && !value->type.isEnum()));
@@ -69,7 +69,7 @@ static void giveTypedValue(Analyzer::Entry &entry, ir::Expr value, LabelTable &l
   entry.valid = true;
   entry.constant = isOfFsp ? Value(static_cast<int32_t>(static_cast<int64_t>(number.numerator)))
                            : Value::ofLabel(labels.intern(textOf(value.type, number)), labels);
-  value.mayBeNumber = value.type != DataType() && number.denominator == 1;
+  value.mayFallBackToInt = value.type != DataType() && number.denominator == 1;
   if (!isOfFsp || value.type != DataType())
     entry.typed = ir::make(std::move(value));
 }

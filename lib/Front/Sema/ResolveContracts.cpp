@@ -77,7 +77,8 @@ void Analyzer::addConditions(ArrayRef<ast::GoalDefinition::Clause> clauses, bool
     } else {
       continue;
     }
-    condition.isAboutSteps = anyPart(*condition.unbound->expression, [&](const ast::Expr &e) { return isOld(e); });
+    condition.isAboutSteps =
+        anySubexpression(*condition.unbound->expression, [&](const ast::Expr &e) { return isOld(e); });
     StringSet<> seen;
     for (const ast::Identifier &use : condition.unbound->sharedUses)
       if (const ir::VariableRef &variable = shared->at(use.name).variable; variable && seen.insert(use.name).second)
@@ -96,7 +97,7 @@ static bool fitsSomeHost(const ContractModel::Condition &condition, const Contra
   for (const SystemModel &host : reverse(model.systems)) {
     auto own = find_if(host.leaves, isCopy);
     if (own == host.leaves.end() || host.name == contract.definition.text ||
-        none_of(host.leaves, [&](const SystemLeaf &leaf) { return mayName(condition, leaf); }))
+        none_of(host.leaves, [&](const SystemLeaf &leaf) { return mayReferToLeaf(condition, leaf); }))
       continue;
     DiagnosticEngine attempt(sources);
     if (isValidAmongPeers(condition, contract, *own, host, attempt))

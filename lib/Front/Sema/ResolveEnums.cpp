@@ -52,7 +52,7 @@ void Analyzer::defineEnum(const ast::SetDefinition &definition) {
   range.valid = true;
   range.low = *llvm::min_element(numbers);
   range.high = *llvm::max_element(numbers);
-  range.type = DataType::numbered(std::vector<DynamicAPInt>(numbers.begin(), numbers.end()));
+  range.type = DataType::rangeWithGaps(std::vector<DynamicAPInt>(numbers.begin(), numbers.end()));
   std::vector<LabelId> labels;
   for (const DynamicAPInt &number : range.type.numbers())
     labels.push_back(model->labels->intern(std::to_string(static_cast<int64_t>(number))));

@@ -253,7 +253,7 @@ bool Analyzer::bindGoal(const ast::GoalDefinition &definition, Goal &goal) {
         .note(system->range, "'" + name.name + "' is defined here");
     return false;
   }
-  if (system && system->isFlat && !system->isAlone && goal.kind != Goal::Kind::Interface &&
+  if (system && system->hasProvidersOrBuffers && !system->isAlone && goal.kind != Goal::Kind::Interface &&
       !checkCalls(*system, *model, diagnostics))
     return false;
   if (goal.kind == Goal::Kind::Refines || goal.kind == Goal::Kind::Simulates)

@@ -58,7 +58,7 @@ const Expression *Analyzer::resolve(const ast::Expr &expr) {
   case ast::Expr::Kind::Paren:
     return resolve(*cast<ast::ParenExpr>(expr).inner);
   case ast::Expr::Kind::LabelConstant: {
-    Scope::Region region(scope);
+    Scope::ScopeGuard region(scope);
     e->op = ExprOp::Label;
     ast::LabelElement label = *cast<ast::LabelConstantExpr>(expr).label;
     // `'Worker` is that word itself, unless it has a definition. A printed process names a thread in this way.
@@ -145,8 +145,8 @@ const Expression *Analyzer::resolveName(const ast::NameExpr &expr) {
                                  "' cannot be used here: ranges and sets are evaluated before the "
                                  "variables of the same label or index list")
           .note(variable->range, "'" + expr.name + "' is declared here; a later action or a nested forall can use it");
-    if (ir::ExprRef value = open ? open->valueNamed(expr.name, *this) : nullptr)
-      return open->expressionOf(value, expr.range);
+    if (ir::ExprRef value = parametric ? parametric->valueNamed(expr.name, *this) : nullptr)
+      return parametric->expressionOf(value, expr.range);
     auto *e = model->create<Expression>();
     e->op = ExprOp::Variable;
     e->range = expr.range;
@@ -244,7 +244,7 @@ Slot Analyzer::declareVariable(const ast::Identifier &variable, std::optional<Va
 
 /// The look-up order is LTSA's: set, range, parameter, constant.
 void Analyzer::resolveNamedIndex(const ast::NameExpr &name, bool isBinding, IndexPattern &pattern) {
-  if (open && open->resolveNamedIndex(name, pattern))
+  if (parametric && parametric->resolveNamedIndex(name, pattern))
     return;
   const Entry *set = lookup(sets, name.name), *range = lookup(ranges, name.name);
   if (!set && range && range->type.hasGaps())
@@ -359,7 +359,7 @@ const SetPattern *Analyzer::resolve(const ast::LabelSet &set) {
   pattern->range = set.range;
   switch (set.kind) {
   case ast::LabelSet::Kind::Named:
-    if (const SetPattern *named = open ? open->setNamed(set.name.name) : nullptr)
+    if (const SetPattern *named = parametric ? parametric->setNamed(set.name.name) : nullptr)
       return named;
     if (const Entry *entry = lookup(sets, set.name.name))
       pattern->constant = entry->labels;
@@ -391,7 +391,7 @@ const SetPattern *Analyzer::resolve(const ast::LabelSet &set) {
     pattern->kind = SetPattern::Kind::Explicit;
     std::vector<const LabelPattern *> elements;
     for (const ast::LabelElement *element : set.elements) {
-      Scope::Region region(scope);
+      Scope::ScopeGuard region(scope);
       elements.push_back(resolve(*element));
     }
     pattern->elements = model->copy(ArrayRef<const LabelPattern *>(elements));
@@ -413,7 +413,7 @@ const SetPattern *Analyzer::resolve(const ast::LabelSet &set) {
 ArrayRef<const RelabelPattern *> Analyzer::resolve(ArrayRef<const ast::RelabelClause *> clauses) {
   std::vector<const RelabelPattern *> patterns;
   for (const ast::RelabelClause *clause : clauses) {
-    Scope::Region region(scope);
+    Scope::ScopeGuard region(scope);
     auto *pattern = model->create<RelabelPattern>();
     pattern->range = clause->range;
     if (clause->isForall()) {

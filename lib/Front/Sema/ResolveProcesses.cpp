@@ -35,11 +35,11 @@ void Analyzer::defineProcess(const ast::ProcessDefinition &definition) {
   process.parameters = resolveParameters(definition.parameters);
   declareLocals(definition, process);
   for (size_t i = 0; i < definition.locals.size(); ++i) {
-    Scope::Region region(scope);
+    Scope::ScopeGuard region(scope);
     process.locals[i].indices = resolveIndices(definition.locals[i].indices);
     process.locals[i].body = resolve(*definition.locals[i].body, process);
   }
-  Scope::Region region(scope);
+  Scope::ScopeGuard region(scope);
   if (definition.extension)
     process.extension = resolve(*definition.extension);
   process.relabels = resolve(definition.relabels);
@@ -73,7 +73,7 @@ const BodyModel *Analyzer::resolve(const ast::ProcessBody &body, const ProcessMo
 }
 
 const AlternativeModel *Analyzer::resolve(const ast::Alternative &alternative, const ProcessModel &process) {
-  Scope::Region region(scope);
+  Scope::ScopeGuard region(scope);
   auto *resolved = model->create<AlternativeModel>();
   if (alternative.guard)
     resolved->guard = resolve(*alternative.guard);
@@ -125,7 +125,7 @@ const BodyModel *Analyzer::resolveReference(const ast::ReferenceBody &body, cons
 /// The usual cause is a `.` in place of a `,`. It is reported once, however often the two parts refer to each other.
 void Analyzer::reportGlobalTarget(const ast::Identifier &target, const ProcessModel &process) {
   StringRef name = target.name, own = process.name.text;
-  if (name != own && joinedProcesses.isEquivalent(name, own))
+  if (name != own && suggestedMerges.isEquivalent(name, own))
     return;
   Diagnostic &error =
       diagnostics.error(target.range, "'" + name + "' is a process of its own, not a local process of '" + own + "'");
@@ -145,7 +145,7 @@ void Analyzer::reportGlobalTarget(const ast::Identifier &target, const ProcessMo
                  "if " + local + " belongs to " + owner + ", end " + owner +
                      (areApart ? " and the processes between them" : "") + " with `,` instead of `.`, which makes " +
                      local + " a local process");
-      joinedProcesses.unionSets(name, own);
+      suggestedMerges.unionSets(name, own);
     }
   }
   error.note("to continue as '" + name + "' run it in sequence, '" + name +
@@ -214,7 +214,7 @@ void Analyzer::defineComposite(const ast::CompositeDefinition &definition) {
   composite.modifiers = modifiersOf(definition.modifiers);
   composite.parameters = resolveParameters(definition.parameters);
   composite.body = resolve(*definition.body);
-  Scope::Region region(scope);
+  Scope::ScopeGuard region(scope);
   if (definition.priority) {
     composite.prioritySet = resolve(*definition.priority->set);
     composite.priorityListsLow = definition.priority->low;
@@ -246,14 +246,14 @@ const CompositeBodyModel *Analyzer::resolve(const ast::CompositeBody &body) {
     if (conditional->otherwise)
       resolved->otherwise = resolve(*conditional->otherwise);
   } else if (const auto *forall = dyn_cast<ast::CompositeForall>(&body)) {
-    Scope::Region region(scope);
+    Scope::ScopeGuard region(scope);
     resolved->kind = CompositeBodyModel::Kind::Forall;
     resolved->indices = resolveIndices(forall->indices);
     resolved->body = resolve(*forall->body);
   } else if (const auto *parallel = dyn_cast<ast::CompositeParallel>(&body)) {
     resolved->kind = CompositeBodyModel::Kind::Parallel;
     {
-      Scope::Region region(scope);
+      Scope::ScopeGuard region(scope);
       resolveDecoration(parallel->decoration, *resolved);
       std::vector<const CompositeBodyModel *> operands;
       for (const ast::CompositeBody *operand : parallel->operands)
@@ -265,7 +265,7 @@ const CompositeBodyModel *Analyzer::resolve(const ast::CompositeBody &body) {
     const auto &instance = *cast<ast::CompositeInstance>(&body);
     resolved->kind = CompositeBodyModel::Kind::Instance;
     {
-      Scope::Region region(scope);
+      Scope::ScopeGuard region(scope);
       resolveDecoration(instance.decoration, *resolved);
       resolveInstance(instance, *resolved);
     }

@@ -15,7 +15,7 @@ namespace tenon {
 /// `note` says why there are no variables, if there are none.
 bool Analyzer::expandLabels(const ast::LabelElement &label, StringRef note, std::vector<LabelId> &labels) {
   unsigned errors = diagnostics.errorCount();
-  Scope::Region region(scope);
+  Scope::ScopeGuard region(scope);
   whyNoVariables = scope.empty() ? note : StringRef();
   const LabelPattern *pattern = resolve(label);
   whyNoVariables = {};
@@ -171,7 +171,7 @@ const FormulaDeclaration *Analyzer::declarationOf(const ast::FormulaDefinition &
 
 /// Whether an index is a path or compares a name that is no index variable, which no label can.
 static bool mentionsVariables(const ast::Expr &index, const Analyzer &analyzer) {
-  return anyPart(index, [&](const ast::Expr &part) {
+  return anySubexpression(index, [&](const ast::Expr &part) {
     const auto *name = dyn_cast<ast::NameExpr>(&part);
     Slot slot;
     return isa<ast::PathExpr, ast::QuantifierExpr>(part) || (isa<ast::CallExpr>(part) && isDataOnly(part)) ||
@@ -201,7 +201,7 @@ const FormulaPattern *Analyzer::resolve(const ast::FormulaNode &formula) {
     pattern->lhs = resolve(*binary->lhs);
     pattern->rhs = resolve(*binary->rhs);
   } else if (const auto *quantifier = dyn_cast<ast::QuantifierFormula>(&formula)) {
-    Scope::Region region(scope);
+    Scope::ScopeGuard region(scope);
     pattern->kind = FormulaPattern::Kind::Quantifier;
     pattern->op = quantifier->universal ? TemporalFormula::Op::And : TemporalFormula::Op::Or;
     pattern->indices = resolveIndices(quantifier->indices);
@@ -214,7 +214,7 @@ const FormulaPattern *Analyzer::resolve(const ast::FormulaNode &formula) {
              !head.index.variable && head.range.End == formula.range.End && mentionsVariables(*head.index.low, *this)) {
     resolveCondition(*head.index.low, *pattern);
   } else {
-    Scope::Region region(scope);
+    Scope::ScopeGuard region(scope);
     pattern->kind = FormulaPattern::Kind::Action;
     pattern->label = resolve(*cast<ast::ActionFormula>(formula).label);
   }
@@ -230,7 +230,7 @@ const FormulaPattern *Analyzer::resolveFormulaName(const ast::NameFormula &formu
       diagnostics.error(formula.range, "'" + name + "' is a fluent: its index is written in brackets");
       return nullptr;
     }
-    Scope::Region region(scope);
+    Scope::ScopeGuard region(scope);
     pattern->kind = FormulaPattern::Kind::Fluent;
     pattern->name = nameOf(fluent->second->name);
     pattern->indices = resolveIndices(formula.indices);

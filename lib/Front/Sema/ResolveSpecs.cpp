@@ -14,15 +14,16 @@ void Analyzer::defineMacro(const ast::MacroDefinition &definition) {
   for (const ast::Identifier &formal : definition.formals)
     declareVariable(formal);
   scope.setPending(0, false);
-  callCost = definition.range.End.getPointer() - definition.range.Start.getPointer();
+  expandedMacroLength = definition.range.End.getPointer() - definition.range.Start.getPointer();
   const Expression *body = resolve(*definition.value);
-  if (callCost > MaxCost) {
+  if (expandedMacroLength > MaxCost) {
     diagnostics.error(definition.name.range, "'" + definition.name.name + "' has more than " + Twine(MaxCost) +
                                                  " characters when its calls are written out");
     body = constantExpression(0, definition.range);
-    callCost = 0;
+    expandedMacroLength = 0;
   }
-  macros.try_emplace(definition.name.name, Macro{body, definition.formals.size(), scope.slotCount(), callCost});
+  macros.try_emplace(definition.name.name,
+                     Macro{body, definition.formals.size(), scope.slotCount(), expandedMacroLength});
 }
 
 const Expression *Analyzer::macroOf(const ast::CallExpr &call) {
@@ -54,7 +55,7 @@ const Expression *Analyzer::resolveCall(const ast::CallExpr &call) {
   e->lhs = macro.body;
   e->slot = macro.slots;
   e->arguments = resolveArguments(call.callee, call.arguments, macro.formals, {});
-  callCost += macro.cost;
+  expandedMacroLength += macro.cost;
   return e;
 }
 

@@ -22,7 +22,7 @@ void Analyzer::collectSpawned(ArrayRef<const ast::Definition *> definitions) {
       });
 }
 
-Value Analyzer::openArgument() const {
+Value Analyzer::unknownArgument() const {
   return Value::ofLabel(model->labels->intern(OpenArgument), *model->labels);
 }
 
@@ -41,7 +41,7 @@ std::optional<DataType> Analyzer::parameterType(const ast::ComponentDefinition &
 /// instance.
 void Analyzer::compileFirst(ComponentChecker &checker, ComponentModel &component) {
   size_t mark = diagnostics.all().size();
-  if (checker.compile() || !component.checked || !is_contained(component.arguments, openArgument()))
+  if (checker.compile() || !component.checked || !is_contained(component.arguments, unknownArgument()))
     return;
   const ast::ComponentDefinition &definition = *componentDefinitions.at(component.declaredName);
   std::vector<Value> least = component.arguments;
@@ -92,7 +92,7 @@ const ComponentModel *Analyzer::threadInstance(const ir::Thread &thread) {
   std::vector<Value> arguments;
   arguments.reserve(thread.fixed.size());
   for (const ir::ExprRef &value : thread.fixed)
-    arguments.push_back(value ? valueOfConstant(*value) : openArgument());
+    arguments.push_back(value ? valueOfConstant(*value) : unknownArgument());
   ComponentModel component;
   component.name = instanceName(thread.component, arguments, *model->labels);
   std::string key = component.name + (thread.links.isJoined ? " joined " : " ") +

@@ -68,7 +68,7 @@ std::optional<DataType> Analyzer::valuesNamed(const ast::Expr &e) const {
 }
 
 std::optional<StringRef> Analyzer::memberNamed(StringRef name) const {
-  if (open && open->valueNamed(name, *this))
+  if (parametric && parametric->valueNamed(name, *this))
     return std::nullopt;
   Value value;
   if (Slot slot; scope.find(name, slot))
@@ -82,8 +82,8 @@ std::optional<StringRef> Analyzer::memberNamed(StringRef name) const {
 
 ir::ExprRef Analyzer::sizeOf(const ast::SetSizeExpr &size) {
   StringRef name = size.set->name.name;
-  if (std::optional<DataType> range = open ? open->rangeNamed(name) : std::nullopt)
-    return ir::shifted(use(ir::sizeSymbol(), size.range), ir::sizeOffsetOf(*range));
+  if (std::optional<DataType> range = parametric ? parametric->rangeNamed(name) : std::nullopt)
+    return ir::plusConstant(use(ir::sizeSymbol(), size.range), ir::sizeOffsetOf(*range));
   if (const Entry *set = lookup(sets, name))
     return ir::number(DynamicAPInt(std::ssize(set->labels)), size.range);
   if (std::optional<DataType> values = valuesNamed(ast::NameExpr(size.set->name)))
@@ -94,9 +94,9 @@ ir::ExprRef Analyzer::sizeOf(const ast::SetSizeExpr &size) {
 }
 
 ir::ExprRef Analyzer::constantNamed(const ast::Identifier &name, bool &found) {
-  if (ir::ExprRef symbolic = open ? open->valueNamed(name.name, *this) : nullptr) {
+  if (ir::ExprRef symbolic = parametric ? parametric->valueNamed(name.name, *this) : nullptr) {
     found = true;
-    return placed(symbolic, name.range);
+    return withSourceRange(symbolic, name.range);
   }
   std::optional<Value> value;
   const Entry *entry = lookup(constants, name.name);
@@ -105,7 +105,7 @@ ir::ExprRef Analyzer::constantNamed(const ast::Identifier &name, bool &found) {
   else if ((found = entry && entry->typed))
     return readsBitsAsNumbers && entry->typed->type.is(DataType::Kind::Bits)
                ? ir::number(entry->typed->number(), name.range)
-               : placed(entry->typed, name.range);
+               : withSourceRange(entry->typed, name.range);
   else if (entry)
     value = entry->constant;
   found = value || mayBeConstant(name.name);
@@ -139,7 +139,7 @@ static bool checkEnumerable(DataType type, SMRange where, StringRef user, Diagno
 std::optional<IndexDomain> Analyzer::domainOf(const ast::IndexSpec &index) {
   std::vector<LabelId> labels;
   StringRef name = index.set ? StringRef() : cast<ast::NameExpr>(index.low)->name;
-  if (ir::ExprRef span = open ? open->spanNamed(name) : nullptr)
+  if (ir::ExprRef span = parametric ? parametric->spanNamed(name) : nullptr)
     return IndexDomain{span};
   if (index.set) {
     unsigned errors = diagnostics.errorCount();
@@ -208,7 +208,7 @@ std::optional<DataType> Analyzer::resolveNamedType(const ast::TypeName &type) {
 }
 
 std::optional<DataType> Analyzer::resolveRange(const ast::TypeName &type, ExprChecker &checker) {
-  if (std::optional<DataType> range = open ? open->rangeOf(type, checker) : std::nullopt)
+  if (std::optional<DataType> range = parametric ? parametric->rangeOf(type, checker) : std::nullopt)
     return range;
   std::optional<DynamicAPInt> low = checker.constant(*type.low, "the bound of a range");
   std::optional<DynamicAPInt> high = checker.constant(*type.high, "the bound of a range");
@@ -241,7 +241,7 @@ std::optional<DataType> Analyzer::resolveContainer(const ast::TypeName &type, Ex
   bool isList = type.kind == ast::TypeName::Kind::List;
   if (!member)
     return std::nullopt;
-  if (std::optional<DataType> set = open && !isList ? open->setOf(*member, type, checker) : std::nullopt)
+  if (std::optional<DataType> set = parametric && !isList ? parametric->setOf(*member, type, checker) : std::nullopt)
     return set;
   if (!type.capacity && !isList)
     return checkEnumerable(*member, type.member->range, "a set", diagnostics) ? std::optional(DataType::set(*member))
@@ -322,7 +322,7 @@ std::optional<DataType> Analyzer::arrayOf(std::optional<DataType> element, Array
     const auto *name = dyn_cast<ast::NameExpr>(written);
     if (name && checker.refusesAmbiguousName({name->name, name->range}, /*isSize=*/true))
       return std::nullopt;
-    if (std::optional<DataType> range = open ? open->indexOfSize(*written, checker) : std::nullopt) {
+    if (std::optional<DataType> range = parametric ? parametric->indexOfSize(*written, checker) : std::nullopt) {
       type = DataType::array(type, *range);
       continue;
     }

@@ -51,12 +51,12 @@ public:
   llvm::ArrayRef<Variable> all() const { return variables; }
 
   /// Restores the scope when it ends.
-  class Region {
+  class ScopeGuard {
   public:
-    explicit Region(Scope &scope) : scope(scope), mark(scope.variables.size()) {}
-    ~Region() { scope.variables.resize(mark); }
-    Region(const Region &) = delete;
-    Region &operator=(const Region &) = delete;
+    explicit ScopeGuard(Scope &scope) : scope(scope), mark(scope.variables.size()) {}
+    ~ScopeGuard() { scope.variables.resize(mark); }
+    ScopeGuard(const ScopeGuard &) = delete;
+    ScopeGuard &operator=(const ScopeGuard &) = delete;
 
   private:
     Scope &scope;

@@ -30,17 +30,17 @@ static std::unique_ptr<Model> analyzeUntilStable(ArrayRef<const ast::SourceFile 
                                                  DiagnosticEngine &diagnostics, const Model *earlier) {
   size_t mark = diagnostics.all().size();
   // A run can find out what it should have known from the start. That only grows, so the repetitions end.
-  decltype(Analyzer::sharedByUse) sharedByUse;
+  decltype(Analyzer::implicitlySharedChannels) implicitlySharedChannels;
   for (uint32_t sleepers = earlier ? maxWaitersOf(*earlier) : MinWaiters;; diagnostics.takeSince(mark)) {
     Analyzer analyzer(options, diagnostics);
-    analyzer.sharedByUse = sharedByUse;
+    analyzer.implicitlySharedChannels = implicitlySharedChannels;
     analyzer.maxWaiters = sleepers;
     analyzer.earlier = earlier;
     std::unique_ptr<Model> model = analyzer.run(files);
     sleepers = std::max(sleepers, maxWaitersOf(model ? *model : *analyzer.model));
-    if (analyzer.sharedByUse.size() == sharedByUse.size() && sleepers == analyzer.maxWaiters)
+    if (analyzer.implicitlySharedChannels.size() == implicitlySharedChannels.size() && sleepers == analyzer.maxWaiters)
       return model;
-    sharedByUse = analyzer.sharedByUse;
+    implicitlySharedChannels = analyzer.implicitlySharedChannels;
   }
 }
 
@@ -468,15 +468,15 @@ std::vector<ParameterModel> Analyzer::resolveParameters(ArrayRef<ast::Parameter>
   std::vector<ParameterModel> resolved;
   for (const ast::Parameter &parameter : parameters) {
     if (parameter.variable) {
-      resolved.push_back({nameOf(parameter.name), openArgument()});
+      resolved.push_back({nameOf(parameter.name), unknownArgument()});
       continue;
     }
     unsigned errors = diagnostics.errorCount();
     std::optional<Value> value = overrideValue(parameter.name.name, parameter.name.range);
     // Defaults see constants only, not other parameters.
     const Expression *expression = resolve(*parameter.defaultValue);
-    if (open && diagnostics.errorCount() == errors)
-      value = open->defaultOf(parameter.name, *expression, value);
+    if (parametric && diagnostics.errorCount() == errors)
+      value = parametric->defaultOf(parameter.name, *expression, value);
     else if (!value && diagnostics.errorCount() == errors)
       value = evaluator.evaluate(*expression, Environment());
     resolved.push_back({nameOf(parameter.name), value.value_or(0)});

@@ -35,7 +35,7 @@ std::optional<DataType> Analyzer::indexOfQueue(const ast::LabelPart &part) {
       written.name = {cast<ast::NameExpr>(index.low)->name, index.range};
     std::optional<DataType> type;
     withConstants([&](ExprChecker &checker) { type = resolveType(written, checker); });
-    if (!type || ((type->hasBounds() || type->parametricOffset()) && type->low() >= 0 && type->high() < UINT16_MAX))
+    if (!type || ((type->isRangeOrEnum() || type->parametricOffset()) && type->low() >= 0 && type->high() < UINT16_MAX))
       return type;
   }
   diagnostics.error(part.range, "a shared channel with a buffer has one name, and indices like those of an array")
@@ -79,7 +79,7 @@ void Analyzer::refuseQueue(const ast::LabelElement &label) {
     return;
   Diagnostic &error = diagnostics.error(
       label.range, "'" + found->getKey() + "' is a shared channel with a buffer, so its uses are no actions");
-  if (SMRange step = sharedByUse.lookup(found->second.channel->range.Start.getPointer()); step.isValid())
+  if (SMRange step = implicitlySharedChannels.lookup(found->second.channel->range.Start.getPointer()); step.isValid())
     error.note(step, "it is shared because this step uses several buffers");
   error.note("a condition can read its `length` and `item`, and an `atomic` block can use it and do an action");
 }
@@ -106,7 +106,8 @@ void Analyzer::findSharedByUse(const ir::Stmt &action) {
   if (channels.size() > 1 &&
       all_of(channels, [&](uint32_t number) { return model->channels[number].buffer != nullptr; }))
     for (uint32_t number : channels)
-      sharedByUse.try_emplace(model->channels[number].buffer->definitionRange.Start.getPointer(), action.range);
+      implicitlySharedChannels.try_emplace(model->channels[number].buffer->definitionRange.Start.getPointer(),
+                                           action.range);
 }
 
 /// Whether a component under a prefix uses the channel. The prefix would give each user its own channel, and implicit
@@ -131,7 +132,7 @@ void Analyzer::checkSharedByUse() {
     for (const ir::StmtRef &statement : statementsOf(*component.code))
       findSharedByUse(*statement);
   for (const ast::Definition *channel : model->source.queues) {
-    SMRange step = sharedByUse.lookup(channel->range.Start.getPointer());
+    SMRange step = implicitlySharedChannels.lookup(channel->range.Start.getPointer());
     if (!step.isValid())
       continue;
     if (hasPrefixedUser(*channel))

@@ -76,14 +76,14 @@ void Analyzer::defineShared(const ast::SharedDefinition &definition) {
       }
       if (!item.initial && isPrimitive(type->innermost())) {
         ir::ExprRef least = ir::leastOf(type->innermost());
-        if (!open || !open->initializeShared(variable, filledWith(least, *type)))
+        if (!parametric || !parametric->initializeShared(variable, filledWith(least, *type)))
           variable->initial = ir::leastOf(*type)->constant;
         continue;
       }
       if (!item.initial && holdsPrimitive(*type))
         diagnostics.error(item.name.range, "a shared variable with a type of the library in it needs an initializer")
             .note("write `= {}`");
-      else if (!item.initial && type->isPadded())
+      else if (!item.initial && type->mayHaveUnusedSlots())
         diagnostics
             .error(item.name.range,
                    "a shared variable with a list, an option, a union or a `set<T, N>` in it needs an initializer")
@@ -97,7 +97,7 @@ void Analyzer::defineShared(const ast::SharedDefinition &definition) {
           problem.note("a shared variable starts with a constant of its type; a component can assign it another value");
         diagnostics.add(problem);
       }
-      if (value && !(open && open->initializeShared(variable, value)))
+      if (value && !(parametric && parametric->initializeShared(variable, value)))
         variable->initial = checker.initialValue(value, *type, item, "a component can assign it");
     }
   });
@@ -155,7 +155,7 @@ void addProviders(SystemModel &system) {
     leaf.range = group.firstUser->range;
     leaf.operand = group.firstUser->operand;
   }
-  system.isFlat |= !leaves.empty();
+  system.hasProvidersOrBuffers |= !leaves.empty();
   append_range(system.leaves, leaves);
 }
 

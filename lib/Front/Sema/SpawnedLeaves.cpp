@@ -53,7 +53,7 @@ private:
     for (const ChannelModel &channel : model.channels)
       if (channel.buffer)
         llvm::erase(own, channel.buffer->alphabet.front());
-    return {.labels = {name}, .takesNoPrefix = [own](LabelId label) { return !binary_search(own, label); }};
+    return {.labels = {name}, .isExemptFromPrefix = [own](LabelId label) { return !binary_search(own, label); }};
   }
 
   /// Adds the leaf of a thread, and returns its name relative to `root`.

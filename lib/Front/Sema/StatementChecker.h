@@ -26,8 +26,9 @@ public:
                            llvm::ArrayRef<ir::ExprRef> places);
   /// Checks the body of a function whose parameters are already in scope.
   ir::FunctionRef body(const ast::FunctionStatement &written, ir::Function head);
-  /// Checks statements in the current scope. `declareOwn` handles the declarations of a component's outermost block.
-  Flow sequence(llvm::ArrayRef<const ast::Statement *> items, llvm::SMRange range, Declarer declareOwn = {});
+  /// Checks statements in the current scope. `declareOwnVariable` handles the declarations of a component's outermost
+  /// block.
+  Flow sequence(llvm::ArrayRef<const ast::Statement *> items, llvm::SMRange range, Declarer declareOwnVariable = {});
   /// Checks a statement in a new scope.
   Flow nested(const ast::Statement &statement);
   std::optional<DataType> declaredType(const ast::Declaration &declaration, const ast::Declarator &item);
@@ -44,7 +45,7 @@ private:
   using Kind = ir::Stmt::Kind;
 
   // CheckStatements.cpp
-  Flow statement(const ast::Statement &statement, Declarer declareOwn = {});
+  Flow statement(const ast::Statement &statement, Declarer declareOwnVariable = {});
   ir::StmtRef declare(const ast::Declaration &declaration);
   Flow conditional(llvm::ArrayRef<ast::IfStatement::Branch> branches, const ast::Statement *otherwise);
   Flow loop(const ast::LoopStatement &statement);
@@ -54,9 +55,9 @@ private:
   bool declareIndex(const ast::IndexSpec &index, DataSymbol symbol, ir::Loop &loop);
   Flow forEach(const ast::ForEachStatement &written);
   Flow jump(const ast::JumpStatement &statement);
-  ir::StmtRef returns(const ast::ReturnStatement &statement);
+  ir::StmtRef checkReturn(const ast::ReturnStatement &statement);
   ir::StmtRef claim(const ast::ClaimStatement &statement);
-  Flow oneStep(const ast::AtomicStatement &statement);
+  Flow checkAtomic(const ast::AtomicStatement &statement);
   Flow marked(const ast::Statement &statement, Kind kind, Flow inner);
   void warnUnreachable(llvm::SMRange range, llvm::StringRef why);
 
@@ -71,10 +72,10 @@ private:
   // CheckStepMarks.cpp
   ir::StmtRef nameOfStep(const ast::AtomicStatement &statement);
   Flow fair(const ast::FairStatement &statement);
-  Flow guarded(const ast::WhenStatement &statement);
+  Flow checkWhen(const ast::WhenStatement &statement);
 
   // CheckSwitch.cpp
-  Flow dispatch(const ast::SwitchStatement &statement);
+  Flow checkSwitch(const ast::SwitchStatement &statement);
   std::vector<ir::ExprRef> conditionsOfCases(const ast::SwitchStatement &statement, const ir::ExprRef &whole,
                                              const ir::ExprRef &tested);
   std::vector<Flow> bodiesOfCases(const ast::SwitchStatement &statement);
@@ -84,7 +85,7 @@ private:
   ir::StmtRef callMutex(const ast::SimpleStatement &written, llvm::SMRange range);
   bool checkLockOperation(const ast::SynchronizedStatement &statement, llvm::StringRef word);
   ir::NameRef providerOf(const ast::SynchronizedStatement &statement);
-  Flow synchronize(const ast::SynchronizedStatement &statement);
+  Flow checkSynchronized(const ast::SynchronizedStatement &statement);
 
   ExprChecker &values;
   bool isInAutomaton;

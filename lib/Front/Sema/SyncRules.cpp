@@ -28,18 +28,19 @@ struct NamedAction {
   SmallVector<std::pair<const LabelOperation *, LabelId>, 0> borders = {};
 };
 
-using Together = SmallVector<const NamedAction *, 2>;
-using Ways = SmallVector<Together, 1>;
+using SyncGroup = SmallVector<const NamedAction *, 2>;
+using SyncGroups = SmallVector<SyncGroup, 1>;
 
 /// Finds the groups of actions with one name that can synchronize. Each group becomes a rule.
-class WayFinder {
+class SyncGroupFinder {
 public:
-  WayFinder(LabelId name, const LabelTable &labels, SyncRules &rules) : name(name), labels(labels), rules(rules) {}
+  SyncGroupFinder(LabelId name, const LabelTable &labels, SyncRules &rules)
+      : name(name), labels(labels), rules(rules) {}
 
   /// Returns the groups for actions that share their first `depth` borders.
-  Ways find(const Together &actions, size_t depth) {
-    Ways ways(1);
-    SmallMapVector<const LabelOperation *, Together, 2> inside;
+  SyncGroups find(const SyncGroup &actions, size_t depth) {
+    SyncGroups ways(1);
+    SmallMapVector<const LabelOperation *, SyncGroup, 2> inside;
     for (const NamedAction *named : actions)
       (named->borders.size() == depth ? ways.front() : inside[named->borders[depth].first]).push_back(named);
     for (const auto &[border, members] : inside)
@@ -48,15 +49,15 @@ public:
   }
 
 private:
-  static bool communicates(const Together &actions) {
+  static bool communicates(const SyncGroup &actions) {
     return any_of(actions, [](const NamedAction *named) { return named->action.role != LeafAction::Role::Joins; });
   }
 
-  Ways findInside(const LabelOperation &border, const Together &actions, size_t depth) {
-    Ways ways(1), ofValues(1);
-    for (const Ways &rivals : rivalsAmong(byLabel(actions, depth))) {
-      Ways choices;
-      for (const Together &rival : rivals)
+  SyncGroups findInside(const LabelOperation &border, const SyncGroup &actions, size_t depth) {
+    SyncGroups ways(1), ofValues(1);
+    for (const SyncGroups &rivals : rivalsAmong(byLabel(actions, depth))) {
+      SyncGroups choices;
+      for (const SyncGroup &rival : rivals)
         append_range(choices, find(rival, depth + 1));
       if (rivals.size() > 1)
         rules.merged.insert(border.composite);
@@ -66,7 +67,7 @@ private:
         continue;
       }
       // A step passes only one value, so the choices for different values need not be combined with each other.
-      ofValues.resize(std::max(ofValues.size(), choices.size()), Together(ofValues.back()));
+      ofValues.resize(std::max(ofValues.size(), choices.size()), SyncGroup(ofValues.back()));
       for (auto [i, way] : enumerate(ofValues))
         append_range(way, choices[std::min(i, choices.size() - 1)]);
     }
@@ -76,9 +77,9 @@ private:
 
   /// Groups actions by their labels at a border. A value such as `c.1` stays in the group of its channel, unless it is
   /// renamed separately outside, where it could be confused with another value.
-  Ways byLabel(const Together &actions, size_t depth) const {
+  SyncGroups byLabel(const SyncGroup &actions, size_t depth) const {
     // Each key is the label at the border and the label in the system.
-    SmallMapVector<std::pair<LabelId, LabelId>, Together, 2> groups;
+    SmallMapVector<std::pair<LabelId, LabelId>, SyncGroup, 2> groups;
     for (const NamedAction *named : actions)
       groups[{named->borders[depth].second, named->image}].push_back(named);
     for (auto &[names, users] : groups)
@@ -87,13 +88,13 @@ private:
           if (value.second != name && labels.covers(names.first, value.first) &&
               labels.after(names.first, value.first) == labels.after(name, value.second))
             append_range(users, std::exchange(others, {}));
-    Ways result;
-    for (const Together &group : make_second_range(groups)) {
+    SyncGroups result;
+    for (const SyncGroup &group : make_second_range(groups)) {
       if (group.empty())
         continue;
-      auto *host = group.front()->image == name
-                       ? result.end()
-                       : find_if(result, [&](const Together &other) { return areDistinctValues(group, other, depth); });
+      auto *host = group.front()->image == name ? result.end() : find_if(result, [&](const SyncGroup &other) {
+        return areDistinctValues(group, other, depth);
+      });
       append_range(host == result.end() ? result.emplace_back() : *host, group);
     }
     return result;
@@ -101,7 +102,7 @@ private:
 
   /// Whether the groups are different values of one channel that still differ in the system. They can then share a
   /// rule.
-  bool areDistinctValues(const Together &value, const Together &others, size_t depth) const {
+  bool areDistinctValues(const SyncGroup &value, const SyncGroup &others, size_t depth) const {
     auto channelInside = [&](const NamedAction *named) {
       LabelPath path = labels.path(named->borders[depth].second);
       return path.drop_back(std::min(labels.after(name, named->image).size(), path.size() - 1));
@@ -115,7 +116,7 @@ private:
   /// Partitions the groups into classes of *rivals*, which play the same role, so that only one of them takes part at a
   /// time. Groups in different classes complement each other, like a channel that is only written and one that is only
   /// read. Giving them one name connects them.
-  SmallVector<Ways, 1> rivalsAmong(const Ways &groups) const {
+  SmallVector<SyncGroups, 1> rivalsAmong(const SyncGroups &groups) const {
     IntEqClasses classes(groups.size());
     std::map<std::pair<LeafAction::Role, LabelId>, size_t> firstWith;
     for (auto [i, group] : enumerate(groups))
@@ -124,7 +125,7 @@ private:
           classes.join(i,
                        firstWith.try_emplace({named->action.role, isChannel ? name : named->image}, i).first->second);
     classes.compress();
-    SmallVector<Ways, 1> rivals(classes.getNumClasses());
+    SmallVector<SyncGroups, 1> rivals(classes.getNumClasses());
     for (auto [i, group] : enumerate(groups))
       rivals[classes[i]].push_back(group);
     return rivals;
@@ -132,9 +133,9 @@ private:
 
   /// Merges the choices that involve only one and the same leaf. A leaf chooses among its own actions anyway, so they
   /// need only one rule.
-  static void joinChoicesOfOneLeaf(Ways &choices) {
+  static void joinChoicesOfOneLeaf(SyncGroups &choices) {
     SmallDenseMap<uint32_t, size_t> positions;
-    for (Together &choice : std::exchange(choices, {})) {
+    for (SyncGroup &choice : std::exchange(choices, {})) {
       uint32_t leaf = choice.front()->action.leaf;
       bool isAlone = all_of(choice, [&](const NamedAction *named) { return named->action.leaf == leaf; });
       size_t position = isAlone ? positions.try_emplace(leaf, choices.size()).first->second : choices.size();
@@ -142,15 +143,15 @@ private:
     }
   }
 
-  void multiply(Ways &ways, const Ways &choices) {
+  void multiply(SyncGroups &ways, const SyncGroups &choices) {
     if (choices.size() == 1) {
-      for (Together &way : ways)
+      for (SyncGroup &way : ways)
         append_range(way, choices.front());
-    } else if (ways.size() > 1 && ways.size() * choices.size() > SyncRules::MaxWays) {
+    } else if (ways.size() > 1 && ways.size() * choices.size() > SyncRules::MaxRulesPerName) {
       rules.nameWithTooManyRules = name;
     } else {
-      for (const Together &way : std::exchange(ways, {}))
-        for (const Together &choice : choices)
+      for (const SyncGroup &way : std::exchange(ways, {}))
+        for (const SyncGroup &choice : choices)
           append_range(ways.emplace_back(way), choice);
     }
   }
@@ -166,7 +167,7 @@ private:
 /// can make a label equal to one that takes no prefix.
 static bool mayMergeLabels(const LabelOperation &operation) {
   return operation.kind == LabelOperation::Kind::Relabel || operation.kind == LabelOperation::Kind::Share ||
-         operation.takesNoPrefix;
+         operation.isExemptFromPrefix;
 }
 
 static NamedAction namedAction(const LeafAction &action, const SystemLeaf &leaf, ArrayRef<LabelId> way, size_t hiddenAt,
@@ -188,24 +189,24 @@ static NamedAction namedAction(const LeafAction &action, const SystemLeaf &leaf,
 
 /// Gives each leaf its own rule for a named `step`, since leaves do not synchronize on it. Only properties take part in
 /// these rules.
-static Ways withStepsApart(Ways ways, const SystemModel &system) {
+static SyncGroups withStepsApart(SyncGroups ways, const SystemModel &system) {
   auto isStep = [&](const NamedAction *named) {
     const ComponentModel *component = system.leaves[named->action.leaf].component;
     return component && component->isStep(named->action.label);
   };
-  for (Together &way : std::exchange(ways, {})) {
+  for (SyncGroup &way : std::exchange(ways, {})) {
     if (none_of(way, isStep)) {
       ways.push_back(std::move(way));
       continue;
     }
-    Together properties;
-    std::map<std::optional<uint32_t>, Together> groups;
+    SyncGroup properties;
+    std::map<std::optional<uint32_t>, SyncGroup> groups;
     for (const NamedAction *named : way)
       if (system.leaves[named->action.leaf].isProperty)
         properties.push_back(named);
       else
         groups[isStep(named) ? std::optional(named->action.leaf) : std::nullopt].push_back(named);
-    for (Together &group : make_second_range(groups))
+    for (SyncGroup &group : make_second_range(groups))
       append_range(ways.emplace_back(std::move(group)), properties);
   }
   return ways;
@@ -213,7 +214,7 @@ static Ways withStepsApart(Ways ways, const SystemModel &system) {
 
 /// Whether a group's action is `c.clear` for a buffer `c`. If the system lacks the buffer, this is decided from the
 /// leaves that clear it.
-static bool isWayOfClearing(const Together &way, const SystemModel &system, const Model &model) {
+static bool isClearingGroup(const SyncGroup &way, const SystemModel &system, const Model &model) {
   auto leafOf = [&](const NamedAction *named) -> const SystemLeaf & { return system.leaves[named->action.leaf]; };
   auto isBuffer = [&](const NamedAction *named) {
     return leafOf(named).component && leafOf(named).component->isBuffer;
@@ -228,18 +229,18 @@ static bool isWayOfClearing(const Together &way, const SystemModel &system, cons
 
 /// Gives each component its own rule for clearing a buffer, since components do not synchronize on that. The buffer and
 /// the processes take part in each of these rules.
-static Ways withClearersApart(Ways ways, const SystemModel &system, const Model &model) {
-  for (Together &way : std::exchange(ways, {})) {
-    Together others;
-    std::map<uint32_t, Together> clearers;
-    if (way.size() > 1 && isWayOfClearing(way, system, model))
+static SyncGroups withClearersApart(SyncGroups ways, const SystemModel &system, const Model &model) {
+  for (SyncGroup &way : std::exchange(ways, {})) {
+    SyncGroup others;
+    std::map<uint32_t, SyncGroup> clearers;
+    if (way.size() > 1 && isClearingGroup(way, system, model))
       for (const NamedAction *named : way) {
         const ComponentModel *component = system.leaves[named->action.leaf].component;
         (component && !component->isBuffer ? clearers[named->action.leaf] : others).push_back(named);
       }
     if (clearers.empty())
       ways.push_back(std::move(way));
-    for (Together &clearer : make_second_range(clearers))
+    for (SyncGroup &clearer : make_second_range(clearers))
       append_range(ways.emplace_back(std::move(clearer)), others);
   }
   return ways;
@@ -255,19 +256,20 @@ std::optional<SyncRules> resolveRules(const SystemModel &system, ArrayRef<LeafAc
     if (hasEnded())
       return std::nullopt;
     const SystemLeaf &leaf = system.leaves[action.leaf];
-    followLabel(action.label, leaf, labels, [&](ArrayRef<LabelId> way, size_t hiddenAt) {
+    traceLabelRenaming(action.label, leaf, labels, [&](ArrayRef<LabelId> way, size_t hiddenAt) {
       byName[channelOf(way.back())].push_back(namedAction(action, leaf, way, hiddenAt, model));
     });
   }
   SyncRules rules;
   uint32_t number = system.scopes;
   for (const auto &[name, members] : byName) {
-    Ways ways = withStepsApart(WayFinder(name, labels, rules).find(Together(make_pointer_range(members)), 0), system);
+    SyncGroups ways =
+        withStepsApart(SyncGroupFinder(name, labels, rules).find(SyncGroup(make_pointer_range(members)), 0), system);
     ways = withClearersApart(std::move(ways), system, model);
     auto numbered = [&](LabelId label) {
       return ways.size() == 1 ? label : labels.scoped(labels.plain(label), number);
     };
-    for (const Together &way : ways) {
+    for (const SyncGroup &way : ways) {
       if (hasEnded())
         return std::nullopt;
       number += ways.size() > 1 ? 1 : 0;

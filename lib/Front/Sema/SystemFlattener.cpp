@@ -130,7 +130,7 @@ std::optional<SystemModel> flattenIsolated(StringRef name, ArrayRef<Value> argum
   return system;
 }
 
-bool haveBothEnds(ArrayRef<SystemLeaf> leaves, const SystemLeaf &buffer, const Model &model) {
+bool readAndWriteBuffer(ArrayRef<SystemLeaf> leaves, const SystemLeaf &buffer, const Model &model) {
   auto isUsed = [&](uint32_t end, std::vector<uint32_t> ComponentModel::*used) {
     std::vector<LabelId> names = labelsInSystem(model.channels[end].label, buffer, *model.labels);
     for (const SystemLeaf &leaf : leaves)
@@ -186,7 +186,7 @@ void SystemFlattener::nameLeaves() {
     }
   }
   addBuffers();
-  addViews();
+  addMirrors();
   addProviders(system);
   restrictInitialValues(system, diagnostics);
   hideWholeChannels();
@@ -242,9 +242,9 @@ static std::function<bool(LabelId)> testOfSharedChannels(const Model &model) {
 
 /// Returns a Prefix or Share operation without its labels, which the caller adds.
 LabelOperation SystemFlattener::prefixing(LabelOperation::Kind kind) {
-  if (!takesNoPrefix && !model.unprefixed.empty())
-    takesNoPrefix = testOfSharedChannels(model);
-  return {.kind = kind, .takesNoPrefix = takesNoPrefix};
+  if (!isExemptFromPrefix && !model.unprefixed.empty())
+    isExemptFromPrefix = testOfSharedChannels(model);
+  return {.kind = kind, .isExemptFromPrefix = isExemptFromPrefix};
 }
 
 /// Returns one copy of the leaf for each prefix under which `::` shares this label while it is visible.
@@ -277,7 +277,7 @@ void SystemFlattener::addBuffers() {
     for (const SystemLeaf &user : system.leaves)
       for (uint32_t number : user.component ? ArrayRef(user.component->*used) : ArrayRef<uint32_t>()) {
         const ComponentModel *buffer = model.channels[number].buffer.get();
-        system.isFlat |= buffer || model.channels[number].isOperation();
+        system.hasProvidersOrBuffers |= buffer || model.channels[number].isOperation();
         if (!buffer)
           continue;
         LabelId input = model.channels[buffer->reads.front()].label;
@@ -287,7 +287,7 @@ void SystemFlattener::addBuffers() {
             continue;
           known.insert(names.begin(), names.end());
           leaf.prefix.clear();
-          followLabel(input, leaf, *model.labels, [&](ArrayRef<LabelId> way, size_t hiddenAt) {
+          traceLabelRenaming(input, leaf, *model.labels, [&](ArrayRef<LabelId> way, size_t hiddenAt) {
             if (leaf.prefix.empty())
               leaf.prefix = model.labels->path(way[hiddenAt]);
           });
@@ -297,7 +297,7 @@ void SystemFlattener::addBuffers() {
           leaf.component = buffer;
           leaf.definition = buffer->declaredName;
           leaf.arguments.clear();
-          if (!system.isAlone || haveBothEnds(system.leaves, leaf, model))
+          if (!system.isAlone || readAndWriteBuffer(system.leaves, leaf, model))
             buffers.push_back(std::move(leaf));
         }
       }
@@ -359,7 +359,7 @@ bool SystemFlattener::composite(const CompositeModel &definition, ArrayRef<Value
   bool good = body(*definition.body, env) && hide(definition, env, first);
   around.erase(instance);
   if (good && analyzer && arguments.empty() && !around.empty())
-    analyzer->seenInside.insert(&definition);
+    analyzer->nestedComposites.insert(&definition);
   if (good && !around.empty())
     apply(first, {.kind = LabelOperation::Kind::Enclose,
                   .instance = instance,
@@ -489,9 +489,9 @@ bool SystemFlattener::reference(const CompositeBodyModel &content, const Environ
       return false;
     arguments.push_back(*value);
   }
-  if (options.goesOn && !options.goesOn(system.leaves.size()))
+  if (options.shouldContinue && !options.shouldContinue(system.leaves.size()))
     return false;
-  if (!options.goesOn && system.leaves.size() >= MaxLeaves) {
+  if (!options.shouldContinue && system.leaves.size() >= MaxLeaves) {
     diagnostics.error(system.range, "'" + system.name + "' has more than " + Twine(MaxLeaves) + " components");
     return false;
   }
@@ -626,9 +626,9 @@ void checkChannels(const SystemModel &system, const Model &model, DiagnosticEngi
                     " one by one");
     auto add = [&](uint32_t number, bool reads) {
       const ChannelModel &channel = model.channels[number];
-      if (system.isFlat)
+      if (system.hasProvidersOrBuffers)
         checkNoValues(leaf, channel, *model.labels, reportedValues, diagnostics);
-      followLabel(channel.label, leaf, *model.labels, [&](ArrayRef<LabelId> way, size_t hiddenAt) {
+      traceLabelRenaming(channel.label, leaf, *model.labels, [&](ArrayRef<LabelId> way, size_t hiddenAt) {
         for (size_t i = 0; i < hiddenAt; ++i)
           if (leaf.operations[i]->kind == LabelOperation::Kind::Enclose &&
               innerNames.try_emplace({way.back(), leaf.operations[i]}, way[i]).first->second != way[i])
@@ -642,7 +642,7 @@ void checkChannels(const SystemModel &system, const Model &model, DiagnosticEngi
                                        "' become one, and their types differ")
               .note(first.range, "this one carries " + kindOf(first, true))
               .note(channel.range, "and this one " + kindOf(channel, true));
-        if (!system.isFlat && model.labels->isTagged(label) && !channel.message)
+        if (!system.hasProvidersOrBuffers && model.labels->isTagged(label) && !channel.message)
           continue;
         ChannelUse &use = uses[label];
         if (!use.declared)

@@ -44,7 +44,7 @@ private:
   void hideWholeChannels();
   void addBuffers();
   /// Connects the leaves that look into buffers with these (BufferMirrors.cpp).
-  void addViews();
+  void addMirrors();
   bool isCalled(const ComponentModel &provider) const;
 
   Analyzer *analyzer = nullptr;
@@ -55,7 +55,7 @@ private:
   FlatteningOptions options;
   llvm::StringSet<> around; ///< The instances of composites that are being taken apart.
   std::shared_ptr<std::deque<LabelOperation>> store = std::make_shared<std::deque<LabelOperation>>();
-  std::function<bool(LabelId)> takesNoPrefix;
+  std::function<bool(LabelId)> isExemptFromPrefix;
   const CompositeModel *current = nullptr;
   bool isRepeated = false;
   size_t forallInstances = 0;

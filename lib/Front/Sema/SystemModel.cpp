@@ -39,7 +39,7 @@ static std::string spelledLeaf(const SystemLeaf &leaf, const LabelTable &labels,
   return name + instanceName(leaf.definition, leaf.arguments, labels);
 }
 
-std::string SystemLeaf::machineName(const LabelTable &labels) const {
+std::string SystemLeaf::ltsaName(const LabelTable &labels) const {
   return spelledLeaf(*this, labels, operations.size(), /*goesInside=*/true);
 }
 
@@ -66,7 +66,7 @@ static SmallVector<LabelId, 2> imagesUnder(const LabelOperation &operation, Labe
   SmallVector<LabelId, 2> images;
   if (operation.kind == Kind::Relabel)
     operation.relabelling.apply(label, images);
-  else if (operation.takesNoPrefix && operation.takesNoPrefix(label))
+  else if (operation.isExemptFromPrefix && operation.isExemptFromPrefix(label))
     return {label};
   else if (operation.scope == 0)
     for (LabelId prefix : operation.labels)
@@ -78,8 +78,8 @@ static SmallVector<LabelId, 2> imagesUnder(const LabelOperation &operation, Labe
   return images;
 }
 
-void followLabel(LabelId label, const SystemLeaf &leaf, LabelTable &labels,
-                 function_ref<void(ArrayRef<LabelId>, size_t)> visit) {
+void traceLabelRenaming(LabelId label, const SystemLeaf &leaf, LabelTable &labels,
+                        function_ref<void(ArrayRef<LabelId>, size_t)> visit) {
   size_t count = leaf.operations.size();
   SmallVector<LabelId, 8> way(count + 1);
   SmallVector<std::tuple<size_t, LabelId, size_t>, 4> pending{{0, label, count}};
@@ -101,7 +101,7 @@ void followLabel(LabelId label, const SystemLeaf &leaf, LabelTable &labels,
 
 std::vector<LabelId> labelsInSystem(LabelId label, const SystemLeaf &leaf, LabelTable &labels) {
   SmallSetVector<LabelId, 4> images;
-  followLabel(label, leaf, labels, [&](ArrayRef<LabelId> way, size_t) { images.insert(way.back()); });
+  traceLabelRenaming(label, leaf, labels, [&](ArrayRef<LabelId> way, size_t) { images.insert(way.back()); });
   return {images.begin(), images.end()};
 }
 
@@ -120,10 +120,10 @@ bool isClearing(LabelId action, LabelId label, const SystemLeaf &leaf, const Mod
   LabelId input = labels.intern(labels.path(action).drop_back());
   LabelPath verb = labels.after(input, action);
   bool isFound = false;
-  followLabel(action, leaf, labels, [&](ArrayRef<LabelId> way, size_t hiddenAt) {
+  traceLabelRenaming(action, leaf, labels, [&](ArrayRef<LabelId> way, size_t hiddenAt) {
     if (way[std::min(levels, way.size() - 1)] != label)
       return;
-    followLabel(input, leaf, labels, [&](ArrayRef<LabelId> wayOfInput, size_t inputHiddenAt) {
+    traceLabelRenaming(input, leaf, labels, [&](ArrayRef<LabelId> wayOfInput, size_t inputHiddenAt) {
       // Once either label is hidden, renaming the other cannot separate them.
       size_t level = std::min({levels, hiddenAt, inputHiddenAt});
       isFound |= labels.path(way[level]).equals(joinedPath(labels.path(wayOfInput[level]), verb));
@@ -134,7 +134,7 @@ bool isClearing(LabelId action, LabelId label, const SystemLeaf &leaf, const Mod
 
 std::vector<ExtendedLabel> extendedLabelsOf(LabelId action, const SystemLeaf &leaf, LabelTable &labels) {
   std::vector<ExtendedLabel> found;
-  followLabel(action, leaf, labels, [&](ArrayRef<LabelId> way, size_t) {
+  traceLabelRenaming(action, leaf, labels, [&](ArrayRef<LabelId> way, size_t) {
     for (auto [operation, name] : zip(leaf.operations, way)) {
       if (is_contained(map_range(operation->wholeChannels, std::mem_fn(&ChannelModel::label)), name))
         continue;

@@ -88,7 +88,7 @@ private:
 } // namespace
 
 static bool usesVariableFrom(size_t first, const ast::Expr &e, const Scope &scope) {
-  return anyPart(e, [&](const ast::Expr &part) {
+  return anySubexpression(e, [&](const ast::Expr &part) {
     const auto *name = dyn_cast<ast::NameExpr>(&part);
     Slot slot;
     return name && scope.find(name->name, slot) && slot >= first;
@@ -96,7 +96,7 @@ static bool usesVariableFrom(size_t first, const ast::Expr &e, const Scope &scop
 }
 
 static bool namesTypedConstant(const ast::Expr &e, const Analyzer &analyzer) {
-  return anyPart(e, [&](const ast::Expr &part) {
+  return anySubexpression(e, [&](const ast::Expr &part) {
     const auto *name = dyn_cast<ast::NameExpr>(&part);
     const Analyzer::Entry *constant = name ? analyzer.lookup(analyzer.constants, name->name) : nullptr;
     return constant && constant->isExact;

@@ -25,7 +25,7 @@ ir::ExprRef UnitChecker::sharedVariable(const ast::Identifier &name, const Check
   return nullptr;
 }
 
-ir::ExprRef UnitChecker::foreignValue(const ast::PathExpr &path, ExprChecker &) {
+ir::ExprRef UnitChecker::valueInComponent(const ast::PathExpr &path, ExprChecker &) {
   diagnostics.error(path.range, "only numbers and constants can be used here");
   return nullptr;
 }
@@ -66,7 +66,8 @@ SMRange UnitChecker::innermostUserCall() const {
 /// operation of that name, if there is one. The library cannot see the user's functions.
 const ast::FunctionStatement *UnitChecker::functionOf(const ast::LabelElement &callee) const {
   StringRef name = callee.parts.back().name;
-  const ast::FunctionStatement *function = callee.parts.size() == 1 && seesComponent() ? ownFunction(name) : nullptr;
+  const ast::FunctionStatement *function =
+      callee.parts.size() == 1 && isInComponentScope() ? ownFunction(name) : nullptr;
   if (!function)
     function = analyzer.functions.lookup(name);
   if (function && analyzer.isInLibrary(callee.range) && !analyzer.isInLibrary(function->range))
@@ -85,27 +86,28 @@ std::shared_ptr<ir::Variable> UnitChecker::localVariable(const ast::Identifier &
   return known;
 }
 
-ir::FunctionRef UnitChecker::check(const ast::FunctionStatement &function, SMRange call, const CheckContext &situation,
-                                   std::vector<ir::VariableRef> prefixes, ArrayRef<ir::ExprRef> places) {
+ir::FunctionRef UnitChecker::check(const ast::FunctionStatement &function, SMRange call,
+                                   const CheckContext &checkContext, std::vector<ir::VariableRef> prefixes,
+                                   ArrayRef<ir::ExprRef> places) {
   constexpr size_t MaxChecks = 100'000; // Each level of calls with prefixes can double the number of checks.
   if (isActive(&function)) {
     analyzer.diagnostics.error(call, "function '" + function.name.name + "' calls itself")
         .note(function.name.range, "functions are inlined, so they cannot be recursive");
     return nullptr;
   }
-  Instance instance{situation, {}, nullptr};
+  Instance instance{checkContext, {}, nullptr};
   for (const ActiveCall &outer : active)
     if (analyzer.operations.contains(outer.function->name.name))
-      instance.wrappers.push_back(outer.function);
+      instance.operationWrappers.push_back(outer.function);
   for (const Instance &known : checked[&function])
-    if (places.empty() && known.situation == situation && known.wrappers == instance.wrappers)
+    if (places.empty() && known.checkContext == checkContext && known.operationWrappers == instance.operationWrappers)
       return known.function;
   if (++checks == MaxChecks)
     diagnostics.error(call, "the calls with prefixes expand to more than " + Twine(MaxChecks) + " statements");
   if (checks >= MaxChecks)
     return nullptr;
-  if (analyzer.functionOrders.contains(&function) && !situation.isUnused)
-    borrowed.insert(&function);
+  if (analyzer.functionOrders.contains(&function) && !checkContext.isUnused)
+    calledFileFunctions.insert(&function);
 
   // Resolve the function's names in the scope of its definition. It sees the constants that precede either it or the
   // unit.
@@ -115,10 +117,10 @@ ir::FunctionRef UnitChecker::check(const ast::FunctionStatement &function, SMRan
   declareParameters(function);
   analyzer.reached.insert(&function);
   active.push_back({&function, call});
-  ExprChecker inner(*this, situation);
+  ExprChecker inner(*this, checkContext);
   instance.function = StatementChecker(inner).function(function, std::move(prefixes), places);
   active.pop_back();
-  if (!situation.prefix && places.empty())
+  if (!checkContext.prefix && places.empty())
     checked[&function].push_back(instance);
   return instance.function;
 }

@@ -67,13 +67,13 @@ public:
   /// These two look up the variables and functions declared so far in the component's outermost block.
   virtual const DataSymbol *ownVariable(llvm::StringRef) const { return nullptr; }
   virtual const ast::FunctionStatement *ownFunction(llvm::StringRef) const { return nullptr; }
-  virtual ir::ExprRef sharedVariable(const ast::Identifier &name, const CheckContext &situation);
+  virtual ir::ExprRef sharedVariable(const ast::Identifier &name, const CheckContext &checkContext);
   /// Returns the set member that a name would denote if no variable has it.
   virtual std::optional<llvm::StringRef> memberNamed(llvm::StringRef name) const { return analyzer.memberNamed(name); }
   /// Returns true if a path that does not begin with a variable of the unit leads into a component of a system.
-  virtual bool isForeign(const ast::PathExpr &) const { return false; }
+  virtual bool isPathIntoComponent(const ast::PathExpr &) const { return false; }
   /// Returns the value of a path that is foreign, or does not begin with a variable.
-  virtual ir::ExprRef foreignValue(const ast::PathExpr &path, ExprChecker &checker);
+  virtual ir::ExprRef valueInComponent(const ast::PathExpr &path, ExprChecker &checker);
   /// Reports an unknown name. `what` is "variable" or "array", and `type` is the type of the values that it should
   /// hold.
   virtual void reportUnknown(const ast::Identifier &name, llvm::StringRef what, const ExprChecker &checker,
@@ -82,17 +82,19 @@ public:
   /// Returns null unless the unit is a component.
   virtual ComponentPorts *ports() { return nullptr; }
   /// Reports an assignment to a path that begins with the name of a component or a prefix.
-  virtual void refuseForeignChange(llvm::SMRange where, llvm::StringRef) { refuseEffect(where); }
+  virtual void refuseStoreIntoComponent(llvm::SMRange where, llvm::StringRef) { refuseEffect(where); }
   /// Returns true if a variable can be durable although its declaration is a step. Otherwise reports an error.
-  virtual bool allowsLateDurable(const ast::Identifier &) { return true; }
+  virtual bool checkLateDurable(const ast::Identifier &) { return true; }
 
   /// Returns the function that a callee denotes in the scope of the innermost active function, or null for an
   /// operation.
   const ast::FunctionStatement *functionOf(const ast::LabelElement &callee) const;
-  bool seesComponent() const { return active.empty() || !analyzer.functionOrders.contains(active.back().function); }
+  bool isInComponentScope() const {
+    return active.empty() || !analyzer.functionOrders.contains(active.back().function);
+  }
   /// Checks a called function. `places` are the reference arguments. `prefixes` are the parameters for their indices
   /// and for those of the call's prefix.
-  ir::FunctionRef check(const ast::FunctionStatement &function, llvm::SMRange call, const CheckContext &situation,
+  ir::FunctionRef check(const ast::FunctionStatement &function, llvm::SMRange call, const CheckContext &checkContext,
                         std::vector<ir::VariableRef> prefixes = {}, llvm::ArrayRef<ir::ExprRef> places = {});
   /// Returns the variable of a declaration in a block or a function, which is the same for all calls.
   std::shared_ptr<ir::Variable> localVariable(const ast::Identifier &name, DataType type);
@@ -103,7 +105,8 @@ public:
 
   Analyzer &analyzer;
   DiagnosticEngine &diagnostics;
-  llvm::DenseSet<const ast::LabelElement *> polls; ///< The results of ast::pollsOf() for each `select` so far.
+  llvm::DenseSet<const ast::LabelElement *>
+      polls; ///< The results of ast::nonblockingCallsOf() for each `select` so far.
 
 protected:
   /// Adds the parameters that a function sees to the analyzer's scope.
@@ -111,7 +114,8 @@ protected:
   /// Clears the cache of checked functions, since each new variable of the component can change their meaning.
   void clearFunctionCache() { checked.clear(); }
 
-  llvm::SetVector<const ast::FunctionStatement *> borrowed; ///< The file-level functions that have been called.
+  llvm::SetVector<const ast::FunctionStatement *>
+      calledFileFunctions; ///< The file-level functions that have been called.
 
 private:
   struct ActiveCall {
@@ -119,8 +123,9 @@ private:
     llvm::SMRange range;
   };
   struct Instance {
-    CheckContext situation;
-    std::vector<const ast::FunctionStatement *> wrappers; ///< The active functions that are named like operations.
+    CheckContext checkContext;
+    std::vector<const ast::FunctionStatement *>
+        operationWrappers; ///< The active functions that are named like operations.
     ir::FunctionRef function;
   };
 

@@ -212,7 +212,8 @@ private:
     // A function without steps has no references, and initializes all its variables.
     if (e.function->form() != ir::Function::Form::Steps)
       return now;
-    bool areSteady = none_of(e.operands, [](const ir::ExprRef &one) { return one->effects.has(ir::Effects::Acts); });
+    bool areSteady =
+        none_of(e.operands, [](const ir::ExprRef &one) { return one->effects.has(ir::Effects::HasSideEffects); });
     for (auto [parameter, argument] : zip(e.function->parameters, e.operands))
       remember(*parameter, areSteady ? constantOf(argument) : nullptr);
     SaveAndRestore outerTrue(atReturn, Facts()), outerFalse(atFalseReturn, Facts());

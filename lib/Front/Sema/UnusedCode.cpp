@@ -28,7 +28,7 @@ public:
 
   void run() {
     if (const auto *global = dyn_cast<ast::FunctionDefinition>(&definition)) {
-      check(*global->function, {}, values.situation);
+      check(*global->function, {}, values.checkContext);
       return;
     }
     const auto *component = dyn_cast<ast::ComponentDefinition>(&definition);
@@ -41,9 +41,9 @@ public:
     });
     ast::forEachChild(&definition, [&](ast::Node node) {
       if (const auto *declare = node.as<ast::DeclareStatement>())
-        declareOwn(declare->declaration);
+        declareOwnVariable(declare->declaration);
       else if (const auto *parameter = node.as<ast::Parameter>(); parameter && parameter->variable)
-        declareOwn({{}, parameter->variable->type, ast::Declarator{parameter->name, {}}});
+        declareOwnVariable({{}, parameter->variable->type, ast::Declarator{parameter->name, {}}});
       else if (node.is<ast::LocalProcess>())
         visit(node);
     });
@@ -61,7 +61,7 @@ public:
   }
 
   /// Without a system, nothing is known about a path into a component.
-  ir::ExprRef foreignValue(const ast::PathExpr &path, ExprChecker &checker) override {
+  ir::ExprRef valueInComponent(const ast::PathExpr &path, ExprChecker &checker) override {
     if (analyzer.hasUnsharedBuffer(path.root.name))
       return nullptr;
     if (isa<ast::ComponentDefinition>(definition) || all_of(path.steps, std::mem_fn(&ast::PathStep::index)))
@@ -69,7 +69,7 @@ public:
     return nullptr;
   }
 
-  void refuseForeignChange(SMRange where, StringRef owner) override {
+  void refuseStoreIntoComponent(SMRange where, StringRef owner) override {
     reportUnknown({owner, where}, "variable", values, {});
   }
 
@@ -105,7 +105,7 @@ private:
           bindParameters(parameter);
   }
 
-  void declareOwn(const ast::Declaration &declaration) {
+  void declareOwnVariable(const ast::Declaration &declaration) {
     for (const ast::Declarator &item : declaration.items) {
       std::optional<DataType> type = StatementChecker(values).declaredType(declaration, item);
       variables[item.name.name] = {
@@ -129,7 +129,7 @@ private:
   }
 
   void checkValue(const ast::Expr &e) {
-    if (anyPart(e, [&](const ast::Expr &part) { return values.isData(part); }))
+    if (anySubexpression(e, [&](const ast::Expr &part) { return values.isData(part); }))
       values.check(e);
     else
       analyzer.resolve(e);
@@ -157,7 +157,7 @@ private:
   /// Checks the children of a node. Used actions are checked again without diagnostics, only to declare their
   /// variables.
   void visit(ast::Node node) {
-    Scope::Region region(analyzer.scope);
+    Scope::ScopeGuard region(analyzer.scope);
     if (const auto *reference = node.as<ast::ReferenceBody>();
         reference && !isReserved(reference->target.name) && !states.contains(reference->target.name))
       reportUnknown(reference->target, "local process", values, {});

@@ -34,7 +34,7 @@ public:
         i = markValues(i + 1, /*isValue=*/true, /*isOneBracket=*/true) - 1;
       else if (own == T::TypedConst)
         markTypedConstants(i);
-      else if (hasBareValues(i))
+      else if (continuesWithValues(i))
         i = markValues(i + 1, /*isValue=*/true) - 1;
       else if (own == T::Assert || own == T::Constraint || own == T::LtlProperty)
         i = markConditions(i + 2) - 1;
@@ -54,12 +54,12 @@ private:
   }
 
   /// Whether token `i` is an FSP keyword that an operation may use as its name.
-  bool isSpareWord(size_t i) const {
+  bool isKeywordUsableAsName(size_t i) const {
     return isReservedWord(type(i)) && !is(i, {T::If, T::Then, T::Else, T::When, T::Assert});
   }
 
   /// Whether the rest of the definition after token `i` consists of values and conditions instead of actions.
-  bool hasBareValues(size_t i) const {
+  bool continuesWithValues(size_t i) const {
     return (is(i, {T::Shared, T::Invariant, T::RestrictionWord}) && type(i + 1) != T::Channel) ||
            (type(i) == T::Fluent && type(skipIndices(i + 2) + 1) == T::LeftBracket) ||
            (i >= 2 && type(i + 1) == T::LeftBracket && text(i) == "reaches" && isGoalStart(tokens, i - 2));
@@ -85,14 +85,14 @@ private:
   size_t nameAfterType(size_t i) const {
     size_t name = skipIndices(i + 1);
     if (type(i) == T::SetType) {
-      name = skipIndices(closing(i));
+      name = skipIndices(afterClosingBracket(i));
     } else if (type(i) == T::Lower && !is(i + 1, {T::LeftParen, T::DotDot})) {
-      if (typeWord(text(i)) == T::Lower)
+      if (typeKeywordOf(text(i)) == T::Lower)
         return 0;
     } else if (!isUpper(i) || (type(name) != T::Lower && !isReservedWord(type(name)))) {
       name = rangeEnd(i);
     }
-    return name && (type(name) == T::Lower || isSpareWord(name)) ? name : 0;
+    return name && (type(name) == T::Lower || isKeywordUsableAsName(name)) ? name : 0;
   }
 
   /// Returns the index after the type `low..high` that begins at token `i`, or 0 if there is none.
@@ -105,7 +105,7 @@ private:
       i += (isUpper(i) || type(i) == T::Lower) && type(i + 1) == T::LeftParen;
       if (!isUpper(i) && !is(i, {T::Integer, T::LeftParen, T::Lower}))
         return 0;
-      i = type(i) == T::LeftParen ? closing(i) : i + 1;
+      i = type(i) == T::LeftParen ? afterClosingBracket(i) : i + 1;
       if (!is(i, {T::DotDot, T::Plus, T::Minus, T::Star, T::StarStar, T::Slash, T::Percent, T::ShiftLeft, T::ShiftRight,
                   T::Ampersand, T::Bar, T::Caret}))
         return hasDots ? skipIndices(i) : 0;
@@ -115,7 +115,7 @@ private:
 
   bool isOperation(size_t i) const {
     return text(i) == "operation" &&
-           (isUpper(i + 1) || isSpareWord(i + 1) || is(i + 1, {T::Lower, T::Integer}) || functionName(i + 1));
+           (isUpper(i + 1) || isKeywordUsableAsName(i + 1) || is(i + 1, {T::Lower, T::Integer}) || functionName(i + 1));
   }
 
   /// A fast filter for tokens inside brackets, where a name can be a keyword only before a word or a brace.
@@ -128,11 +128,11 @@ private:
 
   void markDefinitions() {
     size_t depth = 0;
-    size_t kind = 0; // The type of the first token of the current definition.
+    size_t kind = 0;           // The type of the first token of the current definition.
     size_t operand = SIZE_MAX; // The index of the operand of a quantifier or of `X`.
     for (size_t i = 0; i < tokens.last(); ++i) {
       if (depth > 0 && !mayBeWord(i)) {
-        depth = depth + opens(i) - closes(i);
+        depth = depth + isOpeningBracket(i) - isClosingBracket(i);
         continue;
       }
       if (type(i - 1) == T::Dot && touchesPrevious(i))
@@ -155,9 +155,9 @@ private:
       if (hasStatements(type(i))) {
         i = markBody(is(i, {T::Component, T::Struct}) ? i + 2 : markSignature(i + 1));
         depth = 0;
-      } else if (opens(i)) {
+      } else if (isOpeningBracket(i)) {
         ++depth;
-      } else if (closes(i) && depth > 0) {
+      } else if (isClosingBracket(i) && depth > 0) {
         --depth;
       }
     }
@@ -165,7 +165,7 @@ private:
 
   /// Whether the token before `i`, which is outside of brackets, can be the last of a definition.
   bool followsDefinition(size_t i) const {
-    return i == 0 || (mayStart(i) && (isUpper(i - 1) || closes(i - 1) ||
+    return i == 0 || (mayStart(i) && (isUpper(i - 1) || isClosingBracket(i - 1) ||
                                       is(i - 1, {T::Dot, T::Semicolon, T::Lower, T::Integer, T::String, T::Greater,
                                                  T::Crash, T::Restart, T::Given, T::Typedef})));
   }
@@ -192,8 +192,8 @@ private:
 
   void markMapping(size_t i) {
     tokens.retype(i, T::With);
-    for (size_t at = i + 2, end = closing(i + 1); at < end; ++at)
-      if (text(at) == "for" && binds(at + 1))
+    for (size_t at = i + 2, end = afterClosingBracket(i + 1); at < end; ++at)
+      if (text(at) == "for" && beginsBindingIndex(at + 1))
         tokens.retype(at, T::For);
   }
 
@@ -222,13 +222,13 @@ private:
       tokens.retype(i, T::Struct);
     else if (text(i) == "invariant" && (isUpper(i + 1) || type(i + 1) == T::Lower) && type(i + 2) == T::Equal)
       tokens.retype(i, T::Invariant);
-    else if (text(i) == "shared" && (nameAfterType(i + 1) || typeWord(text(i + 1)) != T::Lower || isMutexType(i + 1) ||
-                                     type(i + 1) == T::SetType || text(i + 1) == "channel"))
+    else if (text(i) == "shared" && (nameAfterType(i + 1) || typeKeywordOf(text(i + 1)) != T::Lower ||
+                                     isMutexType(i + 1) || type(i + 1) == T::SetType || text(i + 1) == "channel"))
       markShared(i);
     else if (text(i) == "idle" && isLocalHeader(i + 1))
       tokens.retype(i, T::Idle);
     else if (size_t name = i > 0 && text(i - 1) == "check" && text(i + 1) == "reaches" ? 0 : functionName(i);
-             isOperation(i) || (name && is(closing(name + 1), {T::LeftBrace, T::Semicolon, T::When})))
+             isOperation(i) || (name && is(afterClosingBracket(name + 1), {T::LeftBrace, T::Semicolon, T::When})))
       tokens.insertMark(i, T::FunctionMark);
   }
 
@@ -267,7 +267,7 @@ private:
   }
 
   void markAsName(size_t i) {
-    if (!isSpareWord(i) || isDefinitionStart(tokens, i) || text(i + 1) == "observer")
+    if (!isKeywordUsableAsName(i) || isDefinitionStart(tokens, i) || text(i + 1) == "observer")
       return;
     if (!is(i, {T::Forall, T::Exists}))
       operationWords.insert(text(i));
@@ -277,7 +277,7 @@ private:
   /// Marks FSP keywords as names in labels, if the file declares an operation with that name.
   void markOperationLabels() {
     for (size_t i = 0; !operationWords.empty() && i < tokens.last(); ++i)
-      if (isSpareWord(i) && operationWords.contains(text(i)) &&
+      if (isKeywordUsableAsName(i) && operationWords.contains(text(i)) &&
           is(i + 1, {T::Arrow, T::LeftBracket, T::Dot, T::Comma, T::Slash, T::RightBrace, T::RightParen, T::Greater,
                      T::AmpAmp, T::BarBar}))
         markAsName(i);
@@ -288,7 +288,7 @@ private:
   void markShared(size_t i) {
     tokens.retype(i, T::Shared);
     if (type(i + 1) == T::Lower)
-      tokens.retype(i + 1, isMutexType(i + 1) ? size_t(T::Mutex) : typeWord(text(i + 1)));
+      tokens.retype(i + 1, isMutexType(i + 1) ? size_t(T::Mutex) : typeKeywordOf(text(i + 1)));
   }
 
   void markChannel(size_t i) {
@@ -296,12 +296,12 @@ private:
     size_t depth = 0;
     bool inType = false;
     for (++i; i < tokens.last() && type(i) != T::Semicolon && !isDefinitionStart(tokens, i); ++i) {
-      depth = depth + opens(i) - closes(i);
+      depth = depth + isOpeningBracket(i) - isClosingBracket(i);
       inType |= depth == 0 && type(i) == T::Colon;
       if (type(i) != T::Lower || !inType)
         continue;
       if (type(i - 1) == T::Colon && text(i) != "void")
-        tokens.retype(i, typeWord(text(i)));
+        tokens.retype(i, typeKeywordOf(text(i)));
       else if (depth == 0)
         tokens.retype(i, llvm::StringSwitch<size_t>(text(i))
                              .Case("buffer", T::Buffer)
@@ -321,10 +321,10 @@ private:
     if (!name)
       return i;
     markAsName(name);
-    size_t end = closing(name + 1);
+    size_t end = afterClosingBracket(name + 1);
     for (size_t at = i; at < end; ++at)
       if (type(at) == T::Lower && (at == i || is(at - 1, {T::LeftParen, T::Comma})) && type(at + 1) != T::LeftParen)
-        tokens.retype(at, typeWord(text(at)));
+        tokens.retype(at, typeKeywordOf(text(at)));
     return end;
   }
 
@@ -336,7 +336,7 @@ private:
   bool listsValues(size_t i) const {
     size_t word = i - 4;
     for (size_t depth = 0; word > 0 && word + MaxNesting > i && (depth > 0 || type(word) == T::RightBracket); --word)
-      depth = depth + closes(word) - opens(word);
+      depth = depth + isClosingBracket(word) - isOpeningBracket(word);
     bool isStatement = llvm::is_contained({"choose", "for"}, text(word)) &&
                        !is(skipIndices(i - 3),
                            {T::Arrow, T::Semicolon, T::Dot, T::Comma, T::RightBrace, T::Bang, T::Question, T::Slash});
@@ -358,13 +358,13 @@ private:
     if (is(i - 1, {T::LeftParen, T::LeftBrace, T::Comma}))
       return around == Content::Values;
     if (is(i - 1, {T::LeftBracket, T::If, T::AmpAmp, T::BarBar, T::Implies, T::RestrictionWord}))
-      return is(closing(i), {T::EqualEqual, T::NotEqual, T::LessEqual, T::Less, T::Greater, T::GreaterEqual, T::Minus,
-                             T::Bar, T::Ampersand}) ||
-             text(closing(i)) == "in";
+      return is(afterClosingBracket(i), {T::EqualEqual, T::NotEqual, T::LessEqual, T::Less, T::Greater, T::GreaterEqual,
+                                         T::Minus, T::Bar, T::Ampersand}) ||
+             text(afterClosingBracket(i)) == "in";
     if (is(i - 1, {T::In, T::Plus, T::Bar, T::Ampersand, T::Minus, T::LessEqual, T::Less, T::Greater, T::GreaterEqual}))
       return around != Content::Actions;
     if (type(i - 1) == T::Colon)
-      return type(i - 3) != T::LeftBracket || is(closing(i), {T::Plus, T::Bar, T::Ampersand, T::Minus}) ||
+      return type(i - 3) != T::LeftBracket || is(afterClosingBracket(i), {T::Plus, T::Bar, T::Ampersand, T::Minus}) ||
              listsValues(i);
     return is(i - 1, {T::Equal, T::ColonEqual, T::EqualEqual, T::NotEqual, T::Bang, T::Question, T::Return});
   }
@@ -373,8 +373,8 @@ private:
   bool needsValue(size_t i, Content around) const {
     if (around != Content::Other)
       return around != Content::Actions;
-    return !closes(i - 1) && !is(i - 1, {T::LeftBrace, T::Semicolon, T::Comma, T::Else, T::Do, T::Or, T::Idle,
-                                         T::Unfair, T::FairnessWord, T::CaseColon, T::Lower, T::Slash});
+    return !isClosingBracket(i - 1) && !is(i - 1, {T::LeftBrace, T::Semicolon, T::Comma, T::Else, T::Do, T::Or, T::Idle,
+                                                   T::Unfair, T::FairnessWord, T::CaseColon, T::Lower, T::Slash});
   }
 
   /// Marks the operators in `#s`, `x in s` and aggregates such as `sum [i:R] e`, where they cannot be a name or label.
@@ -386,14 +386,15 @@ private:
     if (type(i) != T::Lower || type(i - 1) == T::Dot)
       return;
     if (text(i) == "in" && around != Content::Actions &&
-        (isUpper(i - 1) || closes(i - 1) || is(i - 1, {T::Lower, T::Integer})) &&
+        (isUpper(i - 1) || isClosingBracket(i - 1) || is(i - 1, {T::Lower, T::Integer})) &&
         (isUpper(i + 1) || is(i + 1, {T::Lower, T::LeftBrace, T::Collect}) ||
-         (type(i + 1) == T::LeftParen && (around == Content::Values || type(i - 1) == T::Lower ||
-                                          is(closing(i + 1), {T::RightBracket, T::AmpAmp, T::BarBar, T::Implies})))))
+         (type(i + 1) == T::LeftParen &&
+          (around == Content::Values || type(i - 1) == T::Lower ||
+           is(afterClosingBracket(i + 1), {T::RightBracket, T::AmpAmp, T::BarBar, T::Implies})))))
       tokens.retype(i, T::In);
-    else if (text(i) == "first" && binds(i + 1) && needsValue(i, around))
+    else if (text(i) == "first" && beginsBindingIndex(i + 1) && needsValue(i, around))
       tokens.retype(i, T::First);
-    else if (binds(i + 1) &&
+    else if (beginsBindingIndex(i + 1) &&
              is(skipIndices(i + 1), {T::LeftParen, T::Lower, T::Integer, T::Hash, T::Forall, T::Exists}))
       tokens.retype(i, llvm::StringSwitch<size_t>(text(i))
                            .Case("count", T::Count)
@@ -434,16 +435,16 @@ private:
       } else if (type(i) == T::LeftParen && !is(i - 1, {T::At, T::For})) {
         markAsName(i - 1);
         bool inProcess = around == Content::Actions;
-        if (inProcess && is(i - 1, {T::Lower, T::RightBracket}) && type(closing(i)) == T::Arrow)
+        if (inProcess && is(i - 1, {T::Lower, T::RightBracket}) && type(afterClosingBracket(i)) == T::Arrow)
           tokens.insertMark(i++, T::CallMark);
         bool isChoice = inProcess && is(i - 1, {T::Equal, T::Arrow, T::Then, T::Else, T::Idle});
         levels.push_back(isChoice ? Content::Actions : Content::Values);
-      } else if (opens(i)) {
+      } else if (isOpeningBracket(i)) {
         levels.push_back(Content::Other);
-      } else if (closes(i) && levels.size() > 1) {
+      } else if (isClosingBracket(i) && levels.size() > 1) {
         levels.pop_back();
       } else if (around == Content::Actions && is(i, {T::Bang, T::ColonEqual}) &&
-                 (type(i - 1) == T::Lower || isUpper(i - 1) || closes(i - 1))) {
+                 (type(i - 1) == T::Lower || isUpper(i - 1) || isClosingBracket(i - 1))) {
         around = Content::ValueOfAction;
       } else if (around == Content::ValueOfAction && type(i) == T::Arrow) {
         around = Content::Actions;
@@ -459,7 +460,7 @@ private:
   size_t markBody(size_t i) {
     i += type(i) == T::When;
     if (type(i) == T::LeftParen)
-      i = closing(i);
+      i = afterClosingBracket(i);
     if (type(i) != T::LeftBrace)
       return i - 1;
     size_t depth = 0;
@@ -494,12 +495,11 @@ private:
   bool governsStatement(size_t i) const {
     if (type(i + 1) != T::LeftParen)
       return type(i + 1) == T::LeftBrace;
-    bool mayFollowType =
-        i != behindHead && !is(i - 1, {T::LeftBrace, T::RightBrace, T::Semicolon, T::Else, T::Do, T::Or, T::Idle,
-                                       T::Unfair, T::FairnessWord, T::Durable, T::CaseColon});
-    if (mayFollowType && (type(i + 2) != T::Lower || typeWord(text(i + 2)) != T::Lower))
+    bool mayFollowType = i != afterHead && !is(i - 1, {T::LeftBrace, T::RightBrace, T::Semicolon, T::Else, T::Do, T::Or,
+                                                       T::Idle, T::Unfair, T::FairnessWord, T::Durable, T::CaseColon});
+    if (mayFollowType && (type(i + 2) != T::Lower || typeKeywordOf(text(i + 2)) != T::Lower))
       return false;
-    size_t next = closing(i + 1);
+    size_t next = afterClosingBracket(i + 1);
     return isUpper(next) || isReservedWord(type(next)) ||
            is(next, {T::Lower, T::Integer, T::LeftBrace, T::LeftBracket});
   }
@@ -517,10 +517,10 @@ private:
   void markWord(size_t i) {
     llvm::StringRef word = tokens.spelling(tokens.at(i));
     // The start of a line counts as the start of a statement, in case the `;` before it is missing.
-    bool starts = (beginsLine(i) && type(i - 1) != T::StepWord) || i == behindHead ||
+    bool starts = (beginsLine(i) && type(i - 1) != T::StepWord) || i == afterHead ||
                   is(i - 1, {T::LeftBrace, T::RightBrace, T::Semicolon, T::RightParen, T::Else, T::Do, T::Or, T::Idle,
                              T::Unfair, T::FairnessWord, T::Durable, T::CaseColon});
-    if (size_t marked = typeWord(word); marked != T::Lower) {
+    if (size_t marked = typeKeywordOf(word); marked != T::Lower) {
       size_t next = skipIndices(i + 1);
       if ((starts || is(i - 1, {T::LeftParen, T::Comma})) && (type(next) == T::Lower || isReservedWord(type(next))))
         tokens.retype(i, marked);
@@ -529,12 +529,12 @@ private:
     if (starts && word == "return" && type(i + 1) == T::Bang && !touchesPrevious(i + 1) && !hasReturnChannel())
       return tokens.retype(i, T::Return);
     if (starts && word == "for" && type(i + 1) == T::LeftBracket && beginsStatement(skipIndices(i + 1))) {
-      behindHead = skipIndices(i + 1);
+      afterHead = skipIndices(i + 1);
       return tokens.retype(i, T::For);
     }
     if (starts && word == "choose" && type(i + 1) == T::LeftBracket &&
-        (binds(i + 1) || beginsStatement(skipIndices(i + 1)))) {
-      behindHead = skipIndices(i + 1);
+        (beginsBindingIndex(i + 1) || beginsStatement(skipIndices(i + 1)))) {
+      afterHead = skipIndices(i + 1);
       return tokens.retype(i, T::Choose);
     }
     if (!starts || is(i + 1, {T::Postfix, T::Question, T::Bang, T::Dot, T::ColonEqual, T::Equal, T::LeftBracket}))
@@ -547,9 +547,9 @@ private:
       return;
     if (word == "synchronized" && governsStatement(i))
       return tokens.retype(i, T::Synchronized);
-    if (word == "step" && (type(i + 1) == T::Lower || isSpareWord(i + 1)) && !isOperand(i)) {
+    if (word == "step" && (type(i + 1) == T::Lower || isKeywordUsableAsName(i + 1)) && !isOperand(i)) {
       markAsName(i + 1);
-      behindHead = type(i + 2) == T::LeftParen ? closing(i + 2) : i + 2;
+      afterHead = type(i + 2) == T::LeftParen ? afterClosingBracket(i + 2) : i + 2;
       return tokens.retype(i, T::StepWord);
     }
     if ((word == "weak" || word == "strong") && beginsStatement(i + 1) && !isOperand(i))
@@ -574,7 +574,7 @@ private:
   }
 
   llvm::StringSet<> operationWords;
-  size_t behindHead = 0; ///< The index at which the body of the last `choose` or `step` begins.
+  size_t afterHead = 0; ///< The index at which the body of the last `choose` or `step` begins.
 };
 
 } // namespace

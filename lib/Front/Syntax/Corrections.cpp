@@ -12,7 +12,7 @@ void Corrections::Proposal::showProblem() const {
     error->message = problem;
 }
 
-void Corrections::Proposal::showAll() const {
+void Corrections::Proposal::showProblemAndAdvice() const {
   showProblem();
   if (problem.empty())
     error->message = advice;
@@ -30,10 +30,10 @@ void Corrections::propose(llvm::SMRange where, const llvm::Twine &problem, const
 
 void Corrections::confirm() {
   for (const Proposal &proposal : std::exchange(pending, {}))
-    proposal.showAll();
+    proposal.showProblemAndAdvice();
 }
 
-bool Corrections::stoppedAt(size_t wrong, bool inStatements) {
+bool Corrections::noteParserStop(size_t wrong, bool inStatements) {
   if (pending.empty())
     return true;
   if (wrong == 0 || tokens.at(wrong - 1).begin < pending.back().end)

@@ -24,7 +24,7 @@ public:
   void confirm();
   /// Records that the parser stopped again, at token `wrong`, which confirms the proposals for the statements before
   /// it. Returns false if the parser did not get past the last proposal, which was then a wrong guess.
-  bool stoppedAt(size_t wrong, bool inStatements);
+  bool noteParserStop(size_t wrong, bool inStatements);
   /// Discards the unconfirmed proposals from byte `from` on.
   void abandon(size_t from = 0);
 
@@ -40,7 +40,7 @@ private:
     size_t begin, end; ///< The byte offsets of the corrected text.
 
     void showProblem() const;
-    void showAll() const;
+    void showProblemAndAdvice() const;
   };
 
   const TokenBuffer &tokens;

@@ -10,7 +10,7 @@ namespace {
 
 /// A concept of other languages: its words for each kind of use, and the advice for it. The words are separated by
 /// spaces, and a trailing `*` matches any suffix.
-struct ForeignIdea {
+struct ForeignConcept {
   llvm::StringRef definitions = {}, statements = {}, qualifiers = {}, types = {}, calls = {}, values = {};
   llvm::StringRef advice;
 
@@ -23,7 +23,7 @@ struct ForeignIdea {
 } // namespace
 
 /// The first entry that contains a word applies.
-static constexpr ForeignIdea ForeignIdeas[] = {
+static constexpr ForeignConcept ForeignConcepts[] = {
     // Threads
     {.definitions = "thread process proc proctype active task actor goroutine",
      .advice = "the code of a thread is `component Worker(int id) { … }`, and another component starts it with `spawn "
@@ -169,7 +169,7 @@ llvm::StringRef foreignAdvice(WordUse use, llvm::StringRef word) {
   std::string wanted = ignoresCase ? word.lower() : word.str();
   if (wanted.empty())
     return {};
-  for (const ForeignIdea &idea : ForeignIdeas)
+  for (const ForeignConcept &idea : ForeignConcepts)
     for (llvm::StringRef known : llvm::split(idea.words(use), " "))
       if (known.consume_back("*") ? llvm::StringRef(wanted).starts_with(known) : wanted == known)
         return idea.advice;

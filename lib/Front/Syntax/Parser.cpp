@@ -104,7 +104,7 @@ private:
       }
       if (tryDefinition(begin, antlr4::atn::PredictionMode::LL) || trySemicolonAsStop(begin))
         return corrections.confirm();
-      if (!corrections.stoppedAt(error.token, hasStatements(tokens.at(begin).type)))
+      if (!corrections.noteParserStop(error.token, hasStatements(tokens.at(begin).type)))
         break;
     }
     tokens.seek(reporter.resynchronize(begin, error.token));

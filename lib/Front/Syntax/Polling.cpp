@@ -86,7 +86,7 @@ static bool hasValueWhileWaiting(const Expr &guard, bool value, ArrayRef<ChanCal
          });
 }
 
-std::vector<const LabelElement *> pollsOf(const SelectStatement &select) {
+std::vector<const LabelElement *> nonblockingCallsOf(const SelectStatement &select) {
   SmallVector<ChanCall> calls;
   SmallVector<const Expr *> guards;
   for (ArrayRef<const Statement *> branch : select.branches) {

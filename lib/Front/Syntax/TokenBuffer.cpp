@@ -26,7 +26,7 @@ TokenBuffer::TokenBuffer(llvm::StringRef source, std::vector<ast::Comment> &comm
 static std::string appearanceOf(llvm::StringRef text) {
   std::string seen = text.str();
   for (size_t i = 0; i < text.size(); ++i) {
-    if (text[i] == ByteStream::BeyondAscii)
+    if (text[i] == ByteStream::NonAsciiByte)
       seen[i] = '\1'; // The control character of that number must not pass for a letter.
     if (llvm::isASCII(text[i]))
       continue;

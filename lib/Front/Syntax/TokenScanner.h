@@ -26,23 +26,23 @@ protected:
     return is(i, {T::Plus, T::Minus}) && type(i + 1) == type(i) && touchesPrevious(i + 1);
   }
 
-  bool opens(size_t i) const {
+  bool isOpeningBracket(size_t i) const {
     size_t own = type(i);
     return own == T::LeftBracket || own == T::LeftParen || own == T::LeftBrace || own == T::SetType;
   }
 
-  bool closes(size_t i) const {
+  bool isClosingBracket(size_t i) const {
     size_t own = type(i);
     return own == T::RightBracket || own == T::RightParen || own == T::RightBrace || own == T::SetEnd;
   }
 
   /// Returns the index of the token after the bracket that closes the one at `i`.
-  size_t closing(size_t i) const {
+  size_t afterClosingBracket(size_t i) const {
     size_t depth = 0;
     for (; i < tokens.last(); ++i) {
-      if (opens(i))
+      if (isOpeningBracket(i))
         ++depth;
-      else if (closes(i) && --depth == 0)
+      else if (isClosingBracket(i) && --depth == 0)
         return i + 1;
     }
     return i;
@@ -50,18 +50,18 @@ protected:
 
   size_t skipIndices(size_t i) const {
     while (is(i, {T::LeftBracket, T::Optional}))
-      i = type(i) == T::Optional ? i + 1 : closing(i);
+      i = type(i) == T::Optional ? i + 1 : afterClosingBracket(i);
     return i;
   }
 
   /// Returns true if an index that binds a variable, such as `[i:`, begins at token `i`. A tag may precede the
   /// variable.
-  bool binds(size_t i) const {
+  bool beginsBindingIndex(size_t i) const {
     size_t name = i + 1 + (type(i + 2) == T::Lower && (isUpper(i + 1) || is(i + 1, {T::Lower, T::Tag})));
     return type(i) == T::LeftBracket && type(name) == T::Lower && type(name + 1) == T::Colon;
   }
 
-  static size_t typeWord(llvm::StringRef word) {
+  static size_t typeKeywordOf(llvm::StringRef word) {
     return llvm::StringSwitch<size_t>(word)
         .Case("int", T::IntType)
         .Case("real", T::RealType)

@@ -311,8 +311,9 @@ llvm::SmallVector<const Expr *, 4> subexpressionsOf(const Expr &e) {
   return found;
 }
 
-bool anyPart(const Expr &e, llvm::function_ref<bool(const Expr &)> isSought) {
-  return isSought(e) || llvm::any_of(subexpressionsOf(e), [&](const Expr *inner) { return anyPart(*inner, isSought); });
+bool anySubexpression(const Expr &e, llvm::function_ref<bool(const Expr &)> isSought) {
+  return isSought(e) ||
+         llvm::any_of(subexpressionsOf(e), [&](const Expr *inner) { return anySubexpression(*inner, isSought); });
 }
 
 } // namespace tenon::ast

@@ -40,10 +40,10 @@ private:
     braces = 0;
     for (size_t i = 0; i < tokens.last() && around.size() <= MaxNesting; ++i) {
       visit(i);
-      if (opens(i)) {
+      if (isOpeningBracket(i)) {
         around.push_back(i);
         braces += type(i) == T::LeftBrace;
-      } else if (closes(i) && !around.empty()) {
+      } else if (isClosingBracket(i) && !around.empty()) {
         braces -= type(around.pop_back_val()) == T::LeftBrace;
       }
     }
@@ -54,7 +54,7 @@ private:
     return type(i) == T::Lower && is_contained(words, text(i));
   }
   /// Returns the index after token `i`, or after its closing bracket if it opens one.
-  size_t after(size_t i) const { return opens(i) ? closing(i) : i + 1; }
+  size_t after(size_t i) const { return isOpeningBracket(i) ? afterClosingBracket(i) : i + 1; }
 
   void imply(size_t i, size_t implied) {
     tokens.insertMark(i, implied);
@@ -73,7 +73,7 @@ private:
 
   void markTypeWord(size_t i) {
     if (type(i) == T::Lower)
-      tokens.retype(i, typeWord(text(i)));
+      tokens.retype(i, typeKeywordOf(text(i)));
   }
 
   void declare(size_t name, StringSet<> &names) {
@@ -105,7 +105,7 @@ private:
       markEnum(i);
     } else if (says(i, {"struct", "union"}) && isName(i + 1) && type(i + 2) == T::LeftBrace) {
       declare(i + 1, types);
-      for (size_t at = i + 3, end = closing(i + 2); at < end; at = after(at))
+      for (size_t at = i + 3, end = afterClosingBracket(i + 2); at < end; at = after(at))
         if (isUpper(at) && is(skipIndices(at + 1), {T::Semicolon, T::Comma}) &&
             !is(at - 1, {T::LeftBrace, T::Semicolon, T::DotDot}))
           tokens.retype(at, T::Lower);
@@ -121,13 +121,14 @@ private:
     merge(i, isMacro ? T::Def : T::Const);
     if (!isMacro)
       tokens.retype(i + 1, T::Upper);
-    imply(isMacro ? closing(i + 2) : i + 2, T::Equal);
+    imply(isMacro ? afterClosingBracket(i + 2) : i + 2, T::Equal);
   }
 
   /// Marks a `const` that is followed by a type and a name, and marks the names that it declares.
   void markConst(size_t i, size_t word) {
     size_t name = 0, at = i + 1;
-    for (; at < tokens.last() && !closes(at) && !is(at, {T::Equal, T::Semicolon, T::Comma, T::Const}); at = after(at))
+    for (; at < tokens.last() && !isClosingBracket(at) && !is(at, {T::Equal, T::Semicolon, T::Comma, T::Const});
+         at = after(at))
       name = isName(at) ? at : name;
     if (name <= i + 1 || skipIndices(name + 1) != at || !endsType(name - 1))
       return;
@@ -136,7 +137,7 @@ private:
     tokens.retype(name, T::Lower);
     // A top-level definition needs no `;`, so an `=` that does not follow a declared name belongs to the next
     // definition.
-    for (; at < tokens.last() && !closes(at) && type(at) != T::Semicolon; at = after(at))
+    for (; at < tokens.last() && !isClosingBracket(at) && type(at) != T::Semicolon; at = after(at))
       if (type(at) == T::Comma && isName(at + 1) && (word == T::ReadOnly || type(at + 2) == T::Equal))
         tokens.retype(name = at + 1, T::Lower);
       else if (word == T::TypedConst && type(at) == T::Equal && skipIndices(name + 1) != at)
@@ -147,7 +148,7 @@ private:
     tokens.retype(i++, T::Enum);
     if (isName(i))
       declare(i++, types);
-    for (size_t at = i + 1, end = closing(i); at < end; at = after(at))
+    for (size_t at = i + 1, end = afterClosingBracket(i); at < end; at = after(at))
       if (isUpper(at) && is(at - 1, {T::LeftBrace, T::Comma}))
         tokens.retype(at, T::Lower);
   }
@@ -167,7 +168,7 @@ private:
   /// Whether token `i` can be the last of a type.
   bool endsType(size_t i) const {
     if (type(i) == T::Lower)
-      return typeWord(text(i)) != T::Lower || isTypeName(i) || is(i - 1, {T::DotDot, T::Plus, T::Minus, T::Star});
+      return typeKeywordOf(text(i)) != T::Lower || isTypeName(i) || is(i - 1, {T::DotDot, T::Plus, T::Minus, T::Star});
     return isUpper(i) || is(i, {T::Integer, T::RightBracket, T::RightParen, T::SetEnd, T::Optional});
   }
 
@@ -272,15 +273,15 @@ private:
       return false;
     if (says(i - 1, {"switch"}) && is(i - 2, {T::RightParen, T::RightBracket}))
       return false;
-    return is(closing(i), {T::LeftBrace, T::When}) ||
-           (around.empty() && type(closing(i)) == T::Semicolon &&
+    return is(afterClosingBracket(i), {T::LeftBrace, T::When}) ||
+           (around.empty() && type(afterClosingBracket(i)) == T::Semicolon &&
             (says(i - 3, {"operation"}) || !is(i - 2, {T::RightBracket, T::RightParen})));
   }
 
   void markParentheses(size_t i) {
     if (opensFormals(i))
       markFormals(i);
-    else if (braces > 0 && says(i - 1, {"switch"}) && type(closing(i)) == T::LeftBrace)
+    else if (braces > 0 && says(i - 1, {"switch"}) && type(afterClosingBracket(i)) == T::LeftBrace)
       markSwitch(i - 1);
     else if (says(i - 1, {"any"}) && holdsType(i)) {
       tokens.retype(i - 1, T::Any);
@@ -289,7 +290,7 @@ private:
   }
 
   void markFormals(size_t open) {
-    for (size_t at = open + 1, end = closing(open); at < end; at = after(at))
+    for (size_t at = open + 1, end = afterClosingBracket(open); at < end; at = after(at))
       if (type(at) == T::Const)
         tokens.retype(at, T::ReadOnly);
       else if (is(at - 1, {T::LeftParen, T::Comma, T::ReadOnly}) && type(at + 1) != T::LeftParen)
@@ -301,9 +302,9 @@ private:
 
   bool holdsType(size_t open) const {
     if (type(open + 1) == T::SetType || type(open + 2) == T::Optional ||
-        (typeWord(text(open + 1)) != T::Lower && type(skipIndices(open + 2)) == T::RightParen))
+        (typeKeywordOf(text(open + 1)) != T::Lower && type(skipIndices(open + 2)) == T::RightParen))
       return true;
-    for (size_t at = open + 1, end = closing(open); at < end; at = after(at))
+    for (size_t at = open + 1, end = afterClosingBracket(open); at < end; at = after(at))
       if (type(at) == T::DotDot)
         return true;
     return false;
@@ -311,8 +312,8 @@ private:
 
   void markSwitch(size_t i) {
     tokens.retype(i, T::Switch);
-    size_t open = closing(i + 1), colonsDue = 0;
-    for (size_t at = open + 1, end = closing(open); at < end; at = after(at))
+    size_t open = afterClosingBracket(i + 1), colonsDue = 0;
+    for (size_t at = open + 1, end = afterClosingBracket(open); at < end; at = after(at))
       if (says(at, {"case"}) || (says(at, {"default"}) && type(at + 1) == T::Colon)) {
         tokens.retype(at, text(at) == "case" ? T::Case : T::Default);
         colonsDue = 1;
@@ -324,7 +325,7 @@ private:
   }
 
   SmallVector<size_t, 16> around; ///< The indices of the open brackets.
-  size_t braces = 0; ///< The number of open brackets that are braces.
+  size_t braces = 0;              ///< The number of open brackets that are braces.
   Part part = Part::Other;
   StringSet<> types, subjects; ///< The types, components and invariants that are declared in lower case.
   StringSet<> spawned;

@@ -33,7 +33,8 @@ public:
     for (size_t i = 1; i < tokens.last(); ++i)
       if (type(i) == T::Question && isOptionMark(i))
         tokens.retype(i, T::Optional);
-      else if (type(i) == T::Set && binds(i + 1) && type(i - 1) != T::Dot && beginsOperand(skipIndices(i + 1)))
+      else if (type(i) == T::Set && beginsBindingIndex(i + 1) && type(i - 1) != T::Dot &&
+               beginsOperand(skipIndices(i + 1)))
         tokens.retype(i, T::Collect);
       else if (mayHaveTags && isName(i) && type(i - 1) != T::Dot)
         markTag(i);
@@ -72,7 +73,7 @@ private:
     for (size_t at = i + 3; (isName(at) || isReservedWord(type(at))) && type(at + 1) == T::LeftBrace;) {
       tags.insert(text(at));
       tokens.retype(at, T::Tag);
-      at = closing(at + 1);
+      at = afterClosingBracket(at + 1);
       at += is(at, {T::Semicolon, T::Comma});
     }
   }
@@ -83,9 +84,9 @@ private:
     if (type(i) != T::Lower || text(i) != "list")
       return false;
     bool isClosed = false, hasRange = false;
-    for (size_t at = i + 2; at < i + MaxNesting && !isClosed && !closes(at) &&
+    for (size_t at = i + 2; at < i + MaxNesting && !isClosed && !isClosingBracket(at) &&
                             !is(at, {T::Semicolon, T::Equal, T::AmpAmp, T::BarBar, T::Arrow, T::Colon});
-         at = opens(at) ? closing(at) : at + 1) {
+         at = isOpeningBracket(at) ? afterClosingBracket(at) : at + 1) {
       hasRange |= type(at) == T::DotDot;
       isClosed = is(at, {T::Greater, T::ShiftRight});
     }
@@ -101,10 +102,10 @@ private:
           (type(i - 1) != T::Dot || !touchesPrevious(i))) {
         tokens.retype(i, T::SetType);
         if (type(i + 2) == T::Lower)
-          tokens.retype(i + 2, typeWord(text(i + 2)));
+          tokens.retype(i + 2, typeKeywordOf(text(i + 2)));
         ++open;
-      } else if (open > 0 && opens(i)) {
-        i = closing(i) - 1;
+      } else if (open > 0 && isOpeningBracket(i)) {
+        i = afterClosingBracket(i) - 1;
       } else if (open > 0 && type(i) == T::Greater) {
         tokens.retype(i, T::SetEnd);
         --open;
@@ -119,15 +120,15 @@ private:
   /// Whether token `i` ends a type, as opposed to the name of a channel.
   bool endsType(size_t i) const {
     if (type(i) == T::SetEnd || (type(i - 1) != T::Dot && !channels.contains(text(i)) &&
-                                 (isUpper(i) || types.contains(text(i)) || typeWord(text(i)) != T::Lower)))
+                                 (isUpper(i) || types.contains(text(i)) || typeKeywordOf(text(i)) != T::Lower)))
       return true;
     for (size_t depth = 0, at = i; at > 0 && at + MaxNesting > i; --at) {
-      if (depth == 0 && (opens(at) || is(at, {T::Semicolon, T::Equal, T::Arrow, T::Comma, T::RightBrace})))
+      if (depth == 0 && (isOpeningBracket(at) || is(at, {T::Semicolon, T::Equal, T::Arrow, T::Comma, T::RightBrace})))
         return false;
       if (depth == 0 && (type(at) == T::DotDot ||
                          (text(at) == "bits" && at < i && type(at - 1) != T::Dot && !channels.contains("bits"))))
         return true;
-      depth = depth + closes(at) - opens(at);
+      depth = depth + isClosingBracket(at) - isOpeningBracket(at);
     }
     return false;
   }
@@ -139,7 +140,7 @@ private:
     if (type(next) == T::NewType)
       return true;
     if (isName(next) && text(next) != "buffer")
-      next = type(next + 1) == T::LeftParen ? closing(next + 1) : skipIndices(next + 1);
+      next = type(next + 1) == T::LeftParen ? afterClosingBracket(next + 1) : skipIndices(next + 1);
     bool endsDeclarator = is(next, {T::Equal, T::Semicolon, T::Comma, T::RightParen, T::SetEnd, T::When}) ||
                           text(next) == "buffer" || (type(next) == T::LeftBrace && type(next - 1) == T::RightParen);
     return endsDeclarator && !is(i - 2, {T::Equal, T::EqualEqual, T::NotEqual}) && endsType(i - 1);
@@ -153,7 +154,7 @@ private:
     if (tags.contains(text(i)) && is(i - 1, {T::ColonEqual, T::Bang, T::EqualEqual, T::NotEqual, T::Less, T::LessEqual,
                                              T::Greater, T::GreaterEqual}))
       return true;
-    if (is(closing(i + 1), {T::Arrow, T::Dot, T::LeftBracket}))
+    if (is(afterClosingBracket(i + 1), {T::Arrow, T::Dot, T::LeftBracket}))
       return type(i - 1) == T::ColonEqual;
     if (is(i - 1, {T::Equal, T::EqualEqual, T::NotEqual, T::Comma, T::Bang, T::Question, T::ColonEqual, T::LeftParen,
                    T::AmpAmp, T::BarBar, T::Implies, T::If, T::LeftBracket}) ||

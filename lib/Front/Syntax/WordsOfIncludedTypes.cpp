@@ -28,7 +28,7 @@ public:
       if (type(i) == T::Lower && (isMemberType(i) || (isInCode ? declaresInCode(i) : depth == 0 && declaresInFile(i)) ||
                                   (isInChannel && depth == 0 && isMessageType(i))))
         types.insert(text(i));
-      depth = depth + opens(i) - (closes(i) && depth > 0);
+      depth = depth + isOpeningBracket(i) - (isClosingBracket(i) && depth > 0);
       if (depth == 0 && is(i, {T::RightBrace, T::Semicolon}))
         isInCode = isInChannel = false;
     }
@@ -36,11 +36,11 @@ public:
 
 private:
   /// Returns the index after the name that follows a one-word type at token `i`, or 0 if no name follows.
-  size_t behindName(size_t i) const {
+  size_t afterName(size_t i) const {
     size_t name = skipIndices(i + 1);
     // Unless `=` or a function body follows, `a? b` is a receive or part of a `?:`, not an optional type.
     if (type(name) == T::Question && type(skipIndices(name + 2)) != T::Equal &&
-        (type(name + 2) != T::LeftParen || type(closing(name + 2)) != T::LeftBrace))
+        (type(name + 2) != T::LeftParen || type(afterClosingBracket(name + 2)) != T::LeftBrace))
       return 0;
     name += is(name, {T::Question, T::ByReference});
     bool isName = is(name, {T::Lower, T::NewType}) || (isUpper(name) && type(i - 1) == T::Const);
@@ -54,16 +54,16 @@ private:
   bool declaresInCode(size_t i) const {
     return is(i - 1, {T::LeftBrace, T::RightBrace, T::Semicolon, T::LeftParen, T::Comma, T::Const, T::ReadOnly,
                       T::Durable, T::Operation}) &&
-           endsDeclaredName(behindName(i));
+           endsDeclaredName(afterName(i));
   }
 
   bool declaresInFile(size_t i) const {
-    size_t next = behindName(i);
+    size_t next = afterName(i);
     if (!endsDeclaredName(next))
       return false;
     if (is(i - 1, {T::Const, T::Typedef}) || is_contained({"shared", "operation"}, text(i - 1)))
       return true;
-    return type(next) == T::LeftParen && is(closing(next), {T::LeftBrace, T::When});
+    return type(next) == T::LeftParen && is(afterClosingBracket(next), {T::LeftBrace, T::When});
   }
 
   /// Whether the word is the T of `set<T>` or `list<T, N>`.

@@ -26,7 +26,7 @@ public:
 
 private:
   bool isName(size_t i) const { return isUpper(i) || type(i) == T::Lower; }
-  size_t after(size_t i) const { return opens(i) ? closing(i) : i + 1; }
+  size_t after(size_t i) const { return isOpeningBracket(i) ? afterClosingBracket(i) : i + 1; }
 
   /// Whether token `i`, which is outside brackets, is the keyword `typedef`. An action of that name would follow an
   /// operator, a quantifier or `reaches`, and no type would follow it.
@@ -34,7 +34,8 @@ private:
     if (type(i) != T::Lower || text(i) != "typedef" || (type(i - 1) == T::RightBracket && type(i + 2) == T::Equal) ||
         !(isName(i + 1) || is(i + 1, {T::Integer, T::Minus, T::Set})))
       return false;
-    if (i == 0 || is(i - 1, {T::Upper, T::NewType, T::Integer, T::String, T::Semicolon, T::Greater}) || closes(i - 1))
+    if (i == 0 || is(i - 1, {T::Upper, T::NewType, T::Integer, T::String, T::Semicolon, T::Greater}) ||
+        isClosingBracket(i - 1))
       return true;
     return type(i - 1) == T::Dot ? !touchesPrevious(i) : type(i - 1) == T::Lower && text(i - 1) != "reaches";
   }
@@ -67,7 +68,7 @@ private:
   /// Inserts an implied name before the braces, so that `typedef struct { … } Node;` is parsed like `typedef struct
   /// Node { … } Node;`.
   void nameInFront(size_t braces) {
-    StringRef name = type(closing(braces)) == T::NewType ? text(closing(braces)) : StringRef();
+    StringRef name = type(afterClosingBracket(braces)) == T::NewType ? text(afterClosingBracket(braces)) : StringRef();
     tokens.insertMark(braces, T::Upper);
     SourceToken mark = tokens.at(braces);
     mark.isImplied = true;

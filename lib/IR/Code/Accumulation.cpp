@@ -27,9 +27,11 @@ public:
   ExprRef run();
 
 private:
-  StmtRef becomes(const ExprRef &value) const { return simple(Stmt::Kind::Store, e.range, result, surely(value)); }
+  StmtRef becomes(const ExprRef &value) const {
+    return simple(Stmt::Kind::Store, e.range, result, withoutFailure(value));
+  }
   StmtRef onlyIf(const ExprRef &condition, const StmtRef &code) const {
-    return ifElse(e.range, surely(condition), code, block(e.range));
+    return ifElse(e.range, withoutFailure(condition), code, block(e.range));
   }
   StmtRef forEachValue(const ExprRef &domain, MemberCode body) const;
   StmtRef forEachMember(const ExprRef &set, MemberCode body) const;
@@ -46,8 +48,8 @@ private:
 
 StmtRef Accumulator::forEachValue(const ExprRef &domain, MemberCode body) const {
   Values values{domain->op == Op::Span
-                    ? withOperands(domain, {surely(domain->operands[0]), surely(domain->operands[1])})
-                    : surely(domain)};
+                    ? withOperands(domain, {withoutFailure(domain->operands[0]), withoutFailure(domain->operands[1])})
+                    : withoutFailure(domain)};
   ExprRef value = temporary("member", values.type(), e.range);
   return forEach(Loop{values, value->variable, nullptr}, body(value), e.range,
                  {.isWithinStep = true, .storage = Storage::Temporary});
@@ -67,7 +69,7 @@ StmtRef Accumulator::forEachPart(const Expr &set, MemberCode body) const {
   case Op::Then:
     return forEachMember(set.operands[1], body);
   case Op::Conditional:
-    return ifElse(e.range, surely(set.operands[0]), forEachMember(set.operands[1], body),
+    return ifElse(e.range, withoutFailure(set.operands[0]), forEachMember(set.operands[1], body),
                   forEachMember(set.operands[2], body));
   case Op::Collect:
     return forEachValue(set.operands[0], [&](const ExprRef &value) {
@@ -86,7 +88,7 @@ StmtRef Accumulator::forEachMember(const ExprRef &set, MemberCode body) const {
 }
 
 StmtRef Accumulator::insert(const ExprRef &member) const {
-  return becomes(withMember(result, converted(member, e.type.element()), /*adds=*/true, sorts));
+  return becomes(withMemberChanged(result, converted(member, e.type.element()), /*adds=*/true, sorts));
 }
 
 /// Returns code that collects the subset selected by a bit mask. The last member has the lowest bit, so subsets are
@@ -97,9 +99,9 @@ StmtRef Accumulator::takeSubset() const {
   return forEachValue(binary(Op::Span, number(0), last), [&](const ExprRef &place) {
     ExprRef bit = number(0);
     for (uint32_t later : seq(set->type.size()))
-      bit = choiceOf(binary(Op::Equal, binary(Op::Subtract, last, place), number(later)),
-                     binary(Op::Remainder, binary(Op::Divide, mask, number(int64_t(1) << later)), number(2)), bit);
-    return onlyIf(binary(Op::Equal, bit, number(1)), becomes(appended(result, itemAt(set, place))));
+      bit = conditionalOf(binary(Op::Equal, binary(Op::Subtract, last, place), number(later)),
+                          binary(Op::Remainder, binary(Op::Divide, mask, number(int64_t(1) << later)), number(2)), bit);
+    return onlyIf(binary(Op::Equal, bit, number(1)), becomes(withAppended(result, itemAt(set, place))));
   });
 }
 
@@ -120,7 +122,7 @@ static bool onlyFilters(const Expr &wrapped, const Expr &whole) {
   const Expr &member = valueWithin(part.operand(0));
   return member.op == Op::Element && member.operand(0).type.isSortedSet() &&
          member.operand(0).type.element() == whole.type.element() && member.operand(1).op == Op::Variable &&
-         member.operand(1).variable == whole.variable && whole.variable->isAnyPosition;
+         member.operand(1).variable == whole.variable && whole.variable->isOrderIndependent;
 }
 
 std::vector<StmtRef> Accumulator::statements() const {
@@ -128,20 +130,20 @@ std::vector<StmtRef> Accumulator::statements() const {
   auto inserts = [&](const ExprRef &member) { return insert(member); };
   // Filtering a sorted set keeps the members in order, so they can simply be appended.
   if (e.op == Op::Collect && onlyFilters(e.operand(1), e))
-    return {empty, forEachPart(e, [&](const ExprRef &member) { return becomes(appended(result, member)); })};
+    return {empty, forEachPart(e, [&](const ExprRef &member) { return becomes(withAppended(result, member)); })};
   if (e.op == Op::SetOf || e.op == Op::Collect)
     return {empty, forEachPart(e, inserts)};
   const ExprRef &a = e.operands.front(), &b = e.operands.back();
   switch (e.op) {
   case Op::Union:
-    return {becomes(resized(e.type, a)), forEachMember(b, inserts)};
+    return {becomes(withCapacityOf(e.type, a)), forEachMember(b, inserts)};
   case Op::Difference:
-    return {becomes(resized(e.type, a)), forEachMember(b, [&](const ExprRef &member) {
-              return becomes(withMember(result, member, /*adds=*/false, sorts));
+    return {becomes(withCapacityOf(e.type, a)), forEachMember(b, [&](const ExprRef &member) {
+              return becomes(withMemberChanged(result, member, /*adds=*/false, sorts));
             })};
   case Op::Intersection:
     return {empty, forEachValue(a, [&](const ExprRef &member) {
-              return onlyIf(hasItem(b, member), becomes(appended(result, member)));
+              return onlyIf(hasItem(b, member), becomes(withAppended(result, member)));
             })};
   case Op::Subset:
     return {empty, takeSubset()};
@@ -152,11 +154,11 @@ std::vector<StmtRef> Accumulator::statements() const {
 }
 
 ExprRef Accumulator::run() {
-  return surely(make(Expr{
+  return withoutFailure(make(Expr{
       .op = Op::Do, .type = e.type, .operands = {result}, .range = e.range, .body = block(e.range, statements())}));
 }
 
-ExprRef accumulated(const Expr &e, const ExprRef &sorts) {
+ExprRef buildByMembers(const Expr &e, const ExprRef &sorts) {
   return Accumulator(e, sorts).run();
 }
 

@@ -18,7 +18,7 @@ Effects effectsOf(const Function &function);
 bool conversionMayFail(DataType from, DataType to);
 
 /// Returns the operator that combines two instances of a binder, such as And for Forall.
-inline Op joinOf(Op binder) {
+inline Op combiningOpOf(Op binder) {
   constexpr Op Joins[] = {Op::And, Op::Or, Op::Add, Op::Lesser, Op::Larger, Op::Union, Op::Lesser};
   return Joins[static_cast<int>(binder) - static_cast<int>(Op::Forall)];
 }

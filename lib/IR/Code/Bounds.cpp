@@ -226,7 +226,7 @@ Bounds boundsOf(const Expr &e) {
     return Interval{DynamicAPInt(0), DynamicAPInt(e.operand(0).type.size())};
   case Op::Sum: {
     std::optional<DynamicAPInt> count = capacityOf(e.operand(0));
-    return count && b ? Bounds(productOf({isFixed(e.operand(0)) ? *count : DynamicAPInt(0), *count}, *b))
+    return count && b ? Bounds(productOf({hasFixedValues(e.operand(0)) ? *count : DynamicAPInt(0), *count}, *b))
                       : std::nullopt;
   }
   case Op::BitAnd:
@@ -240,7 +240,7 @@ Bounds boundsOf(const Expr &e) {
   }
 }
 
-bool isFixed(const Expr &domain) {
+bool hasFixedValues(const Expr &domain) {
   return domain.op == Op::Every || (domain.op == Op::Span && domain.operand(0).constant && domain.operand(1).constant &&
                                     (domain.operands.size() == 2 || domain.operand(2).isConstantBool(true)));
 }
@@ -251,7 +251,7 @@ bool mayLackValue(const Expr &e) {
   switch (e.op) {
   case Op::Min:
   case Op::Max:
-    return !isFixed(e.operand(0)) || mayLackValue(e.operand(1));
+    return !hasFixedValues(e.operand(0)) || mayLackValue(e.operand(1));
   case Op::Lesser:
   case Op::Larger:
     return mayLackValue(e.operand(0)) && mayLackValue(e.operand(1));
@@ -283,7 +283,7 @@ bool failsByItself(const Expr &e) {
            index->high >= int64_t(e.operand(0).type.size());
   }
   case Op::Member:
-    return e.mayBeAbsent;
+    return e.requiresVariant;
   case Op::Slice:
     return true;
   case Op::Convert:

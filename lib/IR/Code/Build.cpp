@@ -100,7 +100,7 @@ ExprRef failure(DataType type, StringRef why) {
   return make(Expr{.op = Op::Fail, .type = type, .text = why});
 }
 
-ExprRef placed(const ExprRef &e, SMRange range) {
+ExprRef withSourceRange(const ExprRef &e, SMRange range) {
   if (e->range.Start == range.Start && e->range.End == range.End)
     return e;
   auto copy = std::make_shared<Expr>(*e);
@@ -139,8 +139,8 @@ static ExprRef numberAsBits(const ExprRef &e, DataType type) {
   if (e->constant || e->effects.accesses != 0 || e->effects.has(Effects::ReadsOwn) ||
       mentions(*e, [](const Variable &variable) { return variable.storage != Storage::Bound; }))
     return nullptr;
-  return choiceOf(isWithin(e, DataType::range(type.low(), type.high())), make({Op::ToBits, type, {e}, e->range}),
-                  failure(type));
+  return conditionalOf(isWithin(e, DataType::range(type.low(), type.high())), make({Op::ToBits, type, {e}, e->range}),
+                       failure(type));
 }
 
 ExprRef converted(const ExprRef &e, DataType type) {
@@ -179,7 +179,7 @@ ExprRef eitherOf(const ExprRef &a, const ExprRef &b) {
   return a->isConstantBool(true) || b->isConstantBool(false) ? a : a->isConstantBool(false) ? b : binary(Op::Or, a, b);
 }
 
-ExprRef choiceOf(const ExprRef &condition, const ExprRef &a, const ExprRef &b) {
+ExprRef conditionalOf(const ExprRef &condition, const ExprRef &a, const ExprRef &b) {
   if (condition->constant)
     return condition->isConstantBool(true) ? a : b;
   return make({Op::Conditional, a->type, {condition, a, b}, a->range});
@@ -200,31 +200,31 @@ ExprRef joinAll(ArrayRef<ExprRef> parts, function_ref<ExprRef(const ExprRef &, c
   return half == 0 ? parts.front() : join(joinAll(parts.take_front(half), join), joinAll(parts.drop_front(half), join));
 }
 
-ExprRef neutralOf(Op binder, DataType type) {
+ExprRef neutralValueOf(Op binder, DataType type) {
   if (binder == Op::Collect)
     return leastOf(type);
   return binder == Op::Sum ? number(0) : binder > Op::Sum ? literal({}, {}) : truth(binder == Op::Forall);
 }
 
-bool decides(Op binder, const Expr &instance) {
+bool shortCircuits(Op binder, const Expr &instance) {
   return binder < Op::Sum && instance.isConstantBool(binder == Op::Exists);
 }
 
 ExprRef joinInstances(Op binder, ArrayRef<ExprRef> instances, SMRange range, DataType type) {
   if (binder == Op::Collect)
-    return placed(instances.empty() ? leastOf(type) : converted(joinAll(instances, unionOf), type), range);
-  ExprRef neutral = neutralOf(binder);
+    return withSourceRange(instances.empty() ? leastOf(type) : converted(joinAll(instances, unionOf), type), range);
+  ExprRef neutral = neutralValueOf(binder);
   std::vector<ExprRef> parts;
   copy_if(instances, std::back_inserter(parts),
           [&](const ExprRef &part) { return !part->constant || *part->constant != *neutral->constant; });
   // Pad with the neutral value, so that the result is a new node and a single instance keeps its own source range.
   parts.insert(parts.begin(), parts.size() < 2 ? 1 : 0, neutral);
-  return placed(
-      joinAll(
-          parts,
-          [&](const ExprRef &a, const ExprRef &b) {
-            return make(Expr{.op = joinOf(binder), .type = a->type, .operands = {a, b}, .isLazy = binder < Op::Sum});
-          }),
+  return withSourceRange(
+      joinAll(parts,
+              [&](const ExprRef &a, const ExprRef &b) {
+                return make(
+                    Expr{.op = combiningOpOf(binder), .type = a->type, .operands = {a, b}, .isLazy = binder < Op::Sum});
+              }),
       range);
 }
 
@@ -256,7 +256,7 @@ StmtRef ifElse(SMRange range, const ExprRef &condition, const StmtRef &whenTrue,
   return compound(Stmt::Kind::If, range, {simple(Stmt::Kind::Test, range, nullptr, condition), whenTrue, whenFalse});
 }
 
-StmtRef withHead(SMRange range, const StmtRef &head, const StmtRef &body, bool isWithinStep) {
+StmtRef withHeadInFirstStep(SMRange range, const StmtRef &head, const StmtRef &body, bool isWithinStep) {
   if (isWithinStep)
     return block(range, {head, body});
   StmtRef first = compound(Stmt::Kind::Prelude, range, {atomic(range, {head})});

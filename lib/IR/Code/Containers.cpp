@@ -46,7 +46,7 @@ ExprRef convertedContainer(const ExprRef &e, DataType type) {
   return make({Op::Convert, type, {e}, e->range});
 }
 
-ExprRef surely(const ExprRef &e) {
+ExprRef withoutFailure(const ExprRef &e) {
   return e->mayFail ? make({Op::Sure, e->type, {e}, e->range}) : e;
 }
 
@@ -60,14 +60,14 @@ ExprRef sizeOf(const ExprRef &container) {
 
 ExprRef lastOf(const ExprRef &list) {
   Expr last = *elementOf(list, number(0));
-  last.isFromEnd = true;
+  last.isLastElement = true;
   return make(std::move(last));
 }
 
 ExprRef presentMember(const ExprRef &whole, uint32_t field) {
   Expr member = *memberOf(whole, field);
-  member.mayBeAbsent = any_of(seq(whole->type.variantCount()),
-                              [&](uint32_t variant) { return !whole->type.hasSlot(variant, field - 1); });
+  member.requiresVariant = any_of(seq(whole->type.variantCount()),
+                                  [&](uint32_t variant) { return !whole->type.hasSlot(variant, field - 1); });
   return make(std::move(member));
 }
 
@@ -82,7 +82,7 @@ ExprRef hasVariant(const ExprRef &whole, uint32_t variant) {
   return binary(Op::Equal, selector, literal(selector->type, {Rational(DynamicAPInt(variant))}));
 }
 
-ExprRef tagged(DataType type, uint32_t tag, ArrayRef<ExprRef> members, SMRange range) {
+ExprRef unionValueOf(DataType type, uint32_t tag, ArrayRef<ExprRef> members, SMRange range) {
   // Members are evaluated in source order, which may differ from the order of the union's fields. If they have
   // accesses, bind them to variables first.
   const auto *first = find_if(members, [](const ExprRef &member) {
@@ -90,10 +90,10 @@ ExprRef tagged(DataType type, uint32_t tag, ArrayRef<ExprRef> members, SMRange r
   });
   if (any_of(members, [](const ExprRef &member) { return member->effects.accesses != 0; }) &&
       !is_sorted(type.fieldsOf(tag)))
-    return withValue(*first, [&](const ExprRef &kept) {
+    return evaluateOnce(*first, [&](const ExprRef &kept) {
       std::vector<ExprRef> rest = members;
       rest[first - members.begin()] = kept;
-      return tagged(type, tag, rest, range);
+      return unionValueOf(type, tag, rest, range);
     });
   std::vector<ExprRef> fields;
   append_range(fields, map_range(type.parts(), leastOf));
@@ -137,7 +137,7 @@ ExprRef arbitraryValuesOf(DataType type) {
   return literal(DataType::set(type), std::move(scalars));
 }
 
-ExprRef withValue(const ExprRef &value, function_ref<ExprRef(const ExprRef &)> use) {
+ExprRef evaluateOnce(const ExprRef &value, function_ref<ExprRef(const ExprRef &)> use) {
   if (value->op == Op::Constant)
     return use(value);
   VariableRef kept = newVariable("kept", storedType(*value), Storage::Bound);

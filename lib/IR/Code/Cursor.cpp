@@ -25,7 +25,7 @@ bool Values::isBinderDomain() const {
   return form == Form::Members && (isRangeOrType(*whole) || whole->type.isSet());
 }
 
-bool choosesDirectly(const Values &values) {
+bool canBindDirectly(const Values &values) {
   return values.isBinderDomain() || (values.form == Values::Form::Subsets && values.whole->type.isSet());
 }
 
@@ -36,7 +36,7 @@ static ExprRef positionsOf(const Values &values) {
     return whole;
   if (isParametricContainer(whole->type))
     return spanOf(parametricPositionsOf(whole->type));
-  if (choosesDirectly(values))
+  if (canBindDirectly(values))
     return binary(Op::Span, number(0), number(values.type().valueCount() - 1));
   ExprRef size = sizeOf(whole);
   if (values.form == Values::Form::Members)
@@ -44,7 +44,7 @@ static ExprRef positionsOf(const Values &values) {
   ExprRef last = number(0);
   for (int64_t members = 1, count = 1; members <= whole->type.size(); ++members) {
     count *= values.form == Values::Form::Subsets ? 2 : members;
-    last = choiceOf(binary(Op::Equal, size, number(members)), number(count - 1), last);
+    last = conditionalOf(binary(Op::Equal, size, number(members)), number(count - 1), last);
   }
   return binary(Op::Span, number(0), last);
 }
@@ -57,18 +57,18 @@ static ExprRef valueAmong(const Values &values, const ExprRef &position) {
   if (values.whole->op == Op::Span)
     return position;
   if (isParametricContainer(values.whole->type))
-    return shifted(position, int64_t(values.type().low()));
-  if (choosesDirectly(values))
+    return plusConstant(position, int64_t(values.type().low()));
+  if (canBindDirectly(values))
     return make({Op::ValueAt, values.type(), {leastOf(DataType::option(values.type())), position}});
   if (values.form == Values::Form::Members)
-    return surely(elementOf(values.whole, position));
-  return surely(make(
+    return withoutFailure(elementOf(values.whole, position));
+  return withoutFailure(make(
       {values.form == Values::Form::Subsets ? Op::Subset : Op::Permutation, values.type(), {values.whole, position}}));
 }
 
 /// Returns the condition that a candidate from valueAmong() belongs to the values and passes the filter.
 static ExprRef countsAmong(const Values &values, const ExprRef &value, const ExprRef &filter) {
-  bool isSure = isRangeOrType(*values.whole) || !choosesDirectly(values);
+  bool isSure = isRangeOrType(*values.whole) || !canBindDirectly(values);
   return bothOf(isSure ? truth(true) : binary(values.isBinderDomain() ? Op::In : Op::LessEqual, value, values.whole),
                 filter ? filter : truth(true));
 }
@@ -78,7 +78,7 @@ static ExprRef countsAmong(const Values &values, const ExprRef &value, const Exp
 static ExprRef countsAt(const Values &values, const ExprRef &position, const ExprRef &filter) {
   if (isRangeOrType(*values.whole) || !values.isBinderDomain())
     return countsAmong(values, valueAmong(values, position), filter);
-  return bothOf(surely(make({Op::Element, DataType::boolean(), {values.whole, position}})),
+  return bothOf(withoutFailure(make({Op::Element, DataType::boolean(), {values.whole, position}})),
                 filter ? filter : truth(true));
 }
 
@@ -88,17 +88,17 @@ static std::shared_ptr<Variable> newPosition(const Expr &span) {
 
 static VariableRef anyPosition(const Expr &span) {
   std::shared_ptr<Variable> position = newPosition(span);
-  position->isAnyPosition = true;
+  position->isOrderIndependent = true;
   return position;
 }
 
-ExprRef filtered(Op binder, const ExprRef &filter, const ExprRef &body) {
+ExprRef filteredBody(Op binder, const ExprRef &filter, const ExprRef &body) {
   if (!filter)
     return body;
   if (binder > Op::Exists)
     return make(Expr{.op = Op::Conditional,
                      .type = body->type,
-                     .operands = {filter, body, neutralOf(binder, body->type)},
+                     .operands = {filter, body, neutralValueOf(binder, body->type)},
                      .range = body->range,
                      .isLazy = true});
   return make(Expr{.op = binder == Op::Forall ? Op::Or : Op::And,
@@ -120,11 +120,11 @@ static ExprRef binderOver(Op binder, const ExprRef &domain, const VariableRef &v
 ExprRef bindOver(Op binder, const Values &values, const VariableRef &variable, const ExprRef &body, SMRange range) {
   if (values.isBinderDomain())
     return binderOver(binder, values.whole, variable, body, range);
-  return withValue(values.whole, [&](const ExprRef &whole) {
+  return evaluateOnce(values.whole, [&](const ExprRef &whole) {
     Values kept{whole, values.form};
-    if (choosesDirectly(kept))
+    if (canBindDirectly(kept))
       return binderOver(binder, make({Op::Every, kept.type()}), variable,
-                        filtered(binder, countsAmong(kept, use(variable), nullptr), body), range);
+                        filteredBody(binder, countsAmong(kept, use(variable), nullptr), body), range);
     ExprRef span = positionsOf(kept);
     VariableRef position = anyPosition(*span);
     return binderOver(binder, span, position, let(variable, valueAmong(kept, use(position)), body), range);
@@ -134,37 +134,37 @@ ExprRef bindOver(Op binder, const Values &values, const VariableRef &variable, c
 ExprRef overPositions(const ExprRef &binder) {
   if (binder->domain().op == Op::Span)
     return binder;
-  return withValue(binder->operands[0], [&](const ExprRef &whole) {
+  return evaluateOnce(binder->operands[0], [&](const ExprRef &whole) {
     Values kept{whole};
     ExprRef span = positionsOf(kept);
     VariableRef position = newPosition(*span);
     ExprRef ofMember = let(binder->variable, valueAmong(kept, use(position)), binder->operands[1]);
-    ExprRef body = filtered(binder->op, countsAt(kept, use(position), nullptr), ofMember);
+    ExprRef body = filteredBody(binder->op, countsAt(kept, use(position), nullptr), ofMember);
     return make({binder->op, binder->type, {span, body}, binder->range, position});
   });
 }
 
-ExprRef firstOf(const Values &values, const VariableRef &variable, const ExprRef &filter,
-                function_ref<ExprRef(const ExprRef &, const ExprRef &)> finish) {
+ExprRef firstMatchOf(const Values &values, const VariableRef &variable, const ExprRef &filter,
+                     function_ref<ExprRef(const ExprRef &, const ExprRef &)> finish) {
   auto among = [&](const ExprRef &whole) {
     Values kept{whole, values.form};
     ExprRef span = positionsOf(kept);
     VariableRef position = newPosition(*span);
     ExprRef counts = let(variable, valueAmong(kept, use(position)), countsAt(kept, use(position), filter));
-    return withValue(make({Op::First, {}, {span, counts}, {}, position}), [&](const ExprRef &least) {
+    return evaluateOnce(make({Op::First, {}, {span, counts}, {}, position}), [&](const ExprRef &least) {
       return finish(make({Op::HasValue, DataType::boolean(), {least}}), valueAmong(kept, valueIfPresent(least)));
     });
   };
-  return isRangeOrType(*values.whole) ? among(values.whole) : withValue(values.whole, among);
+  return isRangeOrType(*values.whole) ? among(values.whole) : evaluateOnce(values.whole, among);
 }
 
 ExprRef extremeMemberOf(Op binder, const ExprRef &set, function_ref<ExprRef(const ExprRef &, const ExprRef &)> finish) {
-  return withValue(set, [&](const ExprRef &whole) {
+  return evaluateOnce(set, [&](const ExprRef &whole) {
     Values kept{whole};
     ExprRef span = positionsOf(kept);
     VariableRef position = newPosition(*span);
-    ExprRef ofMember = filtered(binder, countsAt(kept, use(position), nullptr), use(position));
-    return withValue(binderOver(binder, span, position, ofMember, {}), [&](const ExprRef &extreme) {
+    ExprRef ofMember = filteredBody(binder, countsAt(kept, use(position), nullptr), use(position));
+    return evaluateOnce(binderOver(binder, span, position, ofMember, {}), [&](const ExprRef &extreme) {
       return finish(make({Op::HasValue, DataType::boolean(), {extreme}}), valueAmong(kept, valueIfPresent(extreme)));
     });
   });
@@ -174,7 +174,7 @@ StmtRef chooseAmong(const Loop &index, const StmtRef &body, SMRange range, bool 
   const Values &values = index.values;
   ExprRef chosen = use(index.variable, index.variable->range), domain = values.whole, filter = index.filter;
   StmtRef stores;
-  if (!choosesDirectly(values)) {
+  if (!canBindDirectly(values)) {
     domain = positionsOf(values);
     ExprRef variable = std::exchange(chosen, use(anyPosition(*domain)));
     stores = simple(Stmt::Kind::Store, range, variable, valueAmong(values, chosen));
@@ -185,7 +185,7 @@ StmtRef chooseAmong(const Loop &index, const StmtRef &body, SMRange range, bool 
   StmtRef head = block(range, {stores, filter ? assume(filter) : nullptr});
   return make({Stmt::Kind::Choose,
                range,
-               {head->children.empty() ? body : withHead(range, head, body, isWithinStep)},
+               {head->children.empty() ? body : withHeadInFirstStep(range, head, body, isWithinStep)},
                {domain},
                chosen});
 }
@@ -197,7 +197,7 @@ struct LoopBuilder {
   ExprRef newCursor(DataType type) {
     std::shared_ptr<Variable> variable = newVariable("_cursor", type, traits.storage, range);
     variable->initial = leastOf(type)->constant;
-    variable->isAssigned = variable->isCursor = true;
+    variable->isAssigned = variable->isLoopCursor = true;
     return declared(variable);
   }
 
@@ -213,7 +213,7 @@ struct LoopBuilder {
   /// Returns null if there is nothing to skip, or for a short loop within a step, where constant positions work better.
   StmtRef skipToMember(const Values &values, const ExprRef &next, const ExprRef &last) const {
     constexpr int64_t FewValues = 32;
-    if (isRangeOrType(*values.whole) || !choosesDirectly(values) ||
+    if (isRangeOrType(*values.whole) || !canBindDirectly(values) ||
         (traits.isWithinStep && values.type().valueCount() <= FewValues))
       return nullptr;
     ExprRef rest = binary(Op::Span, next, last);
@@ -222,8 +222,8 @@ struct LoopBuilder {
     // (ThreadPlan.cpp) relies on that.
     ExprRef found = make({Op::First, {}, {rest, countsAt(values, use(position), nullptr)}, {}, position});
     return simple(Stmt::Kind::Store, range, next,
-                  choiceOf(make({Op::HasValue, DataType::boolean(), {found}}), valueIfPresent(found),
-                           binary(Op::Add, last, number(1))));
+                  conditionalOf(make({Op::HasValue, DataType::boolean(), {found}}), valueIfPresent(found),
+                                binary(Op::Add, last, number(1))));
   }
 
   /// Returns true if an expression in the loop head takes steps of its own, as it would in an assignment or an `if`.
@@ -273,13 +273,13 @@ struct LoopBuilder {
 
     // A flag records that an inner loop has not run to its end. That means a `break`, which must leave the outer loops
     // too.
-    auto noteOpen = [&](bool value) { return isOpen ? assign(isOpen, truth(value), range) : nullptr; };
-    if (isOpen)
+    auto noteOpen = [&](bool value) { return isUnfinished ? assign(isUnfinished, truth(value), range) : nullptr; };
+    if (isUnfinished)
       start.push_back(noteOpen(isInnermost));
     StmtRef ownTest = takesSteps(index.filter) ? testOf(index.filter) : nullptr;
     ExprRef filter = ownTest ? nullptr : index.filter;
     StmtRef round =
-        atomic(range, {isOpen && !isInnermost ? jumpIf(isOpen, nullptr, Stmt::Kind::Break) : nullptr,
+        atomic(range, {isUnfinished && !isInnermost ? jumpIf(isUnfinished, nullptr, Stmt::Kind::Break) : nullptr,
                        skipToMember(values, next, last),
                        jumpIf(binary(Op::Greater, next, last), noteOpen(false), Stmt::Kind::Break),
                        simple(Stmt::Kind::Store, range, variable, valueAmong(values, next)),
@@ -299,7 +299,7 @@ struct LoopBuilder {
   SMRange range;
   LoopTraits traits;
   std::vector<StmtRef> declarations = {};
-  ExprRef isOpen = {};
+  ExprRef isUnfinished = {};
 };
 
 } // namespace
@@ -307,7 +307,7 @@ struct LoopBuilder {
 StmtRef forEach(ArrayRef<Loop> indices, const StmtRef &body, SMRange range, LoopTraits traits) {
   LoopBuilder builder{range, traits};
   if (traits.hasBreak && indices.size() > 1)
-    builder.isOpen = builder.newCursor(DataType::boolean());
+    builder.isUnfinished = builder.newCursor(DataType::boolean());
   StmtRef loop = body;
   for (const Loop &index : reverse(indices))
     loop = builder.loopOver(index, loop, &index == &indices.back());

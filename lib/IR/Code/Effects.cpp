@@ -17,11 +17,11 @@ Effects effectsOf(const Expr &e) {
   if (e.op == Op::Variable && e.variable->storage == Storage::Own)
     all.add({Effects::ReadsOwn});
   if (isBinder(e.op)) // The body runs repeatedly, so count its accesses twice.
-    all.add({Effects::Binds, e.operand(1).effects.accesses});
+    all.add({Effects::HasBinders, e.operand(1).effects.accesses});
   if (e.op == Op::Touch)
     all.add({Effects::ReadsShared});
   if (e.op == Op::Invoke)
-    all.add({Effects::Acts | Effects::Calls, 1});
+    all.add({Effects::HasSideEffects | Effects::Calls, 1});
   if (e.op == Op::Do)
     all.kinds |= Effects::Calls | e.body->effects.kinds;
   if (e.function) {
@@ -33,14 +33,14 @@ Effects effectsOf(const Expr &e) {
 }
 
 static unsigned effectsOfDeclaring(DataType type) {
-  return type.isScalar() && !type.is(DataType::Kind::Range) && !type.isOpen() ? 0 : Effects::ChecksRanges;
+  return type.isScalar() && !type.is(DataType::Kind::Range) && !type.isParametric() ? 0 : Effects::ChecksRanges;
 }
 
 static unsigned effectsOfChanging(const Stmt &s) {
   const Variable *changed = rootOf(*s.target);
   if (changed && changed->storage == Storage::Own)
-    return Effects::Acts | Effects::WritesOwn | (s.kind == Stmt::Kind::Assign ? 0 : Effects::ReadsOwn);
-  return changed && changed->storage == Storage::Shared ? Effects::Acts : 0;
+    return Effects::HasSideEffects | Effects::WritesOwn | (s.kind == Stmt::Kind::Assign ? 0 : Effects::ReadsOwn);
+  return changed && changed->storage == Storage::Shared ? Effects::HasSideEffects : 0;
 }
 
 static unsigned ownEffectsOf(const Stmt &s) {
@@ -58,7 +58,7 @@ static unsigned ownEffectsOf(const Stmt &s) {
     return effectsOfChanging(s);
   case Kind::Receive:
   case Kind::Dequeue:
-    return Effects::Acts | Effects::MayVary;
+    return Effects::HasSideEffects | Effects::MayVary;
   case Kind::Action:
   case Kind::Send:
   case Kind::Invoke:
@@ -73,7 +73,7 @@ static unsigned ownEffectsOf(const Stmt &s) {
   case Kind::Strong:
   case Kind::Accept:
   case Kind::Synchronized:
-    return Effects::Acts;
+    return Effects::HasSideEffects;
   case Kind::Assume:
   case Kind::Await:
   case Kind::Rounds:
@@ -83,7 +83,7 @@ static unsigned ownEffectsOf(const Stmt &s) {
     return Varies | Effects::Waits;
   case Kind::Spawn:
   case Kind::Join:
-    return Varies | Effects::Waits | Effects::Acts;
+    return Varies | Effects::Waits | Effects::HasSideEffects;
   case Kind::While:
   case Kind::DoWhile:
     return Varies | Effects::Loops;

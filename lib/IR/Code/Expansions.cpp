@@ -15,7 +15,7 @@ namespace tenon::ir {
 bool needsExpansion(const Expr &e) {
   switch (e.op) {
   case Op::Member:
-    return e.mayBeAbsent;
+    return e.requiresVariant;
   case Op::Element:
     return e.operand(0).type.hasFields();
   case Op::Size:
@@ -40,7 +40,7 @@ bool needsExpansion(const Expr &e) {
 
 static ExprRef isSlotPresent(const ExprRef &whole, uint32_t slot) {
   if (whole->type.isSequence())
-    return isFilled(whole, slot);
+    return isSlotInUse(whole, slot);
   ExprRef any = truth(false);
   for (uint32_t variant : seq(whole->type.variantCount()))
     if (whole->type.hasSlot(variant, slot))
@@ -51,7 +51,8 @@ static ExprRef isSlotPresent(const ExprRef &whole, uint32_t slot) {
 bool holdsSequence(DataType type, uint32_t places) {
   type = type.innermost();
   return (type.isSequence() && type.size() >= places) ||
-         (type.isPadded() && any_of(type.parts(), [&](DataType part) { return holdsSequence(part, places); }));
+         (type.mayHaveUnusedSlots() &&
+          any_of(type.parts(), [&](DataType part) { return holdsSequence(part, places); }));
 }
 
 bool holdsLongSequence(DataType type) {
@@ -87,14 +88,15 @@ static ExprRef isLeast(const ExprRef &value, DataType type) {
 static ExprRef isWellFormedByParts(const ExprRef &value, function_ref<ExprRef(const ExprRef &)> testOfPart) {
   DataType type = value->type;
   std::vector<ExprRef> tests{truth(true)};
-  if (type.isPadded() && !type.hasVariants())
+  if (type.mayHaveUnusedSlots() && !type.hasVariants())
     for (uint32_t part : seq(type.partCount()))
       tests.push_back(testOfPart(partOf(value, part)));
   for (uint32_t slot : seq(type.slotCount())) {
     ExprRef part = type.isSequence() ? itemAt(value, number(slot)) : memberOf(value, slot + 1);
-    ExprRef ascends = type.isSortedSet() && slot > 0 ? isBefore(itemAt(value, number(slot - 1)), part) : truth(true);
+    ExprRef ascends =
+        type.isSortedSet() && slot > 0 ? lexicographicLess(itemAt(value, number(slot - 1)), part) : truth(true);
     tests.push_back(
-        choiceOf(isSlotPresent(value, slot), bothOf(ascends, testOfPart(part)), isLeast(part, type.slot(slot))));
+        conditionalOf(isSlotPresent(value, slot), bothOf(ascends, testOfPart(part)), isLeast(part, type.slot(slot))));
   }
   return joinAll(tests, bothOf);
 }
@@ -108,17 +110,17 @@ ExprRef isWellFormedMessage(const ExprRef &value) {
   if (!type.isSequence() || !holdsLongSequence(type))
     return isWellFormedByParts(value, isWellFormedMessage);
 
-  ExprRef isPadded = isBlankFrom(value, lengthOf(value));
-  if (type.isList() && !type.element().isPadded())
-    return isPadded;
+  ExprRef mayHaveUnusedSlots = isBlankFrom(value, lengthOf(value));
+  if (type.isList() && !type.element().mayHaveUnusedSlots())
+    return mayHaveUnusedSlots;
 
   auto isGoodItem = [&](const ExprRef &place) {
     ExprRef item = itemAt(value, place), previous = itemAt(value, binary(Op::Subtract, place, number(1)));
     ExprRef ascends =
-        type.isList() ? truth(true) : eitherOf(binary(Op::Equal, place, number(0)), isBefore(previous, item));
+        type.isList() ? truth(true) : eitherOf(binary(Op::Equal, place, number(0)), lexicographicLess(previous, item));
     return bothOf(ascends, isWellFormedMessage(item));
   };
-  return bothOf(isPadded, overSlots(Op::Forall, value, isGoodItem));
+  return bothOf(mayHaveUnusedSlots, binderOverSlots(Op::Forall, value, isGoodItem));
 }
 
 StmtRef messageCheck(const ExprRef &condition) {
@@ -135,7 +137,8 @@ static ExprRef fitsInto(const ExprRef &value, DataType type) {
   if (type.isScalar() || staysWithin(*value, type))
     return isWithin(value, type);
   if (type.isSequence() && holdsLongSequence(type))
-    return bothOf(fitsInto(lengthOf(value), type.part(0)), overSlots(Op::Forall, value, [&](const ExprRef &place) {
+    return bothOf(fitsInto(lengthOf(value), type.part(0)),
+                  binderOverSlots(Op::Forall, value, [&](const ExprRef &place) {
                     return fitsInto(itemAt(value, place), type.element());
                   }));
   std::vector<ExprRef> tests(type.partCount());
@@ -149,7 +152,7 @@ static Expansion expandLiteral(const Expr &e, const ExprRef &sorts) {
   for (const ExprRef &member : e.operands)
     fits = bothOf(fits, fitsInto(member, e.type.element()));
   if (!e.type.isList())
-    return {accumulated(e, sorts), fits, "a value does not fit into its set"};
+    return {buildByMembers(e, sorts), fits, "a value does not fit into its set"};
   return {listOf(e.type, e.operands), fits, "a value does not fit into its list"};
 }
 
@@ -180,21 +183,23 @@ static ExprRef expandConversion(const Expr &e, const ExprRef &sorts) {
       return make({Op::SetOf, e.type, {converted(member, element)}});
     });
   if (e.type.isSequence())
-    return from->type.isSequence() && from->type.element().valueType() == element.valueType() ? resized(e.type, from)
-                                                                                              : accumulated(e, sorts);
+    return from->type.isSequence() && from->type.element().valueType() == element.valueType()
+               ? withCapacityOf(e.type, from)
+               : buildByMembers(e, sorts);
   ExprRef old = memberOf(from, 1), fresh = converted(old, element);
   bool hasSamePadding = fresh == old && from->type.element().leastValue() == element.leastValue();
-  return make({Op::Aggregate,
-               e.type,
-               {memberOf(from, 0), hasSamePadding ? old : choiceOf(isSlotPresent(from, 0), fresh, leastOf(element))}});
+  return make(
+      {Op::Aggregate,
+       e.type,
+       {memberOf(from, 0), hasSamePadding ? old : conditionalOf(isSlotPresent(from, 0), fresh, leastOf(element))}});
 }
 
 /// Expands `a < b` if `isStrict`, and otherwise `a <= b`.
 static ExprRef expandOrder(const ExprRef &a, const ExprRef &b, bool isStrict) {
   if (!a->type.isSequence())
-    return isStrict ? isBefore(a, b) : negation(isBefore(b, a));
+    return isStrict ? lexicographicLess(a, b) : negation(lexicographicLess(b, a));
   return bothOf(binary(isStrict ? Op::Less : Op::LessEqual, lengthOf(a), lengthOf(b)),
-                overSlots(Op::Forall, a, [&](const ExprRef &place) {
+                binderOverSlots(Op::Forall, a, [&](const ExprRef &place) {
                   return a->type.isList() ? binary(Op::Equal, itemAt(a, place), itemAt(b, place))
                                           : hasItem(b, itemAt(a, place));
                 }));
@@ -214,8 +219,8 @@ Expansion expansionOf(const Expr &e, const ExprRef &sorts) {
     return {memberOf(a, e.field), isSlotPresent(a, e.field - 1),
             a->type.isOption() ? "`none` is used as a value" : "a member of another tag is used"};
   case Op::Element:
-    if (e.isFromEnd)
-      return {elementOf(memberOf(a, 1), binary(Op::Subtract, lengthOf(a), number(1))), isFilled(a, 0),
+    if (e.isLastElement)
+      return {elementOf(memberOf(a, 1), binary(Op::Subtract, lengthOf(a), number(1))), isSlotInUse(a, 0),
               "an empty list has no last element"};
     return {elementOf(memberOf(a, 1), b), areIndicesOf(a, b, b),
             a->type.isSequence() ? "an index is outside of its list" : "a buffer has no message at this index"};
@@ -230,28 +235,28 @@ Expansion expansionOf(const Expr &e, const ExprRef &sorts) {
   case Op::GreaterEqual:
     return {expandOrder(b, a, e.op == Op::Greater)};
   case Op::Concat:
-    return {concatenated(e.type, a, b)};
+    return {concatenationOf(e.type, a, b)};
   case Op::Slice:
-    return {sliced(a, e.operands[1], b),
+    return {sliceOf(a, e.operands[1], b),
             eitherOf(binary(Op::Less, b, e.operands[1]), areIndicesOf(a, e.operands[1], b)),
             "an index is outside of its list"};
   case Op::Convert:
     return {expandConversion(e, sorts), conversionMayFail(a->type, e.type) ? isConvertible(a, e.type) : nullptr,
             "a value does not fit into its set"};
   case Op::Permutation:
-    return {permuted(e.type, a->type.isSet() ? converted(a, DataType::sortedSet(a->type.element(), a->type.size())) : a,
-                     b)};
+    return {permutationOf(
+        e.type, a->type.isSet() ? converted(a, DataType::sortedSet(a->type.element(), a->type.size())) : a, b)};
   case Op::ValueAt:
     return {valueAtPosition(a->type.element(), b)};
   default:
-    return {accumulated(e, sorts)};
+    return {buildByMembers(e, sorts)};
   }
 }
 
 ExprRef areEqualByParts(const ExprRef &a, const ExprRef &b) {
   auto areEqual = [](const ExprRef &x, const ExprRef &y) { return binary(Op::Equal, x, y); };
   if (a->type.isSequence())
-    return bothOf(areEqual(lengthOf(a), lengthOf(b)), overSlots(Op::Forall, a, [&](const ExprRef &place) {
+    return bothOf(areEqual(lengthOf(a), lengthOf(b)), binderOverSlots(Op::Forall, a, [&](const ExprRef &place) {
                     return areEqual(itemAt(a, place), itemAt(b, place));
                   }));
   std::vector<ExprRef> parts(a->type.partCount());
@@ -260,13 +265,13 @@ ExprRef areEqualByParts(const ExprRef &a, const ExprRef &b) {
   return joinAll(parts, bothOf);
 }
 
-ExprRef withMember(const ExprRef &sequence, const ExprRef &member, bool adds, const ExprRef &sorts) {
-  ExprRef changed = !adds
-                        ? withoutFirst(sequence, member,
-                                       sequence->type.isSortedSet() && sequence->type.size() > 1 ? sorts : truth(true))
-                    : sequence->type.isList() ? appended(sequence, member)
-                                              : inserted(sequence, member, sorts);
-  return after(member, surely(changed));
+ExprRef withMemberChanged(const ExprRef &sequence, const ExprRef &member, bool adds, const ExprRef &sorts) {
+  ExprRef changed =
+      !adds                     ? withoutFirstMatch(sequence, member,
+                                sequence->type.isSortedSet() && sequence->type.size() > 1 ? sorts : truth(true))
+                          : sequence->type.isList() ? withAppended(sequence, member)
+                                : withInserted(sequence, member, sorts);
+  return after(member, withoutFailure(changed));
 }
 
 } // namespace tenon::ir

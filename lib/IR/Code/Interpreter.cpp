@@ -60,7 +60,7 @@ public:
 private:
   using Kind = Stmt::Kind;
 
-  bool isTired() {
+  bool exceedsStepLimit() {
     constexpr size_t MaxRounds = 1 << 18;
     return ++rounds > MaxRounds;
   }
@@ -87,11 +87,11 @@ private:
     ExprRef domain = domainOf(e.operands.front());
     if (!domain)
       return nullptr;
-    ExprRef neutral = neutralOf(e.op, e.type);
-    Expr join{joinOf(e.op), e.type, {neutral, e.operands[1]}};
+    ExprRef neutral = neutralValueOf(e.op, e.type);
+    Expr join{combiningOpOf(e.op), e.type, {neutral, e.operands[1]}};
     ConstantRef whole = neutral->constant;
     forEachCandidate(*domain, [&](const ExprRef &value) {
-      ConstantRef part = isTired() ? nullptr : with(e.variable, value->constant, e.operand(1));
+      ConstantRef part = exceedsStepLimit() ? nullptr : with(e.variable, value->constant, e.operand(1));
       if (part && e.op == Op::First)
         return (whole = isTrue(part->front()) ? value->constant : whole)->empty();
       whole = part ? applyOperator(join, {whole, part}) : nullptr;
@@ -136,11 +136,11 @@ private:
     if (s.kind != Kind::Insert && s.kind != Kind::Remove)
       return valueOf(*(s.kind == Kind::Update ? binary(s.op, s.target, s.value()) : s.value()));
     if (s.target->type.isSequence())
-      return valueOf(*withMember(s.target, s.value(), s.kind == Kind::Insert));
+      return valueOf(*withMemberChanged(s.target, s.value(), s.kind == Kind::Insert));
     ExprRef changed = binary(s.kind == Kind::Insert ? Op::Union : Op::Difference, s.target,
                              make({Op::SetOf, s.target->type, s.operands}));
     return valueOf(
-        *(s.kind == Kind::Insert ? changed : choiceOf(binary(Op::In, s.value(), s.target), changed, s.target)));
+        *(s.kind == Kind::Insert ? changed : conditionalOf(binary(Op::In, s.value(), s.target), changed, s.target)));
   }
 
   Kind runLoop(const Stmt &loop) {
@@ -169,7 +169,7 @@ private:
 
   /// Runs a statement. Returns the kind of jump that leaves it, or Block if it completes normally.
   Kind run(const Stmt &s) {
-    switch (isTired() ? Kind::Fail : s.kind) {
+    switch (exceedsStepLimit() ? Kind::Fail : s.kind) {
     case Kind::Block:
     case Kind::Atomic:
       for (const StmtRef &child : s.children)

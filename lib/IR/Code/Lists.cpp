@@ -44,10 +44,10 @@ ExprRef storedLengthOf(const ExprRef &sequence) {
 }
 
 ExprRef itemAt(const ExprRef &sequence, const ExprRef &place) {
-  return surely(elementOf(itemsOf(sequence), place));
+  return withoutFailure(elementOf(itemsOf(sequence), place));
 }
 
-ExprRef isFilled(const ExprRef &sequence, uint32_t place) {
+ExprRef isSlotInUse(const ExprRef &sequence, uint32_t place) {
   return place < sequence->type.size() ? binary(Op::Less, number(place), lengthOf(sequence)) : truth(false);
 }
 
@@ -55,50 +55,50 @@ ExprRef sequenceOf(DataType type, const ExprRef &length, const ExprRef &items) {
   return make({Op::Aggregate, type, {length, items}});
 }
 
-ExprRef overSlots(Op binder, const ExprRef &sequence, function_ref<ExprRef(const ExprRef &)> instance) {
+ExprRef binderOverSlots(Op binder, const ExprRef &sequence, function_ref<ExprRef(const ExprRef &)> instance) {
   VariableRef place = newVariable("place", DataType::positions(sequence->type.size()), Storage::Bound);
   ExprRef places = binary(Op::Span, number(0), plus(storedLengthOf(sequence), -1));
   return make({binder, binder < Op::Sum ? DataType::boolean() : DataType(), {places, instance(use(place))}, {}, place});
 }
 
 ExprRef hasItem(const ExprRef &sequence, const ExprRef &value) {
-  return overSlots(Op::Exists, sequence,
-                   [&](const ExprRef &place) { return binary(Op::Equal, itemAt(sequence, place), value); });
+  return binderOverSlots(Op::Exists, sequence,
+                         [&](const ExprRef &place) { return binary(Op::Equal, itemAt(sequence, place), value); });
 }
 
-ExprRef itemsWith(const ExprRef &sequence, const ExprRef &place, const ExprRef &value) {
+ExprRef itemsWithInserted(const ExprRef &sequence, const ExprRef &place, const ExprRef &value) {
   int64_t capacity = sequence->type.size();
   ExprRef items = itemsOf(sequence);
   ExprRef later = binary(Op::Subtract, atMost(lengthOf(sequence), capacity - 1), place);
-  return choiceOf(binary(Op::Less, place, number(capacity)),
-                  withItem(copied(items, plus(place, 1), later, items, number(-1)), place, value), items);
+  return conditionalOf(binary(Op::Less, place, number(capacity)),
+                       withItem(copied(items, plus(place, 1), later, items, number(-1)), place, value), items);
 }
 
-ExprRef withoutFirst(const ExprRef &sequence, const ExprRef &value, const ExprRef &clearsLast) {
-  ExprRef first = overSlots(Op::First, sequence,
-                            [&](const ExprRef &place) { return binary(Op::Equal, itemAt(sequence, place), value); });
-  return withValue(first, [&](const ExprRef &found) {
+ExprRef withoutFirstMatch(const ExprRef &sequence, const ExprRef &value, const ExprRef &clearsLast) {
+  ExprRef first = binderOverSlots(
+      Op::First, sequence, [&](const ExprRef &place) { return binary(Op::Equal, itemAt(sequence, place), value); });
+  return evaluateOnce(first, [&](const ExprRef &found) {
     ExprRef isKept = make({Op::HasValue, DataType::boolean(), {found}}), place = valueIfPresent(found);
     ExprRef length = lengthOf(sequence), items = itemsOf(sequence), last = plus(storedLengthOf(sequence), -1);
     // An overfull sequence has items that are counted but not stored. The value may be one of them, so assume that it
     // is. Otherwise the `bound` could cut off a valid step.
     ExprRef isFound = eitherOf(isKept, binary(Op::Less, number(sequence->type.size()), length));
     // Taking the maximum with 0 lets range analysis see that the new length is not negative.
-    ExprRef shorter = choiceOf(isFound, binary(Op::Larger, plus(length, -1), number(0)), length);
+    ExprRef shorter = conditionalOf(isFound, binary(Op::Larger, plus(length, -1), number(0)), length);
     ExprRef moved = copied(items, place, binary(Op::Subtract, last, place), items, number(1));
-    ExprRef cleared = choiceOf(clearsLast, withItem(moved, last, leastOf(sequence->type.element())), moved);
-    return sequenceOf(sequence->type, shorter, choiceOf(isKept, cleared, items));
+    ExprRef cleared = conditionalOf(clearsLast, withItem(moved, last, leastOf(sequence->type.element())), moved);
+    return sequenceOf(sequence->type, shorter, conditionalOf(isKept, cleared, items));
   });
 }
 
-ExprRef appended(const ExprRef &sequence, const ExprRef &value) {
+ExprRef withAppended(const ExprRef &sequence, const ExprRef &value) {
   ExprRef length = lengthOf(sequence), items = itemsOf(sequence);
   return sequenceOf(
       sequence->type, plus(length, 1),
-      choiceOf(binary(Op::Less, length, number(sequence->type.size())), withItem(items, length, value), items));
+      conditionalOf(binary(Op::Less, length, number(sequence->type.size())), withItem(items, length, value), items));
 }
 
-ExprRef resized(DataType type, const ExprRef &sequence) {
+ExprRef withCapacityOf(DataType type, const ExprRef &sequence) {
   if (type == sequence->type)
     return sequence;
   return sequenceOf(type, lengthOf(sequence), itemsFrom(type, sequence, number(0), storedLengthOf(sequence)));
@@ -113,7 +113,7 @@ ExprRef listOf(DataType type, ArrayRef<ExprRef> items) {
   return sequenceOf(type, number(std::ssize(items)), all);
 }
 
-ExprRef concatenated(DataType type, const ExprRef &a, const ExprRef &b) {
+ExprRef concatenationOf(DataType type, const ExprRef &a, const ExprRef &b) {
   ExprRef front = storedLengthOf(a), at = lengthOf(a);
   ExprRef count = binary(Op::Lesser, storedLengthOf(b), binary(Op::Subtract, number(type.size()), at));
   return sequenceOf(
@@ -121,7 +121,7 @@ ExprRef concatenated(DataType type, const ExprRef &a, const ExprRef &b) {
       copied(itemsFrom(type, a, number(0), front), at, count, itemsOf(b), binary(Op::Subtract, number(0), at)));
 }
 
-ExprRef sliced(const ExprRef &list, const ExprRef &first, const ExprRef &last) {
+ExprRef sliceOf(const ExprRef &list, const ExprRef &first, const ExprRef &last) {
   auto countUpTo = [&](const ExprRef &end) { return plus(binary(Op::Subtract, end, first), 1); };
   return sequenceOf(list->type, binary(Op::Larger, countUpTo(last), number(0)),
                     itemsFrom(list->type, list, first, countUpTo(atMost(last, int64_t(list->type.size()) - 1))));
@@ -129,21 +129,21 @@ ExprRef sliced(const ExprRef &list, const ExprRef &first, const ExprRef &last) {
 
 /// The digits of `code` in the factorial number system are the permutation's Lehmer code. Unused slots have the digit
 /// 0.
-ExprRef permuted(DataType type, const ExprRef &sequence, const ExprRef &code) {
+ExprRef permutationOf(DataType type, const ExprRef &sequence, const ExprRef &code) {
   std::vector<ExprRef> sources(type.size(), number(0));
   for (uint32_t place = type.size(); place-- > 0;) {
     for (int64_t rest = 2, weight = 1; place + rest <= type.size(); weight *= rest++)
       sources[place] =
-          choiceOf(binary(Op::Equal, lengthOf(sequence), number(place + rest)),
-                   binary(Op::Remainder, binary(Op::Divide, code, number(weight)), number(rest)), sources[place]);
+          conditionalOf(binary(Op::Equal, lengthOf(sequence), number(place + rest)),
+                        binary(Op::Remainder, binary(Op::Divide, code, number(weight)), number(rest)), sources[place]);
     for (ExprRef &later : drop_begin(sources, place + 1))
       later = binary(Op::Add, later, ordinalOf(binary(Op::GreaterEqual, later, sources[place])));
   }
   std::vector<ExprRef> items;
   for (auto [place, source] : enumerate(sources))
-    items.push_back(choiceOf(isFilled(sequence, place),
-                             itemAt(sequence, atMost(source, int64_t(sequence->type.size()) - 1)),
-                             leastOf(type.element())));
+    items.push_back(conditionalOf(isSlotInUse(sequence, place),
+                                  itemAt(sequence, atMost(source, int64_t(sequence->type.size()) - 1)),
+                                  leastOf(type.element())));
   return sequenceOf(type, lengthOf(sequence), make({Op::Aggregate, type.part(1), std::move(items)}));
 }
 

@@ -102,8 +102,8 @@ static ConstantRef applyExpansion(Expr e, ArrayRef<ConstantRef> operands) {
   for (auto [operand, value] : zip(e.operands, operands))
     operand = make(Expr{.type = operand->type, .constant = value});
   Expansion expansion = expansionOf(e);
-  return !expansion.requirement || expansion.requirement->isConstantBool(true) ? computeConstant(*expansion.value)
-                                                                               : nullptr;
+  return !expansion.precondition || expansion.precondition->isConstantBool(true) ? computeConstant(*expansion.value)
+                                                                                 : nullptr;
 }
 
 /// Evaluates a Copy. Returns null if a range is out of bounds, which happens only in the expansion of a failing

@@ -57,13 +57,13 @@ DataType parametricPositionsOf(DataType type) {
   return DataType::parametricRange(0, sizeOffsetOf(type) - 1);
 }
 
-ExprRef shifted(const ExprRef &e, int64_t offset) {
+ExprRef plusConstant(const ExprRef &e, int64_t offset) {
   return offset == 0 ? e : folded(binary(Op::Add, e, number(offset), e->range));
 }
 
 ExprRef lastValueOf(DataType range) {
   std::optional<int64_t> offset = range.parametricOffset();
-  return offset ? shifted(use(sizeSymbol()), *offset) : number(range.high());
+  return offset ? plusConstant(use(sizeSymbol()), *offset) : number(range.high());
 }
 
 ExprRef spanOf(DataType range) {
@@ -117,7 +117,7 @@ std::vector<VariableRef> freeVariablesOf(const Expr &e) {
 bool dependsOnSymbols(const Expr &e) {
   bool found = false;
   auto note = [&](const Expr &part) {
-    found |= storedType(part).isOpen() || (part.variable && isSymbol(*part.variable));
+    found |= storedType(part).isParametric() || (part.variable && isSymbol(*part.variable));
   };
   walk(e, {.expression = note, .entersCalls = true});
   return found;
@@ -141,13 +141,13 @@ static bool isFoldedByModel(const Expr &e) {
 
 /// Returns true for the set of all values of a parametric range, which is a constant for each concrete N.
 static bool isWholeRange(const Expr &e) {
-  return e.op == Op::Collect && !e.domain().effects.has(Effects::Binds) && !e.domain().mayFail &&
-         e.variable->type.isOpen() && e.instance().op == Op::SetOf && e.instance().operands.size() == 1 &&
+  return e.op == Op::Collect && !e.domain().effects.has(Effects::HasBinders) && !e.domain().mayFail &&
+         e.variable->type.isParametric() && e.instance().op == Op::SetOf && e.instance().operands.size() == 1 &&
          e.instance().operand(0).variable == e.variable;
 }
 
 bool dependsOnlyOnSymbols(const Expr &e) {
-  if (e.constant || (e.effects.kinds & ~(Effects::Calls | Effects::Binds)) != 0 || !freeVariablesOf(e).empty())
+  if (e.constant || (e.effects.kinds & ~(Effects::Calls | Effects::HasBinders)) != 0 || !freeVariablesOf(e).empty())
     return false;
   bool isFolded = true;
   walk(e, {.expression = [&](const Expr &part) { isFolded &= isFoldedByModel(part); }, .entersCalls = true});

@@ -55,7 +55,7 @@ static ExprRef decoded(DataType type, const ExprRef &position, DynamicAPInt &str
       if (digit->bounds && digit->bounds->low >= first)
         value = decodedVariant(type, variant, folded(binary(Op::Subtract, digit, number(first))));
       else if (!digit->bounds || digit->bounds->high >= first)
-        value = choiceOf(binary(Op::Less, digit, number(first)), value, decodedVariant(type, variant, within));
+        value = conditionalOf(binary(Op::Less, digit, number(first)), value, decodedVariant(type, variant, within));
     }
     return value;
   }
@@ -85,7 +85,7 @@ static ExprRef encoded(DataType type, ArrayRef<ExprRef> scalars, ExprRef positio
       if (type.hasSlot(variant, slot))
         own = encoded(type.slot(slot), scalars.drop_front(type.offsetOfSlot(slot)), own);
     own = flatPosition(DynamicAPInt(1), own, number(type.firstOfVariant(variant)));
-    digit = variant == 0 ? own : choiceOf(binary(Op::Equal, first, number(variant)), own, digit);
+    digit = variant == 0 ? own : conditionalOf(binary(Op::Equal, first, number(variant)), own, digit);
   }
   return flatPosition(type.valueCount(), position, folded(digit));
 }

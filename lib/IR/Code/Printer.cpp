@@ -132,9 +132,9 @@ private:
     case Op::Variable:
       return variable;
     case Op::Element:
-      return tight[0] + (e.isFromEnd ? ".last" : "[" + plain[1] + "]");
+      return tight[0] + (e.isLastElement ? ".last" : "[" + plain[1] + "]");
     case Op::Member:
-      return tight[0] + (e.mayBeAbsent ? "!." : ".") + e.operand(0).type.members()[e.field];
+      return tight[0] + (e.requiresVariant ? "!." : ".") + e.operand(0).type.members()[e.field];
     case Op::Aggregate:
     case Op::SetOf:
       return "{" + join(plain, ", ") + "}";
@@ -182,10 +182,10 @@ private:
   static std::string flagsOf(const Stmt &s) {
     std::string all;
     for (auto [isSet, word] : {std::pair<bool, StringRef>(s.takesStep && s.value()->constant, "step"),
-                               {s.notesReads, "notes-reads"},
+                               {s.waitsForChange, "notes-reads"},
                                {s.isInExpression, "in-expression"},
                                {s.onlyComputes, "only-computes"},
-                               {s.takesIdle, "takes-idle"}})
+                               {s.inheritsIdle, "takes-idle"}})
       all += isSet ? " @" + word.str() : "";
     return s.remark.empty() ? all : all + " " + quoted(s.remark);
   }

@@ -100,7 +100,7 @@ public:
   ExprRef expression(const ExprRef &e) override {
     if (e->op == Op::Variable) {
       ExprRef value = values.lookup(e->variable.get());
-      return !value ? e : e->range.isValid() ? placed(value, e->range) : value;
+      return !value ? e : e->range.isValid() ? withSourceRange(value, e->range) : value;
     }
     if (e->op == Op::Constant)
       return e;
@@ -117,7 +117,7 @@ private:
       if (e->op == Op::Conditional)
         return expression(e->operands[first->isConstantBool(true) ? 1 : 2]);
       if (first->isConstantBool(e->op == Op::Or))
-        return placed(folded(first), e->range);
+        return withSourceRange(folded(first), e->range);
     }
     // Respect shadowing: an inlined call such as `f(f(x))` binds the same variable twice.
     if (e->variable && values.contains(e->variable.get())) {

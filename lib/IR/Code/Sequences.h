@@ -24,31 +24,31 @@ inline ExprRef lengthOf(const ExprRef &sequence) {
 ExprRef storedLengthOf(const ExprRef &sequence);
 /// Returns the item in a slot, which must be within the capacity.
 ExprRef itemAt(const ExprRef &sequence, const ExprRef &place);
-ExprRef isFilled(const ExprRef &sequence, uint32_t place);
+ExprRef isSlotInUse(const ExprRef &sequence, uint32_t place);
 ExprRef sequenceOf(DataType type, const ExprRef &length, const ExprRef &items);
 /// Returns a binder over the slots of a sequence's stored items.
-ExprRef overSlots(Op binder, const ExprRef &sequence, llvm::function_ref<ExprRef(const ExprRef &place)> instance);
+ExprRef binderOverSlots(Op binder, const ExprRef &sequence, llvm::function_ref<ExprRef(const ExprRef &place)> instance);
 
 ExprRef hasItem(const ExprRef &sequence, const ExprRef &value);
 /// Returns the items of a sequence with `value` inserted at `place`, which is at most storedLengthOf().
-ExprRef itemsWith(const ExprRef &sequence, const ExprRef &place, const ExprRef &value);
-ExprRef withoutFirst(const ExprRef &sequence, const ExprRef &value, const ExprRef &clearsLast);
-ExprRef appended(const ExprRef &sequence, const ExprRef &value);
+ExprRef itemsWithInserted(const ExprRef &sequence, const ExprRef &place, const ExprRef &value);
+ExprRef withoutFirstMatch(const ExprRef &sequence, const ExprRef &value, const ExprRef &clearsLast);
+ExprRef withAppended(const ExprRef &sequence, const ExprRef &value);
 /// Returns the same items in a type that differs only in its capacity or its ranges.
-ExprRef resized(DataType type, const ExprRef &sequence);
+ExprRef withCapacityOf(DataType type, const ExprRef &sequence);
 ExprRef listOf(DataType type, llvm::ArrayRef<ExprRef> items);
-ExprRef concatenated(DataType type, const ExprRef &a, const ExprRef &b);
-ExprRef sliced(const ExprRef &list, const ExprRef &first, const ExprRef &last);
-ExprRef permuted(DataType type, const ExprRef &sequence, const ExprRef &number);
+ExprRef concatenationOf(DataType type, const ExprRef &a, const ExprRef &b);
+ExprRef sliceOf(const ExprRef &list, const ExprRef &first, const ExprRef &last);
+ExprRef permutationOf(DataType type, const ExprRef &sequence, const ExprRef &number);
 
 // SortedSets.cpp
 
-ExprRef inserted(const ExprRef &set, const ExprRef &value, const ExprRef &sorts);
+ExprRef withInserted(const ExprRef &set, const ExprRef &value, const ExprRef &sorts);
 
 // Accumulation.cpp
 
 /// Expands an operator that builds a list or a sorted set member by member.
-ExprRef accumulated(const Expr &e, const ExprRef &sorts);
+ExprRef buildByMembers(const Expr &e, const ExprRef &sorts);
 
 } // namespace tenon::ir
 

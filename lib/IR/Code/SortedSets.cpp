@@ -10,23 +10,23 @@ namespace tenon::ir {
 
 /// Compares the items of two equally long sequences lexicographically. The result is `ifEqual` if all items are equal.
 static ExprRef areItemsBeforeOr(const ExprRef &a, const ExprRef &b, const ExprRef &ifEqual) {
-  ExprRef first = overSlots(
+  ExprRef first = binderOverSlots(
       Op::First, a, [&](const ExprRef &place) { return binary(Op::NotEqual, itemAt(a, place), itemAt(b, place)); });
   // Share the node instead of binding it with a Let, because buffers are lowered after the last Let has been removed.
   ExprRef found = valueIfPresent(first);
   // Wrap the comparison in a loop with one iteration. Unrolling it gives constant indices, which suit decision diagrams
   // and solvers.
   VariableRef place = newVariable("place", DataType::positions(a->type.size()), Storage::Bound);
-  ExprRef isLess = isBefore(itemAt(a, use(place)), itemAt(b, use(place)));
-  return choiceOf(make({Op::HasValue, DataType::boolean(), {first}}),
-                  make({Op::Exists, DataType::boolean(), {binary(Op::Span, found, found), isLess}, {}, place}),
-                  ifEqual);
+  ExprRef isLess = lexicographicLess(itemAt(a, use(place)), itemAt(b, use(place)));
+  return conditionalOf(make({Op::HasValue, DataType::boolean(), {first}}),
+                       make({Op::Exists, DataType::boolean(), {binary(Op::Span, found, found), isLess}, {}, place}),
+                       ifEqual);
 }
 
 /// Returns the lexicographic comparison `a < b`, except that the result is `ifEqual` if the two are equal.
 static ExprRef isBeforeOr(const ExprRef &a, const ExprRef &b, ExprRef ifEqual) {
   if (a->type == DataType::boolean())
-    return choiceOf(binary(Op::Equal, a, b), ifEqual, b);
+    return conditionalOf(binary(Op::Equal, a, b), ifEqual, b);
   if (a->type.isScalar() && ifEqual->isConstantBool(false))
     return binary(Op::Less, a, b);
   if (a->type.isScalar())
@@ -38,22 +38,23 @@ static ExprRef isBeforeOr(const ExprRef &a, const ExprRef &b, ExprRef ifEqual) {
   return ifEqual;
 }
 
-ExprRef isBefore(const ExprRef &a, const ExprRef &b) {
+ExprRef lexicographicLess(const ExprRef &a, const ExprRef &b) {
   return isBeforeOr(a, b, truth(false));
 }
 
-ExprRef inserted(const ExprRef &set, const ExprRef &value, const ExprRef &sorts) {
+ExprRef withInserted(const ExprRef &set, const ExprRef &value, const ExprRef &sorts) {
   // Find the insertion point by searching. Counting the lesser members would also work, but a sum costs more in
   // decision diagrams.
-  ExprRef next =
-      overSlots(Op::First, set, [&](const ExprRef &place) { return negation(isBefore(itemAt(set, place), value)); });
+  ExprRef next = binderOverSlots(
+      Op::First, set, [&](const ExprRef &place) { return negation(lexicographicLess(itemAt(set, place), value)); });
   ExprRef lesser =
-      choiceOf(make({Op::HasValue, DataType::boolean(), {next}}), valueIfPresent(next), storedLengthOf(set));
-  return withValue(choiceOf(sorts, lesser, storedLengthOf(set)), [&](const ExprRef &place) {
-    ExprRef longer = sequenceOf(set->type, binary(Op::Add, lengthOf(set), number(1)), itemsWith(set, place, value));
+      conditionalOf(make({Op::HasValue, DataType::boolean(), {next}}), valueIfPresent(next), storedLengthOf(set));
+  return evaluateOnce(conditionalOf(sorts, lesser, storedLengthOf(set)), [&](const ExprRef &place) {
+    ExprRef longer =
+        sequenceOf(set->type, binary(Op::Add, lengthOf(set), number(1)), itemsWithInserted(set, place, value));
     ExprRef isThere =
         bothOf(binary(Op::Less, place, storedLengthOf(set)), binary(Op::Equal, itemAt(set, place), value));
-    return choiceOf(choiceOf(sorts, isThere, hasItem(set, value)), set, longer);
+    return conditionalOf(conditionalOf(sorts, isThere, hasItem(set, value)), set, longer);
   });
 }
 

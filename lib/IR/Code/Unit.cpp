@@ -27,7 +27,7 @@ std::vector<VariableModel> columnsOf(const Variable &variable, const std::string
       model.initial.emplace(column.length());
     else if (column.isInVariant && !variable.isOpen && hasStart)
       model.initial = column.type.leastValue(); // Without an initializer, a part with variants starts as `{}`.
-    model.isScratch |= variable.isCond || variable.isCursor || variable.linksThreads;
+    model.isScratch |= variable.isCond || variable.isLoopCursor || variable.linksThreads;
     model.linksThreads = variable.linksThreads && variable.storage == Storage::Shared;
   }
   all.front().declared = variable.type;

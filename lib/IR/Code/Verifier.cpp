@@ -48,7 +48,7 @@ static bool hasFittingKinds(const Expr &e) {
   case Op::Copy:
     return e.type.isArray();
   case Op::Tabulate:
-    return e.type.isArray() || e.type.isOpen();
+    return e.type.isArray() || e.type.isParametric();
   case Op::SetOf:
   case Op::Union:
   case Op::Intersection:

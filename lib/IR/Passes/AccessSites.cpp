@@ -71,7 +71,7 @@ public:
   ExprRef expression(const ExprRef &e) override {
     if (!e->effects.has(Effects::ReadsShared | Effects::Calls))
       return e;
-    return done.once(e, [&] { return canRace(*e) ? read(withIndices(e)) : rewriteParts(e); });
+    return done.getOrCompute(e, [&] { return canRace(*e) ? read(withIndices(e)) : rewriteParts(e); });
   }
 
 protected:
@@ -122,7 +122,7 @@ private:
   ExprRef marked(const ExprRef &place, bool isRead) const {
     ExprList path = pathTo(place);
     bool isRacing = isRead && place->op == Op::Member && isPrimitive(place->operand(0).type) &&
-                    place->operand(0).type.members()[place->field] == RacingMember;
+                    place->operand(0).type.members()[place->field] == NonAtomicMember;
     AccessSite site{.variable = path.front()->variable,
                     .depth = static_cast<unsigned>(path.size() - 1),
                     .size = static_cast<int64_t>(path.back()->type.scalarCount()),
@@ -182,8 +182,11 @@ private:
                           : binary(Op::Multiply, number(int64_t(part->type.scalarCount())), part->operands.back()));
     if (!isWrite)
       before.push_back(withSite(path[site->depth], nullptr));
-    ExprRef touch = make(Expr{
-        .op = Op::Touch, .type = DataType::boolean(), .operands = {surely(offset)}, .field = isWrite, .site = site});
+    ExprRef touch = make(Expr{.op = Op::Touch,
+                              .type = DataType::boolean(),
+                              .operands = {withoutFailure(offset)},
+                              .field = isWrite,
+                              .site = site});
     for (const ExprRef &earlier : reverse(before))
       touch = earlier->mayFail ? after(earlier, touch) : touch;
     return touch;

@@ -30,7 +30,7 @@ static bool needsOldValues(const Expr &condition) {
 
 bool retriesOnFalse(const Stmt &assumption) {
   const Expr &condition = *assumption.value();
-  return condition.effects.accesses > 1 && condition.effects.has(Effects::Acts) && needsOldValues(condition);
+  return condition.effects.accesses > 1 && condition.effects.has(Effects::HasSideEffects) && needsOldValues(condition);
 }
 
 namespace {
@@ -38,7 +38,7 @@ namespace {
 class AssumeLowering final : public Rewriter {
 public:
   AssumeLowering(const Unit &unit, const PassContext &context)
-      : context(context), isProvider(!unit.operations.empty()) {}
+      : context(context), offersOperations(!unit.operations.empty()) {}
 
   ExprRef expression(const ExprRef &e) override {
     if (isWithinStep || !e->effects.has(Effects::Waits))
@@ -58,7 +58,7 @@ public:
     StmtRef test = simple(Kind::Test, s->range, nullptr, expression(condition));
     if (retriesOnFalse(*s))
       return rounds(*s, test);
-    bool retests = !condition->effects.has(Effects::Acts) && condition->effects.has(Effects::ReadsShared);
+    bool retests = !condition->effects.has(Effects::HasSideEffects) && condition->effects.has(Effects::ReadsShared);
     return compound(Kind::Await, s->range,
                     {test, retests ? compound(Kind::Retest, s->range, {assume(condition)}) : nullptr});
   }
@@ -75,7 +75,7 @@ private:
   bool isRepeatable(const Expr &condition) const {
     Effects effects = condition.effects;
     bool varies = effects.has(Effects::MayVary) ||
-                  (effects.has(Effects::ReadsOwn) && (isProvider || effects.has(Effects::WritesOwn)));
+                  (effects.has(Effects::ReadsOwn) && (offersOperations || effects.has(Effects::WritesOwn)));
     DenseSet<const Expr *> dropped;
     auto noteDropped = [&](const Stmt &s) {
       if (s.kind == Kind::Evaluate)
@@ -91,8 +91,8 @@ private:
 
   StmtRef rounds(const Stmt &s, const StmtRef &test) {
     Stmt result{Kind::Rounds, s.range, {test, compound(Kind::Prelude, s.range), block(s.range)}};
-    result.notesReads = isRepeatable(*s.value());
-    if (!result.notesReads)
+    result.waitsForChange = isRepeatable(*s.value());
+    if (!result.waitsForChange)
       context.diagnostics
           .remark(Warning::StuckThread, s.range,
                   "if this `assume` finds its condition false after its first step, it repeats its calls at once, so "
@@ -103,7 +103,7 @@ private:
   }
 
   const PassContext &context;
-  bool isProvider;
+  bool offersOperations;
   /// Caches each function's original and lowered form.
   DenseMap<const Function *, std::pair<FunctionRef, FunctionRef>> functions;
 };

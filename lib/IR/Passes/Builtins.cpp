@@ -47,25 +47,26 @@ VariableRef newMutexOrCond(Variable variable, uint32_t sleepers) {
   variable.isMutex = variable.type.innermost() == DataType::boolean();
   variable.isCond = !variable.isMutex;
   if (variable.isMutex)
-    variable.waiters = newMutexOrCond({"_waitersOf_" + variable.name, withElements(variable.type, condType(sleepers)),
-                                       variable.storage, variable.range},
-                                      sleepers);
+    variable.builtinCond =
+        newMutexOrCond({"_waitersOf_" + variable.name, withElements(variable.type, condType(sleepers)),
+                        variable.storage, variable.range},
+                       sleepers);
   return std::make_shared<const Variable>(std::move(variable));
 }
 
 ExprRef condOf(const ExprRef &mutex) {
-  return mutex->variable ? use(mutex->variable->waiters, mutex->range)
+  return mutex->variable ? use(mutex->variable->builtinCond, mutex->range)
                          : elementOf(condOf(mutex->operands[0]), mutex->operands[1]);
 }
 
 static ExprRef passValue(const ExprRef &value, std::vector<ExprRef> &arguments, std::vector<VariableRef> &parameters) {
-  if (value->constant && !value->effects.has(Effects::Acts))
+  if (value->constant && !value->effects.has(Effects::HasSideEffects))
     return value;
   arguments.push_back(value);
   return use(parameters.emplace_back(newVariable("argument", storedType(*value), Storage::Prefix)), value->range);
 }
 
-ExprRef passPlace(const ExprRef &place, std::vector<ExprRef> &arguments, std::vector<VariableRef> &parameters) {
+ExprRef passByReference(const ExprRef &place, std::vector<ExprRef> &arguments, std::vector<VariableRef> &parameters) {
   return mapIndices(place, [&](const ExprRef &index, DataType) { return passValue(index, arguments, parameters); });
 }
 
@@ -73,11 +74,11 @@ namespace {
 
 class CallBuilder {
 public:
-  CallBuilder(StringRef name, SMRange range) : function{.name = name, .range = range, .isSimple = true} {}
+  CallBuilder(StringRef name, SMRange range) : function{.name = name, .range = range, .isPartOfStatement = true} {}
 
   /// value() and place() add an argument to the call, and return the expression that denotes it in the body.
   ExprRef value(const ExprRef &argument) { return passValue(argument, arguments, function.parameters); }
-  ExprRef place(const ExprRef &argument) { return passPlace(argument, arguments, function.parameters); }
+  ExprRef place(const ExprRef &argument) { return passByReference(argument, arguments, function.parameters); }
 
   StmtRef returns(const ExprRef &result) {
     function.result = storedType(*result);
@@ -129,7 +130,7 @@ static ExprRef checkedSourceOf(const UpdatedPlace &updated) {
   const ExprRef &source = updated.source();
   if (updated.valueIn(source) == source)
     return source;
-  return withValue(source, [&](const ExprRef &read) { return after(updated.valueIn(read), read); });
+  return evaluateOnce(source, [&](const ExprRef &read) { return after(updated.valueIn(read), read); });
 }
 
 ExprRef storeAndYield(const ExprRef &place, const ExprRef &value, SMRange range) {
@@ -140,7 +141,7 @@ ExprRef storeAndYield(const ExprRef &place, const ExprRef &value, SMRange range)
   return call.finish({make(std::move(step))});
 }
 
-ExprRef countOne(const ExprRef &place, Op op, bool givesOld, SMRange range) {
+ExprRef incrementOrDecrement(const ExprRef &place, Op op, bool givesOld, SMRange range) {
   CallBuilder reading("count", range), writing("count", range);
   bool isShared = isSharedPlace(*place);
   UpdatedPlace updated((isShared ? reading : writing).place(place));
@@ -166,7 +167,7 @@ static ExprRef fromRow(const ExprRef &row, DataType type, uint32_t &next) {
   return make({Op::Aggregate, type, std::move(parts)});
 }
 
-ExprRef anyOf(const ExprRef &domain, DataType type, SMRange range) {
+ExprRef arbitraryValueOf(const ExprRef &domain, DataType type, SMRange range) {
   CallBuilder call("any", range);
   std::vector<ExprRef> bounds;
   for (const ExprRef &bound : domain->operands)
@@ -178,7 +179,7 @@ ExprRef anyOf(const ExprRef &domain, DataType type, SMRange range) {
   StmtRef body = call.returns(value);
   if (type.hasGaps())
     body = block(range, {assume(avoidsGaps(value, type)), body});
-  if (isRow && type.isPadded())
+  if (isRow && type.mayHaveUnusedSlots())
     body = block(range, {assume(isWellFormed(value)), body});
   StmtRef choice = make(Stmt{Kind::Choose, range, {body}, {withOperands(domain, bounds)}, chosen});
   return call.finish({atomic(range, {choice})});
@@ -194,10 +195,10 @@ static ExprRef isZero(const ExprRef &count) {
 
 ExprRef waitOn(const ExprRef &cond, const ExprRef &mutex, SMRange range) {
   CallBuilder call("wait", range);
-  call.function.isSimple = false;
+  call.function.isPartOfStatement = false;
   ExprRef own = cond ? call.place(cond) : nullptr, lock = call.place(mutex), counts = own ? own : condOf(lock);
   ExprRef asleep = memberOf(counts, 0), woken = memberOf(counts, 1);
-  ExprRef isHeld = choiceOf(lock, truth(true), failure(DataType::boolean(), "the mutex of a wait is not locked"));
+  ExprRef isHeld = conditionalOf(lock, truth(true), failure(DataType::boolean(), "the mutex of a wait is not locked"));
   StmtRef release = block(range, {simple(Kind::Evaluate, range, nullptr, isHeld), assume(isZero(woken)),
                                   assign(lock, truth(false), range)});
   Stmt wakes = *atomic(range, {assume(negation(isZero(woken))), addTo(woken, number(-1), range)}, "is woken");
@@ -212,7 +213,7 @@ ExprRef waitOn(const ExprRef &cond, const ExprRef &mutex, SMRange range) {
        make(std::move(takes))});
 }
 
-ExprRef wake(const ExprRef &cond, bool wakesAll, SMRange range) {
+ExprRef signalCond(const ExprRef &cond, bool wakesAll, SMRange range) {
   CallBuilder call("wake", range);
   ExprRef counts = call.place(cond), asleep = memberOf(counts, 0), woken = memberOf(counts, 1);
   StmtRef some = atomic(range, {assume(negation(isZero(asleep))), addTo(woken, wakesAll ? asleep : number(1), range),
@@ -220,7 +221,7 @@ ExprRef wake(const ExprRef &cond, bool wakesAll, SMRange range) {
   return call.finish({compound(Kind::Select, range, {some, atomic(range, {assume(isZero(asleep))}, "nobody waits")})});
 }
 
-ExprRef spawnOf(StringRef component, const ExprRef &parameters, ArrayRef<ExprRef> arguments, SMRange range) {
+ExprRef spawnCall(StringRef component, const ExprRef &parameters, ArrayRef<ExprRef> arguments, SMRange range) {
   CallBuilder call("spawn", range);
   Stmt spawn{.kind = Kind::Spawn, .range = range, .target = parameters, .text = component.str()};
   for (const ExprRef &argument : arguments)
@@ -229,7 +230,7 @@ ExprRef spawnOf(StringRef component, const ExprRef &parameters, ArrayRef<ExprRef
   return call.finish({make(std::move(spawn))});
 }
 
-ExprRef joinOf(const ExprRef &handle, SMRange range) {
+ExprRef joinThreadCall(const ExprRef &handle, SMRange range) {
   CallBuilder call("join", range);
   return call.finish({simple(Kind::Join, range, nullptr, handle ? call.value(handle) : nullptr)});
 }

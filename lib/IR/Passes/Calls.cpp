@@ -78,7 +78,7 @@ private:
 
 class CallLowering final : public Rewriter {
 public:
-  explicit CallLowering(const Unit &unit) : isProvider(!unit.operations.empty()) {}
+  explicit CallLowering(const Unit &unit) : offersOperations(!unit.operations.empty()) {}
 
   ExprRef expression(const ExprRef &e) override {
     if (!e->effects.has(Effects::Calls))
@@ -126,7 +126,7 @@ private:
              // Between steps, a temporary dies and an operation may change own variables. Within a step, a
              // communication partner may write shared variables.
              if (!isWithinStep &&
-                 (variable.storage == Storage::Temporary || (isProvider && variable.storage == Storage::Own)))
+                 (variable.storage == Storage::Temporary || (offersOperations && variable.storage == Storage::Own)))
                return true;
              return contains(body, [&](const Stmt &s) {
                return (s.target && rootOf(*s.target) == &variable) ||
@@ -166,11 +166,11 @@ private:
                      .children = {body},
                      .function = call.function,
                      .onlyComputes = call.onlyComputes,
-                     .takesIdle = call.takesIdle});
+                     .inheritsIdle = call.inheritsIdle});
     return areConstant ? body : compound(Kind::Arguments, call.range, {passing, body});
   }
 
-  bool isProvider;
+  bool offersOperations;
 };
 
 } // namespace

@@ -27,7 +27,7 @@ bool hasMembersInOrder(DataType type) {
 }
 
 bool dropsPaddedResult(const Stmt &s) {
-  return s.kind == Kind::Invoke && !s.target && s.signature->result.value_or(DataType()).isPadded();
+  return s.kind == Kind::Invoke && !s.target && s.signature->result.value_or(DataType()).mayHaveUnusedSlots();
 }
 
 bool readsShared(const Expr &e) {
@@ -48,14 +48,15 @@ bool takesLongMessageIntoElement(const Stmt &s) {
 /// Wraps a value in NeedsOrder, which tells the symmetry proof that the order within its sorted sets matters.
 ExprRef inOrder(const ExprRef &value) {
   return hasMembersInOrder(value->type) && !value->constant
-             ? placed(choiceOf(make({Op::NeedsOrder, DataType::boolean()}), value, leastOf(value->type)), value->range)
+             ? withSourceRange(conditionalOf(make({Op::NeedsOrder, DataType::boolean()}), value, leastOf(value->type)),
+                               value->range)
              : value;
 }
 
-/// Clears Variable::isAnyPosition on the index of a `forall` or `exists` whose body may fail. Such a quantifier
+/// Clears Variable::isOrderIndependent on the index of a `forall` or `exists` whose body may fail. Such a quantifier
 /// short-circuits, so the order of the members decides whether it reaches the failure.
 ExprRef withCertainPositions(const ExprRef &e) {
-  if ((e->op != Op::Forall && e->op != Op::Exists) || !e->variable->isAnyPosition || !e->operand(1).mayFail)
+  if ((e->op != Op::Forall && e->op != Op::Exists) || !e->variable->isOrderIndependent || !e->operand(1).mayFail)
     return e;
   Expr copy = *e;
   copy.variable = newVariable(e->variable->name, e->variable->type, Storage::Bound);
@@ -70,10 +71,10 @@ public:
   ExprRef expression(const ExprRef &e) override {
     if (e->constant)
       return e;
-    return done.once(e, [&] {
+    return done.getOrCompute(e, [&] {
       ExprRef result = rewriteParts(withCertainPositions(e));
       if (is_contained({Op::Element, Op::Subset, Op::Permutation}, e->op) && e->operand(0).type.isSortedSet() &&
-          !(e->operand(1).op == Op::Variable && e->operand(1).variable->isAnyPosition))
+          !(e->operand(1).op == Op::Variable && e->operand(1).variable->isOrderIndependent))
         result = withOperands(result, {inOrder(result->operands[0]), result->operands[1]});
       if (isComparison(e->op) && e->op > Op::NotEqual && !e->operand(0).type.isContainer())
         result = withOperands(result, {inOrder(result->operands[0]), inOrder(result->operands[1])});
@@ -99,7 +100,7 @@ public:
   ExprRef expression(const ExprRef &e) override {
     if (e->constant || (e->operands.empty() && !e->body))
       return folded(e);
-    return done.once(e, [&] { return placed(lower(e), e->range); });
+    return done.getOrCompute(e, [&] { return withSourceRange(lower(e), e->range); });
   }
 
   StmtRef statement(const StmtRef &s) override {
@@ -113,7 +114,7 @@ public:
     if (s->kind == Kind::Receive && isSharedPlace(*s->target) && !exists->constant)
       return receiveIntoPart(*s);
     if ((s->kind == Kind::Insert || s->kind == Kind::Remove) && s->target->type.isSequence())
-      own = *assign(own.target, withMember(own.target, s->value(), s->kind == Kind::Insert, sorts), s->range);
+      own = *assign(own.target, withMemberChanged(own.target, s->value(), s->kind == Kind::Insert, sorts), s->range);
     std::vector<StmtRef> parts;
     StmtRef delivery;
     if (takesLongMessageIntoElement(own)) {
@@ -124,14 +125,14 @@ public:
     // The environment could send or return any scalars, so assume that they are well formed.
     if (s->kind == Kind::Receive || s->kind == Kind::Invoke)
       for (const ExprRef &part : own.target->op == Op::Tuple ? ArrayRef(own.target->operands) : ArrayRef(own.target))
-        if (part->type.isPadded())
+        if (part->type.mayHaveUnusedSlots())
           isValue = bothOf(isValue, isWellFormedMessage(withLastingIndices(part, parts)));
     StmtRef result = rewriteParts(make(std::move(own)));
     if (exists->constant && isValue->constant)
       return result;
     parts.insert(parts.end(),
                  {exists->constant ? nullptr : simple(Kind::Evaluate, s->range, nullptr, expression(exists)), result,
-                  delivery, isValue->constant ? nullptr : messageCheck(expression(surely(isValue)))});
+                  delivery, isValue->constant ? nullptr : messageCheck(expression(withoutFailure(isValue)))});
     return compound(isWithinStep ? Kind::Block : Kind::Atomic, s->range, std::move(parts));
   }
 
@@ -165,15 +166,15 @@ private:
       if (!mayChange(*index))
         return index;
       ExprRef kept = temporary("index", DataType(), index->range);
-      stores.push_back(simple(Kind::Store, {}, kept, expression(surely(index))));
+      stores.push_back(simple(Kind::Store, {}, kept, expression(withoutFailure(index))));
       return kept;
     });
   }
 
   static ExprRef testOf(const Expansion &expansion) {
-    return expansion.requirement
-               ? choiceOf(surely(expansion.requirement), truth(true), failure(DataType::boolean(), expansion.problem))
-               : truth(true);
+    return expansion.precondition ? conditionalOf(withoutFailure(expansion.precondition), truth(true),
+                                                  failure(DataType::boolean(), expansion.problem))
+                                  : truth(true);
   }
 
   static ExprRef plainPlace(const ExprRef &place, ExprRef &exists) {
@@ -185,7 +186,7 @@ private:
       return withOperands(place, part.operands);
     Expansion expansion = expansionOf(part);
     exists = after(exists, testOf(expansion));
-    return placed(expansion.value, place->range);
+    return withSourceRange(expansion.value, place->range);
   }
 
   /// Expands `==` or `!=` on values with sequences. Sets are compared slot by slot if sorted, and otherwise by
@@ -194,7 +195,7 @@ private:
     const ExprRef &a = e.operands[0], &b = e.operands[1];
     ExprRef same = areEqualByParts(a, b);
     if (a->type.isSortedSet() && hasMembersInOrder(a->type))
-      same = choiceOf(sorts, same, bothOf(binary(Op::LessEqual, b, a), binary(Op::Equal, sizeOf(a), sizeOf(b))));
+      same = conditionalOf(sorts, same, bothOf(binary(Op::LessEqual, b, a), binary(Op::Equal, sizeOf(a), sizeOf(b))));
     return e.op == Op::Equal ? same : negation(same);
   }
 
@@ -216,7 +217,7 @@ private:
     else
       for (const ExprRef &operand : reverse(e->operands))
         test = operand->mayFail ? after(operand, test) : test;
-    ExprRef value = surely(expansion.value ? expression(expansion.value) : rewriteParts(e));
+    ExprRef value = withoutFailure(expansion.value ? expression(expansion.value) : rewriteParts(e));
     return test->mayFail ? after(expression(test), value) : value;
   }
 
@@ -228,10 +229,11 @@ private:
 
 bool lowerContainers(Unit &unit, const PassContext &) {
   bool hasAny = false;
-  walk(unit, {[&](const Stmt &s) { hasAny |= dropsPaddedResult(s); },
-              [&](const Expr &e) { hasAny |= e.type.isPadded() || e.op == Op::Collect || needsExpansion(e); }});
+  walk(unit,
+       {[&](const Stmt &s) { hasAny |= dropsPaddedResult(s); },
+        [&](const Expr &e) { hasAny |= e.type.mayHaveUnusedSlots() || e.op == Op::Collect || needsExpansion(e); }});
   if (hasAny) {
-    divideQuantifiers(unit);
+    splitUnionQuantifiers(unit);
     OrderMarking().run(unit);
     ContainerLowering().run(unit);
   }

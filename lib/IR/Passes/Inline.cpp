@@ -26,7 +26,7 @@ public:
   ExprRef expression(const ExprRef &e) override {
     if (e->op == Op::Variable) {
       ExprRef value = renamed.lookup(e->variable.get());
-      return value ? placed(value, e->range) : e;
+      return value ? withSourceRange(value, e->range) : e;
     }
     if (e->op == Op::Constant || (e->op == Op::Call && e->constant && e->effects.accesses == 0))
       return folded(e);
@@ -106,7 +106,7 @@ private:
       ExprRef value = valueOf({call.function->body}, call.type);
       formulas[call.function.get()] = formula = {call.function, value, size - before};
     }
-    ExprRef value = placed(formula.value, call.range);
+    ExprRef value = withSourceRange(formula.value, call.range);
     for (size_t i = call.operands.size(); i-- > 0;)
       value = let(call.function->parameters[i], call.operands[i], value);
     return value;

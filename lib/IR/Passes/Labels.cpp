@@ -16,7 +16,7 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-std::vector<LabelCase> casesOf(const Name &name, LabelTable &labels, ExprRef *widest, const Ports *channels) {
+std::vector<LabelCase> labelCasesOf(const Name &name, LabelTable &labels, ExprRef *widest, const Ports *channels) {
   std::vector<LabelCase> cases;
   ExprRef isDeclared = truth(true);
   auto areFew = [&](const Interval &all) {
@@ -80,7 +80,7 @@ private:
     ExprRef widest;
     std::vector<StmtRef> branches;
     const Ports *channels = s.kind == Kind::Invoke ? nullptr : context.ports;
-    for (const LabelCase &one : casesOf(*s.name, *context.labels, &widest, channels)) {
+    for (const LabelCase &one : labelCasesOf(*s.name, *context.labels, &widest, channels)) {
       StmtRef own = one.labels.empty() && one.condition ? atomic(s.range, {compound(Kind::Fail, s.range)})
                     : s.kind == Kind::Action            ? action(s, one.labels)
                     : s.kind == Kind::Invoke            ? call(s, one.labels)
@@ -105,7 +105,9 @@ private:
   }
 
   StmtRef action(const Stmt &s, std::vector<LabelId> labels) {
-    auto fails = [&](LabelId label) { return !s.name->signature && context.ports->clearsUndeclared(label, *s.name); };
+    auto fails = [&](LabelId label) {
+      return !s.name->signature && context.ports->clearsUndeclaredBuffer(label, *s.name);
+    };
     if (std::erase_if(labels, fails) == 0)
       return plainAction(s, labels);
     StmtRef failure = atomic(s.range, {compound(Kind::Fail, s.range)});

@@ -55,21 +55,21 @@ public:
   explicit ValueLayout(Unit &unit) : table(unit) {}
 
   ExprRef scalar(const ExprRef &e);
-  /// Returns one element of a column of `e`. The result may omit the failures of `e`, which checked() adds.
+  /// Returns one element of a column of `e`. The result may omit the failures of `e`, which withFailuresOf() adds.
   ExprRef elementAt(const ExprRef &e, uint32_t column, const ExprRef &position);
-  /// Returns a whole column of `e`. The result may omit the failures of `e`, which checked() adds.
+  /// Returns a whole column of `e`. The result may omit the failures of `e`, which withFailuresOf() adds.
   ExprRef columnOf(const ExprRef &e, uint32_t column);
   /// Returns the number of used elements at the front of a column that holds the items of one sequence, or else null.
   ExprRef usedLengthOf(const ExprRef &e, uint32_t column);
   /// Returns the array `whole`, overwritten from position `first` on with `count` elements of a column of `e`.
-  ExprRef overwritten(const ExprRef &whole, const ExprRef &first, const ExprRef &count, const ExprRef &e,
-                      uint32_t column);
+  ExprRef withOverwrite(const ExprRef &whole, const ExprRef &first, const ExprRef &count, const ExprRef &e,
+                        uint32_t column);
   /// Returns a column that has a usedLengthOf() as a Copy of only its used elements.
   ExprRef usedPartOf(const ExprRef &e, uint32_t column);
   /// Returns all elements, in the order of DataType::scalars().
   std::vector<ExprRef> scalarsOf(const ExprRef &e);
   /// Returns `value`, made to fail if `e` does.
-  ExprRef checked(const ExprRef &e, const ExprRef &value);
+  ExprRef withFailuresOf(const ExprRef &e, const ExprRef &value);
   std::optional<Place> placeOf(const ExprRef &e);
   Domain domainOf(const ExprRef &domain, llvm::StringRef name, Storage storage);
   /// Returns a binder over the positions below `count`, with an optional filter.
@@ -85,25 +85,25 @@ public:
 
 private:
   /// A column of a value that lies within a longer array.
-  struct Window {
+  struct ArraySlice {
     ExprRef whole, first;
   };
 
-  static std::pair<ExprRef, uint32_t> holderOf(ExprRef e, uint32_t column);
-  Window windowOf(const ExprRef &e, uint32_t column);
+  static std::pair<ExprRef, uint32_t> columnSourceOf(ExprRef e, uint32_t column);
+  ArraySlice arraySliceOf(const ExprRef &e, uint32_t column);
   ExprRef withCopy(const ExprRef &whole, const ExprRef &first, const Expr &copy, uint32_t column);
   ExprRef computeColumn(const ExprRef &e, uint32_t column);
   ExprRef computeScalar(const ExprRef &e);
   ExprRef constantAt(const Expr &e, uint32_t column, const ExprRef &position);
   ExprRef aggregateAt(const Expr &e, uint32_t column, const ExprRef &position);
   ExprRef flagAt(const Expr &set, const ExprRef &position);
-  ExprRef collectedAt(const Expr &set, const ExprRef &position);
-  ExprRef comparison(const Expr &e);
-  ExprRef binder(const Expr &e);
+  ExprRef comprehensionFlagAt(const Expr &set, const ExprRef &position);
+  ExprRef layOutComparison(const Expr &e);
+  ExprRef layOutBinder(const Expr &e);
   ExprRef hasValue(const ExprRef &e);
   /// Returns the domain of a binder, and its body with the new index substituted.
-  std::pair<Domain, ExprRef> opened(const Expr &e);
-  ExprRef within(const Expr &computation, const ExprRef &value);
+  std::pair<Domain, ExprRef> bodyOverSpan(const Expr &e);
+  ExprRef wrapInDo(const Expr &computation, const ExprRef &value);
   ExprRef newIndex(llvm::StringRef name, DataType type, Storage storage);
   static ExprRef parametricIndex(DataType whole, const ExprRef &row, const ExprRef &index);
   Domain parametricDomain(const ExprRef &set, llvm::StringRef name, Storage storage);

@@ -25,7 +25,7 @@ static ExprRef sumOf(const ExprRef &a, const ExprRef &b) {
 
 static ExprRef copyOf(const ExprRef &whole, const ExprRef &at, const ExprRef &count, const ExprRef &source,
                       const ExprRef &shift) {
-  return surely(make({Op::Copy, whole->type, {whole, at, count, source, shift}}));
+  return withoutFailure(make({Op::Copy, whole->type, {whole, at, count, source, shift}}));
 }
 
 std::pair<uint32_t, uint32_t> fieldWithColumn(DataType type, uint32_t column) {
@@ -37,7 +37,7 @@ std::pair<uint32_t, uint32_t> fieldWithColumn(DataType type, uint32_t column) {
 
 /// Returns the subexpression and column that a column comes from, looking through Member, Aggregate, Then and Sure
 /// nodes. The failures of those nodes are dropped.
-std::pair<ExprRef, uint32_t> ValueLayout::holderOf(ExprRef e, uint32_t column) {
+std::pair<ExprRef, uint32_t> ValueLayout::columnSourceOf(ExprRef e, uint32_t column) {
   while (!e->constant && !rootOf(*e)) {
     if (e->op == Op::Member) {
       column += e->operand(0).type.columnOf(e->field);
@@ -56,64 +56,66 @@ std::pair<ExprRef, uint32_t> ValueLayout::holderOf(ExprRef e, uint32_t column) {
 }
 
 ExprRef ValueLayout::usedLengthOf(const ExprRef &e, uint32_t column) {
-  if (!e->type.hasFields() || !e->type.isPadded())
+  if (!e->type.hasFields() || !e->type.mayHaveUnusedSlots())
     return nullptr;
   auto [field, inner] = fieldWithColumn(e->type, column);
   if (!e->type.isSequence())
     return usedLengthOf(memberOf(e, field), inner);
   if (field == 0)
     return nullptr;
-  ExprRef length = surely(scalar(binary(Op::Lesser, memberOf(e, 0), number(e->type.size()))));
+  ExprRef length = withoutFailure(scalar(binary(Op::Lesser, memberOf(e, 0), number(e->type.size()))));
   return scaled(length, e->type.element().columns()[inner].length());
 }
 
-ValueLayout::Window ValueLayout::windowOf(const ExprRef &given, uint32_t givenColumn) {
-  auto [e, column] = holderOf(given, givenColumn);
+ValueLayout::ArraySlice ValueLayout::arraySliceOf(const ExprRef &given, uint32_t givenColumn) {
+  auto [e, column] = columnSourceOf(given, givenColumn);
   uint32_t length = e->type.columns()[column].length();
   if (std::optional<Place> place = e->constant ? std::nullopt : placeOf(e))
-    return {use(place->columns[column], e->range), place->index ? surely(scaled(place->index, length)) : number(0)};
+    return {use(place->columns[column], e->range),
+            place->index ? withoutFailure(scaled(place->index, length)) : number(0)};
   if (e->op == Op::Fill && e->type.size() == 1 && length > 1)
-    return windowOf(e->operands.front(), column);
+    return arraySliceOf(e->operands.front(), column);
   if (e->op != Op::Element || e->constant)
     return {columnOf(e, column), number(0)};
-  Window all = windowOf(e->operands.front(), column);
-  return {all.whole, sumOf(all.first, surely(scaled(scalar(e->operands.back()), length)))};
+  ArraySlice all = arraySliceOf(e->operands.front(), column);
+  return {all.whole, sumOf(all.first, withoutFailure(scaled(scalar(e->operands.back()), length)))};
 }
 
 /// Applies a Copy to one column of its destination, which lies in the array `whole` from position `first` on.
 ExprRef ValueLayout::withCopy(const ExprRef &whole, const ExprRef &first, const Expr &copy, uint32_t column) {
   uint32_t width = copy.type.element().columns()[column].length();
   auto operand = [&](size_t number) { return scaled(scalar(copy.operands[number]), width); };
-  Window source = windowOf(copy.operands[3], column);
+  ArraySlice source = arraySliceOf(copy.operands[3], column);
   ExprRef count = operand(2);
   // When one item replaces another and both contain long lists, skip the slots that are unused in both lists.
   const Expr &items = copy.operand(3);
   bool isOneItem = copy.operand(2).constant && copy.operand(2).number() == 1 && items.type.size() == 1;
   if (isOneItem && holdsLongSequence(copy.type.element())) {
-    ExprRef item = items.op == Op::Fill ? items.operands.front() : surely(elementOf(copy.operands[3], number(0)));
+    ExprRef item =
+        items.op == Op::Fill ? items.operands.front() : withoutFailure(elementOf(copy.operands[3], number(0)));
     if (ExprRef now = usedLengthOf(item, column)) {
-      ExprRef before = usedLengthOf(surely(elementOf(copy.operands[0], copy.operands[1])), column);
-      count = choiceOf(binary(Op::Less, before, now), now, before);
+      ExprRef before = usedLengthOf(withoutFailure(elementOf(copy.operands[0], copy.operands[1])), column);
+      count = conditionalOf(binary(Op::Less, before, now), now, before);
     }
   }
   return copyOf(whole, sumOf(first, operand(1)), count, source.whole,
                 sumOf(folded(binary(Op::Subtract, source.first, first)), operand(4)));
 }
 
-ExprRef ValueLayout::overwritten(const ExprRef &whole, const ExprRef &first, const ExprRef &count, const ExprRef &given,
-                                 uint32_t givenColumn) {
-  auto [e, column] = holderOf(given, givenColumn);
-  auto with = [&, column = column](const ExprRef &part) { return overwritten(whole, first, count, part, column); };
+ExprRef ValueLayout::withOverwrite(const ExprRef &whole, const ExprRef &first, const ExprRef &count,
+                                   const ExprRef &given, uint32_t givenColumn) {
+  auto [e, column] = columnSourceOf(given, givenColumn);
+  auto with = [&, column = column](const ExprRef &part) { return withOverwrite(whole, first, count, part, column); };
   if (e->op == Op::Conditional && !e->constant)
-    return choiceOf(scalar(e->operands[0]), with(e->operands[1]), with(e->operands[2]));
+    return conditionalOf(scalar(e->operands[0]), with(e->operands[1]), with(e->operands[2]));
   if (e->op == Op::Copy && !e->constant)
     return withCopy(with(e->operands[0]), first, *e, column);
-  Window source = windowOf(e, column);
+  ArraySlice source = arraySliceOf(e, column);
   return copyOf(whole, first, count, source.whole, folded(binary(Op::Subtract, source.first, first)));
 }
 
 ExprRef ValueLayout::usedPartOf(const ExprRef &e, uint32_t column) {
-  Window source = windowOf(e, column);
+  ArraySlice source = arraySliceOf(e, column);
   return copyOf(leastOf(e->type.columns()[column].type), number(0), usedLengthOf(e, column), source.whole,
                 source.first);
 }

@@ -15,7 +15,7 @@ using namespace llvm;
 namespace tenon::ir {
 
 static ExprRef onlyWithin(const ExprRef &value, DataType range, StringRef why) {
-  return after(choiceOf(isWithin(value, range), truth(true), failure(DataType::boolean(), why)), value);
+  return after(conditionalOf(isWithin(value, range), truth(true), failure(DataType::boolean(), why)), value);
 }
 
 ExprRef ValueLayout::parametricIndex(DataType whole, const ExprRef &row, const ExprRef &index) {
@@ -27,8 +27,8 @@ ExprRef ValueLayout::parametricIndex(DataType whole, const ExprRef &row, const E
 ValueLayout::Domain ValueLayout::parametricDomain(const ExprRef &set, StringRef name, Storage storage) {
   DataType range = set->type.element();
   ExprRef member = newIndex(name, DataType(), storage), index = scalar(member);
-  ExprRef counts = elementAt(set, 0, shifted(index, -int64_t(range.low())));
-  return {make({Op::Span, {}, {checked(set, number(range.low())), lastValueOf(range), counts}}), index, member};
+  ExprRef counts = elementAt(set, 0, plusConstant(index, -int64_t(range.low())));
+  return {make({Op::Span, {}, {withFailuresOf(set, number(range.low())), lastValueOf(range), counts}}), index, member};
 }
 
 /// Lays out the size of a parametric set, or the comparison of two such sets.
@@ -75,14 +75,14 @@ StmtRef ValueLayout::parametricStore(SMRange range, const ExprRef &target, const
     for (auto [part, type] : zip(scalarsOf(value->operands[0]), storedType(*target).element().scalars()))
       first = after(onlyWithin(part, type, "a value is outside of its range"), first);
   if (value->op != Op::Tabulate)
-    first = checked(value, first);
+    first = withFailuresOf(value, first);
   return simple(Kind::Store, range, make(std::move(places)), make(std::move(values)));
 }
 
 StmtRef ValueLayout::parametricRemoval(const Stmt &s) {
   auto [fits, position] = positionOf(s.value(), s.target->type.element());
-  return ifElse(s.range, checked(s.value(), fits), assign(elementAt(s.target, 0, position), truth(false), s.range),
-                block(s.range));
+  return ifElse(s.range, withFailuresOf(s.value(), fits),
+                assign(elementAt(s.target, 0, position), truth(false), s.range), block(s.range));
 }
 
 } // namespace tenon::ir

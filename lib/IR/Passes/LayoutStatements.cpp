@@ -23,7 +23,7 @@ static ExprRef withSlice(ValueLayout &layout, const ExprRef &whole, const ExprRe
   return layout.overPositions(Op::Tabulate, whole->type.size(), [&](const ExprRef &at) {
     ExprRef isInside =
         bothOf(binary(Op::LessEqual, first, at), binary(Op::Less, at, binary(Op::Add, first, number(length))));
-    return choiceOf(isInside, valueAt(binary(Op::Remainder, at, number(length))), elementOf(whole, at));
+    return conditionalOf(isInside, valueAt(binary(Op::Remainder, at, number(length))), elementOf(whole, at));
   });
 }
 
@@ -34,10 +34,11 @@ static ExprRef storedItems(ValueLayout &layout, const ExprRef &target, const Exp
     bool isCopy = rootOf(*value) && rootOf(*target)->storage != Storage::Temporary;
     return isCopy ? layout.usedPartOf(value, column) : layout.columnOf(value, column);
   }
-  ExprRef first = surely(folded(binary(Op::Multiply, number(target->type.columns()[column].length()), place.index)));
+  ExprRef first =
+      withoutFailure(folded(binary(Op::Multiply, number(target->type.columns()[column].length()), place.index)));
   ExprRef before = layout.usedLengthOf(target, column), now = layout.usedLengthOf(value, column);
-  return layout.overwritten(use(place.columns[column], target->range), first,
-                            choiceOf(binary(Op::Less, before, now), now, before), value, column);
+  return layout.withOverwrite(use(place.columns[column], target->range), first,
+                              conditionalOf(binary(Op::Less, before, now), now, before), value, column);
 }
 
 /// Lays out a store as one simultaneous assignment to all columns of the target.
@@ -63,11 +64,11 @@ static StmtRef layOutStore(ValueLayout &layout, Kind kind, SMRange range, const 
     ExprRef fresh = hasItems      ? storedItems(layout, target, value, column)
                     : place.index ? withSlice(layout, whole, place.index, length, valueAt)
                                   : layout.columnOf(value, column);
-    values.push_back(kind == Kind::Assign ? layout.checked(target, fresh) : fresh);
+    values.push_back(kind == Kind::Assign ? layout.withFailuresOf(target, fresh) : fresh);
   }
-  values.front() = layout.checked(value, values.front());
+  values.front() = layout.withFailuresOf(value, values.front());
   if (target->type.isFlat() && !place.index)
-    return simple(kind, range, places.front(), placed(values.front(), value->range));
+    return simple(kind, range, places.front(), withSourceRange(values.front(), value->range));
   return simple(kind, range, tupleOf(std::move(places), target->range), tupleOf(std::move(values), value->range));
 }
 
@@ -80,9 +81,9 @@ static StmtRef layOutMemberChange(ValueLayout &layout, const Stmt &s) {
   // An insertion has already failed if the value does not fit. So it needs no fallback to flag 0, which would hide
   // symmetries.
   ExprRef flag =
-      layout.elementAt(s.target, 0, adds && !fits->constant ? position : choiceOf(fits, position, number(0)));
+      layout.elementAt(s.target, 0, adds && !fits->constant ? position : conditionalOf(fits, position, number(0)));
   if (!adds)
-    return assign(flag, layout.checked(s.value(), bothOf(negation(fits), flag)), s.range);
+    return assign(flag, layout.withFailuresOf(s.value(), bothOf(negation(fits), flag)), s.range);
   bool isSafe = fits->isConstantBool(true) && !s.value()->mayFail;
   return block(
       s.range,
@@ -119,7 +120,7 @@ static ExprRef rowOf(ValueLayout &layout, ArrayRef<ExprRef> parts, Row kind) {
   for (const ExprRef &part : parts) {
     std::vector<ExprRef> own = piecesOf(layout, part, kind);
     if (kind != Row::Received && !part->type.isScalar())
-      own.front() = layout.checked(part, own.front());
+      own.front() = layout.withFailuresOf(part, own.front());
     append_range(row, own);
   }
   // A generated value may have no source range, or one inside an inlined function.
@@ -148,13 +149,13 @@ static ExprRef layOutDuty(ValueLayout &layout, ArrayRef<ExprRef> parts) {
 static ExprRef layOutMessage(ValueLayout &layout, const ExprRef &value) {
   if (value->type.isScalar())
     return layout.scalar(value);
-  return value->type.isFlat() ? placed(layout.checked(value, layout.columnOf(value, 0)), value->range)
+  return value->type.isFlat() ? withSourceRange(layout.withFailuresOf(value, layout.columnOf(value, 0)), value->range)
                               : rowOf(layout, value, Row::Sent);
 }
 
 static ExprRef layOutReceiver(ValueLayout &layout, const ExprRef &target) {
   if (target->op == Op::Tuple)
-    return placed(rowOf(layout, target->operands, Row::Received), target->range);
+    return withSourceRange(rowOf(layout, target->operands, Row::Received), target->range);
   bool isWhole = target->type.isScalar() || (target->type.isFlat() && indicesOf(*target).empty());
   return isWhole ? layout.columnOf(target, 0) : rowOf(layout, target, Row::Received);
 }
@@ -172,7 +173,7 @@ StmtRef ValueLayout::statement(const StmtRef &s) {
   case Kind::Remove:
     return layOutMemberChange(*this, *s);
   case Kind::Evaluate:
-    return simple(s->kind, s->range, nullptr, checked(s->value(), truth(true)));
+    return simple(s->kind, s->range, nullptr, withFailuresOf(s->value(), truth(true)));
   case Kind::Pick:
     return layOutPick(*this, *s);
   default:

@@ -24,11 +24,11 @@ static ExprRef pickAmong(const ExprRef &index, uint32_t first, uint32_t count, f
   ExprRef high = isLow->isConstantBool(true) ? nullptr : pickAmong(index, first + count / 2, count - count / 2, at);
   return low && high && low->constant && high->constant && *low->constant == *high->constant
              ? low
-             : choiceOf(isLow, low, high);
+             : conditionalOf(isLow, low, high);
 }
 
 static ExprRef providedThat(const ExprRef &condition, const ExprRef &value, StringRef why = {}) {
-  return after(choiceOf(condition, truth(true), failure(DataType::boolean(), why)), value);
+  return after(conditionalOf(condition, truth(true), failure(DataType::boolean(), why)), value);
 }
 
 ExprRef ValueLayout::newIndex(StringRef name, DataType type, Storage storage) {
@@ -55,8 +55,8 @@ std::optional<ValueLayout::Place> ValueLayout::placeOf(const ExprRef &e) {
     return Place{place->columns, parametricIndex(whole, place->index, index)};
   // Map an out-of-bounds inner index to -1, so that the flattened index fails instead of reaching another row.
   if (place->index)
-    index = choiceOf(isWithin(index, DataType::positions(whole.size())),
-                     flatPosition(DynamicAPInt(whole.size()), place->index, index), number(-1));
+    index = conditionalOf(isWithin(index, DataType::positions(whole.size())),
+                          flatPosition(DynamicAPInt(whole.size()), place->index, index), number(-1));
   return Place{place->columns, index};
 }
 
@@ -137,11 +137,12 @@ static ExprRef filterOfMembers(const Expr &body, const Variable &index) {
   return isIndex ? truth(true) : nullptr;
 }
 
-ExprRef ValueLayout::collectedAt(const Expr &set, const ExprRef &position) {
+ExprRef ValueLayout::comprehensionFlagAt(const Expr &set, const ExprRef &position) {
   const ExprRef &whole = set.operands[0];
   if (ExprRef filter = isParametricContainer(set.type) ? filterOfMembers(set.operand(1), *set.variable) : nullptr;
       filter && filter->isConstantBool(true) && whole->op == Op::Span)
-    return isInDomain(shifted(position, int64_t(set.type.element().low())), domainOf(whole, {}, Storage::Bound).span);
+    return isInDomain(plusConstant(position, int64_t(set.type.element().low())),
+                      domainOf(whole, {}, Storage::Bound).span);
   if (ExprRef filter =
           memberType(*whole) == set.type.element() ? filterOfMembers(set.operand(1), *set.variable) : nullptr) {
     ExprRef member = valueAtPosition(set.type.element(), position);
@@ -152,7 +153,7 @@ ExprRef ValueLayout::collectedAt(const Expr &set, const ExprRef &position) {
   constexpr int64_t FewValues = 16;
   std::optional<DynamicAPInt> count = capacityOf(set.operand(0));
   if (!position->constant || !count || *count > FewValues) {
-    auto [domain, body] = opened(set);
+    auto [domain, body] = bodyOverSpan(set);
     return make(
         {Op::Exists, DataType::boolean(), {domain.span, elementAt(body, 0, position)}, {}, domain.index->variable});
   }
@@ -165,7 +166,7 @@ ExprRef ValueLayout::collectedAt(const Expr &set, const ExprRef &position) {
   return any;
 }
 
-ExprRef ValueLayout::within(const Expr &computation, const ExprRef &value) {
+ExprRef ValueLayout::wrapInDo(const Expr &computation, const ExprRef &value) {
   StmtRef body = bodies.lookup(computation.body.get()).second;
   if (!body) {
     body = statement(computation.body);
@@ -195,19 +196,19 @@ ExprRef ValueLayout::elementAt(const ExprRef &e, uint32_t column, const ExprRef 
   case Op::Fill:
     return aggregateAt(*e, column, position);
   case Op::Conditional:
-    return choiceOf(scalar(e->operands[0]), elementAt(e->operands[1], column, position),
-                    elementAt(e->operands[2], column, position));
+    return conditionalOf(scalar(e->operands[0]), elementAt(e->operands[1], column, position),
+                         elementAt(e->operands[2], column, position));
   case Op::Then:
     return elementAt(e->operands[1], column, position);
   case Op::Sure:
-    return surely(elementAt(e->operands[0], column, position));
+    return withoutFailure(elementAt(e->operands[0], column, position));
   case Op::Collect:
-    return collectedAt(*e, position);
+    return comprehensionFlagAt(*e, position);
   case Op::Copy:
-    return surely(elementOf(columnOf(e, column), position));
+    return withoutFailure(elementOf(columnOf(e, column), position));
   case Op::Do:
     return e->type.columns()[column].type.isArray() ? elementOf(columnOf(e, column), position)
-                                                    : within(*e, elementAt(e->operands[0], column, position));
+                                                    : wrapInDo(*e, elementAt(e->operands[0], column, position));
   case Op::Fail:
     return leastOf(e->type.columns()[column].type.innermost());
   default:
@@ -238,20 +239,21 @@ ExprRef ValueLayout::computeColumn(const ExprRef &e, uint32_t column) {
       elements.push_back((*e->constant)[scalarInColumn(e->type, column, position)]);
     return literal(type, std::move(elements), e->range);
   }
-  if (auto [holder, inner] = holderOf(e, column); holder != e)
-    return surely(columnOf(holder, inner));
+  if (auto [holder, inner] = columnSourceOf(e, column); holder != e)
+    return withoutFailure(columnOf(holder, inner));
   if (e->op == Op::Do)
-    return within(*e, columnOf(e->operands[0], column));
+    return wrapInDo(*e, columnOf(e->operands[0], column));
   if (e->op == Op::Copy)
     return withCopy(columnOf(e->operands[0], column), number(0), *e, column);
   if (e->op == Op::Conditional)
-    return placed(choiceOf(scalar(e->operands[0]), columnOf(e->operands[1], column), columnOf(e->operands[2], column)),
-                  e->range);
+    return withSourceRange(
+        conditionalOf(scalar(e->operands[0]), columnOf(e->operands[1], column), columnOf(e->operands[2], column)),
+        e->range);
   if (e->op == Op::Fill && type.size() == e->type.size())
     return make({Op::Fill, type, {elementAt(e, column, number(0))}, e->range});
   // If the column holds a sequence's items, copy only those in use.
   if (ExprRef owner = e->op == Op::Member ? e->operands.front() : e;
-      owner->type.isPadded() && (rootOf(*e) || e->op == Op::Element))
+      owner->type.mayHaveUnusedSlots() && (rootOf(*e) || e->op == Op::Element))
     if (uint32_t own = e->op == Op::Member ? owner->type.columnOf(e->field) + column : column; usedLengthOf(owner, own))
       return usedPartOf(owner, own);
   if (type.size() > ShortColumn)
@@ -270,20 +272,20 @@ std::vector<ExprRef> ValueLayout::scalarsOf(const ExprRef &e) {
   return all;
 }
 
-ExprRef ValueLayout::checked(const ExprRef &e, const ExprRef &value) {
+ExprRef ValueLayout::withFailuresOf(const ExprRef &e, const ExprRef &value) {
   if (!e->mayFail)
     return value;
   bool isPart = e->op == Op::Element || e->op == Op::Member;
   if (rootOf(*e) || e->op == Op::Do || (e->type.isScalar() && !isPart && e->op != Op::Span))
     return after(elementAt(e, 0, number(0)), value);
   if (e->op == Op::Conditional)
-    return after(
-        choiceOf(scalar(e->operands[0]), checked(e->operands[1], truth(true)), checked(e->operands[2], truth(true))),
-        value);
+    return after(conditionalOf(scalar(e->operands[0]), withFailuresOf(e->operands[1], truth(true)),
+                               withFailuresOf(e->operands[2], truth(true))),
+                 value);
   std::vector<ExprRef> checks{e->op == Op::Fail ? failure(DataType::boolean(), e->text) : truth(true)};
   for (const ExprRef &operand : e->operands) {
     ExprRef fits = e->op == Op::SetOf ? positionOf(operand, e->type.element()).first : truth(true);
-    checks.push_back(checked(operand, providedThat(fits, truth(true), "a value does not fit into its set")));
+    checks.push_back(withFailuresOf(operand, providedThat(fits, truth(true), "a value does not fit into its set")));
   }
   if (e->op == Op::Element)
     checks.push_back(
@@ -339,22 +341,23 @@ ValueLayout::Domain ValueLayout::domainOf(const ExprRef &domain, StringRef name,
   DataType type = memberType(*domain), positions = takeRunOf(members);
   ExprRef index = newIndex(name, positions, storage);
   ExprRef counts = domain->op == Op::Every ? truth(true) : elementAt(members, 0, scalar(index));
-  return {make({Op::Span, {}, {checked(domain, number(positions.low())), number(positions.high()), counts}}),
+  return {make({Op::Span, {}, {withFailuresOf(domain, number(positions.low())), number(positions.high()), counts}}),
           scalar(index), valueAtPosition(type, index)};
 }
 
-std::pair<ValueLayout::Domain, ExprRef> ValueLayout::opened(const Expr &e) {
+std::pair<ValueLayout::Domain, ExprRef> ValueLayout::bodyOverSpan(const Expr &e) {
   Domain domain = domainOf(e.operands[0], e.variable->name, Storage::Bound);
   return {domain, substitute(e.operands[1], {{e.variable.get(), domain.value}})};
 }
 
-ExprRef ValueLayout::binder(const Expr &e) {
-  auto [domain, body] = opened(e);
+ExprRef ValueLayout::layOutBinder(const Expr &e) {
+  auto [domain, body] = bodyOverSpan(e);
   std::vector<ExprRef> span = domain.span->operands;
   if (const VariableRef &index = domain.index->variable; e.op == Op::First) {
     span[2] = scalar(body);
-    return after(make({Op::Exists, DataType::boolean(), {domain.span, span[2]}, {}, index}),
-                 surely(make({Op::Min, e.type, {withOperands(domain.span, span), domain.index}, e.range, index})));
+    return after(
+        make({Op::Exists, DataType::boolean(), {domain.span, span[2]}, {}, index}),
+        withoutFailure(make({Op::Min, e.type, {withOperands(domain.span, span), domain.index}, e.range, index})));
   }
   span[2] = bothOf(span[2], hasValue(body));
   return make({e.op, e.type, {withOperands(domain.span, span), scalar(body)}, e.range, domain.index->variable});
@@ -364,7 +367,7 @@ ExprRef ValueLayout::hasValue(const ExprRef &e) {
   if (!mayLackValue(*e) || e->constant)
     return truth(!mayLackValue(*e));
   if (isBinder(e->op)) {
-    auto [domain, body] = opened(*e);
+    auto [domain, body] = bodyOverSpan(*e);
     return make({Op::Exists,
                  DataType::boolean(),
                  {domain.span, e->op == Op::First ? scalar(body) : hasValue(body)},
@@ -373,9 +376,9 @@ ExprRef ValueLayout::hasValue(const ExprRef &e) {
   }
   ExprRef second = hasValue(e->operands[1]);
   if (e->op == Op::Then)
-    return checked(e->operands[0], second);
+    return withFailuresOf(e->operands[0], second);
   if (e->op == Op::Conditional && !e->operand(2).constant)
-    return choiceOf(scalar(e->operands[0]), second, hasValue(e->operands[2]));
+    return conditionalOf(scalar(e->operands[0]), second, hasValue(e->operands[2]));
   return e->op == Op::Conditional ? bothOf(scalar(e->operands[0]), second)
                                   : binary(Op::BitOr, hasValue(e->operands[0]), second);
 }
@@ -384,7 +387,7 @@ ExprRef ValueLayout::hasValue(const ExprRef &e) {
 // Scalars
 //===----------------------------------------------------------------------===//
 
-ExprRef ValueLayout::comparison(const Expr &e) {
+ExprRef ValueLayout::layOutComparison(const Expr &e) {
   const ExprRef &a = e.operands[0], &b = e.operands[1];
   auto anywhere = [&](uint32_t length, ExprMapper holds) {
     if (length > ShortColumn)
@@ -427,7 +430,7 @@ ExprRef ValueLayout::comparison(const Expr &e) {
 
 ExprRef ValueLayout::computeScalar(const ExprRef &e) {
   if (isBinder(e->op))
-    return binder(*e);
+    return layOutBinder(*e);
   if (rootOf(*e))
     return elementAt(e, 0, number(0));
   if (e->operands.empty())
@@ -436,36 +439,36 @@ ExprRef ValueLayout::computeScalar(const ExprRef &e) {
   if (isParametricContainer(a->type) && (isComparison(e->op) || e->op == Op::Size))
     return parametricScalar(*e);
   if (isComparison(e->op) && !a->type.isScalar())
-    return checked(a, checked(b, comparison(*e)));
+    return withFailuresOf(a, withFailuresOf(b, layOutComparison(*e)));
   switch (e->op) {
   case Op::Element:
   case Op::Member:
-    return checked(e, elementAt(e, 0, number(0)));
+    return withFailuresOf(e, elementAt(e, 0, number(0)));
   case Op::In: {
     auto [fits, position] = positionOf(a, b->type.element());
     // Keep the range test even if the types make it redundant, since a variable under a `bound` can leave its range.
     if (DataType all = b->type.element(); b->constant && all.is(DataType::Kind::Range) && !a->constant)
       fits = bothOf(binary(Op::LessEqual, number(all.low()), scalar(a)),
                     binary(Op::LessEqual, scalar(a), number(all.high())));
-    return checked(a, checked(b, bothOf(fits, elementAt(b, 0, position))));
+    return withFailuresOf(a, withFailuresOf(b, bothOf(fits, elementAt(b, 0, position))));
   }
   case Op::Size:
-    return checked(a, overPositions(
-                          Op::Sum, a->type.size(), [](const ExprRef &) { return number(1); },
-                          [&](const ExprRef &at) { return elementAt(a, 0, at); }));
+    return withFailuresOf(a, overPositions(
+                                 Op::Sum, a->type.size(), [](const ExprRef &) { return number(1); },
+                                 [&](const ExprRef &at) { return elementAt(a, 0, at); }));
   case Op::Lesser:
   case Op::Larger: {
     ExprRef wins = binary(e->op == Op::Lesser ? Op::LessEqual : Op::GreaterEqual, scalar(a), scalar(b));
-    return choiceOf(bothOf(hasValue(a), eitherOf(negation(hasValue(b)), wins)), scalar(a), scalar(b));
+    return conditionalOf(bothOf(hasValue(a), eitherOf(negation(hasValue(b)), wins)), scalar(a), scalar(b));
   }
   case Op::HasValue:
-    return checked(a, hasValue(a));
+    return withFailuresOf(a, hasValue(a));
   case Op::Present:
     return providedThat(hasValue(a), scalar(a), e->text);
   case Op::Then:
-    return checked(a, scalar(b));
+    return withFailuresOf(a, scalar(b));
   case Op::Do:
-    return within(*e, scalar(a));
+    return wrapInDo(*e, scalar(a));
   default:
     break;
   }
@@ -480,7 +483,7 @@ ExprRef ValueLayout::scalar(const ExprRef &e) {
     return e->constant->empty() ? number(0) : folded(e);
   if (auto known = scalars.find(e.get()); known != scalars.end())
     return known->second.second;
-  ExprRef result = placed(computeScalar(e), e->range);
+  ExprRef result = withSourceRange(computeScalar(e), e->range);
   scalars[e.get()] = {e, result};
   return result;
 }

@@ -18,11 +18,11 @@ namespace tenon::ir {
 
 /// The context of a statement.
 struct StatementContext {
-  bool isProvider = false; ///< True if operations can change the component's variables between its steps.
+  bool offersOperations = false; ///< True if operations can change the component's variables between its steps.
   bool isWithinStep = false;
   bool isPlainAccess = false;     ///< True inside an Atomic that is Stmt::isPlain, which gets no Read.
   bool followsAccess = false;     ///< True if the current step may already have had an access.
-  bool notesReads = false;        ///< True inside Rounds with Stmt::notesReads.
+  bool waitsForChange = false;    ///< True inside Rounds with Stmt::waitsForChange.
   llvm::SMRange libraryCall = {}; ///< Inside a library function, the call that the user wrote.
 };
 
@@ -32,7 +32,7 @@ StmtRef orderStatement(const StmtRef &s, const StatementContext &around);
 ExprRef withCallsAsDo(const ExprRef &e);
 
 /// Returns the Read that precedes these values in an atomic step, or null if they read no shared variable.
-StmtRef readOf(llvm::ArrayRef<ExprRef> values);
+StmtRef readMarkerFor(llvm::ArrayRef<ExprRef> values);
 
 /// What a statement does apart from computing its values.
 enum class Use {
@@ -59,7 +59,7 @@ public:
   /// Returns a statement from callOf(), made into one step if its function only computes.
   StmtRef finishCall(Stmt call) const;
   void add(const StmtRef &part) { parts.push_back(part); }
-  void markAccess();
+  void addAccessMarker();
   /// Makes a failure of the value happen at this point, although the value is used later.
   void failNow(const ExprRef &value);
   /// Returns the prelude, or null if it is empty.
@@ -70,17 +70,17 @@ private:
   ExprRef lower(const ExprRef &e, bool isTail);
   /// Lowers one of several values, which are passed in order. `pending` counts the remaining ones with accesses.
   ExprRef lowerNext(const ExprRef &e, bool isTail, size_t &pending);
-  ExprRef lowerLazily(const ExprRef &e, bool isTail);
+  ExprRef lowerShortCircuit(const ExprRef &e, bool isTail);
   ExprRef lowerLet(const Expr &e, bool isTail);
   ExprRef lowerCall(const Expr &call, bool isTail);
   /// Lowers a binder whose instances need statements (OrderLoops.cpp).
   ExprRef lowerAsLoop(const Expr &binder);
   /// Lowers an operand that is evaluated only if the condition equals `when`. The condition may become a variable.
-  ExprRef onlyIf(ExprRef &condition, bool when, const ExprRef &operand, bool isTail);
-  bool hasWork(const Expr &e) const;
-  ExprRef atOnce(const ExprRef &e) const { return substitute(withCallsAsDo(e), bound); }
+  ExprRef lowerIf(ExprRef &condition, bool when, const ExprRef &operand, bool isTail);
+  bool needsPrelude(const Expr &e) const;
+  ExprRef lowerWithinStep(const ExprRef &e) const { return substitute(withCallsAsDo(e), bound); }
   /// Saves a value at this point of the expression, for later use.
-  ExprRef keep(const ExprRef &value);
+  ExprRef saveValue(const ExprRef &value);
   ExprRef newScratch(DataType type, llvm::SMRange where);
 
   llvm::SMRange range;
@@ -92,9 +92,9 @@ private:
   Bindings bound;
   size_t pendingValues = 0, accesses = 0;
   /// The kinds of variables that can change before the statement runs, as Effects::ReadsOwn and ReadsShared.
-  unsigned unstable = 0;
+  unsigned unstableReads = 0;
   /// True if a step boundary or a call can come between evaluating the current operand and using it.
-  bool isSplit = false;
+  bool mayBeInterrupted = false;
   bool marksAccesses = false; ///< True if there may be several accesses, so each must be marked.
   bool isConditional = false; ///< True if the current operand may be skipped.
 };

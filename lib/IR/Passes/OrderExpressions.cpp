@@ -14,7 +14,7 @@ namespace tenon::ir {
 
 namespace {
 
-class Settler final : public Rewriter {
+class CallToDoRewriter final : public Rewriter {
 public:
   ExprRef expression(const ExprRef &e) override {
     if (e->constant || (e->operands.empty() && !e->body))
@@ -32,7 +32,8 @@ private:
       return expression(e->operands[e->operand(0).isConstantBool(true) ? 1 : 2]);
     if (e->op == Op::Let) {
       ExprRef value = expression(e->operands[0]);
-      return placed(after(value, substitute(expression(e->operands[1]), {{e->variable.get(), value}})), e->range);
+      return withSourceRange(after(value, substitute(expression(e->operands[1]), {{e->variable.get(), value}})),
+                             e->range);
     }
     if (e->op != Op::Inlined)
       return rewriteParts(e);
@@ -52,7 +53,7 @@ private:
 } // namespace
 
 ExprRef withCallsAsDo(const ExprRef &e) {
-  return Settler().expression(e);
+  return CallToDoRewriter().expression(e);
 }
 
 static bool hasCall(ArrayRef<ExprRef> values, function_ref<bool(const Expr &)> isSought) {
@@ -69,22 +70,22 @@ Prelude::Prelude(SMRange range, ArrayRef<ExprRef> values, Use use, const Stateme
                  std::vector<StmtRef> &unreached)
     : range(range), use(use), around(around), unreached(unreached), pendingValues(countWithAccesses(values)) {
   bool callsActing = use == Use::Call || hasCall(values, [](const Expr &e) {
-                       return e.function && e.function->effects.has(Effects::Acts);
+                       return e.function && e.function->effects.has(Effects::HasSideEffects);
                      });
-  if (callsActing || (around.isProvider && !around.isWithinStep))
-    unstable = Effects::ReadsOwn;
+  if (callsActing || (around.offersOperations && !around.isWithinStep))
+    unstableReads = Effects::ReadsOwn;
   size_t count = use == Use::Local ? 0 : use == Use::Access || use == Use::Arguments ? 1 : 2;
   for (const ExprRef &value : values)
     count += value->effects.accesses;
   if (around.isWithinStep) {
-    if (StmtRef read = around.isPlainAccess ? nullptr : readOf(values))
+    if (StmtRef read = around.isPlainAccess ? nullptr : readMarkerFor(values))
       parts.push_back(read);
-    unstable |= Effects::ReadsShared;
-    isSplit = use == Use::Call || hasCall(values, [](const Expr &e) {
-                return e.name || (e.function && e.function->form() == Function::Form::Steps);
-              });
+    unstableReads |= Effects::ReadsShared;
+    mayBeInterrupted = use == Use::Call || hasCall(values, [](const Expr &e) {
+                         return e.name || (e.function && e.function->form() == Function::Form::Steps);
+                       });
   } else {
-    isSplit = marksAccesses = count > (around.followsAccess ? 0 : 1);
+    mayBeInterrupted = marksAccesses = count > (around.followsAccess ? 0 : 1);
   }
 }
 
@@ -92,7 +93,7 @@ StmtRef Prelude::statement() const {
   return parts.empty() ? nullptr : compound(around.isWithinStep ? Kind::Block : Kind::Prelude, range, parts);
 }
 
-void Prelude::markAccess() {
+void Prelude::addAccessMarker() {
   ++accesses;
   if (marksAccesses)
     parts.push_back(compound(Kind::Access, range));
@@ -103,22 +104,24 @@ ExprRef Prelude::newScratch(DataType type, SMRange where) {
 }
 
 void Prelude::failNow(const ExprRef &value) {
-  if (isSplit && value->mayFail)
+  if (mayBeInterrupted && value->mayFail)
     parts.push_back(simple(Kind::Evaluate, range, nullptr, value));
 }
 
-ExprRef Prelude::keep(const ExprRef &value) {
+ExprRef Prelude::saveValue(const ExprRef &value) {
   auto isPassedByReference = [](const Variable &variable) { return variable.isPassedByReference; };
-  bool mayChange = isSplit && (value->effects.has(unstable) ||
-                               ((unstable & Effects::ReadsOwn) != 0 && mentions(*value, isPassedByReference)));
+  bool mayChange =
+      mayBeInterrupted && (value->effects.has(unstableReads) ||
+                           ((unstableReads & Effects::ReadsOwn) != 0 && mentions(*value, isPassedByReference)));
   if (!mayChange) {
     failNow(value);
     return value;
   }
   if (mayLackValue(*value)) {
     ExprRef hasValue = make({Op::HasValue, DataType::boolean(), {value}, value->range});
-    ExprRef kept = keep(hasValue);
-    return choiceOf(kept, keep(choiceOf(surely(hasValue), valueIfPresent(value), number(0))), neutralOf(Op::Min));
+    ExprRef kept = saveValue(hasValue);
+    return conditionalOf(kept, saveValue(conditionalOf(withoutFailure(hasValue), valueIfPresent(value), number(0))),
+                         neutralValueOf(Op::Min));
   }
   ExprRef kept = around.isWithinStep ? temporary("value", storedType(*value), value->range)
                                      : newScratch(storedType(*value), value->range);
@@ -128,11 +131,11 @@ ExprRef Prelude::keep(const ExprRef &value) {
 
 ExprRef Prelude::load(const ExprRef &place, bool isLast) {
   if (around.isWithinStep || !isSharedPlace(*place))
-    return keep(place);
-  markAccess();
-  if (around.notesReads)
+    return saveValue(place);
+  addAccessMarker();
+  if (around.waitsForChange)
     parts.push_back(simple(Kind::Note, range, place));
-  isSplit &= !isLast;
+  mayBeInterrupted &= !isLast;
   // If the read may be skipped, the statement may share its step with an earlier access. It must then use a copy
   // instead of naming the shared variable.
   if (isLast && !(isConditional && marksAccesses))
@@ -143,7 +146,7 @@ ExprRef Prelude::load(const ExprRef &place, bool isLast) {
   return kept;
 }
 
-bool Prelude::hasWork(const Expr &e) const {
+bool Prelude::needsPrelude(const Expr &e) const {
   return e.effects.has(Effects::Calls) || (!around.isWithinStep && e.effects.accesses != 0);
 }
 
@@ -157,8 +160,8 @@ ExprRef Prelude::lowerNext(const ExprRef &e, bool isTail, size_t &pending) {
 }
 
 ExprRef Prelude::lower(const ExprRef &e, bool isTail) {
-  if ((e->constant && !e->effects.has(Effects::Acts)) || (!hasWork(*e) && !isSplit))
-    return atOnce(e);
+  if ((e->constant && !e->effects.has(Effects::HasSideEffects)) || (!needsPrelude(*e) && !mayBeInterrupted))
+    return lowerWithinStep(e);
   if (const Variable *root = rootOf(*e); root && !bound.contains(root)) {
     size_t pending = countWithAccesses(indicesOf(*e)) + isSharedPlace(*e);
     return load(mapIndices(e, [&](const ExprRef &index, DataType) { return lowerNext(index, isTail, pending); }),
@@ -167,17 +170,17 @@ ExprRef Prelude::lower(const ExprRef &e, bool isTail) {
   if (isBinder(e->op) && needsStatements(e->instance(), around.isWithinStep))
     return lowerAsLoop(*e);
   if (isBinder(e->op))
-    return keep(withOperands(e, {lower(e->operands[0], isTail), atOnce(e->operands[1])}));
+    return saveValue(withOperands(e, {lower(e->operands[0], isTail), lowerWithinStep(e->operands[1])}));
   switch (e->op) {
   case Op::Variable:
-    return atOnce(e);
+    return lowerWithinStep(e);
   case Op::Sure:
   case Op::Then: // At this stage, a Then comes only from an inlined formula.
-    return keep(atOnce(e));
+    return saveValue(lowerWithinStep(e));
   case Op::And:
   case Op::Or:
   case Op::Conditional:
-    return lowerLazily(e, isTail);
+    return lowerShortCircuit(e, isTail);
   case Op::Let:
     return lowerLet(*e, isTail);
   case Op::Inlined:
@@ -191,7 +194,7 @@ ExprRef Prelude::lower(const ExprRef &e, bool isTail) {
     operands.push_back(lowerNext(operand, isTail, pending));
   ExprRef result = withOperands(e, std::move(operands));
   if (e->op == Op::Present)
-    return keep(result);
+    return saveValue(result);
   if (failsByItself(*result))
     failNow(result);
   return result;
@@ -202,25 +205,25 @@ ExprRef Prelude::lowerLet(const Expr &e, bool isTail) {
   ExprRef value = lower(e.operands[0], isTail && body->effects.accesses == 0);
   SaveAndRestore outer(bound);
   bound[e.variable.get()] = value;
-  bool hasFailed = isSplit || !value->mayFail;
-  ExprRef result = hasWork(*body) ? lower(body, isTail) : keep(atOnce(body));
-  return placed(hasFailed && !result->constant ? result : after(value, result), e.range);
+  bool hasFailed = mayBeInterrupted || !value->mayFail;
+  ExprRef result = needsPrelude(*body) ? lower(body, isTail) : saveValue(lowerWithinStep(body));
+  return withSourceRange(hasFailed && !result->constant ? result : after(value, result), e.range);
 }
 
-ExprRef Prelude::lowerLazily(const ExprRef &e, bool isTail) {
+ExprRef Prelude::lowerShortCircuit(const ExprRef &e, bool isTail) {
   std::vector<ExprRef> operands = e->operands;
   size_t pending = countWithAccesses(operands);
   operands[0] = lowerNext(operands[0], isTail, pending);
   for (size_t i = 1; i < operands.size(); ++i) {
     pending -= operands[i]->effects.accesses != 0;
-    operands[i] = onlyIf(operands[0], i == 1 && e->op != Op::Or, operands[i], isTail && pending == 0);
+    operands[i] = lowerIf(operands[0], i == 1 && e->op != Op::Or, operands[i], isTail && pending == 0);
   }
   if (e->op == Op::Conditional && operands[0]->constant)
     return operands[operands[0]->isConstantBool(true) ? 1 : 2];
   return withOperands(e, std::move(operands));
 }
 
-ExprRef Prelude::onlyIf(ExprRef &condition, bool when, const ExprRef &operand, bool isTail) {
+ExprRef Prelude::lowerIf(ExprRef &condition, bool when, const ExprRef &operand, bool isTail) {
   if (condition->isConstantBool(when))
     return lower(operand, isTail);
   std::vector<StmtRef> own = std::exchange(parts, {});
@@ -246,7 +249,7 @@ ExprRef Prelude::onlyIf(ExprRef &condition, bool when, const ExprRef &operand, b
     parts.push_back(assign(kept, std::exchange(condition, kept), shown));
   }
   StmtRef taken = block(shown, std::move(own)), skipped = block(shown, std::move(resets));
-  parts.push_back(ifElse(shown, placed(condition, written), when ? taken : skipped, when ? skipped : taken));
+  parts.push_back(ifElse(shown, withSourceRange(condition, written), when ? taken : skipped, when ? skipped : taken));
   return value;
 }
 
@@ -265,13 +268,13 @@ Stmt Prelude::callOf(const Expr &call, SMRange shown, ExprMapper evaluate) {
   for (auto [i, argument] : enumerate(call.operands)) {
     std::optional<SaveAndRestore<bool>> immediate;
     if (areUsedAtOnce && isValue(i))
-      immediate.emplace(isSplit, false);
+      immediate.emplace(mayBeInterrupted, false);
     result.operands.push_back(evaluate(argument));
   }
   if (call.name) {
     // Restore the source ranges, so that a trace shows the arguments as written.
     for (auto [value, argument] : zip(result.operands, call.operands))
-      value = placed(value, argument->range);
+      value = withSourceRange(value, argument->range);
     return result;
   }
   StatementContext inside = around;
@@ -284,7 +287,7 @@ Stmt Prelude::callOf(const Expr &call, SMRange shown, ExprMapper evaluate) {
 
 StmtRef Prelude::finishCall(Stmt call) const {
   bool becomesStep = !around.isWithinStep && call.function && call.function->form() == Function::Form::Computes;
-  call.takesIdle |= call.function && call.target;
+  call.inheritsIdle |= call.function && call.target;
   StmtRef result = make(std::move(call));
   return becomesStep ? atomic(result->range, {result}) : result;
 }
@@ -294,13 +297,13 @@ ExprRef Prelude::lowerCall(const Expr &call, bool isTail) {
   size_t pending = countWithAccesses(expressionsOf(call)) + isAccess;
   Stmt steps = callOf(call, isLast && call.name ? range : call.range,
                       [&](const ExprRef &value) { return lowerNext(value, isTail, pending); });
-  isSplit &= !isLast;
-  ExprRef result = isSplit && !around.isWithinStep ? newScratch(storedType(call), call.range)
-                                                   : temporary("result", storedType(call), call.range);
+  mayBeInterrupted &= !isLast;
+  ExprRef result = mayBeInterrupted && !around.isWithinStep ? newScratch(storedType(call), call.range)
+                                                            : temporary("result", storedType(call), call.range);
   steps.target = result;
   steps.isInExpression = true;
   if (call.name)
-    markAccess();
+    addAccessMarker();
   else
     accesses += isAccess;
   parts.push_back(finishCall(std::move(steps)));

@@ -25,9 +25,9 @@ namespace {
 class AccessRemoval final : public Rewriter {
 public:
   ExprRef expression(const ExprRef &e) override {
-    if (e->effects.accesses == 0 || (e->constant && !e->effects.has(Effects::Acts)))
+    if (e->effects.accesses == 0 || (e->constant && !e->effects.has(Effects::HasSideEffects)))
       return e;
-    return done.once(e, [&] { return withoutAccesses(e); });
+    return done.getOrCompute(e, [&] { return withoutAccesses(e); });
   }
 
   StmtRef statement(const StmtRef &s) override {
@@ -91,7 +91,7 @@ public:
   }
 
   /// Returns the condition that later iterations can still change the result.
-  ExprRef isOpen() const {
+  ExprRef isUndecided() const {
     if (op == Op::Forall || op == Op::Exists)
       return op == Op::Forall ? value : negation(value);
     return op == Op::First ? negation(isFound) : truth(true);
@@ -100,7 +100,7 @@ public:
   /// Returns code that adds `part`, the binder's value over the next positions. The result must still be undecided.
   StmtRef add(const ExprRef &part, bool isKnownToSucceed) const {
     auto update = [&](const ExprRef &place, const ExprRef &given) {
-      return store(place, isKnownToSucceed ? surely(given) : given);
+      return store(place, isKnownToSucceed ? withoutFailure(given) : given);
     };
     if (!isFound)
       return update(value, op == Op::Forall || op == Op::Exists ? part : joined(part));
@@ -108,11 +108,12 @@ public:
     ExprRef hasValue = mayLack ? make({Op::HasValue, DataType::boolean(), {part}}) : truth(true);
     ExprRef present = mayLack ? valueIfPresent(part) : part;
     ExprRef had = op == Op::First ? truth(false) : isFound;
-    ExprRef better = op == Op::First ? present : choiceOf(isFound, joined(present), present);
-    return block(range, {update(value, choiceOf(hasValue, better, value)), update(isFound, eitherOf(hasValue, had))});
+    ExprRef better = op == Op::First ? present : conditionalOf(isFound, joined(present), present);
+    return block(range,
+                 {update(value, conditionalOf(hasValue, better, value)), update(isFound, eitherOf(hasValue, had))});
   }
 
-  ExprRef whole() const { return isFound ? choiceOf(isFound, value, neutralOf(op)) : value; }
+  ExprRef whole() const { return isFound ? conditionalOf(isFound, value, neutralValueOf(op)) : value; }
 
 private:
   StmtRef store(const ExprRef &place, const ExprRef &given) const { return simple(Kind::Store, range, place, given); }
@@ -136,7 +137,8 @@ static StmtRef runUpToAccess(const Expr &binder, const ExprRef &next, const Part
   ExprRef succeeds = make({Op::Succeeds, DataType::boolean(), {after(binder.operands[1], truth(true))}});
   ExprRef found = make({Op::First, {}, {binder.operands[0], negation(succeeds)}, {}, binder.variable});
   ExprRef end = temporary("end", storedType(*next), binder.range), last = binder.domain().operands[1];
-  ExprRef position = choiceOf(make({Op::HasValue, DataType::boolean(), {found}}), valueIfPresent(found), plus(last, 1));
+  ExprRef position =
+      conditionalOf(make({Op::HasValue, DataType::boolean(), {found}}), valueIfPresent(found), plus(last, 1));
 
   Expr passed = binder;
   passed.operands[0] = binary(Op::Span, next, plus(end, -1));
@@ -155,20 +157,21 @@ ExprRef Prelude::lowerAsLoop(const Expr &binder) {
   ExprRef next = newPlace(positions);
   PartialResult result(binder, newPlace);
   parts.push_back(block(range, {simple(Kind::Store, range, next, first), result.clear()}));
-  ExprRef goesOn = bothOf(result.isOpen(), binary(Op::LessEqual, next, last));
+  ExprRef goesOn = bothOf(result.isUndecided(), binary(Op::LessEqual, next, last));
 
   SaveAndRestore outer(bound);
   StmtRef test = simple(Kind::Test, {}, nullptr, goesOn);
   if (ExprRef body = AccessRemoval().expression(binder.operands[1]); !around.isWithinStep && body->op != Op::Fail) {
-    // Use a fresh index. The binder's own may have Variable::isAnyPosition, which is wrong for a part of the domain.
+    // Use a fresh index. The binder's own may have Variable::isOrderIndependent, which is wrong for a part of the
+    // domain.
     VariableRef index = newVariable({}, binder.variable->type, Storage::Bound);
     bound[binder.variable.get()] = ir::use(index);
-    ExprRef rest = make({binder.op, binder.type, {binary(Op::Span, next, last), atOnce(body)}, {}, index});
+    ExprRef rest = make({binder.op, binder.type, {binary(Op::Span, next, last), lowerWithinStep(body)}, {}, index});
     test = withChildren(test, {runUpToAccess(*rest, next, result)});
     // Test the result separately. Only that test depends on the values read, so a step can still be split at its shared
     // variables.
-    if (ExprRef isOpen = result.isOpen(); !isOpen->constant)
-      test = compound(Kind::All, {}, {simple(Kind::Test, {}, nullptr, placed(isOpen, {})), test});
+    if (ExprRef isUndecided = result.isUndecided(); !isUndecided->constant)
+      test = compound(Kind::All, {}, {simple(Kind::Test, {}, nullptr, withSourceRange(isUndecided, {})), test});
   }
 
   // Copy the position to a variable of the index's own type, because the bounds within the body depend on that type.
@@ -176,7 +179,7 @@ ExprRef Prelude::lowerAsLoop(const Expr &binder) {
   std::vector<StmtRef> round = std::exchange(parts, {simple(Kind::Store, range, position, next)});
   ExprRef instance = lower(binder.operands[1], /*isTail=*/false);
   if (binder.op == Op::First)
-    instance = choiceOf(instance, position, neutralOf(Op::First));
+    instance = conditionalOf(instance, position, neutralValueOf(Op::First));
   parts.push_back(result.add(instance, /*isKnownToSucceed=*/false));
   std::swap(round, parts);
 
@@ -184,7 +187,7 @@ ExprRef Prelude::lowerAsLoop(const Expr &binder) {
       Kind::While, range, {test, block(range, std::move(round)), simple(Kind::Store, range, next, plus(next, 1))}};
   loop.type = positions;
   parts.push_back(make(std::move(loop)));
-  return placed(result.whole(), binder.range);
+  return withSourceRange(result.whole(), binder.range);
 }
 
 } // namespace tenon::ir

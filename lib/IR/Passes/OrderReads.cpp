@@ -56,7 +56,7 @@ private:
     ExprRef first = withCallsAsDo(e.operands.front());
     ExprRef second = of(e.operand(1));
     if (e.op == Op::Conditional)
-      return choiceOf(first, second, of(e.operand(2)));
+      return conditionalOf(first, second, of(e.operand(2)));
     return bothOf(e.op == Op::And ? first : negation(first), second);
   }
 
@@ -72,8 +72,8 @@ private:
 
 } // namespace
 
-StmtRef readOf(ArrayRef<ExprRef> values) {
-  bool acts = any_of(values, [](const ExprRef &value) { return value->effects.has(Effects::Acts); });
+StmtRef readMarkerFor(ArrayRef<ExprRef> values) {
+  bool acts = any_of(values, [](const ExprRef &value) { return value->effects.has(Effects::HasSideEffects); });
   ExprRef reads = ReadCondition(!acts).of(values);
   return reads->isConstantBool(false) ? nullptr : simple(Kind::Read, {}, nullptr, reads);
 }

@@ -81,7 +81,7 @@ private:
     case Kind::Prelude: // Within a step, as when an `assume` is retested atomically, this is a Block.
       return compound(around.isWithinStep ? Kind::Block : Kind::Prelude, s->range, orderAll(s->children));
     case Kind::Rounds:
-      around.notesReads = s->notesReads;
+      around.waitsForChange = s->waitsForChange;
       [[fallthrough]];
     case Kind::Await: {
       std::vector<StmtRef> children{testOf(s->child(0))};
@@ -109,7 +109,7 @@ private:
     if (!s->operands.empty())
       return make(Stmt{.range = s->range,
                        .children = {bare, lower(assign(s->target, s->value(), s->range))},
-                       .joinsBranch = s->joinsBranch});
+                       .isConstantInit = s->isConstantInit});
     // Within a step, reset the variable, so that it does not keep its value from an earlier loop iteration.
     return around.isWithinStep ? simple(Kind::Reset, s->range, s->target) : bare;
   }
@@ -137,9 +137,9 @@ private:
     Stmt own = prelude.callOf(*s.value(), s.target && !isDeclared ? s.range : s.value()->range,
                               [&](const ExprRef &value) { return prelude.next(value); });
     own.target = target;
-    own.takesIdle = s.takesIdle;
+    own.inheritsIdle = s.inheritsIdle;
     if (own.name)
-      prelude.markAccess();
+      prelude.addAccessMarker();
     return behind(prelude.statement(), prelude.finishCall(std::move(own)));
   }
 
@@ -160,7 +160,7 @@ private:
     if (old && changesMember(s)) { // Write back the container that was read, then change it.
       StmtRef restore = assign(own.target, converted(old, own.target->type), s.range);
       own.target = unwrapped(own.target);
-      prelude.markAccess();
+      prelude.addAccessMarker();
       return behind(prelude.statement(), atomic(s.range, {restore, make(std::move(own))}));
     }
     if (old) {
@@ -169,11 +169,11 @@ private:
     }
     own.children = orderAll(s.children);
     if (ownAccessesOf(s) != 0)
-      prelude.markAccess();
+      prelude.addAccessMarker();
     if (s.kind == Kind::Receive && !around.isWithinStep && isSharedPlace(*s.target)) {
       ExprRef target = std::exchange(own.target, scratch(storedType(*s.target), s.target->range));
       prelude.add(make(own));
-      prelude.markAccess();
+      prelude.addAccessMarker();
       own = *assign(target, own.target, s.range);
     }
     return behind(prelude.statement(), asOneStep(make(std::move(own))));
@@ -296,7 +296,7 @@ private:
 
 class UnitOrder final : public Rewriter {
 public:
-  explicit UnitOrder(const Unit &unit) : around{.isProvider = !unit.operations.empty()} {}
+  explicit UnitOrder(const Unit &unit) : around{.offersOperations = !unit.operations.empty()} {}
   ExprRef expression(const ExprRef &condition) override { return withCallsAsDo(condition); }
   StmtRef statement(const StmtRef &s) override { return orderStatement(s, around); }
 

@@ -27,33 +27,33 @@ static bool fitsAtEachSize(const ExprRef &value, const Variable &receiver) {
   return offset && offset <= type.parametricOffset() && type.low() <= *offset + 1;
 }
 
-static bool isAlwaysPassed(const Stmt &s, bool isInFunction);
+static bool alwaysContinuesPast(const Stmt &s, bool isInFunction);
 
 /// Returns true if the thread analysis continues past all calls in an expression. It accepts any argument of a `spawn`.
 static bool hasPassableCalls(const ExprRef &e) {
   bool passes = true;
   auto check = [&](const Expr &call) {
-    if (!call.function || builtinOf(call, Kind::Spawn))
+    if (!call.function || builtinStatementOf(call, Kind::Spawn))
       return;
     for (auto [parameter, argument] : zip(call.function->parameters, call.operands))
       passes = passes && fitsAtEachSize(argument, *parameter);
-    passes = passes && isAlwaysPassed(*call.function->body, /*isInFunction=*/true);
+    passes = passes && alwaysContinuesPast(*call.function->body, /*isInFunction=*/true);
   };
   walk(*e, {.expression = check});
   return passes;
 }
 
 static bool isPassableLoop(const Stmt &loop, bool isInFunction) {
-  if (!isAlwaysPassed(loop.test(), isInFunction))
+  if (!alwaysContinuesPast(loop.test(), isInFunction))
     return false;
   std::optional<CountedLoop> counted = asCountedLoop(loop, [](const Variable &) { return number(0); });
   if (!counted) // A finite type marks a `for` over an index, whose cursor can hold the end value.
     return loop.type.isFinite() || mayGiveAtEachSize(false, *loop.test().value());
-  ExprRef end = counted->ascends ? shifted(counted->high, 1) : shifted(counted->low, -1);
-  return fitsAtEachSize(end, *counted->counter) && isAlwaysPassed(*counted->body, isInFunction);
+  ExprRef end = counted->ascends ? plusConstant(counted->high, 1) : plusConstant(counted->low, -1);
+  return fitsAtEachSize(end, *counted->counter) && alwaysContinuesPast(*counted->body, isInFunction);
 }
 
-static bool isAlwaysPassed(const Stmt &s, bool isInFunction) {
+static bool alwaysContinuesPast(const Stmt &s, bool isInFunction) {
   if (!all_of(expressionsOf(s), hasPassableCalls))
     return false;
   switch (s.kind) {
@@ -71,19 +71,19 @@ static bool isAlwaysPassed(const Stmt &s, bool isInFunction) {
   case Kind::Return:
     return isInFunction;
   case Kind::Choose: // The choice of the built-in `any`, which the thread analysis ignores.
-    return isInFunction && s.child(0).kind == Kind::Return && isAlwaysPassed(s.child(0), isInFunction);
+    return isInFunction && s.child(0).kind == Kind::Return && alwaysContinuesPast(s.child(0), isInFunction);
   default:
     return is_contained({Kind::Block,  Kind::Atomic,       Kind::Idle,    Kind::Unfair,   Kind::If,      Kind::Test,
                          Kind::Select, Kind::Confined,     Kind::Prelude, Kind::Evaluate, Kind::Insert,  Kind::Remove,
                          Kind::Action, Kind::Send,         Kind::Receive, Kind::Enqueue,  Kind::Dequeue, Kind::Lock,
                          Kind::Unlock, Kind::Synchronized, Kind::Join},
                         s.kind) &&
-           all_of(s.children, [&](const StmtRef &child) { return isAlwaysPassed(*child, isInFunction); });
+           all_of(s.children, [&](const StmtRef &child) { return alwaysContinuesPast(*child, isInFunction); });
   }
 }
 
-bool isAlwaysPassed(const Stmt &s) {
-  return isAlwaysPassed(s, /*isInFunction=*/false);
+bool alwaysContinuesPast(const Stmt &s) {
+  return alwaysContinuesPast(s, /*isInFunction=*/false);
 }
 
 } // namespace tenon::ir

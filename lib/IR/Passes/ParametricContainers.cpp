@@ -14,7 +14,7 @@ using namespace llvm;
 namespace tenon::ir {
 
 static bool holdsParametricContainer(DataType type) {
-  if (!type.isOpen() || type.isScalar())
+  if (!type.isParametric() || type.isScalar())
     return false;
   return isParametricContainer(type) ||
          (type.isArray() ? holdsParametricContainer(type.element()) : any_of(type.parts(), holdsParametricContainer));
@@ -80,7 +80,7 @@ void checkParametricContainers(const Unit &unit, ParametricContext &open) {
   for_each(make_pointee_range(unit.shared), checkType);
   walk(unit, {checkStatement, checkExpression});
   for (const VariableRef &variable : unit.restart ? stateVariablesOf(unit) : std::vector<VariableRef>())
-    if (variable->storage == Storage::Own && variable->type.isOpen() && !variable->type.hasVariants() &&
+    if (variable->storage == Storage::Own && variable->type.isParametric() && !variable->type.hasVariants() &&
         !variable->initial && !variable->isDurable)
       open.decline(variable->range,
                    "'" + variable->name + "' restarts with any of a number of values that depends on " + open.constant);

@@ -21,13 +21,13 @@ static ExprRef lastCounted(const Expr &test, const Variable &counter, int64_t in
   bool isOnRight = (test.op >= Op::Greater) == (increment > 0),
        isStrict = test.op == Op::Less || test.op == Op::Greater;
   std::optional<int64_t> offset = offsetFrom(test.operands[isOnRight], counter);
-  return offset ? shifted(test.operands[!isOnRight], -*offset - (isStrict ? increment : 0)) : nullptr;
+  return offset ? plusConstant(test.operands[!isOnRight], -*offset - (isStrict ? increment : 0)) : nullptr;
 }
 
 std::optional<CountedLoop> asCountedLoop(const Stmt &loop, function_ref<ExprRef(const Variable &)> startOf) {
   if (loop.kind != Kind::While)
     return std::nullopt;
-  std::vector<StmtRef> items = itemsOf(loop.loopBody()), steps = itemsOf(loop.loopStep());
+  std::vector<StmtRef> items = flattenBlocks(loop.loopBody()), steps = flattenBlocks(loop.loopStep());
   if (steps.size() != 1 && contains(loop, [](const Stmt &s) { return s.kind == Kind::Continue; }))
     return std::nullopt;
   append_range(items, steps);
@@ -45,7 +45,7 @@ std::optional<CountedLoop> asCountedLoop(const Stmt &loop, function_ref<ExprRef(
         !all || sizeOffsetOf(*all) < -1)
       return std::nullopt;
   }
-  if (!first || !last || counter->storage == Storage::Shared || is_contained(changedBy(*body), counter) ||
+  if (!first || !last || counter->storage == Storage::Shared || is_contained(variablesChangedBy(*body), counter) ||
       is_contained(freeVariablesOf(*last), counter))
     return std::nullopt;
   return increment > 0 ? CountedLoop{counter, first, last, true, body} : CountedLoop{counter, last, first, false, body};
@@ -54,7 +54,7 @@ std::optional<CountedLoop> asCountedLoop(const Stmt &loop, function_ref<ExprRef(
 std::optional<CountedLoop> loopWithOwnCounter(const Stmt &s) {
   if (s.kind != Kind::Block || s.children.size() < 2 || !s.children.back()->isLoop())
     return std::nullopt;
-  std::vector<StmtRef> head = itemsOf(block({}, ArrayRef(s.children).drop_back()));
+  std::vector<StmtRef> head = flattenBlocks(block({}, ArrayRef(s.children).drop_back()));
   auto declares = [](const StmtRef &one) {
     return one->kind == Kind::Declare && !one->operands.empty() && one->value()->effects.isPure();
   };
@@ -69,11 +69,11 @@ StmtRef countingLoop(const VariableRef &counter, const Expr &span, const StmtRef
   ExprRef index = use(counter), last = span.operands[1];
   std::vector<StmtRef> parts{simple(Kind::Declare, range, index, span.operands[0])};
   if (!last->constant && !dependsOnlyOnSymbols(*last)) {
-    parts.push_back(simple(Kind::Declare, range, use(newHelper("_last", DataType(), range)), last));
+    parts.push_back(simple(Kind::Declare, range, use(newHiddenLocal("_last", DataType(), range)), last));
     last = parts.back()->target;
   }
   StmtRef test = simple(Kind::Test, range, nullptr, binary(Op::LessEqual, index, last, range));
-  parts.push_back(compound(Kind::While, range, {test, body, assign(index, shifted(index, 1), range)}));
+  parts.push_back(compound(Kind::While, range, {test, body, assign(index, plusConstant(index, 1), range)}));
   return block(range, std::move(parts));
 }
 
@@ -82,15 +82,17 @@ StmtRef countingLoop(const VariableRef &counter, const Expr &span, const StmtRef
 static StmtRef withOwnCounter(Loop index, StmtRef body, SMRange range, bool isWithinStep) {
   ExprRef whole = index.values.whole;
   if (isParametricContainer(whole->type)) { // Iterate over a copy of the set if the body may change it.
-    bool stays = whole->op == Op::Variable && isWithinStep && !is_contained(changedBy(*body), whole->variable) &&
-                 !reaches(*body, std::mem_fn(&Stmt::isSynchronization));
-    ExprRef copy = stays ? whole : use(newHelper("_members", whole->type, range));
+    bool stays = whole->op == Op::Variable && isWithinStep &&
+                 !is_contained(variablesChangedBy(*body), whole->variable) &&
+                 !containsInCallees(*body, std::mem_fn(&Stmt::isSynchronization));
+    ExprRef copy = stays ? whole : use(newHiddenLocal("_members", whole->type, range));
     index.filter = bothOf(binary(Op::In, use(index.variable), copy), index.filter ? index.filter : truth(true));
     index.values.whole = spanOf(whole->type.element());
     StmtRef loop = withOwnCounter(index, body, range, isWithinStep);
     return loop && !stays ? block(range, {simple(Kind::Declare, range, copy, whole), loop}) : loop;
   }
-  if (whole->op != Op::Span || (whole->bounds && !reaches(*body, [](const Stmt &s) { return s.kind == Kind::Spawn; })))
+  if (whole->op != Op::Span ||
+      (whole->bounds && !containsInCallees(*body, [](const Stmt &s) { return s.kind == Kind::Spawn; })))
     return nullptr;
   if (index.filter)
     body = ifElse(range, index.filter, body, block(range));

@@ -19,13 +19,13 @@ static bool keepsItsType(const Variable &variable, const ParametricUnit &own) {
   if (variable.storage == Storage::Local || variable.storage == Storage::Temporary)
     return variable.isAssigned && !variable.initial;
   return (variable.storage == Storage::Own || variable.storage == Storage::Shared) &&
-         !is_contained(own.doubtful, &variable);
+         !is_contained(own.possibleConstants, &variable);
 }
 
 bool hasSameBounds(const Expr &e, const ParametricUnit &own) {
-  return !own.varies || e.constant || (!dependsOnSymbols(e) && all_of(freeVariablesOf(e), [&](const VariableRef &one) {
-    return keepsItsType(*one, own);
-  }));
+  return !own.mayDependOnSymbols || e.constant ||
+         (!dependsOnSymbols(e) &&
+          all_of(freeVariablesOf(e), [&](const VariableRef &one) { return keepsItsType(*one, own); }));
 }
 
 /// Returns true if, for each concrete N, the bounds of an index allow all values of a parametric range.
@@ -40,7 +40,7 @@ static bool allowsAllOf(DataType range, const Expr &index, const ParametricUnit 
 
 std::optional<DataType> parametricRangeOfChoice(const Stmt &choice) {
   const ExprRef &domain = choice.value();
-  if (choice.target->variable->isAnyPosition)
+  if (choice.target->variable->isOrderIndependent)
     return std::nullopt;
   if (isParametricContainer(domain->type) && rootOf(*domain))
     return domain->type.element();
@@ -82,8 +82,8 @@ public:
       std::optional<int64_t> offset = offsetFrom(part.index, *positionSymbol());
       if (s->kind == Kind::Action && !mayClear(*plain) && open.hasPrivateActions)
         part = {{labels.intern("_")}};
-      else if (s->kind == Kind::Action && !mayClear(*plain) && offset && own.ownNumber)
-        part = {{own.ownNumber(*offset)}};
+      else if (s->kind == Kind::Action && !mayClear(*plain) && offset && own.memberIndexLabel)
+        part = {{own.memberIndexLabel(*offset)}};
       else
         open.decline(s->name->range, "the index in this name may depend on the thread, or on " + open.constant);
     }
@@ -102,15 +102,16 @@ private:
       copy.name = std::make_shared<const Name>(Name{{s->name->parts[0], {{label}}}, s->name->range});
       return make(std::move(copy));
     };
-    bool isSimple = (s->kind == Kind::Send || s->kind == Kind::Receive) && s->name->parts.size() == 2;
-    ExprRef index = isSimple ? s->name->parts[1].index : nullptr;
+    bool isPartOfStatement = (s->kind == Kind::Send || s->kind == Kind::Receive) && s->name->parts.size() == 2;
+    ExprRef index = isPartOfStatement ? s->name->parts[1].index : nullptr;
     std::optional<int64_t> offset = index ? offsetFrom(index, *positionSymbol()) : std::nullopt;
-    if (offset && is_contained(channels.indices, own.ownNumber(*offset)))
-      return withIndex(own.ownNumber(*offset));
-    if (!index || own.ownNumber || !allowsAllOf(channels.range, *index, own)) {
+    if (offset && is_contained(channels.indices, own.memberIndexLabel(*offset)))
+      return withIndex(own.memberIndexLabel(*offset));
+    if (!index || own.memberIndexLabel || !allowsAllOf(channels.range, *index, own)) {
       open.decline(s->name->range,
-                   own.ownNumber ? "a thread uses the channel of another, and that is no `shared channel` with a buffer"
-                                 : "this singles out some of the channels of the threads");
+                   own.memberIndexLabel
+                       ? "a thread uses the channel of another, and that is no `shared channel` with a buffer"
+                       : "this singles out some of the channels of the threads");
       return s;
     }
     auto branch = [&](const ExprRef &condition, const StmtRef &use) {
@@ -119,7 +120,7 @@ private:
     std::vector<StmtRef> branches{
         branch(negation(isInDomain(index, spanOf(channels.range))), compound(Kind::Fail, s->range))};
     for (unsigned side : {0, 1}) {
-      ExprRef partner = shifted(use(partnerSymbol(side)), int64_t(channels.range.low()));
+      ExprRef partner = plusConstant(use(partnerSymbol(side)), int64_t(channels.range.low()));
       branches.push_back(branch(binary(Op::Equal, index, partner), withIndex(channels.indices[side])));
     }
     return atomic(s->range, {compound(Kind::Select, s->range, std::move(branches))});

@@ -25,9 +25,9 @@ void checkParametricContainers(const Unit &unit, ParametricContext &open);
 
 /// Returns true if the thread analysis (ThreadPlan.cpp) continues past a statement for every N
 /// (ParametricAlwaysPassed.cpp).
-bool isAlwaysPassed(const Stmt &s);
+bool alwaysContinuesPast(const Stmt &s);
 /// Returns the Spawn or Join that a built-in call consists of, or null (ParametricThreads.cpp).
-const Stmt *builtinOf(const Expr &e, Kind kind);
+const Stmt *builtinStatementOf(const Expr &e, Kind kind);
 
 // ParametricNames.cpp
 /// Fills ParametricUnit::indexRanges.
@@ -56,14 +56,14 @@ StmtRef countingLoop(const VariableRef &counter, const Expr &span, const StmtRef
 StmtRef vectorizeLoop(const CountedLoop &loop, llvm::SMRange range);
 
 /// Returns the variables that a statement or its callees may change.
-std::vector<VariableRef> changedBy(const Stmt &s);
+std::vector<VariableRef> variablesChangedBy(const Stmt &s);
 /// Returns true if a statement or one of its callees contains a statement that satisfies `isSought`.
-bool reaches(const Stmt &s, llvm::function_ref<bool(const Stmt &)> isSought);
+bool containsInCallees(const Stmt &s, llvm::function_ref<bool(const Stmt &)> isSought);
 /// Flattens nested blocks into one list of statements.
-std::vector<StmtRef> itemsOf(const StmtRef &s);
+std::vector<StmtRef> flattenBlocks(const StmtRef &s);
 ExprRef callOf(Function function, std::vector<ExprRef> arguments);
 /// Creates a local variable that is not user-visible.
-VariableRef newHelper(llvm::StringRef name, DataType type, llvm::SMRange range);
+VariableRef newHiddenLocal(llvm::StringRef name, DataType type, llvm::SMRange range);
 
 /// A rewriter for code before the `inline` pass, which also rewrites the called functions.
 class CallRewriter : public Rewriter {

@@ -9,12 +9,12 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-DataType ParametricContext::admit(DataType range, int64_t count) {
+DataType ParametricContext::raiseLeastSizeFor(DataType range, int64_t count) {
   leastSize = std::max({leastSize, count - sizeOffsetOf(range), -range.parametricOffset().value_or(0)});
   return range;
 }
 
-std::vector<VariableRef> changedBy(const Stmt &s) {
+std::vector<VariableRef> variablesChangedBy(const Stmt &s) {
   std::vector<VariableRef> all;
   auto add = [&](ExprRef place) {
     while (place->op == Op::Element || place->op == Op::Member)
@@ -32,18 +32,18 @@ std::vector<VariableRef> changedBy(const Stmt &s) {
   return all;
 }
 
-bool reaches(const Stmt &s, function_ref<bool(const Stmt &)> isSought) {
+bool containsInCallees(const Stmt &s, function_ref<bool(const Stmt &)> isSought) {
   bool found = false;
   walk(s, {.statement = [&](const Stmt &part) { found = found || isSought(part); }, .entersCalls = true});
   return found;
 }
 
-std::vector<StmtRef> itemsOf(const StmtRef &s) {
+std::vector<StmtRef> flattenBlocks(const StmtRef &s) {
   if (s->kind != Kind::Block)
     return {s};
   std::vector<StmtRef> all;
   for (const StmtRef &child : s->children)
-    append_range(all, itemsOf(child));
+    append_range(all, flattenBlocks(child));
   return all;
 }
 
@@ -53,10 +53,10 @@ ExprRef callOf(Function function, std::vector<ExprRef> arguments) {
   return make(std::move(call));
 }
 
-VariableRef newHelper(StringRef name, DataType type, SMRange range) {
+VariableRef newHiddenLocal(StringRef name, DataType type, SMRange range) {
   std::shared_ptr<Variable> helper = newVariable(name, type, Storage::Local, range);
   helper->initial = leastOf(type)->constant;
-  helper->isAssigned = helper->isCursor = true;
+  helper->isAssigned = helper->isLoopCursor = true;
   return helper;
 }
 
@@ -81,19 +81,19 @@ ExprRef CallRewriter::expression(const ExprRef &e) {
 
 /// Returns true if anything in a checked unit may depend on N or on the member's position.
 static bool variesWithSymbols(const Unit &unit, const ParametricUnit &own) {
-  bool varies = !own.doubtful.empty();
+  bool mayDependOnSymbols = !own.possibleConstants.empty();
   auto note = [&](const Stmt &s) {
-    varies = varies || s.kind == Kind::Spawn ||
-             any_of(make_pointee_range(ArrayRef<ExprRef>(expressionsOf(s))), dependsOnSymbols);
+    mayDependOnSymbols = mayDependOnSymbols || s.kind == Kind::Spawn ||
+                         any_of(make_pointee_range(ArrayRef<ExprRef>(expressionsOf(s))), dependsOnSymbols);
   };
   Unit code = unit;
   code.start = code.finish = nullptr;
   walk(code, {.statement = note, .entersCalls = true});
-  return varies;
+  return mayDependOnSymbols;
 }
 
 bool runParametricPasses(Unit &unit, const PassContext &context, ParametricContext &open, ParametricUnit &own) {
-  own.varies = variesWithSymbols(unit, own);
+  own.mayDependOnSymbols = variesWithSymbols(unit, own);
   erase_if(unit.shared, std::mem_fn(&Variable::isCond)); // The layout re-adds those whose indices are checked.
   for (const Pass &pass : allPasses()) {
     if (pass.stage == Stage::Threads) {

@@ -31,10 +31,10 @@ static ExprRef inOwnSteps(const ExprRef &e, function_ref<StmtRef(const ExprRef &
 static StmtRef loopOfBinder(const ExprRef &e) {
   SMRange range = e->range;
   auto gives = [&](const ExprRef &value) { return simple(Kind::Return, range, nullptr, value); };
-  VariableRef counter = newHelper(e->variable->name, DataType(), e->variable->range);
+  VariableRef counter = newHiddenLocal(e->variable->name, DataType(), e->variable->range);
   ExprRef value = substitute(e->operands[1], {{e->variable.get(), use(counter)}});
   if (e->op == Op::Sum) {
-    ExprRef sum = use(newHelper("_sum", DataType(), range));
+    ExprRef sum = use(newHiddenLocal("_sum", DataType(), range));
     StmtRef round = assign(sum, binary(Op::Add, sum, value), range);
     return block(range, {simple(Kind::Declare, range, sum, number(0)), countingLoop(counter, e->domain(), round, range),
                          gives(sum)});
@@ -63,7 +63,7 @@ public:
     if (!hasOtherAccesses || !e->type.isScalar() || rootOf(*e) || !touchesParametricContainer(*e))
       return CallRewriter::expression(e);
     if (e->op == Op::In && e->operand(0).effects.accesses != 0)
-      return withValue(expression(e->operands[0]), [&](const ExprRef &member) {
+      return evaluateOnce(expression(e->operands[0]), [&](const ExprRef &member) {
         return expression(withOperands(e, {member, e->operands[1]}));
       });
     if (e->effects.accesses > 1)
@@ -79,14 +79,14 @@ public:
       return simple(s->kind, s->range, s->target, paddedArray(*s->value(), storedType(*s->target).element()));
     // Drop the atomic retest of an Await with loops. The separate reads can simulate it, provided that an empty step
     // separates them from the preceding code.
-    if (s->kind == Kind::Await && s->children.size() > 1 && s->effects.has(Effects::Loops | Effects::Binds))
+    if (s->kind == Kind::Await && s->children.size() > 1 && s->effects.has(Effects::Loops | Effects::HasBinders))
       return block(s->range, {atomic(s->range, {}), rewriteParts(withChildren(s, {s->children.front()}))});
     SaveAndRestore several(hasOtherAccesses, s->effects.accesses + ownAccessesOf(*s) > 1 || s->kind == Kind::Return);
     if (s->kind != Kind::Rounds)
       return rewriteParts(s);
     // Overapproximate by letting the loop retry at any time, so that it need not remember the values it read.
     Stmt rounds = *rewriteParts(s);
-    rounds.notesReads = false;
+    rounds.waitsForChange = false;
     return make(std::move(rounds));
   }
 
@@ -103,9 +103,9 @@ private:
     }
     for (auto [position, value] : enumerate(list.operands)) {
       if (value != rest)
-        open.admit(list.type.index(), int64_t(position) + 1);
+        open.raiseLeastSizeFor(list.type.index(), int64_t(position) + 1);
       if (*value->constant != *rest->constant)
-        element = choiceOf(binary(Op::Equal, use(at), number(int64_t(position))), value, element);
+        element = conditionalOf(binary(Op::Equal, use(at), number(int64_t(position))), value, element);
     }
     return make({Op::Tabulate, list.type, {spanOf(parametricPositionsOf(list.type)), element}, list.range, at});
   }

@@ -36,9 +36,9 @@ public:
       return simple(Kind::Declare, s->range, s->target, leastOf(variable.type));
     }
     // Do not make a declaration atomic, since its variable must outlive that step.
-    bool declares = any_of(itemsOf(s), [](const StmtRef &item) { return item->kind == Kind::Declare; });
-    if (s->kind == Kind::Test || s->kind == Kind::Case || declares || itemsOf(s).empty() ||
-        reaches(*s, loopsOverThreads)) {
+    bool declares = any_of(flattenBlocks(s), [](const StmtRef &item) { return item->kind == Kind::Declare; });
+    if (s->kind == Kind::Test || s->kind == Kind::Case || declares || flattenBlocks(s).empty() ||
+        containsInCallees(*s, loopsOverThreads)) {
       isGood &= !s->isFairnessMark() && none_of(s->children, storesTemporary);
       return rewriteParts(s->isAtomic() ? block(s->range, s->children) : s);
     }
@@ -49,7 +49,7 @@ public:
 
 private:
   static bool storesTemporary(const StmtRef &s) {
-    return any_of(itemsOf(s), [](const StmtRef &item) {
+    return any_of(flattenBlocks(s), [](const StmtRef &item) {
       return item->kind != Kind::Switch && item->target && rootOf(*item->target) &&
              rootOf(*item->target)->storage == Storage::Temporary;
     });
@@ -69,9 +69,10 @@ public:
         parts.back() = atomic(closed->range, {closed});
         return withChildren(result, std::move(parts));
       }
-    if (s->kind == Kind::Prelude && reaches(*result, loopsOverThreads))
+    if (s->kind == Kind::Prelude && containsInCallees(*result, loopsOverThreads))
       refuse(*s);
-    return !isWithinStep && s->isAtomic() && reaches(*result, loopsOverThreads) ? inPieces(s, result) : result;
+    return !isWithinStep && s->isAtomic() && containsInCallees(*result, loopsOverThreads) ? inPieces(s, result)
+                                                                                          : result;
   }
 
 private:
@@ -87,7 +88,7 @@ private:
     if (!open.splitStepLock) {
       std::shared_ptr<Variable> lock = newVariable("_isWithinStep", DataType::boolean(), Storage::Shared, step->range);
       lock->initial = truth(false)->constant;
-      lock->isCursor = true;
+      lock->isLoopCursor = true;
       open.splitStepLock = lock;
     }
     return make({Kind::Synchronized, step->range, {pieces}, {}, use(open.splitStepLock)});

@@ -14,7 +14,7 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-const Stmt *builtinOf(const Expr &e, Kind kind) {
+const Stmt *builtinStatementOf(const Expr &e, Kind kind) {
   const Stmt *body = e.function ? e.function->body.get() : nullptr;
   return body && body->children.size() == 1 && body->child(0).kind == kind ? &body->child(0) : nullptr;
 }
@@ -26,17 +26,17 @@ static ExprRef linkAt(const VariableRef &link, const ExprRef &position) {
 namespace {
 
 /// How the parent identifies the thread that one `spawn` starts.
-struct SpawnRound {
-  ExprRef position; ///< The number of the loop iteration, from 0. Null outside a loop.
+struct SpawnHandle {
+  ExprRef position;                  ///< The number of the loop iteration, from 0. Null outside a loop.
   int64_t firstHandle = 1;           ///< All members of a family have the same handle.
   const Variable *handles = nullptr; ///< The parametric array that stores the handles of a family.
-  int64_t shift = 0; ///< A handle's index in that array is its position plus this offset.
+  int64_t shift = 0;                 ///< A handle's index in that array is its position plus this offset.
 };
 
 /// Finds the `spawn` sites of a unit, in source order.
 class SitePlanner {
 public:
-  SitePlanner(const Unit &unit, ParametricContext &open) : open(open), isProvider(!unit.operations.empty()) {
+  SitePlanner(const Unit &unit, ParametricContext &open) : open(open), offersOperations(!unit.operations.empty()) {
     for (const VariableRef &variable : stateVariablesOf(unit))
       if (variable->storage == Storage::Own && variable->initial && variable->type.isScalar())
         known[variable.get()] = literal(variable->type, *variable->initial);
@@ -45,7 +45,7 @@ public:
   }
 
   std::vector<SpawnSite> sites;
-  std::vector<SpawnRound> rounds;
+  std::vector<SpawnHandle> rounds;
 
 private:
   void visit(const Stmt &s) {
@@ -54,10 +54,10 @@ private:
         visit(*child);
       return;
     }
-    isCertain = isCertain && isAlwaysPassed(s);
+    isExactForEveryN = isExactForEveryN && alwaysContinuesPast(s);
     if (s.isLoop())
       visitLoop(s);
-    else if (!s.operands.empty() && builtinOf(*s.value(), Kind::Spawn))
+    else if (!s.operands.empty() && builtinStatementOf(*s.value(), Kind::Spawn))
       addSite(s);
     else
       visitBranches(s);
@@ -67,13 +67,13 @@ private:
   }
 
   void forget(const Stmt &s) {
-    for (const VariableRef &variable : changedBy(s))
+    for (const VariableRef &variable : variablesChangedBy(s))
       known.erase(variable.get());
   }
 
   void visitBranches(const Stmt &s) {
     for (const StmtRef &child : s.children) {
-      SaveAndRestore doubt(isCertain, isCertain && s.kind == Kind::Synchronized);
+      SaveAndRestore doubt(isExactForEveryN, isExactForEveryN && s.kind == Kind::Synchronized);
       forget(s);
       visit(*child);
     }
@@ -81,7 +81,7 @@ private:
 
   void visitLoop(const Stmt &s) {
     std::optional<CountedLoop> counted = asCountedLoop(s, [&](const Variable &one) { return known.lookup(&one); });
-    if (loop || !counted || !counted->low->constant || (isProvider && counted->counter->storage == Storage::Own))
+    if (loop || !counted || !counted->low->constant || (offersOperations && counted->counter->storage == Storage::Own))
       return;
     std::optional<DataType> all = parametricRangeOf(counted->low, counted->high);
     if (all)
@@ -92,14 +92,14 @@ private:
       all = DataType::range(DynamicAPInt(0), last->number());
     else
       return;
-    SaveAndRestore doubt(isCertain, isCertain && counted->ascends);
+    SaveAndRestore doubt(isExactForEveryN, isExactForEveryN && counted->ascends);
     SaveAndRestore within(loop, &*counted);
     SaveAndRestore range(positions, all);
     size_t first = sites.size();
     visit(*counted->body);
     // Two sites in one loop that start the same component would interleave their thread numbers, so neither is certain.
     for (SpawnSite &site : drop_begin(sites, first))
-      site.isCertain &=
+      site.isExactForEveryN &=
           count(map_range(drop_begin(sites, first), std::mem_fn(&SpawnSite::component)), site.component) == 1;
   }
 
@@ -114,8 +114,10 @@ private:
   /// Returns an argument as an expression over the symbols if it is constant for a concrete N, and otherwise null. If
   /// any argument has side effects, the thread analysis treats the loop counter as unknown.
   ExprRef fixedArgument(ExprRef value, const Expr &call) const {
-    if (loop && none_of(call.operands, [](const ExprRef &argument) { return argument->effects.has(Effects::Acts); }))
-      value = substitute(value, {{loop->counter.get(), shifted(use(positionSymbol()), int64_t(loop->low->number()))}});
+    if (loop &&
+        none_of(call.operands, [](const ExprRef &argument) { return argument->effects.has(Effects::HasSideEffects); }))
+      value =
+          substitute(value, {{loop->counter.get(), plusConstant(use(positionSymbol()), int64_t(loop->low->number()))}});
     if (!value->constant && !dependsOnlyOnSymbols(*value))
       return nullptr;
     bool isSmall =
@@ -125,9 +127,11 @@ private:
 
   void addSite(const Stmt &s) {
     const Expr &call = *s.value();
-    const Stmt &spawn = *builtinOf(call, Kind::Spawn);
-    SpawnSite site{
-        .component = spawn.text, .range = spawn.target->range, .positions = positions, .isCertain = isCertain};
+    const Stmt &spawn = *builtinStatementOf(call, Kind::Spawn);
+    SpawnSite site{.component = spawn.text,
+                   .range = spawn.target->range,
+                   .positions = positions,
+                   .isExactForEveryN = isExactForEveryN};
     if (any_of(sites, [&](const SpawnSite &other) { return other.range.Start == site.range.Start; }))
       open.decline(s.range, "several cases of a `switch` lead to this `spawn`");
     site.links.runs = addLink("_runs", DataType::boolean(), site.range);
@@ -146,9 +150,9 @@ private:
   }
 
   void addRound(const Stmt &s) {
-    SpawnRound &round = rounds.emplace_back(
-        SpawnRound{loop ? shifted(use(loop->counter), -int64_t(loop->low->number())) : nullptr, nextHandle});
-    bool isFamily = positions && positions->isOpen();
+    SpawnHandle &round = rounds.emplace_back(
+        SpawnHandle{loop ? plusConstant(use(loop->counter), -int64_t(loop->low->number())) : nullptr, nextHandle});
+    bool isFamily = positions && positions->isParametric();
     nextHandle += positions && !isFamily ? int64_t(positions->valueCount()) : 1;
     if (nextHandle > int64_t(MaxThreads))
       open.decline(s.range, "there are too many single threads");
@@ -164,7 +168,7 @@ private:
   }
 
   ParametricContext &open;
-  bool isProvider, isCertain = true;
+  bool offersOperations, isExactForEveryN = true;
   Bindings known; ///< The last value assigned to each variable. Only its constants and symbols are still current.
   CountedLoop *loop = nullptr;
   std::optional<DataType> positions;
@@ -176,7 +180,7 @@ public:
   SiteLowering(const SitePlanner &plan, ParametricContext &open) : sites(plan.sites), rounds(plan.rounds), open(open) {}
 
   ExprRef expression(const ExprRef &e) override {
-    if (builtinOf(*e, Kind::Join) && !e->operands.empty() && keepsFamily(e->operand(0)) &&
+    if (builtinStatementOf(*e, Kind::Join) && !e->operands.empty() && keepsFamily(e->operand(0)) &&
         e->operand(0).effects.accesses == 0)
       return joinMember(*e);
     if (keepsFamily(*e))
@@ -198,7 +202,7 @@ public:
 
 private:
   bool keepsFamily(const Expr &e) const {
-    return rootOf(e) && is_contained(map_range(rounds, std::mem_fn(&SpawnRound::handles)), rootOf(e));
+    return rootOf(e) && is_contained(map_range(rounds, std::mem_fn(&SpawnHandle::handles)), rootOf(e));
   }
 
   StmtRef spawn(const Stmt &s) {
@@ -208,15 +212,15 @@ private:
                    "this `spawn` stands in a function, or in a loop that does not simply count up to " + open.constant);
       return block(s.range);
     }
-    const SpawnRound &round = rounds[site - sites.begin()];
+    const SpawnHandle &round = rounds[site - sites.begin()];
     std::vector<StmtRef> parts;
     for (auto [link, value] : zip(site->links.arguments, s.operands))
       if (link)
         parts.push_back(assign(linkAt(link, round.position), value, s.range));
     parts.push_back(assign(linkAt(site->links.runs, round.position), truth(true), s.range));
-    bool counts = round.position && !site->links.runs->type.isOpen();
+    bool counts = round.position && !site->links.runs->type.isParametric();
     ExprRef handle =
-        make({Op::ToEnum, threadType(), {shifted(counts ? round.position : number(0), round.firstHandle)}});
+        make({Op::ToEnum, threadType(), {plusConstant(counts ? round.position : number(0), round.firstHandle)}});
     parts.push_back(simple(Kind::Return, s.range, nullptr, handle));
     return atomic(s.range, std::move(parts));
   }
@@ -226,7 +230,7 @@ private:
     std::vector<StmtRef> waits;
     for (const SpawnSite &site : sites) {
       VariableRef at = newVariable("thread", DataType(), Storage::Bound);
-      ExprRef runs = surely(linkAt(site.links.runs, site.positions ? use(at) : nullptr));
+      ExprRef runs = withoutFailure(linkAt(site.links.runs, site.positions ? use(at) : nullptr));
       waits.push_back(
           assume(negation(site.positions ? bindOver(Op::Exists, {spanOf(*site.positions)}, at, runs) : runs)));
     }
@@ -238,10 +242,10 @@ private:
   StmtRef join(const ExprRef &handle, const Variable *array, const ExprRef &index, SMRange range) {
     joins = true;
     auto is = [&](int64_t wanted) {
-      return binary(Op::Equal, ordinalOf(wanted == 0 ? handle : surely(handle)), number(wanted));
+      return binary(Op::Equal, ordinalOf(wanted == 0 ? handle : withoutFailure(handle)), number(wanted));
     };
     ExprRef missing = failure(DataType::boolean(), "no thread has been started for this handle");
-    std::vector<StmtRef> parts{simple(Kind::Evaluate, range, nullptr, choiceOf(is(0), missing, truth(true)))};
+    std::vector<StmtRef> parts{simple(Kind::Evaluate, range, nullptr, conditionalOf(is(0), missing, truth(true)))};
     auto await = [&](int64_t wanted, const ExprRef &runs) {
       parts.push_back(assume(negation(bothOf(is(wanted), runs))));
     };
@@ -250,8 +254,8 @@ private:
       if (!round.position)
         await(round.firstHandle, use(runs));
       else if (array && round.handles == array)
-        await(round.firstHandle, linkAt(runs, shifted(index, -round.shift)));
-      else if (!runs->type.isOpen())
+        await(round.firstHandle, linkAt(runs, plusConstant(index, -round.shift)));
+      else if (!runs->type.isParametric())
         for (uint32_t position = 0; position < runs->type.size(); ++position)
           await(round.firstHandle + position, linkAt(runs, number(position)));
     }
@@ -261,21 +265,21 @@ private:
   ExprRef joinMember(const Expr &call) {
     Function function{.name = "join", .range = call.range, .effects = ReferenceCallEffects};
     std::vector<ExprRef> arguments;
-    ExprRef handle = passPlace(call.operands[0], arguments, function.parameters);
+    ExprRef handle = passByReference(call.operands[0], arguments, function.parameters);
     function.body = join(handle, rootOf(*handle), handle->operands[1], call.range);
     return callOf(std::move(function), std::move(arguments));
   }
 
   ArrayRef<SpawnSite> sites;
-  ArrayRef<SpawnRound> rounds;
+  ArrayRef<SpawnHandle> rounds;
   ParametricContext &open;
 };
 
 } // namespace
 
 void lowerParametricThreads(Unit &unit, ParametricContext &open, ParametricUnit &own) {
-  if (!reaches(*block({}, statementsOf(unit)),
-               [](const Stmt &s) { return s.kind == Kind::Spawn || s.kind == Kind::Join; }))
+  if (!containsInCallees(*block({}, statementsOf(unit)),
+                         [](const Stmt &s) { return s.kind == Kind::Spawn || s.kind == Kind::Join; }))
     return;
   SitePlanner plan(unit, open);
   SiteLowering lowering(plan, open);

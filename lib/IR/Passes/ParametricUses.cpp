@@ -56,8 +56,8 @@ static bool mayPartHeadFromPartner(const Stmt &choice, const ParametricContext &
   auto followsPartner = [&](const Stmt &s) {
     return s.kind == Kind::Receive || (s.kind == Kind::Action && !open.hasPrivateActions);
   };
-  return (choice.value()->effects.has(Effects::ReadsShared) || reaches(choice, isReadingHead)) &&
-         reaches(choice, followsPartner);
+  return (choice.value()->effects.has(Effects::ReadsShared) || containsInCallees(choice, isReadingHead)) &&
+         containsInCallees(choice, followsPartner);
 }
 
 /// Checks that a `choose` with labels has the same alphabet as for a concrete N. Its body contributes labels for every
@@ -68,8 +68,8 @@ static void checkChoiceWithLabels(const Stmt &choice, ParametricContext &open, c
                  "this `choose` reads shared variables, and its first step may depend on the thread, or on " +
                      open.constant);
   if (std::optional<DataType> range = parametricRangeOfChoice(choice))
-    open.admit(*range);
-  else if (!choice.target->variable->isAnyPosition && !hasSameBounds(*choice.value(), own))
+    open.raiseLeastSizeFor(*range);
+  else if (!choice.target->variable->isOrderIndependent && !hasSameBounds(*choice.value(), own))
     open.decline(choice.range,
                  "the actions of this `choose` may differ from thread to thread, or with " + open.constant);
 }
@@ -81,7 +81,7 @@ static void checkPlacesOfLabels(const Unit &unit, ParametricContext &open, const
   };
   auto checkExpression = [&](const Expr &e) {
     auto communicates = [&](const ExprRef &operand) { return hasSeenLabels(*operand, open); };
-    if (e.effects.has(Effects::Acts) && !needsAllOperands(e) && any_of(e.operands, communicates))
+    if (e.effects.has(Effects::HasSideEffects) && !needsAllOperands(e) && any_of(e.operands, communicates))
       open.decline(e.range, "the calls in this expression may differ from thread to thread, or with " + open.constant);
   };
   walk(unit, {checkStatement, checkExpression, /*entersCalls=*/true});
@@ -90,7 +90,7 @@ static void checkPlacesOfLabels(const Unit &unit, ParametricContext &open, const
 void checkParametricUses(const Unit &unit, ParametricContext &open, const ParametricUnit &own) {
   checkUsesOfHandles(unit, open);
   checkUsesOfBits(unit, open);
-  if (own.varies)
+  if (own.mayDependOnSymbols)
     checkPlacesOfLabels(unit, open, own);
 }
 

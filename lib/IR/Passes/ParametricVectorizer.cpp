@@ -18,9 +18,10 @@ namespace {
 
 /// Symbolically executes one iteration of a loop. expression() rewrites a value within the iteration in terms of the
 /// values before the loop.
-class RoundRunner final : public Rewriter {
+class IterationVectorizer final : public Rewriter {
 public:
-  RoundRunner(const CountedLoop &loop, SMRange range) : loop(loop), range(range), changed(changedBy(*loop.body)) {
+  IterationVectorizer(const CountedLoop &loop, SMRange range)
+      : loop(loop), range(range), changed(variablesChangedBy(*loop.body)) {
     locals[loop.counter.get()] = use(index);
   }
 
@@ -67,9 +68,9 @@ public:
 private:
   struct Change {
     ExprRef place;
-    ExprRef value; ///< The iteration's new element, what it adds to a sum, or whether it sets a flag.
-    ExprRef before = {}; ///< The element's value before the loop. Null for a sum or a flag.
-    int64_t offset = 0; ///< The element's position is the counter plus this offset.
+    ExprRef value;         ///< The iteration's new element, what it adds to a sum, or whether it sets a flag.
+    ExprRef before = {};   ///< The element's value before the loop. Null for a sum or a flag.
+    int64_t offset = 0;    ///< The element's position is the counter plus this offset.
     ExprRef constant = {}; ///< The constant that a flag is set to. Null for an element or a sum.
   };
 
@@ -84,27 +85,27 @@ private:
   Change &elementChange(const ExprRef &whole, const ExprRef &position) {
     std::optional<int64_t> offset = offsetFrom(position, *loop.counter);
     DataType type = whole->type.part(0);
-    ExprRef before = make({Op::Element, type, {whole, shifted(use(index), offset.value_or(0))}, range});
-    Change &own =
-        changes.insert({whole->variable.get(), {whole, surely(before), before, offset.value_or(0)}}).first->second;
+    ExprRef before = make({Op::Element, type, {whole, plusConstant(use(index), offset.value_or(0))}, range});
+    Change &own = changes.insert({whole->variable.get(), {whole, withoutFailure(before), before, offset.value_or(0)}})
+                      .first->second;
     isGood &= offset == own.offset && type.scalarCount() == type.columns().size();
     return own;
   }
 
   Change &memberChange(const ExprRef &set, const ExprRef &member) {
-    return elementChange(set, shifted(member, -int64_t(set->type.element().low())));
+    return elementChange(set, plusConstant(member, -int64_t(set->type.element().low())));
   }
 
   void require(const ExprRef &condition, StringRef why) {
-    ExprRef test = choiceOf(condition, truth(true), failure(DataType::boolean(), why));
-    tests = after(tests, choiceOf(isActive, test, truth(true)));
+    ExprRef test = conditionalOf(condition, truth(true), failure(DataType::boolean(), why));
+    tests = after(tests, conditionalOf(isActive, test, truth(true)));
   }
 
   ExprRef valueOf(const ExprRef &e) {
     ExprRef value = expression(e);
     if (value->mayFail)
       require(after(value, truth(true)), {});
-    return surely(value);
+    return withoutFailure(value);
   }
 
   void requireFit(const ExprRef &value, DataType type) {
@@ -117,11 +118,11 @@ private:
   /// Converts a search loop, such as `for (...) if (c) { found = true; break; }`, to an Exists. The exit code must not
   /// depend on the counter. Returns null for any other loop.
   StmtRef search() {
-    std::vector<StmtRef> items = itemsOf(loop.body);
+    std::vector<StmtRef> items = flattenBlocks(loop.body);
     ExprRef condition = truth(true);
-    while (items.size() == 1 && items[0]->kind == Kind::If && itemsOf(items[0]->elseBranch()).empty()) {
+    while (items.size() == 1 && items[0]->kind == Kind::If && flattenBlocks(items[0]->elseBranch()).empty()) {
       condition = bothOf(condition, items[0]->test().value());
-      items = itemsOf(items[0]->thenBranch());
+      items = flattenBlocks(items[0]->thenBranch());
     }
     if (items.empty() || (items.back()->kind != Kind::Break && items.back()->kind != Kind::Return))
       return nullptr;
@@ -157,8 +158,7 @@ private:
       passes = bothOf(passes, eitherOf(negation(isActive), valueOf(s.value())));
       return;
     case Kind::Declare:
-      isGood &=
-          !isParametricContainer(s.target->type); // It would be mistaken for a container outside the loop.
+      isGood &= !isParametricContainer(s.target->type); // It would be mistaken for a container outside the loop.
       locals[s.target->variable.get()] = leastOf(s.target->variable->type);
       return s.operands.empty() ? void() : store(s.target, s.value());
     case Kind::Assign:
@@ -191,7 +191,7 @@ private:
     if (s.kind == Kind::Insert)
       requireFit(valueOf(s.value()), s.target->type.element());
     Change &own = memberChange(s.target, s.value());
-    own.value = choiceOf(isActive, truth(s.kind == Kind::Insert), own.value);
+    own.value = conditionalOf(isActive, truth(s.kind == Kind::Insert), own.value);
   }
 
   void store(const ExprRef &place, const ExprRef &written) {
@@ -199,7 +199,7 @@ private:
       return accumulate(place, written);
     ExprRef value = valueOf(written);
     requireFit(value, storedType(*place));
-    replace(place, choiceOf(isActive, value, valueOf(place)));
+    replace(place, conditionalOf(isActive, value, valueOf(place)));
   }
 
   void replace(const ExprRef &place, const ExprRef &value) {
@@ -230,7 +230,7 @@ private:
               (value->op == Op::Add || value->op == Op::Subtract);
     if (!isGood)
       return;
-    ExprRef more = choiceOf(isActive, valueOf(value->operands[1]), number(0));
+    ExprRef more = conditionalOf(isActive, valueOf(value->operands[1]), number(0));
     auto [entry, isNew] = changes.insert({place->variable.get(), {place, number(0)}});
     // Only the final sum is checked against the variable's range, so a bounded sum must be monotonic.
     isGood &= !entry->second.constant &&
@@ -249,14 +249,14 @@ private:
 
   ExprRef finalValueOf(const Change &change) const {
     if (change.constant)
-      return choiceOf(over(Op::Exists, change.value), change.constant, change.place);
+      return conditionalOf(over(Op::Exists, change.value), change.constant, change.place);
     if (!change.before)
       return binary(Op::Add, change.place, over(Op::Sum, change.value));
     ExprRef isVisited = bothOf(binary(Op::LessEqual, span->operands[0], use(index)),
                                binary(Op::LessEqual, use(index), span->operands[1]));
     VariableRef at = newVariable("at", DataType(), Storage::Bound);
-    ExprRef element = substitute(surely(choiceOf(isVisited, change.value, change.before)),
-                                 {{index.get(), shifted(use(at), -change.offset)}});
+    ExprRef element = substitute(withoutFailure(conditionalOf(isVisited, change.value, change.before)),
+                                 {{index.get(), plusConstant(use(at), -change.offset)}});
     return make(
         {Op::Tabulate, change.place->type, {spanOf(parametricPositionsOf(change.place->type)), element}, range, at});
   }
@@ -276,7 +276,7 @@ private:
 } // namespace
 
 StmtRef vectorizeLoop(const CountedLoop &loop, SMRange range) {
-  return loop.counter->type == DataType() ? RoundRunner(loop, range).run() : nullptr;
+  return loop.counter->type == DataType() ? IterationVectorizer(loop, range).run() : nullptr;
 }
 
 } // namespace tenon::ir

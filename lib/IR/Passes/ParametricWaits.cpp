@@ -17,9 +17,9 @@ static StmtRef testOfIndices(const ExprRef &place, SMRange range) {
 ExprRef parametricWait(const ExprRef &cond, const ExprRef &mutex, SMRange range) {
   Function wait{.name = "wait", .range = range, .effects = ReferenceCallEffects};
   std::vector<ExprRef> arguments;
-  ExprRef own = cond ? passPlace(cond, arguments, wait.parameters) : nullptr;
-  ExprRef lock = passPlace(mutex, arguments, wait.parameters);
-  ExprRef isHeld = choiceOf(lock, truth(true), failure(DataType::boolean(), "the mutex of a wait is not locked"));
+  ExprRef own = cond ? passByReference(cond, arguments, wait.parameters) : nullptr;
+  ExprRef lock = passByReference(mutex, arguments, wait.parameters);
+  ExprRef isHeld = conditionalOf(lock, truth(true), failure(DataType::boolean(), "the mutex of a wait is not locked"));
   StmtRef release = atomic(
       range,
       {simple(Kind::Evaluate, range, nullptr, isHeld), testOfIndices(own, range), assign(lock, truth(false), range)},
@@ -31,9 +31,10 @@ ExprRef parametricWait(const ExprRef &cond, const ExprRef &mutex, SMRange range)
 }
 
 ExprRef parametricWake(const ExprRef &object, SMRange range) {
-  Function signal{.name = "wake", .range = range, .isSimple = true, .effects = ReferenceCallEffects};
+  Function signal{.name = "wake", .range = range, .isPartOfStatement = true, .effects = ReferenceCallEffects};
   std::vector<ExprRef> arguments;
-  signal.body = block(range, {atomic(range, {testOfIndices(passPlace(object, arguments, signal.parameters), range)})});
+  signal.body =
+      block(range, {atomic(range, {testOfIndices(passByReference(object, arguments, signal.parameters), range)})});
   return callOf(std::move(signal), std::move(arguments));
 }
 

@@ -18,10 +18,10 @@ bool lowerLocks(Unit &unit, const PassContext &context);
 bool lowerQueues(Unit &unit, const PassContext &context);
 bool resolveLabels(Unit &unit, const PassContext &context);
 bool lowerRetryLoops(Unit &unit, const PassContext &context);
-bool shareScratch(Unit &unit, const PassContext &context);
+bool mergeScratchVariables(Unit &unit, const PassContext &context);
 bool completeRestart(Unit &unit, const PassContext &context);
 /// Splits quantifiers over a union of sorted sets into one for each operand. lowerContainers() runs this first.
-void divideQuantifiers(Unit &unit);
+void splitUnionQuantifiers(Unit &unit);
 bool lowerContainers(Unit &unit, const PassContext &context);
 bool layOut(Unit &unit, const PassContext &context);
 

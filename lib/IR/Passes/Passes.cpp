@@ -22,7 +22,7 @@ ArrayRef<Pass> allPasses() {
       {Stage::Queues, "queues", "turn the uses of shared buffers into assignments", lowerQueues},
       {Stage::Labels, "labels", "find the actions and channels that names stand for", resolveLabels},
       {Stage::Rounds, "rounds", "let an `assume` that starts over remember what it has read", lowerRetryLoops},
-      {Stage::Scratch, "scratch", "let statements take turns with scratch variables", shareScratch},
+      {Stage::Scratch, "scratch", "let statements take turns with scratch variables", mergeScratchVariables},
       {Stage::Restart, "restart", "let a restart set the variables", completeRestart},
       {Stage::Containers, "containers", "write out the operators of lists, sorted sets, options and unions",
        lowerContainers},

@@ -14,16 +14,16 @@ static StmtRef storeSafely(const ExprRef &place, const ExprRef &value) {
   return simple(Kind::Store, {}, place, value);
 }
 
-std::vector<QueueCode::Fate> QueueCode::fates() const {
-  std::vector<Fate> all{Fate::Kept};
+std::vector<QueueCode::SendOutcome> QueueCode::sendOutcomes() const {
+  std::vector<SendOutcome> all{SendOutcome::Kept};
   if (queue.traits().duplicates)
-    all.push_back(Fate::Duplicated);
+    all.push_back(SendOutcome::Duplicated);
   if (queue.traits().loses)
-    all.push_back(Fate::Lost);
+    all.push_back(SendOutcome::Lost);
   return all;
 }
 
-ExprRef QueueCode::isFilled(uint32_t place) const {
+ExprRef QueueCode::isSlotInUse(uint32_t place) const {
   return binary(Op::Less, number(place), fields[0]);
 }
 
@@ -35,29 +35,30 @@ ExprRef QueueCode::messageAt(uint32_t place) const {
   return partOf(fields[1], place);
 }
 
-StmtRef QueueCode::grow(int64_t by) const {
+StmtRef QueueCode::adjustLength(int64_t by) const {
   return storeSafely(fields[0], binary(Op::Add, fields[0], number(by)));
 }
 
-ExprRef QueueCode::staysInFront(uint32_t place, const ExprRef &message) const {
-  return bothOf(isFilled(place), negation(isBefore(message, messageAt(place))));
+ExprRef QueueCode::sortsBeforeMessage(uint32_t place, const ExprRef &message) const {
+  return bothOf(isSlotInUse(place), negation(lexicographicLess(message, messageAt(place))));
 }
 
-StmtRef QueueCode::insert(const ExprRef &message, Fate fate) const {
-  if (fate == Fate::Lost)
+StmtRef QueueCode::insert(const ExprRef &message, SendOutcome fate) const {
+  if (fate == SendOutcome::Lost)
     return block({});
   std::vector<StmtRef> stores;
   for (size_t row = fields.size(); --row > 0;) {
-    ExprRef value = row == 1 ? message : truth(fate == Fate::Duplicated);
-    if (!isSorted && (row == 1 || fate == Fate::Duplicated))
+    ExprRef value = row == 1 ? message : truth(fate == SendOutcome::Duplicated);
+    if (!isSorted && (row == 1 || fate == SendOutcome::Duplicated))
       stores.push_back(storeSafely(elementOf(fields[row], fields[0]), value));
     for (uint32_t i = isSorted ? queue.size() : 0; i-- > 0;) {
-      ExprRef moved = i == 0 ? value : choiceOf(staysInFront(i - 1, message), value, partOf(fields[row], i - 1));
-      stores.push_back(
-          storeSafely(partOf(fields[row], i), choiceOf(staysInFront(i, message), partOf(fields[row], i), moved)));
+      ExprRef moved =
+          i == 0 ? value : conditionalOf(sortsBeforeMessage(i - 1, message), value, partOf(fields[row], i - 1));
+      stores.push_back(storeSafely(partOf(fields[row], i),
+                                   conditionalOf(sortsBeforeMessage(i, message), partOf(fields[row], i), moved)));
     }
   }
-  stores.push_back(grow(1));
+  stores.push_back(adjustLength(1));
   return block({}, std::move(stores));
 }
 
@@ -65,7 +66,7 @@ StmtRef QueueCode::remove(uint32_t place) const {
   // Shift a short queue slot by slot, since constant indices suit saturation and the solver. Shift a long one by a
   // Copy.
   constexpr uint32_t FewPlaces = 32;
-  std::vector<StmtRef> stores{grow(-1)};
+  std::vector<StmtRef> stores{adjustLength(-1)};
   for (const ExprRef &row : drop_begin(fields)) {
     // In an array of queues, a Copy would touch the slots of all queues, so it is not used there.
     if (queue.size() > FewPlaces && indicesOf(*row).empty()) {

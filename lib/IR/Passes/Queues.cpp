@@ -21,7 +21,7 @@ static ExprRef withDeclaredIndices(const ExprRef &place, SMRange use, std::vecto
   const DataType *declared = rootOf(*place)->indexTypes.data();
   std::vector<ExprRef> tests;
   ExprRef computed = mapIndices(place, [&](const ExprRef &index, DataType) {
-    DataType type = *declared++, all = type.isOpen() ? type : DataType::range(type.low(), type.high());
+    DataType type = *declared++, all = type.isParametric() ? type : DataType::range(type.low(), type.high());
     if (staysWithin(*index, all) && !type.hasGaps())
       return index;
     ExprRef kept =
@@ -31,8 +31,9 @@ static ExprRef withDeclaredIndices(const ExprRef &place, SMRange use, std::vecto
   });
   if (tests.empty())
     return place;
-  ExprRef tested = mapIndices(
-      computed, [&](const ExprRef &, DataType) { return choiceOf(joinAll(tests, bothOf), number(0), number(-1)); });
+  ExprRef tested = mapIndices(computed, [&](const ExprRef &, DataType) {
+    return conditionalOf(joinAll(tests, bothOf), number(0), number(-1));
+  });
   parts.push_back(simple(Kind::Evaluate, use, nullptr, memberOf(tested, 0)));
   return computed;
 }
@@ -41,7 +42,7 @@ static ExprRef withDeclaredIndices(const ExprRef &place, SMRange use, std::vecto
 static QueueCode codeOfQueue(const ExprRef &place, SMRange use, std::vector<StmtRef> &parts) {
   const DataType *declared = rootOf(*place)->indexTypes.data();
   ExprRef queue = mapIndices(withDeclaredIndices(place, use, parts), [&](const ExprRef &index, DataType) {
-    DataType all = declared->isOpen() ? DataType() : DataType::range(declared->low(), declared->high());
+    DataType all = declared->isParametric() ? DataType() : DataType::range(declared->low(), declared->high());
     ExprRef kept = temporary("index", all, index->range);
     ++declared;
     parts.push_back(assign(kept, index, index->range));
@@ -64,7 +65,7 @@ static StmtRef lowerQueueUse(const Stmt &s) {
   if (s.kind == Kind::Clear) {
     parts.push_back(queue.clear());
   } else if (s.kind == Kind::Enqueue) {
-    for (QueueCode::Fate fate : queue.fates())
+    for (QueueCode::SendOutcome fate : queue.sendOutcomes())
       ways.push_back(queue.insert(message, fate));
     parts.insert(parts.end(), {assign(message, s.operands[1], s.range), assume(queue.hasRoom()), anyOfWays(ways)});
   } else {
@@ -76,7 +77,7 @@ static StmtRef lowerQueueUse(const Stmt &s) {
     });
     for (uint32_t i = 0; i < queue.readableSlots(); ++i)
       ways.push_back(block(
-          {}, {assume(queue.isFilled(i)), simple(Kind::Store, {}, message, queue.messageAt(i)), queue.remove(i)}));
+          {}, {assume(queue.isSlotInUse(i)), simple(Kind::Store, {}, message, queue.messageAt(i)), queue.remove(i)}));
     parts.insert(parts.end(), {anyOfWays(ways), assign(target, converted(message, target->type), s.range)});
   }
   return atomic(s.range, std::move(parts));

@@ -22,10 +22,10 @@ std::optional<Ports::Channel> RecordedPorts::channel(LabelId label, const Stmt &
   return answer;
 }
 
-bool RecordedPorts::clearsUndeclared(LabelId label, const Name &name) {
-  bool &answer = undeclaredClearings[{label, keyOf(name)}];
+bool RecordedPorts::clearsUndeclaredBuffer(LabelId label, const Name &name) {
+  bool &answer = undeclaredClears[{label, keyOf(name)}];
   if (source)
-    answer = source->clearsUndeclared(label, name);
+    answer = source->clearsUndeclaredBuffer(label, name);
   return answer;
 }
 
@@ -44,8 +44,8 @@ std::optional<uint32_t> RecordedPorts::operation(LabelId label, const Name &name
 
 bool RecordedPorts::changesState(llvm::StringRef operation) const {
   if (source)
-    changing[operation] = source->changesState(operation);
-  return changing.lookup(operation);
+    changesStateByName[operation] = source->changesState(operation);
+  return changesStateByName.lookup(operation);
 }
 
 } // namespace tenon::ir

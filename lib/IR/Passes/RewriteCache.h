@@ -14,7 +14,7 @@ namespace tenon::ir {
 class RewriteCache {
 public:
   /// Returns the result of `rewrite`, which is called only the first time for each node.
-  ExprRef once(const ExprRef &e, llvm::function_ref<ExprRef()> rewrite) {
+  ExprRef getOrCompute(const ExprRef &e, llvm::function_ref<ExprRef()> rewrite) {
     if (auto known = results.find(e.get()); known != results.end())
       return known->second.second;
     ExprRef result = rewrite();

@@ -66,7 +66,7 @@ private:
 
 struct RoundsLowering final : Rewriter {
   StmtRef statement(const StmtRef &s) override {
-    if (s->kind != Kind::Rounds || !s->notesReads)
+    if (s->kind != Kind::Rounds || !s->waitsForChange)
       return rewriteParts(s);
     Readings readings(s->range);
     StmtRef test = readings.statement(s->children.front());

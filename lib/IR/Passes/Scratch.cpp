@@ -38,13 +38,13 @@ struct ScratchLifetimes {
   }
 
   MapVector<const Variable *, size_t> homes; ///< For each variable, the smallest statement with all its uses.
-  std::vector<size_t> ends; ///< For each statement, the number after its last descendant.
-  std::vector<size_t> path; ///< The current statement and its ancestors.
+  std::vector<size_t> ends;                  ///< For each statement, the number after its last descendant.
+  std::vector<size_t> path;                  ///< The current statement and its ancestors.
 };
 
 } // namespace
 
-bool shareScratch(Unit &unit, const PassContext &) {
+bool mergeScratchVariables(Unit &unit, const PassContext &) {
   ScratchLifetimes lifetimes;
   lifetimes.visit(*block({}, statementsOf(unit)));
   auto homes = lifetimes.homes.takeVector();
@@ -61,7 +61,7 @@ bool shareScratch(Unit &unit, const PassContext &) {
       return one.freeFrom <= entry.second && one.place->variable->type == variable.type;
     });
     if (slot == slots.end())
-      slot = slots.insert(slot, {placed(scratch(variable.type, variable.range), {})});
+      slot = slots.insert(slot, {withSourceRange(scratch(variable.type, variable.range), {})});
     slot->freeFrom = lifetimes.ends[entry.second];
     places[&variable] = slot->place;
   }

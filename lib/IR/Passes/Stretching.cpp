@@ -44,8 +44,8 @@ static ExprRef confined(const ExprRef &domain) {
   std::vector<ExprRef> limits = domain->operands;
   for (ExprRef &limit : limits)
     if (ExprRef plain = withoutStretching(limit); domain->op == Op::Span && !limit->bounds && plain->bounds)
-      limit = choiceOf(isWithin(limit, storedType(*plain)), plain,
-                       failure({}, "the limit of an index is outside of its range"));
+      limit = conditionalOf(isWithin(limit, storedType(*plain)), plain,
+                            failure({}, "the limit of an index is outside of its range"));
   return withOperands(domain, std::move(limits));
 }
 
@@ -160,9 +160,9 @@ private:
   }
 
   function_ref<bool(const Variable &)> mayStretch;
-  Variables stretched; ///< The variables stretched so far in the current step.
+  Variables stretched;     ///< The variables stretched so far in the current step.
   bool isAtTarget = false; ///< True if the next expression visited is a statement's target.
-  bool hasLabels = false; ///< True if the current step has labels, so its choices need finite domains.
+  bool hasLabels = false;  ///< True if the current step has labels, so its choices need finite domains.
   std::map<std::tuple<FunctionRef, bool, bool, Variables>, FunctionRef> functions;
 };
 

@@ -73,12 +73,12 @@ public:
   PlanRun(Coarsening &learned, DiagnosticEngine &diagnostics) : learned(learned), diagnostics(diagnostics) {}
 
   void run(const Unit &unit) {
-    Ways ways = run(*unit.body, startOf(unit));
-    std::vector<Ways> seen(unit.states.size());
-    std::vector<std::pair<uint32_t, Ways>> pending{{0, ways}};
+    AbstractStates ways = run(*unit.body, startOf(unit));
+    std::vector<AbstractStates> seen(unit.states.size());
+    std::vector<std::pair<uint32_t, AbstractStates>> pending{{0, ways}};
     for (size_t next = 0; next < pending.size() && !seen.empty(); ++next) {
       uint32_t state = pending[next].first;
-      Ways fresh = state == ErrorTarget ? Ways() : add(seen[state], pending[next].second);
+      AbstractStates fresh = state == ErrorTarget ? AbstractStates() : add(seen[state], pending[next].second);
       for (const State::Transition &step :
            fresh.empty() ? ArrayRef<State::Transition>() : ArrayRef(unit.states[state].transitions))
         pending.emplace_back(step.target, run(*step.action, fresh));
@@ -97,9 +97,9 @@ private:
   /// A `spawn` site with its fixed arguments, or with nullopt to count all threads of the site.
   using Start = std::pair<const char *, std::optional<std::vector<DynamicAPInt>>>;
   using Counts = std::map<Start, size_t>;
-  using Ways = MapVector<Values, Counts, std::map<Values, unsigned>, std::vector<std::pair<Values, Counts>>>;
+  using AbstractStates = MapVector<Values, Counts, std::map<Values, unsigned>, std::vector<std::pair<Values, Counts>>>;
 
-  Ways startOf(const Unit &unit) {
+  AbstractStates startOf(const Unit &unit) {
     DenseSet<const Variable *> arguments;
     if (unit.start)
       firstSpawnIn(*unit.start, arguments);
@@ -107,16 +107,16 @@ private:
     for (const VariableRef &variable : stateVariablesOf(unit))
       if (variable->initial && !arguments.contains(variable.get()))
         store(values, *variable, literal(variable->type, *variable->initial));
-    Ways ways;
+    AbstractStates ways;
     ways.insert({values, {}});
     return ways;
   }
 
   /// Merges the abstract states of `more` into `all`. Returns those that are new, or whose counts of threads have
   /// grown.
-  Ways add(Ways &all, const Ways &more) {
+  AbstractStates add(AbstractStates &all, const AbstractStates &more) {
     constexpr size_t MaxWays = 2048;
-    Ways fresh;
+    AbstractStates fresh;
     for (const auto &[values, counts] : more)
       if (add(all, values, counts))
         fresh[values] = all[values];
@@ -125,14 +125,14 @@ private:
     return fresh;
   }
 
-  static bool add(Ways &all, const Values &values, const Counts &counts) {
+  static bool add(AbstractStates &all, const Values &values, const Counts &counts) {
     auto [entry, grows] = all.insert({values, counts});
     for (const auto &[start, count] : counts)
       grows |= std::exchange(entry->second[start], std::max(count, entry->second[start])) < count;
     return grows;
   }
 
-  void untrackWidest(const Ways &ways) {
+  void untrackWidest(const AbstractStates &ways) {
     std::map<const Variable *, std::set<Bounds>> seen;
     for (const Values &values : make_first_range(ways))
       for (const auto &[variable, bounds] : values)
@@ -152,7 +152,7 @@ private:
     Bindings known;
     walk(*e, {.expression = [&](const Expr &part) {
       auto entry = part.op == Op::Variable ? values.find(part.variable.get()) : values.end();
-      if (entry == values.end() || e->effects.has(Effects::Acts))
+      if (entry == values.end() || e->effects.has(Effects::HasSideEffects))
         return;
       if (const auto &[low, high] = entry->second; low == high)
         known[entry->first] = literal(part.type, {Rational(low)});
@@ -190,21 +190,21 @@ private:
   }
 
   /// Applies `change` to each abstract state, and drops those for which it returns false.
-  static Ways changed(const Ways &ways, function_ref<bool(Values &)> change) {
-    Ways after;
+  static AbstractStates changed(const AbstractStates &ways, function_ref<bool(Values &)> change) {
+    AbstractStates after;
     for (const auto &[before, counts] : ways)
       if (Values values = before; change(values))
         add(after, values, counts);
     return after;
   }
 
-  static Ways where(const ExprRef &condition, bool outcome, const Ways &ways) {
+  static AbstractStates where(const ExprRef &condition, bool outcome, const AbstractStates &ways) {
     return changed(ways, [&](Values &values) { return mayEvaluateTo(outcome, *narrowed(condition, values)); });
   }
 
   /// Interprets the calls within an expression.
-  Ways run(const Expr &e, Ways ways) {
-    if (!e.effects.has(Effects::Acts))
+  AbstractStates run(const Expr &e, AbstractStates ways) {
+    if (!e.effects.has(Effects::HasSideEffects))
       return ways;
     bool isLazy = e.op == Op::And || e.op == Op::Or || e.op == Op::Conditional || isBinder(e.op);
     ExprList parts = expressionsOf(e);
@@ -218,16 +218,17 @@ private:
   }
 
   /// Interprets an expression zero or more times, up to `limit` if there is one.
-  Ways repeated(const Expr &e, const std::optional<DynamicAPInt> &limit, Ways ways) {
-    Ways fresh = ways;
+  AbstractStates repeated(const Expr &e, const std::optional<DynamicAPInt> &limit, AbstractStates ways) {
+    AbstractStates fresh = ways;
     for (int64_t round = 0; !fresh.empty() && (!limit || *limit > round); ++round)
       fresh = add(ways, run(e, std::move(fresh)));
     return ways;
   }
 
-  Ways call(const Expr &e, const Ways &ways) {
-    bool isSteady = none_of(e.operands, [](const ExprRef &argument) { return argument->effects.has(Effects::Acts); });
-    SaveAndRestore outer(returned, Ways());
+  AbstractStates call(const Expr &e, const AbstractStates &ways) {
+    bool isSteady =
+        none_of(e.operands, [](const ExprRef &argument) { return argument->effects.has(Effects::HasSideEffects); });
+    SaveAndRestore outer(returned, AbstractStates());
     add(returned, run(*e.function->body, changed(ways, [&](Values &values) {
           for (auto [parameter, argument] : zip(e.function->parameters, e.operands))
             if (!store(values, *parameter, isSteady ? narrowed(argument, values) : argument))
@@ -241,7 +242,7 @@ private:
     });
   }
 
-  Ways loop(const Stmt &s, Ways ways) {
+  AbstractStates loop(const Stmt &s, AbstractStates ways) {
     DenseSet<const Variable *> forgotten;
     if (firstSpawnIn(s, forgotten))
       forgotten.clear();
@@ -249,8 +250,8 @@ private:
       std::erase_if(values, [&](const auto &entry) { return forgotten.contains(entry.first); });
       return true;
     };
-    SaveAndRestore outerBreak(broken, Ways()), outerContinue(continued, Ways());
-    Ways seen;
+    SaveAndRestore outerBreak(broken, AbstractStates()), outerContinue(continued, AbstractStates());
+    AbstractStates seen;
     for (bool tests = s.kind == Kind::While; !ways.empty(); tests = true) {
       if (tests) {
         ways = run(s.child(0), add(seen, changed(ways, forget)));
@@ -263,14 +264,14 @@ private:
     return broken;
   }
 
-  Ways either(ArrayRef<StmtRef> branches, const Ways &ways) {
-    Ways after;
+  AbstractStates either(ArrayRef<StmtRef> branches, const AbstractStates &ways) {
+    AbstractStates after;
     for (const StmtRef &branch : branches)
       add(after, run(*branch, ways));
     return after;
   }
 
-  Ways assigned(const Stmt &s, const Ways &ways) const {
+  AbstractStates assigned(const Stmt &s, const AbstractStates &ways) const {
     const Variable *variable = s.target ? rootOf(*s.target) : nullptr;
     if (!variable || (s.kind == Kind::Declare && s.operands.empty() && variable->storage == Storage::Own))
       return ways;
@@ -280,7 +281,7 @@ private:
     if (isStretched)
       value = s.value()->operands.front();
     return changed(ways, [&](Values &values) {
-      if (variable->isCursor && s.kind == Kind::Store && values.contains(variable))
+      if (variable->isLoopCursor && s.kind == Kind::Store && values.contains(variable))
         return advance(values, *variable, narrowed(value, values));
       return store(values, *variable, value ? narrowed(value, values) : nullptr, isStretched);
     });
@@ -295,13 +296,13 @@ private:
     return fits;
   }
 
-  Ways run(const Stmt &s, Ways ways) {
+  AbstractStates run(const Stmt &s, AbstractStates ways) {
     if (ways.empty() || status != Status::Complete)
       return {};
     for (const ExprRef &value : valuesOf(s))
       ways = run(*value, std::move(ways));
     if (s.kind == Kind::Assume && !isWithinStep && retriesOnFalse(s))
-      for (Ways fresh = ways; !fresh.empty();)
+      for (AbstractStates fresh = ways; !fresh.empty();)
         fresh = add(ways, run(*s.value(), where(s.value(), false, fresh)));
     ways = assigned(s, ways);
     switch (s.kind) {
@@ -317,7 +318,7 @@ private:
       return ways;
     case Kind::If: {
       ways = run(s.child(0), std::move(ways));
-      Ways after = run(s.child(1), where(s.child(0).value(), true, ways));
+      AbstractStates after = run(s.child(1), where(s.child(0).value(), true, ways));
       add(after, run(s.child(2), where(s.child(0).value(), false, ways)));
       return after;
     }
@@ -327,7 +328,7 @@ private:
     case Kind::Select:
       return either(s.children, ways);
     case Kind::Switch: {
-      SaveAndRestore outer(broken, Ways());
+      SaveAndRestore outer(broken, AbstractStates());
       add(broken, either(s.children, ways));
       return broken;
     }
@@ -403,7 +404,7 @@ private:
 
   Coarsening &learned;
   DiagnosticEngine &diagnostics;
-  Ways broken, continued, returned;
+  AbstractStates broken, continued, returned;
   bool isWithinStep = false;
   Counts most;
   MapVector<const char *, const Stmt *> spawns;

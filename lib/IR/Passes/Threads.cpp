@@ -28,7 +28,7 @@ static VariableRef newLink(const Twine &name, DataType type, Storage storage, SM
 /// fail.
 static StmtRef countUp(const VariableRef &counter, SMRange range) {
   ExprRef old = use(counter), hasRoom = binary(Op::Less, old, number(counter->type.high()));
-  return simple(Kind::Store, range, old, choiceOf(hasRoom, binary(Op::Add, old, number(1)), old));
+  return simple(Kind::Store, range, old, conditionalOf(hasRoom, binary(Op::Add, old, number(1)), old));
 }
 
 static ExprRef handleOf(size_t thread) {
@@ -133,7 +133,8 @@ private:
     if (s.operands.empty())
       return atomic(s.range, {started ? assume(binary(Op::Equal, use(ended), use(started))) : nullptr});
     auto holds = [&](const ExprRef &handle) { return assume(binary(Op::Equal, s.value(), handle)); };
-    ExprRef missing = placed(failure(DataType::boolean(), "no thread has been started for this handle"), s.range);
+    ExprRef missing =
+        withSourceRange(failure(DataType::boolean(), "no thread has been started for this handle"), s.range);
     std::vector<StmtRef> steps{
         atomic(s.range, {holds(leastOf(threadType())), simple(Kind::Assert, s.range, nullptr, missing)})};
     for (auto [i, thread] : enumerate(threads))
@@ -143,7 +144,7 @@ private:
 
   MutableArrayRef<Thread> threads;
   std::vector<Turn> turns;
-  VariableRef started, ended; ///< The counters for `joinAll()`, or null if it is not used.
+  VariableRef started, ended;                   ///< The counters for `joinAll()`, or null if it is not used.
   std::map<FunctionRef, FunctionRef> functions; ///< Maps each function to its lowered form.
 };
 

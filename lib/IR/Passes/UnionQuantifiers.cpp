@@ -29,7 +29,7 @@ bool addOperands(const ExprRef &set, DataType member, SmallVectorImpl<ExprRef> &
     return false;
   if (set->op == Op::Union)
     return addOperands(set->operands[0], member, operands) && addOperands(set->operands[1], member, operands);
-  operands.push_back(surely(set));
+  operands.push_back(withoutFailure(set));
   return true;
 }
 
@@ -41,7 +41,7 @@ public:
   ExprRef expression(const ExprRef &e) override {
     if (isMemberAt(*e, position))
       return member;
-    return done.once(e, [&] { return rewriteParts(e); });
+    return done.getOrCompute(e, [&] { return rewriteParts(e); });
   }
 
 private:
@@ -55,9 +55,9 @@ public:
   ExprRef expression(const ExprRef &e) override {
     if (e->constant)
       return e;
-    return done.once(e, [&] {
+    return done.getOrCompute(e, [&] {
       ExprRef result = rewriteParts(e);
-      if ((e->op == Op::Forall || e->op == Op::Exists) && !result->constant && e->variable->isAnyPosition)
+      if ((e->op == Op::Forall || e->op == Op::Exists) && !result->constant && e->variable->isOrderIndependent)
         result = divided(result);
       return result;
     });
@@ -68,7 +68,7 @@ private:
   static ExprRef over(const ExprRef &set, Op binder, const Expr &whole, function_ref<ExprRef(const ExprRef &)> finish) {
     ExprRef span = binary(Op::Span, number(0), binary(Op::Subtract, sizeOf(set), number(1)));
     std::shared_ptr<Variable> position = newVariable({}, memberType(*span), Storage::Bound);
-    position->isAnyPosition = true;
+    position->isOrderIndependent = true;
     ExprRef member = make({Op::Element, set->type.element(), {set, use(position)}, whole.range});
     ExprRef condition = MemberExchange(*whole.variable, member).expression(whole.operands[1]);
     return make({binder, DataType::boolean(), {span, finish(condition)}, whole.range, position});
@@ -92,10 +92,10 @@ private:
     for (const ExprRef &operand : operands) {
       if (e->operand(1).mayFail)
         isSafe = bothOf(isSafe, over(operand, Op::Forall, *e, succeeds));
-      ExprRef part = over(operand, e->op, *e, surely);
+      ExprRef part = over(operand, e->op, *e, withoutFailure);
       value = e->op == Op::Forall ? bothOf(value, part) : eitherOf(value, part);
     }
-    return placed(choiceOf(isSafe, value, e), e->range);
+    return withSourceRange(conditionalOf(isSafe, value, e), e->range);
   }
 
   RewriteCache done;
@@ -103,7 +103,7 @@ private:
 
 } // namespace
 
-void divideQuantifiers(Unit &unit) {
+void splitUnionQuantifiers(Unit &unit) {
   QuantifierDivision().run(unit);
 }
 

@@ -36,7 +36,7 @@ static bool isOneStep(const Stmt &s) {
   case Kind::Unfair:
   case Kind::Choose:
     return s.children.size() == 1 && isOneStep(s.child(0));
-  case Kind::Confined: // Created by withHead(), so the body is the last child.
+  case Kind::Confined: // Created by withHeadInFirstStep(), so the body is the last child.
     return isOneStep(*s.child(0).children.back());
   case Kind::Select:
     return all_of(make_pointee_range(s.children), isOneStep);
@@ -97,7 +97,7 @@ public:
   }
 
   bool isInLabel = false;
-  bool decidesAlphabet = false; ///< True if each value has its own label, or the variable's bounds would add labels.
+  bool decidesAlphabet = false;    ///< True if each value has its own label, or the variable's bounds would add labels.
   bool affectsEnabledness = false; ///< True if a constant value could remove a test's step, or bound a loop.
 
 private:
@@ -140,7 +140,7 @@ public:
 
   ExprRef expression(const ExprRef &e) override {
     bool hasSteps = e->effects.has(Effects::Calls) || (!isWithinStep && e->effects.accesses != 0);
-    if (!e->effects.has(Effects::Binds | Effects::Waits) || (!hasSteps && !isInLabel) || hasFailed)
+    if (!e->effects.has(Effects::HasBinders | Effects::Waits) || (!hasSteps && !isInLabel) || hasFailed)
       return e;
     if (!isBinder(e->op))
       return rewriteParts(e);
@@ -150,13 +150,13 @@ public:
       return withSteps(e);
     // Unroll in a label, which then gets exact bounds, and around a function's loop, which may need a constant bound.
     constexpr int64_t CheapCopies = 1024;
-    bool boundsLoops = e->instance().effects.has(Effects::Loops) && !e->variable->isAnyPosition &&
+    bool boundsLoops = e->instance().effects.has(Effects::Loops) && !e->variable->isOrderIndependent &&
                        (!isLargeAndVariable(*e) || hasUncountedLoop(e->instance()));
     return (isInLabel || boundsLoops) && isAtMost(e->operand(0), CheapCopies) ? unroll(e) : rewriteParts(e);
   }
 
   StmtRef statement(const StmtRef &s) override {
-    if (!s->effects.has(Effects::Binds | Effects::Waits) || hasFailed)
+    if (!s->effects.has(Effects::HasBinders | Effects::Waits) || hasFailed)
       return s;
     SaveAndRestore within(isInRounds, isInRounds || s->kind == Kind::Rounds);
     if (s->kind != Kind::Choose)
@@ -164,20 +164,20 @@ public:
     constexpr int64_t FewCopies = 64;
     const Expr &domain = *s->value();
     bool isSingle = isWithinStep || isOneStep(s->child(0));
-    bool isFixed =
+    bool hasFixedValues =
         domain.op == Op::Every || (domain.op == Op::Span && domain.operand(0).constant && domain.operand(1).constant);
     ChosenUses uses(*s);
     bool needsCopies = uses.decidesAlphabet || (!isSingle && uses.affectsEnabledness);
     const Variable &bound = *s->target->variable;
     // Never unroll over positions. A position only selects a member, so the copies would gain nothing.
-    if (!bound.isAnyPosition && isAtMost(domain, needsCopies                   ? MaxCopies
-                                                 : uses.isInLabel || !isSingle ? FewCopies
-                                                 : isFixed                     ? ShortRange
-                                                                               : 0))
+    if (!bound.isOrderIndependent && isAtMost(domain, needsCopies                   ? MaxCopies
+                                                      : uses.isInLabel || !isSingle ? FewCopies
+                                                      : hasFixedValues              ? ShortRange
+                                                                                    : 0))
       return unroll(*s);
     std::shared_ptr<Variable> kept =
         newVariable(bound.name, memberType(domain), isSingle ? Storage::Temporary : Storage::Scratch, bound.range);
-    kept->isAnyPosition = bound.isAnyPosition;
+    kept->isOrderIndependent = bound.isOrderIndependent;
     return rewriteParts(substitute(s, {{&bound, use(kept)}}));
   }
 
@@ -203,7 +203,7 @@ private:
     const Expr &domain = binder.domain();
     std::optional<DynamicAPInt> count = capacityOf(domain);
     return count && *count * copiesOfEach > ShortRange &&
-           ((!isFixed(domain) && !domain.constant) || isFirstAmongFlags(binder));
+           ((!hasFixedValues(domain) && !domain.constant) || isFirstAmongFlags(binder));
   }
 
   /// Returns true if a binder with steps may become a loop instead of being unrolled. The labels and loops of a call
@@ -213,7 +213,7 @@ private:
     if (context.unrollsStepQuantifiers || isInLabel || isInRounds)
       return false;
     Effects body = binder.instance().effects;
-    return binder.variable->isAnyPosition || (body.isPure() && !body.has(Effects::HasSteps));
+    return binder.variable->isOrderIndependent || (body.isPure() && !body.has(Effects::HasSteps));
   }
 
   /// Returns the largest domain size among the quantifiers in an expression whose instances take steps, or at least 1.
@@ -234,7 +234,7 @@ private:
   bool needsCopiesForSolver(const Expr &binder) const {
     // The cost of the copies is cubic in their number, and is wasted if the data turns out to be finite.
     constexpr int64_t FewCopies = 32;
-    return !binder.variable->isAnyPosition && hasNonlinearArithmetic(binder.instance()) &&
+    return !binder.variable->isOrderIndependent && hasNonlinearArithmetic(binder.instance()) &&
            outerValues * valuesOf(binder) * mostValuesWithin(binder.instance()) <= FewCopies &&
            !maySkipAccesses(binder.instance());
   }
@@ -243,7 +243,8 @@ private:
   /// over positions are counted together, since their paths multiply within a step. Other copies are counted
   /// separately, because their constant values decide tests and help the provers.
   ExprRef withSteps(const ExprRef &binder) {
-    int64_t copiesOfEach = binder->variable->isAnyPosition ? outerValues * mostValuesWithin(binder->instance()) : 1;
+    int64_t copiesOfEach =
+        binder->variable->isOrderIndependent ? outerValues * mostValuesWithin(binder->instance()) : 1;
     bool isLoop =
         canBeLoopOfStatements(*binder) && isLargeAndVariable(*binder, copiesOfEach) && !needsCopiesForSolver(*binder);
     SaveAndRestore nested(outerValues, std::min(outerValues * valuesOf(*binder), MaxCopies));
@@ -295,14 +296,14 @@ private:
                                        : joinInstances(e->op, instances, e->range, e->type);
     for (const auto &[variable, value] : reverse(kept))
       whole = let(variable, value, whole);
-    return placed(whole, e->range);
+    return withSourceRange(whole, e->range);
   }
 
   /// Returns the first number whose condition holds, where `conditions[i]` belongs to the number `least + i`.
   static ExprRef firstAmong(ArrayRef<ExprRef> conditions, const DynamicAPInt &least) {
-    ExprRef first = neutralOf(Op::First);
+    ExprRef first = neutralValueOf(Op::First);
     for (int64_t i = std::ssize(conditions); i-- > 0;)
-      first = choiceOf(conditions[i], number(least + i), first);
+      first = conditionalOf(conditions[i], number(least + i), first);
     return first;
   }
 
@@ -315,8 +316,8 @@ private:
       instances.push_back(e.op == Op::Forall ? eitherOf(negation(counts), part)
                           : e.op == Op::Exists || e.op == Op::First
                               ? bothOf(counts, part)
-                              : choiceOf(counts, part, neutralOf(e.op, part->type)));
-      return !hasFailed && !decides(e.op, *instances.back());
+                              : conditionalOf(counts, part, neutralValueOf(e.op, part->type)));
+      return !hasFailed && !shortCircuits(e.op, *instances.back());
     });
     return instances;
   }
@@ -350,7 +351,7 @@ private:
   }
 
   const PassContext &context;
-  int64_t copies = 1; ///< The number of unrolled copies of the current code.
+  int64_t copies = 1;      ///< The number of unrolled copies of the current code.
   int64_t outerValues = 1; ///< The product of the domain sizes of the enclosing quantifiers with steps.
   bool isInLabel = false, isInRounds = false;
 };

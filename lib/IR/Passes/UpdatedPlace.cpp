@@ -9,10 +9,10 @@ using namespace llvm;
 
 namespace tenon::ir {
 
-UpdatedPlace::UpdatedPlace(const ExprRef &written) : place(unwrapped(written)), outermost(place) {
+UpdatedPlace::UpdatedPlace(const ExprRef &written) : place(unwrapped(written)), readPlace(place) {
   for (ExprRef part = place; part->op == Op::Element || part->op == Op::Member; part = ExprRef(part->operands.front()))
-    if (part->isFromEnd)
-      outermost = part->operands.front();
+    if (part->isLastElement)
+      readPlace = part->operands.front();
 }
 
 static ExprRef withWhole(const ExprRef &part, const ExprRef &whole) {
@@ -21,22 +21,22 @@ static ExprRef withWhole(const ExprRef &part, const ExprRef &whole) {
   return withOperands(part, std::move(operands));
 }
 
-ExprRef UpdatedPlace::within(const ExprRef &part, const ExprRef &read) const {
-  return part == outermost ? read : withWhole(part, within(part->operands.front(), read));
+ExprRef UpdatedPlace::partOfRead(const ExprRef &part, const ExprRef &read) const {
+  return part == readPlace ? read : withWhole(part, partOfRead(part->operands.front(), read));
 }
 
 ExprRef UpdatedPlace::withPositions(const ExprRef &part, const ExprRef &read) const {
-  if (part == outermost)
+  if (part == readPlace)
     return part;
   const ExprRef &whole = part->operands.front();
-  if (!part->isFromEnd)
+  if (!part->isLastElement)
     return withWhole(part, withPositions(whole, read));
-  ExprRef position = binary(Op::Subtract, sizeOf(within(whole, read)), number(1));
-  return placed(elementOf(withPositions(whole, read), position), part->range);
+  ExprRef position = binary(Op::Subtract, sizeOf(partOfRead(whole, read)), number(1));
+  return withSourceRange(elementOf(withPositions(whole, read), position), part->range);
 }
 
 ExprRef UpdatedPlace::targetAfter(const ExprRef &read) const {
-  ExprRef target = read == outermost ? place : withPositions(place, read);
+  ExprRef target = read == readPlace ? place : withPositions(place, read);
   return target->op == Op::Member && target->operand(0).type.isOption() ? target->operands.front() : target;
 }
 

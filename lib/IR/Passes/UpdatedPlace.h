@@ -14,17 +14,17 @@ public:
   explicit UpdatedPlace(const ExprRef &written);
 
   /// Returns what must be read: the outermost list whose `last` the place names, or else the place itself.
-  const ExprRef &source() const { return outermost; }
+  const ExprRef &source() const { return readPlace; }
   /// Given the value that was read from source(), these return the old value of the place (with an option unwrapped)
   /// and the place to write.
-  ExprRef valueIn(const ExprRef &read) const { return within(place, read); }
+  ExprRef valueIn(const ExprRef &read) const { return partOfRead(place, read); }
   ExprRef targetAfter(const ExprRef &read) const;
 
 private:
-  ExprRef within(const ExprRef &part, const ExprRef &read) const;
+  ExprRef partOfRead(const ExprRef &part, const ExprRef &read) const;
   ExprRef withPositions(const ExprRef &part, const ExprRef &read) const;
 
-  ExprRef place, outermost;
+  ExprRef place, readPlace;
 };
 
 } // namespace tenon::ir

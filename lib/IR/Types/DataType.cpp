@@ -34,7 +34,7 @@ struct DataType::Node {
   size_t number = 0;
   uint64_t scalarCount = 1;
   std::vector<Column> columns = {};
-  bool isOpen = false;
+  bool isParametric = false;
 };
 
 /// The placeholder size() of an array or a set over a parametric range. It is too large for any pass to unroll.
@@ -88,8 +88,9 @@ DataType::DataType(Node described) {
   stored.scalarCount = isScalar() ? 1 : offsetOf(partCount());
   stored.columns = layOutType(*this);
   std::optional<DataType> over = isSet() ? stored.element : stored.index;
-  stored.isOpen = stored.parametricOffset || (over && over->isOpen()) || (stored.element && stored.element->isOpen()) ||
-                  any_of(stored.fields, std::mem_fn(&DataType::isOpen));
+  stored.isParametric = stored.parametricOffset || (over && over->isParametric()) ||
+                        (stored.element && stored.element->isParametric()) ||
+                        any_of(stored.fields, std::mem_fn(&DataType::isParametric));
   if (over && over->parametricOffset())
     for (Column &column : stored.columns)
       column.type = DataType(parametricArrayNode(column.type.innermost(), *over, column.length()));
@@ -118,7 +119,7 @@ DataType DataType::range(const DynamicAPInt &low, const DynamicAPInt &high) {
   return DataType({Kind::Range, printInteger(low) + ".." + printInteger(high), 0, low, high});
 }
 
-DataType DataType::numbered(std::vector<DynamicAPInt> numbers) {
+DataType DataType::rangeWithGaps(std::vector<DynamicAPInt> numbers) {
   llvm::sort(numbers);
   numbers.erase(llvm::unique(numbers), numbers.end());
   DataType all = range(numbers.front(), numbers.back());
@@ -128,7 +129,8 @@ DataType DataType::numbered(std::vector<DynamicAPInt> numbers) {
       {.kind = Kind::Range, .name = all.name(), .low = all.low(), .high = all.high(), .numbers = std::move(numbers)});
 }
 
-/// The range's high() is its value nearest to zero. ParametricContext::admit() makes N large enough to include it.
+/// The range's high() is its value nearest to zero. ParametricContext::raiseLeastSizeFor() makes N large enough to
+/// include it.
 DataType DataType::parametricRange(int64_t low, int64_t offset) {
   std::string name =
       std::to_string(low) + "..N" + (offset > 0 ? "+" : "") + (offset == 0 ? "" : std::to_string(offset));
@@ -138,8 +140,8 @@ DataType DataType::parametricRange(int64_t low, int64_t offset) {
                    .parametricOffset = offset});
 }
 
-bool DataType::isOpen() const {
-  return node->isOpen;
+bool DataType::isParametric() const {
+  return node->isParametric;
 }
 
 std::optional<int64_t> DataType::parametricOffset() const {
@@ -302,13 +304,13 @@ uint32_t DataType::sortedCapacity() const {
   if (isArray())
     return element().sortedCapacity();
   uint32_t most = isSortedSet() ? size() : 0;
-  if (isPadded())
+  if (mayHaveUnusedSlots())
     for (DataType inner : parts())
       most = std::max(most, inner.sortedCapacity());
   return most;
 }
 
-bool DataType::isPadded() const {
+bool DataType::mayHaveUnusedSlots() const {
   return any_of(columns(), std::mem_fn(&Column::isInVariant));
 }
 
@@ -386,7 +388,8 @@ bool DataType::isFinite() const {
 
 bool DataType::holds(ArrayRef<Rational> value) const {
   return equal(scalars(), value, [](DataType type, const Rational &scalar) {
-    return (!type.isFinite() && !type.isOpen()) || (type.low() <= scalar.numerator && scalar.numerator <= type.high());
+    return (!type.isFinite() && !type.isParametric()) ||
+           (type.low() <= scalar.numerator && scalar.numerator <= type.high());
   });
 }
 

@@ -35,7 +35,7 @@ const ChannelNames &Lowering::channelsOf(StringRef system) const {
   return channelCache.try_emplace(system, std::move(channels)).first->second;
 }
 
-ChannelValues valuesInLeaf(const ChannelValues &values, const SystemLeaf &leaf, const Alphabet &own) {
+ChannelValues messagesInLeaf(const ChannelValues &values, const SystemLeaf &leaf, const Alphabet &own) {
   LabelTable &labels = *own.table();
   DenseSet<LabelId> named;
   for (LabelId action : own.labels())
@@ -61,23 +61,23 @@ static ChannelValues namedValuesOf(const SystemLeaf &leaf, const Alphabet &own, 
   ChannelNames joined(*own.table());
   for (LabelId action : own.labels())
     for (LabelId name : labelsInSystem(action, leaf, *own.table()))
-      if (const ChannelModel *channel = channels.find(name); channel && channel != &ChannelNames::signal())
+      if (const ChannelModel *channel = channels.find(name); channel && channel != &ChannelNames::datalessChannel())
         joined.add(action, *channel);
-  return joined.valuesAmong(own.labels());
+  return joined.messagesAmong(own.labels());
 }
 
-LoweredLts processWithOuterValues(const SystemLeaf &leaf, const ChannelNames &channels, const ChannelValues &outer,
-                                  Lowering &lowering) {
+LoweredLts processWithOuterMessages(const SystemLeaf &leaf, const ChannelNames &channels, const ChannelValues &outer,
+                                    Lowering &lowering) {
   LoweredLts own = lowering.process(leaf, channels);
   if (!own || outer.empty())
     return own;
-  ChannelValues values = valuesInLeaf(outer, leaf, own->alphabet());
+  ChannelValues values = messagesInLeaf(outer, leaf, own->alphabet());
   for (const auto &inner : namedValuesOf(leaf, own->alphabet(), channels))
     values.insert(inner);
   return lowering.process(leaf, values);
 }
 
-void addValueOfEvent(Program &program, LabelId event, LabelId value) {
+void addMessageEvent(Program &program, LabelId event, LabelId value) {
   program.events.push_back(value);
   for (const ProgramTransition &transition : std::exchange(program.transitions, {})) {
     program.transitions.push_back(transition);
@@ -86,22 +86,22 @@ void addValueOfEvent(Program &program, LabelId event, LabelId value) {
   }
 }
 
-Lowered<SystemParts> withOuterValues(SystemParts parts, const SystemModel &specification, const ChannelValues &outer,
-                                     Lowering &lowering) {
+Lowered<SystemParts> withOuterMessages(SystemParts parts, const SystemModel &specification, const ChannelValues &outer,
+                                       Lowering &lowering) {
   const Model &model = lowering.theModel();
   ChannelNames channels(specification, model);
   for (auto [leaf, program] : zip(specification.leaves, parts.programs)) {
     if (!leaf.component) {
-      LoweredLts lts = processWithOuterValues(leaf, channels, outer, lowering);
+      LoweredLts lts = processWithOuterMessages(leaf, channels, outer, lowering);
       if (!lts)
         return lts.failure();
       program = programOf(*lts, leaf.name);
       continue;
     }
-    for (const auto &[event, messages] : valuesInLeaf(outer, leaf, Alphabet(model.labels, program.events)))
+    for (const auto &[event, messages] : messagesInLeaf(outer, leaf, Alphabet(model.labels, program.events)))
       for (LabelId message : messages)
         if (!is_contained(program.events, message))
-          addValueOfEvent(program, event, message);
+          addMessageEvent(program, event, message);
   }
   return parts;
 }
@@ -112,7 +112,7 @@ static std::vector<LabelId> namesBefore(const LabelOperation *operation, const S
   size_t level = find(leaf.operations, operation) - leaf.operations.begin();
   std::vector<LabelId> names;
   for (LabelId action : actions)
-    followLabel(action, leaf, labels, [&](ArrayRef<LabelId> way, size_t) { names.push_back(way[level]); });
+    traceLabelRenaming(action, leaf, labels, [&](ArrayRef<LabelId> way, size_t) { names.push_back(way[level]); });
   return names;
 }
 
@@ -146,8 +146,8 @@ void dropUnusedClauses(SystemLeaf &leaf, ArrayRef<LabelId> actions, const Model 
   }
 }
 
-std::optional<SyncRules> rulesWithValues(SystemModel system, ArrayRef<LeafAction> actions, ArrayRef<LtsRef> plain,
-                                         const ChannelValues &values, const Model &model, const Budget &budget) {
+std::optional<SyncRules> rulesWithMessages(SystemModel system, ArrayRef<LeafAction> actions, ArrayRef<LtsRef> plain,
+                                           const ChannelValues &values, const Model &model, const Budget &budget) {
   for (auto [leaf, lts] : zip(system.leaves, plain))
     dropUnusedClauses(leaf, lts->alphabet().labels(), model);
   std::optional<SyncRules> rules = resolveRules(system, actions, model, std::identity(), budget);
@@ -174,7 +174,7 @@ LoweredLts Lowering::lts(const DefinitionRef &definition, const ChannelNames &ch
   LoweredLts plain = lts(definition);
   if (!plain || channels.empty())
     return plain;
-  ChannelValues values = channels.valuesAmong(plain->alphabet().labels());
+  ChannelValues values = channels.messagesAmong(plain->alphabet().labels());
   values.remove_if([&](const auto &entry) { return !plain->alphabet().contains(entry.first); });
   if (!values.empty() && definition.kind == DefinitionKind::Composite)
     return composite(model.composites[definition.index], {}, values);

@@ -11,19 +11,19 @@ namespace tenon {
 
 /// Returns the messages of a composition whose channel is among the `own` actions of a leaf (a process or component),
 /// under the names that they have inside the leaf.
-ChannelValues valuesInLeaf(const ChannelValues &values, const SystemLeaf &leaf, const Alphabet &own);
+ChannelValues messagesInLeaf(const ChannelValues &values, const SystemLeaf &leaf, const Alphabet &own);
 
 /// Makes the plain actions of a specification's parts also match the `outer` messages, whose channels exist only in the
 /// system that the specification monitors.
-Lowered<SystemParts> withOuterValues(SystemParts parts, const SystemModel &specification, const ChannelValues &outer,
-                                     Lowering &lowering);
+Lowered<SystemParts> withOuterMessages(SystemParts parts, const SystemModel &specification, const ChannelValues &outer,
+                                       Lowering &lowering);
 
-/// Like withOuterValues(), for a single process. `channels` are the specification's own channels.
-LoweredLts processWithOuterValues(const SystemLeaf &leaf, const ChannelNames &channels, const ChannelValues &outer,
-                                  Lowering &lowering);
+/// Like withOuterMessages(), for a single process. `channels` are the specification's own channels.
+LoweredLts processWithOuterMessages(const SystemLeaf &leaf, const ChannelNames &channels, const ChannelValues &outer,
+                                    Lowering &lowering);
 
 /// Adds the event `value` to a program, enabled wherever `event` is.
-void addValueOfEvent(Program &program, LabelId event, LabelId value);
+void addMessageEvent(Program &program, LabelId event, LabelId value);
 
 /// Returns true if one of a leaf's actions is named `longer.label` just before the relabeling or hiding
 /// `longer.operation`.
@@ -36,12 +36,12 @@ bool hasExtendedLabel(const SystemLeaf &leaf, llvm::ArrayRef<LabelId> actions, c
 void dropUnusedClauses(SystemLeaf &leaf, llvm::ArrayRef<LabelId> actions, const Model &model,
                        llvm::function_ref<bool(const ExtendedLabel &)> isOfChannel = nullptr);
 
-/// Returns the synchronization rules of processes that were given messages from valuesInLeaf(). `plain` holds the
+/// Returns the synchronization rules of processes that were given messages from messagesInLeaf(). `plain` holds the
 /// processes without those messages. An added message takes part only in the rules of `values`. Returns nothing if the
 /// budget runs out.
-std::optional<SyncRules> rulesWithValues(SystemModel system, llvm::ArrayRef<LeafAction> actions,
-                                         llvm::ArrayRef<LtsRef> plain, const ChannelValues &values, const Model &model,
-                                         const Budget &budget);
+std::optional<SyncRules> rulesWithMessages(SystemModel system, llvm::ArrayRef<LeafAction> actions,
+                                           llvm::ArrayRef<LtsRef> plain, const ChannelValues &values,
+                                           const Model &model, const Budget &budget);
 
 } // namespace tenon
 

@@ -24,11 +24,11 @@ ChannelNames::ChannelNames(const SystemModel &system, const Model &model) : labe
       if (step.message)
         for (LabelId name : labelsInSystem(step.label, leaf, *labels))
           add(name, step);
-  if (!system.isFlat)
+  if (!system.hasProvidersOrBuffers)
     forEachUse([&](const SystemLeaf &leaf, const ChannelModel &channel) { addRenamedValues(leaf, channel); });
 }
 
-const ChannelModel &ChannelNames::signal() {
+const ChannelModel &ChannelNames::datalessChannel() {
   static const ChannelModel Signal{
       {}, {}, {}, {}, std::make_shared<const MessageType>(false, std::vector<DataType>(), std::nullopt)};
   return Signal;
@@ -47,7 +47,7 @@ void ChannelNames::addRenamedValues(const SystemLeaf &leaf, const ChannelModel &
       if (path.size() > count && channel.valuesNamed(path.take_back(count)))
         add(labels->withPath(image, path.drop_back(count)), channel);
       else
-        add(image, signal());
+        add(image, datalessChannel());
     }
   }
 }
@@ -73,7 +73,7 @@ LabelId ChannelNames::channelOf(LabelId label) const {
   return suffix && suffix->message ? suffix->name : label;
 }
 
-ChannelValues ChannelNames::valuesAmong(ArrayRef<LabelId> among) const {
+ChannelValues ChannelNames::messagesAmong(ArrayRef<LabelId> among) const {
   ChannelValues values;
   for (LabelId label : among)
     if (LabelId channel = channelOf(label); channel != label)

@@ -30,7 +30,7 @@ bool hasExclusiveQueue(const ProgramSystem &system) {
   return any_of(system.components, [&](const Program &program) { return isExclusiveQueue(program, system); });
 }
 
-void keepOrderAtContestedQueues(const ProgramSystem &system, StepPlan &plan) {
+void disableEagerAtSharedQueues(const ProgramSystem &system, StepPlan &plan) {
   DenseSet<LabelId> contested;
   for (const Program &program : system.components)
     if (program.isBuffer && !isExclusiveQueue(program, system))

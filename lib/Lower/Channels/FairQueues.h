@@ -24,7 +24,7 @@ namespace tenon {
 bool hasExclusiveQueue(const ProgramSystem &system);
 
 /// Disables eager steps at each location where a component would use a buffer without exactly one user at each end.
-void keepOrderAtContestedQueues(const ProgramSystem &system, StepPlan &plan);
+void disableEagerAtSharedQueues(const ProgramSystem &system, StepPlan &plan);
 
 } // namespace tenon
 

@@ -30,7 +30,7 @@ static std::vector<Term> takePart(ArrayRef<Term> &row, DataType part, bool wants
   return columns;
 }
 
-std::vector<Term> sentOfRow(ArrayRef<Term> row, ArrayRef<DataType> parts, bool inColumns, TermContext &terms) {
+std::vector<Term> sentTermsOf(ArrayRef<Term> row, ArrayRef<DataType> parts, bool inColumns, TermContext &terms) {
   std::vector<Term> sent;
   for (DataType part : parts)
     append_range(sent, takePart(row, part, inColumns && ir::holdsLongSequence(part), terms));

@@ -15,8 +15,8 @@
 namespace tenon {
 
 /// Converts the row of a message with these parts to the terms that an action sends.
-std::vector<Term> sentOfRow(llvm::ArrayRef<Term> row, llvm::ArrayRef<DataType> parts, bool inColumns,
-                            TermContext &terms);
+std::vector<Term> sentTermsOf(llvm::ArrayRef<Term> row, llvm::ArrayRef<DataType> parts, bool inColumns,
+                              TermContext &terms);
 
 /// Converts the inputs of a message with these parts to one value for each of the `places` that receive it.
 std::vector<Term> rowOfInputs(llvm::ArrayRef<Term> inputs, llvm::ArrayRef<DataType> parts,

@@ -20,7 +20,8 @@ using namespace llvm;
 namespace tenon {
 
 SystemChannels::SystemChannels(const SystemModel &system, const Model &model)
-    : singleValues(system.leaves.size()), system(system), model(model), labels(*model.labels), known(system, model) {
+    : namedMessages(system.leaves.size()), system(system), model(model), labels(*model.labels),
+      channelNames(system, model) {
   using Role = LeafAction::Role;
   for (uint32_t position = 0; position < system.leaves.size(); ++position) {
     const SystemLeaf &leaf = system.leaves[position];
@@ -29,7 +30,8 @@ SystemChannels::SystemChannels(const SystemModel &system, const Model &model)
     for (Role role : {Role::Reads, Role::Writes})
       for (uint32_t number : role == Role::Reads ? leaf.component->reads : leaf.component->writes) {
         const ChannelModel &channel = model.channels[number];
-        connected.push_back({position, channel.label, channel.buffer || channel.isOperation() ? Role::ByName : role});
+        actionsOfLeaves.push_back(
+            {position, channel.label, channel.buffer || channel.isOperation() ? Role::ByName : role});
         for (LabelId label : labelsInSystem(channel.label, leaf, labels)) {
           Users &users = channels[label];
           (role == Role::Reads ? users.readers : users.writers).push_back(position);
@@ -39,8 +41,8 @@ SystemChannels::SystemChannels(const SystemModel &system, const Model &model)
       for (LabelId label : labelsInSystem(action, leaf, labels))
         actions.insert(label);
   }
-  for (LeafAction action : system.isFlat ? std::vector<LeafAction>() : connected)
-    findSingleValues(action.leaf, model.channels[*model.findChannel(action.label)], action.role);
+  for (LeafAction action : system.hasProvidersOrBuffers ? std::vector<LeafAction>() : actionsOfLeaves)
+    findNamedMessages(action.leaf, model.channels[*model.findChannel(action.label)], action.role);
 }
 
 //===----------------------------------------------------------------------===//
@@ -59,13 +61,13 @@ static std::vector<StepInput> messageOf(const ChannelModel &channel, TermContext
   return fields;
 }
 
-bool SystemChannels::checkValues(const Program &program, bool isMonitor, const ProgramSystem &parts, SMRange where,
-                                 Lowering &lowering) const {
+bool SystemChannels::checkMessageLabels(const Program &program, bool isMonitor, const ProgramSystem &parts,
+                                        SMRange where, Lowering &lowering) const {
   constexpr uint64_t MaxNamedValues = 256;
   TermContext terms;
   for (LabelId label : program.events) {
-    std::optional<ChannelNames::Suffix> suffix = known.suffixOf(label);
-    if (!suffix || actions.contains(label) || suffix->isFailure())
+    std::optional<ChannelNames::Suffix> suffix = channelNames.suffixOf(label);
+    if (!suffix || actions.contains(label) || suffix->isFailedMessage())
       continue;
     auto hasAction = [&](const Program &part) {
       return any_of(part.events, [&](LabelId event) { return labels.plain(event) == label; });
@@ -104,19 +106,19 @@ static Term isMessage(const ChannelModel &channel, ArrayRef<int64_t> values, Ter
   return terms.andOf(parts);
 }
 
-void SystemChannels::followValues(Program &program, TermContext &terms, bool inColumns) const {
+void SystemChannels::matchMessageEvents(Program &program, TermContext &terms, bool inColumns) const {
   DenseMap<LabelId, ProgramAction> picks;
   MapVector<LabelId, ProgramAction> others; // For each channel, the action for the values not named.
   for (LabelId label : program.events)
-    if (std::optional<ChannelNames::Suffix> suffix = known.suffixOf(label); suffix && suffix->message) {
+    if (std::optional<ChannelNames::Suffix> suffix = channelNames.suffixOf(label); suffix && suffix->message) {
       ProgramAction &pick = picks[label], &rest = others[suffix->name];
       pick.label = rest.label = suffix->name;
       pick.guardAfter = suffix->isWhole() ? isMessage(*suffix->channel, suffix->message->values, terms, inColumns)
                                           : terms.boolean(false);
-      pick.takesUndefined = suffix->isFailure();
+      pick.acceptsUndefined = suffix->isFailedMessage();
       rest.guardAfter =
           terms.andOf({rest.guardAfter ? rest.guardAfter : terms.boolean(true), terms.notOf(pick.guardAfter)});
-      rest.takesUndefined &= !pick.takesUndefined;
+      rest.acceptsUndefined &= !pick.acceptsUndefined;
     }
   if (picks.empty())
     return;
@@ -127,28 +129,28 @@ void SystemChannels::followValues(Program &program, TermContext &terms, bool inC
       transition.text = labels.plainText(transition.action.label).str();
       transition.action.label = pick->second.label;
       transition.action.guardAfter = pick->second.guardAfter;
-      transition.action.takesUndefined = pick->second.takesUndefined;
+      transition.action.acceptsUndefined = pick->second.acceptsUndefined;
     }
   for (const auto &[channel, rest] : others) {
     if (is_contained(program.events, channel))
       continue;
     program.events.push_back(channel);
     for (Location at = 0; at < program.locations.size(); ++at)
-      program.transitions.push_back({at, rest, at, {}, {}, {}, /*isBystander=*/true});
+      program.transitions.push_back({at, rest, at, {}, {}, {}, /*onlyPassesValue=*/true});
   }
   llvm::sort(program.events);
   stable_sort(program.transitions,
               [](const ProgramTransition &a, const ProgramTransition &b) { return a.from < b.from; });
 }
 
-void followValues(Program &program, const SystemModel &system, const Model &model, TermContext &terms) {
-  SystemChannels(system, model).followValues(program, terms);
+void matchMessageEvents(Program &program, const SystemModel &system, const Model &model, TermContext &terms) {
+  SystemChannels(system, model).matchMessageEvents(program, terms);
 }
 
 void SystemChannels::normalizeValueLabels(Program &program, DenseSet<LabelId> &values) const {
   DenseMap<LabelId, LabelId> spelled;
   for (LabelId &label : program.events)
-    if (LabelId channel = known.channelOf(label), old = label; channel != label) {
+    if (LabelId channel = channelNames.channelOf(label), old = label; channel != label) {
       label = spelled[old] = labels.withValues(channel, labels.after(channel, old));
       values.insert(label);
     }
@@ -162,15 +164,15 @@ void SystemChannels::normalizeValueLabels(Program &program, DenseSet<LabelId> &v
 // Values that are renamed or hidden one by one
 //===----------------------------------------------------------------------===//
 
-void SystemChannels::findSingleValues(uint32_t leaf, const ChannelModel &channel, LeafAction::Role role) {
+void SystemChannels::findNamedMessages(uint32_t leaf, const ChannelModel &channel, LeafAction::Role role) {
   for (const ExtendedLabel &longer : extendedLabelsOf(channel.label, system.leaves[leaf], labels)) {
     std::optional<std::vector<int64_t>> values = channel.valuesNamed(longer.parts);
     if (!values)
       continue;
     LabelId own = labels.extended(channel.label, longer.parts);
     namedValues.insert({longer.operation, longer.label});
-    singleValues[leaf][own] = {&channel, *values};
-    connected.push_back({leaf, own, role});
+    namedMessages[leaf][own] = {&channel, *values};
+    actionsOfLeaves.push_back({leaf, own, role});
   }
 }
 
@@ -189,12 +191,12 @@ SystemLeaf SystemChannels::splitEvents(uint32_t leaf, Program &program) {
       LabelId own = labels.extended(event, longer.parts);
       if (!isOfChannel(longer) || !settled.insert(own).second || hasExtendedLabel(result, events, longer, labels))
         continue;
-      addValueOfEvent(program, event, own);
-      splitOff.push_back({leaf, own});
+      addMessageEvent(program, event, own);
+      splitMessages.push_back({leaf, own});
     }
   // Keep the clauses that name a message, including one that an inner relabeling has already renamed.
   auto isOfValue = [&](const ExtendedLabel &longer) {
-    for (auto [user, values] : zip(system.leaves, singleValues))
+    for (auto [user, values] : zip(system.leaves, namedMessages))
       if (is_contained(user.operations, longer.operation) &&
           hasExtendedLabel(user, SmallVector<LabelId>(make_first_range(values)), longer, labels))
         return true;
@@ -271,9 +273,9 @@ static void translateMessage(ProgramAction &action, ArrayRef<Term> own, const Ch
 
 /// Returns the range of the numbers that a leaf declares for one of its communications.
 ProgramVariable SystemChannels::boundsOf(const SyncRule::Part &part) const {
-  if (!singleValues[part.action.leaf].contains(part.action.label))
+  if (!namedMessages[part.action.leaf].contains(part.action.label))
     return variableOf({}, model.channels[*model.findChannel(part.action.label)].type.innermost());
-  std::vector<int64_t> values = known.suffixOf(part.label)->message->values;
+  std::vector<int64_t> values = channelNames.suffixOf(part.label)->message->values;
   ProgramVariable bounds;
   bounds.low = DynamicAPInt(*min_element(values));
   bounds.high = DynamicAPInt(*max_element(values));
@@ -290,14 +292,14 @@ static ProgramVariable hullOf(ProgramVariable one, const ProgramVariable &other)
 
 /// Sets a read's input range to the values that its writers can send and its variable can store. A relabeling can
 /// connect channels with different ranges.
-void SystemChannels::admitPassing(ProgramAction &read) const {
+void SystemChannels::setReadRange(ProgramAction &read) const {
   auto users = channels.find(read.label);
-  if (!read.storable || users == channels.end() || !users->second.passing)
+  if (!read.receiverBounds || users == channels.end() || !users->second.valueRange)
     return;
   for (StepInput &input : read.inputs) {
-    input.low = read.storable->low;
-    input.high = read.storable->high;
-    input.narrowTo(*users->second.passing);
+    input.low = read.receiverBounds->low;
+    input.high = read.receiverBounds->high;
+    input.narrowTo(*users->second.valueRange);
   }
 }
 
@@ -305,31 +307,31 @@ void SystemChannels::admitPassing(ProgramAction &read) const {
 void SystemChannels::renameJointSteps(uint32_t leaf, Program &program, const RuleLabels &images) const {
   for (const JointStep &step : std::exchange(program.jointSteps, {})) {
     SmallVector<LabelId, 1> owns{step.label};
-    for (const auto &[own, single] : singleValues[leaf])
+    for (const auto &[own, single] : namedMessages[leaf])
       if (single.channel->label == step.label)
         owns.push_back(own);
-    for (const LeafAction &value : splitOff)
+    for (const LeafAction &value : splitMessages)
       if (value.leaf == leaf && labels.covers(step.label, value.label))
         owns.push_back(value.label);
     for (LabelId own : owns)
       for (LabelId label : images.lookup(own))
-        program.jointSteps.emplace_back(step).label = known.channelOf(label);
+        program.jointSteps.emplace_back(step).label = channelNames.channelOf(label);
   }
 }
 
 void SystemChannels::applyRules(uint32_t leaf, Program &program, const RuleLabels &images, TermContext &terms) const {
-  append_range(program.channels, make_first_range(singleValues[leaf]));
+  append_range(program.channels, make_first_range(namedMessages[leaf]));
   for (std::vector<LabelId> *alphabet : {&program.channels, &program.events}) {
     std::set<LabelId> all;
     for (LabelId own : *alphabet)
       for (LabelId label : images.lookup(own))
-        all.insert(alphabet == &program.channels ? known.channelOf(label) : label);
+        all.insert(alphabet == &program.channels ? channelNames.channelOf(label) : label);
     alphabet->assign(all.begin(), all.end());
   }
   renameJointSteps(leaf, program, images);
   for (const ProgramTransition &transition : std::exchange(program.transitions, {})) {
     SmallVector<Term, 0> apart;
-    for (const auto &[own, single] : singleValues[leaf]) {
+    for (const auto &[own, single] : namedMessages[leaf]) {
       if (!transition.action.communicates() || single.channel->label != transition.action.label)
         continue;
       Term isMeant = isMessage(*single.channel, single.values, terms);
@@ -337,9 +339,10 @@ void SystemChannels::applyRules(uint32_t leaf, Program &program, const RuleLabel
       for (LabelId label : images.lookup(own)) {
         ProgramAction &action = program.transitions.emplace_back(transition).action;
         restrictMessages(action, isMeant, terms);
-        action.label = known.channelOf(label);
-        translateMessage(action, constantMessage(*single.channel, single.values, terms), *known.find(action.label),
-                         label == action.label ? std::vector<int64_t>() : known.suffixOf(label)->message->values,
+        action.label = channelNames.channelOf(label);
+        translateMessage(action, constantMessage(*single.channel, single.values, terms),
+                         *channelNames.find(action.label),
+                         label == action.label ? std::vector<int64_t>() : channelNames.suffixOf(label)->message->values,
                          channels.at(action.label).isShared, terms);
       }
     }
@@ -348,7 +351,7 @@ void SystemChannels::applyRules(uint32_t leaf, Program &program, const RuleLabel
     for (LabelId label : images.lookup(transition.action.label)) {
       ProgramAction &action = program.transitions.emplace_back(transition).action;
       action.label = label;
-      admitPassing(action);
+      setReadRange(action);
       for (Term isMeant : apart)
         restrictMessages(action, terms.notOf(isMeant), terms);
     }
@@ -361,10 +364,10 @@ bool SystemChannels::addRule(const SyncRule &rule, ProgramSystem &result, Diagno
     result.hidden.push_back(rule.label);
   else if (rule.label != rule.name)
     result.seenAs[rule.label] = rule.name;
-  const ChannelModel *channel = known.find(rule.name);
+  const ChannelModel *channel = channelNames.find(rule.name);
   if (!channel)
     return true;
-  known.add(rule.label, *channel);
+  channelNames.add(rule.label, *channel);
   Users users = channels.lookup(rule.name);
   SmallDenseSet<uint32_t> leaves;
   for (const SyncRule::Part &part : rule.parts)
@@ -374,18 +377,19 @@ bool SystemChannels::addRule(const SyncRule &rule, ProgramSystem &result, Diagno
   if (channel->buffer)
     result.buffered.insert(rule.label);
   for (auto [action, label] : rule.parts)
-    if (singleValues[action.leaf].contains(action.label) &&
-        (label == rule.label ? channel != &ChannelNames::signal() : !known.suffixOf(label)->isWhole())) {
+    if (namedMessages[action.leaf].contains(action.label) &&
+        (label == rule.label ? channel != &ChannelNames::datalessChannel()
+                             : !channelNames.suffixOf(label)->isWhole())) {
       diagnostics.error(system.leaves[action.leaf].range,
                         "'" + labels.text(action.label) + "' is one value, and cannot become the channel '" +
                             labels.plainText(rule.name).str() + "'; name one of its values");
       return false;
     }
-  bool hasNumbers = channel != &ChannelNames::signal() && !channel->isOperation() &&
+  bool hasNumbers = channel != &ChannelNames::datalessChannel() && !channel->isOperation() &&
                     channel->type.innermost().valueType() == DataType();
   for (const SyncRule::Part &part : rule.parts)
     if (users.isShared && hasNumbers && part.action.role != LeafAction::Role::Joins)
-      users.passing = users.passing ? hullOf(*users.passing, boundsOf(part)) : boundsOf(part);
+      users.valueRange = users.valueRange ? hullOf(*users.valueRange, boundsOf(part)) : boundsOf(part);
   channels[rule.label] = std::move(users);
   return true;
 }
@@ -400,27 +404,30 @@ void sendArguments(ProgramAction &step, TermContext &terms) {
   step.message = step.signature;
 }
 
-void SystemChannels::limitEnvironment(Program &program, TermContext &terms) const {
+void SystemChannels::restrictEnvironmentInputs(Program &program, TermContext &terms) const {
   for (ProgramTransition &transition : program.transitions)
     if (ProgramAction &action = transition.action; !action.inputs.empty() && !passesColumns(action))
       if (auto users = channels.find(action.label); users != channels.end() && !users->second.isShared)
-        avoidGapsInInputs(action, *known.find(action.label), terms);
+        avoidGapsInInputs(action, *channelNames.find(action.label), terms);
 }
 
 /// Turns each named step whose labels include its arguments into a write to a channel without a reader. Returns false
 /// after an error.
-static bool spellSteps(const SyncRules &rules, const SystemModel &system, const ChannelNames &known,
+static bool spellSteps(const SyncRules &rules, const SystemModel &system, const ChannelNames &channelNames,
                        ProgramSystem &result, DiagnosticEngine &diagnostics) {
   DenseMap<LabelId, SMRange> spelled;
   DenseSet<LabelId> good;
   for (const SyncRule &rule : rules.all)
     for (const SyncRule::Part &part : rule.parts) {
       const ComponentModel *component = system.leaves[part.action.leaf].component;
-      const ChannelModel *channel = component && component->isStep(part.action.label) ? known.find(rule.name) : nullptr;
+      const ChannelModel *channel =
+          component && component->isStep(part.action.label) ? channelNames.find(rule.name) : nullptr;
       Program &program = result.components[part.action.leaf];
       // Mark a step that is relabeled to a single message as an error, since it has no arguments that could form that
       // label.
-      auto isMessage = [&](LabelId event) { return event != rule.label && known.channelOf(event) == rule.label; };
+      auto isMessage = [&](LabelId event) {
+        return event != rule.label && channelNames.channelOf(event) == rule.label;
+      };
       if (channel && !is_contained(program.events, rule.label) && any_of(program.events, isMessage))
         spelled[rule.name] = channel->range;
       if (!channel || std::erase(program.events, rule.label) == 0)
@@ -458,31 +465,32 @@ Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowe
   std::vector<LtsRef> processes;
   SystemModel split = system;
   DenseSet<std::pair<uint32_t, LabelId>> used;
-  for (const LeafAction &action : connected)
+  for (const LeafAction &action : actionsOfLeaves)
     used.insert({action.leaf, action.label});
   for (uint32_t number = 0; number < system.leaves.size(); ++number) {
     const SystemLeaf &leaf = system.leaves[number];
     Program &program = result.components[number];
     program.name = leaf.name;
     program.shownName = leaf.shownName == leaf.name ? "" : leaf.shownName;
-    processes.push_back(leaf.component ? nullptr : processWithOuterValues(leaf, known, outer, lowering));
+    processes.push_back(leaf.component ? nullptr : processWithOuterMessages(leaf, channelNames, outer, lowering));
     if (!namedValues.empty())
       split.leaves[number] = splitEvents(number, program);
     for (LabelId event : program.events)
-      connected.push_back({number, event});
+      actionsOfLeaves.push_back({number, event});
     for (LabelId channel : program.channels)
       if (!used.contains({number, channel})) // The channel occurs only in an alphabet extension.
-        connected.push_back({number, channel, LeafAction::Role::Reads});
+        actionsOfLeaves.push_back({number, channel, LeafAction::Role::Reads});
   }
   std::optional<SyncRules> rules = resolveRules(
-      split, connected, model, [&](LabelId label) { return known.channelOf(label); }, lowering.theBudget());
+      split, actionsOfLeaves, model, [&](LabelId label) { return channelNames.channelOf(label); },
+      lowering.theBudget());
   if (!rules)
-    return LoweringFailure::outOf(lowering.theBudget());
+    return LoweringFailure::fromExhaustedBudget(lowering.theBudget());
   if (rules->nameWithTooManyRules)
     lowering.theDiagnostics()
         .error(system.range, "in '" + system.name + "' the merged action '" +
                                  labels.plainText(*rules->nameWithTooManyRules).str() + "' can happen in more than " +
-                                 Twine(SyncRules::MaxWays) + " ways")
+                                 Twine(SyncRules::MaxRulesPerName) + " ways")
         .note("the ways multiply with each composition that has several labels of this name; merge fewer of them");
   if (rules->nameWithTooManyRules ||
       !all_of(rules->all, [&](const SyncRule &rule) { return addRule(rule, result, lowering.theDiagnostics()); }))
@@ -490,21 +498,22 @@ Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowe
   llvm::sort(result.hidden);
   std::vector<RuleLabels> images = rules->byLeaf(system.leaves.size());
   // An event relabeled to several names keeps its split-off messages only under the names that are channels.
-  for (const LeafAction &value : splitOff)
-    erase_if(images[value.leaf][value.label], [&](LabelId label) { return !known.find(known.channelOf(label)); });
+  for (const LeafAction &value : splitMessages)
+    erase_if(images[value.leaf][value.label],
+             [&](LabelId label) { return !channelNames.find(channelNames.channelOf(label)); });
   result.servers = serverParts(*rules, system, processes, images, lowering.theModel());
   for (uint32_t number = 0; number < system.leaves.size(); ++number)
     applyRules(number, result.components[number], images[number], *result.terms);
-  if (!spellSteps(*rules, system, known, result, lowering.theDiagnostics()))
+  if (!spellSteps(*rules, system, channelNames, result, lowering.theDiagnostics()))
     return std::nullopt;
-  if (system.isFlat)
+  if (system.hasProvidersOrBuffers)
     resolveCalls(result.components, system.isAlone || isOpen, *result.terms);
   if (!isOpen && !system.isPart)
     for (Program &program : result.components)
-      limitEnvironment(program, *result.terms);
+      restrictEnvironmentInputs(program, *result.terms);
   for (auto [number, leaf, program] : enumerate(system.leaves, result.components))
     if (leaf.component && usesMemory(*leaf.component, program, lowering))
-      result.servers[number].needsMark = true;
+      result.servers[number].needsIdleState = true;
   return result;
 }
 
@@ -513,7 +522,7 @@ Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowe
 //===----------------------------------------------------------------------===//
 
 bool SystemChannels::mayPassColumns() const {
-  return namedValues.empty() && any_of(connected, [&](const LeafAction &action) {
+  return namedValues.empty() && any_of(actionsOfLeaves, [&](const LeafAction &action) {
            std::optional<uint32_t> channel = model.findChannel(action.label);
            return channel && isLongMessage(model.channels[*channel].message.get());
          });
@@ -522,7 +531,7 @@ bool SystemChannels::mayPassColumns() const {
 bool SystemChannels::longMessageTypesMatch(const ProgramSystem &connectedParts) const {
   auto isAlike = [&](const ProgramTransition &transition) {
     const ProgramAction &action = transition.action;
-    const ChannelModel *channel = known.find(action.label);
+    const ChannelModel *channel = channelNames.find(action.label);
     const MessageType *own = action.message.get(), *common = channel ? channel->message.get() : nullptr;
     if (!action.communicates() || (!isLongMessage(own) && !isLongMessage(common)))
       return true;
@@ -539,8 +548,9 @@ bool SystemChannels::longMessageTypesMatch(const ProgramSystem &connectedParts) 
 
 /// Removes a buffer's `clear` transitions if no other component uses that action. Otherwise it would occur
 /// spontaneously.
-void SystemChannels::dropUnusedClearing(std::vector<Program> &programs, size_t buffer, LabelId clear) const {
-  bool isUsed = known.find(known.channelOf(clear)); // It may have been relabeled to a channel or a message.
+void SystemChannels::dropUnusedClear(std::vector<Program> &programs, size_t buffer, LabelId clear) const {
+  bool isUsed =
+      channelNames.find(channelNames.channelOf(clear)); // It may have been relabeled to a channel or a message.
   for (auto [leaf, program] : zip(system.leaves, programs))
     isUsed |= !leaf.isProperty && !(leaf.component && leaf.component->isBuffer) && binary_search(program.events, clear);
   if (!isUsed)
@@ -551,7 +561,7 @@ void SystemChannels::resolveCalls(std::vector<Program> &programs, bool isOpen, T
   DenseSet<const MessageType *> offered;
   for (const auto &[name, users] : channels)
     if (!users.readers.empty())
-      offered.insert(known.find(name)->message.get());
+      offered.insert(channelNames.find(name)->message.get());
   for (size_t i = 0; i < programs.size() && !isOpen; ++i) {
     auto lacksPartner = [&](const ProgramAction &action, ActionKind kind) {
       return action.kind == kind && action.isOperation() &&
@@ -572,7 +582,7 @@ void SystemChannels::resolveCalls(std::vector<Program> &programs, bool isOpen, T
   for (auto [i, leaf] : enumerate(system.leaves))
     if (leaf.component && leaf.component->isBuffer)
       for (LabelId clear : programs[i].events)
-        dropUnusedClearing(programs, i, clear);
+        dropUnusedClear(programs, i, clear);
 }
 
 } // namespace tenon

@@ -38,7 +38,7 @@ private:
   struct Outcome {
     Point to;
     bool endsStep;
-    std::optional<Point> failsAssume = {}; ///< The start of the `assume` that this outcome falsifies.
+    std::optional<Point> falsifiedAssume = {}; ///< The start of the `assume` that this outcome falsifies.
   };
 
   //===--------------------------------------------------------------------===//
@@ -76,12 +76,12 @@ private:
     edge.continueTo = continueTo;
     edge.returnTo = returnTo;
     edge.endsStep = outcome.endsStep;
-    edge.joinsBranch = joinsBranch;
+    edge.isConstantInit = isConstantInit;
     edge.returnEndsStep = !returnsIntoExpression;
     edge.isIdle = (isMarked || isCovered) && !action.endsIdle;
     edge.isUnfair = isUnfair;
     edge.order = works++;
-    edge.chosen = chosen;
+    edge.chosenValuesText = chosenValuesText;
     return edge;
   }
 
@@ -92,8 +92,8 @@ private:
         edge.test = std::exchange(edge.action, nullptr);
         edge.isNegated = outcome == &no;
         const std::optional<Outcome> &other = edge.isNegated ? yes : no;
-        edge.isBranch = other && !other->failsAssume;
-        edge.failsAssume = (*outcome)->failsAssume;
+        edge.isBranch = other && !other->falsifiedAssume;
+        edge.falsifiedAssume = (*outcome)->falsifiedAssume;
       }
   }
 
@@ -119,7 +119,7 @@ private:
         isCovered = state.isIdle;
         auto from = static_cast<Point>(number);
         Point to = transition.target == ErrorTarget ? ErrorPoint : transition.target;
-        if (!isWork(*transition.action))
+        if (!isWorkStatement(*transition.action))
           link(lower(transition.action, follow(from, Edge::Choice)), Edge::Finish, to);
         else
           graph.points[from].edges.push_back(work(*transition.action, {to, true}));
@@ -134,7 +134,7 @@ private:
     const ir::Stmt &statement = *given;
     switch (statement.kind) {
     case Kind::Block: {
-      llvm::SaveAndRestore within(joinsBranch, joinsBranch || statement.joinsBranch);
+      llvm::SaveAndRestore within(isConstantInit, isConstantInit || statement.isConstantInit);
       return lowerBlock(statement, at);
     }
     case Kind::Unfair:
@@ -144,8 +144,9 @@ private:
     case Kind::Arguments:
       return lowerArguments(statement, at);
     case Kind::Instance: {
-      llvm::SaveAndRestore outer(chosen,
-                                 chosen + (chosen.empty() || statement.text.empty() ? "" : ", ") + statement.text);
+      llvm::SaveAndRestore outer(chosenValuesText,
+                                 chosenValuesText + (chosenValuesText.empty() || statement.text.empty() ? "" : ", ") +
+                                     statement.text);
       return lowerBlock(statement, at);
     }
     case Kind::Prelude: {
@@ -179,7 +180,7 @@ private:
       return jump(at, continueTo);
     case Kind::Return:
       if (returnsIntoExpression) // The step continues in the caller's expression, so lift any confinement.
-        graph.points[at].confinement = {0, ErrorPoint};
+        graph.points[at].stepRegion = {0, ErrorPoint};
       return jump(at, returnTo);
     case Kind::Body:
       return lowerCall(statement, at);
@@ -188,7 +189,7 @@ private:
     case Kind::Rounds:
       return lowerRounds(statement, at);
     default:
-      assert(isWork(statement) && "all other statements stand within one step, or in a test");
+      assert(isWorkStatement(statement) && "all other statements stand within one step, or in a test");
       return lowerAction(statement, at);
     }
   }
@@ -212,8 +213,8 @@ private:
   /// Confines steps to the points created since `first`: a step ends when it leaves them.
   void confineFrom(Point first) {
     for (ControlPoint &point : llvm::drop_begin(graph.points, first))
-      if (!point.confinement)
-        point.confinement = {first, static_cast<Point>(graph.points.size() - 1)};
+      if (!point.stepRegion)
+        point.stepRegion = {first, static_cast<Point>(graph.points.size() - 1)};
   }
 
   /// Adds a jump, and returns a new point for the unreachable code after it. Cleaning the program removes that code
@@ -435,9 +436,9 @@ private:
     Point after = isInExpression ? newPoint() : restPoint();
     {
       llvm::SaveAndRestore outerReturn(returnTo, after);
-      llvm::SaveAndRestore outerValues(chosen, std::string());
+      llvm::SaveAndRestore outerValues(chosenValuesText, std::string());
       llvm::SaveAndRestore outerUse(returnsIntoExpression, isInExpression);
-      llvm::SaveAndRestore covers(isCovered, isCovered || (isMarked && statement.takesIdle));
+      llvm::SaveAndRestore covers(isCovered, isCovered || (isMarked && statement.inheritsIdle));
       llvm::SaveAndRestore within(isInPrelude, statement.onlyComputes);
       Point entry = follow(at, statement.onlyComputes ? Edge::Pass : Edge::Entry);
       graph.points[at].edges.back().isIdle = isMarked || isCovered;
@@ -454,14 +455,14 @@ private:
   ControlGraph graph;
   Point breakTo = 0, continueTo = 0, returnTo = 0;
   uint32_t works = 0;
-  std::string chosen;
+  std::string chosenValuesText;
   bool isAccepting;
   bool isUnfair = false;
-  bool isInPrelude = false; ///< True inside a prelude, where no statement ends a step.
+  bool isInPrelude = false;           ///< True inside a prelude, where no statement ends a step.
   bool returnsIntoExpression = false; ///< True if a `return` continues the caller's step.
-  bool joinsBranch = false; ///< True while lowering the constant initializer of a local variable.
-  bool isMarked = false; ///< True if an `idle` directly precedes the current statement.
-  bool isCovered = false; ///< True if an `idle` covers the enclosing call or automaton action.
+  bool isConstantInit = false;        ///< True while lowering the constant initializer of a local variable.
+  bool isMarked = false;              ///< True if an `idle` directly precedes the current statement.
+  bool isCovered = false;             ///< True if an `idle` covers the enclosing call or automaton action.
 };
 
 } // namespace

@@ -51,9 +51,10 @@ namespace {
 class ComponentBuilder {
 public:
   ComponentBuilder(const ComponentModel &source, const Model &model, TermContext &terms,
-                   std::optional<Diagnostic> &problem, llvm::function_ref<bool(llvm::SMRange)> mayGoOn)
-      : component(source), model(model), problem(problem), mayGoOn(mayGoOn), program(declare(source, model, terms)),
-        graph(controlGraphOf(source)), transitions(source, model, program.variables, terms, problem),
+                   std::optional<Diagnostic> &problem, llvm::function_ref<bool(llvm::SMRange)> shouldContinue)
+      : component(source), model(model), problem(problem), shouldContinue(shouldContinue),
+        program(declare(source, model, terms)), graph(controlGraphOf(source)),
+        transitions(source, model, program.variables, terms, problem),
         finder(graph, [this](const ir::Stmt &action) { return transitions.exitKinds(action); }) {}
 
   Program build(const StepRules &rules);
@@ -78,7 +79,7 @@ private:
   const ComponentModel &component;
   const Model &model;
   std::optional<Diagnostic> &problem;
-  llvm::function_ref<bool(llvm::SMRange)> mayGoOn;
+  llvm::function_ref<bool(llvm::SMRange)> shouldContinue;
   size_t unpolledPieces = 0;
   bool isStopped = false;
   llvm::SMRange latestPlace;
@@ -113,7 +114,7 @@ ComponentBuilder::Draft ComponentBuilder::draftOf(Point point) {
   for (const StepPath &path : place->paths) {
     if ((unpolledPieces += path.pieces.size()) > PiecesBetweenPolls) {
       unpolledPieces = 0;
-      isStopped = !mayGoOn(place->range);
+      isStopped = !shouldContinue(place->range);
     }
     if (isStopped)
       break;
@@ -122,8 +123,8 @@ ComponentBuilder::Draft ComponentBuilder::draftOf(Point point) {
       draft.isAsleep |= piece.edge->action && piece.edge->action->endsSleep;
     bool isSpurious = llvm::any_of(
         path.pieces, [](const StepPath::Piece &piece) { return piece.edge->action && piece.edge->action->isSpurious; });
-    for (ProgramTransition &transition : transitions.of(path)) {
-      transition.to = path.onlyFails || transition.isAttempt ? point : finder.restAfter(transition.to);
+    for (ProgramTransition &transition : transitions.transitionsOf(path)) {
+      transition.to = path.isFailureOnly || transition.isPartialStep ? point : finder.nextRestPoint(transition.to);
       transition.isUnfair = path.isUnfair;
       transition.isSpurious = isSpurious;
       transition.isQuiet = llvm::is_contained(component.quietLabels, transition.action.label);
@@ -144,7 +145,7 @@ std::vector<ComponentBuilder::Draft> ComponentBuilder::drafts() {
       points.insert(point);
   };
   for (Point point : graph.restPoints)
-    add(finder.restAfter(point));
+    add(finder.nextRestPoint(point));
   std::vector<Draft> all;
   while (all.size() < points.size())
     for (const ProgramTransition &transition : all.emplace_back(draftOf(points[all.size()])).transitions)
@@ -158,7 +159,7 @@ std::vector<ComponentBuilder::Draft> ComponentBuilder::drafts() {
 
 Program ComponentBuilder::build(const StepRules &rules) {
   transitions.rules = rules;
-  transitions.rules.mayGoOn = mayGoOn;
+  transitions.rules.shouldContinue = shouldContinue;
   std::vector<Draft> all = drafts();
   std::vector<Location> locationOf(graph.points.size());
   for (auto [number, draft] : llvm::enumerate(all))
@@ -172,7 +173,7 @@ Program ComponentBuilder::build(const StepRules &rules) {
       program.transitions.push_back(std::move(transition));
     }
   }
-  program.initial = locate(finder.restAfter(graph.initial));
+  program.initial = locate(finder.nextRestPoint(graph.initial));
   if (component.crash || !component.operations.empty())
     addEverywhere(all);
   // The location after a crash has no point of its own.
@@ -189,7 +190,7 @@ Program ComponentBuilder::build(const StepRules &rules) {
 
 void ComponentBuilder::addStep(Location from, const ir::Stmt &step, Location to) {
   ControlEdge edge{ControlEdge::Kind::Work, 0, &step};
-  for (ProgramTransition &transition : transitions.of({{{&edge}}, std::nullopt})) {
+  for (ProgramTransition &transition : transitions.transitionsOf({{{&edge}}, std::nullopt})) {
     transition.from = from;
     transition.to = to;
     program.transitions.push_back(std::move(transition));
@@ -223,11 +224,11 @@ void ComponentBuilder::addEverywhere(llvm::ArrayRef<Draft> all) {
   std::vector<ProgramTransition> offers, restarts, added;
   for (const ir::StmtRef &operation : component.code->operations) {
     ControlEdge edge{ControlEdge::Kind::Work, 0, operation.get()};
-    llvm::append_range(offers, transitions.of({{{&edge}}, std::nullopt}));
+    llvm::append_range(offers, transitions.transitionsOf({{{&edge}}, std::nullopt}));
   }
   if (component.restart) {
     ControlEdge edge{ControlEdge::Kind::Work, 0, component.code->restart.get()};
-    restarts = transitions.of({{{&edge}}, std::nullopt});
+    restarts = transitions.transitionsOf({{{&edge}}, std::nullopt});
   }
   bool crashes = component.crash && !component.restart;
   auto crashed = static_cast<Location>(program.locations.size());
@@ -313,7 +314,7 @@ void ComponentBuilder::nameLocations() {
 }
 
 Program tenon::lowerBody(const ComponentModel &component, const Model &model, TermContext &terms,
-                         std::optional<Diagnostic> &problem, llvm::function_ref<bool(llvm::SMRange)> mayGoOn,
+                         std::optional<Diagnostic> &problem, llvm::function_ref<bool(llvm::SMRange)> shouldContinue,
                          const StepRules &rules) {
-  return ComponentBuilder(component, model, terms, problem, mayGoOn).build(rules);
+  return ComponentBuilder(component, model, terms, problem, shouldContinue).build(rules);
 }

@@ -34,8 +34,9 @@ static std::string headOfEdge(const ControlEdge &edge) {
   return head + markIf(!edge.endsStep, "goes-on") +
          markIf(has(Kind::Return) && !edge.returnEndsStep, "return-goes-on") + markIf(edge.isIdle, "idle") +
          markIf(edge.isUnfair, "unfair") + markIf(edge.test && !edge.isBranch, "waits") +
-         markIf(edge.failsAssume.has_value(), "fails-assume(" + textOfPoint(edge.failsAssume.value_or(0)) + ")") +
-         markIf(!edge.chosen.empty(), "with(" + edge.chosen + ")");
+         markIf(edge.falsifiedAssume.has_value(),
+                "fails-assume(" + textOfPoint(edge.falsifiedAssume.value_or(0)) + ")") +
+         markIf(!edge.chosenValuesText.empty(), "with(" + edge.chosenValuesText + ")");
 }
 
 static std::string headOfPoint(const ControlGraph &graph, Point number, bool isRest) {
@@ -44,9 +45,9 @@ static std::string headOfPoint(const ControlGraph &graph, Point number, bool isR
                      markIf(number == graph.initial, "initial") + markIf(number == graph.end, "end") +
                      markIf(isRest, "rest") + markIf(!point.isAccepting, "reject") +
                      markIf(point.endsUnfair, "ends-unfair");
-  if (!point.confinement)
+  if (!point.stepRegion)
     return head;
-  auto [first, last] = *point.confinement;
+  auto [first, last] = *point.stepRegion;
   return head + markIf(last != ErrorPoint, "confined(" + textOfPoint(first) + ".." + textOfPoint(last) + ")");
 }
 

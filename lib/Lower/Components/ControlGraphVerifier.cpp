@@ -12,12 +12,12 @@ static StringRef faultOfWork(const ControlEdge &edge, const ControlGraph &graph)
   auto exists = [&](Point point) { return point < graph.points.size(); };
   if ((edge.action != nullptr) == (edge.test != nullptr))
     return "a Work edge has not exactly one of an action and a test";
-  if (edge.action && !isWork(*edge.action))
+  if (edge.action && !isWorkStatement(*edge.action))
     return "an action is more than one piece of work";
   if (edge.test && edge.test->kind != ir::Stmt::Kind::Test && edge.test->kind != ir::Stmt::Kind::Assert)
     return "a test is neither a Test nor an Assert";
   if (!exists(edge.breakTo) || !exists(edge.continueTo) || !exists(edge.returnTo) ||
-      !exists(edge.failsAssume.value_or(0)))
+      !exists(edge.falsifiedAssume.value_or(0)))
     return "a jump leads to no point";
   return {};
 }
@@ -53,7 +53,7 @@ static StringRef faultOfPoint(Point number, const ControlGraph &graph) {
   }
   if (number == graph.end && !point.edges.empty())
     return "the end has an edge";
-  if (point.confinement && (number < point.confinement->first || number > point.confinement->second))
+  if (point.stepRegion && (number < point.stepRegion->first || number > point.stepRegion->second))
     return "it lies outside of its confinement";
   if (point.retest && point.retest->kind != ControlEdge::Kind::Work)
     return "its retest does no work";

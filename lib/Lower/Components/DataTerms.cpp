@@ -21,7 +21,7 @@ ProgramVariable tenon::variableOf(std::string name, const DataType &type) {
   variable.name = std::move(name);
   variable.sort = sortOf(type);
   variable.item = type.innermost();
-  if (variable.item.hasBounds()) {
+  if (variable.item.isRangeOrEnum()) {
     variable.low = Rational(variable.item.low());
     variable.high = Rational(variable.item.high());
   }
@@ -75,8 +75,8 @@ std::string tenon::sourceText(llvm::SMRange range) {
 }
 
 DefinedTerm DataTerms::lower(const ir::Expr &e) {
-  if (strict && !e.mayFail)
-    return {strict->lower(e).value, terms.boolean(true)};
+  if (strictTranslator && !e.mayFail)
+    return {strictTranslator->lower(e).value, terms.boolean(true)};
   if (auto known = done.find(&e); known != done.end())
     return known->second;
   DefinedTerm result = compute(e);
@@ -99,7 +99,7 @@ DefinedTerm DataTerms::compute(const ir::Expr &e) {
   case ir::Op::And:
   case ir::Op::Or:
   case ir::Op::Conditional:
-    return lowerLazily(e);
+    return lowerShortCircuit(e);
   case ir::Op::Succeeds:
     return {lower(e.operand(0)).defined};
   case ir::Op::Sorts:
@@ -107,39 +107,39 @@ DefinedTerm DataTerms::compute(const ir::Expr &e) {
   case ir::Op::NeedsOrder:
     return {termOfMark(OrderMark::NeedsOrder, terms)};
   case ir::Op::Fail:
-    return {terms.number(sortOf(e.type), {}), unlessIgnored(e.text, terms.boolean(false))};
+    return {terms.number(sortOf(e.type), {}), registerFailure(e.text, terms.boolean(false))};
   case ir::Op::Touch: {
     SharedAccess access{e.site, e.isWrite(), terms.boolean(true), lower(e.offset()).value};
-    touched[&e] = {access};
+    accessCache[&e] = {access};
     return {terms.boolean(true), terms.boolean(true)};
   }
   case ir::Op::Do:
-    return lowerComputation(e);
+    return lowerDo(e);
   default:
     return lowerOperator(e);
   }
 }
 
-DefinedTerm DataTerms::lowerComputation(const ir::Expr &e) {
+DefinedTerm DataTerms::lowerDo(const ir::Expr &e) {
   assert(e.operand(0).op == ir::Op::Variable && "the layout asks for whole columns of the result");
   const ir::Variable *column = e.operand(0).variable.get();
-  ComputedBody &body = (strict ? strict->bodies : bodies)[e.body.get()];
+  ComputedBody &body = (strictTranslator ? strictTranslator->bodies : bodies)[e.body.get()];
   if (!body.values.contains(column))
     body = computeBody(e, *this);
   DefinedTerm result{body.values.lookup(column), body.defined};
   if (!body.reads.empty())
-    touched[&e] = body.reads;
+    accessCache[&e] = body.reads;
   for (const FailureCauses::Cause &cause : body.causes.all) {
     llvm::StringRef why = cause.kind == FailureCauses::Kind::OutOfRange  ? "a value in a function is out of range"
                           : cause.kind == FailureCauses::Kind::Assertion ? "an assertion in a function fails"
                                                                          : cause.detail;
     result.defined =
-        terms.orOf({result.defined, terms.andOf({unlessIgnored(why, terms.boolean(false)), cause.condition})});
+        terms.orOf({result.defined, terms.andOf({registerFailure(why, terms.boolean(false)), cause.condition})});
   }
   return result;
 }
 
-Term DataTerms::unlessIgnored(llvm::StringRef failure, Term defined) {
+Term DataTerms::registerFailure(llvm::StringRef failure, Term defined) {
   if (failure.empty())
     return defined;
   if (!llvm::is_contained(failures, failure))
@@ -155,7 +155,7 @@ std::vector<FailureCauses::Cause> DataTerms::namedFailures(const ir::Expr &expre
   for (llvm::StringRef failure : failures) {
     DataTerms lenient(terms, variables, idOf);
     lenient.ignoredFailure = failure;
-    lenient.strict = this;
+    lenient.strictTranslator = this;
     if (Term otherwise = lenient.lower(expression).defined; otherwise != defined) {
       causes.emplace_back().condition = terms.andOf({otherwise, terms.notOf(defined)});
       causes.back().detail = failure;
@@ -183,8 +183,8 @@ Term DataTerms::termOf(const ir::Variable &variable) {
   DataType type = variable.type;
   if (variable.storage != ir::Storage::Bound)
     return terms.variable(idOf(variable), sortOf(type));
-  return type.hasBounds() ? terms.index(variable.number, type.low(), type.high())
-                          : terms.index(variable.number, std::nullopt, std::nullopt);
+  return type.isRangeOrEnum() ? terms.index(variable.number, type.low(), type.high())
+                              : terms.index(variable.number, std::nullopt, std::nullopt);
 }
 
 DefinedTerm DataTerms::lowerBinder(const ir::Expr &e) {
@@ -220,7 +220,7 @@ DefinedTerm DataTerms::lowerBinder(const ir::Expr &e) {
   return {value, terms.andOf({low.defined, high.defined, isFilterDefined, isBodyDefined})};
 }
 
-DefinedTerm DataTerms::lowerLazily(const ir::Expr &expression) {
+DefinedTerm DataTerms::lowerShortCircuit(const ir::Expr &expression) {
   DefinedTerm first = lower(expression.operand(0)), second = lower(expression.operand(1));
   auto after = [&](Term condition, Term defined) { return terms.orOf({terms.notOf(condition), defined}); };
   if (expression.op == ir::Op::And)
@@ -251,7 +251,7 @@ DefinedTerm DataTerms::lowerOperator(const ir::Expr &expression) {
 }
 
 /// Lowers a shift or a power. With a constant count, uses a form that all engines support, such as a product.
-Term DataTerms::applyCount(const ir::Expr &e, Term base, Term count) {
+Term DataTerms::applyShiftOrPower(const ir::Expr &e, Term base, Term count) {
   constexpr int64_t MaxFactors = 64;
   const Sort &sort = base->sort();
   llvm::DynamicAPInt known = isConstant(count) ? count->constant().numerator : llvm::DynamicAPInt(-1);
@@ -291,7 +291,7 @@ Term DataTerms::apply(const ir::Expr &expression, llvm::ArrayRef<Term> operands)
   case ir::Op::ShiftLeft:
   case ir::Op::ShiftRight:
   case ir::Op::Power:
-    return applyCount(expression, a, b);
+    return applyShiftOrPower(expression, a, b);
   case ir::Op::NotEqual:
     return terms.notEqual(a, b);
   case ir::Op::Greater:

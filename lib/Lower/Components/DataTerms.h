@@ -56,29 +56,30 @@ public:
   const VariableIds idOf;
   /// The error if a loop in a function has no bound. The call then counts as undefined.
   std::optional<Diagnostic> problem;
-  llvm::function_ref<bool(llvm::SMRange statement)> mayGoOn = {}; ///< Polled in function bodies. Returns false to stop.
+  llvm::function_ref<bool(llvm::SMRange statement)> shouldContinue =
+      {};                   ///< Polled in function bodies. Returns false to stop.
   bool trustsRanges = true; ///< True to omit the bounds checks that the types make redundant.
 
 private:
   DefinedTerm compute(const ir::Expr &e);
   DefinedTerm lowerOperator(const ir::Expr &e);
-  DefinedTerm lowerComputation(const ir::Expr &e);
-  DefinedTerm lowerLazily(const ir::Expr &e);
+  DefinedTerm lowerDo(const ir::Expr &e);
+  DefinedTerm lowerShortCircuit(const ir::Expr &e);
   DefinedTerm lowerBinder(const ir::Expr &e);
   Term termOf(const ir::Variable &variable);
-  Term unlessIgnored(llvm::StringRef failure, Term defined);
+  Term registerFailure(llvm::StringRef failure, Term defined);
   Term apply(const ir::Expr &e, llvm::ArrayRef<Term> operands);
-  Term applyCount(const ir::Expr &e, Term base, Term count);
+  Term applyShiftOrPower(const ir::Expr &e, Term base, Term count);
   std::vector<SharedAccess> accessesOfBinder(const ir::Expr &e);
 
   llvm::DenseMap<const ir::Expr *, DefinedTerm> done;
   llvm::DenseMap<const ir::Stmt *, ComputedBody> bodies; ///< A cache, shared by the columns of one result.
-  std::vector<llvm::StringRef> failures; ///< The messages of the failures lowered so far.
+  std::vector<llvm::StringRef> failures;                 ///< The messages of the failures lowered so far.
   /// The failure that this translator treats as success, for namedFailures().
   llvm::StringRef ignoredFailure;
-  DataTerms *strict = nullptr; ///< If `ignoredFailure` is set, the translator that ignores no failure.
+  DataTerms *strictTranslator = nullptr; ///< If `ignoredFailure` is set, the translator that ignores no failure.
   /// A cache of each expression's accesses. Stays empty until an expression with a Touch is lowered.
-  llvm::DenseMap<const ir::Expr *, std::vector<SharedAccess>> touched;
+  llvm::DenseMap<const ir::Expr *, std::vector<SharedAccess>> accessCache;
 };
 
 /// Appends accesses, restricted to a condition. Accesses that differ only in their conditions are merged.

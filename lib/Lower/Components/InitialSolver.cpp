@@ -36,7 +36,7 @@ private:
   std::vector<Term> names;
   std::vector<SmallDomain> domains;
   std::vector<int64_t> row;
-  BitVector isOpen;
+  BitVector isUnassigned;
   size_t triesLeft = 0, termsOfElement = 1;
   /// When sampling, an element's search starts at a random value with probability 1/`rarity`, and otherwise at its
   /// least value. It is 0 when listing all solutions.
@@ -62,7 +62,7 @@ Term InitialSolver::overElements(Term condition) {
     wholes[id] = sort.length == 0 ? names.back() : arrayOfElements(ArrayRef(names).take_back(sort.length), terms);
   }
   row.resize(names.size());
-  isOpen.resize(names.size(), true);
+  isUnassigned.resize(names.size(), true);
 
   condition = terms.substitute(condition, [&](VariableId id) { return wholes.lookup(id); });
   termsOfElement += subtermsOf(condition).size() / std::max<size_t>(names.size(), 1);
@@ -77,7 +77,7 @@ bool InitialSolver::extend(Term condition) {
     condition = constantOf(terms, evaluate(condition, {}));
   if (condition == terms.boolean(false))
     return true;
-  if (isOpen.none()) {
+  if (isUnassigned.none()) {
     found.rows.push_back(row);
     return rarity == 0 && found.rows.size() * row.size() <= MaxNumbers;
   }
@@ -85,18 +85,18 @@ bool InitialSolver::extend(Term condition) {
   Term first = condition;
   while (first->hasVariables() && first->op() != TermOp::Variable)
     first = *find_if(first->operands(), std::mem_fn(&TermNode::hasVariables));
-  VariableId next = first->hasVariables() ? first->variable() : isOpen.find_first();
-  isOpen.reset(next);
+  VariableId next = first->hasVariables() ? first->variable() : isUnassigned.find_first();
+  isUnassigned.reset(next);
 
   uint64_t count = domains[next].size(), start = rarity != 0 && random() % rarity == 0 ? random() % count : 0;
   for (uint64_t tried = 0; tried < count; ++tried) {
     row[next] = domains[next].low + static_cast<int64_t>((start + tried) % count);
     Term value = terms.number(names[next]->sort(), DynamicAPInt(row[next]));
-    if (triesLeft-- == 0 || !meter.spend(WorkOfTerm * termsOfElement * (isOpen.count() + 1)) ||
+    if (triesLeft-- == 0 || !meter.spend(WorkOfTerm * termsOfElement * (isUnassigned.count() + 1)) ||
         !extend(terms.substitute(condition, [&](VariableId id) { return id == next ? value : nullptr; })))
       return false;
   }
-  isOpen.set(next);
+  isUnassigned.set(next);
   return true;
 }
 
@@ -128,7 +128,7 @@ std::shared_ptr<const InitialRows> InitialSolver::sample(Term condition, size_t 
   for (unsigned attempt = 0; plain && !names.empty() && !meter.isStopped() && found.rows.size() < most; ++attempt) {
     rarity = 1U << attempt % Rarities;
     triesLeft = TriesOfElement * names.size();
-    isOpen.set();
+    isUnassigned.set();
     if (extend(plain)) // The search was exhaustive, so there is no solution.
       break;
   }

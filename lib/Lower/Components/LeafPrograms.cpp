@@ -21,7 +21,7 @@ struct EarlierVersion {
 
 } // namespace
 
-bool PartCache::takeFrom(const PartCache &known, const PartCacheKey &source) {
+bool PartCache::copyFrom(const PartCache &known, const PartCacheKey &source) {
   auto alike = known.positions.find(source.code);
   if (alike == known.positions.end())
     return false;
@@ -67,14 +67,16 @@ static Lowered<PartCache> lowerEachPart(const SystemModel &system, Lowering &low
   llvm::DenseSet<const ComponentModel *> originals = originalsIn(lowering.theModel());
   for (const SystemLeaf &leaf : system.leaves) {
     if (leaf.component) {
-      PartCacheKey source{leaf.component, elasticVariablesOf(leaf, system), boundedVariablesOf(leaf, system).flip()};
+      PartCacheKey source{leaf.component, stretchableVariablesOf(leaf, system),
+                          boundedVariablesOf(leaf, system).flip()};
       if (leaf.component->code && originals.contains(leaf.component))
         source.code = leaf.component->code.get();
-      if (!result.takeFrom(result, source) && !(earlier && result.takeFrom(*earlier, source))) {
+      if (!result.copyFrom(result, source) && !(earlier && result.copyFrom(*earlier, source))) {
         ComponentLabels labels;
         Lowered<Program> program = programWithinBudget(
             *leaf.component, lowering, *result.parts.terms, options,
-            {.elastic = source.elastic, .inColumns = inColumns, .ignoredByBound = source.ignoredByBound}, &labels);
+            {.stretchable = source.stretchable, .inColumns = inColumns, .ignoredByBound = source.ignoredByBound},
+            &labels);
         if (!program)
           return program.failure();
         result.add(std::move(source), std::move(*program), std::move(labels));
@@ -141,12 +143,12 @@ Lowered<SystemParts> tenon::lowerParts(const SystemModel &system, Lowering &lowe
   return lowerPartsInForm(system, lowering, options, /*inColumns=*/false);
 }
 
-bool tenon::triesColumns(const SystemModel &system, Lowering &lowering) {
+bool tenon::mayUseColumns(const SystemModel &system, Lowering &lowering) {
   const Model &model = lowering.theModel();
   return llvm::any_of(model.channels, [](const ChannelModel &one) { return isLongMessage(one.message.get()); }) &&
          SystemChannels(system, model).mayPassColumns();
 }
 
 bool tenon::prepareParts(const SystemModel &system, Lowering &lowering) {
-  return static_cast<bool>(lowerPartsInForm(system, lowering, {}, triesColumns(system, lowering)));
+  return static_cast<bool>(lowerPartsInForm(system, lowering, {}, mayUseColumns(system, lowering)));
 }

@@ -18,7 +18,7 @@ namespace tenon {
 /// A cache key: all that a component's program depends on, apart from the options and the model's channels.
 struct PartCacheKey {
   const void *code = nullptr; ///< Identifies the code, or else the component. Null for a process.
-  llvm::BitVector elastic = {}, ignoredByBound = {};
+  llvm::BitVector stretchable = {}, ignoredByBound = {};
 
   bool operator==(const PartCacheKey &) const = default;
 };
@@ -26,7 +26,7 @@ struct PartCacheKey {
 /// The parts of a system with their cache keys, so that identical parts are not translated again.
 struct PartCache {
   /// Appends a copy of the part in `known` with an equal key, if any. Its terms must be in this object's TermContext.
-  bool takeFrom(const PartCache &known, const PartCacheKey &source);
+  bool copyFrom(const PartCache &known, const PartCacheKey &source);
   void add(PartCacheKey source, Program program, ComponentLabels ownLabels);
 
   SystemParts parts;
@@ -50,7 +50,7 @@ bool arePartsCached(const SystemModel &system, const Lowering &lowering, const P
 Lowered<SystemParts> lowerPartsInForm(const SystemModel &system, Lowering &lowering, const ProgramOptions &options,
                                       bool inColumns);
 /// Returns true if columns may be usable. Only the rules of the connected parts say for certain who sends a list.
-bool triesColumns(const SystemModel &system, Lowering &lowering);
+bool mayUseColumns(const SystemModel &system, Lowering &lowering);
 
 /// Translates a component, and reports its errors. `options` supplies the remaining fields of `rules`.
 Lowered<Program> programWithinBudget(const ComponentModel &component, Lowering &lowering, TermContext &terms,

@@ -69,16 +69,16 @@ BitVector boundedVariablesOf(const SystemLeaf &leaf, const SystemModel &system) 
   return bounded;
 }
 
-BitVector elasticVariablesOf(const SystemLeaf &leaf, const SystemModel &system) {
-  BitVector bounded = boundedVariablesOf(leaf, system), elastic;
+BitVector stretchableVariablesOf(const SystemLeaf &leaf, const SystemModel &system) {
+  BitVector bounded = boundedVariablesOf(leaf, system), stretchable;
   for (const VariableModel &column : concat<const VariableModel>(leaf.component->variables, leaf.component->shared)) {
-    elastic.push_back(bounded[elastic.size()] && !column.isLocal &&
-                      (column.declared ? isElastic(*column.declared) : !elastic.empty() && elastic.back()));
+    stretchable.push_back(bounded[stretchable.size()] && !column.isLocal &&
+                          (column.declared ? isElastic(*column.declared) : !stretchable.empty() && stretchable.back()));
   }
-  return elastic;
+  return stretchable;
 }
 
-Term breachOf(const ir::Expr &negation, const SystemModel &system, const ProgramSystem &programs) {
+Term stepViolationOf(const ir::Expr &negation, const SystemModel &system, const ProgramSystem &programs) {
   TermContext &terms = *programs.terms;
   std::vector<ProgramVariable> variables = doubledVariables(programs.variables);
   DefinedTerm broken = DataTerms(terms, variables, variablesOfLeaves(system)).lower(negation);
@@ -198,7 +198,7 @@ LoweredInPlace addRestrictions(ProgramSystem &programs, const SystemModel &syste
   programs.initially = terms.andOf(atFirst);
   InitialSolutions solutions = solutionsOf(programs, system, lowering, isHasty ? QuickListing : AnyWork);
   if (lowering.theBudget().exceeded() != Budget::Limit::None)
-    return LoweringFailure::outOf(lowering.theBudget());
+    return LoweringFailure::fromExhaustedBudget(lowering.theBudget());
   programs.initialRows = solutions.rows;
   if (!solutions.isEmpty)
     return IsLowered;

@@ -17,12 +17,12 @@ LoweredInPlace addRestrictions(ProgramSystem &programs, const SystemModel &syste
 /// Returns the variables of a leaf, which must be a component, that a bound of the system reads.
 llvm::BitVector boundedVariablesOf(const SystemLeaf &leaf, const SystemModel &system);
 
-/// Returns the boundedVariablesOf() a leaf that may leave their ranges within a step (StepRules::elastic).
-llvm::BitVector elasticVariablesOf(const SystemLeaf &leaf, const SystemModel &system);
+/// Returns the boundedVariablesOf() a leaf that may leave their ranges within a step (StepRules::stretchable).
+llvm::BitVector stretchableVariablesOf(const SystemLeaf &leaf, const SystemModel &system);
 
 /// Returns the ProgramTransition::breach for a negated invariant with `old`. It also holds where the invariant is
 /// undefined.
-Term breachOf(const ir::Expr &negation, const SystemModel &system, const ProgramSystem &programs);
+Term stepViolationOf(const ir::Expr &negation, const SystemModel &system, const ProgramSystem &programs);
 
 } // namespace tenon
 

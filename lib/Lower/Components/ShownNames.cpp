@@ -122,7 +122,7 @@ std::string shownLocation(const Program &program, Location location) {
   SMRange statement = own.range.isValid() || next.empty() ? own.range : next.front().range;
   if (!statement.isValid() || !program.process.empty())
     return "state " + std::to_string(location);
-  return "`" + quoteOf(statement) + "`";
+  return "`" + shortSourceText(statement) + "`";
 }
 
 std::string shownPlace(const ProgramSystem &system, const Place &place) {

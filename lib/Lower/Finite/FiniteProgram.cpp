@@ -111,7 +111,7 @@ private:
     size_t width = layout.offset(program.variables.size());
     return [kept, width, extra, rows = layout, matters = live](StateId state) -> StateMeaning {
       if (state < extra)
-        return {{}, {}, /*isChoosing=*/true};
+        return {{}, {}, /*choosesInitialValues=*/true};
       StateMeaning meaning{{kept->locations[state - extra]}};
       std::vector<int64_t> row(width);
       decodeRunLengths(llvm::StringRef(kept->runs).drop_front(kept->starts[state - extra]), row);

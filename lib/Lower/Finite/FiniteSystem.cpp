@@ -40,7 +40,7 @@ struct ExploredSystem {
   const ProgramSystem &system;
   std::shared_ptr<const CompiledSteps> steps;
   StateGraph graph;
-  DenseSet<StateId> atBound; ///< The states from which dropCutSteps() has removed a step.
+  DenseSet<StateId> atBound;     ///< The states from which dropCutSteps() has removed a step.
   std::optional<StateId> beyond; ///< The artificial state that stands for everything beyond the bound.
   StateId skipped = 0; ///< 1 if the LTS omits the artificial start state because there is only one initial state.
 };
@@ -83,7 +83,7 @@ Lts ExploredSystem::takeLts(std::vector<LabelId> labels, ArrayRef<LabelId> label
 }
 
 StateMeaning ExploredSystem::meaningOf(StateId s) const {
-  StateMeaning meaning{{}, {}, /*isChoosing=*/isStart(s)};
+  StateMeaning meaning{{}, {}, /*choosesInitialValues=*/isStart(s)};
   for (uint32_t component = 0; isReal(s) && component < system.components.size(); ++component)
     meaning.locations.push_back(steps->locationIn(vector(s), component));
   for (VariableId id = 0; isReal(s) && id < system.variables.size(); ++id)
@@ -123,7 +123,7 @@ static std::shared_ptr<ExploredSystem> exploreWhole(const ProgramSystem &system,
   StepPlan plan = planSteps(system, {});
   plan.namesSteps = true;
   for (ListRoom room;;) {
-    plan.room = room.ofStates();
+    plan.room = room.stateRoom();
     auto steps = std::make_shared<const CompiledSteps>(system, plan, /*stopsAtViolation=*/true);
     StateGraph states = exploreAll(*steps, UINT64_MAX, 1, budget);
     if (!room.growIfOutgrown(*steps))
@@ -196,7 +196,7 @@ private:
 /// rule if their labels, movers and thread roles agree.
 Action GraphBuilder::ruleOf(const NamedStep &named, uint32_t from, uint32_t to) {
   LabelId own = ruleWithValues(system, named);
-  SeenStep step = seenAs(system, named, own);
+  VisibleStepLabel step = seenAs(system, named, own);
   if (step.label != step.channel)
     usedChannels.insert(step.channel);
   LabelId seen = plainLabels.emplace_back(step.label);
@@ -276,7 +276,7 @@ void GraphBuilder::addStateBeyond() {
   result.threads.byRule[loop].isCut = true;
   result.threads.freedBeyond = [all = explored, analysis = beyondBound](StateId s, const BitVector &waiting,
                                                                         const Budget &budget) {
-    return analysis->freed(all->meaningOf(s), waiting, budget);
+    return analysis->unblockedThreads(all->meaningOf(s), waiting, budget);
   };
 }
 
@@ -323,7 +323,7 @@ void GraphBuilder::numberRules() {
 SystemGraph GraphBuilder::run(StateGraph found, const std::string &name) {
   result.isReduced = viewed.compiled->reduces();
   result.isPart = found.isPart;
-  result.expanded = found.size();
+  result.expandedStates = found.size();
   explored = std::make_shared<ExploredSystem>(system, viewed.compiled, std::move(found));
   if ((result.limit = explored->limit()) != Budget::Limit::None)
     return std::move(result);
@@ -344,8 +344,8 @@ SystemGraph GraphBuilder::run(StateGraph found, const std::string &name) {
     result.threads.names.push_back(program.name);
   result.threads.strong = viewed.strong;
   result.threads.names.resize(viewed.strong.size());
-  result.threads.mayRest = [all = explored, owner = programs, exempt = viewed.passive](uint32_t thread,
-                                                                                       ArrayRef<StateId> states) {
+  result.threads.mayRest = [all = explored, owner = programs, exempt = viewed.isPassive](uint32_t thread,
+                                                                                         ArrayRef<StateId> states) {
     const Program &program = owner->components[thread];
     if (exempt[thread] || !all->isReal(states.front()))
       return true;
@@ -358,12 +358,12 @@ SystemGraph GraphBuilder::run(StateGraph found, const std::string &name) {
 static SystemGraph graphOf(LivenessSteps &steps, const std::shared_ptr<const ProgramSystem> &programs,
                            const SystemModel &system, const GraphOptions &view, Lowering &lowering) {
   const Budget &budget = lowering.theBudget();
-  auto beyondBound = std::make_shared<BeyondBound>(programs, system, steps.passive, lowering);
+  auto beyondBound = std::make_shared<BeyondBound>(programs, system, steps.isPassive, lowering);
   auto build = [&](StateGraph states) {
     return GraphBuilder(programs, steps, view, beyondBound).run(std::move(states), system.name);
   };
-  if (view.choosePart)
-    return build(view.choosePart(steps));
+  if (view.exploreSubgraph)
+    return build(view.exploreSubgraph(steps));
   if (steps.compiled->initialCount() > view.maxStates) {
     SystemGraph none;
     none.limit = Budget::Limit::States;
@@ -371,9 +371,9 @@ static SystemGraph graphOf(LivenessSteps &steps, const std::shared_ptr<const Pro
   }
   std::optional<SystemGraph> part;
   StateGraph whole =
-      exploreAll(*steps.compiled, view.maxStates, view.jobs, budget, view.firstPart, [&](StateGraph states) {
+      exploreAll(*steps.compiled, view.maxStates, view.jobs, budget, view.firstSubgraphSize, [&](StateGraph states) {
         part = build(std::move(states));
-        if (part->limit == Budget::Limit::None && !view.isEnough(*part))
+        if (part->limit == Budget::Limit::None && !view.acceptsSubgraph(*part))
           part.reset();
         return part.has_value();
       });
@@ -384,7 +384,7 @@ SystemGraph lowerToGraph(std::shared_ptr<const ProgramSystem> programs, const Sy
                          const GraphOptions &view, Lowering &lowering) {
   assert(FiniteStates::canEnumerate(*programs) && !programs->monitor && programs->cuts == CutSteps::Stay);
   for (ListRoom room;;) {
-    LivenessSteps steps(*programs, system, lowering.theModel(), view, room.ofStates());
+    LivenessSteps steps(*programs, system, lowering.theModel(), view, room.stateRoom());
     SystemGraph graph = graphOf(steps, programs, system, view, lowering);
     if (!room.growIfOutgrown(*steps.compiled))
       return graph;

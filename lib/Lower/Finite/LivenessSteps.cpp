@@ -20,11 +20,11 @@ LabelId ruleWithValues(const ProgramSystem &system, const NamedStep &named) {
   return action.communicates() ? valueLabel(*system.labels, action, named.message, named.step->delivery) : action.label;
 }
 
-SeenStep seenAs(const ProgramSystem &system, const NamedStep &named) {
+VisibleStepLabel seenAs(const ProgramSystem &system, const NamedStep &named) {
   return seenAs(system, named, ruleWithValues(system, named));
 }
 
-SeenStep seenAs(const ProgramSystem &system, const NamedStep &named, LabelId rule) {
+VisibleStepLabel seenAs(const ProgramSystem &system, const NamedStep &named, LabelId rule) {
   LabelId name = named.step->movers.empty() || named.step->isCut
                      ? rule
                      : transitionAt(system, named.step->movers.front()).action.label;
@@ -35,10 +35,10 @@ SeenStep seenAs(const ProgramSystem &system, const NamedStep &named, LabelId rul
 }
 
 BitVector passiveComponents(const ProgramSystem &system, ArrayRef<SystemLeaf> leaves, const Model &model) {
-  BitVector passive;
+  BitVector isPassive;
   for (auto [leaf, program] : zip(leaves, system.components))
-    passive.push_back(program.isBuffer || program.isShared || isWatcher(leaf, model));
-  return passive;
+    isPassive.push_back(program.isBuffer || program.isShared || isWatcher(leaf, model));
+  return isPassive;
 }
 
 LivenessSteps::LivenessSteps(const ProgramSystem &programs, const SystemModel &source, const Model &model,
@@ -50,37 +50,37 @@ LivenessSteps::LivenessSteps(const ProgramSystem &programs, const SystemModel &s
     DefinedTerm term = expressions.lower(*condition);
     conditions.push_back(system.terms->andOf({term.defined, term.value}));
   }
-  passive = passiveComponents(system, leaves, model);
+  isPassive = passiveComponents(system, leaves, model);
   StepPlan steps = plan(view, proofs);
   steps.room = room;
   compiled = std::make_shared<const CompiledSteps>(system, std::move(steps), /*stopsAtViolation=*/true);
   for (Term condition : conditions) {
-    tests.push_back(compiled->testOf(condition));
-    tree.emplace_back(tests.size() == conditions.size() ? 0 : tree.size() + 2);
-    tree.emplace_back();
+    conditionTests.push_back(compiled->testOf(condition));
+    valuationTree.emplace_back(conditionTests.size() == conditions.size() ? 0 : valuationTree.size() + 2);
+    valuationTree.emplace_back();
   }
 }
 
 uint32_t LivenessSteps::valuationOf(const uint64_t *state) {
   uint32_t position = 0;
-  for (const auto &test : tests) {
+  for (const auto &test : conditionTests) {
     size_t entry = position + test(state);
-    if (!tree[entry] && &test != &tests.back()) {
-      tree[entry] = tree.size();
-      tree.resize(tree.size() + 2);
-    } else if (!tree[entry]) {
-      tree[entry] = valuations.size();
+    if (!valuationTree[entry] && &test != &conditionTests.back()) {
+      valuationTree[entry] = valuationTree.size();
+      valuationTree.resize(valuationTree.size() + 2);
+    } else if (!valuationTree[entry]) {
+      valuationTree[entry] = valuations.size();
       BitVector &holding = valuations.emplace_back();
-      for (const auto &each : tests)
+      for (const auto &each : conditionTests)
         holding.push_back(each(state));
     }
-    position = *tree[entry];
+    position = *valuationTree[entry];
   }
   return position;
 }
 
 /// Returns true if another thread's steps may be enabled or disabled by this component's location or variables.
-bool LivenessSteps::isAwaited(uint32_t component) const {
+bool LivenessSteps::canBlockOthers(uint32_t component) const {
   return any_of(system.components[component].transitions, [&](const ProgramTransition &transition) {
     const ProgramAction &action = transition.action;
     return any_of(system.components, [&](const Program &other) {
@@ -127,7 +127,7 @@ void observeWrites(ProgramSystem &system) {
 /// Plans the reductions. They preserve all that a monitor observes, so this adds a monitor that observes the requested
 /// labels and conditions.
 StepPlan LivenessSteps::plan(const GraphOptions &view, const Budget *proofs) {
-  ProgramSystem &watched = planned.emplace(system);
+  ProgramSystem &watched = plannedSystem.emplace(system);
   if (!conditions.empty() || !view.labels.empty()) {
     Program &monitor = watched.monitor.emplace().program;
     monitor.locations.emplace_back();
@@ -168,13 +168,13 @@ StepPlan LivenessSteps::plan(const GraphOptions &view, const Budget *proofs) {
   StepPlan steps = proofs ? planSteps(watched, passes, *proofs) : planSteps(watched, passes);
   isSymmetric = hasSymmetry(steps);
   if (isFair)
-    keepOrderAtContestedQueues(system, steps);
+    disableEagerAtSharedQueues(system, steps);
   // Disable eager steps where they would distort fairness. An eager component must move, but a crash or an unfair step
   // is never forced.
   bool seesThreads = view.threads != GraphOptions::Threads::Ignored || view.crashesAreSpurious;
   for (uint32_t component = 0; seesThreads && component < leaves.size(); ++component)
     if (const ComponentModel *source = leaves[component].component;
-        (source && (source->crash || source->unfair.isValid())) || (isFair && isAwaited(component)))
+        (source && (source->crash || source->unfair.isValid())) || (isFair && canBlockOthers(component)))
       for (StepPlan::AtLocation &at : steps.components[component])
         at.safe.clear();
   steps.namesSteps = true;
@@ -196,7 +196,7 @@ void LivenessSteps::addDuties(const NamedStep &named, ThreadRoles::Role &role) c
       role.due.reset();
       continue;
     }
-    for (const StepDuty &duty : transition.action.duties) {
+    for (const FairnessDuty &duty : transition.action.duties) {
       auto [entry, isNew] = dutyNumbers.try_emplace({mover.first, duty.site.getPointer(), *values++}, strong.size());
       if (isNew)
         strong.push_back(duty.isStrong);
@@ -211,7 +211,7 @@ void LivenessSteps::addDuties(const NamedStep &named, ThreadRoles::Role &role) c
 }
 
 ThreadRoles::Role plainRoleOf(const NamedStep &named, const ProgramSystem &system, ArrayRef<SystemLeaf> leaves,
-                              const BitVector &passive) {
+                              const BitVector &isPassive) {
   const SystemStep &step = *named.step;
   BitVector nobody(leaves.size());
   ThreadRoles::Role role{nobody, nobody, nobody};
@@ -225,17 +225,19 @@ ThreadRoles::Role plainRoleOf(const NamedStep &named, const ProgramSystem &syste
     return role;
   role.isSpurious = transitionAt(system, movers.front()).isSpurious;
   const ProgramAction &first = transitionAt(system, movers.front()).action;
-  bool writes = named.overwrites || (named.changesReader && storesShared(first, system.variables));
+  bool writes = named.overwrites || (named.changesSharedOrReader && storesShared(first, system.variables));
   bool onlyReads = false, isQuiet = false;
   for (auto mover : movers) {
     const ProgramTransition &transition = transitionAt(system, mover);
     const ProgramAction &action = transition.action;
     isQuiet |= transition.isQuiet;
     // A cut step does not change the state, so assume that its stores would have.
-    writes |= transition.isQuiet && (named.changesReader || step.isCut) && storesShared(action, system.variables);
+    writes |=
+        transition.isQuiet && (named.changesSharedOrReader || step.isCut) && storesShared(action, system.variables);
     if (action.kind == ActionKind::Read && action.isOperation())
-      onlyReads = mover != movers.front() && (action.stores.empty() || (!action.sent.empty() && !named.changesReader));
-    else if (!transition.isBystander && !passive[mover.first])
+      onlyReads =
+          mover != movers.front() && (action.stores.empty() || (!action.sent.empty() && !named.changesSharedOrReader));
+    else if (!transition.onlyPassesValue && !isPassive[mover.first])
       role.moves.set(mover.first);
   }
   // If only passive components move, the environment drives the step, and gets the fairness of a thread.
@@ -250,7 +252,7 @@ ThreadRoles::Role plainRoleOf(const NamedStep &named, const ProgramSystem &syste
 }
 
 ThreadRoles::Role LivenessSteps::roleOf(const NamedStep &named) const {
-  ThreadRoles::Role role = plainRoleOf(named, system, leaves, passive);
+  ThreadRoles::Role role = plainRoleOf(named, system, leaves, isPassive);
   if (named.step->movers.empty() || role.isCrash)
     return role;
   if (named.isEager)

@@ -19,8 +19,8 @@ std::vector<LabelId> visibleEvents(const ProgramSystem &system) {
   return labels;
 }
 
-bool choosesValues(const Component &component) {
-  return component.origin && component.origin->meaningOf(Lts::initial()).isChoosing;
+bool hasInitialChoice(const Component &component) {
+  return component.origin && component.origin->meaningOf(Lts::initial()).choosesInitialValues;
 }
 
 static Lts withFirstStepsNamed(const Lts &lts, LabelId name) {
@@ -33,15 +33,15 @@ static Lts withFirstStepsNamed(const Lts &lts, LabelId name) {
   return builder.build(lts.name(), LtsBuilder::Keep::All);
 }
 
-Lowered<Network> withChoiceAtStart(Lowered<Network> network, const Budget &budget) {
+Lowered<Network> withInitialChoiceFirst(Lowered<Network> network, const Budget &budget) {
   // Limit the initial states up front, since a search creates all successors of a state before it polls the budget.
   constexpr uint64_t DefaultMaxChoices = 20'000'000;
-  if (!network || network->components.size() == 1 || none_of(network->components, choosesValues))
+  if (!network || network->components.size() == 1 || none_of(network->components, hasInitialChoice))
     return network;
   assert(!network->priority && !network->hiding && "a system with data hides by its rules, and has no priority");
   LabelId choice = network->table->intern("(initial values)");
   uint64_t choices = 1;
-  for (Component &component : make_filter_range(network->components, choosesValues)) {
+  for (Component &component : make_filter_range(network->components, hasInitialChoice)) {
     choices = SaturatingMultiply<uint64_t>(choices, component.lts->successors(Lts::initial()).size());
     component.lts = std::make_shared<const Lts>(withFirstStepsNamed(*component.lts, choice));
   }

@@ -73,7 +73,7 @@ std::vector<JointStep> jointStepsOf(const StepPath &path, SMRange range, const S
     if (kind == ActionKind::Read && model.channels[meeting.channel].isOperation())
       step.obstacle = mayEndOutOfRange ? JointStep::Obstacle::Range : JointStep::Obstacle::None;
     addSharedCode(path, meeting, component, step);
-    copy_if(notes.returning, std::back_inserter(step.returning),
+    copy_if(notes.brieflyOutOfRange, std::back_inserter(step.brieflyOutOfRange),
             [&](VariableId id) { return is_contained(step.stored, id); });
     for (LabelId label :
          kind == ActionKind::Event ? meeting.labels : std::vector{model.channels[meeting.channel].label})

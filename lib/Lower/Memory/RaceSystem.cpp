@@ -18,8 +18,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Adds an attempt (ProgramTransition::isAttempt) for each event that filters the results of an operation. An attempted
-/// call has no result, so the event needs an unfiltered copy. Other events serve as their own attempts.
+/// Adds an attempt (ProgramTransition::isPartialStep) for each event that filters the results of an operation. An
+/// attempted call has no result, so the event needs an unfiltered copy. Other events serve as their own attempts.
 static void addAttemptsOfWatchers(ProgramSystem &system) {
   DenseSet<LabelId> withResults;
   for (const Program &program : system.components)
@@ -33,7 +33,7 @@ static void addAttemptsOfWatchers(ProgramSystem &system) {
       if (action.kind != ActionKind::Event || !action.guardAfter || !withResults.contains(action.label))
         continue;
       ProgramTransition &attempt = program.transitions.emplace_back(step);
-      attempt.isAttempt = true;
+      attempt.isPartialStep = true;
       attempt.to = step.from;
       attempt.action.guardAfter = nullptr;
     }
@@ -47,7 +47,7 @@ Lowered<ProgramSystem> lowerWithAccesses(const SystemModel &system, Lowering &lo
       continue;
     auto [known, isNew] = components.try_emplace(leaf.component);
     if (isNew)
-      known->second = withSites(*leaf.component, lowering);
+      known->second = withAccessSites(*leaf.component, lowering);
     leaf.component = &known->second;
   }
   Lowered<ProgramSystem> programs =
@@ -74,7 +74,7 @@ static void requireAccess(ProgramAction &action, const RaceSystem::Origin &origi
   }
 }
 
-void RaceSystem::narrow(ProgramAction &probe, const Origin &origin, int64_t first, int64_t count) const {
+void RaceSystem::restrictProbe(ProgramAction &probe, const Origin &origin, int64_t first, int64_t count) const {
   TermContext &terms = *programs.terms;
   requireAccess(
       probe, origin, [&](const SharedAccess &access) { return overlaps(access, terms.integer(first), count, terms); },
@@ -127,11 +127,11 @@ private:
   struct Use {
     uint32_t component;
     Location from;
-    const ProgramTransition *step; ///< The step that must be enabled for the access, or null.
+    const ProgramTransition *step;      ///< The step that must be enabled for the access, or null.
     std::vector<SharedAccess> accesses; ///< The access, followed by its form in the step's second half, if any.
-    int64_t begin = 0, end = 0; ///< The half-open range of scalars that the access may touch.
-    int64_t claim = 0; ///< The 1-based number of the claim that it makes, or 0.
-    std::set<int64_t> rivals = {}; ///< The numbers of the claims that it may conflict with.
+    int64_t begin = 0, end = 0;         ///< The half-open range of scalars that the access may touch.
+    int64_t claim = 0;                  ///< The 1-based number of the claim that it makes, or 0.
+    std::set<int64_t> rivals = {};      ///< The numbers of the claims that it may conflict with.
 
     const SharedAccess &access() const { return accesses.front(); }
     bool isAlone() const { return !step || step->action.label == LabelTable::Tau; }
@@ -251,7 +251,7 @@ private:
     if (use.claim != 0)
       addStop(use.component, use.from);
     if (!use.rivals.empty() && !use.isAlone())
-      (use.step->isAttempt ? attempted : probed).insert(use.step->action.label);
+      (use.step->isPartialStep ? attempted : probed).insert(use.step->action.label);
   }
 
   /// Adds the location at which a component waits after a claim. A provider still accepts calls there, so it gets one
@@ -261,7 +261,7 @@ private:
     std::map<Location, Location> &known = stops[component];
     if (known.contains(from))
       return;
-    auto isAnswer = [](const ProgramTransition &step) { return answersCall(step.action) && !step.isAttempt; };
+    auto isAnswer = [](const ProgramTransition &step) { return answersCall(step.action) && !step.isPartialStep; };
     if (!known.empty() && none_of(program.transitions, isAnswer)) {
       known.emplace(from, known.begin()->second);
       return;
@@ -321,7 +321,7 @@ private:
     Origin origin{Origin::Kind::Probe, 0, use.accesses};
     requireAccess(probe.action, origin, isClaimed, terms);
     if (!attempted.empty())
-      addGuardToHalves(probe.action, use.step && use.step->isAttempt ? awaitsAttempt : terms.notOf(awaitsAttempt));
+      addGuardToHalves(probe.action, use.step && use.step->isPartialStep ? awaitsAttempt : terms.notOf(awaitsAttempt));
     if (!attempted.empty() || !finalSteps.empty())
       addGuardToHalves(probe.action, terms.notOf(isSpoiled));
     steps[use.component].emplace_back(probe, origin);
@@ -348,7 +348,7 @@ private:
   /// itself.
   bool mayMeetProbe(const ProgramTransition &step) const {
     LabelId label = step.action.label;
-    if (step.isAttempt)
+    if (step.isPartialStep)
       return step.action.accesses.empty() && attempted.contains(label);
     return label != LabelTable::Tau && (attempted.contains(label) || probed.contains(label));
   }
@@ -362,11 +362,11 @@ private:
       bool changesGrounds = any_of(step.action.variablesWritten(), [&](VariableId id) { return grounds.contains(id); });
       bool isFinal = finalSteps.contains({component, position});
       Origin origin{Origin::Kind::Step, position++};
-      if ((step.isAttempt || isFinal) && !mayMeetProbe(step))
+      if ((step.isPartialStep || isFinal) && !mayMeetProbe(step))
         continue;
-      if (step.isAttempt)
+      if (step.isPartialStep)
         addGuardToHalves(step.action, awaitsAttempt);
-      if (step.isAttempt || isFinal)
+      if (step.isPartialStep || isFinal)
         reserveForProbes(step.action);
       else if (changesGrounds && answersCall(step.action))
         withdrawClaim(step.action);
@@ -379,7 +379,7 @@ private:
     for (auto &[step, origin] : all) {
       for (ProgramAction &part : concat<ProgramAction>(MutableArrayRef(step.action), step.action.halves))
         part.accesses.clear();
-      noteMemories(step, system);
+      recordUsedMemories(step, system);
       program.transitions.push_back(std::move(step));
       origins.push_back(std::move(origin));
     }
@@ -396,7 +396,7 @@ private:
   /// The labels of the probes that are attempts, and of those that are complete steps.
   DenseSet<LabelId> attempted, probed;
   std::set<std::pair<size_t, size_t>> finalSteps; ///< The steps that led to ERROR, by component and position.
-  DenseSet<VariableId> grounds; ///< The shared variables that the conditions of claims read.
+  DenseSet<VariableId> grounds;                   ///< The shared variables that the conditions of claims read.
   std::vector<std::vector<std::pair<ProgramTransition, Origin>>> steps; ///< The new steps of each component.
   /// For each component, maps a location to where it waits after claiming there.
   std::vector<std::map<Location, Location>> stops;

@@ -108,7 +108,7 @@ std::optional<DataType> AccessCutter::typeOf(Term term) const {
   if (bounds.low && bounds.high)
     type = DataType::range(bounds.low->numerator, bounds.high->numerator);
   bool isStored = (term->op() == TermOp::Select ? term->operand(0) : term)->op() == TermOp::Variable;
-  return isStored || (type.hasBounds() && type.valueCount() <= FewValues) ? std::optional(type) : std::nullopt;
+  return isStored || (type.isRangeOrEnum() && type.valueCount() <= FewValues) ? std::optional(type) : std::nullopt;
 }
 
 /// Returns the operands of a term. In a conjunction or disjunction, those that the other side computes are combined

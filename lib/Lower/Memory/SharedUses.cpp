@@ -42,7 +42,7 @@ private:
 
 } // namespace
 
-ComponentModel withSites(ComponentModel component, Lowering &lowering) {
+ComponentModel withAccessSites(ComponentModel component, Lowering &lowering) {
   DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
   ir::Unit unit = *component.checked;
   [[maybe_unused]] bool isGood =
@@ -79,7 +79,8 @@ static bool namesSharedVariable(const ComponentModel &component) {
 
 bool usesSharedVariables(const ComponentModel &component, Lowering &lowering) {
   // Look again with access sites, because without them the passes drop a read whose value is unused.
-  return namesSharedVariable(component) || (component.ports && namesSharedVariable(withSites(component, lowering)));
+  return namesSharedVariable(component) ||
+         (component.ports && namesSharedVariable(withAccessSites(component, lowering)));
 }
 
 } // namespace tenon

@@ -10,7 +10,7 @@ namespace tenon {
 class Lowering;
 
 /// Returns the component with a Touch in its code for each access to shared data. The component must have `ports`.
-ComponentModel withSites(ComponentModel component, Lowering &lowering);
+ComponentModel withAccessSites(ComponentModel component, Lowering &lowering);
 
 /// Returns true if a component names a shared variable in code that constants do not make dead. Its program does not
 /// show this, because a step that ranges make trivial or impossible loses the variable. Takes linear time.

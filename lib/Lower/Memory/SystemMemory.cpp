@@ -53,7 +53,7 @@ static bool returnsBesideUser(const JointStep &step, const Program &own, const P
   auto isUser = [&](const Program &other) {
     return any_of(other.variables, [&](const ProgramVariable &variable) {
       return variable.isShared &&
-             any_of(step.returning, [&](VariableId id) { return own.variables[id].name == variable.name; });
+             any_of(step.brieflyOutOfRange, [&](VariableId id) { return own.variables[id].name == variable.name; });
     });
   };
   auto takesPart = [&](const Program &other) {
@@ -61,7 +61,7 @@ static bool returnsBesideUser(const JointStep &step, const Program &own, const P
       return theirs.label == step.label && (theirs.kind != step.kind || step.kind == ActionKind::Event);
     });
   };
-  return !step.returning.empty() && any_of(system.components, [&](const Program &other) {
+  return !step.brieflyOutOfRange.empty() && any_of(system.components, [&](const Program &other) {
     return &other != &own && takesPart(other) && isUser(other);
   });
 }
@@ -97,7 +97,7 @@ static bool checkJointSteps(const ProgramSystem &system, DiagnosticEngine &diagn
   return true;
 }
 
-bool keepNeededHalves(ProgramSystem &system, DiagnosticEngine &diagnostics) {
+bool dropUnneededHalves(ProgramSystem &system, DiagnosticEngine &diagnostics) {
   if (!checkJointSteps(system, diagnostics))
     return false;
   auto sharing = make_filter_range(system.components, hasSharedVariables);
@@ -124,7 +124,7 @@ bool keepNeededHalves(ProgramSystem &system, DiagnosticEngine &diagnostics) {
   return true;
 }
 
-void noteMemories(ProgramTransition &step, const ProgramSystem &system) {
+void recordUsedMemories(ProgramTransition &step, const ProgramSystem &system) {
   for (VariableId id : sharedVariablesOf(step.action, system.variables))
     if (uint32_t memory = system.variables[id].component; !is_contained(step.memories, memory))
       step.memories.insert(lower_bound(step.memories, memory), memory);
@@ -164,7 +164,7 @@ void gatherVariables(ProgramSystem &system) {
       step.action.renumber(
           *system.terms, [&](VariableId id) { return ids[id]; }, renumbered);
       if (isUser)
-        noteMemories(step, system);
+        recordUsedMemories(step, system);
     }
   }
 }

@@ -12,10 +12,10 @@ namespace tenon {
 /// shared variables with a partner. The programs must have the labels of their rules, and still their own variables.
 /// Reports an error and returns false if a step needs halves and has none. The time is linear in the steps times the
 /// partners of each.
-bool keepNeededHalves(ProgramSystem &system, DiagnosticEngine &diagnostics);
+bool dropUnneededHalves(ProgramSystem &system, DiagnosticEngine &diagnostics);
 
 /// Records in a transition which memories (owners of shared variables) its action uses.
-void noteMemories(ProgramTransition &step, const ProgramSystem &system);
+void recordUsedMemories(ProgramTransition &step, const ProgramSystem &system);
 
 } // namespace tenon
 

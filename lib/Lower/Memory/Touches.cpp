@@ -21,9 +21,9 @@ void addAccesses(std::vector<SharedAccess> &list, ArrayRef<SharedAccess> more, T
 }
 
 std::vector<SharedAccess> DataTerms::accessesOf(const ir::Expr &e) {
-  if (touched.empty() || !e.mayFail || e.op == ir::Op::Tabulate)
+  if (accessCache.empty() || !e.mayFail || e.op == ir::Op::Tabulate)
     return {};
-  if (auto known = touched.find(&e); known != touched.end())
+  if (auto known = accessCache.find(&e); known != accessCache.end())
     return known->second;
   std::vector<SharedAccess> all;
   if (isBinder(e.op)) {
@@ -41,7 +41,7 @@ std::vector<SharedAccess> DataTerms::accessesOf(const ir::Expr &e) {
       isReached = terms.andOf({isReached, lower(*operand).defined});
     }
   }
-  return touched[&e] = all;
+  return accessCache[&e] = all;
 }
 
 /// Returns the accesses of a binder. It evaluates its instances up to the first that fails or short-circuits.

@@ -18,8 +18,8 @@ static void checkMemberIndices(const PlacedLabels &all, const ParametricConstant
   for (const auto &[label, range] : all) {
     LabelPath path = labels.path(label);
     for (size_t i = 0; i < path.size(); ++i)
-      if (std::optional<MemberIndex> member = open.memberIn(path[i])) {
-        if (member != open.memberIn(path))
+      if (std::optional<MemberIndex> member = open.memberIndexIn(path[i])) {
+        if (member != open.memberIndexIn(path))
           open.code.decline(range, "an action has several indices that depend on " + open.code.constant);
         ranges.try_emplace(dottedText(path.take_front(i)), member->range);
       }
@@ -28,7 +28,7 @@ static void checkMemberIndices(const PlacedLabels &all, const ParametricConstant
     LabelPath path = labels.path(label);
     for (size_t i = 0; i < path.size(); ++i) {
       auto known = ranges.find(dottedText(path.take_front(i)));
-      std::optional<MemberIndex> member = open.memberIn(path[i]);
+      std::optional<MemberIndex> member = open.memberIndexIn(path[i]);
       if (known == ranges.end())
         continue;
       if (member ? member->range != known->second
@@ -40,13 +40,13 @@ static void checkMemberIndices(const PlacedLabels &all, const ParametricConstant
 
 void checkParametricAlphabets(const ParametricConstant &open, ArrayRef<Program> parts, const Model &model) {
   if (open.code.hasPrivateActions)
-    return checkMemberIndices(open.writtenLabels, open, *model.labels);
+    return checkMemberIndices(open.expandedLabels, open, *model.labels);
   LabelTable &labels = *model.labels;
-  PlacedLabels all = open.writtenLabels, ofProcesses = open.writtenLabels, carriers;
+  PlacedLabels all = open.expandedLabels, ofProcesses = open.expandedLabels, carriers;
   for (size_t number = 0; number < parts.size(); ++number) {
     const SystemLeaf &leaf = open.system.leaves[number];
     auto addNames = [&](LabelId own, PlacedLabels &names) {
-      followLabel(own, leaf, labels, [&](ArrayRef<LabelId> way, size_t) {
+      traceLabelRenaming(own, leaf, labels, [&](ArrayRef<LabelId> way, size_t) {
         for (LabelId label : way)
           names.try_emplace(labels.plain(label), leaf.range);
       });

@@ -66,7 +66,7 @@ private:
     const Program &own = programs.components[number],
                   &twin = programs.components[componentOf({owner.pair, 1 - owner.side})];
     for (LabelId label : concat<const LabelId>(own.events, own.channels)) {
-      std::optional<MemberIndex> index = open.memberIn(labels.path(label));
+      std::optional<MemberIndex> index = open.memberIndexIn(labels.path(label));
       if (is_contained(twin.events, label))
         refuse(number, label, "needs all copies at once");
       else if (index && !fits(*index, owner))
@@ -83,7 +83,7 @@ private:
   /// If an action has a member index but no member has the action, gives it to one as a self-loop at every location.
   /// That member then supplies the position.
   void adopt(LabelId label) {
-    std::optional<MemberIndex> index = open.memberIn(labels.path(label));
+    std::optional<MemberIndex> index = open.memberIndexIn(labels.path(label));
     for (unsigned pair = 0; index && pair < sides[0].size(); ++pair)
       if (Owner owner{pair, index->side}; fits(*index, owner) && owners.try_emplace(label, owner).second) {
         Program &program = programs.components[componentOf(owner)];
@@ -119,7 +119,7 @@ private:
   std::string stemOf(unsigned pair) const {
     const SystemLeaf &leaf = open.system.leaves[sides[0][pair]];
     return sourceName(
-        LabelPath(leaf.prefix).take_until([&](PathPart part) { return open.memberIn(part).has_value(); }));
+        LabelPath(leaf.prefix).take_until([&](PathPart part) { return open.memberIndexIn(part).has_value(); }));
   }
 
   void addFamilies() {
@@ -148,7 +148,7 @@ private:
   const LabelTable &labels = *programs.labels;
   /// The components of each representative. Those at the same index form a *pair*.
   std::array<std::vector<uint32_t>, 2> sides;
-  IntEqClasses together; ///< Groups the pairs that belong to the same family.
+  IntEqClasses together;           ///< Groups the pairs that belong to the same family.
   DenseMap<LabelId, Owner> owners; ///< The owner of each label that only one representative has.
 };
 

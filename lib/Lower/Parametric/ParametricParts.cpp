@@ -34,9 +34,12 @@ public:
 
 private:
   static VariableModel addedColumn(StringRef name, DataType type, const ir::ConstantRef &initial) {
-    return ir::columnsOf(
-               {.name = name.str(), .type = type, .storage = ir::Storage::Own, .initial = initial, .isCursor = true},
-               name.str())
+    return ir::columnsOf({.name = name.str(),
+                          .type = type,
+                          .storage = ir::Storage::Own,
+                          .initial = initial,
+                          .isLoopCursor = true},
+                         name.str())
         .front();
   }
 

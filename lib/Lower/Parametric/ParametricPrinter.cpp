@@ -12,15 +12,15 @@ namespace tenon {
 
 namespace {
 
-class OpenPrinter {
+class ParametricPrinter {
 public:
-  OpenPrinter(const ParametricSystem &system, raw_ostream &out) : system(system), out(out) {}
+  ParametricPrinter(const ParametricSystem &system, raw_ostream &out) : system(system), out(out) {}
 
   void run() {
     out << "from " << textOf(system.size) << " = " << system.leastSize << '\n';
     for (const ParametricSystem::Family &family : system.families) {
-      out << "family " << family.name << " has " << sizePlus(family.surplus) << " members from " << family.firstNumber
-          << ':';
+      out << "family " << family.name << " has " << sizePlus(family.sizeOffset) << " members from "
+          << family.firstNumber << ':';
       for (uint32_t component : family.components[0])
         out << ' ' << programs.components[component].name;
       out << '\n';
@@ -42,8 +42,8 @@ private:
     });
   }
 
-  std::string sizePlus(int64_t surplus) const {
-    return textOf(programs.terms->add(system.size, programs.terms->integer(surplus)));
+  std::string sizePlus(int64_t sizeOffset) const {
+    return textOf(programs.terms->add(system.size, programs.terms->integer(sizeOffset)));
   }
 
   void printIfSet(StringRef words, Term term) {
@@ -55,7 +55,7 @@ private:
     const Program &program = programs.components[number];
     if (!program.isShared) {
       out << "component " << program.name << " starts at " << program.initial;
-      printIfSet(" and moves if ", system.mayMove.empty() ? nullptr : system.mayMove[number]);
+      printIfSet(" and moves if ", system.extraGuards.empty() ? nullptr : system.extraGuards[number]);
       out << '\n';
     }
     for (VariableId id = 0; id < programs.variables.size(); ++id)
@@ -73,7 +73,7 @@ private:
     out << (variable.isShared ? "shared " : "  ") << printType(variable) << ' ' << variable.name;
     auto array = find_if(system.arrays, [&](const ParametricSystem::Array &one) { return one.variable == id; });
     if (array != system.arrays.end())
-      out << '[' << sizePlus(array->surplus) << ']';
+      out << '[' << sizePlus(array->sizeOffset) << ']';
     if (uint64_t width = array == system.arrays.end() ? variable.sort.length : array->width; width > 1)
       out << '[' << width << ']';
     printIfSet(" = ", variable.initial);
@@ -109,7 +109,7 @@ private:
 std::string print(const ParametricSystem &system) {
   std::string text;
   raw_string_ostream out(text);
-  OpenPrinter(system, out).run();
+  ParametricPrinter(system, out).run();
   return text;
 }
 

@@ -39,7 +39,7 @@ private:
   /// The indices and guards that enclose a position in the source.
   struct Context {
     ParametricEnvironment env;
-    ExprRef isWritten = ir::truth(true); ///< The condition that expansion for a concrete N gets here.
+    ExprRef isWritten = ir::truth(true);                   ///< The condition that expansion for a concrete N gets here.
     std::vector<std::pair<ExprRef, ExprRef>> domains = {}; ///< Each index variable in scope, with its Span.
   };
   /// A transition whose target is still being resolved.
@@ -77,28 +77,28 @@ private:
   const ProcessModel &process;
   Lowering &lowering;
   TermContext &terms;
-  ParametricConstant &open = *lowering.theModel().open;
+  ParametricConstant &parametric = *lowering.theModel().parametric;
   LabelTable &labels = *lowering.theModel().labels;
   Evaluator plain;
-  ParametricEvaluator evaluator{open, labels, plain};
+  ParametricEvaluator evaluator{parametric, labels, plain};
   ParametricEnvironment parameters;
   Program program;
   StringMap<ExprRef> variables;
   std::map<std::pair<const void *, std::vector<std::pair<LabelId, int32_t>>>, Location> locations;
-  ScopedVariables scopes; ///< Has an entry for each location whose transitions have been added.
+  ScopedVariables scopes;                        ///< Has an entry for each location whose transitions have been added.
   std::map<LabelId, std::vector<Term>> alphabet; ///< An action is in the alphabet if one of its conditions holds.
 };
 
 } // namespace
 
 Term ParametricProcessLowering::termOf(const ExprRef &e, SMRange range) {
-  ExprRef code = e->constant ? e : open.compile(e, lowering.theDiagnostics());
+  ExprRef code = e->constant ? e : parametric.compile(e, lowering.theDiagnostics());
   if (!code)
     return terms.number(sortOf(e->type), {});
   DefinedTerm lowered = DataTerms(terms, program.variables, std::mem_fn(&ir::Variable::number)).lower(*code);
-  ParametricSimplifier simplified(terms, open.code, evaluator.member);
+  ParametricSimplifier simplified(terms, parametric.code, evaluator.member);
   if (simplified(lowered.defined) != terms.boolean(true))
-    open.code.decline(range, "this may divide by zero for some " + open.code.constant);
+    parametric.code.decline(range, "this may divide by zero for some " + parametric.code.constant);
   return simplified(lowered.value);
 }
 
@@ -126,21 +126,22 @@ Location ParametricProcessLowering::locationOf(const void *node, const Parametri
   if (isNew)
     program.locations.push_back({.name = "Q" + std::to_string(entry->second), .range = range, .point = entry->second});
   if (locations.size() > MaxLocations || lowering.theBudget().spend(WorkOfVisit) != Budget::Limit::None)
-    open.code.decline(process.name.range, "'" + process.name.text + "' has too many states");
+    parametric.code.decline(process.name.range, "'" + process.name.text + "' has too many states");
   return entry->second;
 }
 
 void ParametricProcessLowering::bind(const IndexPattern &index, const ExprRef &span, Context &context) {
   std::optional<DataType> range = parametricRangeOf(span->operands[0], span->operands[1]);
   if (range)
-    open.code.admit(*range);
+    parametric.code.raiseLeastSizeFor(*range);
   else
     context.isWritten = bothOf(context.isWritten, ir::binary(ir::Op::LessEqual, span->operands[0], span->operands[1]));
   if (index.slot == NoSlot)
     return;
   for (const ExprRef &limit : span->operands)
     if (!staysIn32Bits(ir::binary(ir::Op::Multiply, limit, ir::number(ir::IndexHeadroom))))
-      open.code.decline(index.range, "FSP computes with 32 bits, and this index may come too close to their limit");
+      parametric.code.decline(index.range,
+                              "FSP computes with 32 bits, and this index may come too close to their limit");
   context.env[index.slot] = {.symbolic = variableFor(index), .range = range};
   context.domains.emplace_back(variableFor(index), span);
 }
@@ -230,7 +231,8 @@ void ParametricProcessLowering::addAction(const AlternativeModel &alternative, s
 
 void ParametricProcessLowering::noteInAlphabet(const GuardedLabel &action, const Context &context) {
   constexpr size_t MaxWitnesses = 81;
-  std::optional<MemberIndex> partner = evaluator.member ? std::nullopt : open.memberIn(labels.path(action.label));
+  std::optional<MemberIndex> partner =
+      evaluator.member ? std::nullopt : parametric.memberIndexIn(labels.path(action.label));
   std::vector<ExprRef> witnesses{bothOf(context.isWritten, action.condition)};
   for (const auto &[variable, span] : context.domains) {
     std::vector<ExprRef> values = span->operands;
@@ -263,7 +265,7 @@ void ParametricProcessLowering::arrive(const Move &move, Location target) {
 void ParametricProcessLowering::enter(const BodyModel &body, const ParametricEnvironment &env, const Move &move) {
   constexpr unsigned MaxHops = 16;
   if (move.hops > MaxHops)
-    open.code.decline(body.range, "this local process may stand for itself without an action");
+    parametric.code.decline(body.range, "this local process may stand for itself without an action");
   if (evaluator.hasFailed())
     return;
   if (body.kind == BodyModel::Kind::Choice)
@@ -335,7 +337,7 @@ void ParametricProcessLowering::rename() {
     else
       relabelling.apply(label, images);
     for (LabelId &image : images) {
-      open.writtenLabels.try_emplace(image, process.name.range);
+      parametric.expandedLabels.try_emplace(image, process.name.range);
       if (process.hiding && listed.matches(image) != process.hiding->expose)
         image = LabelTable::Tau;
     }
@@ -392,7 +394,7 @@ Program ParametricProcessLowering::run() {
   program.name = program.process = process.name.text;
   const LocalModel &first = process.locals.front();
   if (!first.indices.empty())
-    open.code.decline(first.name.range, "the first local process of '" + process.name.text + "' has indices");
+    parametric.code.decline(first.name.range, "the first local process of '" + process.name.text + "' has indices");
   Location start = locationOf(&process, {}, process.name.range);
   for (const LocalModel &local : process.locals)
     addLocal(local, 0, {parameters});

@@ -47,7 +47,7 @@ static void followLock(ParametricSystem &system, uint32_t number, Term lock, Ter
     if (!stored && !inside.contains(transition.from))
       continue;
     for (auto [other, partner] : enumerate(system.programs.components))
-      if (other != number && system.mayMove[other] &&
+      if (other != number && system.extraGuards[other] &&
           (is_contained(partner.events, action.label) || is_contained(partner.channels, action.label)))
         open.code.decline(transition.range,
                           "this step has a partner, and loops over the threads in rounds that depend on each other");
@@ -65,10 +65,10 @@ Term guardSplitSteps(ParametricSystem &system, const ParametricConstant &open) {
   Term lock = terms.variable(found - programs.variables.begin(), Sort::boolean());
   // A component without shared variables cannot observe a partial step, so it need not be blocked.
   for (const SystemLeaf &leaf : open.system.leaves)
-    system.mayMove.push_back(leaf.component->shared.empty() ? nullptr : terms.notOf(lock));
+    system.extraGuards.push_back(leaf.component->shared.empty() ? nullptr : terms.notOf(lock));
   for (uint32_t number = 0; number < programs.components.size(); ++number)
     if (Term holds = addedVariableOf(programs, number, HoldsStepName)) {
-      system.mayMove[number] = terms.implies(lock, holds);
+      system.extraGuards[number] = terms.implies(lock, holds);
       followLock(system, number, lock, holds, open);
     }
   return lock;

@@ -35,23 +35,24 @@ namespace tenon {
 namespace {
 
 /// Records the arrays, selectors, initial condition and violation of a ParametricSystem, given its joined programs.
-class OpenVariables {
+class ParametricVariables {
 public:
-  OpenVariables(ParametricSystem &system, const ParametricConstant &open) : system(system), open(open) {}
+  ParametricVariables(ParametricSystem &system, const ParametricConstant &parametric)
+      : system(system), parametric(parametric) {}
 
   void run() {
     VariableId id = 0;
-    for (const SystemLeaf &leaf : open.system.leaves)
+    for (const SystemLeaf &leaf : parametric.system.leaves)
       for (const VariableModel &column : leaf.component->variables)
         describe(id++, column);
-    system.size = terms.variable(id - open.system.leaves.back().component->variables.size(), Sort::integer());
+    system.size = terms.variable(id - parametric.system.leaves.back().component->variables.size(), Sort::integer());
     if (Term all = withSize(simplified(terms.andOf(initially))); all != terms.boolean(true))
       programs.initially = all;
-    Term isWithinStep = guardSplitSteps(system, open);
-    if (open.invariant) {
-      addSelectors(*open.invariant);
-      system.violation = withSize(terms.andOf({terms.notOf(isWithinStep), terms.notOf(termOf(*open.invariant))}));
-      system.violationRange = open.invariant->range;
+    Term isWithinStep = guardSplitSteps(system, parametric);
+    if (parametric.invariant) {
+      addSelectors(*parametric.invariant);
+      system.violation = withSize(terms.andOf({terms.notOf(isWithinStep), terms.notOf(termOf(*parametric.invariant))}));
+      system.violationRange = parametric.invariant->range;
     }
     for (ProgramVariable &variable : programs.variables)
       variable.initial = withSize(variable.initial);
@@ -116,18 +117,18 @@ private:
     });
     DefinedTerm lowered = expressions.lower(condition);
     if (expressions.problem)
-      open.code.decline(expressions.problem->range,
-                        "a condition loops over the threads in rounds that depend on each other");
+      parametric.code.decline(expressions.problem->range,
+                              "a condition loops over the threads in rounds that depend on each other");
     return simplified(terms.andOf({lowered.defined, lowered.value}));
   }
 
   ParametricSystem &system;
-  const ParametricConstant &open;
+  const ParametricConstant &parametric;
   ProgramSystem &programs = system.programs;
   TermContext &terms = *programs.terms;
   Term sizeSymbol = termOfSymbol(ir::sizeSymbol(), terms);
-  ParametricSimplifier simplified{terms, open.code, std::nullopt};
-  VariableIds idsInRows = variablesOfLeaves(open.system);
+  ParametricSimplifier simplified{terms, parametric.code, std::nullopt};
+  VariableIds idsInRows = variablesOfLeaves(parametric.system);
   DenseMap<VariableId, VariableId> selectors; ///< The selector array for each variable ID that stands for any member.
   std::vector<Term> initially;
 };
@@ -151,11 +152,11 @@ static std::string whyNotParametric(const Model &model, StringRef system, String
 }
 
 /// Gives the representatives the user-visible names `w[i]` and `w[j]`.
-static void nameRepresentatives(ParametricConstant &open) {
-  for (SystemLeaf &leaf : open.system.leaves) {
+static void nameRepresentatives(ParametricConstant &parametric) {
+  for (SystemLeaf &leaf : parametric.system.leaves) {
     leaf.shownName.clear();
     for (PathPart part : leaf.prefix)
-      if (std::optional<MemberIndex> member = open.memberIn(part))
+      if (std::optional<MemberIndex> member = parametric.memberIndexIn(part))
         if (size_t at = leaf.name.find("." + part.text().str()); at != std::string::npos)
           leaf.name.replace(at, part.text().size() + 1, member->side == 0 ? "[i]" : "[j]");
   }
@@ -163,25 +164,25 @@ static void nameRepresentatives(ParametricConstant &open) {
 
 static std::optional<ParametricSystem> lowerAnalyzed(const Model &model, DiagnosticEngine &diagnostics,
                                                      const Budget &budget, const LanguageOptions &language) {
-  ParametricConstant &open = *model.open;
-  if (std::string why = whyPeeksUndefined(open.system, model); !why.empty())
-    open.code.decline({}, why);
-  nameRepresentatives(open);
+  ParametricConstant &parametric = *model.parametric;
+  if (std::string why = whyPeeksUndefined(parametric.system, model); !why.empty())
+    parametric.code.decline({}, why);
+  nameRepresentatives(parametric);
   Lowering lowering(model, diagnostics, budget, language);
-  SystemParts parts = lowerParametricParts(open, lowering, language);
-  checkParametricAlphabets(open, parts.programs, model);
+  SystemParts parts = lowerParametricParts(parametric, lowering, language);
+  checkParametricAlphabets(parametric, parts.programs, model);
   if (diagnostics.hasErrors())
     return std::nullopt;
-  Lowered<ProgramSystem> programs = joinParts(open.system, std::move(parts), lowering, {.keepsChoices = true});
+  Lowered<ProgramSystem> programs = joinParts(parametric.system, std::move(parts), lowering, {.keepsChoices = true});
   if (!programs)
     return std::nullopt;
-  ParametricSystem system{.programs = std::move(*programs), .leastSize = open.code.leastSize};
-  findFamilies(system, open);
+  ParametricSystem system{.programs = std::move(*programs), .leastSize = parametric.code.leastSize};
+  findFamilies(system, parametric);
   // Ignore 32-bit overflow only if N counts threads or copies, since it then stays far below that limit.
-  if (system.families.empty() && open.code.overflowProneRange.isValid())
-    open.code.decline(open.code.overflowProneRange,
-                      "FSP computes this with 32 bits, which a large " + open.code.constant + " may exceed");
-  OpenVariables(system, open).run();
+  if (system.families.empty() && parametric.code.overflowProneRange.isValid())
+    parametric.code.decline(parametric.code.overflowProneRange, "FSP computes this with 32 bits, which a large " +
+                                                                    parametric.code.constant + " may exceed");
+  ParametricVariables(system, parametric).run();
   return diagnostics.hasErrors() ? std::nullopt : std::optional(std::move(system));
 }
 
@@ -209,23 +210,23 @@ std::variant<ParametricSystem, SizeObstacle> lowerParametricSystem(const Model &
     return SizeObstacle{{}, why};
   DiagnosticEngine diagnostics(sources);
   StringSet<> clauses;
-  auto open = std::make_shared<ParametricConstant>();
-  open->original = &model;
-  open->systemName = system;
-  open->propertyName = property;
-  open->code.constant = constant;
-  open->code.decline = [&](SMRange range, const Twine &clause) {
+  auto parametric = std::make_shared<ParametricConstant>();
+  parametric->original = &model;
+  parametric->systemName = system;
+  parametric->propertyName = property;
+  parametric->code.constant = constant;
+  parametric->code.decline = [&](SMRange range, const Twine &clause) {
     clauses.insert(clause.str());
     diagnostics.error(range, clause);
   };
   LanguageOptions language;
   auto change = [&](SemaOptions &options) {
-    options.parametricConstant = open;
+    options.parametricConstant = parametric;
     language = options.language;
   };
   std::shared_ptr<const Model> again = model.analyzeAgain(change, diagnostics);
   std::optional<ParametricSystem> result = again ? lowerAnalyzed(*again, diagnostics, budget, language) : std::nullopt;
-  open->code.decline = nullptr;
+  parametric->code.decline = nullptr;
   if (!result)
     return firstObstacleIn(diagnostics, clauses, constant);
   result->store = again;

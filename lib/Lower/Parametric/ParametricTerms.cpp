@@ -54,12 +54,12 @@ bool ParametricSimplifier::isAtMost(Term a, Term b, int64_t gap) const {
 }
 
 /// Forgets all bounds that involve an index, because a binder or a loop shadows it.
-void ParametricSimplifier::hide(Term index) {
+void ParametricSimplifier::forgetBoundsOf(Term index) {
   auto mentions = [&](Term term) { return term && term->mentionsIndex(index); };
   erase_if(limits, [&](const Limits &one) { return one.index == index || mentions(one.low) || mentions(one.high); });
 }
 
-Term ParametricSimplifier::ofBinder(Term binder) {
+Term ParametricSimplifier::simplifyBinder(Term binder) {
   SmallVector<Term, 6> operands(binder->operands());
   Term index = operands.front();
   for (size_t i = 1; i < operands.size(); ++i)
@@ -67,7 +67,7 @@ Term ParametricSimplifier::ofBinder(Term binder) {
       operands[i] = (*this)(operands[i]);
   SaveAndRestore outer(limits);
   DenseMap<Term, Term> outside = std::exchange(done, DenseMap<Term, Term>());
-  hide(index);
+  forgetBoundsOf(index);
   if (binder->op() == TermOp::Tabulate)
     limits.push_back({index, terms.integer(0), nullptr});
   else if (!operands[1]->mentionsIndex(index) && !operands[2]->mentionsIndex(index))
@@ -79,14 +79,14 @@ Term ParametricSimplifier::ofBinder(Term binder) {
   return terms.make(binder->op(), operands, binder->sort());
 }
 
-Term ParametricSimplifier::ofResult(Term result) {
+Term ParametricSimplifier::simplifyLoopResult(Term result) {
   LoopParts loop(result->operand(0));
   for (CarriedValue &value : loop.values)
     value.first = (*this)(value.first);
   SaveAndRestore outer(limits);
   DenseMap<Term, Term> outside = std::exchange(done, DenseMap<Term, Term>());
   for (const CarriedValue &value : loop.values)
-    hide(value.index);
+    forgetBoundsOf(value.index);
   for (CarriedValue &value : loop.values)
     value.next = (*this)(value.next);
   Term test = (*this)(loop.test);
@@ -96,9 +96,9 @@ Term ParametricSimplifier::ofResult(Term result) {
 
 Term ParametricSimplifier::compute(Term term) {
   if (term->op() == TermOp::Result)
-    return ofResult(term);
+    return simplifyLoopResult(term);
   if (isBinder(term->op()))
-    return ofBinder(term);
+    return simplifyBinder(term);
   SmallVector<Term, 4> operands;
   for (Term operand : term->operands())
     operands.push_back((*this)(operand));

@@ -29,9 +29,9 @@ private:
   };
 
   Term compute(Term term);
-  Term ofBinder(Term binder);
-  Term ofResult(Term result);
-  void hide(Term index);
+  Term simplifyBinder(Term binder);
+  Term simplifyLoopResult(Term result);
+  void forgetBoundsOf(Term index);
   bool isAtMost(Term a, Term b, int64_t gap) const;
 
   TermContext &terms;

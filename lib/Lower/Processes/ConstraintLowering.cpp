@@ -52,7 +52,7 @@ LoweredLts Lowering::constraint(const AssertionModel &constraint, ArrayRef<Value
   }
   std::optional<Lts> lts = processOf(model, instance, values, budget);
   if (!lts)
-    return LoweringFailure::outOf(budget);
+    return LoweringFailure::fromExhaustedBudget(budget);
   auto made = std::make_shared<const Lts>(isProperty ? completedProperty(*lts) : std::move(*lts));
   if (values.empty())
     processCache[name] = made;

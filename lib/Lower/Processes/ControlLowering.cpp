@@ -208,7 +208,7 @@ LoweredInPlace SpecLowering::run() {
   else
     addRecurrence();
   warnOfAbsent(spec.controllable.labels, spec.controllable.range, "");
-  problem.wantsDirector = isDirector || kind == ControlKind::Heuristic;
+  problem.wantsSingleAction = isDirector || kind == ControlKind::Heuristic;
   problem.mayEndMarked = isDirector;
   if (isDirector)
     problem.disturbances.insert(spec.disturbances.labels.begin(), spec.disturbances.labels.end());
@@ -225,7 +225,7 @@ const Synthesis &ControlTask::solve(Lowering &lowering) {
     return *solution;
   solution = synthesize(problem, lowering.theBudget());
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
-  for (size_t i : solution->neverTrue)
+  for (size_t i : solution->neverTrueGoals)
     diagnostics.warning(Warning::ImpossibleGoal, spec.liveness[i].range,
                         "'" + spec.liveness[i].text + "' is never true in the plant");
   for (size_t i : solution->abandoned)
@@ -281,7 +281,7 @@ Lowered<Network> Lowering::controlledNetwork(const CompositeModel &composite, Ar
     if (std::optional<Lts> lts =
             determinizedForControl(*plant.components.front().lts, task->problem.controllable, budget))
       return networkOfOne(std::move(*lts), plant);
-    return LoweringFailure::outOf(budget);
+    return LoweringFailure::fromExhaustedBudget(budget);
   }
   if (!composite.isController())
     return gameNetwork(task->problem);

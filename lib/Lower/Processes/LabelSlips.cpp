@@ -64,7 +64,7 @@ static bool collect(Evaluator &evaluator, ArrayRef<const RelabelPattern *> claus
 /// A model of processes keeps the verdicts of LTSA, so it gets only a warning.
 static void reportSlips(DiagnosticEngine &diagnostics, DenseSet<const char *> &warned, const WrittenLabels &written,
                         const Alphabet &alphabet, const Twine &owner, const Model &model) {
-  for (const LabelTypo &slip : labelSlips(written.labels, alphabet)) {
+  for (const LabelTypo &slip : findLabelTypos(written.labels, alphabet)) {
     SMRange place = written.places[slip.index];
     if (!warned.insert(place.Start.getPointer()).second)
       continue;
@@ -158,11 +158,12 @@ void Lowering::warnOfSlips(const SystemModel &system, ArrayRef<LeafAction> actio
     own = own.drop_while([](const LabelOperation *first) { return first->kind == LabelOperation::Kind::Enclose; });
     if (own.empty() || (subjects.contains(own.front()) && subjects[own.front()].labels.contains(action.label)))
       continue;
-    followLabel(action.label, system.leaves[action.leaf], *model.labels, [&](ArrayRef<LabelId> way, size_t hiddenAt) {
-      for (auto [operation, label] : zip(system.leaves[action.leaf].operations, way.take_front(hiddenAt + 1)))
-        if (operation->body || operation->scope != 0)
-          subjects[operation].labels.insert(label);
-    });
+    traceLabelRenaming(
+        action.label, system.leaves[action.leaf], *model.labels, [&](ArrayRef<LabelId> way, size_t hiddenAt) {
+          for (auto [operation, label] : zip(system.leaves[action.leaf].operations, way.take_front(hiddenAt + 1)))
+            if (operation->body || operation->scope != 0)
+              subjects[operation].labels.insert(label);
+        });
   }
   for (auto &[operation, subject] : subjects) {
     Environment env(ArrayRef(operation->environment));

@@ -30,7 +30,7 @@ static std::vector<Operand> operandsOf(const SystemModel &system, const Network 
   for (auto [leaf, component] : zip(system.leaves, network.components)) {
     Operand &operand = operands[leaf.operand];
     if (operand.components.empty())
-      operand.name = system.isFlat ? leaf.name : leaf.operandName(*network.table);
+      operand.name = system.hasProvidersOrBuffers ? leaf.name : leaf.operandName(*network.table);
     operand.components.push_back(component);
   }
   std::vector<Operand> all;
@@ -48,7 +48,7 @@ void Lowering::noteUnits(const SystemModel &system, const DenseSet<const Composi
     SystemLeaf unit;
     unit.definition = (*border)->instance;
     unit.operations.assign(border.base(), leaf.operations.end());
-    units[system.name][leaf.machineName(*model.labels)] = unit.machineName(*model.labels);
+    units[system.name][leaf.ltsaName(*model.labels)] = unit.ltsaName(*model.labels);
   }
 }
 
@@ -137,7 +137,7 @@ static Network networkOfRules(const SystemModel &system, ArrayRef<LtsRef> proces
   spellRules(rules, system, network);
   std::vector<RuleLabels> images = rules.byLeaf(processes.size());
   for (auto [leaf, lts, own] : zip(system.leaves, processes, images)) {
-    network.components.push_back({leaf.machineName(*model.labels), lts});
+    network.components.push_back({leaf.ltsaName(*model.labels), lts});
     if (any_of(own, [](const auto &entry) { return ArrayRef(entry.second) != ArrayRef(entry.first); }))
       network.components.back().lts = std::make_shared<const Lts>(
           mapLabels(*lts, [&own = own](LabelId label, SmallVectorImpl<LabelId> &result) { result = own[label]; }));
@@ -182,7 +182,7 @@ Lowered<Lowering::DividedNetwork> Lowering::processNetwork(const CompositeModel 
     LoweredLts lts = isOutlined ? LoweredLts(other->outline) : process(system->leaves[number]);
     plain.push_back(lts);
     if (lts && !isOutlined && !values.empty())
-      lts = process(system->leaves[number], valuesInLeaf(values, system->leaves[number], lts->alphabet()));
+      lts = process(system->leaves[number], messagesInLeaf(values, system->leaves[number], lts->alphabet()));
     if (!lts)
       return lts.failure();
     processes.push_back(std::move(lts));
@@ -190,9 +190,9 @@ Lowered<Lowering::DividedNetwork> Lowering::processNetwork(const CompositeModel 
       actions.push_back({number, label});
   }
   std::optional<SyncRules> rules = values.empty() ? resolveRules(*system, actions, model, std::identity(), budget)
-                                                  : rulesWithValues(*system, actions, plain, values, model, budget);
+                                                  : rulesWithMessages(*system, actions, plain, values, model, budget);
   if (!rules)
-    return LoweringFailure::outOf(budget);
+    return LoweringFailure::fromExhaustedBudget(budget);
   if (!rules->merged.empty() && (composesLikeLtsa || rules->nameWithTooManyRules)) {
     whole.insert(rules->merged.begin(), rules->merged.end());
     return processNetwork(composite, arguments, std::move(whole), values);
@@ -218,7 +218,7 @@ Lowered<Lowering::DividedNetwork> Lowering::processNetwork(const CompositeModel 
       return processNetwork(composite, arguments, std::move(whole), values);
     }
   for (auto [number, other] : reverse(outlined))
-    splice(network, number, other->system);
+    spliceNetwork(network, number, other->system);
   return DividedNetwork{std::move(network), std::move(operands)};
 }
 
@@ -276,7 +276,7 @@ Lowered<Lowering::DividedNetwork> Lowering::dataNetwork(const SystemModel &syste
     reportUnbounded(system, why, diagnostics);
     return std::nullopt;
   }
-  if (!system.isFlat || !outer.empty())
+  if (!system.hasProvidersOrBuffers || !outer.empty())
     return lowerApart(system, budget, /*mayStayWhole=*/true, {}, outer);
   // In isolation, a buffer or provider takes every value, and can have far more states than the whole system. So try
   // the parts and the whole alternately, with a growing limit on transitions. If a part has too many states, the whole
@@ -296,7 +296,7 @@ Lowered<Lowering::DividedNetwork> Lowering::dataNetwork(const SystemModel &syste
       };
       if (inParts) {
         Lowered<DividedNetwork> parts = lowerApart(system, limits, /*mayStayWhole=*/false);
-        if (parts.failure().isIndivisible)
+        if (parts.failure().cannotDecompose)
           return lowerApart(system, budget, /*mayStayWhole=*/true);
         isPartTooLarge =
             parts.failure().hasTooManyStates() && (!model.progressTests.empty() || !model.assertions.empty());
@@ -308,7 +308,8 @@ Lowered<Lowering::DividedNetwork> Lowering::dataNetwork(const SystemModel &syste
           return dataCache[system.name] = {*only, {{system.name, only->components}}};
       }
     }
-  return isPartTooLarge && budget.exceeded() == Budget::Limit::None ? failureOfParts : LoweringFailure::outOf(budget);
+  return isPartTooLarge && budget.exceeded() == Budget::Limit::None ? failureOfParts
+                                                                    : LoweringFailure::fromExhaustedBudget(budget);
 }
 
 bool Lowering::hasSmallParts(const SystemModel &system, uint64_t maxTransitions) {
@@ -325,7 +326,7 @@ bool Lowering::hasSmallParts(const SystemModel &system, uint64_t maxTransitions)
   };
   Lowered<DividedNetwork> parts = lowerApart(system, limits, /*mayStayWhole=*/false);
   if (!parts)
-    largeSystems[system.name] = parts.failure().isIndivisible ? UINT64_MAX : maxTransitions;
+    largeSystems[system.name] = parts.failure().cannotDecompose ? UINT64_MAX : maxTransitions;
   return parts.has_value();
 }
 
@@ -355,7 +356,7 @@ OrFailure<std::shared_ptr<const SystemGraph>> Lowering::graph(const SystemModel 
       lowerToGraph(std::make_shared<const ProgramSystem>(std::move(*programs)), system, limited, *this));
   if (result->limit == Budget::Limit::None)
     return result;
-  std::string progress = std::to_string(result->expanded) + " states of the graph";
+  std::string progress = std::to_string(result->expandedStates) + " states of the graph";
   if (result->limit != Budget::Limit::States)
     return LoweringFailure{result->limit, budget.describe(result->limit), progress};
   return LoweringFailure{Budget::Limit::States,
@@ -397,17 +398,18 @@ Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system
   // An LTS ignores acceptance anyway, so that feature does not prevent splitting the system.
   std::string whole = whyDeclined(featuresOf(system), FeaturesOfParts | FeatureSet{Feature::Acceptance});
   if (!whole.empty() && !mayStayWhole)
-    return LoweringFailure{Budget::Limit::States, indivisibleSystems[system.name] = whole, {}, /*isIndivisible=*/true};
+    return LoweringFailure{
+        Budget::Limit::States, indivisibleSystems[system.name] = whole, {}, /*cannotDecompose=*/true};
   Lowered<SystemParts> parts = lowerParts(system, *this);
   if (parts && !outer.empty())
-    parts = withOuterValues(std::move(*parts), system, outer, *this);
+    parts = withOuterMessages(std::move(*parts), system, outer, *this);
   if (!parts)
     return parts.failure();
   SystemChannels channels(system, model);
   Lowered<ProgramSystem> programs = channels.connect(std::move(*parts), *this, false, outer);
   if (!programs)
     return programs.failure();
-  if (!system.isFlat)
+  if (!system.hasProvidersOrBuffers)
     warnOfSlips(system, channels.leafActions());
   noteUnits(system, {});
   // Infer ranges first, since an integer with few values in the whole system may take any value in an isolated part.
@@ -423,8 +425,8 @@ Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system
     return copied.failure();
   auto following = std::make_shared<ProgramSystem>(*programs);
   for (Program &program : following->components)
-    channels.followValues(program, *programs->terms);
-  if (!keepNeededHalves(*following, diagnostics) || !keepNeededHalves(*programs, diagnostics))
+    channels.matchMessageEvents(program, *programs->terms);
+  if (!dropUnneededHalves(*following, diagnostics) || !dropUnneededHalves(*programs, diagnostics))
     return std::nullopt;
   gatherVariables(*following);
   if (LoweredInPlace restricted = addRestrictions(*following, system, *this); !restricted)
@@ -441,24 +443,25 @@ Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system
       return LoweringFailure::at(limit, limits);
     indivisibleSystems[system.name] = reason;
     if (!mayStayWhole)
-      return LoweringFailure{Budget::Limit::States, reason, {}, /*isIndivisible=*/true};
+      return LoweringFailure{Budget::Limit::States, reason, {}, /*cannotDecompose=*/true};
     if (std::optional<Network> only = undividedNetwork(following, system.name, limits))
       return kept({*only, {{system.name, only->components}}});
-    return LoweringFailure::outOf(budget);
+    return LoweringFailure::fromExhaustedBudget(budget);
   }
   DenseSet<LabelId> values;
   for (auto [leaf, program] : zip(system.leaves, programs->components)) {
     channels.normalizeValueLabels(program, values);
     // Name a process's LTS after its instance, since state names are looked up by that name.
-    program.name =
-        leaf.component && system.isFlat ? leaf.name : instanceName(leaf.definition, leaf.arguments, *model.labels);
+    program.name = leaf.component && system.hasProvidersOrBuffers
+                       ? leaf.name
+                       : instanceName(leaf.definition, leaf.arguments, *model.labels);
   }
   Expected<Network> network = lowerToNetwork(*programs, limits, maxStates, values, following);
   if (!network)
     return LoweringFailure::of(network.takeError(), budget);
   network->name = system.name;
   for (auto [number, leaf, component] : enumerate(system.leaves, network->components)) {
-    component.name = system.isFlat ? leaf.name : leaf.machineName(*model.labels);
+    component.name = system.hasProvidersOrBuffers ? leaf.name : leaf.ltsaName(*model.labels);
     component.rest = std::make_shared<const RestProfile>(restProfileOf(*following, number));
   }
   return kept({*network, operandsOf(system, *network)});

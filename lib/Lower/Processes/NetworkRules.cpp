@@ -31,12 +31,13 @@ DenseMap<uint32_t, RestProfile> serverParts(const SyncRules &rules, const System
       isOuter.push_back(
           any_of(images[part.first].at(action), [&](LabelId rule) { return !binary_search(inner, rule); }));
     for (StateId s = 0; s < lts.stateCount() && !isWatcher(system.leaves[part.first], model); ++s)
-      part.second.serves.push_back(any_of(lts.successors(s), [&](Transition t) -> bool { return isOuter[t.action]; }));
+      part.second.offersOutside.push_back(
+          any_of(lts.successors(s), [&](Transition t) -> bool { return isOuter[t.action]; }));
   }
   return parts;
 }
 
-void splice(Network &network, size_t place, const Network &inner) {
+void spliceNetwork(Network &network, size_t place, const Network &inner) {
   Component outline = network.components[place];
   RuleLabels inside, outside;
   for (auto [state, rule] : enumerate(inner.rules().labels()))

@@ -19,7 +19,7 @@ llvm::DenseMap<uint32_t, RestProfile> serverParts(const SyncRules &rules, const 
 /// the placeholder has a loop for each outer rule that includes rule i of `inner`, or a silent loop if that rule is
 /// hidden. The result has the same steps as with the product of `inner` at this place. It has the same deadlocks too,
 /// if there is no other component, or if nothing in `inner` is END or idle.
-void splice(Network &network, size_t place, const Network &inner);
+void spliceNetwork(Network &network, size_t place, const Network &inner);
 
 } // namespace tenon
 

@@ -76,7 +76,7 @@ std::vector<SourceState> ProcessLowering::written() {
   return result;
 }
 
-std::string quoteOf(SMRange range) {
+std::string shortSourceText(SMRange range) {
   constexpr size_t MaxText = 60;
   std::string text = StringRef(sourceText(range)).rtrim(';').str();
   if (size_t cut = text.rfind(' ', MaxText); text.size() > MaxText && cut != std::string::npos)
@@ -89,11 +89,11 @@ static bool isClaimText(StringRef text) {
   return (text.consume_front("assert") || text.consume_front("assume")) && text.ltrim().starts_with("(");
 }
 
-std::string asWritten(const ProgramTransition &transition, const std::string &described) {
+std::string transitionText(const ProgramTransition &transition, const std::string &described) {
   bool isAssignment = transition.action.kind == ActionKind::Assign && !transition.action.isCompound;
   if (!transition.range.isValid() || transition.action.label != LabelTable::Tau)
     return described;
-  std::string statement = quoteOf(transition.range);
+  std::string statement = shortSourceText(transition.range);
   // A compound step's text is its quoted statement, unless the text lists its tests.
   bool isTest = transition.action.isCompound ? !transition.text.empty() && transition.text != statement
                                              : transition.action.kind == ActionKind::Constraint;

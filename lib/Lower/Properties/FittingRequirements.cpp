@@ -96,7 +96,7 @@ bool requirementAppliesTo(StringRef requirement, StringRef system, Lowering &low
   return all_of(candidates, [&](StringRef other) { return fitOf(other) <= own; });
 }
 
-bool isAsked(const Goal &goal, Lowering &lowering) {
+bool goalApplies(const Goal &goal, Lowering &lowering) {
   return !goal.isPart || goal.kind != Goal::Kind::Satisfies || isInvariant(goal.property.text, lowering.theModel()) ||
          requirementAppliesTo(goal.property.text, goal.subject.text, lowering);
 }

@@ -69,11 +69,11 @@ private:
   static constexpr size_t MaxExamples = 3;
   static constexpr StateId Done = 1;
 
-  /// Returns a variable's GuessedRange::sparse values, if any. Only these are enumerated, since any other makes its
-  /// part fail.
+  /// Returns a variable's GuessedRange::sparseValues values, if any. Only these are enumerated, since any other makes
+  /// its part fail.
   ArrayRef<int64_t> sparseValuesOf(const StepInput &shown) const {
     auto found = imposed.find(joined.variables[shown.name->variable()].name);
-    return found == imposed.end() ? ArrayRef<int64_t>() : ArrayRef(found->second.sparse);
+    return found == imposed.end() ? ArrayRef<int64_t>() : ArrayRef(found->second.sparseValues);
   }
 
   std::string textOfValues(ArrayRef<StepInput> variables, ArrayRef<DataValue> values) const {

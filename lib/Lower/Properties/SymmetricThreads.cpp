@@ -55,7 +55,7 @@ WaitingThreads::WaitingThreads(const LivenessSteps &viewed, const StateGraph &st
     : steps(viewed), graph(states), meter(budget), waits(graph.size() * threads), waitingCount(graph.size()) {
   for (const NamedStep &named : steps.compiled->namedSteps()) {
     // Count only unconditional overwrites, since the symmetries are not proved to preserve the condition.
-    NamedStep certain{.step = named.step, .message = {}, .changesReader = named.changesReader};
+    NamedStep certain{.step = named.step, .message = {}, .changesSharedOrReader = named.changesSharedOrReader};
     certain.overwrites = named.step->overwrites == steps.system.terms->boolean(true);
     ThreadRoles::Role role = steps.roleOf(certain);
 
@@ -69,7 +69,7 @@ WaitingThreads::WaitingThreads(const LivenessSteps &viewed, const StateGraph &st
 void WaitingThreads::begin(StateId s) {
   for (auto [thread, program] : enumerate(steps.system.components)) {
     const ProgramLocation &at = program.locations[steps.compiled->locationIn(graph.vector(s), thread)];
-    waits[s * threads + thread] = !steps.passive[thread] && !at.end && !at.idle;
+    waits[s * threads + thread] = !steps.isPassive[thread] && !at.end && !at.idle;
   }
   for (const Transition &t : rowOf(s))
     for (uint32_t thread : moves[t.action].acts)
@@ -140,7 +140,8 @@ std::optional<NoStuckThreadProof> proveNoneStuck(const SystemModel &system, Lowe
   double bits = programs ? bitsOfSymmetry(*programs) : 0;
   if (bits == 0)
     return std::nullopt;
-  if (needsCopies(*programs, {.symmetry = true}) && expandBinders(*programs, lowering.theBudget(), {.binders = false}))
+  if (needsPlanExpansion(*programs, {.symmetry = true}) &&
+      expandBinders(*programs, lowering.theBudget(), {.binders = false}))
     return std::nullopt;
 
   ListRoom room;
@@ -157,7 +158,7 @@ std::optional<NoStuckThreadProof> proveNoneStuck(const SystemModel &system, Lowe
     proofs.limitWork(static_cast<Work>(WorkOfBit * bits));
     passes.longestList = room.lengthInProofs();
     LivenessSteps steps(*programs, system, lowering.theModel(),
-                        {.threads = GraphOptions::Threads::Stuck, .passes = passes}, room.ofStates(), &proofs);
+                        {.threads = GraphOptions::Threads::Stuck, .passes = passes}, room.stateRoom(), &proofs);
     if (std::optional<NoStuckThreadProof> proof = searchQuotient(steps, lowering);
         proof || !room.growIfOutgrown(*steps.compiled))
       return proof;

@@ -32,7 +32,7 @@ static void letStayUnstarted(Program &thread, ProgramSystem &system) {
   stay.action = ProgramAction::assignment(runs->variable(), terms.boolean(true));
   addGuard(stay.action, terms.notOf(runs), terms);
   stay.remark = "is never started";
-  stay.asides = {stay.remark.str()};
+  stay.traceNotes = {stay.remark.str()};
   stay.to = static_cast<Location>(thread.locations.size());
   thread.locations.push_back({"NeverStarted", /*accepting=*/true, /*end=*/false, stay.range, /*idle=*/true});
   auto behindStart = std::ranges::upper_bound(thread.transitions, thread.initial, {}, &ProgramTransition::from);

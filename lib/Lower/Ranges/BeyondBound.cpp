@@ -41,40 +41,41 @@ void BeyondBound::prepare() {
   system->variables = withoutRanges(std::move(system->variables));
   observeWrites(*system);
   if (greatestCapacityOf(*bounded) != 0)
-    roughIntervals.emplace(*system, bounded->variables, source.leaves, passive, BeyondIntervals::Lists::AsWhole);
+    coarseIntervals.emplace(*system, bounded->variables, source.leaves, isPassive, BeyondIntervals::Lists::AsWhole);
   if (FiniteStates::canEnumerate(*system))
-    runs.emplace(*system, bounded->variables, source.leaves, passive);
+    runs.emplace(*system, bounded->variables, source.leaves, isPassive);
 }
 
-std::optional<ThreadRoles::Freed> BeyondBound::freed(StateMeaning state, const BitVector &waiting,
-                                                     const Budget &budget) {
+std::optional<ThreadRoles::FreedThreads> BeyondBound::unblockedThreads(StateMeaning state, const BitVector &waiting,
+                                                                       const Budget &budget) {
   if (!std::exchange(isPrepared, true))
     prepare();
   if (lowering.theBudget().exceeded() != Budget::Limit::None)
     return std::nullopt;
   if (!system)
-    return ThreadRoles::Freed{BitVector(waiting.size()), waiting};
+    return ThreadRoles::FreedThreads{BitVector(waiting.size()), waiting};
   for (auto [same, location] : zip_equal(locations, state.locations))
     location = same[location];
-  std::optional<BitVector> open = roughIntervals ? roughIntervals->mayBeFreed(state, waiting, budget) : waiting;
+  std::optional<BitVector> open = coarseIntervals ? coarseIntervals->mayBeUnblocked(state, waiting, budget) : waiting;
   if (!open)
     return std::nullopt;
   // Try a short search first. Most threads move within a few steps, and that is much cheaper than interval analysis.
   constexpr uint64_t FewSteps = 1000;
-  std::optional<ThreadRoles::Freed> soon = runs && open->any() ? runs->freed(state, *open, budget, FewSteps)
-                                                               : ThreadRoles::Freed{BitVector(waiting.size()), *open};
-  if (!soon || soon->perhaps.none())
+  std::optional<ThreadRoles::FreedThreads> soon = runs && open->any()
+                                                      ? runs->unblockedThreads(state, *open, budget, FewSteps)
+                                                      : ThreadRoles::FreedThreads{BitVector(waiting.size()), *open};
+  if (!soon || soon->possiblyFreed.none())
     return soon;
   if (!intervals)
-    intervals.emplace(*system, bounded->variables, source.leaves, passive, BeyondIntervals::Lists::ByPlaces);
-  std::optional<BitVector> possible = intervals->mayBeFreed(state, soon->perhaps, budget);
+    intervals.emplace(*system, bounded->variables, source.leaves, isPassive, BeyondIntervals::Lists::PerItem);
+  std::optional<BitVector> possible = intervals->mayBeUnblocked(state, soon->possiblyFreed, budget);
   if (!possible)
     return std::nullopt;
   if (!runs || possible->none())
-    return ThreadRoles::Freed{std::move(soon->surely), std::move(*possible)};
-  std::optional<ThreadRoles::Freed> later = runs->freed(state, *possible, budget);
+    return ThreadRoles::FreedThreads{std::move(soon->certainlyFreed), std::move(*possible)};
+  std::optional<ThreadRoles::FreedThreads> later = runs->unblockedThreads(state, *possible, budget);
   if (later)
-    later->surely |= soon->surely;
+    later->certainlyFreed |= soon->certainlyFreed;
   return later;
 }
 

@@ -19,27 +19,28 @@ namespace tenon {
 
 class BeyondBound {
 public:
-  /// `bounded` is lowerSystem() of `source`, and `passive` comes from passiveComponents(). All work is deferred.
-  BeyondBound(std::shared_ptr<const ProgramSystem> bounded, const SystemModel &source, llvm::BitVector passive,
+  /// `bounded` is lowerSystem() of `source`, and `isPassive` comes from passiveComponents(). All work is deferred.
+  BeyondBound(std::shared_ptr<const ProgramSystem> bounded, const SystemModel &source, llvm::BitVector isPassive,
               Lowering &lowering)
-      : bounded(std::move(bounded)), source(source), passive(std::move(passive)), lowering(lowering) {}
+      : bounded(std::move(bounded)), source(source), isPassive(std::move(isPassive)), lowering(lowering) {}
 
   /// Implements ThreadRoles::freedBeyond.
-  std::optional<ThreadRoles::Freed> freed(StateMeaning state, const llvm::BitVector &waiting, const Budget &budget);
+  std::optional<ThreadRoles::FreedThreads> unblockedThreads(StateMeaning state, const llvm::BitVector &waiting,
+                                                            const Budget &budget);
 
 private:
   void prepare();
 
   std::shared_ptr<const ProgramSystem> bounded;
   const SystemModel &source;
-  llvm::BitVector passive;
+  llvm::BitVector isPassive;
   Lowering &lowering;
   bool isPrepared = false;
   std::optional<ProgramSystem> system; ///< The system with the variables of `bounded`, but no bound and no ranges.
   /// For each component, maps locations in `bounded` to those in `system`.
   std::vector<std::vector<Location>> locations;
-  std::optional<BeyondIntervals> roughIntervals, intervals; ///< `roughIntervals` exists only for systems with lists.
-  std::optional<BeyondRuns> runs;                           ///< Empty if the variables do not fit into machine words.
+  std::optional<BeyondIntervals> coarseIntervals, intervals; ///< `coarseIntervals` exists only for systems with lists.
+  std::optional<BeyondRuns> runs;                            ///< Empty if the variables do not fit into machine words.
 };
 
 } // namespace tenon

@@ -117,7 +117,7 @@ Term BeyondIntervals::Search::termOf(VariableId id, const CellRow &values, Range
 std::optional<CellRow> BeyondIntervals::Search::after(const Move &move, Term condition, CellRow values) {
   RangeSimplifier intervals({}, terms);
   DenseMap<VariableId, Term> known;
-  for (VariableId id : move.mentioned)
+  for (VariableId id : move.readVariables)
     known[id] = termOf(id, values, intervals);
   for (const StepInput &input : move.step.inputs)
     intervals.assume(input.name, {input.low, input.high});
@@ -134,7 +134,7 @@ std::optional<CellRow> BeyondIntervals::Search::after(const Move &move, Term con
   Term guard = folded(condition);
   if (guard == terms.boolean(false) || !intervals.assume(guard))
     return std::nullopt;
-  for (VariableId id : move.mentioned)
+  for (VariableId id : move.readVariables)
     if (system.variables[id].sort.kind == SortKind::Int)
       values[owner.firstCell[id]] = valuesOf(known[id]);
   for (auto [cell, value] : move.stores)
@@ -146,14 +146,15 @@ void BeyondIntervals::Search::take(const Move &move, const CellRow &before) {
   std::optional<CellRow> values = after(move, move.step.guard, before);
   if (!values)
     return;
-  bool changesReader = any_of(make_first_range(move.stores), [&](size_t cell) {
+  bool changesSharedOrReader = any_of(make_first_range(move.stores), [&](size_t cell) {
     const ProgramVariable &variable = system.variables[owner.cells[cell].variable];
     bool stays = before[cell].isKnown() && (*values)[cell].isKnown() && before[cell].low == (*values)[cell].low;
     return !stays && !before[cell].isForgotten && isReaderVariable(variable, move.step, system);
   });
   bool overwrites = move.step.overwrites && after(move, terms.andOf({move.step.guard, move.step.overwrites}), before);
-  NamedStep named{.step = &move.step, .message = {}, .changesReader = changesReader, .overwrites = overwrites};
-  ThreadRoles::Role role = plainRoleOf(named, system, owner.leaves, owner.passive);
+  NamedStep named{
+      .step = &move.step, .message = {}, .changesSharedOrReader = changesSharedOrReader, .overwrites = overwrites};
+  ThreadRoles::Role role = plainRoleOf(named, system, owner.leaves, owner.isPassive);
   if (role.isCrash || role.isSpurious)
     return;
   waiting.reset(role.acts);
@@ -176,8 +177,8 @@ std::optional<BitVector> BeyondIntervals::Search::run(const Place &start, CellRo
 }
 
 BeyondIntervals::BeyondIntervals(const ProgramSystem &system, ArrayRef<ProgramVariable> declared,
-                                 ArrayRef<SystemLeaf> leaves, const BitVector &passive, Lists lists)
-    : system(system), declared(declared), leaves(leaves), passive(passive), lists(lists) {
+                                 ArrayRef<SystemLeaf> leaves, const BitVector &isPassive, Lists lists)
+    : system(system), declared(declared), leaves(leaves), isPassive(isPassive), lists(lists) {
   TermContext &terms = *system.terms;
   for (auto [id, variable] : enumerate(system.variables)) {
     firstCell.push_back(cells.size());
@@ -198,24 +199,24 @@ ArrayRef<BeyondIntervals::Move> BeyondIntervals::movesFrom(const Place &place) {
     if (is_contained(step.target, ErrorLocation))
       continue;
     Move &move = known->second.emplace_back(Move{std::move(step)});
-    move.mentioned = variablesOf(move.step.guard);
+    move.readVariables = variablesOf(move.step.guard);
     if (move.step.overwrites)
-      append_range(move.mentioned, variablesOf(move.step.overwrites));
+      append_range(move.readVariables, variablesOf(move.step.overwrites));
     for (const SystemStep::Update &update : move.step.updates)
       for (size_t cell : seq(firstCell[update.variable], firstCell[update.variable + 1]))
         if (Term value = conditionAfter(cells[cell].term, move.step, system); value != cells[cell].term) {
           move.stores.emplace_back(cell, value);
-          append_range(move.mentioned, variablesOf(value));
+          append_range(move.readVariables, variablesOf(value));
         }
-    erase_if(move.mentioned, [](VariableId id) { return id >= FirstInput; });
-    llvm::sort(move.mentioned);
-    move.mentioned.erase(llvm::unique(move.mentioned), move.mentioned.end());
+    erase_if(move.readVariables, [](VariableId id) { return id >= FirstInput; });
+    llvm::sort(move.readVariables);
+    move.readVariables.erase(llvm::unique(move.readVariables), move.readVariables.end());
   }
   return known->second;
 }
 
-std::optional<BitVector> BeyondIntervals::mayBeFreed(const StateMeaning &state, const BitVector &waiting,
-                                                     const Budget &budget) {
+std::optional<BitVector> BeyondIntervals::mayBeUnblocked(const StateMeaning &state, const BitVector &waiting,
+                                                         const Budget &budget) {
   CellRow values;
   for (const Cell &cell : cells) {
     const ProgramVariable &variable = declared[cell.variable];

@@ -21,17 +21,17 @@ namespace tenon {
 class BeyondIntervals {
 public:
   /// Selects one interval per item of a list, or one for all items. The latter costs the same at any capacity.
-  enum class Lists { ByPlaces, AsWhole };
+  enum class Lists { PerItem, AsWhole };
 
-  /// The system's variables are the `declared` ones without their ranges, and `passive` comes from passiveComponents().
-  /// The arguments must outlive this object.
+  /// The system's variables are the `declared` ones without their ranges, and `isPassive` comes from
+  /// passiveComponents(). The arguments must outlive this object.
   BeyondIntervals(const ProgramSystem &system, llvm::ArrayRef<ProgramVariable> declared,
-                  llvm::ArrayRef<SystemLeaf> leaves, const llvm::BitVector &passive, Lists lists);
+                  llvm::ArrayRef<SystemLeaf> leaves, const llvm::BitVector &isPassive, Lists lists);
 
   /// Returns `waiting` without the threads that can neither act nor come to rest after a state. Visits each reachable
   /// combination of locations a few times per scalar. Returns nothing if the budget runs out.
-  std::optional<llvm::BitVector> mayBeFreed(const StateMeaning &state, const llvm::BitVector &waiting,
-                                            const Budget &budget);
+  std::optional<llvm::BitVector> mayBeUnblocked(const StateMeaning &state, const llvm::BitVector &waiting,
+                                                const Budget &budget);
 
 private:
   class Search;
@@ -44,7 +44,7 @@ private:
   struct Move {
     SystemStep step;
     std::vector<std::pair<size_t, Term>> stores = {}; ///< The cells that the move may change, with their new values.
-    std::vector<VariableId> mentioned = {};           ///< The variables that its conditions and stored values read.
+    std::vector<VariableId> readVariables = {};       ///< The variables that its conditions and stored values read.
   };
 
   bool isOneCell(VariableId id) const { return cells[firstCell[id]].term->sort().kind == SortKind::Array; }
@@ -53,7 +53,7 @@ private:
   const ProgramSystem &system;
   llvm::ArrayRef<ProgramVariable> declared;
   llvm::ArrayRef<SystemLeaf> leaves;
-  const llvm::BitVector &passive;
+  const llvm::BitVector &isPassive;
   Lists lists;
   std::vector<Cell> cells;
   std::vector<size_t> firstCell; ///< The index in `cells` for each variable, plus a final end index.

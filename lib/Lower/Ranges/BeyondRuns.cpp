@@ -24,8 +24,8 @@ public:
       : owner(owner), system(owner.system), states(owner.states), comparesAll(comparesAll), waiting(waiting),
         doubtful(waiting.size()) {}
 
-  std::optional<ThreadRoles::Freed> run(const FiniteStates::UnstoredState &start, uint64_t maxSteps,
-                                        const Budget &budget);
+  std::optional<ThreadRoles::FreedThreads> run(const FiniteStates::UnstoredState &start, uint64_t maxSteps,
+                                               const Budget &budget);
   bool hasEnded() const { return isExhaustive && pending.empty() && !states.hasOverflowed(); }
 
 private:
@@ -80,17 +80,17 @@ void BeyondRuns::Search::noteActors(const Offer &offer, ArrayRef<DataValue> inpu
       continue;
     size_t first = owner.layout.offset(id);
     size_t count = owner.layout.size(id);
-    named.changesReader |= before.slice(first, count) != ArrayRef(after.row).slice(first, count);
+    named.changesSharedOrReader |= before.slice(first, count) != ArrayRef(after.row).slice(first, count);
     mayChangeElsewhere |= !compares(after.place, id);
   }
-  waiting.reset(plainRoleOf(named, system, owner.leaves, owner.passive).acts);
-  if (mayChangeElsewhere && !std::exchange(named.changesReader, true))
-    doubtful |= plainRoleOf(named, system, owner.leaves, owner.passive).acts;
+  waiting.reset(plainRoleOf(named, system, owner.leaves, owner.isPassive).acts);
+  if (mayChangeElsewhere && !std::exchange(named.changesSharedOrReader, true))
+    doubtful |= plainRoleOf(named, system, owner.leaves, owner.isPassive).acts;
 }
 
 void BeyondRuns::Search::take(const Offer &offer, ArrayRef<DataValue> inputs,
                               const FiniteStates::UnstoredState &before) {
-  if (offer.isFiltered && !states.admits(offer, inputs))
+  if (offer.mayRejectInputs && !states.admits(offer, inputs))
     return;
   FiniteStates::UnstoredState after;
   if (!states.follow(offer, inputs, after))
@@ -103,8 +103,8 @@ void BeyondRuns::Search::take(const Offer &offer, ArrayRef<DataValue> inputs,
   reach(std::move(after));
 }
 
-std::optional<ThreadRoles::Freed> BeyondRuns::Search::run(const FiniteStates::UnstoredState &start, uint64_t maxSteps,
-                                                          const Budget &budget) {
+std::optional<ThreadRoles::FreedThreads> BeyondRuns::Search::run(const FiniteStates::UnstoredState &start,
+                                                                 uint64_t maxSteps, const Budget &budget) {
   constexpr Work MaxWork = 300'000'000;
   const Work workOfStep = 1000 + 10 * start.row.size();
   const BitVector asked = waiting;
@@ -114,7 +114,8 @@ std::optional<ThreadRoles::Freed> BeyondRuns::Search::run(const FiniteStates::Un
   for (reach(start); !pending.empty() && waiting.any() && stepsLeft != 0; pending.pop_front()) {
     states.offers(pending.front(), offers);
     for (const Offer &offer : offers) {
-      ThreadRoles::Role role = plainRoleOf({.step = offer.source, .message = {}}, system, owner.leaves, owner.passive);
+      ThreadRoles::Role role =
+          plainRoleOf({.step = offer.source, .message = {}}, system, owner.leaves, owner.isPassive);
       if (offer.fails || role.isCrash || role.isSpurious)
         continue;
       uint64_t count = countValues(offer.inputs);
@@ -128,10 +129,10 @@ std::optional<ThreadRoles::Freed> BeyondRuns::Search::run(const FiniteStates::Un
       forEachValue(offer.inputs, [&](ArrayRef<DataValue> inputs) { take(offer, inputs, pending.front()); });
     }
   }
-  ThreadRoles::Freed freed{BitVector(asked).reset(waiting), waiting};
+  ThreadRoles::FreedThreads unblockedThreads{BitVector(asked).reset(waiting), waiting};
   if (hasEnded())
-    freed.perhaps &= doubtful;
-  return freed;
+    unblockedThreads.possiblyFreed &= doubtful;
+  return unblockedThreads;
 }
 
 static StepPlan planOfNeededVariables(ProgramSystem system) {
@@ -140,12 +141,13 @@ static StepPlan planOfNeededVariables(ProgramSystem system) {
 }
 
 BeyondRuns::BeyondRuns(const ProgramSystem &system, ArrayRef<ProgramVariable> declared, ArrayRef<SystemLeaf> leaves,
-                       const BitVector &passive)
-    : system(system), declared(declared), leaves(leaves), passive(passive), states(system), layout(system.variables),
-      needed(planOfNeededVariables(system)), trusted(rangeCriticalVariables(declared, leaves)) {}
+                       const BitVector &isPassive)
+    : system(system), declared(declared), leaves(leaves), isPassive(isPassive), states(system),
+      layout(system.variables), livenessPlan(planOfNeededVariables(system)),
+      rangeCritical(rangeCriticalVariables(declared, leaves)) {}
 
 bool BeyondRuns::agreesWithSource(const FiniteStates::UnstoredState &state) const {
-  return all_of(trusted, [&](VariableId id) {
+  return all_of(rangeCritical, [&](VariableId id) {
     auto fits = [&](int64_t number) {
       return declared[id].low->numerator <= number && declared[id].high->numerator >= number;
     };
@@ -156,27 +158,28 @@ bool BeyondRuns::agreesWithSource(const FiniteStates::UnstoredState &state) cons
 
 bool BeyondRuns::affectsEnabledness(const Place &place, VariableId variable) const {
   uint32_t component = system.variables[variable].component;
-  return needed.components[component][place[component]].live[variable];
+  return livenessPlan.components[component][place[component]].live[variable];
 }
 
-std::optional<ThreadRoles::Freed> BeyondRuns::freed(const StateMeaning &state, const BitVector &waiting,
-                                                    const Budget &budget, uint64_t maxSteps) {
+std::optional<ThreadRoles::FreedThreads> BeyondRuns::unblockedThreads(const StateMeaning &state,
+                                                                      const BitVector &waiting, const Budget &budget,
+                                                                      uint64_t maxSteps) {
   FiniteStates::UnstoredState start{state.locations, {}};
   for (auto [id, value] : enumerate(state.values)) {
     // Give up if the bounded search has dropped a variable that is live only beyond the bound.
     if (!value && states.isLive(start.place, id))
-      return ThreadRoles::Freed{BitVector(waiting.size()), waiting};
+      return ThreadRoles::FreedThreads{BitVector(waiting.size()), waiting};
     for (size_t i = 0; i < layout.size(id); ++i)
       start.row.push_back(value ? static_cast<int64_t>(value->elements[i].numerator) : states.domain(id).low);
   }
   Search coarse(*this, waiting, /*comparesAll=*/false);
-  std::optional<ThreadRoles::Freed> first = coarse.run(start, maxSteps, budget);
-  if (!first || first->perhaps.none() || !coarse.hasEnded())
+  std::optional<ThreadRoles::FreedThreads> first = coarse.run(start, maxSteps, budget);
+  if (!first || first->possiblyFreed.none() || !coarse.hasEnded())
     return first;
-  std::optional<ThreadRoles::Freed> second =
-      Search(*this, first->perhaps, /*comparesAll=*/true).run(start, maxSteps, budget);
+  std::optional<ThreadRoles::FreedThreads> second =
+      Search(*this, first->possiblyFreed, /*comparesAll=*/true).run(start, maxSteps, budget);
   if (second)
-    second->surely |= first->surely;
+    second->certainlyFreed |= first->certainlyFreed;
   return second;
 }
 

@@ -20,14 +20,14 @@ namespace tenon {
 class BeyondRuns {
 public:
   /// The system must satisfy FiniteStates::canEnumerate(), and its variables are the `declared` ones without their
-  /// ranges. `passive` comes from passiveComponents(). The arguments must outlive this object.
+  /// ranges. `isPassive` comes from passiveComponents(). The arguments must outlive this object.
   BeyondRuns(const ProgramSystem &system, llvm::ArrayRef<ProgramVariable> declared, llvm::ArrayRef<SystemLeaf> leaves,
-             const llvm::BitVector &passive);
+             const llvm::BitVector &isPassive);
 
   /// Returns which of the `waiting` threads act or come to rest in some run from a state. The search stops when all
   /// have, after `maxSteps` steps, or after a few hundred thousand. Returns nothing if the budget runs out.
-  std::optional<ThreadRoles::Freed> freed(const StateMeaning &state, const llvm::BitVector &waiting,
-                                          const Budget &budget, uint64_t maxSteps = UINT64_MAX);
+  std::optional<ThreadRoles::FreedThreads> unblockedThreads(const StateMeaning &state, const llvm::BitVector &waiting,
+                                                            const Budget &budget, uint64_t maxSteps = UINT64_MAX);
 
 private:
   class Search;
@@ -40,11 +40,11 @@ private:
   const ProgramSystem &system;
   llvm::ArrayRef<ProgramVariable> declared;
   llvm::ArrayRef<SystemLeaf> leaves;
-  const llvm::BitVector &passive;
+  const llvm::BitVector &isPassive;
   FiniteStates states;
   RowLayout layout;
-  StepPlan needed;
-  std::vector<VariableId> trusted;
+  StepPlan livenessPlan;
+  std::vector<VariableId> rangeCritical;
 };
 
 } // namespace tenon

@@ -17,7 +17,7 @@ BoundSlice::BoundSlice(ArrayRef<StepPath::Piece> pieces, BitVector seen, Variabl
       if (piece.edge->test)
         addReads(*piece.edge->test->value());
       else
-        addIfItMatters(*piece.edge->action);
+        addIfRelevant(*piece.edge->action);
   } while (known != variables.count());
 }
 
@@ -52,7 +52,7 @@ void BoundSlice::addReads(const ir::Expr &expression) {
 
 /// Adds a statement to the slice, with the variables that it reads, if it has an effect or a jump leaves it. Jumps that
 /// stay inside an irrelevant statement are ignored.
-void BoundSlice::addIfItMatters(const ir::Stmt &statement) {
+void BoundSlice::addIfRelevant(const ir::Stmt &statement) {
   using Kind = ir::Stmt::Kind;
   bool jumps =
       isLeftBy(statement, Kind::Break) || isLeftBy(statement, Kind::Continue) || isLeftBy(statement, Kind::Return);
@@ -64,7 +64,7 @@ void BoundSlice::addIfItMatters(const ir::Stmt &statement) {
   if (statement.kind == Kind::If || statement.isLoop())
     addReads(*statement.test().value());
   for (const ir::StmtRef &child : statement.children)
-    addIfItMatters(*child);
+    addIfRelevant(*child);
 }
 
 } // namespace tenon

@@ -28,7 +28,7 @@ public:
 private:
   bool hasEffect(const ir::Stmt &statement) const;
   void addReads(const ir::Expr &expression);
-  void addIfItMatters(const ir::Stmt &statement);
+  void addIfRelevant(const ir::Stmt &statement);
 
   llvm::BitVector variables;
   VariableIds idOf;

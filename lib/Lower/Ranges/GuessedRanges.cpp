@@ -77,7 +77,7 @@ static std::optional<GuessedRange> rangeAround(std::set<int64_t> values, const P
     return std::nullopt;
   if ((owner.isShared || owner.isBuffer) && variable.initial && Sparseness * values.size() < guess.range.size() &&
       values.size() * std::max<uint64_t>(variable.sort.length, 1) <= MostTests)
-    guess.sparse.assign(values.begin(), values.end());
+    guess.sparseValues.assign(values.begin(), values.end());
   return guess;
 }
 
@@ -199,9 +199,9 @@ void imposeRanges(ProgramSystem &parts, const GuessedRanges &ranges) {
       auto found = ranges.find(variable.isShared ? variable.name : part.name + "." + variable.name);
       if (found == ranges.end())
         continue;
-      const auto &[range, sparse] = found->second;
-      if (!sparse.empty() && (part.isShared || !variable.isShared))
-        tests.push_back(isAmong(terms.variable(static_cast<VariableId>(id), variable.sort), sparse, terms));
+      const auto &[range, sparseValues] = found->second;
+      if (!sparseValues.empty() && (part.isShared || !variable.isShared))
+        tests.push_back(isAmong(terms.variable(static_cast<VariableId>(id), variable.sort), sparseValues, terms));
       if (smallDomainOf(variable))
         continue;
       narrowBounds(variable.low, variable.high, range);

@@ -18,7 +18,7 @@ namespace {
 
 struct SystemRanges {
   StringMap<TermBounds> byName; ///< The range for each qualified name. Empty unless all variables are finite.
-  std::string whyInfinite; ///< A message that names a variable for which no range was found.
+  std::string whyInfinite;      ///< A message that names a variable for which no range was found.
 };
 
 } // namespace

@@ -119,7 +119,7 @@ std::vector<VariableId> rangeCriticalVariables(ArrayRef<ProgramVariable> variabl
   for (auto [id, variable] : enumerate(variables))
     if (variable.low && !variable.isScratch &&
         (declarations.contains(variable.range.Start.getPointer()) ||
-         (variable.written && variable.written->type.isPadded())))
+         (variable.written && variable.written->type.mayHaveUnusedSlots())))
       ids.push_back(id);
   return ids;
 }

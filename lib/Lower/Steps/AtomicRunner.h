@@ -1,7 +1,7 @@
 //===- AtomicRunner.h - Symbolic execution of one step --------------------===//
 //
 // Executes the statements of a step on terms, along all paths at once. A *duty* is the fairness obligation of a `weak`
-// or `strong` statement. An *attempt* is a partial step for the race search (ProgramTransition::isAttempt).
+// or `strong` statement. An *attempt* is a partial step for the race search (ProgramTransition::isPartialStep).
 //
 // The functions are documented at their definitions, in AtomicSteps.cpp unless a heading names another file.
 //
@@ -30,9 +30,9 @@ public:
 
   /// How to translate loops over the members of a container that make choices, but have no label or fairness.
   enum class MemberLoops {
-    BestForEach, ///< Each loop gets the form that would be best if it were the only one.
-    WhileFew, ///< Like BestForEach, but the step is refused once these loops together cost too much.
-    Compact,     ///< A loop is never unrolled if it has a compact form.
+    BestPerLoop,      ///< Each loop gets the form that would be best if it were the only one.
+    UnrollWhileCheap, ///< Like BestPerLoop, but the step is refused once these loops together cost too much.
+    Compact,          ///< A loop is never unrolled if it has a compact form.
   };
 
   /// The context of a step. `variables` lists the component's own variables, then shared ones, then temporaries.
@@ -43,10 +43,10 @@ public:
     llvm::ArrayRef<ChannelModel> channels = {};
     StepRules rules = {};
     bool rangesEndLoops = false;     ///< True if ranges end loops even on a path where a value may have left its range.
-    bool keepsLoops = true;          ///< If false, every loop is unrolled, which may make more of its results constant.
+    bool allowsLoopTerms = true;     ///< If false, every loop is unrolled, which may make more of its results constant.
     bool writesOutDecisions = false; ///< True to prefer unrolling a loop with decisions to a compact form.
     DutyRecords dutyRecords = DutyRecords();
-    MemberLoops memberLoops = MemberLoops::BestForEach;
+    MemberLoops memberLoops = MemberLoops::BestPerLoop;
   };
 
   static DutyRecords addDutyRecords(llvm::ArrayRef<StepPath::Piece> pieces, std::vector<ProgramVariable> &variables);
@@ -55,10 +55,10 @@ public:
   ComputedBody compute(const ir::Stmt &body, const llvm::DenseMap<const ir::Variable *, VariableId> &own);
   std::vector<AtomicStep> steps(llvm::ArrayRef<StepPath::Piece> pieces, bool withHalves, bool withConstants);
 
-  std::vector<SharedAccess> earlyReads; ///< The reads for ProgramLocation::reads.
-  bool leavesRange = false;             ///< True if a value may leave its range, which rules out ProgramAction::halves.
-  bool hasManyLoops = false;            ///< True if the step was refused because of MemberLoops::WhileFew.
-  std::set<VariableId> returning;       ///< The variables that may leave their ranges and return (see JointStep).
+  std::vector<SharedAccess> readsBeforeSync; ///< The reads for ProgramLocation::reads.
+  bool leavesRange = false;    ///< True if a value may leave its range, which rules out ProgramAction::halves.
+  bool hasCostlyLoops = false; ///< True if the step was refused because of MemberLoops::UnrollWhileCheap.
+  std::set<VariableId> brieflyOutOfRange; ///< The variables that may leave their ranges and return (see JointStep).
 
 private:
   using Kind = ir::Stmt::Kind;
@@ -71,11 +71,11 @@ private:
   };
 
   /// A variable, or one of its elements, that may be temporarily outside of its range.
-  struct Stretched {
+  struct OutOfRangePlace {
     VariableId variable;
     Term index;
     llvm::SMRange statement;
-    bool operator==(const Stretched &other) const { return variable == other.variable && index == other.index; }
+    bool operator==(const OutOfRangePlace &other) const { return variable == other.variable && index == other.index; }
   };
 
   /// The symbolic state of one path through the step. Paths with the same `choice` have mutually exclusive guards and
@@ -86,15 +86,15 @@ private:
     std::map<VariableId, Term> values; ///< The current values of the assigned variables.
     unsigned choice = 0;
     bool surelyFails = false;
-    /// Under a bound, `overflow` holds if a value has left its range, and `lateFailure` if the step fails unless the
-    /// bound cuts it.
-    Term overflow = nullptr, lateFailure = nullptr;
-    std::vector<Stretched> stretched;
+    /// Under a bound, `overflow` holds if a value has left its range, and `deferredRangeFailure` if the step fails
+    /// unless the bound cuts it.
+    Term overflow = nullptr, deferredRangeFailure = nullptr;
+    std::vector<OutOfRangePlace> outOfRangePlaces;
     /// `hasRead` holds if the step has read a shared variable, and `overwrites` if it has written one without reading
     /// any.
     Term hasRead = nullptr, overwrites = nullptr;
-    bool hasDecided = false; ///< True if the path may have taken one of several branches of a `select`.
-    Term numbers = nullptr;  ///< While an iteration's decisions are counted, an upper bound on their outcomes so far.
+    bool hasTakenSelect = false; ///< True if the path may have taken one of several branches of a `select`.
+    Term numbers = nullptr; ///< While an iteration's decisions are counted, an upper bound on their outcomes so far.
   };
 
   /// Not a std::vector, which would copy the paths when it grows, because their move constructor may throw.
@@ -102,11 +102,11 @@ private:
 
   llvm::ArrayRef<ProgramVariable> trustedVariables() const;
   Term simplified(Term term) const;
-  Diagnostic &refuse(llvm::SMRange where, const llvm::Twine &message);
+  Diagnostic &rejectStep(llvm::SMRange where, const llvm::Twine &message);
 
   // Values
-  Term current(const PathState &way, VariableId id) const;
-  Term substituted(Term term, const PathState &way, llvm::DenseMap<Term, Term> &done);
+  Term currentValue(const PathState &way, VariableId id) const;
+  Term withCurrentValues(Term term, const PathState &way, llvm::DenseMap<Term, Term> &done);
   void noteAccess(SharedAccess access, PathState &way);
   void addAttempt(PathState way, llvm::ArrayRef<SharedAccess> reads = {});
   void addAttemptsAtSync(const PathState &way);
@@ -119,52 +119,52 @@ private:
   std::vector<DataType> typesOfResult(const MessageType *message) const;
   void check(PathState &way, Term condition, Cause cause = {});
   void checkDespiteTypes(PathState &way, Term condition);
-  Term orNever(Term condition) const;
-  void checkStretched(PathState &way);
+  Term orFalse(Term condition) const;
+  void checkDeferredRanges(PathState &way);
   static void addCauses(PathState &way, llvm::ArrayRef<Cause> more);
   bool trustsInputs(const ProgramAction &action) const;
   bool isKnownWithin(const PathState &way, const ProgramVariable &type, Term value) const;
   Term staysInParametricRange(DataType range, Term array, llvm::DenseMap<Term, Term> &done);
   void checkParametricRange(PathState &way, const ProgramVariable &type, Term value);
   void checkRange(PathState &way, const ProgramVariable &type, Term scalar);
-  bool looksForPartner(const PathState &way) const { return needsPartner && !way.step.communication; }
+  bool awaitsSyncPartner(const PathState &way) const { return needsPartner && !way.step.communication; }
   void await(PathState &way, Term condition);
   void assume(PathState &way, Term condition);
   Term evaluateBranch(const ir::Expr &condition, PathState &way, Term &earlierFailure, bool mayPartPartners);
   Term withDefinedElements(Term term, llvm::DenseMap<Term, Term> &done);
-  Term afterFailure(Term earlierFailure, Term condition);
-  void keepFailure(PathState &way, Term earlierFailure, Term outcome);
-  void narrow(PathState &way, Term condition);
-  void require(PathState &way, const ir::Expr &condition, bool isNegated, bool isBranch);
+  Term definedAfterFailure(Term earlierFailure, Term condition);
+  void restoreFailure(PathState &way, Term earlierFailure, Term outcome);
+  void restrictPath(PathState &way, Term condition);
+  void assumeCondition(PathState &way, const ir::Expr &condition, bool isNegated, bool isBranch);
   static bool hasComputedPositions(Term array, llvm::SmallPtrSetImpl<Term> &seen);
   Term mayLeaveRange(const PathState &way, const ProgramVariable &type, Term array, llvm::DenseMap<Term, Term> &done);
   Term lastUncheckedPosition(const PathState &way, const ProgramVariable &type, Term array,
                              llvm::DenseMap<Term, Term> &done);
-  void checkByLoop(PathState &way, const ProgramVariable &type, Term array, Term tested = nullptr);
+  void checkArrayRange(PathState &way, const ProgramVariable &type, Term array, Term tested = nullptr);
   Term storedArray(PathState &way, const ProgramVariable &type, Term array, bool checks, Term tested = nullptr);
   void store(PathState &way, const ir::ExprRef &target, llvm::ArrayRef<Term> values, bool checks = true,
              const decltype(PathState::values) *earlier = nullptr);
 
   // Actions
   bool isBuffered(const ir::Stmt &action) const;
-  void suggestSharing(const ir::Stmt &action);
-  void pause(PathState &way);
+  void suggestSharedChannel(const ir::Stmt &action);
+  void endFirstHalf(PathState &way);
   void refuseOverflow(const PathState &way);
-  void meet(PathState &way, const ir::Stmt &source, ActionKind kind, LabelId label);
+  void synchronize(PathState &way, const ir::Stmt &source, ActionKind kind, LabelId label);
   void communicate(PathState &way, const ir::Stmt &source);
   Paths pick(const ir::Stmt &source, PathState way);
   void addDuty(const ir::Stmt &s, std::vector<Term> recorded, PathState &way);
-  void askFairness(const ir::Stmt &s, PathState &way);
+  void runFairnessMark(const ir::Stmt &s, PathState &way);
   void noteRead(const ir::Stmt &read, PathState &way);
   Paths runSimple(const ir::Stmt &s, PathState way);
 
   // Control
-  void join(PathState &way, const PathState &other);
-  Paths joined(Paths ways, Kind arrived = Kind::Block);
-  Paths advance(const ir::Stmt &statement, Paths ways);
+  void mergeInto(PathState &way, const PathState &other);
+  Paths mergePaths(Paths ways, Kind arrived = Kind::Block);
+  Paths runOnActivePaths(const ir::Stmt &statement, Paths ways);
   bool isRuledOut(const ir::Expr &condition, const PathState &way);
   bool endsByRanges(const ir::Expr &test, Term goesOn, PathState &way);
-  Paths branch(const ir::Stmt &statement, Paths ways, Paths &others);
+  Paths splitOnTest(const ir::Stmt &statement, Paths ways, Paths &others);
 
   // The forms of a loop (StepLoops.cpp)
 
@@ -172,32 +172,32 @@ private:
   struct Checkpoint {
     unsigned statements;
     uint64_t effortOverMembers;
-    std::vector<SharedAccess> earlyReads;
+    std::vector<SharedAccess> readsBeforeSync;
     size_t attempts;
   };
 
   /// A loop with several paths through its body, in a form whose size is independent of the number of iterations.
   struct CompactLoop {
     Paths ways = {};
-    bool followsMembers = false; ///< True if the cost depends on the number of members in the current state.
-    int64_t capacity = 0;        ///< The maximum number of iterations in any state, if each one multiplies the paths.
+    bool scalesWithMembers = false; ///< True if the cost depends on the number of members in the current state.
+    int64_t capacity = 0;      ///< The maximum number of iterations in any state, if each one multiplies the paths.
     int64_t wastedNumbers = 0; ///< Roughly how many of the enumerated choice numbers encode no path.
   };
 
-  Checkpoint mark() const { return {statements, effortOverMembers, earlyReads, attempts.size()}; }
+  Checkpoint mark() const { return {statements, effortOverMembers, readsBeforeSync, attempts.size()}; }
   void rollBack(const Checkpoint &mark);
   void chooseUpTo(Term index, Term high, const llvm::DynamicAPInt &most, PathState &way);
-  bool isSettled(const PathState &way) const;
+  bool hasFinalFailure(const PathState &way) const;
   Paths runBody(const ir::Stmt &loop, Paths ways, Paths &left);
   Paths runIteration(const ir::Stmt &loop, PathState way, Paths &left);
-  bool endsByItself(const ir::Stmt &loop, PathState way);
-  bool mattersToBound(const ir::Stmt &loop);
+  bool seemsToTerminate(const ir::Stmt &loop, PathState way);
+  bool affectsBound(const ir::Stmt &loop);
   Paths runFailedIterations(const ir::Stmt &loop, PathState way, Paths &left);
-  void finishFailed(const ir::Stmt &loop, Paths &ways, Paths &left);
+  void exitFailedPaths(const ir::Stmt &loop, Paths &ways, Paths &left);
   std::optional<Paths> unrollStepLoop(const ir::Stmt &loop, Paths ways,
                                       llvm::function_ref<bool(size_t ways)> givesUp = {});
   std::optional<Paths> unrollIfItFits(const ir::Stmt &loop, const PathState &way, unsigned most, int64_t capacity = 0);
-  bool countsMembers(Term rounds) const;
+  bool dependsOnContainer(Term rounds) const;
   bool iteratesOverMembers(const ir::Stmt &loop, const PathState &way);
   bool hasFewFixedIterations(const ir::Stmt &loop, PathState way);
   std::optional<CompactLoop> compactLoop(const ir::Stmt &loop, const PathState &way);
@@ -214,9 +214,9 @@ private:
   struct DecisionCount {
     Term numbers = nullptr;                            ///< The maximum of PathState::numbers after any decision.
     std::optional<std::vector<Term>> commonGuard = {}; ///< The conditions that hold at every decision.
-    bool hasGaps = false; ///< True if a path decides twice, so other paths may leave digits unused.
-    bool isComplete = true;     ///< True if every inner loop has been counted.
-    bool followsMembers = true; ///< True unless a `choose` has a fixed or filtered range, which wastes digits.
+    bool hasGaps = false;          ///< True if a path decides twice, so other paths may leave digits unused.
+    bool isComplete = true;        ///< True if every inner loop has been counted.
+    bool scalesWithMembers = true; ///< True unless a `choose` has a fixed or filtered range, which wastes digits.
   };
 
   /// One symbolic iteration of a loop. It starts with a placeholder (an Index term) for each value that it may change.
@@ -226,17 +226,17 @@ private:
     std::map<VariableId, Term> spareIndices = {};
     bool countsDecisions = false;
     std::array<Term, 5> flagIndices = {};
-    std::vector<Stretched> stretched = {};
+    std::vector<OutOfRangePlace> outOfRangePlaces = {};
 
     Term test = nullptr;
     std::vector<CarriedValue> values = {}; ///< The loop-carried values, starting with those of `indices`.
     /// The paths that leave the loop, followed by the one that continues, which has its values from before the
     /// iteration.
     Paths ways = {};
-    bool hasOtherPaths = false; ///< True if further paths continue the loop, which `ways` omits.
-    bool hasRivals = false;     ///< True if another path may be enabled together with the continuing one.
-    bool hasAttempts = false;   ///< True if some path ends an attempt after its communication.
-    bool hasAccesses = false;   ///< True if any path has accesses. They are not recorded in `ways`.
+    bool hasOtherPaths = false;    ///< True if further paths continue the loop, which `ways` omits.
+    bool hasCompetingPath = false; ///< True if another path may be enabled together with the continuing one.
+    bool hasAttempts = false;      ///< True if some path ends an attempt after its communication.
+    bool hasAccesses = false;      ///< True if any path has accesses. They are not recorded in `ways`.
     std::vector<SharedAccess> reads = {}, accesses = {}; ///< The early reads, and the accesses of the continuing path.
     DecisionCount decisions = {};
   };
@@ -278,7 +278,7 @@ private:
   /// `rounds`.
   struct LoopNumbers {
     Term ofIteration = nullptr, rounds = nullptr, all = nullptr;
-    bool hasGaps = false, spansFollowMembers = true; ///< Copied from the DecisionCount of one iteration.
+    bool hasGaps = false, spansScaleWithMembers = true; ///< Copied from the DecisionCount of one iteration.
   };
 
   static bool makesDecisions(const ir::Stmt &code);
@@ -286,14 +286,14 @@ private:
   Digits digits() const;
   Term takeDigit(PathState &way, VariableId from, Term base);
   void takeIterationDigit(PathState &way);
-  Paths decideBranch(const ir::Stmt &select, PathState way);
-  Paths decideValue(const ir::Stmt &pick, PathState way);
+  Paths selectByDigit(const ir::Stmt &select, PathState way);
+  Paths pickByDigit(const ir::Stmt &pick, PathState way);
   void countDecision(PathState &way, Term outcomes);
   Paths countInnerLoop(const ir::Stmt &loop, PathState way);
   std::optional<LoopNumbers> numbersOf(const ir::Stmt &loop, PathState way);
   Term chooseNumber(const LoopNumbers &numbers, const llvm::DynamicAPInt &most, PathState &way);
   std::optional<Paths> runByNumber(const ir::Stmt &loop, Term number, PathState way, Paths &left);
-  std::optional<CompactLoop> numberDecisions(const ir::Stmt &loop, PathState way);
+  std::optional<CompactLoop> encodeDecisions(const ir::Stmt &loop, PathState way);
 
   // Loops that ask for fairness (LoopDuties.cpp)
 
@@ -304,25 +304,25 @@ private:
     std::vector<VariableId> values = {}; ///< The values of the chosen pass. Empty if all passes have the same values.
   };
 
-  const DeferredDuty *deferred(const ir::Stmt &s) const;
+  const DeferredDuty *deferredDutyOf(const ir::Stmt &s) const;
   bool recordsDuty(VariableId id) const;
-  Term wantedPass() const;
+  Term chosenPassIndex() const;
   void recordPass(const DeferredDuty &duty, PathState &way);
   Term choosePass(Term passes, PathState &way);
-  void serveRecorded(PathState &way);
-  Paths claimDuties(Paths ways);
+  void addRecordedDuties(PathState &way);
+  Paths splitByDuties(Paths ways);
   std::optional<CompactLoop> deferDuties(const ir::Stmt &loop, const PathState &way);
 
   // Statements
-  Term hasNoBranch(const ir::Stmt &select, const PathState &way);
+  Term matchesNoBranch(const ir::Stmt &select, const PathState &way);
   Paths runSelect(const ir::Stmt &select, PathState way);
   Paths withoutBlocked(Paths ways) const;
-  bool spend(const ir::Stmt &statement);
+  bool countStatement(const ir::Stmt &statement);
   Paths runLocked(const ir::Stmt &locked, PathState way);
-  static Paths only(PathState way);
+  static Paths singlePath(PathState way);
   Paths run(const ir::Stmt &statement, PathState way);
-  Paths follow(const StepPath::Piece &piece, PathState way);
-  AtomicStep finished(PathState &way);
+  Paths runPiece(const StepPath::Piece &piece, PathState way);
+  AtomicStep finishStep(PathState &way);
   void completeHalves(ProgramAction &action);
 
   static constexpr unsigned MaxStatements = 100'000;
@@ -331,12 +331,12 @@ private:
   /// Loops nested deeper than MaxLoopDepth are unrolled, for at most MaxIterations iterations.
   static constexpr unsigned MaxLoopDepth = 4, MaxIterations = 256;
   static constexpr uint32_t FirstIterationIndex = FirstOwnIndex - MaxLoopDepth,
-                            WantedPassIndex = FirstIterationIndex - 1;
+                            ChosenPassIndex = FirstIterationIndex - 1;
 
   llvm::ArrayRef<ChannelModel> channels;
   RangeTests rangeTests;
-  llvm::BitVector elastic, ignoredByBound;
-  bool makesAttempts, inColumns, rangesEndLoops, keepsLoops, writesOutDecisions;
+  llvm::BitVector stretchable, ignoredByBound;
+  bool makesAttempts, inColumns, rangesEndLoops, allowsLoopTerms, writesOutDecisions;
   MemberLoops memberLoops;
   VariableId ownVariables;
   VariableId stateVariables; ///< The number of `variables` that are not temporaries.
@@ -344,38 +344,38 @@ private:
   TermContext &terms;
   mutable RangeSimplifier ranges{trustedVariables(), terms};
   RangeSimplifier declaredRanges{variables, terms};
-  Term never = terms.boolean(false);
-  Term deferredFailure = never; ///< The failure condition that evaluateBranch() has removed from the current path.
+  Term falseTerm = terms.boolean(false);
+  Term deferredFailure = falseTerm; ///< The failure condition that evaluateBranch() has removed from the current path.
   std::optional<Diagnostic> &problem;
-  DataTerms expressions, unranged;
+  DataTerms expressions, rangeFreeExpressions;
   ArrayElements elements{terms};
-  llvm::SMRange running; ///< The innermost statement that is being run.
+  llvm::SMRange currentStatement; ///< The innermost statement that is being run.
   size_t polledTerms = terms.size();
   unsigned choices = 0, statements = 0, loopDepth = 0;
-  uint64_t effortOverMembers = 0;   ///< The part of `effort` spent in runLoopOverMembers() and not rolled back.
-  uint64_t effort = 0;              ///< The number of statements executed, including those rolled back.
-  uint64_t mostEffort = UINT64_MAX; ///< The value of `effort` at which unrolling a loop is abandoned.
-  bool needsPartner = false;        ///< True if some path through the step has a communication, a call or an action.
+  uint64_t effortOverMembers = 0;    ///< The part of `effort` spent in runLoopOverMembers() and not rolled back.
+  uint64_t effort = 0;               ///< The number of statements executed, including those rolled back.
+  uint64_t effortLimit = UINT64_MAX; ///< The value of `effort` at which unrolling a loop is abandoned.
+  bool needsPartner = false;         ///< True if some path through the step has a communication, a call or an action.
   enum class RangeTest { Now, Late, AtEnd } rangeTest = RangeTest::Now; ///< Always Now, except during a store.
-  Stretched storing{};
+  OutOfRangePlace currentStore{};
   Paths attempts;
   /// The pieces of the step that is being executed.
   llvm::ArrayRef<StepPath::Piece> path;
   std::optional<BoundSlice> boundSlice; ///< Built on demand, since few steps need it.
-  bool makesHalves = false;
-  bool isInLoopOverMembers = false;          ///< True while running an iteration whose test satisfies countsMembers().
-  bool seeksCompactForm = false;             ///< True while running iterations for compactLoop().
+  bool splitsIntoHalves = false;
+  bool isInLoopOverMembers = false; ///< True while running an iteration whose test satisfies dependsOnContainer().
+  bool seeksCompactForm = false;    ///< True while running iterations for compactLoop().
   const ir::Stmt *decidingLoop = nullptr;    ///< The loop whose chosen number decides each `select` being run.
   const ir::Stmt *labelBeforeLoop = nullptr; ///< The communication that the path had on entering `decidingLoop`.
-  Term iterationBase = nullptr;     ///< If set, each iteration of `decidingLoop` consumes one digit in this base.
-  DecisionCount *counted = nullptr; ///< The decisions of the current iteration, if they are being counted.
+  Term iterationBase = nullptr;           ///< If set, each iteration of `decidingLoop` consumes one digit in this base.
+  DecisionCount *decisionCount = nullptr; ///< The decisions of the current iteration, if they are being counted.
   DutyRecords dutyRecords;
   std::vector<DeferredDuty> deferredDuties;
   UsualBranch usualBranch = UsualBranch::None;
   bool mayLeaveEarly = false; ///< True inside a loop, a `switch` or a function.
   bool hasReachedLimit = false;
-  bool cutsLoops = false;      ///< True inside a Retest, which drops paths with too many iterations.
-  bool picksConstants = false; ///< True if each value of a choice gets a separate path.
+  bool dropsEndlessPaths = false; ///< True inside a Retest, which drops paths with too many iterations.
+  bool unrollsChoices = false;    ///< True if each value of a choice gets a separate path.
 };
 
 } // namespace tenon

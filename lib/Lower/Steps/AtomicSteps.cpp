@@ -19,50 +19,51 @@ using namespace llvm;
 namespace tenon {
 
 AtomicRunner::AtomicRunner(const Frame &frame, TermContext &terms, std::optional<Diagnostic> &problem)
-    : channels(frame.channels), rangeTests(frame.rules.tests), elastic(frame.rules.elastic),
+    : channels(frame.channels), rangeTests(frame.rules.tests), stretchable(frame.rules.stretchable),
       ignoredByBound(frame.rules.ignoredByBound), makesAttempts(frame.rules.makesAttempts),
-      inColumns(frame.rules.inColumns), rangesEndLoops(frame.rangesEndLoops), keepsLoops(frame.keepsLoops),
+      inColumns(frame.rules.inColumns), rangesEndLoops(frame.rangesEndLoops), allowsLoopTerms(frame.allowsLoopTerms),
       writesOutDecisions(frame.writesOutDecisions), memberLoops(frame.memberLoops), ownVariables(frame.firstShared),
       stateVariables(frame.firstTemporary), variables(frame.variables), terms(terms), problem(problem),
-      expressions(terms, variables, frame.idOf), unranged(terms, variables, frame.idOf),
+      expressions(terms, variables, frame.idOf), rangeFreeExpressions(terms, variables, frame.idOf),
       dutyRecords(frame.dutyRecords) {
-  unranged.trustsRanges = false;
-  expressions.mayGoOn = unranged.mayGoOn = frame.rules.mayGoOn;
+  rangeFreeExpressions.trustsRanges = false;
+  expressions.shouldContinue = rangeFreeExpressions.shouldContinue = frame.rules.shouldContinue;
 }
 
 ComputedBody AtomicRunner::compute(const ir::Stmt &body, const DenseMap<const ir::Variable *, VariableId> &own) {
   PathState start;
-  start.now.failure = never;
+  start.now.failure = falseTerm;
   Paths ways = run(body, std::move(start));
   assert((problem || ways.size() == 1) && "the function neither waits nor chooses");
   PathState way = problem ? PathState() : std::move(ways.front());
-  ComputedBody result{
-      .defined = problem ? never : terms.notOf(way.now.failure), .causes = way.step.action.causes, .reads = earlyReads};
+  ComputedBody result{.defined = problem ? falseTerm : terms.notOf(way.now.failure),
+                      .causes = way.step.action.causes,
+                      .reads = readsBeforeSync};
   // Sort by ID, so that the order in which terms are created does not depend on addresses.
   std::map<VariableId, const ir::Variable *> byId;
   for (auto [variable, id] : own)
     byId[id] = variable;
   for (auto [id, variable] : byId)
-    result.values[variable] = current(way, id);
+    result.values[variable] = currentValue(way, id);
   return result;
 }
 
 std::vector<AtomicStep> AtomicRunner::steps(ArrayRef<StepPath::Piece> pieces, bool withHalves, bool withConstants) {
   path = pieces;
-  makesHalves = withHalves;
-  picksConstants = withConstants;
+  splitsIntoHalves = withHalves;
+  unrollsChoices = withConstants;
   Paths ways(1);
-  ways.front().now.failure = ways.front().before.failure = never;
+  ways.front().now.failure = ways.front().before.failure = falseTerm;
   needsPartner = any_of(pieces, [](const StepPath::Piece &piece) {
     return piece.edge->action && contains(*piece.edge->action, std::mem_fn(&ir::Stmt::isSynchronization));
   });
   for (const StepPath::Piece &piece : pieces)
     for (PathState &way : std::exchange(ways, {}))
-      llvm::move(follow(piece, std::move(way)), std::back_inserter(ways));
+      llvm::move(runPiece(piece, std::move(way)), std::back_inserter(ways));
   std::vector<AtomicStep> all;
   for (PathState &way : concat<PathState>(ways, attempts))
     if (!problem)
-      completeHalves(all.emplace_back(finished(way)).action);
+      completeHalves(all.emplace_back(finishStep(way)).action);
   return all;
 }
 
@@ -74,7 +75,7 @@ Term AtomicRunner::simplified(Term term) const {
   return ranges.simplified(term);
 }
 
-Diagnostic &AtomicRunner::refuse(SMRange where, const Twine &message) {
+Diagnostic &AtomicRunner::rejectStep(SMRange where, const Twine &message) {
   return problem.emplace(Diagnostic{Severity::Error, where, message.str(), {}});
 }
 
@@ -82,20 +83,20 @@ Diagnostic &AtomicRunner::refuse(SMRange where, const Twine &message) {
 // Values
 //===----------------------------------------------------------------------===//
 
-Term AtomicRunner::current(const PathState &way, VariableId id) const {
+Term AtomicRunner::currentValue(const PathState &way, VariableId id) const {
   if (auto assigned = way.values.find(id); assigned != way.values.end())
     return assigned->second;
   return id < stateVariables ? terms.variable(id, variables[id].sort) : constantOf(terms, leastValue(variables[id]));
 }
 
-Term AtomicRunner::substituted(Term term, const PathState &way, DenseMap<Term, Term> &done) {
+Term AtomicRunner::withCurrentValues(Term term, const PathState &way, DenseMap<Term, Term> &done) {
   if (term->operands().empty())
-    return term->op() != TermOp::Variable ? term : current(way, term->variable());
+    return term->op() != TermOp::Variable ? term : currentValue(way, term->variable());
   if (Term known = done.lookup(term))
     return known;
   SmallVector<Term, 4> operands;
   for (Term operand : term->operands())
-    operands.push_back(substituted(operand, way, done));
+    operands.push_back(withCurrentValues(operand, way, done));
   // Turn `x + x` into `2 * x`. Sums are flattened, so repeated doubling would grow exponentially.
   if (term->op() == TermOp::Add && operands.size() == 2 && operands[0] == operands[1])
     return done[term] = terms.multiply(terms.number(term->sort(), DynamicAPInt(2)), operands[0]);
@@ -114,20 +115,20 @@ void AtomicRunner::noteAccess(SharedAccess access, PathState &way) {
   if (!isEarly)
     return;
   access.indices.insert(access.indices.begin(), way.step.action.choices.begin(), way.step.action.choices.end());
-  Term hasFailed = terms.orOf({way.now.failure, deferredFailure, orNever(way.lateFailure)});
-  addAccesses(earlyReads, access, terms.andOf({isReached, terms.notOf(hasFailed)}), terms);
+  Term hasFailed = terms.orOf({way.now.failure, deferredFailure, orFalse(way.deferredRangeFailure)});
+  addAccesses(readsBeforeSync, access, terms.andOf({isReached, terms.notOf(hasFailed)}), terms);
 }
 
 /// Adds an attempt: a copy of a path that ends here, after its synchronization, regardless of the rest of the step.
 void AtomicRunner::addAttempt(PathState way, ArrayRef<SharedAccess> reads) {
   if (!makesAttempts)
     return;
-  way.now.guard.push_back(terms.notOf(orNever(way.lateFailure)));
-  way.overflow = way.lateFailure = nullptr;
+  way.now.guard.push_back(terms.notOf(orFalse(way.deferredRangeFailure)));
+  way.overflow = way.deferredRangeFailure = nullptr;
   // Drop the stores to variables that may still be out of range, since no partner can see them.
-  for (const Stretched &place : std::exchange(way.stretched, {}))
+  for (const OutOfRangePlace &place : std::exchange(way.outOfRangePlaces, {}))
     way.values.erase(place.variable);
-  way.step.isAttempt = true;
+  way.step.isPartialStep = true;
   ProgramAction &action = way.step.action;
   action.accesses = reads;
   // An unfinished operation gets a dummy result, which is never used.
@@ -159,20 +160,20 @@ Term AtomicRunner::valueOf(const ir::Expr &expression, PathState &way, DenseMap<
   if (!problem)
     problem = expressions.problem;
   for (Cause cause : expressions.namedFailures(expression)) {
-    cause.condition =
-        terms.andOf({terms.andOf(way.now.guard), simplified(substituted(simplified(cause.condition), way, done))});
-    cause.range = running;
+    cause.condition = terms.andOf(
+        {terms.andOf(way.now.guard), simplified(withCurrentValues(simplified(cause.condition), way, done))});
+    cause.range = currentStatement;
     addCauses(way, cause);
   }
   auto withinRanges = [&](Term term) { return way.overflow ? term : simplified(term); };
   for (SharedAccess &access : expressions.accessesOf(expression)) {
-    access.rewrite([&](Term term) { return substituted(withinRanges(term), way, done); });
+    access.rewrite([&](Term term) { return withCurrentValues(withinRanges(term), way, done); });
     noteAccess(std::move(access), way);
   }
-  check(way, substituted(withinRanges(lowered.defined), way, done));
-  if (!way.stretched.empty())
-    checkDespiteTypes(way, substituted(unranged.lower(expression).defined, way, done));
-  return substituted(withinRanges(lowered.value), way, done);
+  check(way, withCurrentValues(withinRanges(lowered.defined), way, done));
+  if (!way.outOfRangePlaces.empty())
+    checkDespiteTypes(way, withCurrentValues(rangeFreeExpressions.lower(expression).defined, way, done));
+  return withCurrentValues(withinRanges(lowered.value), way, done);
 }
 
 std::vector<Term> AtomicRunner::scalarsOf(Term value) {
@@ -197,7 +198,7 @@ std::vector<Term> AtomicRunner::valuesOf(const ir::ExprRef &row, PathState &way)
 /// Evaluates a message whose parts have these types, and returns the terms to send.
 std::vector<Term> AtomicRunner::sentOf(const ir::ExprRef &row, ArrayRef<DataType> types, PathState &way) {
   std::vector<Term> values = valuesOf(row, way);
-  return row->op == ir::Op::Tuple ? sentOfRow(values, types, inColumns, terms) : scalarsOf(values.front());
+  return row->op == ir::Op::Tuple ? sentTermsOf(values, types, inColumns, terms) : scalarsOf(values.front());
 }
 
 std::vector<DataType> AtomicRunner::typesOfResult(const MessageType *message) const {
@@ -207,24 +208,24 @@ std::vector<DataType> AtomicRunner::typesOfResult(const MessageType *message) co
 /// Makes the path fail unless the condition holds. Under a bound, a failed range check is deferred.
 void AtomicRunner::check(PathState &way, Term condition, Cause cause) {
   Term broken = terms.notOf(simplified(condition));
-  if (broken == never)
+  if (broken == falseTerm)
     return;
   if (rangeTest == RangeTest::AtEnd) {
-    way.overflow = terms.orOf({orNever(way.overflow), broken});
-    if (!is_contained(way.stretched, storing))
-      way.stretched.push_back(storing);
+    way.overflow = terms.orOf({orFalse(way.overflow), broken});
+    if (!is_contained(way.outOfRangePlaces, currentStore))
+      way.outOfRangePlaces.push_back(currentStore);
     return;
   }
   way.surelyFails |= isConstant(broken);
   cause.condition = terms.andOf({terms.andOf(way.now.guard), broken});
-  cause.range = running;
+  cause.range = currentStatement;
   addCauses(way, cause);
   if (rangeTest == RangeTest::Late)
-    way.overflow = terms.orOf({orNever(way.overflow), broken});
+    way.overflow = terms.orOf({orFalse(way.overflow), broken});
   if (way.overflow)
-    way.lateFailure = terms.orOf({orNever(way.lateFailure), broken});
+    way.deferredRangeFailure = terms.orOf({orFalse(way.deferredRangeFailure), broken});
   if (rangeTest != RangeTest::Late)
-    way.now.failure = terms.orOf({way.now.failure, terms.andOf({cause.condition, terms.notOf(orNever(way.overflow))})});
+    way.now.failure = terms.orOf({way.now.failure, terms.andOf({cause.condition, terms.notOf(orFalse(way.overflow))})});
 }
 
 /// Adds a check that the types would make redundant, because a variable on this path may be out of range.
@@ -232,24 +233,24 @@ void AtomicRunner::checkDespiteTypes(PathState &way, Term condition) {
   check(way, terms.implies(way.overflow, condition));
 }
 
-Term AtomicRunner::orNever(Term condition) const {
-  return condition ? condition : never;
+Term AtomicRunner::orFalse(Term condition) const {
+  return condition ? condition : falseTerm;
 }
 
 /// Checks, at the end of the step, that the variables which have left their ranges are back within them.
-void AtomicRunner::checkStretched(PathState &way) {
+void AtomicRunner::checkDeferredRanges(PathState &way) {
   SaveAndRestore late(rangeTest, RangeTest::Late);
-  for (auto [id, index, statement] : way.stretched) {
-    running = statement;
+  for (auto [id, index, statement] : way.outOfRangePlaces) {
+    currentStatement = statement;
     const ProgramVariable &type = variables[id];
     if (index)
       checkRange(way, type,
                  terms.ifThenElse(simplified(expressions.isInside(index, type.sort)),
-                                  elements.of(current(way, id), index), terms.number(Sort::integer(), *type.low)));
+                                  elements.of(currentValue(way, id), index), terms.number(Sort::integer(), *type.low)));
     else if (type.sort.kind == SortKind::Array)
-      storedArray(way, type, current(way, id), /*checks=*/true);
+      storedArray(way, type, currentValue(way, id), /*checks=*/true);
     else
-      checkRange(way, type, current(way, id));
+      checkRange(way, type, currentValue(way, id));
   }
 }
 
@@ -262,8 +263,8 @@ void AtomicRunner::addCauses(PathState &way, ArrayRef<Cause> more) {
 
 /// Returns true if the sender has checked the message against its type. Under a bound, a writer may check too late.
 bool AtomicRunner::trustsInputs(const ProgramAction &action) const {
-  return action.isOperation() ||
-         (action.message && action.message->parameters.front().isPadded() && rangeTests == RangeTests::AtOnce);
+  return action.isOperation() || (action.message && action.message->parameters.front().mayHaveUnusedSlots() &&
+                                  rangeTests == RangeTests::AtOnce);
 }
 
 /// Returns true if a number, or each element of an array, is known to be within the range of a type.
@@ -330,16 +331,16 @@ void AtomicRunner::checkRange(PathState &way, const ProgramVariable &type, Term 
 void AtomicRunner::await(PathState &way, Term condition) {
   // A failed path that still needs its partner must not block either. Its guard must keep selecting its route, since
   // guards end a Loop, and distinguish the paths that have left early when they are merged.
-  Term hasFailed = mayLeaveEarly && looksForPartner(way) ? way.now.failure : never;
-  assume(way, terms.orOf({condition, orNever(way.lateFailure), hasFailed}));
+  Term hasFailed = mayLeaveEarly && awaitsSyncPartner(way) ? way.now.failure : falseTerm;
+  assume(way, terms.orOf({condition, orFalse(way.deferredRangeFailure), hasFailed}));
 }
 
 void AtomicRunner::assume(PathState &way, Term condition) {
   condition = simplified(condition);
   // Test a condition that does not depend on the message before the communication. Otherwise a partner could fail in a
   // step that is not enabled.
-  bool isEarly =
-      way.step.action.communicates() && way.now.guard.empty() && way.now.failure == never && !mentionsInputs(condition);
+  bool isEarly = way.step.action.communicates() && way.now.guard.empty() && way.now.failure == falseTerm &&
+                 !mentionsInputs(condition);
   (isEarly ? way.before : way.now).guard.push_back(condition);
 }
 
@@ -361,41 +362,42 @@ Term AtomicRunner::withDefinedElements(Term term, DenseMap<Term, Term> &done) {
 }
 
 /// Evaluates a branch condition. A failed path goes to ERROR only when its partner is ready. So if the branch may
-/// select the partner, this moves the path's earlier failure to `earlierFailure`, and keepFailure() restores it for
+/// select the partner, this moves the path's earlier failure to `earlierFailure`, and restoreFailure() restores it for
 /// each outcome.
 Term AtomicRunner::evaluateBranch(const ir::Expr &condition, PathState &way, Term &earlierFailure,
                                   bool mayPartPartners) {
-  earlierFailure = mayPartPartners && !way.step.communication ? std::exchange(way.now.failure, never) : never;
+  earlierFailure = mayPartPartners && !way.step.communication ? std::exchange(way.now.failure, falseTerm) : falseTerm;
   SaveAndRestore withheld(deferredFailure, earlierFailure);
   return simplified(valueOf(condition, way));
 }
 
 /// Makes a branch condition well defined after an earlier failure, such as a bad index, so that all engines pick the
 /// same branch.
-Term AtomicRunner::afterFailure(Term earlierFailure, Term condition) {
+Term AtomicRunner::definedAfterFailure(Term earlierFailure, Term condition) {
   DenseMap<Term, Term> done;
-  return earlierFailure == never ? condition
-                                 : terms.ifThenElse(earlierFailure, withDefinedElements(condition, done), condition);
+  return earlierFailure == falseTerm
+             ? condition
+             : terms.ifThenElse(earlierFailure, withDefinedElements(condition, done), condition);
 }
 
-void AtomicRunner::keepFailure(PathState &way, Term earlierFailure, Term outcome) {
-  if (earlierFailure != never)
+void AtomicRunner::restoreFailure(PathState &way, Term earlierFailure, Term outcome) {
+  if (earlierFailure != falseTerm)
     way.now.failure = terms.orOf({terms.andOf({earlierFailure, outcome}), way.now.failure});
 }
 
 /// Restricts a path to a condition whose negation another path covers. Also restricts its failure, if it has no partner
 /// yet.
-void AtomicRunner::narrow(PathState &way, Term condition) {
+void AtomicRunner::restrictPath(PathState &way, Term condition) {
   way.now.guard.push_back(condition);
-  if (looksForPartner(way))
+  if (awaitsSyncPartner(way))
     way.now.failure = terms.andOf({way.now.failure, condition});
 }
 
-void AtomicRunner::require(PathState &way, const ir::Expr &condition, bool isNegated, bool isBranch) {
+void AtomicRunner::assumeCondition(PathState &way, const ir::Expr &condition, bool isNegated, bool isBranch) {
   Term earlierFailure = nullptr, value = evaluateBranch(condition, way, earlierFailure, isBranch);
-  value = afterFailure(earlierFailure, value);
+  value = definedAfterFailure(earlierFailure, value);
   Term outcome = isNegated ? terms.notOf(value) : value;
-  keepFailure(way, earlierFailure, outcome);
+  restoreFailure(way, earlierFailure, outcome);
   isBranch ? assume(way, outcome) : await(way, outcome);
 }
 
@@ -416,7 +418,7 @@ Term AtomicRunner::mayLeaveRange(const PathState &way, const ProgramVariable &ty
   if (Term known = done.lookup(array))
     return known;
   if (isKnownWithin(way, type, array))
-    return never;
+    return falseTerm;
   std::vector<Term> reasons;
   auto addElement = [&](Term value) {
     if (!isKnownWithin(way, type, value))
@@ -470,18 +472,18 @@ Term AtomicRunner::lastUncheckedPosition(const PathState &way, const ProgramVari
 
 /// Checks the range of an array's elements with a binder. Skips elements from the array `tested`, which were checked
 /// before.
-void AtomicRunner::checkByLoop(PathState &way, const ProgramVariable &type, Term array, Term tested) {
+void AtomicRunner::checkArrayRange(PathState &way, const ProgramVariable &type, Term array, Term tested) {
   if (type.item.parametricOffset())
     checkParametricRange(way, type, array);
   if (!type.low || rangeTests == RangeTests::Never)
     return;
   DenseMap<Term, Term> done, positions;
   if (tested) {
-    done[tested] = never;
+    done[tested] = falseTerm;
     positions[tested] = terms.integer(-1);
   }
   Term mayLeave = mayLeaveRange(way, type, array, done);
-  if (mayLeave == never)
+  if (mayLeave == falseTerm)
     return;
   Term last = terms.integer(static_cast<int64_t>(type.sort.length) - 1),
        inside = terms.number(Sort::integer(), *type.low);
@@ -499,7 +501,7 @@ Term AtomicRunner::storedArray(PathState &way, const ProgramVariable &type, Term
   constexpr uint64_t Short = 64;
   if (SmallPtrSet<Term, 8> seen; type.sort.length > Short || hasComputedPositions(array, seen)) {
     if (checks)
-      checkByLoop(way, type, array, tested);
+      checkArrayRange(way, type, array, tested);
     return array;
   }
   std::vector<Term> scalars = scalarsOf(array);
@@ -524,7 +526,7 @@ void AtomicRunner::store(PathState &way, const ir::ExprRef &target, ArrayRef<Ter
     Term index = part->op == ir::Op::Element ? indexOf(part->operand(1)) : nullptr;
     if (index && checks && part->mayFail)
       check(way, expressions.isInside(index, part->operand(0).type));
-    else if (index && !way.stretched.empty())
+    else if (index && !way.outOfRangePlaces.empty())
       checkDespiteTypes(way, expressions.isInside(index, variables[id].sort));
     places.emplace_back(id, index);
   }
@@ -532,21 +534,22 @@ void AtomicRunner::store(PathState &way, const ir::ExprRef &target, ArrayRef<Ter
     auto [id, index] = place;
     Sort sort = index ? variables[id].sort.elementSort() : variables[id].sort;
     Term value = given->sort() == sort ? given : terms.make(TermOp::IntToReal, given, sort);
-    SaveAndRestore test(rangeTest, rangeTests != RangeTests::AfterBound ? RangeTest::Now
-                                   : id < elastic.size() && elastic[id] ? RangeTest::AtEnd
-                                                                        : RangeTest::Late);
-    storing = {id, index, running};
-    if (id >= ownVariables && is_contained(map_range(way.stretched, std::mem_fn(&Stretched::variable)), id))
-      returning.insert(id);
+    SaveAndRestore test(rangeTest, rangeTests != RangeTests::AfterBound         ? RangeTest::Now
+                                   : id < stretchable.size() && stretchable[id] ? RangeTest::AtEnd
+                                                                                : RangeTest::Late);
+    currentStore = {id, index, currentStatement};
+    if (id >= ownVariables &&
+        is_contained(map_range(way.outOfRangePlaces, std::mem_fn(&OutOfRangePlace::variable)), id))
+      brieflyOutOfRange.insert(id);
     // The old elements count as checked, unless the variable's check is deferred to the end of the step.
     if (sort.kind == SortKind::Array)
-      value =
-          storedArray(way, variables[id], value, checks, rangeTest == RangeTest::AtEnd ? nullptr : current(way, id));
+      value = storedArray(way, variables[id], value, checks,
+                          rangeTest == RangeTest::AtEnd ? nullptr : currentValue(way, id));
     else if (checks)
       checkRange(way, variables[id], value);
     if (id >= ownVariables && id < stateVariables && !variables[id].isLock)
-      way.overwrites = terms.notOf(orNever(way.hasRead));
-    Term old = index ? current(way, id) : nullptr;
+      way.overwrites = terms.notOf(orFalse(way.hasRead));
+    Term old = index ? currentValue(way, id) : nullptr;
     way.values[id] = !index ? value : terms.select(old, index) == value ? old : terms.store(old, index, value);
   }
 }
@@ -560,21 +563,21 @@ bool AtomicRunner::isBuffered(const ir::Stmt &action) const {
          channels[action.channel].buffer;
 }
 
-void AtomicRunner::suggestSharing(const ir::Stmt &action) {
+void AtomicRunner::suggestSharedChannel(const ir::Stmt &action) {
   if (isBuffered(action))
     problem->note("a step can use any number of buffers if they are declared `shared channel`");
 }
 
 /// Ends the first half of a step at its synchronization. From here on, shared variables have the values that the
 /// partners leave.
-void AtomicRunner::pause(PathState &way) {
+void AtomicRunner::endFirstHalf(PathState &way) {
   ProgramAction &first = way.step.action.halves.emplace_back();
   first.isCompound = true;
   first.choices = way.step.action.choices;
   first.guard = terms.andOf(way.now.guard);
   first.defined = terms.notOf(way.now.failure);
   for (VariableId id = ownVariables; id < stateVariables; ++id) {
-    if (Term value = current(way, id); value != terms.variable(id, value->sort()))
+    if (Term value = currentValue(way, id); value != terms.variable(id, value->sort()))
       first.stores.push_back({id, nullptr, value});
     way.values[id] = terms.variable(FirstResumed + id, variables[id].sort);
   }
@@ -585,36 +588,37 @@ void AtomicRunner::refuseOverflow(const PathState &way) {
   if (!way.overflow)
     return;
   leavesRange = true;
-  refuse(running, "a partner could see a value outside of its range");
+  rejectStep(currentStatement, "a partner could see a value outside of its range");
 }
 
-void AtomicRunner::meet(PathState &way, const ir::Stmt &source, ActionKind kind, LabelId label) {
+void AtomicRunner::synchronize(PathState &way, const ir::Stmt &source, ActionKind kind, LabelId label) {
   if (const ir::Stmt *first = way.step.communication; first && (isNameOfStep(*first) || isNameOfStep(source))) {
-    refuse(source.range,
-           isNameOfStep(*first) && isNameOfStep(source)
-               ? "a step can have only one name"
-               : "a step with a name makes nobody wait, so it cannot communicate, call an operation or do an action")
+    rejectStep(
+        source.range,
+        isNameOfStep(*first) && isNameOfStep(source)
+            ? "a step can have only one name"
+            : "a step with a name makes nobody wait, so it cannot communicate, call an operation or do an action")
         .note(first->range, isNameOfStep(*first) ? "it gets a name here; `atomic { … }` makes one step without a name"
                                                  : "it does that here; `atomic { … }` makes one step without a name");
-    suggestSharing(isBuffered(source) ? source : *first);
+    suggestSharedChannel(isBuffered(source) ? source : *first);
   } else if (first) {
-    refuse(source.range,
-           "a `when` or `atomic` step can have only one communication, call or action on each way through it")
+    rejectStep(source.range,
+               "a `when` or `atomic` step can have only one communication, call or action on each way through it")
         .note(way.step.communication->range, way.step.communication->range.Start == source.range.Start
                                                  ? "it is done more than once"
                                                  : "the first is here");
-    suggestSharing(isBuffered(source) ? source : *way.step.communication);
+    suggestSharedChannel(isBuffered(source) ? source : *way.step.communication);
   }
   way.step.communication = &source;
   way.step.action.kind = kind;
   way.step.action.label = label;
   way.choice = ++choices;
-  if (makesHalves && !isNameOfStep(source) && !(kind == ActionKind::Read && way.step.action.isOperation())) {
+  if (splitsIntoHalves && !isNameOfStep(source) && !(kind == ActionKind::Read && way.step.action.isOperation())) {
     refuseOverflow(way);
-    pause(way);
+    endFirstHalf(way);
   }
   if (kind != ActionKind::Event)
-    way.before = std::exchange(way.now, {{}, never});
+    way.before = std::exchange(way.now, {{}, falseTerm});
 }
 
 void AtomicRunner::communicate(PathState &way, const ir::Stmt &source) {
@@ -628,19 +632,19 @@ void AtomicRunner::communicate(PathState &way, const ir::Stmt &source) {
     action.sent = message ? sentOf(source.value(), message->parameters, way) : valuesOf(source.value(), way);
     for (auto [value, type] : zip(action.sent, arguments))
       if (message && type.isArray())
-        checkByLoop(way, variableOf({}, type), value);
+        checkArrayRange(way, variableOf({}, type), value);
       else
         for (Term scalar : scalarsOf(value))
           checkRange(way, variableOf({}, type), scalar);
   }
   auto beforeMeeting = way.values;
-  meet(way, source, reads ? ActionKind::Read : ActionKind::Write, channel.label);
+  synchronize(way, source, reads ? ActionKind::Read : ActionKind::Write, channel.label);
   std::vector<Term> received;
   for (const DataType &type : reads ? arguments : typesOfResult(message)) {
     StepInput input{terms.variable(FirstInput + static_cast<VariableId>(action.inputs.size()), sortOf(type)), {}, {}};
     if (!channel.isOperation() && channel.type.innermost().isNumeric()) {
       input.narrowTo(variableOf({}, rootOf(*partsOf(source.target).front())->type));
-      action.storable = input;
+      action.receiverBounds = input;
     }
     input.narrowTo(variableOf({}, type));
     action.inputs.push_back(input);
@@ -651,7 +655,7 @@ void AtomicRunner::communicate(PathState &way, const ir::Stmt &source) {
     addAttemptsAtSync(way);
   if (!source.target)
     return;
-  auto oldValueOf = [&](const ir::Variable &column) { return current(way, expressions.idOf(column)); };
+  auto oldValueOf = [&](const ir::Variable &column) { return currentValue(way, expressions.idOf(column)); };
   if (source.target->type.isArray())
     received = {arrayOfElements(received, terms)};
   else if (message)
@@ -674,7 +678,7 @@ AtomicRunner::Paths AtomicRunner::pick(const ir::Stmt &source, PathState way) {
     choice.low = terms.number(Sort::integer(), least.emplace(span.bounds->low));
     choice.high = terms.number(Sort::integer(), most.emplace(span.bounds->high));
   } else if (!isEarly(low) || !isEarly(high)) {
-    refuse(source.range, "after a communication, the bounds of a `choose` need types with finitely many values");
+    rejectStep(source.range, "after a communication, the bounds of a `choose` need types with finitely many values");
   }
   // Give each Pick its own index, so that expansion can tell its branches apart.
   size_t number = way.step.action.choices.size() * variables.size() + expressions.idOf(*rootOf(*source.target));
@@ -688,19 +692,19 @@ AtomicRunner::Paths AtomicRunner::pick(const ir::Stmt &source, PathState way) {
     await(one, terms.andOf({terms.lessEqual(low, value), terms.lessEqual(value, high)}));
     await(one, valueOf(span.filter(), one));
   };
-  if (!picksConstants || !least || !most)
+  if (!unrollsChoices || !least || !most)
     take(choice.index);
   else
-    for (DynamicAPInt value = *least; value <= *most && spend(source); ++value)
+    for (DynamicAPInt value = *least; value <= *most && countStatement(source); ++value)
       take(choice.low = choice.high = terms.number(Sort::integer(), value));
   return withoutBlocked(std::move(ways));
 }
 
-void AtomicRunner::askFairness(const ir::Stmt &s, PathState &way) {
+void AtomicRunner::runFairnessMark(const ir::Stmt &s, PathState &way) {
   if (way.step.communication && !isNameOfStep(*way.step.communication))
-    refuse(s.range, "fairness is asked for a whole step, and this one has met its partner already")
+    rejectStep(s.range, "fairness is asked for a whole step, and this one has met its partner already")
         .note(way.step.communication->range, "write the word in front of this");
-  if (const DeferredDuty *duty = deferred(s))
+  if (const DeferredDuty *duty = deferredDutyOf(s))
     recordPass(*duty, way);
   else
     addDuty(s, {}, way);
@@ -708,7 +712,7 @@ void AtomicRunner::askFairness(const ir::Stmt &s, PathState &way) {
 
 /// Adds a fairness obligation to a path. Its values are those that a loop has `recorded`, or else the current operands.
 void AtomicRunner::addDuty(const ir::Stmt &s, std::vector<Term> recorded, PathState &way) {
-  StepDuty duty{s.range.Start, s.kind == Kind::Strong, std::move(recorded)};
+  FairnessDuty duty{s.range.Start, s.kind == Kind::Strong, std::move(recorded)};
   if (duty.values.empty() && !s.operands.empty())
     duty.values = valuesOf(s.value(), way);
   way.step.action.duties.push_back(std::move(duty));
@@ -717,8 +721,8 @@ void AtomicRunner::addDuty(const ir::Stmt &s, std::vector<Term> recorded, PathSt
 
 void AtomicRunner::noteRead(const ir::Stmt &read, PathState &way) {
   Term reads = valueOf(*read.value(), way);
-  way.hasRead = terms.orOf({orNever(way.hasRead), reads});
-  way.overwrites = terms.andOf({orNever(way.overwrites), terms.notOf(reads)});
+  way.hasRead = terms.orOf({orFalse(way.hasRead), reads});
+  way.overwrites = terms.andOf({orFalse(way.overwrites), terms.notOf(reads)});
 }
 
 AtomicRunner::Paths AtomicRunner::runSimple(const ir::Stmt &s, PathState way) {
@@ -726,7 +730,7 @@ AtomicRunner::Paths AtomicRunner::runSimple(const ir::Stmt &s, PathState way) {
   switch (s.kind) {
   case Kind::Weak:
   case Kind::Strong:
-    askFairness(s, way);
+    runFairnessMark(s, way);
     break;
   case Kind::Action:
     way.step.action.signature = s.signature;
@@ -735,7 +739,7 @@ AtomicRunner::Paths AtomicRunner::runSimple(const ir::Stmt &s, PathState way) {
       way.step.action.definedAfter = terms.notOf(way.now.failure);
     }
     for (LabelId label : s.labels) {
-      meet(ways.emplace_back(way), s, ActionKind::Event, label);
+      synchronize(ways.emplace_back(way), s, ActionKind::Event, label);
       if (!isNameOfStep(s))
         addAttemptsAtSync(ways.back());
     }
@@ -765,13 +769,13 @@ AtomicRunner::Paths AtomicRunner::runSimple(const ir::Stmt &s, PathState way) {
     if (inColumns && isMessageCheck(s) && isLongMessage(way.step.action.message.get()))
       way.now.guard.push_back(terms.boolean(true));
     else
-      require(way, *s.value(), /*isNegated=*/false, s.kind == Kind::Branch);
+      assumeCondition(way, *s.value(), /*isNegated=*/false, s.kind == Kind::Branch);
     break;
   case Kind::Assert:
     check(way, valueOf(*s.value(), way), causeOf(s));
     break;
   case Kind::Fail:
-    check(way, never);
+    check(way, falseTerm);
     break;
   default:
     assert(is_contained({Kind::Break, Kind::Continue, Kind::Return}, s.kind) && "the others are several steps");
@@ -786,9 +790,9 @@ AtomicRunner::Paths AtomicRunner::runSimple(const ir::Stmt &s, PathState way) {
 //===----------------------------------------------------------------------===//
 
 /// Merges the path `other` into `way`, using conditional terms where their values differ.
-void AtomicRunner::join(PathState &way, const PathState &other) {
+void AtomicRunner::mergeInto(PathState &way, const PathState &other) {
   way.surelyFails &= other.surelyFails;
-  way.hasDecided |= other.hasDecided;
+  way.hasTakenSelect |= other.hasTakenSelect;
   if (way.numbers != other.numbers)
     way.numbers = greaterOf(way.numbers, other.numbers, terms);
   std::vector<Term> &guard = way.now.guard;
@@ -799,16 +803,16 @@ void AtomicRunner::join(PathState &way, const PathState &other) {
                      ? otherRest.front()
                      : theirs;
   for (const auto &[id, value] : other.values)
-    way.values.emplace(id, current(way, id));
+    way.values.emplace(id, currentValue(way, id));
   for (auto &[id, value] : way.values)
-    value = terms.ifThenElse(isOther, current(other, id), value);
+    value = terms.ifThenElse(isOther, currentValue(other, id), value);
   for (Term PathState::*member :
-       {&PathState::overflow, &PathState::lateFailure, &PathState::hasRead, &PathState::overwrites})
+       {&PathState::overflow, &PathState::deferredRangeFailure, &PathState::hasRead, &PathState::overwrites})
     if (way.*member != other.*member)
-      way.*member = terms.ifThenElse(isOther, orNever(other.*member), orNever(way.*member));
-  for (const Stretched &place : other.stretched)
-    if (!is_contained(way.stretched, place))
-      way.stretched.push_back(place);
+      way.*member = terms.ifThenElse(isOther, orFalse(other.*member), orFalse(way.*member));
+  for (const OutOfRangePlace &place : other.outOfRangePlaces)
+    if (!is_contained(way.outOfRangePlaces, place))
+      way.outOfRangePlaces.push_back(place);
   guard.resize(common);
   if (own != terms.notOf(theirs))
     guard.push_back(terms.orOf({theirs, own}));
@@ -820,7 +824,7 @@ void AtomicRunner::join(PathState &way, const PathState &other) {
 }
 
 /// Merges the paths that have the same choice and exit. Paths that exit by the jump `arrived` resume normal execution.
-AtomicRunner::Paths AtomicRunner::joined(Paths ways, Kind arrived) {
+AtomicRunner::Paths AtomicRunner::mergePaths(Paths ways, Kind arrived) {
   Paths result;
   std::map<std::pair<unsigned, Kind>, size_t> positions;
   for (PathState &way : reverse(ways)) {
@@ -830,14 +834,14 @@ AtomicRunner::Paths AtomicRunner::joined(Paths ways, Kind arrived) {
     if (isNew)
       result.push_back(std::move(way));
     else
-      join(result[position->second], way);
+      mergeInto(result[position->second], way);
   }
   std::ranges::reverse(result);
   return result;
 }
 
 /// Runs a statement on each path that has not jumped out.
-AtomicRunner::Paths AtomicRunner::advance(const ir::Stmt &statement, Paths ways) {
+AtomicRunner::Paths AtomicRunner::runOnActivePaths(const ir::Stmt &statement, Paths ways) {
   Paths result;
   for (PathState &way : ways)
     if (way.step.exit == Kind::Block)
@@ -853,11 +857,11 @@ bool AtomicRunner::isRuledOut(const ir::Expr &condition, const PathState &way) {
   PathState known;
   Term value = expressions.lower(condition).value;
   for (VariableId id : variablesOf(value)) {
-    Term now = current(way, id);
+    Term now = currentValue(way, id);
     known.values[id] = isConstant(now) ? now : terms.variable(id, variables[id].sort);
   }
   DenseMap<Term, Term> done;
-  return declaredRanges.simplified(substituted(value, known, done)) == never;
+  return declaredRanges.simplified(withCurrentValues(value, known, done)) == falseTerm;
 }
 
 /// Returns true if the declared ranges end a loop, although its test evaluates to the term `goesOn`. If the loop would
@@ -866,27 +870,27 @@ bool AtomicRunner::endsByRanges(const ir::Expr &test, Term goesOn, PathState &wa
   if (isConstant(goesOn) || (way.overflow && !rangesEndLoops) || !isRuledOut(test, way))
     return false;
   way.now.failure =
-      terms.orOf({way.now.failure, terms.andOf({terms.andOf(way.now.guard), orNever(way.overflow), goesOn})});
+      terms.orOf({way.now.failure, terms.andOf({terms.andOf(way.now.guard), orFalse(way.overflow), goesOn})});
   return true;
 }
 
 /// Returns the paths on which the condition of an `if` or a loop holds, and adds the rest to `others`.
-AtomicRunner::Paths AtomicRunner::branch(const ir::Stmt &statement, Paths ways, Paths &others) {
+AtomicRunner::Paths AtomicRunner::splitOnTest(const ir::Stmt &statement, Paths ways, Paths &others) {
   Paths taken;
   const ir::Stmt &test = statement.test();
-  for (PathState &way : test.children.empty() ? std::move(ways) : advance(test.child(0), std::move(ways))) {
-    Term earlierFailure = never, condition = evaluateBranch(*test.value(), way, earlierFailure, needsPartner);
+  for (PathState &way : test.children.empty() ? std::move(ways) : runOnActivePaths(test.child(0), std::move(ways))) {
+    Term earlierFailure = falseTerm, condition = evaluateBranch(*test.value(), way, earlierFailure, needsPartner);
     if (!statement.isLoop())
-      condition = afterFailure(earlierFailure, condition);
+      condition = definedAfterFailure(earlierFailure, condition);
     else if (endsByRanges(*test.value(), condition, way))
-      condition = never;
+      condition = falseTerm;
     if (!isConstant(condition)) {
       others.emplace_back(way).now.guard.push_back(terms.notOf(condition));
-      keepFailure(others.back(), earlierFailure, terms.notOf(condition));
+      restoreFailure(others.back(), earlierFailure, terms.notOf(condition));
       way.now.guard.push_back(condition);
     }
-    keepFailure(way, earlierFailure, isConstant(condition) ? terms.boolean(true) : condition);
-    (condition == never ? others : taken).push_back(std::move(way));
+    restoreFailure(way, earlierFailure, isConstant(condition) ? terms.boolean(true) : condition);
+    (condition == falseTerm ? others : taken).push_back(std::move(way));
   }
   return taken;
 }
@@ -897,7 +901,7 @@ AtomicRunner::Paths AtomicRunner::branch(const ir::Stmt &statement, Paths ways, 
 
 /// Returns the condition that a label with data indices matches none of its cases. Such a label is a Select with a
 /// Branch per value that the types allow, so this happens only after a value has left its range.
-Term AtomicRunner::hasNoBranch(const ir::Stmt &select, const PathState &way) {
+Term AtomicRunner::matchesNoBranch(const ir::Stmt &select, const PathState &way) {
   const ir::Stmt *first = select.children.empty() ? nullptr : &select.child(0);
   while (first && first->kind == Kind::Block && !first->children.empty())
     first = &first->child(0);
@@ -907,30 +911,30 @@ Term AtomicRunner::hasNoBranch(const ir::Stmt &select, const PathState &way) {
     if (test.op != ir::Op::Equal || test.operand(0).type != DataType() || !test.operand(0).bounds)
       return;
     const ir::Interval &all = *test.operand(0).bounds;
-    Term index = substituted(expressions.lower(test.operand(0)).value, way, done);
+    Term index = withCurrentValues(expressions.lower(test.operand(0)).value, way, done);
     outside.push_back(terms.less(index, terms.number(Sort::integer(), all.low)));
     outside.push_back(terms.less(terms.number(Sort::integer(), all.high), index));
   };
   if (first && first->kind == Kind::Branch && !way.step.communication)
     walk(*first->value(), {.expression = add});
   Term hasLeftRange =
-      rangeTests == RangeTests::Never ? terms.boolean(true) : terms.orOf({way.now.failure, orNever(way.overflow)});
+      rangeTests == RangeTests::Never ? terms.boolean(true) : terms.orOf({way.now.failure, orFalse(way.overflow)});
   return simplified(terms.andOf({hasLeftRange, terms.orOf(outside)}));
 }
 
 AtomicRunner::Paths AtomicRunner::runSelect(const ir::Stmt &select, PathState way) {
   // If every branch has a label, the paths split anyway, so no digit is needed.
   if (decidingLoop && !all_of(select.children, [&](const ir::StmtRef &child) { return splitsPaths(*child); }))
-    return decideBranch(select, std::move(way));
+    return selectByDigit(select, std::move(way));
   Paths ways;
-  if (Term isLost = hasNoBranch(select, way); isLost != never) {
+  if (Term isLost = matchesNoBranch(select, way); isLost != falseTerm) {
     PathState &alone = ways.emplace_back(way);
     alone.choice = ++choices;
     alone.now.failure = terms.andOf({alone.now.failure, isLost});
     alone.now.guard.push_back(isLost);
-    alone.lateFailure = alone.overflow;
+    alone.deferredRangeFailure = alone.overflow;
   }
-  way.hasDecided |= select.children.size() > 1;
+  way.hasTakenSelect |= select.children.size() > 1;
   unsigned reachedOn = way.choice;
   for (const ir::StmtRef &child : select.children) {
     bool isUsual = (usualBranch == UsualBranch::First && &child == &select.children.front()) ||
@@ -943,27 +947,28 @@ AtomicRunner::Paths AtomicRunner::runSelect(const ir::Stmt &select, PathState wa
 
 AtomicRunner::Paths AtomicRunner::withoutBlocked(Paths ways) const {
   erase_if(ways, [&](const PathState &one) {
-    return (is_contained(one.before.guard, never) && one.before.failure == never) ||
-           (is_contained(one.now.guard, never) && one.before.failure == never && one.now.failure == never);
+    return (is_contained(one.before.guard, falseTerm) && one.before.failure == falseTerm) ||
+           (is_contained(one.now.guard, falseTerm) && one.before.failure == falseTerm && one.now.failure == falseTerm);
   });
   return ways;
 }
 
 /// Counts an executed statement against the limits. Returns false if translating the step must stop.
-bool AtomicRunner::spend(const ir::Stmt &statement) {
-  if (++effort > mostEffort && !problem)
-    refuse(running, "the loop is not worth writing out"); // unrollIfItFits() discards this error.
+bool AtomicRunner::countStatement(const ir::Stmt &statement) {
+  if (++effort > effortLimit && !problem)
+    rejectStep(currentStatement, "the loop is not worth writing out"); // unrollIfItFits() discards this error.
   if (++statements > MaxStatements && !problem)
-    refuse(statement.range.isValid() ? statement.range : running,
-           "with its loops and choices written out, this step has more than " + Twine(MaxStatements) + " statements");
+    rejectStep(statement.range.isValid() ? statement.range : currentStatement,
+               "with its loops and choices written out, this step has more than " + Twine(MaxStatements) +
+                   " statements");
   // Poll after some statements too, since rerunning a path creates no new terms.
   constexpr size_t TermsBetweenPolls = 2000, StatementsBetweenPolls = 256;
-  if (expressions.mayGoOn &&
+  if (expressions.shouldContinue &&
       (terms.size() >= polledTerms + TermsBetweenPolls || effort % StatementsBetweenPolls == 0)) {
     polledTerms = terms.size();
-    hasReachedLimit = !expressions.mayGoOn(running);
+    hasReachedLimit = !expressions.shouldContinue(currentStatement);
     if (hasReachedLimit)
-      refuse(running, "the translation has reached a limit");
+      rejectStep(currentStatement, "the translation has reached a limit");
   }
   return !problem;
 }
@@ -978,22 +983,23 @@ AtomicRunner::Paths AtomicRunner::runLocked(const ir::Stmt &locked, PathState wa
   return ways;
 }
 
-AtomicRunner::Paths AtomicRunner::only(PathState way) {
+AtomicRunner::Paths AtomicRunner::singlePath(PathState way) {
   Paths ways;
   ways.push_back(std::move(way));
   return ways;
 }
 
 AtomicRunner::Paths AtomicRunner::run(const ir::Stmt &statement, PathState way) {
-  if (is_contained({Kind::Block, Kind::Branch, Kind::Read}, statement.kind) ? problem.has_value() : !spend(statement))
+  if (is_contained({Kind::Block, Kind::Branch, Kind::Read}, statement.kind) ? problem.has_value()
+                                                                            : !countStatement(statement))
     return {};
-  SaveAndRestore within(running, statement.range.isValid() ? statement.range : running);
+  SaveAndRestore within(currentStatement, statement.range.isValid() ? statement.range : currentStatement);
   SaveAndRestore leaves(mayLeaveEarly, mayLeaveEarly || statement.isLoop() ||
                                            is_contained({Kind::Breakable, Kind::Body}, statement.kind));
   // A path that synchronizes inside the deciding loop makes separate choices from there on.
   bool followsNumber = way.step.communication == labelBeforeLoop;
   SaveAndRestore deciding(decidingLoop, followsNumber ? decidingLoop : nullptr);
-  SaveAndRestore counting(counted, followsNumber ? counted : nullptr);
+  SaveAndRestore counting(decisionCount, followsNumber ? decisionCount : nullptr);
   switch (statement.kind) {
   case Kind::Block:
   case Kind::Atomic:
@@ -1003,18 +1009,19 @@ AtomicRunner::Paths AtomicRunner::run(const ir::Stmt &statement, PathState way) 
   case Kind::Arguments:
   case Kind::Breakable:
   case Kind::Body: {
-    SaveAndRestore cuts(cutsLoops, cutsLoops || statement.kind == Kind::Retest);
-    Paths ways = only(std::move(way));
+    SaveAndRestore cuts(dropsEndlessPaths, dropsEndlessPaths || statement.kind == Kind::Retest);
+    Paths ways = singlePath(std::move(way));
     for (const ir::StmtRef &child : statement.children)
-      ways = advance(*child, std::move(ways));
-    return joined(std::move(ways), statement.kind == Kind::Body        ? Kind::Return
-                                   : statement.kind == Kind::Breakable ? Kind::Break
-                                                                       : Kind::Block);
+      ways = runOnActivePaths(*child, std::move(ways));
+    return mergePaths(std::move(ways), statement.kind == Kind::Body        ? Kind::Return
+                                       : statement.kind == Kind::Breakable ? Kind::Break
+                                                                           : Kind::Block);
   }
   case Kind::If: {
-    Paths others, ways = advance(*statement.thenBranch(), branch(statement, only(std::move(way)), others));
-    llvm::move(advance(*statement.elseBranch(), std::move(others)), std::back_inserter(ways));
-    return joined(std::move(ways));
+    Paths others,
+        ways = runOnActivePaths(*statement.thenBranch(), splitOnTest(statement, singlePath(std::move(way)), others));
+    llvm::move(runOnActivePaths(*statement.elseBranch(), std::move(others)), std::back_inserter(ways));
+    return mergePaths(std::move(ways));
   }
   case Kind::While:
   case Kind::DoWhile:
@@ -1023,7 +1030,7 @@ AtomicRunner::Paths AtomicRunner::run(const ir::Stmt &statement, PathState way) 
   case Kind::Confined:
     return runSelect(statement, std::move(way));
   case Kind::Pick:
-    return decidingLoop ? decideValue(statement, std::move(way)) : pick(statement, std::move(way));
+    return decidingLoop ? pickByDigit(statement, std::move(way)) : pick(statement, std::move(way));
   case Kind::Locked:
     return runLocked(statement, std::move(way));
   default:
@@ -1032,16 +1039,16 @@ AtomicRunner::Paths AtomicRunner::run(const ir::Stmt &statement, PathState way) 
   if (!statement.isSynchronization())
     return runSimple(statement, std::move(way));
   Paths ways;
-  for (PathState &one : claimDuties(only(std::move(way))))
+  for (PathState &one : splitByDuties(singlePath(std::move(way))))
     llvm::move(runSimple(statement, std::move(one)), std::back_inserter(ways));
   return ways;
 }
 
-AtomicRunner::Paths AtomicRunner::follow(const StepPath::Piece &piece, PathState way) {
+AtomicRunner::Paths AtomicRunner::runPiece(const StepPath::Piece &piece, PathState way) {
   using Wanted = StepPath::Piece::Paths;
   const ControlEdge &edge = *piece.edge;
-  running = edge.range();
-  Paths ways = edge.test ? only(std::move(way)) : run(*edge.action, std::move(way));
+  currentStatement = edge.range();
+  Paths ways = edge.test ? singlePath(std::move(way)) : run(*edge.action, std::move(way));
   if (piece.ways != Wanted::All)
     erase_if(ways, [&](const PathState &one) {
       return (one.step.exit == Kind::Return) != (piece.ways == Wanted::Returning);
@@ -1050,20 +1057,20 @@ AtomicRunner::Paths AtomicRunner::follow(const StepPath::Piece &piece, PathState
     if (piece.ways == Wanted::Returning)
       one.step.exit = Kind::Block;
     if (edge.test)
-      require(one, *edge.test->value(), edge.isNegated, edge.isBranch);
+      assumeCondition(one, *edge.test->value(), edge.isNegated, edge.isBranch);
   }
   return ways;
 }
 
-AtomicStep AtomicRunner::finished(PathState &way) {
+AtomicStep AtomicRunner::finishStep(PathState &way) {
   ProgramAction &action = way.step.action;
   auto unlessTrue = [&](Term condition) { return condition == terms.boolean(true) ? nullptr : condition; };
   action.isCompound = true;
   if (!action.halves.empty())
     refuseOverflow(way);
-  checkStretched(way);
-  action.fits = unlessTrue(terms.notOf(orNever(way.lateFailure)));
-  if ((action.label == LabelTable::Tau || action.signature) && orNever(way.overwrites) != never)
+  checkDeferredRanges(way);
+  action.fits = unlessTrue(terms.notOf(orFalse(way.deferredRangeFailure)));
+  if ((action.label == LabelTable::Tau || action.signature) && orFalse(way.overwrites) != falseTerm)
     action.overwrites = way.overwrites;
   VariableId resumed = action.halves.empty() ? 0 : FirstResumed;
   for (auto [id, value] : way.values)
@@ -1090,8 +1097,8 @@ AtomicStep AtomicRunner::finished(PathState &way) {
   return std::move(way.step);
 }
 
-/// Finishes an action that pause() has split. Stores it as the second half, and then rewrites the action itself to the
-/// effect of both halves without interference.
+/// Finishes an action that endFirstHalf() has split. Stores it as the second half, and then rewrites the action itself
+/// to the effect of both halves without interference.
 void AtomicRunner::completeHalves(ProgramAction &action) {
   if (action.halves.empty())
     return;
@@ -1108,7 +1115,7 @@ void AtomicRunner::completeHalves(ProgramAction &action) {
   DenseMap<Term, Term> done;
   // Do not rewrite the message. It was computed before the split, and a list in it must stay one array term.
   std::vector<Term> sent = std::exchange(action.sent, {});
-  action.rewrite([&](Term term) { return substituted(term, alone, done); });
+  action.rewrite([&](Term term) { return withCurrentValues(term, alone, done); });
   action.sent = std::move(sent);
   for (const ProgramAction::Store &store : std::exchange(action.stores, {}))
     stored[store.variable] = store.value;
@@ -1149,11 +1156,17 @@ ComputedBody computeBody(const ir::Expr &computation, DataTerms &outer) {
        }});
   std::optional<Diagnostic> obstacle;
   ComputedBody result;
-  for (bool keepsLoops : {true, false}) {
+  for (bool allowsLoopTerms : {true, false}) {
     obstacle = outer.problem;
-    AtomicRunner runner(
-        {variables, first, first, idOf, {}, {.mayGoOn = outer.mayGoOn}, /*rangesEndLoops=*/false, keepsLoops},
-        outer.terms, obstacle);
+    AtomicRunner runner({variables,
+                         first,
+                         first,
+                         idOf,
+                         {},
+                         {.shouldContinue = outer.shouldContinue},
+                         /*rangesEndLoops=*/false,
+                         allowsLoopTerms},
+                        outer.terms, obstacle);
     result = runner.compute(*computation.body, own);
     if (!obstacle)
       break;
@@ -1200,30 +1213,37 @@ std::vector<AtomicStep> atomicSteps(ArrayRef<StepPath::Piece> pieces, const Mode
   bool leavesRange = false;
   for (bool rangesEndLoops : {false, true})
     for (bool withHalves : {true, false})
-      for (auto [withConstants, keepsLoops] : Attempts) {
-        if (problem || (withHalves && own == state) || (withConstants && !picks) || (!keepsLoops && !hasLoops) ||
+      for (auto [withConstants, allowsLoopTerms] : Attempts) {
+        if (problem || (withHalves && own == state) || (withConstants && !picks) || (!allowsLoopTerms && !hasLoops) ||
             (rangesEndLoops && rules.tests != RangeTests::AfterBound))
           continue;
-        AtomicRunner::Frame frame{
-            variables, own, state, idOf, model.channels, rules, rangesEndLoops, keepsLoops, model.writesOutDecisions,
-            records};
+        AtomicRunner::Frame frame{variables,
+                                  own,
+                                  state,
+                                  idOf,
+                                  model.channels,
+                                  rules,
+                                  rangesEndLoops,
+                                  allowsLoopTerms,
+                                  model.writesOutDecisions,
+                                  records};
         std::optional<AtomicRunner> runner;
         std::vector<AtomicStep> all;
-        for (MemberLoops form : {MemberLoops::WhileFew, MemberLoops::Compact, MemberLoops::BestForEach}) {
-          if (form != MemberLoops::BestForEach && (!keepsLoops || model.writesOutDecisions))
+        for (MemberLoops form : {MemberLoops::UnrollWhileCheap, MemberLoops::Compact, MemberLoops::BestPerLoop}) {
+          if (form != MemberLoops::BestPerLoop && (!allowsLoopTerms || model.writesOutDecisions))
             continue;
           obstacle.reset();
           frame.memberLoops = form;
           all = runner.emplace(frame, terms, obstacle).steps(pieces, withHalves, withConstants);
-          if (form == MemberLoops::WhileFew ? !runner->hasManyLoops : !obstacle)
+          if (form == MemberLoops::UnrollWhileCheap ? !runner->hasCostlyLoops : !obstacle)
             break;
         }
         leavesRange |= runner->leavesRange;
         if (obstacle)
           continue;
         if (notes) {
-          notes->reads = std::move(runner->earlyReads);
-          notes->returning.assign(runner->returning.begin(), runner->returning.end());
+          notes->reads = std::move(runner->readsBeforeSync);
+          notes->brieflyOutOfRange.assign(runner->brieflyOutOfRange.begin(), runner->brieflyOutOfRange.end());
           if (!withHalves)
             notes->obstacle = leavesRange ? JointStep::Obstacle::Range : JointStep::Obstacle::Control;
         }

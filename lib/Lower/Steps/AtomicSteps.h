@@ -26,12 +26,12 @@ namespace tenon {
 struct StepRules {
   RangeTests tests = RangeTests::AtOnce;
   /// Under a bound, these variables may leave their ranges within a step, as long as they come back.
-  llvm::BitVector elastic = {};
+  llvm::BitVector stretchable = {};
   bool makesAttempts = false; ///< True to also generate the partial steps that race detection needs.
   bool inColumns = false;     ///< True if long lists pass in columns (ColumnMessages.h), and only components send them.
   llvm::BitVector ignoredByBound = {}; ///< The variables that no bound reads, as far as is known.
   /// If set, a long step polls this and stops on false. The step then sets a `problem` that is not meant for the user.
-  llvm::function_ref<bool(llvm::SMRange statement)> mayGoOn = {};
+  llvm::function_ref<bool(llvm::SMRange statement)> shouldContinue = {};
 };
 
 /// One of the transitions that an `atomic` block is translated to.
@@ -39,14 +39,14 @@ struct AtomicStep {
   ProgramAction action;
   ir::Stmt::Kind exit = ir::Stmt::Kind::Block; ///< Break, Continue or Return, or Block if it runs to the end.
   const ir::Stmt *communication = nullptr;     ///< The read, write, call or plain action, if it has one.
-  bool isAttempt = false; ///< True for a partial step that only race detection uses.
+  bool isPartialStep = false;                  ///< True for a partial step that only race detection uses.
 };
 
 /// Further results of atomicSteps().
 struct StepNotes {
   std::vector<SharedAccess> reads;                          ///< The reads for ProgramLocation::reads.
   JointStep::Obstacle obstacle = JointStep::Obstacle::None; ///< None if the steps have ProgramAction::halves.
-  std::vector<VariableId> returning = {}; ///< The shared variables that may leave their ranges and come back.
+  std::vector<VariableId> brieflyOutOfRange = {}; ///< The shared variables that may leave their ranges and come back.
 };
 
 /// Returns the cause of failure for an `assert`, without the condition.

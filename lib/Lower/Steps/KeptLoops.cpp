@@ -26,7 +26,7 @@ namespace tenon {
 
 /// Returns the conditions that a path tracks besides its variables, and that a loop may have to carry too.
 std::array<Term *, 5> AtomicRunner::flagsOf(PathState &way) {
-  return {&way.now.failure, &way.overflow, &way.lateFailure, &way.hasRead, &way.overwrites};
+  return {&way.now.failure, &way.overflow, &way.deferredRangeFailure, &way.hasRead, &way.overwrites};
 }
 
 /// Returns a placeholder for a loop-carried value. Its ID cannot collide with a free index, even a caller's, since a
@@ -50,7 +50,7 @@ std::map<VariableId, Term> AtomicRunner::indicesFor(const ir::Stmt &loop) {
   contains(loop, [&](const ir::Stmt &s) {
     if (s.target && !s.isLoop())
       add(s.target);
-    if (const DeferredDuty *duty = deferred(s)) {
+    if (const DeferredDuty *duty = deferredDutyOf(s)) {
       indices[duty->passes] = carriedIndex(2 * duty->passes, Sort::integer(), {});
       for (VariableId id : duty->values)
         indices[id] = carriedIndex(2 * id, variables[id].sort, {});
@@ -68,7 +68,7 @@ AtomicRunner::PathState AtomicRunner::pathAtIterationStart(const Iteration &roun
     way.values[id] = index;
   for (auto [flag, index] : zip(flagsOf(way), round.flagIndices))
     *flag = index ? index : *flag;
-  way.stretched = round.stretched;
+  way.outOfRangePlaces = round.outOfRangePlaces;
   return way;
 }
 
@@ -77,20 +77,20 @@ AtomicRunner::PathState AtomicRunner::pathAtIterationStart(const Iteration &roun
 bool AtomicRunner::executeLoopBody(const ir::Stmt &loop, PathState &before, Iteration &round) {
   SaveAndRestore deeper(loopDepth, loopDepth + 1);
   DenseMap<Term, Term> done;
-  Term firstTest = substituted(expressions.lower(*loop.test().value()).value, before, done);
-  SaveAndRestore overMembers(isInLoopOverMembers, isInLoopOverMembers || countsMembers(firstTest));
+  Term firstTest = withCurrentValues(expressions.lower(*loop.test().value()).value, before, done);
+  SaveAndRestore overMembers(isInLoopOverMembers, isInLoopOverMembers || dependsOnContainer(firstTest));
   round.decisions = {terms.integer(1)};
-  SaveAndRestore counting(counted, round.countsDecisions ? &round.decisions : nullptr);
+  SaveAndRestore counting(decisionCount, round.countsDecisions ? &round.decisions : nullptr);
   Checkpoint start = mark();
-  earlyReads.clear();
+  readsBeforeSync.clear();
   PathState first = pathAtIterationStart(round, before);
   first.step.action.accesses.clear();
-  first.hasDecided = false;
+  first.hasTakenSelect = false;
   Paths &left = round.ways = {}, ways = runIteration(loop, std::move(first), left);
   bool isValid = !problem;
   // After the synchronization, each read ends a separate attempt.
   round.hasAttempts = attempts.size() != start.attempts && before.step.communication;
-  round.reads = std::move(earlyReads);
+  round.reads = std::move(readsBeforeSync);
   rollBack(start);
   round.hasOtherPaths = ways.size() > 1;
   erase_if(ways, [&](const PathState &way) { return way.choice != before.choice; });
@@ -102,16 +102,16 @@ bool AtomicRunner::executeLoopBody(const ir::Stmt &loop, PathState &before, Iter
   round.hasAccesses = round.hasAttempts || !round.reads.empty();
   for (PathState &way : left)
     round.hasAccesses |= !std::exchange(way.step.action.accesses, before.step.action.accesses).empty();
-  round.hasRivals = goesOn.hasDecided;
+  round.hasCompetingPath = goesOn.hasTakenSelect;
   for (PathState &way : left)
-    way.hasDecided |= before.hasDecided;
+    way.hasTakenSelect |= before.hasTakenSelect;
   round.test = terms.andOf(ArrayRef(goesOn.now.guard).drop_front(before.now.guard.size()));
   round.values.clear();
   for (auto [id, index] : round.indices)
-    round.values.push_back({index, current(before, id), std::exchange(goesOn.values[id], index)});
+    round.values.push_back({index, currentValue(before, id), std::exchange(goesOn.values[id], index)});
   for (auto [index, atFirst, next] : zip(round.flagIndices, flagsOf(before), flagsOf(goesOn)))
     if (index)
-      round.values.push_back({index, orNever(*atFirst), orNever(*next)});
+      round.values.push_back({index, orFalse(*atFirst), orFalse(*next)});
   return true;
 }
 
@@ -121,13 +121,13 @@ bool AtomicRunner::dropRefutedGuesses(PathState &before, Iteration &round) {
   bool hasChanged = false;
   LoopBounds bounds(round.test, trustedVariables(), terms);
   for (auto [index, value] : zip_first(make_second_range(round.indices), round.values))
-    if (IndexRange kept = bounds.keptRange(value); kept != index->range()) {
+    if (IndexRange kept = bounds.invariantRange(value); kept != index->range()) {
       index = terms.index(index->variable(), index->sort(), kept);
       hasChanged = true;
     }
   PathState &after = round.ways.back();
   for (auto [id, index] : round.spareIndices)
-    if (Term first = current(before, id); current(after, id) != first && !round.indices.contains(id)) {
+    if (Term first = currentValue(before, id); currentValue(after, id) != first && !round.indices.contains(id)) {
       // Guess a counter's initial bounds. It usually keeps one of them, which bounds the Loop after an unusual
       // iteration.
       auto [low, high] = !variables[id].low && first->sort() == Sort::integer() ? ranges.bounds(first) : TermBounds();
@@ -140,14 +140,14 @@ bool AtomicRunner::dropRefutedGuesses(PathState &before, Iteration &round) {
       hasChanged = true;
     }
   for (auto [number, index, first, next] : enumerate(round.flagIndices, flagsOf(before), flagsOf(after)))
-    if (!index && orNever(*first) != orNever(*next)) {
+    if (!index && orFalse(*first) != orFalse(*next)) {
       index = carriedIndex(2 * (variables.size() * round.flagIndices.size() + number) + 1, Sort::boolean(), {});
       hasChanged = true;
     }
-  for (Stretched place : after.stretched) {
-    place.index = is_contained(before.stretched, place) ? place.index : nullptr;
-    if (!is_contained(round.stretched, place)) {
-      round.stretched.push_back(place);
+  for (OutOfRangePlace place : after.outOfRangePlaces) {
+    place.index = is_contained(before.outOfRangePlaces, place) ? place.index : nullptr;
+    if (!is_contained(round.outOfRangePlaces, place)) {
+      round.outOfRangePlaces.push_back(place);
       hasChanged = true;
     }
   }
@@ -156,7 +156,7 @@ bool AtomicRunner::dropRefutedGuesses(PathState &before, Iteration &round) {
 
 /// Repeats the symbolic iteration until its guesses hold. Returns false if the initial path does not continue the loop.
 bool AtomicRunner::findLoopFixpoint(const ir::Stmt &loop, PathState &before, Iteration &round) {
-  round.stretched = before.stretched;
+  round.outOfRangePlaces = before.outOfRangePlaces;
   do
     if (!executeLoopBody(loop, before, round))
       return false;
@@ -228,7 +228,7 @@ void AtomicRunner::addResults(const Iteration &round, Term test, int64_t rounds,
 }
 
 /// Returns the final value of each carried value, for a loop that runs while `test` holds. The fairness records get a
-/// separate Loop, because no other term may mention wantedPass().
+/// separate Loop, because no other term may mention chosenPassIndex().
 std::vector<Term> AtomicRunner::allResultsOf(const Iteration &round, Term test, int64_t rounds) {
   std::vector<Term> records, others, results(round.values.size());
   for (auto [id, index] : round.indices)
@@ -261,7 +261,7 @@ void AtomicRunner::instantiate(ArrayRef<Term *> places, const Iteration &round, 
   for (const CarriedValue &value : round.values)
     indices.push_back(value.index);
   for (Term *place : places)
-    all.push_back(orNever(*place));
+    all.push_back(orFalse(*place));
   terms.instantiate(all, indices, values);
   for (auto [place, term] : zip(places, all))
     *place = *place ? term : nullptr;
@@ -274,14 +274,14 @@ AtomicRunner::Paths AtomicRunner::pathsAfterLoop(Iteration round, int64_t rounds
   std::vector<Term> isSound{round.test};
   for (const Cause &cause : drop_begin(round.ways.back().step.action.causes.all, earlierCauses))
     isSound.push_back(terms.notOf(cause.condition));
-  Paths ways = joined(std::move(round.ways), Kind::Break);
+  Paths ways = mergePaths(std::move(round.ways), Kind::Break);
   std::vector<Term *> places, explanations;
   for (PathState &way : ways) {
     append_range(places, make_pointer_range(way.now.guard));
     append_range(places, flagsOf(way));
     for (auto &[id, value] : way.values)
       places.push_back(&value);
-    for (Stretched &place : way.stretched)
+    for (OutOfRangePlace &place : way.outOfRangePlaces)
       places.push_back(&place.index);
     for (Cause &cause : drop_begin(way.step.action.causes.all, earlierCauses))
       append_range(explanations, std::array{&cause.condition, &cause.value});
@@ -290,7 +290,7 @@ AtomicRunner::Paths AtomicRunner::pathsAfterLoop(Iteration round, int64_t rounds
   instantiate(explanations, round, allResultsOf(round, terms.andOf(isSound), rounds));
   // Guard the loop's failure by the condition for reaching the loop, so that most states need not run it. A branch in
   // the loop may have restricted an earlier failure to some of the paths.
-  bool keepsEarlier = !looksForPartner(before);
+  bool keepsEarlier = !awaitsSyncPartner(before);
   for (PathState &way : ways)
     if (Term &failure = way.now.failure; failure != before.now.failure)
       failure = terms.orOf({keepsEarlier ? before.now.failure : terms.andOf({before.now.failure, failure}),
@@ -328,7 +328,7 @@ bool AtomicRunner::hasSinglePathBody(const ir::Stmt &loop) const {
 void AtomicRunner::guessCounters(const ir::Stmt &loop, const PathState &before, Iteration &round) {
   SaveAndRestore deeper(loopDepth, loopDepth + 1);
   Checkpoint start = mark();
-  Paths left, entering = branch(loop, only(pathAtIterationStart(round, before)), left);
+  Paths left, entering = splitOnTest(loop, singlePath(pathAtIterationStart(round, before)), left);
   rollBack(start);
   if (entering.size() != 1)
     return;
@@ -338,7 +338,7 @@ void AtomicRunner::guessCounters(const ir::Stmt &loop, const PathState &before, 
   for (auto &[id, index] : round.indices) {
     if (variables[id].low || index->sort() != Sort::integer() || !test->mentionsIndex(index))
       continue;
-    TermBounds first = ranges.bounds(current(before, id)), tested = within.bounds(index);
+    TermBounds first = ranges.bounds(currentValue(before, id)), tested = within.bounds(index);
     IndexRange range;
     if (first.low)
       range.least = tested.low ? std::min(first.low->numerator, tested.low->numerator - 1) : first.low->numerator;
@@ -351,7 +351,7 @@ void AtomicRunner::guessCounters(const ir::Stmt &loop, const PathState &before, 
 /// Translates a loop to a Loop term, and returns the paths after it. Returns nothing if the loop should be unrolled.
 std::optional<AtomicRunner::Paths> AtomicRunner::buildLoopTerm(const ir::Stmt &loop, PathState way) {
   Iteration round{.indices = indicesFor(loop)};
-  if (!keepsLoops || !keepWaitsAfterMessage(loop, way))
+  if (!allowsLoopTerms || !keepWaitsAfterMessage(loop, way))
     return std::nullopt;
   if (contains(*loop.loopBody(), std::mem_fn(&ir::Stmt::isLoop)))
     guessCounters(loop, way, round);
@@ -366,7 +366,7 @@ std::optional<AtomicRunner::Paths> AtomicRunner::buildLoopTerm(const ir::Stmt &l
   Paths left;
   [[maybe_unused]] Paths others = runUsualIterations(loop, std::move(round), *rounds, std::move(way), left);
   assert(others.empty() && "a plain round has one way");
-  return joined(std::move(left), Kind::Break);
+  return mergePaths(std::move(left), Kind::Break);
 }
 
 //===----------------------------------------------------------------------===//
@@ -377,7 +377,7 @@ std::optional<AtomicRunner::Paths> AtomicRunner::buildLoopTerm(const ir::Stmt &l
 /// a bound on the number of such iterations, or nothing if they cannot form a Loop.
 std::optional<int64_t> AtomicRunner::findUsualIteration(const ir::Stmt &loop, PathState &way, Iteration &round) {
   round.spareIndices = indicesFor(loop);
-  if (isSettled(way) || !keepWaitsAfterMessage(loop, way) || !findLoopFixpoint(loop, way, round))
+  if (hasFinalFailure(way) || !keepWaitsAfterMessage(loop, way) || !findLoopFixpoint(loop, way, round))
     return std::nullopt;
   return maxIterationsOf(loop, round, way);
 }
@@ -401,7 +401,7 @@ void AtomicRunner::noteLoopAccesses(Iteration &round, int64_t rounds, Term count
     return accesses;
   };
   Term always = terms.boolean(true);
-  addAccesses(earlyReads, inSomeRound(round.reads, always), always, terms);
+  addAccesses(readsBeforeSync, inSomeRound(round.reads, always), always, terms);
   addAccesses(way.step.action.accesses, inSomeRound(round.accesses, isCompleted), always, terms);
 }
 
@@ -419,15 +419,15 @@ Term AtomicRunner::choosePosition(const Iteration &round, int64_t rounds, PathSt
 AtomicRunner::Paths AtomicRunner::runUsualIterations(const ir::Stmt &loop, Iteration round, int64_t rounds,
                                                      PathState way, Paths &left) {
   // Only the separately executed iteration creates attempts. So run a copy of the path that may stop at any iteration.
-  if (round.hasAttempts && !round.hasRivals) {
+  if (round.hasAttempts && !round.hasCompetingPath) {
     Iteration stopping = round;
-    stopping.hasRivals = true;
+    stopping.hasCompetingPath = true;
     Paths ignored;
     runUsualIterations(loop, std::move(stopping), rounds, way, ignored);
   }
   Term counter = carriedIndex(2 * (variables.size() + 1) * round.flagIndices.size() + 1, Sort::integer(),
                               {DynamicAPInt(0), DynamicAPInt(rounds)});
-  Term position = round.hasRivals ? choosePosition(round, rounds, way) : nullptr;
+  Term position = round.hasCompetingPath ? choosePosition(round, rounds, way) : nullptr;
   Term isUsual = position ? terms.less(counter, position) : terms.boolean(true);
   if (position || round.hasAccesses)
     round.values.push_back({counter, terms.integer(0), terms.add(counter, terms.integer(1))});
@@ -442,7 +442,7 @@ AtomicRunner::Paths AtomicRunner::runUsualIterations(const ir::Stmt &loop, Itera
   }
   if (position)
     last.now.guard.push_back(terms.equal(counter, position));
-  round.ways = only(std::move(last));
+  round.ways = singlePath(std::move(last));
   last = std::move(pathsAfterLoop(std::move(round), rounds, way).front());
 
   Paths others;
@@ -458,8 +458,8 @@ AtomicRunner::Paths AtomicRunner::runUsualIterations(const ir::Stmt &loop, Itera
       Term hasNextPosition = terms.andOf({goesOn, terms.less(position, terms.integer(rounds))});
       next.now.failure = terms.andOf({next.now.failure, terms.notOf(hasNextPosition)});
     }
-    next.now.guard.push_back(never);
-    if (next.now.failure != never)
+    next.now.guard.push_back(falseTerm);
+    if (next.now.failure != falseTerm)
       left.push_back(std::move(next));
   }
   return others;
@@ -471,7 +471,7 @@ std::optional<AtomicRunner::CompactLoop> AtomicRunner::skipUsualIterations(const
                                                                            UsualBranch usual) {
   constexpr unsigned MostDeviations = 3, MostLoops = 64;
   auto decidesInRounds = [&](const ir::Stmt &s) { return &s != &loop && s.isLoop() && makesDecisions(s); };
-  if (!keepsLoops || (!decidingLoop && contains(loop, decidesInRounds)))
+  if (!allowsLoopTerms || (!decidingLoop && contains(loop, decidesInRounds)))
     return std::nullopt;
 
   SaveAndRestore branches(usualBranch, usual);
@@ -486,7 +486,7 @@ std::optional<AtomicRunner::CompactLoop> AtomicRunner::skipUsualIterations(const
     std::optional<int64_t> rounds = findUsualIteration(loop, way, round);
     if (Term inState =
             rounds ? LoopBounds(round.test, trustedVariables(), terms).iterationsInState(round.values) : nullptr)
-      result.followsMembers |= countsMembers(inState);
+      result.scalesWithMembers |= dependsOnContainer(inState);
     for (PathState &next : rounds ? runUsualIterations(loop, std::move(round), *rounds, std::move(way), left)
                                   : runIteration(loop, std::move(way), left)) {
       if (next.step.communication == start.step.communication) {
@@ -497,12 +497,12 @@ std::optional<AtomicRunner::CompactLoop> AtomicRunner::skipUsualIterations(const
       std::optional<CompactLoop> rest = compactLoop(loop, next);
       if (!rest)
         return std::nullopt;
-      result.followsMembers |= rest->followsMembers;
+      result.scalesWithMembers |= rest->scalesWithMembers;
       result.capacity = std::max(result.capacity, rest->capacity);
       llvm::move(rest->ways, std::back_inserter(left));
     }
   }
-  result.ways = joined(std::move(left), Kind::Break);
+  result.ways = mergePaths(std::move(left), Kind::Break);
   return result;
 }
 

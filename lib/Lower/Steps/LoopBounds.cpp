@@ -15,9 +15,10 @@ Term lesserOf(Term a, Term b, TermContext &terms) {
 }
 
 LoopBounds::LoopBounds(Term test, ArrayRef<ProgramVariable> variables, TermContext &terms)
-    : test(test), terms(terms), before(variables, terms), within(variables, terms), isNeverRun(!within.assume(test)) {}
+    : test(test), terms(terms), rangesBeforeLoop(variables, terms), rangesInBody(variables, terms),
+      isNeverRun(!rangesInBody.assume(test)) {}
 
-IndexRange LoopBounds::keptRange(const CarriedValue &value) {
+IndexRange LoopBounds::invariantRange(const CarriedValue &value) {
   IndexRange range = value.index->range();
   auto widenFor = [&](const TermBounds &bounds) {
     if (range.least && !(bounds.low && bounds.low->numerator >= *range.least))
@@ -25,27 +26,27 @@ IndexRange LoopBounds::keptRange(const CarriedValue &value) {
     if (range.most && !(bounds.high && bounds.high->numerator <= *range.most))
       range.most.reset();
   };
-  widenFor(before.bounds(value.first));
+  widenFor(rangesBeforeLoop.bounds(value.first));
   if (!isNeverRun)
-    widenFor(within.bounds(value.next));
+    widenFor(rangesInBody.bounds(value.next));
   return range;
 }
 
 void LoopBounds::assume(Term number, const TermBounds &limits) {
-  before.assume(number, limits);
-  within.assume(number, limits);
-  within.assume(test);
+  rangesBeforeLoop.assume(number, limits);
+  rangesInBody.assume(number, limits);
+  rangesInBody.assume(test);
 }
 
 std::optional<DynamicAPInt> LoopBounds::rounds(ArrayRef<CarriedValue> values) {
   std::optional<DynamicAPInt> least;
   for (const CarriedValue &value : values)
-    if (std::optional<DynamicAPInt> own = iterationsBy(value); own && (!least || *own < *least))
+    if (std::optional<DynamicAPInt> own = iterationsByCounter(value); own && (!least || *own < *least))
       least = own;
   return least;
 }
 
-std::optional<DynamicAPInt> LoopBounds::iterationsBy(const CarriedValue &value) {
+std::optional<DynamicAPInt> LoopBounds::iterationsByCounter(const CarriedValue &value) {
   if (value.index->sort() != Sort::integer() || value.next->op() != TermOp::Add ||
       count(value.next->operands(), value.index) != 1)
     return std::nullopt;
@@ -53,8 +54,8 @@ std::optional<DynamicAPInt> LoopBounds::iterationsBy(const CarriedValue &value) 
     return DynamicAPInt(0);
   SmallVector<Term, 2> others(value.next->operands());
   erase(others, value.index);
-  TermBounds stride = within.bounds(terms.make(TermOp::Add, others, Sort::integer()));
-  TermBounds start = before.bounds(value.first), tested = within.bounds(value.index);
+  TermBounds stride = rangesInBody.bounds(terms.make(TermOp::Add, others, Sort::integer()));
+  TermBounds start = rangesBeforeLoop.bounds(value.first), tested = rangesInBody.bounds(value.index);
   auto roundsFor = [](const DynamicAPInt &distance, const DynamicAPInt &leastStride) {
     return distance < 0 ? DynamicAPInt(0) : distance / leastStride + 1;
   };
@@ -77,7 +78,7 @@ bool LoopBounds::isAtMost(const LinearForm &sum, int64_t limit, unsigned cases) 
   std::optional<Rational> most = sum.constant;
   Term condition = nullptr;
   for (const auto &[term, factor] : make_second_range(sum.parts)) {
-    TermBounds bounds = within.bounds(term);
+    TermBounds bounds = rangesInBody.bounds(term);
     std::optional<Rational> end = factor.numerator > 0 ? bounds.high : bounds.low;
     most = most && end ? std::optional(*most + factor * *end) : std::nullopt;
     if (!condition && term->op() == TermOp::IfThenElse)
@@ -104,11 +105,11 @@ static Term withValues(Term number, ArrayRef<CarriedValue> values, Term CarriedV
 }
 
 /// Returns true if each iteration that passes the test decreases a number by at least `amount`.
-bool LoopBounds::fallsBy(Term number, int64_t amount, ArrayRef<CarriedValue> values) {
-  if (arbitrary && number->mentionsIndex(arbitrary))
+bool LoopBounds::decreasesBy(Term number, int64_t amount, ArrayRef<CarriedValue> values) {
+  if (arbitraryIndex && number->mentionsIndex(arbitraryIndex))
     return false;
-  Term next = within.simplified(withValues(number, values, &CarriedValue::next, terms));
-  LinearForm change = linearForm(terms.subtract(next, within.simplified(number)));
+  Term next = rangesInBody.simplified(withValues(number, values, &CarriedValue::next, terms));
+  LinearForm change = linearForm(terms.subtract(next, rangesInBody.simplified(number)));
   return isNeverRun || isAtMost(change, -amount, MostConditions);
 }
 
@@ -128,11 +129,11 @@ Term LoopBounds::distanceOf(Term comparison, ArrayRef<CarriedValue> values) {
   for (auto [low, high] : {std::pair(sides[0], sides[1]), std::pair(sides[1], sides[0])}) {
     Term distance = terms.subtract(high, low);
     if (isNotNegative(distance)) {
-      within.assume(terms.less(low, high));
+      rangesInBody.assume(terms.less(low, high));
       return distance;
     }
     // For `!=`, a distance that decreases by at most 1 cannot skip 0, where the loop ends.
-    if (fallsBy(terms.subtract(low, high), -1, values) &&
+    if (decreasesBy(terms.subtract(low, high), -1, values) &&
         isNotNegative(withValues(distance, values, &CarriedValue::first, terms)))
       return distance;
   }
@@ -151,12 +152,13 @@ static Term withFirstBranches(Term number, TermContext &terms) {
   return terms.make(number->op(), parts, number->sort());
 }
 
-/// Returns an upper bound on a number, valid where the test holds, that does not mention `arbitrary`. May return null.
+/// Returns an upper bound on a number, valid where the test holds, that does not mention `arbitraryIndex`. May return
+/// null.
 Term LoopBounds::withoutArbitrary(Term number) {
   constexpr int64_t MostSlack = 64;
-  if (!number || !arbitrary || !number->mentionsIndex(arbitrary))
+  if (!number || !arbitraryIndex || !number->mentionsIndex(arbitraryIndex))
     return number;
-  Term sample = terms.instantiate(withFirstBranches(number, terms), arbitrary, terms.integer(0));
+  Term sample = terms.instantiate(withFirstBranches(number, terms), arbitraryIndex, terms.integer(0));
   LinearForm excess = linearForm(terms.subtract(number, sample));
   for (int64_t slack = 0; slack <= MostSlack; ++slack)
     if (isAtMost(excess, slack, MostConditions))
@@ -214,15 +216,15 @@ private:
 
 } // namespace
 
-Term LoopBounds::iterationsBegun(ArrayRef<CarriedValue> values, Term reached) {
+Term LoopBounds::iterationsReaching(ArrayRef<CarriedValue> values, Term reached) {
   Term least = nullptr;
-  Conjuncts ofTest(test, terms), ofReached(reached, terms);
-  for (Term comparison : ofTest.all) {
+  Conjuncts testTransitionOf(test, terms), ofReached(reached, terms);
+  for (Term comparison : testTransitionOf.all) {
     Term distance = withoutArbitrary(distanceOf(comparison, values));
-    if (!distance || !fallsBy(distance, 1, values))
+    if (!distance || !decreasesBy(distance, 1, values))
       continue;
     Term rounds = greaterOf(withValues(distance, values, &CarriedValue::first, terms), terms.integer(0), terms);
-    if (!is_contained(ofReached.all, comparison) || (arbitrary && comparison->mentionsIndex(arbitrary)))
+    if (!is_contained(ofReached.all, comparison) || (arbitraryIndex && comparison->mentionsIndex(arbitraryIndex)))
       rounds = terms.add(rounds, terms.integer(1));
     least = least ? lesserOf(least, rounds, terms) : rounds;
   }
@@ -231,13 +233,13 @@ Term LoopBounds::iterationsBegun(ArrayRef<CarriedValue> values, Term reached) {
 
 std::optional<DynamicAPInt> LoopBounds::iterationsByDistance(ArrayRef<CarriedValue> values) {
   Term rounds = iterationsInState(values);
-  std::optional<Rational> most = rounds ? before.bounds(rounds).high : std::nullopt;
+  std::optional<Rational> most = rounds ? rangesBeforeLoop.bounds(rounds).high : std::nullopt;
   return most ? std::optional(most->numerator) : std::nullopt;
 }
 
 /// Returns true if a number is known to be nonnegative. Recurses into products and powers too large for intervals.
 bool LoopBounds::isNotNegative(Term number) {
-  if (std::optional<Rational> low = before.bounds(number).low; low && low->numerator >= 0)
+  if (std::optional<Rational> low = rangesBeforeLoop.bounds(number).low; low && low->numerator >= 0)
     return true;
   if (!is_contained({TermOp::IfThenElse, TermOp::Multiply, TermOp::Power}, number->op()))
     return false;
@@ -245,13 +247,13 @@ bool LoopBounds::isNotNegative(Term number) {
 }
 
 /// Returns an upper or lower bound on a number over all iterations, including the one that fails the test, or null.
-Term LoopBounds::extreme(Term number, bool isGreatest, ArrayRef<CarriedValue> values) {
+Term LoopBounds::boundOverIterations(Term number, bool isGreatest, ArrayRef<CarriedValue> values) {
   if (none_of(values, [&](const CarriedValue &value) { return number->mentionsIndex(value.index); }))
     return number;
-  if (fallsBy(isGreatest ? number : terms.make(TermOp::Negate, number, Sort::integer()), 0, values))
+  if (decreasesBy(isGreatest ? number : terms.make(TermOp::Negate, number, Sort::integer()), 0, values))
     return withValues(number, values, &CarriedValue::first, terms);
 
-  if (Term rounds = isGreatest && fallsBy(number, -1, values) ? iterationsInState(values) : nullptr)
+  if (Term rounds = isGreatest && decreasesBy(number, -1, values) ? iterationsInState(values) : nullptr)
     return terms.add(withValues(number, values, &CarriedValue::first, terms), rounds);
 
   TermOp op = number->op();
@@ -260,9 +262,9 @@ Term LoopBounds::extreme(Term number, bool isGreatest, ArrayRef<CarriedValue> va
   SmallVector<Term, 2> parts;
   if (isProduct || op == TermOp::Add || op == TermOp::Negate || op == TermOp::IfThenElse)
     for (Term operand : number->operands().drop_front(op == TermOp::IfThenElse ? 1 : 0))
-      parts.push_back(extreme(operand, isGreatest != (op == TermOp::Negate), values));
+      parts.push_back(boundOverIterations(operand, isGreatest != (op == TermOp::Negate), values));
   if (parts.empty() || is_contained(parts, nullptr)) {
-    TermBounds bounds = before.bounds(number);
+    TermBounds bounds = rangesBeforeLoop.bounds(number);
     std::optional<Rational> end = isGreatest ? bounds.high : bounds.low;
     return end ? terms.number(Sort::integer(), *end) : nullptr;
   }

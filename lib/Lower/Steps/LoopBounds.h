@@ -18,7 +18,7 @@ public:
   LoopBounds(Term test, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms);
 
   /// Returns those bounds of a carried value's index that hold initially and that every iteration preserves.
-  IndexRange keptRange(const CarriedValue &value);
+  IndexRange invariantRange(const CarriedValue &value);
   /// Returns an upper bound on the iterations, if some value is a counter that each iteration moves toward a limit.
   std::optional<llvm::DynamicAPInt> rounds(llvm::ArrayRef<CarriedValue> values);
   /// Adds the assumption that a number lies within these limits.
@@ -26,32 +26,32 @@ public:
 
   /// Returns a term that bounds the iterations which pass the test. If the test compares two numbers that each
   /// iteration brings closer, as in `i < #q`, that is their distance before the loop. Otherwise returns null.
-  Term iterationsInState(llvm::ArrayRef<CarriedValue> values) { return iterationsBegun(values, test); }
+  Term iterationsInState(llvm::ArrayRef<CarriedValue> values) { return iterationsReaching(values, test); }
   /// Like iterationsInState(), for the iterations that get to a point where `reached` holds. The last may then fail the
   /// test.
-  Term iterationsBegun(llvm::ArrayRef<CarriedValue> values, Term reached);
+  Term iterationsReaching(llvm::ArrayRef<CarriedValue> values, Term reached);
   /// Returns the maximum of iterationsInState() over all states, if there is one.
   std::optional<llvm::DynamicAPInt> iterationsByDistance(llvm::ArrayRef<CarriedValue> values);
   /// Returns a loop-invariant upper bound on a number over all iterations, or null.
-  Term greatest(Term number, llvm::ArrayRef<CarriedValue> values) {
-    return extreme(number, /*isGreatest=*/true, values);
+  Term upperBoundOf(Term number, llvm::ArrayRef<CarriedValue> values) {
+    return boundOverIterations(number, /*isGreatest=*/true, values);
   }
 
   /// If set, this index may have any value in each iteration, regardless of its `first` and `next`.
-  Term arbitrary = nullptr;
+  Term arbitraryIndex = nullptr;
 
 private:
-  std::optional<llvm::DynamicAPInt> iterationsBy(const CarriedValue &value);
+  std::optional<llvm::DynamicAPInt> iterationsByCounter(const CarriedValue &value);
   Term distanceOf(Term comparison, llvm::ArrayRef<CarriedValue> values);
   Term withoutArbitrary(Term number);
   bool isAtMost(const LinearForm &sum, int64_t limit, unsigned cases);
-  bool fallsBy(Term number, int64_t amount, llvm::ArrayRef<CarriedValue> values);
+  bool decreasesBy(Term number, int64_t amount, llvm::ArrayRef<CarriedValue> values);
   bool isNotNegative(Term number);
-  Term extreme(Term number, bool isGreatest, llvm::ArrayRef<CarriedValue> values);
+  Term boundOverIterations(Term number, bool isGreatest, llvm::ArrayRef<CarriedValue> values);
 
   Term test;
   TermContext &terms;
-  RangeSimplifier before, within;
+  RangeSimplifier rangesBeforeLoop, rangesInBody;
   bool isNeverRun;
 };
 

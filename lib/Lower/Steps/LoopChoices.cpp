@@ -35,7 +35,7 @@ bool AtomicRunner::makesDecisions(const ir::Stmt &code) {
 /// merged.
 bool AtomicRunner::splitsPaths(const ir::Stmt &code) const {
   return contains(code, [&](const ir::Stmt &s) {
-    return s.isSynchronization() || (s.isFairnessMark() && !deferred(s)) || s.kind == Kind::Reply;
+    return s.isSynchronization() || (s.isFairnessMark() && !deferredDutyOf(s)) || s.kind == Kind::Reply;
   });
 }
 
@@ -51,21 +51,21 @@ AtomicRunner::Digits AtomicRunner::digits() const {
 
 /// Removes the lowest digit, in the given base, from the number in a temporary, and returns that digit.
 Term AtomicRunner::takeDigit(PathState &way, VariableId from, Term base) {
-  Term number = current(way, from);
+  Term number = currentValue(way, from);
   way.values[from] = terms.make(TermOp::Divide, {number, base}, Sort::integer());
   return terms.make(TermOp::Remainder, {number, base}, Sort::integer());
 }
 
 void AtomicRunner::takeIterationDigit(PathState &way) {
   auto [ofLaterIterations, ofIteration, unused] = digits();
-  way.values[unused] = terms.add(current(way, unused), current(way, ofIteration));
+  way.values[unused] = terms.add(currentValue(way, unused), currentValue(way, ofIteration));
   Term digit = takeDigit(way, ofLaterIterations, iterationBase);
   way.values[ofIteration] = digit;
 }
 
 /// Runs a `select` whose branch is determined by a digit of the loop's number. The branches are then mutually
 /// exclusive, and are merged like those of an `if`.
-AtomicRunner::Paths AtomicRunner::decideBranch(const ir::Stmt &select, PathState way) {
+AtomicRunner::Paths AtomicRunner::selectByDigit(const ir::Stmt &select, PathState way) {
   Term branches = terms.integer(std::max<int64_t>(std::ssize(select.children), 1));
   countDecision(way, branches);
   Term digit = takeDigit(way, digits().ofIteration, branches);
@@ -74,26 +74,26 @@ AtomicRunner::Paths AtomicRunner::decideBranch(const ir::Stmt &select, PathState
     PathState taking = way;
     if (&child != &select.children.back()) {
       Term isTaken = terms.equal(digit, terms.integer(static_cast<int64_t>(number)));
-      narrow(taking, isTaken);
-      narrow(way, terms.notOf(isTaken));
+      restrictPath(taking, isTaken);
+      restrictPath(way, terms.notOf(isTaken));
     }
     llvm::move(run(*child, std::move(taking)), std::back_inserter(ways));
   }
-  return joined(withoutBlocked(std::move(ways)));
+  return mergePaths(withoutBlocked(std::move(ways)));
 }
 
-AtomicRunner::Paths AtomicRunner::decideValue(const ir::Stmt &pick, PathState way) {
+AtomicRunner::Paths AtomicRunner::pickByDigit(const ir::Stmt &pick, PathState way) {
   const ir::Expr &span = *pick.value();
   Term one = terms.integer(1), low = valueOf(span.low(), way), high = valueOf(span.high(), way);
   Term values = greaterOf(terms.add(terms.subtract(high, low), one), one, terms);
   countDecision(way, values);
   // A fixed or filtered range wastes digits: a separate choice skips the excluded values, but a digit does not.
-  if (counted && (isConstant(values) || !isConstant(expressions.lower(span.filter()).value)))
-    counted->followsMembers = false;
+  if (decisionCount && (isConstant(values) || !isConstant(expressions.lower(span.filter()).value)))
+    decisionCount->scalesWithMembers = false;
   store(way, pick.target, terms.add(low, takeDigit(way, digits().ofIteration, values)), /*checks=*/false);
   await(way, terms.lessEqual(low, high));
   await(way, valueOf(span.filter(), way));
-  return withoutBlocked(only(std::move(way)));
+  return withoutBlocked(singlePath(std::move(way)));
 }
 
 //===----------------------------------------------------------------------===//
@@ -101,26 +101,26 @@ AtomicRunner::Paths AtomicRunner::decideValue(const ir::Stmt &pick, PathState wa
 //===----------------------------------------------------------------------===//
 
 void AtomicRunner::countDecision(PathState &way, Term outcomes) {
-  if (!counted)
+  if (!decisionCount)
     return;
-  counted->hasGaps |= way.numbers != terms.integer(1) && outcomes != terms.integer(1);
+  decisionCount->hasGaps |= way.numbers != terms.integer(1) && outcomes != terms.integer(1);
   way.numbers = terms.multiply(way.numbers, outcomes);
   // Count a path even if it blocks later, because its reads can race.
-  counted->numbers = greaterOf(counted->numbers, way.numbers, terms);
-  if (!counted->commonGuard)
-    counted->commonGuard = way.now.guard;
-  erase_if(*counted->commonGuard, [&](Term condition) { return !is_contained(way.now.guard, condition); });
+  decisionCount->numbers = greaterOf(decisionCount->numbers, way.numbers, terms);
+  if (!decisionCount->commonGuard)
+    decisionCount->commonGuard = way.now.guard;
+  erase_if(*decisionCount->commonGuard, [&](Term condition) { return !is_contained(way.now.guard, condition); });
 }
 
 /// Runs an inner loop, and counts all its decisions as one decision of the enclosing iteration.
 AtomicRunner::Paths AtomicRunner::countInnerLoop(const ir::Stmt &loop, PathState way) {
   if (std::optional<LoopNumbers> numbers = numbersOf(loop, way)) {
     countDecision(way, numbers->all);
-    counted->followsMembers &= numbers->spansFollowMembers;
+    decisionCount->scalesWithMembers &= numbers->spansScaleWithMembers;
   } else {
-    counted->isComplete = false;
+    decisionCount->isComplete = false;
   }
-  SaveAndRestore<DecisionCount *> uncounted(counted, nullptr);
+  SaveAndRestore<DecisionCount *> uncounted(decisionCount, nullptr);
   return runLoop(loop, std::move(way));
 }
 
@@ -138,11 +138,11 @@ std::optional<AtomicRunner::LoopNumbers> AtomicRunner::numbersOf(const ir::Stmt 
   if (round.hasOtherPaths && &loop != decidingLoop)
     return std::nullopt;
   LoopBounds bounds(round.test, trustedVariables(), terms);
-  bounds.arbitrary = round.indices.at(digits().ofIteration);
-  LoopNumbers numbers{.ofIteration = bounds.greatest(round.decisions.numbers, round.values)};
+  bounds.arbitraryIndex = round.indices.at(digits().ofIteration);
+  LoopNumbers numbers{.ofIteration = bounds.upperBoundOf(round.decisions.numbers, round.values)};
   // A loop over a set of flags makes decisions only for its members, and its operand gives their number.
   Term tested = terms.andOf(round.decisions.commonGuard.value_or(std::vector<Term>()));
-  numbers.rounds = loop.operands.empty() ? bounds.iterationsBegun(round.values, tested)
+  numbers.rounds = loop.operands.empty() ? bounds.iterationsReaching(round.values, tested)
                                          : greaterOf(valueOf(*loop.value(), way), terms.integer(0), terms);
   if (!numbers.ofIteration || !numbers.rounds)
     return std::nullopt;
@@ -153,7 +153,7 @@ std::optional<AtomicRunner::LoopNumbers> AtomicRunner::numbersOf(const ir::Stmt 
   numbers.rounds = simplified(numbers.rounds);
   numbers.all = terms.make(TermOp::Power, {numbers.ofIteration, numbers.rounds}, Sort::integer());
   numbers.hasGaps = round.decisions.hasGaps;
-  numbers.spansFollowMembers = round.decisions.followsMembers;
+  numbers.spansScaleWithMembers = round.decisions.scalesWithMembers;
   return numbers;
 }
 
@@ -193,24 +193,24 @@ std::optional<AtomicRunner::Paths> AtomicRunner::runByNumber(const ir::Stmt &loo
   Paths others;
   if (splitsPaths(loop)) {
     Iteration round;
-    std::optional<int64_t> rounds = keepsLoops ? findUsualIteration(loop, way, round) : std::nullopt;
+    std::optional<int64_t> rounds = allowsLoopTerms ? findUsualIteration(loop, way, round) : std::nullopt;
     if (!rounds)
       return std::nullopt;
     others = runUsualIterations(loop, std::move(round), *rounds, std::move(way), left);
-    left = joined(std::move(left), Kind::Break);
+    left = mergePaths(std::move(left), Kind::Break);
   } else {
     left = runLoop(loop, std::move(way));
   }
   for (PathState &one : concat<PathState>(left, others)) {
     // Require all unused digits to be 0, except on a failed path, which must not block (see await()).
-    Term hasFailed = looksForPartner(one) ? one.now.failure : never;
+    Term hasFailed = awaitsSyncPartner(one) ? one.now.failure : falseTerm;
     for (VariableId id : {ofLaterIterations, ofIteration, unused})
-      one.now.guard.push_back(terms.orOf({terms.equal(current(one, id), zero), hasFailed}));
+      one.now.guard.push_back(terms.orOf({terms.equal(currentValue(one, id), zero), hasFailed}));
   }
   return others;
 }
 
-std::optional<AtomicRunner::CompactLoop> AtomicRunner::numberDecisions(const ir::Stmt &loop, PathState way) {
+std::optional<AtomicRunner::CompactLoop> AtomicRunner::encodeDecisions(const ir::Stmt &loop, PathState way) {
   if (!loop.target || decidingLoop || !makesDecisions(loop) || !keepWaitsAfterMessage(loop, way))
     return std::nullopt;
   SaveAndRestore deciding(decidingLoop, &loop);
@@ -227,7 +227,8 @@ std::optional<AtomicRunner::CompactLoop> AtomicRunner::numberDecisions(const ir:
     return std::nullopt;
 
   bool isOverFlags = !loop.operands.empty();
-  CompactLoop result{.followsMembers = countsMembers(numbers->rounds) && numbers->spansFollowMembers && !isOverFlags};
+  CompactLoop result{.scalesWithMembers =
+                         dependsOnContainer(numbers->rounds) && numbers->spansScaleWithMembers && !isOverFlags};
   if (numbers->hasGaps && isConstant(numbers->ofIteration))
     result.wastedNumbers = numbersTried(numbers->ofIteration->constant().numerator, most);
   if (rounds)

@@ -41,7 +41,7 @@ AtomicRunner::DutyRecords AtomicRunner::addDutyRecords(ArrayRef<StepPath::Piece>
 }
 
 /// Returns the record of a `weak` or `strong` that is currently deferred, or null for any other statement.
-const AtomicRunner::DeferredDuty *AtomicRunner::deferred(const ir::Stmt &s) const {
+const AtomicRunner::DeferredDuty *AtomicRunner::deferredDutyOf(const ir::Stmt &s) const {
   auto found = std::ranges::find(deferredDuties, &s, &DeferredDuty::statement);
   return found == deferredDuties.end() ? nullptr : &*found;
 }
@@ -53,20 +53,20 @@ bool AtomicRunner::recordsDuty(VariableId id) const {
 
 /// Returns a placeholder for the chosen pass, which can be chosen only after the passes are counted. Only the records
 /// mention it.
-Term AtomicRunner::wantedPass() const {
-  return terms.index(WantedPassIndex, DynamicAPInt(0), std::nullopt);
+Term AtomicRunner::chosenPassIndex() const {
+  return terms.index(ChosenPassIndex, DynamicAPInt(0), std::nullopt);
 }
 
 /// Counts a pass, and records its values unless it comes after the chosen one. A statement with fewer passes keeps its
 /// last values, so one choice serves all statements.
 void AtomicRunner::recordPass(const DeferredDuty &duty, PathState &way) {
-  Term passes = current(way, duty.passes);
+  Term passes = currentValue(way, duty.passes);
   way.values[duty.passes] = terms.add(passes, terms.integer(1));
   if (duty.values.empty())
     return;
-  Term isWanted = terms.lessEqual(passes, wantedPass());
+  Term isWanted = terms.lessEqual(passes, chosenPassIndex());
   for (auto [id, value] : zip_equal(duty.values, valuesOf(duty.statement->value(), way)))
-    way.values[id] = terms.ifThenElse(isWanted, value, current(way, id));
+    way.values[id] = terms.ifThenElse(isWanted, value, currentValue(way, id));
 }
 
 /// Returns the maximum of a pass count over all states. Inside a Loop, returns what one iteration adds to the count.
@@ -107,12 +107,12 @@ Term AtomicRunner::choosePass(Term passes, PathState &way) {
 }
 
 /// Adds the recorded duties to a path, and clears the records.
-void AtomicRunner::serveRecorded(PathState &way) {
+void AtomicRunner::addRecordedDuties(PathState &way) {
   // Offer at least one value, since a path can fail even where its guard is false.
   Term passes = terms.integer(1);
   for (const DeferredDuty &duty : deferredDuties)
     if (way.values.contains(duty.passes) && !duty.values.empty())
-      passes = greaterOf(passes, current(way, duty.passes), terms);
+      passes = greaterOf(passes, currentValue(way, duty.passes), terms);
   Term pass = choosePass(passes, way);
 
   for (const DeferredDuty &duty : deferredDuties) {
@@ -120,33 +120,33 @@ void AtomicRunner::serveRecorded(PathState &way) {
       continue;
     std::vector<Term> values;
     for (VariableId id : duty.values)
-      values.push_back(terms.instantiate(current(way, id), wantedPass(), pass));
+      values.push_back(terms.instantiate(currentValue(way, id), chosenPassIndex(), pass));
     addDuty(*duty.statement, std::move(values), way);
   }
   std::erase_if(way.values, [&](const auto &entry) { return recordsDuty(entry.first); });
 }
 
 /// Splits the paths by which deferred duties they have executed, and adds those duties to them.
-AtomicRunner::Paths AtomicRunner::claimDuties(Paths ways) {
+AtomicRunner::Paths AtomicRunner::splitByDuties(Paths ways) {
   if (deferredDuties.empty())
     return ways;
   Term zero = terms.integer(0);
   for (const DeferredDuty &duty : deferredDuties)
     for (PathState &way : std::exchange(ways, {})) {
       // The count does not depend on the chosen pass, but shares a Loop with values that do. So substitute 0.
-      Term passes = terms.instantiate(current(way, duty.passes), wantedPass(), zero);
+      Term passes = terms.instantiate(currentValue(way, duty.passes), chosenPassIndex(), zero);
       Term isServed = terms.less(zero, passes);
       way.values.erase(duty.passes);
-      if (!isConstant(isServed) && spend(*duty.statement)) {
-        narrow(ways.emplace_back(way), terms.notOf(isServed));
-        narrow(way, isServed);
+      if (!isConstant(isServed) && countStatement(*duty.statement)) {
+        restrictPath(ways.emplace_back(way), terms.notOf(isServed));
+        restrictPath(way, isServed);
       }
-      if (isServed != never)
+      if (isServed != falseTerm)
         way.values[duty.passes] = passes;
       ways.push_back(std::move(way));
     }
   for (PathState &way : ways)
-    serveRecorded(way);
+    addRecordedDuties(way);
   return ways;
 }
 
@@ -159,7 +159,7 @@ std::optional<AtomicRunner::CompactLoop> AtomicRunner::deferDuties(const ir::Stm
   };
   std::vector<DeferredDuty> duties;
   auto add = [&](const ir::Stmt &s) {
-    if (!s.isFairnessMark() || deferred(s))
+    if (!s.isFairnessMark() || deferredDutyOf(s))
       return;
     DeferredDuty &duty = duties.emplace_back(DeferredDuty{&s, dutyRecords.at(&s)});
     if (!s.operands.empty() && any_of(partsOf(s.value()), changes))
@@ -173,7 +173,7 @@ std::optional<AtomicRunner::CompactLoop> AtomicRunner::deferDuties(const ir::Stm
   SaveAndRestore deferring(deferredDuties, std::move(duties));
   std::optional<CompactLoop> form = compactLoop(loop, way);
   if (form)
-    form->ways = claimDuties(std::move(form->ways));
+    form->ways = splitByDuties(std::move(form->ways));
   return form;
 }
 

@@ -32,7 +32,7 @@ void addArgumentsToLabels(ProgramSystem &system, const DenseSet<LabelId> &names)
       if (std::erase(program.events, action.label) != 0)
         program.channels.insert(lower_bound(program.channels, action.label), action.label);
       sendArguments(action, *system.terms);
-      noteMemories(transition, system);
+      recordUsedMemories(transition, system);
     }
 }
 

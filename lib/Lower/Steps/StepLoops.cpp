@@ -63,8 +63,8 @@ private:
 
 /// Returns true if a path has failed, and further iterations can change neither its partner nor whether the bound cuts
 /// it.
-bool AtomicRunner::isSettled(const PathState &way) const {
-  return way.surelyFails && !looksForPartner(way) && !way.overflow;
+bool AtomicRunner::hasFinalFailure(const PathState &way) const {
+  return way.surelyFails && !awaitsSyncPartner(way) && !way.overflow;
 }
 
 /// Runs a loop's body and its increment. Returns the paths that reach the next test, and adds the others to `left`.
@@ -72,30 +72,30 @@ AtomicRunner::Paths AtomicRunner::runBody(const ir::Stmt &loop, Paths ways, Path
   if (&loop == decidingLoop && iterationBase)
     for (PathState &way : ways)
       takeIterationDigit(way);
-  for (PathState &way : joined(advance(*loop.loopBody(), std::exchange(ways, {})), Kind::Continue))
+  for (PathState &way : mergePaths(runOnActivePaths(*loop.loopBody(), std::exchange(ways, {})), Kind::Continue))
     (way.step.exit == Kind::Block ? ways : left).push_back(std::move(way));
   // A path that has definitely failed leaves the loop, so a counter's range bounds the iterations.
-  for (PathState &way : advance(*loop.loopStep(), std::exchange(ways, {})))
-    (isSettled(way) ? left : ways).push_back(std::move(way));
+  for (PathState &way : runOnActivePaths(*loop.loopStep(), std::exchange(ways, {})))
+    (hasFinalFailure(way) ? left : ways).push_back(std::move(way));
   return ways;
 }
 
 /// Runs one iteration, with the test first for `while` and last for `do`. Returns the paths that continue.
 AtomicRunner::Paths AtomicRunner::runIteration(const ir::Stmt &loop, PathState way, Paths &left) {
   if (loop.kind == Kind::While)
-    return joined(runBody(loop, branch(loop, only(std::move(way)), left), left));
-  return joined(branch(loop, runBody(loop, only(std::move(way)), left), left));
+    return mergePaths(runBody(loop, splitOnTest(loop, singlePath(std::move(way)), left), left));
+  return mergePaths(splitOnTest(loop, runBody(loop, singlePath(std::move(way)), left), left));
 }
 
 /// Returns true if a loop appears to terminate without relying on a failure.
-bool AtomicRunner::endsByItself(const ir::Stmt &loop, PathState way) {
+bool AtomicRunner::seemsToTerminate(const ir::Stmt &loop, PathState way) {
   SaveAndRestore branches(usualBranch, UsualBranch::First);
   Iteration round;
   return loop.type.isFinite() || (loopDepth < MaxLoopDepth && findUsualIteration(loop, way, round));
 }
 
 /// Returns true if further iterations of a loop can affect whether the bound cuts a failed step.
-bool AtomicRunner::mattersToBound(const ir::Stmt &loop) {
+bool AtomicRunner::affectsBound(const ir::Stmt &loop) {
   if (!boundSlice) {
     BitVector seen(variables.size());
     seen.set(0, stateVariables).reset(ignoredByBound);
@@ -128,28 +128,28 @@ AtomicRunner::Paths AtomicRunner::runFailedIterations(const ir::Stmt &loop, Path
   ir::Stmt rest = loop;
   rest.kind = Kind::DoWhile;
   Iteration round{.indices = indicesFor(rest)};
-  if (!keepsLoops || loopDepth == MaxLoopDepth || splitsPaths(rest) || makesDecisions(rest) ||
+  if (!allowsLoopTerms || loopDepth == MaxLoopDepth || splitsPaths(rest) || makesDecisions(rest) ||
       !findLoopFixpoint(rest, way, round))
-    return only(std::move(way));
+    return singlePath(std::move(way));
   DenseSet<Term> seen;
   if (any_of(round.values, [&](const CarriedValue &value) { return growsQuickly(value.next, seen); }))
-    return only(std::move(way));
-  round.ways = only(pathAtIterationStart(round, way));
+    return singlePath(std::move(way));
+  round.ways = singlePath(pathAtIterationStart(round, way));
   Paths behind = pathsAfterLoop(std::move(round), MaxIterations, way);
   return runIteration(rest, std::move(behind.front()), left);
 }
 
 /// Takes the paths with a deferred failure out of a loop that would not otherwise end. A path that still has relevant
 /// iterations left fails, since it is unknown whether the bound would cut the step.
-void AtomicRunner::finishFailed(const ir::Stmt &loop, Paths &ways, Paths &left) {
-  auto hasFailed = [&](const PathState &way) { return way.surelyFails && way.overflow && !looksForPartner(way); };
+void AtomicRunner::exitFailedPaths(const ir::Stmt &loop, Paths &ways, Paths &left) {
+  auto hasFailed = [&](const PathState &way) { return way.surelyFails && way.overflow && !awaitsSyncPartner(way); };
   const PathState *first = find_if(ways, hasFailed);
-  if (first == ways.end() || (!rangesEndLoops && endsByItself(loop, *first)))
+  if (first == ways.end() || (!rangesEndLoops && seemsToTerminate(loop, *first)))
     return;
   for (PathState &way : std::exchange(ways, {})) {
     if (!hasFailed(way)) {
       ways.push_back(std::move(way));
-    } else if (!mattersToBound(loop)) {
+    } else if (!affectsBound(loop)) {
       left.push_back(std::move(way));
     } else {
       for (PathState &unfinished : runFailedIterations(loop, std::move(way), left)) {
@@ -166,7 +166,7 @@ std::optional<AtomicRunner::Paths> AtomicRunner::unrollStepLoop(const ir::Stmt &
                                                                 function_ref<bool(size_t ways)> givesUp) {
   Paths left;
   if (loop.kind == Kind::While)
-    ways = branch(loop, std::move(ways), left);
+    ways = splitOnTest(loop, std::move(ways), left);
   std::vector<std::map<VariableId, Term>> values;
   DynamicAPInt positions(0);
   // An unbounded loop usually ends soon after a failure, so keep unrolling it while that is cheap.
@@ -174,21 +174,21 @@ std::optional<AtomicRunner::Paths> AtomicRunner::unrollStepLoop(const ir::Stmt &
   unsigned failedRounds = 0;
   // Count only the iterations in which some path leaves the loop, since the others add no conditions to the terms.
   for (size_t round = 0, exits = 0; !ways.empty() && !problem;
-       round += std::exchange(exits, left.size()) != left.size() || cutsLoops) {
+       round += std::exchange(exits, left.size()) != left.size() || dropsEndlessPaths) {
     // If an iteration has changed nothing, the loop never ends.
     auto now = map_range(ways, std::mem_fn(&PathState::values));
     bool isEndless = round == MaxIterations || equal(values, now);
     values.assign(now.begin(), now.end());
-    if (isEndless && cutsLoops)
+    if (isEndless && dropsEndlessPaths)
       break;
     if (isEndless)
-      refuse(loop.range,
-             "within one step a loop needs a constant bound, of at most " + Twine(MaxIterations) + " rounds")
+      rejectStep(loop.range,
+                 "within one step a loop needs a constant bound, of at most " + Twine(MaxIterations) + " rounds")
           .note("count them in a variable that is set within the step: `for (int i = 0; i < N; i++)`");
-    ways = branch(loop, runBody(loop, std::move(ways), left), left);
+    ways = splitOnTest(loop, runBody(loop, std::move(ways), left), left);
     failedRounds += any_of(ways, std::mem_fn(&PathState::surelyFails));
     if (!problem && (rangesEndLoops || failedRounds > MostFailedRounds || statements > CheapStatements))
-      finishFailed(loop, ways, left);
+      exitFailedPaths(loop, ways, left);
     // The cursor's type bounds the loop, even if a message's length has no known range. Any path that would continue
     // has already failed.
     bool keepsRanges = rangeTests != RangeTests::Never && none_of(ways, std::mem_fn(&PathState::overflow));
@@ -197,7 +197,7 @@ std::optional<AtomicRunner::Paths> AtomicRunner::unrollStepLoop(const ir::Stmt &
     if (givesUp && givesUp(ways.size()))
       return std::nullopt;
   }
-  return problem ? Paths() : joined(std::move(left), Kind::Break);
+  return problem ? Paths() : mergePaths(std::move(left), Kind::Break);
 }
 
 /// Adds a choice of `index` from 0 to `high` to a path. `most` is the maximum of `high` over all states.
@@ -214,11 +214,11 @@ void AtomicRunner::chooseUpTo(Term index, Term high, const DynamicAPInt &most, P
 
 /// Restores the state from before a trial translation of a loop, and discards any error that the trial reported.
 void AtomicRunner::rollBack(const Checkpoint &mark) {
-  if (!hasReachedLimit && !hasManyLoops)
+  if (!hasReachedLimit && !hasCostlyLoops)
     problem.reset();
   statements = mark.statements;
   effortOverMembers = mark.effortOverMembers;
-  earlyReads = mark.earlyReads;
+  readsBeforeSync = mark.readsBeforeSync;
   attempts.truncate(mark.attempts);
 }
 
@@ -229,11 +229,11 @@ std::optional<AtomicRunner::Paths> AtomicRunner::unrollIfItFits(const ir::Stmt &
   Checkpoint start = mark();
   LoopGrowth growth(capacity);
   // If `most` is below the step's limit, it is an effort budget, so rolled-back trials of inner loops count too.
-  SaveAndRestore limited(mostEffort,
-                         most < MaxStatements ? std::min(mostEffort, effort + (most - statements)) : mostEffort);
-  std::optional<Paths> ways = unrollStepLoop(loop, only(way), [&, before = statements](size_t goingOn) mutable {
+  SaveAndRestore limited(effortLimit,
+                         most < MaxStatements ? std::min(effortLimit, effort + (most - statements)) : effortLimit);
+  std::optional<Paths> ways = unrollStepLoop(loop, singlePath(way), [&, before = statements](size_t goingOn) mutable {
     growth.addRound(goingOn, statements - std::exchange(before, statements));
-    return statements + growth.statementsToCome() > most || effort > mostEffort;
+    return statements + growth.statementsToCome() > most || effort > effortLimit;
   });
   if (ways && !problem)
     return ways;
@@ -243,7 +243,7 @@ std::optional<AtomicRunner::Paths> AtomicRunner::unrollIfItFits(const ir::Stmt &
 
 /// Returns true if an iteration count depends on a message, a buffer, or a list or set with a capacity. A capacity is
 /// rarely reached, unlike the range of a number.
-bool AtomicRunner::countsMembers(Term rounds) const {
+bool AtomicRunner::dependsOnContainer(Term rounds) const {
   return any_of(variablesOf(rounds), [&](VariableId id) {
     if (id >= FirstInput)
       return true;
@@ -262,7 +262,7 @@ bool AtomicRunner::iteratesOverMembers(const ir::Stmt &loop, const PathState &wa
     return first != nullptr;
   });
   DenseMap<Term, Term> done;
-  return first && countsMembers(substituted(expressions.lower(*first).value, way, done));
+  return first && dependsOnContainer(withCurrentValues(expressions.lower(*first).value, way, done));
 }
 
 /// Returns the first compact form that suits the loop. Choosing the positions of deviations comes first, since numbered
@@ -275,7 +275,7 @@ std::optional<AtomicRunner::CompactLoop> AtomicRunner::compactLoop(const ir::Stm
       return form;
     rollBack(start);
   }
-  if (std::optional<CompactLoop> form = numberDecisions(loop, way); form && !problem)
+  if (std::optional<CompactLoop> form = encodeDecisions(loop, way); form && !problem)
     return form;
   rollBack(start);
   if (std::optional<CompactLoop> form = deferDuties(loop, way); form && !problem)
@@ -299,7 +299,7 @@ static double copiesFor(ArrayRef<StepChoice> choices) {
 bool AtomicRunner::hasFewFixedIterations(const ir::Stmt &loop, PathState way) {
   constexpr int64_t FewRounds = 4;
   auto isBranchingLoop = [&](const ir::Stmt &s) { return s.isLoop() && (makesDecisions(s) || splitsPaths(s)); };
-  if (!keepsLoops || !loop.type.isFinite() || loop.type.valueCount() > FewRounds + 1 ||
+  if (!allowsLoopTerms || !loop.type.isFinite() || loop.type.valueCount() > FewRounds + 1 ||
       contains(*loop.loopBody(), isBranchingLoop))
     return false;
   SaveAndRestore branches(usualBranch, UsualBranch::First);
@@ -309,7 +309,7 @@ bool AtomicRunner::hasFewFixedIterations(const ir::Stmt &loop, PathState way) {
   rollBack(start);
   Term inState =
       hasRounds ? LoopBounds(round.test, trustedVariables(), terms).iterationsInState(round.values) : nullptr;
-  return hasRounds && !(inState && countsMembers(inState));
+  return hasRounds && !(inState && dependsOnContainer(inState));
 }
 
 /// Runs a loop whose iterations have several paths. Returns nothing if it must be unrolled regardless of its size.
@@ -335,7 +335,7 @@ std::optional<AtomicRunner::Paths> AtomicRunner::runBranchingLoop(const ir::Stmt
   if (!form)
     return std::nullopt;
   // Unrolled paths have constant decisions, which makes them faster and may bound a later loop.
-  bool prefersCopies = !form->followsMembers || !keepsLoops || writesOutDecisions;
+  bool prefersCopies = !form->scalesWithMembers || !allowsLoopTerms || writesOutDecisions;
   int64_t worth = prefersCopies ? MaxStatements : std::min<int64_t>(form->wastedNumbers, MaxStatements);
   if (worth <= FewStatements)
     return std::move(form->ways);
@@ -356,17 +356,17 @@ std::optional<AtomicRunner::Paths> AtomicRunner::runLoopOverMembers(const ir::St
   if (memberLoops == MemberLoops::Compact) {
     // For so few iterations, prefer numbered decisions. Choosing positions would give as many paths as unrolling.
     constexpr int64_t FewRounds = 4;
-    std::optional<CompactLoop> form = numberDecisions(loop, way);
+    std::optional<CompactLoop> form = encodeDecisions(loop, way);
     if (!form || problem || form->capacity == 0 || form->capacity > FewRounds) {
       rollBack(start);
       form = compactLoop(loop, way);
     }
-    if (form && form->followsMembers)
+    if (form && form->scalesWithMembers)
       return std::move(form->ways);
     rollBack(start);
   } else if (effortOverMembers > ManyStatements && !problem) {
-    hasManyLoops = true;
-    refuse(loop.range, "the loops are not worth writing out"); // atomicSteps() retries with compact forms.
+    hasCostlyLoops = true;
+    rejectStep(loop.range, "the loops are not worth writing out"); // atomicSteps() retries with compact forms.
     return Paths();
   }
   uint64_t effortBefore = effort;
@@ -376,20 +376,20 @@ std::optional<AtomicRunner::Paths> AtomicRunner::runLoopOverMembers(const ir::St
 }
 
 AtomicRunner::Paths AtomicRunner::runLoop(const ir::Stmt &loop, PathState way) {
-  if (counted && makesDecisions(loop))
+  if (decisionCount && makesDecisions(loop))
     return countInnerLoop(loop, std::move(way));
   std::optional<Paths> ways;
-  if (loopDepth < MaxLoopDepth && !isSettled(way)) {
+  if (loopDepth < MaxLoopDepth && !hasFinalFailure(way)) {
     // With labels or fairness, a compact form has several paths too, and costs more than unrolling a short list.
-    bool mayJoinWays = memberLoops != MemberLoops::BestForEach && !splitsPaths(loop) && deferredDuties.empty();
+    bool mayJoinWays = memberLoops != MemberLoops::BestPerLoop && !splitsPaths(loop) && deferredDuties.empty();
     if (hasSinglePathBody(loop))
       ways = buildLoopTerm(loop, way);
-    else if (!cutsLoops && !picksConstants)
+    else if (!dropsEndlessPaths && !unrollsChoices)
       ways =
           mayJoinWays && iteratesOverMembers(loop, way) ? runLoopOverMembers(loop, way) : runBranchingLoop(loop, way);
   }
   if (!ways)
-    ways = unrollStepLoop(loop, only(std::move(way)));
+    ways = unrollStepLoop(loop, singlePath(std::move(way)));
   return std::move(*ways);
 }
 

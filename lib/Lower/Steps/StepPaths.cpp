@@ -14,7 +14,7 @@ namespace tenon {
 
 /// Follows the points whose only edge has one of these kinds, and returns the point reached. On a cycle, stops at the
 /// first repeat.
-Point StepFinder::skip(Point point, DenseMap<Point, Point> &known, ArrayRef<ControlEdge::Kind> kinds) const {
+Point StepFinder::skipEdges(Point point, DenseMap<Point, Point> &known, ArrayRef<ControlEdge::Kind> kinds) const {
   SmallSetVector<Point, 8> passed;
   while (point != ErrorPoint && !known.contains(point) && passed.insert(point)) {
     const ControlPoint &data = graph.points[point];
@@ -29,9 +29,9 @@ Point StepFinder::skip(Point point, DenseMap<Point, Point> &known, ArrayRef<Cont
   return point;
 }
 
-Point StepFinder::restAfter(Point point) {
+Point StepFinder::nextRestPoint(Point point) {
   using Kind = ControlEdge::Kind;
-  return skip(point, restsAt, {Kind::Pass, Kind::Entry, Kind::Finish});
+  return skipEdges(point, restTargets, {Kind::Pass, Kind::Entry, Kind::Finish});
 }
 
 std::optional<StepLocation> StepFinder::stepsFrom(Point point) {
@@ -43,57 +43,57 @@ std::optional<StepLocation> StepFinder::stepsFrom(Point point) {
   seen = {};
   walk(point, {});
   if (start.retest)
-    take(point, *start.retest, {});
+    takeEdge(point, *start.retest, {});
   return totalPieces <= MaxPieces ? std::optional(std::move(place)) : std::nullopt;
 }
 
-void StepFinder::add(std::optional<Point> to, bool onlyFails) {
+void StepFinder::add(std::optional<Point> to, bool isFailureOnly) {
   totalPieces += pieces.size();
-  place.paths.push_back({pieces, to, onlyFails, /*awaitsPartner=*/false, isUnfair});
+  place.paths.push_back({pieces, to, isFailureOnly, /*awaitsPartner=*/false, isUnfair});
 }
 
-bool StepFinder::addsMark(const ControlEdge &entry) const {
+bool StepFinder::addsIdleOrAccept(const ControlEdge &entry) const {
   std::optional<StepLocation> first = StepFinder(graph, exitKinds).stepsFrom(entry.to);
   return first && ((first->isIdle && !entry.isIdle) || (first->isAccepting && !graph.points[entry.to].isAccepting));
 }
 
 void StepFinder::walk(Point at, Progress progress) {
-  std::optional<std::pair<Point, Point>> bounds = graph.points[at].confinement;
+  std::optional<std::pair<Point, Point>> bounds = graph.points[at].stepRegion;
   auto isInside = [&](Point point) { return !bounds || (point >= bounds->first && point <= bounds->second); };
-  Point exit = std::exchange(at, skip(at, passedTo, ControlEdge::Kind::Pass));
-  if (progress.hasBegun && !isInside(at)) {
+  Point exit = std::exchange(at, skipEdges(at, passTargets, ControlEdge::Kind::Pass));
+  if (progress.hasStepBegun && !isInside(at)) {
     while (isInside(exit)) {
       const ControlEdge &pass = graph.points[exit].edges.front();
       exit = pass.to;
       place.isIdle |= pass.isIdle && !isInside(exit);
     }
-    bool isDue = graph.points[exit].endsUnfair && !progress.hasChosen && !progress.hasAccessed;
+    bool isDue = graph.points[exit].endsUnfair && !progress.hasEnteredSelect && !progress.hasAccessed;
     SaveAndRestore within(isUnfair, isUnfair && !isDue);
     return add(at);
   }
   // A loop iteration without work is a silent step, unless it would be the first step of a `select` branch.
-  if (onPath.contains({at, progress.laps})) {
+  if (onPath.contains({at, progress.repeatCount})) {
     SaveAndRestore within(isUnfair, isUnfair || graph.points[at].edges.front().isUnfair);
-    return progress.hasChosen ? void() : add(at);
+    return progress.hasEnteredSelect ? void() : add(at);
   }
   if (totalPieces > MaxPieces || !seen.insert({at, progress.path, progress.hasAccessed + 2 * isUnfair}).second)
     return;
   if (at == graph.end) {
-    place.isEnd = !progress.hasBegun;
-    return progress.hasBegun ? add(at) : void();
+    place.isEnd = !progress.hasStepBegun;
+    return progress.hasStepBegun ? add(at) : void();
   }
   const ControlPoint &point = graph.points[at];
   if (place.paths.empty() && place.name.empty())
     place.name = point.name;
   if (place.paths.empty() && !place.range.isValid())
     place.range = point.range;
-  onPath.insert({at, progress.laps});
+  onPath.insert({at, progress.repeatCount});
   for (const ControlEdge &edge : point.edges)
-    take(at, edge, progress);
-  onPath.erase({at, progress.laps});
+    takeEdge(at, edge, progress);
+  onPath.erase({at, progress.repeatCount});
 }
 
-void StepFinder::take(Point from, const ControlEdge &edge, Progress progress) {
+void StepFinder::takeEdge(Point from, const ControlEdge &edge, Progress progress) {
   bool isPartOfStep =
       is_contained({ControlEdge::Kind::Gate, ControlEdge::Kind::Choice, ControlEdge::Kind::Work}, edge.kind);
   SaveAndRestore within(isUnfair, isUnfair || (edge.isUnfair && isPartOfStep));
@@ -101,11 +101,11 @@ void StepFinder::take(Point from, const ControlEdge &edge, Progress progress) {
   case ControlEdge::Kind::Pass:
     break;
   case ControlEdge::Kind::Gate:
-    progress.hasBegun = true;
+    progress.hasStepBegun = true;
     break;
   case ControlEdge::Kind::Choice:
-    progress.hasBegun = true;
-    progress.hasChosen |= !graph.points[from].state;
+    progress.hasStepBegun = true;
+    progress.hasEnteredSelect |= !graph.points[from].state;
     break;
   case ControlEdge::Kind::Accept:
     place.isAccepting = true;
@@ -119,7 +119,7 @@ void StepFinder::take(Point from, const ControlEdge &edge, Progress progress) {
     // End the step before a function with an `idle` or `accept` mark that only some values reach, since a location's
     // marks cannot depend on values.
     if (progress.hasAccessed ||
-        (any_of(pieces, [](const StepPath::Piece &piece) { return piece.edge->test; }) && addsMark(edge)))
+        (any_of(pieces, [](const StepPath::Piece &piece) { return piece.edge->test; }) && addsIdleOrAccept(edge)))
       return add(from);
     // An invalid argument leads to ERROR even if the function's first step is blocked.
     if (!pieces.empty())
@@ -137,7 +137,7 @@ void StepFinder::take(Point from, const ControlEdge &edge, Progress progress) {
     // that fails (IR/Passes/OrderLoops.cpp), so this path can only lead to ERROR.
     if (progress.iterationsWithoutAccess != 0)
       return add(edge.to);
-    ++progress.laps;
+    ++progress.repeatCount;
     break;
   case ControlEdge::Kind::Finish:
     return add(edge.to);
@@ -149,7 +149,7 @@ void StepFinder::take(Point from, const ControlEdge &edge, Progress progress) {
 
 void StepFinder::enterWithArguments(Point from, const ControlEdge &entry, Progress progress) {
   size_t failing = place.paths.size();
-  add(from, /*onlyFails=*/true);
+  add(from, /*isFailureOnly=*/true);
   walk(entry.to, progress);
   auto needsPartner = [](const ir::Stmt &s) { return s.isSynchronization() && !isNameOfStep(s); };
   place.paths[failing].awaitsPartner = any_of(drop_begin(place.paths, failing + 1), [&](const StepPath &path) {
@@ -163,18 +163,18 @@ void StepFinder::takeWork(const ControlEdge &edge, Progress progress) {
   using Paths = StepPath::Piece::Paths;
   // Computing an argument can merge into the next statement's step, which must not inherit the call's `idle` mark.
   place.isIdle |= edge.isIdle && (edge.endsStep || edge.test || progress.hasAccessed);
-  if (edge.failsAssume && onPath.contains({*edge.failsAssume, progress.laps}))
+  if (edge.falsifiedAssume && onPath.contains({*edge.falsifiedAssume, progress.repeatCount}))
     return;
   auto goOn = [&](Paths ways, Point to, bool endsStep) {
     pieces.push_back({&edge, ways});
     progress.path = ++paths;
-    progress.hasBegun = true;
+    progress.hasStepBegun = true;
     endsStep ? add(std::nullopt) : walk(to, progress);
     pieces.pop_back();
   };
   // An initializer at the start of a branch does not end the step. It is always enabled, so on its own it would commit
   // to that branch.
-  bool endsWithEdge = edge.endsStep && !(edge.joinsBranch && progress.hasChosen);
+  bool endsWithEdge = edge.endsStep && !(edge.isConstantInit && progress.hasEnteredSelect);
   if (!edge.isAtomic() || edge.returnEndsStep)
     return goOn(Paths::All, edge.to, endsWithEdge);
   auto [returns, hasOthers] = exitKinds(*edge.action);

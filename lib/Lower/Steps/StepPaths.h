@@ -29,8 +29,9 @@ struct StepPath {
   };
   llvm::SmallVector<Piece, 2> pieces;
   std::optional<Point> to;    ///< The target. If empty, the last piece ends the step and determines the target.
-  bool onlyFails = false;     ///< True if the path is a step only when it fails, as when an argument is out of range.
-  bool awaitsPartner = false; ///< True if `onlyFails`, and a continuation of the path may have to wait for a partner.
+  bool isFailureOnly = false; ///< True if the path is a step only when it fails, as when an argument is out of range.
+  bool awaitsPartner =
+      false; ///< True if `isFailureOnly`, and a continuation of the path may have to wait for a partner.
   bool isUnfair = false;
 };
 
@@ -53,37 +54,38 @@ public:
   StepFinder(const ControlGraph &graph, ExitKinds exitKinds) : graph(graph), exitKinds(std::move(exitKinds)) {}
 
   /// Returns where control comes to rest after a step that ends at this point.
-  Point restAfter(Point point);
+  Point nextRestPoint(Point point);
   /// Returns the steps that start at a point, or nothing if MaxPieces is exceeded.
   std::optional<StepLocation> stepsFrom(Point point);
 
 private:
   struct Progress {
-    uint32_t path = 0; ///< A unique ID of the current list of pieces.
-    uint32_t laps = 0; ///< The number of Repeat edges passed. After each, a point may be visited again.
+    uint32_t path = 0;        ///< A unique ID of the current list of pieces.
+    uint32_t repeatCount = 0; ///< The number of Repeat edges passed. After each, a point may be visited again.
     uint32_t iterationsWithoutAccess = 0; ///< The iterations begun since the path's last access, or since its start.
-    bool hasAccessed = false, hasBegun = false, hasChosen = false;
+    bool hasAccessed = false, hasStepBegun = false, hasEnteredSelect = false;
   };
 
-  Point skip(Point point, llvm::DenseMap<Point, Point> &known, llvm::ArrayRef<ControlEdge::Kind> kinds) const;
+  Point skipEdges(Point point, llvm::DenseMap<Point, Point> &known, llvm::ArrayRef<ControlEdge::Kind> kinds) const;
   /// Returns true if the function after an Entry begins with `accept`, or with an `idle` that its call lacks.
-  bool addsMark(const ControlEdge &entry) const;
+  bool addsIdleOrAccept(const ControlEdge &entry) const;
   void walk(Point at, Progress progress);
-  void take(Point from, const ControlEdge &edge, Progress progress);
+  void takeEdge(Point from, const ControlEdge &edge, Progress progress);
   void enterWithArguments(Point from, const ControlEdge &entry, Progress progress);
   void takeWork(const ControlEdge &edge, Progress progress);
-  void add(std::optional<Point> to, bool onlyFails = false);
+  void add(std::optional<Point> to, bool isFailureOnly = false);
 
   const ControlGraph &graph;
   ExitKinds exitKinds;
-  llvm::DenseMap<Point, Point> passedTo, restsAt;
+  llvm::DenseMap<Point, Point> passTargets, restTargets;
   size_t totalPieces = 0;
 
   StepLocation place;
   llvm::SmallVector<StepPath::Piece, 2> pieces;
   uint32_t paths = 0;
-  bool isUnfair = false;                             ///< True if the current path is unfair so far.
-  llvm::DenseSet<std::pair<Point, uint32_t>> onPath; ///< The points on the current path, each with its Progress::laps.
+  bool isUnfair = false; ///< True if the current path is unfair so far.
+  llvm::DenseSet<std::pair<Point, uint32_t>>
+      onPath; ///< The points on the current path, each with its Progress::repeatCount.
   llvm::DenseSet<std::tuple<Point, uint32_t, uint8_t>> seen;
 };
 

@@ -127,7 +127,7 @@ StepTransitions::StepTransitions(const ComponentModel &component, const Model &m
     withTemporaries.push_back(variableOf(temporary.name, temporary.type));
 }
 
-void StepTransitions::setDefined(ProgramAction &action, ArrayRef<Term> conditions) {
+void StepTransitions::setDefinedCondition(ProgramAction &action, ArrayRef<Term> conditions) {
   Term defined = terms.andOf(conditions);
   action.defined = defined == terms.boolean(true) ? nullptr : defined;
 }
@@ -140,32 +140,32 @@ DefinedTerm StepTransitions::indexOf(const ir::Expr &target) {
   return {index.value, terms.andOf({index.defined, expressions.isInside(index.value, sortOf(target.operand(0).type))})};
 }
 
-ProgramTransition StepTransitions::ofRead(const ir::Stmt &source) {
+ProgramTransition StepTransitions::readTransitionOf(const ir::Stmt &source) {
   const ChannelModel &channel = model.channels[source.channel];
   DefinedTerm index = indexOf(*source.target);
   ProgramAction action = ProgramAction::read(terms, channel.label, variableOf({}, channel.type), variables,
                                              rootOf(*source.target)->number, index.value);
-  setDefined(action, index.defined);
+  setDefinedCondition(action, index.defined);
   return {0, action, 0, source.range, sourceText(source.target->range)};
 }
 
-ProgramTransition StepTransitions::ofWrite(const ir::Stmt &source) {
+ProgramTransition StepTransitions::writeTransitionOf(const ir::Stmt &source) {
   const ChannelModel &channel = model.channels[source.channel];
   DefinedTerm value = expressions.lower(*source.value());
   ProgramAction action = ProgramAction::write(channel.label, value.value);
   ProgramVariable type = variableOf({}, channel.type);
   Term fits = withinRange(terms, type, value.value);
-  setDefined(action, {value.defined, fits});
+  setDefinedCondition(action, {value.defined, fits});
   if (type.low)
     action.causes.all.push_back({FailureCauses::Kind::OutOfRange, terms.andOf({value.defined, terms.notOf(fits)}),
                                  source.range, value.value, *type.low, *type.high});
   return {0, action, 0, source.range, sourceText(source.value()->range)};
 }
 
-ProgramTransition StepTransitions::ofAssignment(const ir::Stmt &source) {
+ProgramTransition StepTransitions::assignTransitionOf(const ir::Stmt &source) {
   DefinedTerm value = expressions.lower(*source.value()), index = indexOf(*source.target);
   ProgramAction action = ProgramAction::assignment(rootOf(*source.target)->number, value.value, index.value);
-  setDefined(action, {value.defined, index.defined});
+  setDefinedCondition(action, {value.defined, index.defined});
   return {0, action, 0, source.range, assignmentText(source)};
 }
 
@@ -180,18 +180,18 @@ static void noteAssertion(ProgramAction &action, const ControlEdge &edge, TermCo
         action.defined ? action.defined : terms.boolean(true);
 }
 
-ProgramTransition StepTransitions::ofTest(const ControlEdge &edge) {
+ProgramTransition StepTransitions::testTransitionOf(const ControlEdge &edge) {
   DefinedTerm lowered = expressions.lower(*edge.test->value());
   ProgramAction action = ProgramAction::constraint(edge.isNegated ? terms.notOf(lowered.value) : lowered.value);
-  setDefined(action, lowered.defined);
+  setDefinedCondition(action, lowered.defined);
   noteAssertion(action, edge, terms);
   return {0, action, 0, edge.test->range, testText(edge)};
 }
 
-bool StepTransitions::isPlain(const ControlEdge &edge) const {
+bool StepTransitions::isBasicAction(const ControlEdge &edge) const {
   if (edge.test)
     return edge.endsStep && !edge.test->value()->effects.has(ir::Effects::ReadsShared);
-  if (model.open) // Only a compound action checks parametric ranges.
+  if (model.parametric) // Only a compound action checks parametric ranges.
     return false;
   const ir::Stmt &source = *edge.action;
   // A basic action checks its ranges immediately, so it cannot be used if checks are deferred or disabled.
@@ -204,10 +204,11 @@ bool StepTransitions::isPlain(const ControlEdge &edge) const {
          !(communicates && model.channels[source.channel].message);
 }
 
-/// Returns the transitions of an edge that isPlain(). An action with a set of labels gives one transition per label.
-std::vector<ProgramTransition> StepTransitions::ofPlain(const ControlEdge &edge) {
+/// Returns the transitions of an edge that isBasicAction(). An action with a set of labels gives one transition per
+/// label.
+std::vector<ProgramTransition> StepTransitions::basicTransitionsOf(const ControlEdge &edge) {
   if (edge.test)
-    return {ofTest(edge)};
+    return {testTransitionOf(edge)};
   const ir::Stmt &source = *edge.action;
   switch (source.kind) {
   case ir::Stmt::Kind::Action: {
@@ -217,17 +218,17 @@ std::vector<ProgramTransition> StepTransitions::ofPlain(const ControlEdge &edge)
     return all;
   }
   case ir::Stmt::Kind::Receive:
-    return {ofRead(source)};
+    return {readTransitionOf(source)};
   case ir::Stmt::Kind::Send:
-    return {ofWrite(source)};
+    return {writeTransitionOf(source)};
   case ir::Stmt::Kind::Assign:
-    return {ofAssignment(source)};
+    return {assignTransitionOf(source)};
   default:
     assert(source.kind == ir::Stmt::Kind::Assume && "other statements are no steps by themselves");
   }
   DefinedTerm condition = expressions.lower(*source.value());
   ProgramAction action = ProgramAction::constraint(condition.value);
-  setDefined(action, condition.defined);
+  setDefinedCondition(action, condition.defined);
   return {{0, action, 0, source.range, !source.text.empty() ? source.text : sourceText(source.value()->range)}};
 }
 
@@ -241,7 +242,7 @@ std::pair<bool, bool> StepTransitions::exitKinds(const ir::Stmt &action) {
   if (isNew)
     for (const AtomicStep &step :
          atomicSteps(StepPath::Piece{&alone}, model, component, withTemporaries, terms, problem, rules))
-      (step.exit == ir::Stmt::Kind::Return ? known->second.first : known->second.second) |= !step.isAttempt;
+      (step.exit == ir::Stmt::Kind::Return ? known->second.first : known->second.second) |= !step.isPartialStep;
   return known->second;
 }
 
@@ -256,7 +257,7 @@ static bool keepOnlyFailure(ProgramAction &action, bool awaitsPartner, TermConte
   return action.defined != nullptr;
 }
 
-std::vector<ProgramTransition> StepTransitions::ofCompound(const StepPath &path) {
+std::vector<ProgramTransition> StepTransitions::compoundTransitionsOf(const StepPath &path) {
   ArrayRef<StepPath::Piece> shown = shownPieces(path.pieces);
   const ControlEdge &last = *path.pieces.back().edge;
   SMRange range = shown.back().edge->range();
@@ -268,41 +269,41 @@ std::vector<ProgramTransition> StepTransitions::ofCompound(const StepPath &path)
   bool mayEndOutOfRange = any_of(steps, [](const AtomicStep &step) { return step.action.fits != nullptr; });
   append_range(jointSteps, jointStepsOf(path, range, notes, mayEndOutOfRange, component, model));
   for (AtomicStep &step : steps) {
-    if (path.onlyFails && (step.isAttempt || !keepOnlyFailure(step.action, path.awaitsPartner, terms)))
+    if (path.isFailureOnly && (step.isPartialStep || !keepOnlyFailure(step.action, path.awaitsPartner, terms)))
       continue;
     // A failing step takes part in no race. Omit a failed assertion, which would look like an explicit step to ERROR.
-    if (rules.makesAttempts && !step.isAttempt && failsAssertion(last))
+    if (rules.makesAttempts && !step.isPartialStep && failsAssertion(last))
       continue;
     noteAssertion(step.action, last, terms);
     ProgramTransition &transition =
         all.emplace_back(ProgramTransition{0, step.action, path.to.value_or(last.targetOf(step.exit)), range, {}});
-    transition.isAttempt = step.isAttempt;
+    transition.isPartialStep = step.isPartialStep;
     if (const ir::Stmt *own = step.communication; own && !isRendezvous(step.action.message.get())) {
       transition.text = sourceText(!own->operands.empty() ? own->value()->range
                                    : own->target          ? own->target->range
                                                           : SMRange());
       transition.remark = own->remark;
     } else {
-      transition.text = isWrittenTest(*shown.back().edge) ? testsText(shown) : quoteOf(range);
+      transition.text = isWrittenTest(*shown.back().edge) ? testsText(shown) : shortSourceText(range);
       if (const ControlEdge &edge = *shown.back().edge; edge.isAtomic()) {
         transition.remark = edge.action->remark;
-        if (!edge.chosen.empty() && transition.remark.empty())
-          transition.asides.push_back("with " + edge.chosen);
+        if (!edge.chosenValuesText.empty() && transition.remark.empty())
+          transition.traceNotes.push_back("with " + edge.chosenValuesText);
       }
       if (!transition.remark.empty())
-        transition.asides.push_back(transition.remark.str());
+        transition.traceNotes.push_back(transition.remark.str());
     }
   }
   return all;
 }
 
-std::vector<ProgramTransition> StepTransitions::of(const StepPath &path) {
+std::vector<ProgramTransition> StepTransitions::transitionsOf(const StepPath &path) {
   if (path.pieces.empty())
     return {{0, {}, *path.to, {}, {}}};
   const ControlEdge &edge = *path.pieces.front().edge;
-  if (path.pieces.size() > 1 || path.to || !isPlain(edge))
-    return ofCompound(path);
-  std::vector<ProgramTransition> all = ofPlain(edge);
+  if (path.pieces.size() > 1 || path.to || !isBasicAction(edge))
+    return compoundTransitionsOf(path);
+  std::vector<ProgramTransition> all = basicTransitionsOf(edge);
   if (!problem)
     problem = expressions.problem;
   for (ProgramTransition &transition : all) {

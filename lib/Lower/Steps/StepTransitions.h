@@ -16,24 +16,24 @@ public:
   StepTransitions(const ComponentModel &component, const Model &model, llvm::ArrayRef<ProgramVariable> variables,
                   TermContext &terms, std::optional<Diagnostic> &problem);
 
-  std::vector<ProgramTransition> of(const StepPath &path);
+  std::vector<ProgramTransition> transitionsOf(const StepPath &path);
   /// Implements StepFinder::ExitKinds.
   std::pair<bool, bool> exitKinds(const ir::Stmt &action);
 
   StepRules rules;
-  std::vector<SharedAccess> reads;   ///< The reads for ProgramLocation::reads, which of() collects.
-  std::vector<JointStep> jointSteps; ///< The joint steps of the paths, which of() collects.
+  std::vector<SharedAccess> reads;   ///< The reads for ProgramLocation::reads, which transitionsOf() collects.
+  std::vector<JointStep> jointSteps; ///< The joint steps of the paths, which transitionsOf() collects.
 
 private:
-  bool isPlain(const ControlEdge &edge) const;
-  std::vector<ProgramTransition> ofPlain(const ControlEdge &edge);
-  std::vector<ProgramTransition> ofCompound(const StepPath &path);
-  ProgramTransition ofTest(const ControlEdge &edge);
-  ProgramTransition ofRead(const ir::Stmt &source);
-  ProgramTransition ofWrite(const ir::Stmt &source);
-  ProgramTransition ofAssignment(const ir::Stmt &source);
+  bool isBasicAction(const ControlEdge &edge) const;
+  std::vector<ProgramTransition> basicTransitionsOf(const ControlEdge &edge);
+  std::vector<ProgramTransition> compoundTransitionsOf(const StepPath &path);
+  ProgramTransition testTransitionOf(const ControlEdge &edge);
+  ProgramTransition readTransitionOf(const ir::Stmt &source);
+  ProgramTransition writeTransitionOf(const ir::Stmt &source);
+  ProgramTransition assignTransitionOf(const ir::Stmt &source);
   DefinedTerm indexOf(const ir::Expr &target);
-  void setDefined(ProgramAction &action, llvm::ArrayRef<Term> conditions);
+  void setDefinedCondition(ProgramAction &action, llvm::ArrayRef<Term> conditions);
 
   const ComponentModel &component;
   const Model &model;

@@ -66,15 +66,15 @@ private:
   /// only those can block on a partner.
   void addWaysOut(const Outline::Row &row, size_t at) {
     const Outline::Step &step = row.steps[at];
-    const StepForm &form = system[step];
-    if (step.scope.isAtomic || form.stores || (!form.communicates && form.kind != StepForm::Kind::Call))
+    const StepSummary &form = system[step];
+    if (step.scope.isAtomic || form.stores || (!form.communicates && form.kind != StepSummary::Kind::Call))
       return;
     for (const Vocabulary::SelectBranch &way : make_second_range(vocabulary.extraBranches)) {
       if (way.firstKey == form.key)
         continue;
       ModelEdit &made = add(form.communicates ? EditKind::Borrow : EditKind::Offer,
                             {edit(step.text, cat("select { ", step.text, " or ", way.text, " }"))},
-                            cat(quote(step.plain), " gets the alternative ", quote(way.text)));
+                            cat(quote(step.bareText), " gets the alternative ", quote(way.text)));
       made.probes = {insertion(row, at, ProbeAction)};
     }
   }
@@ -110,10 +110,10 @@ private:
   /// Adds edits that offer a partner's alternatives next to this step. They come from the choices in which another
   /// process offers the same step.
   void borrowFromPartners(const Outline::Row &row, size_t at) {
-    const StepForm &step = system[row.steps[at]];
+    const StepSummary &step = system[row.steps[at]];
     auto isAlike = [&](const Outline::Row &other) {
-      const StepForm &first = system[other.steps.front()];
-      return step.word.empty() ? first.keyOfRest == step.keyOfRest : first.word == step.word;
+      const StepSummary &first = system[other.steps.front()];
+      return step.word.empty() ? first.keyWithoutPrefix == step.keyWithoutPrefix : first.word == step.word;
     };
     for (const Outline &partner : system.outlines) {
       std::set<const ast::ChoiceBody *> offering;
@@ -126,7 +126,7 @@ private:
     }
   }
 
-  void borrow(const Outline::Row &row, size_t at, const StepForm &theirs) {
+  void borrow(const Outline::Row &row, size_t at, const StepSummary &theirs) {
     const Outline::Step &step = row.steps[at];
     StringRef rest = between(step.text.begin(), row.alternative->range.End.getPointer());
     for (const auto &[key, state] : vocabulary.statesIn(step.scope)) {
@@ -134,7 +134,7 @@ private:
       ModelEdit &made =
           add(EditKind::Borrow,
               {at == 0 ? edit(rest.take_back(0), cat(" | ", added)) : edit(rest, cat("(", rest, " | ", added, ")"))},
-              cat("the alternative ", quote(added), " is added beside ", quote(step.plain)));
+              cat("the alternative ", quote(added), " is added beside ", quote(step.bareText)));
       if (at > 0)
         made.probes = {insertion(row, at, ProbeAction)};
     }
@@ -157,7 +157,7 @@ private:
       return;
     StringRef end = choice.branches.back().take_back(0);
     for (const auto &[key, state] : vocabulary.statesIn(choice.scope))
-      for (const StepForm &step : make_second_range(vocabulary.stepsIn(choice.scope))) {
+      for (const StepSummary &step : make_second_range(vocabulary.stepsIn(choice.scope))) {
         if (step.stores)
           continue;
         std::string added = cat(step.text(), " -> ", state.text);
@@ -187,7 +187,7 @@ private:
     std::vector<StringRef> unblocked;
     for (const ast::Action *action : choice.body->alternatives[i]->actions)
       if (action->label && action->kind != ast::Action::Kind::Assign &&
-          vocabulary.timesWritten(system.keys.of(spellingOf(action->range))) == 1)
+          vocabulary.countOccurrencesOf(system.keys.of(spellingOf(action->range))) == 1)
         unblocked.push_back(spellingOf(action->label->range));
     if (!unblocked.empty())
       add(EditKind::LeaveOut, {withoutItem(choice.branches, i), blocking(join(unblocked, ", "))}, description);
@@ -254,7 +254,7 @@ private:
     for (const Vocabulary::State &state : make_second_range(states)) {
       replace(EditKind::NextState, old, state.text, shown).probes = {probe};
       if (stops)
-        for (const StepForm &step : make_second_range(vocabulary.stepsIn(scope)))
+        for (const StepSummary &step : make_second_range(vocabulary.stepsIn(scope)))
           replace(EditKind::Replace, old, cat(step.text(), " -> ", state.text), shown);
     }
     replace(stops ? EditKind::NextState : EditKind::Turns, old, stops ? "END" : "STOP", shown).probes = {probe};
@@ -270,7 +270,7 @@ private:
 
   void editExtension() {
     for (const auto &[key, action] : vocabulary.actionsIn({}))
-      if (vocabulary.timesWritten(key) == 0)
+      if (vocabulary.countOccurrencesOf(key) == 0)
         add(EditKind::Alphabet, {blocking(action.text())},
             cat(quote(action.text()), " is added to the alphabet, and so is blocked"));
     if (!own.extension)

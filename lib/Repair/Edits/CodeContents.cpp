@@ -42,7 +42,7 @@ const ast::Expr *constraintIn(const ast::Action &action) {
   return action.label && action.label->parts.size() == 1 ? action.label->parts.front().index.low : nullptr;
 }
 
-const ast::LabelPart &lastWordIn(const ast::LabelElement &label) {
+const ast::LabelPart &lastNamePartOf(const ast::LabelElement &label) {
   for (const ast::LabelPart &part : reverse(label.parts))
     if (part.kind != ast::LabelPart::Kind::Index)
       return part;
@@ -52,7 +52,7 @@ const ast::LabelPart &lastWordIn(const ast::LabelElement &label) {
 std::vector<StringRef> CodeContents::freeNames() const {
   std::vector<StringRef> found;
   for (const Name &use : names)
-    if (!namesDefinition(use.name) && !namesTruthValue(use.name) && !is_contained(bound, use.name))
+    if (!namesDefinition(use.name) && !namesTruthValue(use.name) && !is_contained(boundVariables, use.name))
       found.push_back(use.name);
   return found;
 }
@@ -73,10 +73,10 @@ void CodeContents::addNode(ast::Node node) {
   else if (const auto *label = node.as<ast::LabelElement>())
     for (const ast::LabelPart &part : label->parts)
       if (part.kind == ast::LabelPart::Kind::Name)
-        actionWords.push_back(&part);
+        actionNameParts.push_back(&part);
   const auto *index = node.as<ast::IndexSpec>();
   if (index && index->variable)
-    bound.push_back(index->variable->name);
+    boundVariables.push_back(index->variable->name);
   if (!node.is<ast::Parameter, ast::Formal>() && !(index && index->isOverBool()))
     addChildren(node);
 }
@@ -104,9 +104,9 @@ void CodeContents::addStep(const ast::SimpleStatement &step) {
   using Kind = ast::SimpleStatement::Kind;
   bool isStore = step.kind == Kind::Assign || step.kind == Kind::Step;
   stores |= isStore;
-  counts |= step.op.has_value();
+  hasCompoundStore |= step.op.has_value();
   communicates |= step.kind == Kind::Read || step.kind == Kind::Write;
-  spawns |= step.target->form == ast::CallForm::Spawn;
+  hasSpawn |= step.target->form == ast::CallForm::Spawn;
   if (step.kind == Kind::Call)
     calls.push_back({step.target, step.arguments, step.range});
   ast::forEachChild(&step, [&](ast::Node child) {
@@ -136,7 +136,7 @@ void CodeContents::addExpression(const ast::Expr &expression) {
              call && call->label && !namesDefinition(call->callee.name)) {
     calls.push_back({call->label, call->arguments, call->range});
   }
-  quotesLabel |= isa<ast::LabelConstantExpr>(expression);
+  hasLabelConstant |= isa<ast::LabelConstantExpr>(expression);
   addChildren(&expression);
 }
 

@@ -36,16 +36,16 @@ struct CodeContents {
   std::vector<llvm::StringRef> freeNames() const;
 
   std::vector<Name> names;
-  std::vector<llvm::StringRef> fields; ///< The names that follow a dot in an expression.
-  std::vector<llvm::StringRef> bound;  ///< The variables that indices declare.
-  std::vector<Call> calls;             ///< The calls of functions and operations.
-  std::vector<const ast::LabelPart *> actionWords;
+  std::vector<llvm::StringRef> fields;         ///< The names that follow a dot in an expression.
+  std::vector<llvm::StringRef> boundVariables; ///< The variables that indices declare.
+  std::vector<Call> calls;                     ///< The calls of functions and operations.
+  std::vector<const ast::LabelPart *> actionNameParts;
   std::vector<const ast::Statement *> statements;
   bool stores = false;
-  bool counts = false; ///< True if a store depends on the old value, as `++` and `+=` do.
+  bool hasCompoundStore = false; ///< True if a store depends on the old value, as `++` and `+=` do.
   bool communicates = false;
-  bool spawns = false;
-  bool quotesLabel = false;
+  bool hasSpawn = false;
+  bool hasLabelConstant = false;
 
 private:
   void addNode(ast::Node node);
@@ -64,7 +64,7 @@ bool isTruthLiteral(const ast::Expr &expression);
 /// Returns the condition of an action of the form `[e]`, or null for any other.
 const ast::Expr *constraintIn(const ast::Action &action);
 /// Returns the last part of a label that is no index, or the first part if all are.
-const ast::LabelPart &lastWordIn(const ast::LabelElement &label);
+const ast::LabelPart &lastNamePartOf(const ast::LabelElement &label);
 
 } // namespace tenon
 

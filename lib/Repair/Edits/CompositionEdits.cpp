@@ -18,7 +18,7 @@ public:
 
   void run() {
     for (const Outline::Operand &operand : own.operands)
-      if (!system.words.fixed.contains(operand.instance->name.name))
+      if (!system.editContext.fixedDefinitions.contains(operand.instance->name.name))
         editOperand(operand);
     for (const ast::RelabelClause *clause : own.relabelClauses)
       editRelabel(*clause);
@@ -64,7 +64,7 @@ private:
         if (!system[*step].word.empty())
           known.insert(system[*step].word);
     for (const ast::LabelElement *label : {clause.newLabel, clause.oldLabel})
-      if (const ast::LabelPart &last = lastWordIn(*label); known.contains(last.name))
+      if (const ast::LabelPart &last = lastNamePartOf(*label); known.contains(last.name))
         for (StringRef word : known)
           replace(EditKind::Relabel, spellingOf(last.range), word, both);
   }
@@ -94,7 +94,7 @@ private:
       }
     }
     for (const Outline::Variable &variable : operand.scope.variables)
-      if (const ast::Expr *low = variable.resolved.low)
+      if (const ast::Expr *low = variable.resolvedType.low)
         return cat("if (", variable.name, " == ", spellingOf(low->range), ") then ",
                    withPartReplaced(all, part, changed), " else ", all);
     return {};
@@ -136,9 +136,9 @@ private:
   void editOperand(const Outline::Operand &operand) {
     const ast::CompositeInstance &instance = *operand.instance;
     StringRef all = spellingOf(instance.range), callee = spellingOf(instance.name.range);
-    for (const ast::Definition *other : system.words.system)
+    for (const ast::Definition *other : system.editContext.system)
       if (isa<ast::ProcessDefinition, ast::ComponentDefinition>(other) &&
-          !system.words.fixed.contains(other->name.name))
+          !system.editContext.fixedDefinitions.contains(other->name.name))
         replace(EditKind::Recast, callee, other->name.name, all);
     for (const Outline::Operand &other : own.operands)
       takePrefix(instance, *other.instance);
@@ -163,14 +163,15 @@ private:
   /// this can remove a circular wait.
   void mirror(const Outline::Operand &operand, const ModelEdit &exchange) {
     StringRef callee = spellingOf(operand.instance->name.range);
-    StringRef original = spellingOf(definitionNamed<ast::Definition>(exchange.definition, system.words.system)->range);
+    StringRef original =
+        spellingOf(definitionNamed<ast::Definition>(exchange.definition, system.editContext.system)->range);
     std::string fresh = system.freshName(callee);
     std::vector<SourceEdit> changes = exchange.changes;
     for (const TextToken &token : codeTokensOf(original))
       if (token.text == callee)
         changes.push_back(edit(token.text, fresh));
     for (SourceEdit &change : changes)
-      change.offset -= original.begin() - system.words.text.begin();
+      change.offset -= original.begin() - system.editContext.text.begin();
     ModelEdit &made = add(EditKind::Mirror,
                           {edit(spellingOf(operand.instance->range), singledOut(operand, callee, fresh)),
                            edit(original.take_back(0), "\n\n" + applyEdits(original, changes))},

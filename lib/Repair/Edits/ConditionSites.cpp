@@ -14,8 +14,8 @@ namespace {
 /// Finds the condition sites of one definition.
 class SiteFinder : EditText {
 public:
-  SiteFinder(const EditContext &words, const ast::Definition &own, std::vector<ConditionSite> &sites)
-      : EditText(words.text), words(words), own(own), termFinder(words, own),
+  SiteFinder(const EditContext &editContext, const ast::Definition &own, std::vector<ConditionSite> &sites)
+      : EditText(editContext.text), editContext(editContext), own(own), termFinder(editContext, own),
         hasData(!isa<ast::ProcessDefinition>(own)), sites(sites) {}
 
   void run() {
@@ -179,7 +179,7 @@ private:
 
   template <typename Code> bool namesShared(const Code *code) const {
     return any_of(CodeContents(code).names, [&](const CodeContents::Name &use) {
-      const Symbol *symbol = words.meanings->symbolAt({use.start, use.start});
+      const Symbol *symbol = editContext.meanings->symbolAt({use.start, use.start});
       return symbol && symbol->kind == SymbolKind::SharedVariable;
     });
   }
@@ -209,14 +209,14 @@ private:
       bool callsAgain = !skipped.calls.empty() && !CodeContents(last).calls.empty();
       if (!isa<ast::StepStatement, ast::AtomicStatement, ast::WhenStatement, ast::JumpStatement, ast::ReturnStatement>(
               last) ||
-          hasAssertOrAccept(*last) || callsAgain || CodeContents(last).spawns)
+          hasAssertOrAccept(*last) || callsAgain || CodeContents(last).hasSpawn)
         return;
       skipped.add(last);
       if (i + 1 == statements.size() ? isAllOfIf : i >= ShortRun)
         continue;
       StringRef run = spellingOf({statements.front()->range.Start, last->range.End});
       ConditionSite &site = open(Form::NewIf, run, scope, /*hasElseBranch=*/true);
-      site.isRun = i > 0;
+      site.hasSeveralStatements = i > 0;
       site.lacksBraces = lacksBraces;
       site.transfersValues = skipped.stores || skipped.communicates;
       addProbe({edit(run, cat("{", probeStatements(), "if (probe_free) { ", run, " } }"))});
@@ -234,8 +234,8 @@ private:
       // Allow a new guard only where it need not block forever: the thread has other branches or operations, or it sees
       // a shared variable.
       visit(*statement, scope,
-            !scope.isAtomic &&
-                (isOffer || isProvider || any_of(words.meanings->variablesAt(statement->range.Start, own), isShared)));
+            !scope.isAtomic && (isOffer || isProvider ||
+                                any_of(editContext.meanings->variablesAt(statement->range.Start, own), isShared)));
     }
   }
 
@@ -270,7 +270,7 @@ private:
 
   void visit(const ast::LoopStatement &loop, const Scope &scope) {
     // A `for` loop that spawns threads has no site, because the number of threads is part of the specification.
-    if (!isEndlessLoop(loop) && !(loop.form == ast::LoopStatement::Form::For && CodeContents(loop.body).spawns)) {
+    if (!isEndlessLoop(loop) && !(loop.form == ast::LoopStatement::Form::For && CodeContents(loop.body).hasSpawn)) {
       StringRef condition = conditionOf(*loop.condition);
       open(Form::Written, condition, scope, /*hasElseBranch=*/true);
       std::string test = cat(probeStatements(), "if (!probe_free) break; ");
@@ -283,7 +283,7 @@ private:
 
   void visit(const ast::Statement &statement, const Scope &scope, bool mayWait) {
     StringRef text = spellingOf(statement.range);
-    if (mayWait && isa<ast::StepStatement, ast::AtomicStatement>(statement) && !CodeContents(&statement).spawns) {
+    if (mayWait && isa<ast::StepStatement, ast::AtomicStatement>(statement) && !CodeContents(&statement).hasSpawn) {
       open(Form::NewGuard, text, within(scope, &statement), /*hasElseBranch=*/false).name = withoutSemicolon(text);
       probeGuarded(text, text);
     }
@@ -327,12 +327,12 @@ private:
     }
   }
 
-  const EditContext &words;
+  const EditContext &editContext;
   const ast::Definition &own;
   SiteTermFinder termFinder;
   bool hasData, isProvider = false;
   std::vector<ConditionSite> &sites;
-  StringRef head; ///< The position at which the probe variables are declared.
+  StringRef head;              ///< The position at which the probe variables are declared.
   std::vector<SiteTerm> terms; ///< The terms of the most recent site.
 };
 
@@ -351,9 +351,9 @@ ModelEdit ConditionSite::editWith(const std::string &condition, Use use, StringR
   } else if (form == Form::NewIf) {
     StringRef line = file.take_front(text.data() - file.data()).rsplit('\n').second;
     std::string gap = cat("\n", line.take_while(isSpace)), body = text.str();
-    if (isRun && text.contains('\n'))
+    if (hasSeveralStatements && text.contains('\n'))
       body = cat("{", gap, "  ", join(split(text, '\n'), "\n  "), gap, "}");
-    else if (isRun)
+    else if (hasSeveralStatements)
       body = cat("{ ", text, " }");
     edit.kind = EditKind::Skip;
     edit.changesValues = transfersValues;
@@ -376,14 +376,15 @@ ModelEdit ConditionSite::editWith(const std::string &condition, Use use, StringR
   return edit;
 }
 
-std::vector<ConditionSite> conditionSitesOf(const EditContext &words) {
+std::vector<ConditionSite> conditionSitesOf(const EditContext &editContext) {
   std::vector<ConditionSite> sites;
-  for (const ast::Definition *definition : words.editable)
-    SiteFinder(words, *definition, sites).run();
+  for (const ast::Definition *definition : editContext.editable)
+    SiteFinder(editContext, *definition, sites).run();
   erase_if(sites, [](const ConditionSite &site) {
     return all_of(site.terms, [](const ConditionTerm &term) { return term.role == ConditionTerm::Role::Constant; });
   });
-  std::ranges::stable_sort(sites, {}, [](const ConditionSite &site) { return std::pair(site.form, site.isRun); });
+  std::ranges::stable_sort(sites, {},
+                           [](const ConditionSite &site) { return std::pair(site.form, site.hasSeveralStatements); });
   return sites;
 }
 

@@ -8,13 +8,13 @@ using namespace llvm;
 
 namespace tenon {
 
-SiteTermFinder::SiteTermFinder(const EditContext &words, const ast::Definition &own)
-    : words(words), own(own), hasData(!isa<ast::ProcessDefinition>(own)), contents(&own) {
-  for (Outline outline(own, words); const Outline::Expression &expression : outline.expressions)
-    collectFormulas(*expression.root);
-  for (const ast::Definition *other : words.system)
+SiteTermFinder::SiteTermFinder(const EditContext &editContext, const ast::Definition &own)
+    : editContext(editContext), own(own), hasData(!isa<ast::ProcessDefinition>(own)), contents(&own) {
+  for (Outline outline(own, editContext); const Outline::Expression &expression : outline.expressions)
+    collectArithmetic(*expression.root);
+  for (const ast::Definition *other : editContext.system)
     if (other != &own && isa<ast::ComponentDefinition, ast::FunctionDefinition>(other))
-      ofOthers.add(other);
+      otherContents.add(other);
 }
 
 std::vector<SiteTerm> SiteTermFinder::termsIn(SMLoc place, const SiteScope &scope, bool mayCall) {
@@ -35,22 +35,22 @@ std::vector<SiteTerm> SiteTermFinder::termsIn(SMLoc place, const SiteScope &scop
   if (mayCall) {
     source = SiteTerm::Source::Call;
     for (const CodeContents::Call &call : contents.calls)
-      addCallsLike(call);
+      addReadOnlyCalls(call);
     source = SiteTerm::Source::BorrowedCall;
-    for (const CodeContents::Call &call : ofOthers.calls)
+    for (const CodeContents::Call &call : otherContents.calls)
       if (terms.size() < MaxTerms)
-        addCallsLike(call);
+        addReadOnlyCalls(call);
     source = SiteTerm::Source::Data;
   }
-  for (size_t most = terms.size() + MaxFormulas; const ast::Expr *formula : formulas)
+  for (size_t most = terms.size() + MaxFormulas; const ast::Expr *formula : arithmeticExprs)
     if (terms.size() < most)
-      addFormula(*formula);
+      addArithmeticTerm(*formula);
   addConstants();
   return std::exchange(terms, {});
 }
 
 /// Returns the thread-local variables of type `member`, which is the element type of a set or an option.
-std::vector<StringRef> SiteTermFinder::variablesFor(const SourceType &member) {
+std::vector<StringRef> SiteTermFinder::variablesOfType(const SourceType &member) {
   auto areSame = [&](const ast::Expr *one, const ast::Expr *other) {
     return one && other ? keys.areSame(spellingOf(one->range), spellingOf(other->range)) : one == other;
   };
@@ -63,24 +63,24 @@ std::vector<StringRef> SiteTermFinder::variablesFor(const SourceType &member) {
   return names;
 }
 
-void SiteTermFinder::addRelation(StringRef text, StringRef opposite, StringRef isDefined) {
+void SiteTermFinder::addRelation(StringRef text, StringRef negatedText, StringRef isDefined) {
   size_t known = terms.size();
   addTerm(text, {DataType::boolean()}, Role::Variable, isDefined);
   if (terms.size() > known)
-    terms.back().opposite = oneLineOf(opposite);
+    terms.back().negatedText = oneLineOf(negatedText);
 }
 
 /// Adds the term `x in s` for each set `s` and each thread-local variable `x` of its element type.
 void SiteTermFinder::addMemberships() {
   for (const Symbol *set : variables)
     if (SourceType type = meanings.typeOf(*set); type.type.isSet())
-      for (StringRef name : variablesFor(type.element()))
+      for (StringRef name : variablesOfType(type.element()))
         addRelation(cat(name, " in ", set->name), cat("!(", name, " in ", set->name, ")"));
 }
 
 /// Returns true if the type is Boolean. Processes have no `bool`, so there a range between two named constants 0 and 1
 /// counts as Boolean.
-bool SiteTermFinder::standsForTruth(const SourceType &type) const {
+bool SiteTermFinder::isBooleanType(const SourceType &type) const {
   auto isConstant = [&](const ast::Expr *bound, int32_t value) {
     const Symbol *name = isa_and_nonnull<ast::NameExpr>(bound) ? meanings.symbolAt(bound->range) : nullptr;
     const ast::ConstDefinition *constant = name ? name->as<ast::ConstDefinition>() : nullptr;
@@ -96,7 +96,7 @@ void SiteTermFinder::addTerm(StringRef text, const SourceType &type, Role role, 
     return addTerm(cat("#", text), {}, role, isDefined);
   if (type.type.isOption() && source == SiteTerm::Source::Data) {
     std::vector<StringRef> values =
-        type.element().type.isScalar() ? variablesFor(type.element()) : std::vector<StringRef>();
+        type.element().type.isScalar() ? variablesOfType(type.element()) : std::vector<StringRef>();
     values.insert(values.begin(), "none");
     for (StringRef value : values)
       addRelation(cat(text, " == ", value), cat(text, " != ", value), isDefined);
@@ -107,7 +107,7 @@ void SiteTermFinder::addTerm(StringRef text, const SourceType &type, Role role, 
   if (!type.type.isScalar() || type.type == DataType::real() ||
       any_of(terms, [&](const SiteTerm &term) { return keys.areSame(term.text, text); }))
     return;
-  SiteTerm &term = terms.emplace_back(SiteTerm{{oneLineOf(text), role, standsForTruth(type)}, source});
+  SiteTerm &term = terms.emplace_back(SiteTerm{{oneLineOf(text), role, isBooleanType(type)}, source});
   auto isOneLabel = [](const ast::LabelElement *member) {
     return all_of(member->parts, [](const ast::LabelPart &part) { return part.kind == ast::LabelPart::Kind::Name; });
   };
@@ -164,19 +164,21 @@ bool SiteTermFinder::onlyReads(const ast::FunctionStatement &operation) const {
   if (operation.guard || operation.result.kind == ast::TypeName::Kind::Void)
     return false;
   CodeContents body(operation.body);
-  return EffectFinder(meanings, words.system).of(operation.body).writes.empty() && body.calls.empty() &&
+  return EffectFinder(meanings, editContext.system).of(operation.body).writes.empty() && body.calls.empty() &&
          none_of(body.statements, IsaPred<ast::ClaimStatement, ast::WhenStatement>);
 }
 
 /// Adds terms for the read-only operations of the provider of `call`: those without arguments, and `call` itself.
-void SiteTermFinder::addCallsLike(const CodeContents::Call &call) {
+void SiteTermFinder::addReadOnlyCalls(const CodeContents::Call &call) {
   CodeContents used(call.callee);
   if (!usesOnlyPlainVariables(used))
     return;
   for (const ast::Expr *argument : call.arguments)
     used.add(argument);
-  auto isCalled = [&](const ast::FunctionStatement *one) { return one->name.name == lastWordIn(*call.callee).name; };
-  for (const ast::Definition *definition : words.system) {
+  auto isCalled = [&](const ast::FunctionStatement *one) {
+    return one->name.name == lastNamePartOf(*call.callee).name;
+  };
+  for (const ast::Definition *definition : editContext.system) {
     const auto *provider = dyn_cast<ast::ComponentDefinition>(definition);
     if (!provider || provider == &own || none_of(operationsOf(*provider), isCalled))
       continue;
@@ -194,18 +196,18 @@ void SiteTermFinder::addCallsLike(const CodeContents::Call &call) {
 
 /// Collects the arithmetic subexpressions, such as `(tail+1)%N` or `1-Me`, except those that just add or subtract a
 /// literal.
-void SiteTermFinder::collectFormulas(const ast::Expr &expression) {
+void SiteTermFinder::collectArithmetic(const ast::Expr &expression) {
   using Op = ast::BinaryOperator;
   const auto *binary = dyn_cast<ast::BinaryExpr>(&expression);
   if (isa<ast::ParenExpr, ast::UnaryExpr>(expression) || (binary && binary->op < Op::Add))
     for (const ast::Expr *part : subexpressionsOf(expression))
-      collectFormulas(*part);
+      collectArithmetic(*part);
   else if (binary && (binary->op > Op::Subtract || !isa<ast::IntegerExpr>(binary->rhs)))
-    formulas.push_back(&expression);
+    arithmeticExprs.push_back(&expression);
 }
 
 /// Adds a formula if it uses only terms of the site, and cannot divide by zero.
-void SiteTermFinder::addFormula(const ast::Expr &formula) {
+void SiteTermFinder::addArithmeticTerm(const ast::Expr &formula) {
   Role role = Role::Constant;
   bool divides = false;
   for (std::vector pending{&formula}; !pending.empty();) {
@@ -239,9 +241,9 @@ void SiteTermFinder::addConstants() {
   for (const ast::Expr *bound : std::exchange(bounds, {}))
     addTerm(spellingOf(bound->range), {}, Role::Constant);
   for (bool mustBeUsed : {true, false})
-    for (const ast::Definition *other : words.system) {
+    for (const ast::Definition *other : editContext.system) {
       const auto *constant = dyn_cast<ast::ConstDefinition>(other);
-      if (!constant || CodeContents(constant->value).quotesLabel)
+      if (!constant || CodeContents(constant->value).hasLabelConstant)
         continue;
       auto isUse = [&](const CodeContents::Name &use) { return use.name == constant->name.name; };
       if (mustBeUsed ? any_of(contents.names, isUse) : terms.size() < most)

@@ -28,32 +28,32 @@ struct SiteTerm : ConditionTerm {
 /// Finds the terms for the sites of one definition.
 class SiteTermFinder {
 public:
-  SiteTermFinder(const EditContext &words, const ast::Definition &own);
+  SiteTermFinder(const EditContext &editContext, const ast::Definition &own);
 
   std::vector<SiteTerm> termsIn(llvm::SMLoc place, const SiteScope &scope, bool mayCall);
 
 private:
   using Role = ConditionTerm::Role;
   void addTerm(llvm::StringRef text, const SourceType &type, Role role, llvm::StringRef isDefined = {});
-  bool standsForTruth(const SourceType &type) const;
-  std::vector<llvm::StringRef> variablesFor(const SourceType &member);
-  void addRelation(llvm::StringRef text, llvm::StringRef opposite, llvm::StringRef isDefined = {});
+  bool isBooleanType(const SourceType &type) const;
+  std::vector<llvm::StringRef> variablesOfType(const SourceType &member);
+  void addRelation(llvm::StringRef text, llvm::StringRef negatedText, llvm::StringRef isDefined = {});
   void addMemberships();
   bool usesOnlyPlainVariables(const CodeContents &used) const;
   void addElements(const Symbol &array);
   bool onlyReads(const ast::FunctionStatement &operation) const;
-  void addCallsLike(const CodeContents::Call &call);
-  void collectFormulas(const ast::Expr &expression);
-  void addFormula(const ast::Expr &formula);
+  void addReadOnlyCalls(const CodeContents::Call &call);
+  void collectArithmetic(const ast::Expr &expression);
+  void addArithmeticTerm(const ast::Expr &formula);
   void addConstants();
 
-  const EditContext &words;
-  const Meanings &meanings = *words.meanings;
+  const EditContext &editContext;
+  const Meanings &meanings = *editContext.meanings;
   const ast::Definition &own;
   bool hasData;
   /// The contents of this definition, and of all other components and functions.
-  CodeContents contents, ofOthers;
-  std::vector<const ast::Expr *> formulas;
+  CodeContents contents, otherContents;
+  std::vector<const ast::Expr *> arithmeticExprs;
   CodeKeys keys;
   // The remaining members describe the current site.
   std::vector<const Symbol *> variables;

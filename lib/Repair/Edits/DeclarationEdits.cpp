@@ -41,7 +41,7 @@ static std::vector<DeclaredRange> rangesDeclaredIn(const ast::Definition &defini
 /// name.
 static void widenRanges(DefinitionEditor &editor) {
   std::map<StringRef, std::vector<DeclaredRange>> declared;
-  for (const ast::Definition *definition : editor.system.words.system)
+  for (const ast::Definition *definition : editor.system.editContext.system)
     for (const DeclaredRange &range : rangesDeclaredIn(*definition))
       declared[editor.system.keys.of(spellingOf(range.type->range))].push_back(range);
   for (const DeclaredRange &own : rangesDeclaredIn(editor.own.definition))

@@ -19,7 +19,7 @@ namespace tenon {
 class DefinitionEditor : public EditText {
 public:
   DefinitionEditor(const SystemCode &system, const Outline &own, Vocabulary &vocabulary, std::vector<ModelEdit> &edits)
-      : EditText(system.words.text), system(system), own(own), vocabulary(vocabulary), edits(edits) {}
+      : EditText(system.editContext.text), system(system), own(own), vocabulary(vocabulary), edits(edits) {}
 
   /// Adds an edit. The returned reference is valid until the next edit is added.
   ModelEdit &add(EditKind kind, std::vector<SourceEdit> changes, std::string description) {
@@ -37,7 +37,7 @@ public:
   const Outline &own;
   Vocabulary &vocabulary;
   std::vector<ModelEdit>
-      &edits; ///< The output. Initially holds EditContext::computed and the edits of earlier definitions.
+      &edits;               ///< The output. Initially holds EditContext::computed and the edits of earlier definitions.
   llvm::StringRef function; ///< The function that the next edits are in.
 };
 

@@ -118,7 +118,7 @@ const CodeKeys::Entry &CodeKeys::lookUp(StringRef text) {
     entry.key += token.text;
     entry.key += ' ';
     ++entry.size.tokens;
-    entry.size.signs += isNumber || token.kind == TextToken::Kind::Operator ? std::ssize(token.text) : 0;
+    entry.size.symbolCharCount += isNumber || token.kind == TextToken::Kind::Operator ? std::ssize(token.text) : 0;
     entry.size.hasNumber |= isNumber && token.text != "0";
   }
   return entry;
@@ -131,7 +131,7 @@ std::string CodeKeys::of(const ModelEdit &edit) {
   return key;
 }
 
-std::string placeIn(const Outline::Row &row, size_t at) {
+std::string describePosition(const Outline::Row &row, size_t at) {
   return row.steps.size() == 1       ? ""
          : at + 1 < row.steps.size() ? " before " + quote(row.steps[at].text)
                                      : " after " + quote(row.steps[at - 1].text);
@@ -158,8 +158,8 @@ SourceEdit EditText::insertion(const Outline::Row &row, size_t at, StringRef ste
   step = step.rtrim(';');
   if (StringRef only = row.steps.front().text; row.lacksBraces)
     return edit(only, at == 0 ? cat("{ ", step, end, " ", only, " }") : cat("{ ", only, " ", step, end, " }"));
-  return edit(next.take_front(0), next.empty() ? cat(gapBefore(row.steps[at - (at > 0)].text), step, end)
-                                               : cat(step, end, gapBefore(next)));
+  return edit(next.take_front(0), next.empty() ? cat(separatorBefore(row.steps[at - (at > 0)].text), step, end)
+                                               : cat(step, end, separatorBefore(next)));
 }
 
 SourceEdit EditText::removal(const Outline::Row &row, size_t at) const {
@@ -176,20 +176,20 @@ SourceEdit EditText::removal(const Outline::Row &row, size_t at) const {
   return edit(between(step.begin(), row.alternative ? after.end() : after.ltrim().begin()), "");
 }
 
-SourceEdit EditText::enclosure(StringRef head, StringRef old, StringRef statements) const {
-  std::string gap = gapBefore(old);
+SourceEdit EditText::wrapInBlock(StringRef head, StringRef old, StringRef statements) const {
+  std::string gap = separatorBefore(old);
   if (gap == " " || !statements.contains('\n'))
     return edit(old, cat(head, " { ", statements, " }"));
   std::string deeper = gap + (gap.back() == '\t' ? "\t" : "  ");
   return edit(old, cat(head, " {", deeper, join(split(statements, gap), deeper), gap, "}"));
 }
 
-std::string EditText::gapBefore(StringRef statement) const {
+std::string EditText::separatorBefore(StringRef statement) const {
   StringRef before = between(file.begin(), statement.begin()), line = before.substr(before.rfind('\n') + 1);
   return line.trim().empty() ? cat("\n", line) : " ";
 }
 
-std::string EditText::movedTo(StringRef text, StringRef place) const {
+std::string EditText::reindentedFor(StringRef text, StringRef place) const {
   auto marginOf = [&](StringRef part) {
     StringRef before = between(file.begin(), part.begin());
     return cat("\n", file.substr(before.rfind('\n') + 1).take_while([](char c) { return c == ' ' || c == '\t'; }));

@@ -62,8 +62,8 @@ public:
   /// The size of some code, independent of its layout and the lengths of its names.
   struct Size {
     ptrdiff_t tokens = 0;
-    ptrdiff_t signs = 0;    ///< The number of characters in operators and numbers.
-    bool hasNumber = false; ///< True if the code has a number other than 0.
+    ptrdiff_t symbolCharCount = 0; ///< The number of characters in operators and numbers.
+    bool hasNumber = false;        ///< True if the code has a number other than 0.
   };
 
   llvm::StringRef of(llvm::StringRef text) { return lookUp(text).key; }
@@ -83,7 +83,7 @@ private:
 };
 
 /// Describes the position before step `at`, as in " before `eat`".
-std::string placeIn(const Outline::Row &row, size_t at);
+std::string describePosition(const Outline::Row &row, size_t at);
 
 /// Builds the SourceEdits of one file. Each string that denotes a position must be a slice of that file.
 class EditText {
@@ -96,15 +96,15 @@ public:
   SourceEdit insertion(const Outline::Row &row, size_t at, llvm::StringRef step) const;
   SourceEdit removal(const Outline::Row &row, size_t at) const;
   /// Returns the change that puts `head { … }` around whole statements.
-  SourceEdit enclosure(llvm::StringRef head, llvm::StringRef statements) const {
-    return enclosure(head, statements, statements);
+  SourceEdit wrapInBlock(llvm::StringRef head, llvm::StringRef statements) const {
+    return wrapInBlock(head, statements, statements);
   }
   /// Returns the change that replaces the statements `old` with `head { statements }`.
-  SourceEdit enclosure(llvm::StringRef head, llvm::StringRef old, llvm::StringRef statements) const;
+  SourceEdit wrapInBlock(llvm::StringRef head, llvm::StringRef old, llvm::StringRef statements) const;
   /// Returns the separator between a statement and a new one that is inserted before it.
-  std::string gapBefore(llvm::StringRef statement) const;
+  std::string separatorBefore(llvm::StringRef statement) const;
   /// Returns a text of several lines, indented as if it began where `place` does.
-  std::string movedTo(llvm::StringRef text, llvm::StringRef place) const;
+  std::string reindentedFor(llvm::StringRef text, llvm::StringRef place) const;
 
 private:
   llvm::StringRef file;

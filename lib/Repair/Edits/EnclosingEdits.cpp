@@ -31,27 +31,28 @@ private:
       }
   }
 
-  bool mayBeBracket(const StepForm &step) const {
-    if (step.kind == StepForm::Kind::Compound || step.stores)
+  bool mayBeBracket(const StepSummary &step) const {
+    if (step.kind == StepSummary::Kind::Compound || step.stores)
       return false;
-    return step.isPlainCall ? !system.siblingsOf(step.word).empty() : vocabulary.timesWritten(step.key) == 0;
+    return step.isPlainCall ? !system.operationsOfSameProvider(step.word).empty()
+                            : vocabulary.countOccurrencesOf(step.key) == 0;
   }
 
   /// Records two steps of a row, in their order there, as a pair that could enclose other steps. They must be
   /// argument-free calls of one provider, or steps that the edited definition does not have yet.
-  void noteBrackets(const StepForm &first, const StepForm &second) {
+  void noteBrackets(const StepSummary &first, const StepSummary &second) {
     if (mayBeBracket(first) && mayBeBracket(second) && first.key != second.key &&
-        system.siblingsOf(first.word) == system.siblingsOf(second.word) &&
-        (first.kind != StepForm::Kind::Call || system.keys.areSame(first.prefix, second.prefix)))
+        system.operationsOfSameProvider(first.word) == system.operationsOfSameProvider(second.word) &&
+        (first.kind != StepSummary::Kind::Call || system.keys.areSame(first.prefix, second.prefix)))
       brackets.insert({{first.key, second.key}, {&first, &second}});
   }
 
   void enclose(const Outline::Row &row, size_t at, size_t end) {
     const Outline::Step &step = row.steps[at], &last = row.steps[end - 1];
-    const Vocabulary::List<StepForm> &known = vocabulary.stepsIn(step.scope);
+    const Vocabulary::List<StepSummary> &known = vocabulary.stepsIn(step.scope);
     StringRef inner = between(step.text.begin(), last.text.end());
     std::string quoted = quote(inner);
-    auto around = [&](EditKind kind, const StepForm &opening, const StepForm &closing) {
+    auto around = [&](EditKind kind, const StepSummary &opening, const StepSummary &closing) {
       std::string first = opening.text(), second = closing.text();
       ModelEdit &made =
           add(kind,
@@ -66,7 +67,8 @@ private:
         continue;
       around(first->isPlainCall ? EditKind::Bracket : EditKind::Enclose, *first, *second);
       // Also try the reverse order, which releases a lock for the duration of one step.
-      if (end == at + 1 && vocabulary.timesWritten(first->key) > 0 && vocabulary.timesWritten(second->key) > 0)
+      if (end == at + 1 && vocabulary.countOccurrencesOf(first->key) > 0 &&
+          vocabulary.countOccurrencesOf(second->key) > 0)
         around(EditKind::Enclose, *second, *first);
       if (end > at + 2 && first->key == system[step].key && second->key == system[last].key)
         add(EditKind::Enclose, {removal(row, at), removal(row, end - 1)},
@@ -89,7 +91,7 @@ private:
                 [&](const Outline::Step &part) { return system[part].canBeAtomic(); }))
       return;
     bool isOneStep = step.isSimple && ((step.isGuarded && !system[step].effects.callsFunction) ||
-                                       system[step].kind == StepForm::Kind::Atomic);
+                                       system[step].kind == StepSummary::Kind::Atomic);
     if (end == at + 1 && (isOneStep || !system[step].usesShared()))
       return;
     // Users often assume that `n++` is atomic, so this is a small edit. A `when` would make it atomic too, but less
@@ -103,7 +105,7 @@ private:
   }
 
   /// The pairs of steps that could enclose other steps, indexed by the keys of both.
-  MapVector<std::pair<StringRef, StringRef>, std::pair<const StepForm *, const StepForm *>> brackets;
+  MapVector<std::pair<StringRef, StringRef>, std::pair<const StepSummary *, const StepSummary *>> brackets;
 };
 
 } // namespace

@@ -14,7 +14,7 @@ public:
 
   void run() {
     for (const Outline::Step *step : own.simpleSteps())
-      if (const WrittenStep &form = system[*step]; form.kind == StepForm::Kind::Store && !form.simple->op)
+      if (const WrittenStep &form = system[*step]; form.kind == StepSummary::Kind::Store && !form.simple->op)
         opposites[form.simple->value] = {spellingOf(form.simple->target->range)};
     for (const Outline::Expression &expression : own.expressions)
       if (StringRef text = spellingOf(expression.root->range); isa<ast::BinaryExpr>(expression.root))
@@ -73,8 +73,9 @@ private:
     if (!row || row->alternative || isInFunctionWithResult())
       return {};
     const Outline::Step &step = row->steps[at];
-    bool isTest = isa<ast::IfStatement>(step.core) || isa<ast::LoopStatement>(step.core);
-    if (isa<ast::DeclareStatement>(step.core) || (system[step].affectsAlphabet && !(isTest && where->isCondition)))
+    bool isTest = isa<ast::IfStatement>(step.bareStatement) || isa<ast::LoopStatement>(step.bareStatement);
+    if (isa<ast::DeclareStatement>(step.bareStatement) ||
+        (system[step].affectsAlphabet && !(isTest && where->isCondition)))
       return {};
     return {insertion(*row, at, ProbeAction)};
   }
@@ -82,8 +83,8 @@ private:
   /// Adds an edit that replaces the part `old` of the current expression with `text`.
   void put(EditKind kind, StringRef old, StringRef text) {
     StringRef root = spellingOf(where->root->range);
-    StringRef shown = where->isCondition || where->subject.empty() ? root : where->subject;
-    ModelEdit &made = replace(where->isSize ? EditKind::Recast : kind, old, text, shown);
+    StringRef shown = where->isCondition || where->enclosingCode.empty() ? root : where->enclosingCode;
+    ModelEdit &made = replace(where->isCompositionSize ? EditKind::Recast : kind, old, text, shown);
     made.probes = probes;
     if (where->isCondition)
       made.condition = withPartReplaced(spellingOf(withoutParentheses(*where->root).range), old, text);
@@ -108,7 +109,7 @@ private:
     if (made.kind == EditKind::Operator && computations.count(alike->first) == 1)
       return;
     made.claim = RepairKind::Slip;
-    made.evidence = cat(system.words.nameOfPlace(alike->second), " has the same expression");
+    made.evidence = cat(system.editContext.nameOfPlace(alike->second), " has the same expression");
   }
 
   void put(EditKind kind, const ast::Expr &old, StringRef text) {
@@ -199,12 +200,12 @@ private:
       return;
     const auto *name = dyn_cast<ast::NameExpr>(&operand);
     const Outline::Variable *variable = name ? where->scope.find(name->name) : nullptr;
-    SourceType type = variable ? variable->resolved : system.meanings.typeOf(operand);
+    SourceType type = variable ? variable->resolvedType : system.meanings.typeOf(operand);
     if (!variable)
       for (StringRef value : vocabulary.valuesOf(type))
         put(EditKind::Number, operand, value);
     for (const Outline::Variable &other : where->scope.variables)
-      if (areInterchangeable(type, other.resolved))
+      if (areInterchangeable(type, other.resolvedType))
         put(EditKind::Operand, operand, other.name);
     if (where->isCondition && variable && !variable->isParameter() && (type.isTruth() || !own.hasData()))
       put(EditKind::Operand, operand, cat("!", variable->name));
@@ -255,8 +256,8 @@ private:
     // `opRange` covers only the first character of `++` or `+=`.
     StringRef old = spellingOf({store->opRange.Start, store->value ? store->opRange.End : store->range.End});
     std::string text = cat(sign, store->value ? "" : sign);
-    replace(EditKind::Operator, old, text, step.plain).changesValues = true;
-    noteTypo(step.plain, withPartReplaced(step.plain, old, text), step.plain);
+    replace(EditKind::Operator, old, text, step.bareText).changesValues = true;
+    noteTypo(step.bareText, withPartReplaced(step.bareText, old, text), step.bareText);
   }
 
   /// Groups the most recent edit with the others that turn the same code `before` into `after`.
@@ -271,7 +272,7 @@ private:
   void changeEverywhere(ArrayRef<Typo> alike) {
     ModelEdit first = edits[alike.front().edit];
     StringRef shown = alike.front().shown;
-    auto start = static_cast<size_t>(shown.begin() - system.words.text.begin());
+    auto start = static_cast<size_t>(shown.begin() - system.editContext.text.begin());
     std::vector<SourceEdit> changes, inShown;
     std::vector<std::string> others;
     StringSet<> seen{system.keys.of(shown)};
@@ -293,7 +294,7 @@ private:
 
   /// The expression that is currently being edited.
   const Outline::Expression *where = nullptr;
-  std::vector<SourceEdit> probes; ///< The probes for the edits of the current expression.
+  std::vector<SourceEdit> probes;       ///< The probes for the edits of the current expression.
   const ast::BinaryExpr *top = nullptr; ///< The outermost operator of the current expression, or null.
   DenseMap<const ast::Expr *, Opposite> opposites;
   MapVector<std::pair<StringRef, StringRef>, std::vector<Typo>> typos;

@@ -17,7 +17,7 @@ constexpr size_t MaxFillingsOfOperator = 1500, MaxFillingPairs = 8000; ///< The 
 
 struct Fillings::Operator {
   StringRef text;
-  FillingPrecedence tightness;
+  FillingPrecedence precedence;
   double (*apply)(double, double);
   bool needsNumbers = true;
 };
@@ -30,13 +30,13 @@ Fillings::Fillings(Hole given) : hole(std::move(given)) {
 
 /// Returns the value of a term in each sampled valuation. A variable's values are drawn from its bounds and from the
 /// constants and their neighbors, since comparisons change their result there.
-std::vector<double> Fillings::sample(const HoleTerm &sampled, unsigned seed) const {
+std::vector<double> Fillings::sampleValuesOf(const HoleTerm &sampled, unsigned seed) const {
   DataType type = sampled.type;
   if (sampled.role >= HoleTerm::Role::Constant)
     return std::vector<double>(FillingValuations, static_cast<double>(sampled.value));
   // Ignore a bound that lies beyond all 32-bit constants.
   auto bound = [&](const DynamicAPInt &number) {
-    return type.hasBounds() && abs(number) < INT32_MAX ? std::optional<double>(int64_t(number)) : std::nullopt;
+    return type.isRangeOrEnum() && abs(number) < INT32_MAX ? std::optional<double>(int64_t(number)) : std::nullopt;
   };
   std::optional<double> low = bound(type.low()), high = bound(type.high());
   std::set<double> values{low.value_or(0), type == labelType() ? 1 : high.value_or(1)};
@@ -54,14 +54,14 @@ std::vector<double> Fillings::sample(const HoleTerm &sampled, unsigned seed) con
   return drawn;
 }
 
-void Fillings::keep(DataType sort, unsigned size, Expression expression) {
+void Fillings::addIfDistinct(DataType sort, unsigned size, Expression expression) {
   uint64_t hash = 0;
   for (double value : expression.values) // Adding zero makes a negative zero positive.
     hash = std::rotl((hash + std::bit_cast<uint64_t>(value + 0.0) + 1) * 0x9e3779b97f4a7c15, 29);
   if (size + 2 > MaxSize)
     expression.values = std::vector<double>();
-  if (seen.emplace(sort.name(), hash).second)
-    built[{sort.name(), size}].push_back(std::move(expression));
+  if (seenValueHashes.emplace(sort.name(), hash).second)
+    expressionCache[{sort.name(), size}].push_back(std::move(expression));
 }
 
 void Fillings::addTerms(DataType sort, unsigned size) {
@@ -72,33 +72,35 @@ void Fillings::addTerms(DataType sort, unsigned size) {
     bool hasSign = isNegated || term.text.starts_with("-");
     Expression expression{(isNegated ? "!" : "") + term.text,
                           hasSign ? FillingPrecedence::Negation : FillingPrecedence::Word, term.role,
-                          sample(term, number)};
+                          sampleValuesOf(term, number)};
     if (isNegated)
       for (double &value : expression.values)
         value = 1 - value;
-    keep(sort, size, std::move(expression));
+    addIfDistinct(sort, size, std::move(expression));
   }
   if (sort != DataType::boolean() || size != 1)
     return;
   for (bool value : {true, false}) {
     std::string text = isa<ast::ProcessDefinition>(hole.definition) ? utostr(value) : toStringRef(value).str();
-    keep(sort, size,
-         {text, FillingPrecedence::Word, HoleTerm::Role::Literal, std::vector<double>(FillingValuations, value)});
+    addIfDistinct(
+        sort, size,
+        {text, FillingPrecedence::Word, HoleTerm::Role::Literal, std::vector<double>(FillingValuations, value)});
   }
 }
 
 /// Adds the expressions `left op right` of one size. The left operand of a condition must not be constant. A factor or
 /// divisor must be constant, so that all engines support the result.
-void Fillings::combine(const Operator &op, DataType operands, DataType sort, unsigned size) {
+void Fillings::addBinaryExpressions(const Operator &op, DataType operands, DataType sort, unsigned size) {
   using Role = HoleTerm::Role;
-  const std::vector<Expression> &results = built[{sort.name(), size}];
+  const std::vector<Expression> &results = expressionCache[{sort.name(), size}];
   size_t most = results.size() + MaxFillingsOfOperator, pairs = 0;
-  auto tighter = static_cast<FillingPrecedence>(static_cast<int>(op.tightness) + 1);
+  auto tighter = static_cast<FillingPrecedence>(static_cast<int>(op.precedence) + 1);
   auto fits = [&](const Expression &left, const Expression &right) {
     if (sort == DataType::boolean())
       return left.role < Role::Constant;
     bool isFactor = right.role == Role::Parameter || (right.role > Role::Parameter && right.values.front() > 1);
-    return std::min(left.role, right.role) != Role::Literal && (op.tightness != FillingPrecedence::Product || isFactor);
+    return std::min(left.role, right.role) != Role::Literal &&
+           (op.precedence != FillingPrecedence::Product || isFactor);
   };
   // Start with operands of equal size, because the limits may cut off the later combinations.
   for (unsigned larger = size / 2; larger + 2 <= size; ++larger)
@@ -111,9 +113,10 @@ void Fillings::combine(const Operator &op, DataType operands, DataType sort, uns
             return;
           std::vector<double> values(FillingValuations);
           std::transform(left.values.begin(), left.values.end(), right.values.begin(), values.begin(), op.apply);
-          keep(sort, size,
-               {join_items(" ", left.within(op.tightness), op.text, right.within(tighter)), op.tightness,
-                std::min(left.role, right.role), std::move(values)});
+          addIfDistinct(
+              sort, size,
+              {join_items(" ", left.parenthesizedFor(op.precedence), op.text, right.parenthesizedFor(tighter)),
+               op.precedence, std::min(left.role, right.role), std::move(values)});
         }
 }
 
@@ -134,19 +137,19 @@ const std::vector<Fillings::Expression> &Fillings::expressions(DataType sort, un
       {"*", Product, [](double a, double b) { return a * b; }},
       {"/", Product, [](double a, double b) { return b == 0 ? 0 : std::trunc(a / b); }},
   };
-  auto [entry, isNew] = built.try_emplace({sort.name(), size});
+  auto [entry, isNew] = expressionCache.try_emplace({sort.name(), size});
   if (!isNew || size == 0)
     return entry->second;
   expressions(sort, size - 1); // Build the smaller sizes first, so that the shortest equivalent is kept.
   addTerms(sort, size);
   for (const Operator &op : Operators) {
-    if (sort != (op.tightness <= Comparison ? DataType::boolean() : DataType()))
+    if (sort != (op.precedence <= Comparison ? DataType::boolean() : DataType()))
       continue;
     for (DataType operands : sorts)
-      if (op.tightness == Comparison && (!op.needsNumbers || operands == DataType()))
-        combine(op, operands, sort, size);
-    if (op.tightness != Comparison || !op.needsNumbers)
-      combine(op, sort, sort, size);
+      if (op.precedence == Comparison && (!op.needsNumbers || operands == DataType()))
+        addBinaryExpressions(op, operands, sort, size);
+    if (op.precedence != Comparison || !op.needsNumbers)
+      addBinaryExpressions(op, sort, sort, size);
   }
   return entry->second;
 }
@@ -161,8 +164,9 @@ void Fillings::addValues(unsigned size) {
       if (sort.isEnum() && expression.role == HoleTerm::Role::Constant &&
           hole.around.end()[-2].is<ast::PathExpr, ast::PartExpr>())
         continue;
-      texts[size].push_back({.text = expression.within(hole.tightness),
-                             .isIdle = hole.role != Hole::Role::Value && expression.role >= HoleTerm::Role::Constant});
+      texts[size].push_back(
+          {.text = expression.parenthesizedFor(hole.precedence),
+           .isTrivial = hole.role != Hole::Role::Value && expression.role >= HoleTerm::Role::Constant});
     }
 }
 
@@ -206,8 +210,8 @@ void Fillings::addSteps(unsigned size) {
           texts[size].push_back({step.name + op + value.text});
     } else if (step.form == HoleStep::Form::Channel && size > 2) {
       for (const Expression &value : expressions(step.operands.front(), size - 2)) {
-        texts[size].push_back({step.name + "!" + value.within(FillingPrecedence::Word)});
-        if (value.role == HoleTerm::Role::Variable && value.tightness == FillingPrecedence::Word)
+        texts[size].push_back({step.name + "!" + value.parenthesizedFor(FillingPrecedence::Word)});
+        if (value.role == HoleTerm::Role::Variable && value.precedence == FillingPrecedence::Word)
           texts[size].push_back({step.name + "?" + value.text});
       }
     }
@@ -224,7 +228,7 @@ ArrayRef<Fillings::Text> Fillings::ofSize(unsigned size) {
     addAssignments(size);
     addSteps(size);
   } else if (hole.role == Hole::Role::Statement) {
-    entry->second.push_back({.text = "", .isIdle = true});
+    entry->second.push_back({.text = "", .isTrivial = true});
   }
   return entry->second;
 }

@@ -48,7 +48,7 @@ private:
           .condition = more.text;
     };
     CodeContents contents(written.root);
-    for (const Condition &found : vocabulary.abduced) {
+    for (const Condition &found : vocabulary.abducedConditions) {
       size_t first = edits.size();
       // Replace the written condition only if the abduced one mentions all its variables. Otherwise it may serve a
       // purpose that no goal checks.
@@ -56,16 +56,16 @@ private:
       if (contents.calls.empty() && all_of(contents.freeNames(), isKept) && all_of(contents.fields, isKept))
         replace(EditKind::Operand, text, found.text);
       narrow(found);
-      replace(EditKind::Widen, text, cat(text, " || ", found.opposite));
+      replace(EditKind::Widen, text, cat(text, " || ", found.negatedText));
       for (ModelEdit &made : drop_begin(edits, first)) {
         made.isAbduced = true;
         made.condition = found.text;
       }
     }
-    std::string opposite = oppositeCondition(withoutParentheses(*written.root));
-    for (const auto &[key, more] : vocabulary.conditionsIn(written.scope, system.words.guessesConditions)) {
+    std::string negatedText = negatedCondition(withoutParentheses(*written.root));
+    for (const auto &[key, more] : vocabulary.conditionsIn(written.scope, system.editContext.guessesConditions)) {
       // Skip the condition itself and its negation, which would change nothing or give a constant.
-      if (key == system.keys.of(text) || key == system.keys.of(opposite))
+      if (key == system.keys.of(text) || key == system.keys.of(negatedText))
         continue;
       narrow(more);
       std::string wider = cat(text, " || ", more.text);
@@ -87,19 +87,19 @@ private:
   /// blocks forever.
   EditKind kindOfGuard(const Outline::Row &row, size_t at) const {
     const Outline::Step &step = row.steps[at];
-    bool chooses = row.alternative || ((row.isBranch || row.isChosen) && at == 0) || operationBegunBy(step);
+    bool chooses = row.alternative || ((row.isSelectBranch || row.isChooseBody) && at == 0) || operationBegunBy(step);
     bool isOdd = givenEvents.contains(system[step].key) || step.isIdle || (system[step].stores && !chooses);
     return isOdd ? EditKind::Turns : EditKind::Guard;
   }
 
   Vocabulary::List<Condition> guardsIn(const Outline::Scope &scope) const {
-    Vocabulary::List<Condition> conditions = vocabulary.conditionsIn(scope, system.words.guessesConditions);
-    if (!system.words.guessesConditions)
+    Vocabulary::List<Condition> conditions = vocabulary.conditionsIn(scope, system.editContext.guessesConditions);
+    if (!system.editContext.guessesConditions)
       return conditions;
     // Also try pairs of variables at their minimum, as in `readers == 0 && writers == 0` for a free lock.
     std::vector<Condition> least;
     for (const Outline::Variable &variable : scope.variables) {
-      std::vector<StringRef> values = vocabulary.valuesOf(variable.resolved);
+      std::vector<StringRef> values = vocabulary.valuesOf(variable.resolvedType);
       if (values.empty())
         continue;
       Condition last{cat(variable.name, " == ", oneLineOf(values.front())), {variable.name, values.front()}};
@@ -124,13 +124,13 @@ private:
     if (!operation && (!step.isSimple || step.isGuarded || step.scope.isAtomic || (at > 0 && !own.hasData())))
       return;
     EditKind kind = kindOfGuard(row, at);
-    for (ModelEdit &computed : MutableArrayRef(edits).take_front(system.words.computed.size()))
+    for (ModelEdit &computed : MutableArrayRef(edits).take_front(system.editContext.computed.size()))
       if (computed.kind == EditKind::Guard &&
-          system.words.text.begin() + computed.changes.front().offset == step.plain.begin())
+          system.editContext.text.begin() + computed.changes.front().offset == step.bareText.begin())
         computed.kind = kind;
-    StringRef place = (operation ? spellingOf(operation->body->range) : step.plain).take_front(0);
+    StringRef place = (operation ? spellingOf(operation->body->range) : step.bareText).take_front(0);
     bool opensChoice = row.alternative && at > 0;
-    std::string subject = quote(operation ? function : step.plain);
+    std::string subject = quote(operation ? function : step.bareText);
     SourceEdit probe = insertion(row, at, ProbeAction);
     for (const auto &[key, condition] : guardsIn(step.scope)) {
       ModelEdit &made = add(kind, {edit(place, cat(opensChoice ? "(" : "", "when (", condition.text, ") "))},
@@ -148,12 +148,12 @@ private:
   /// use guessed conditions.
   void putUnderTests(const Outline::Row &row, size_t at) {
     const Outline::Step &step = row.steps[at];
-    if (row.alternative || isa<ast::DeclareStatement, ast::FunctionStatement>(step.core) ||
+    if (row.alternative || isa<ast::DeclareStatement, ast::FunctionStatement>(step.bareStatement) ||
         system[step].effects.isEndless)
       return;
     const Effects &effects = system[step].effects;
     bool mayWait = effects.waits || any_of(effects.calls, [](const OperationCall &call) {
-                     return call.isOfCond || (call.operation && call.operation->guard);
+                     return call.isCondCall || (call.operation && call.operation->guard);
                    });
     StringRef rest = between(step.text.begin(), row.text().end());
     StringRef message = at > 0 && system[row.steps[at - 1]].receives() ? system[row.steps[at - 1]].target : "";
@@ -163,11 +163,11 @@ private:
         return variable && variable->isShared;
       });
       std::string test = cat("if (", condition.text, ")");
-      if (step.isSimple && system.words.guessesConditions)
+      if (step.isSimple && system.editContext.guessesConditions)
         addTest(row, at, condition, edit(step.text, cat(test, " ", step.text)), " is done only if ");
       // After a receive, make the rest of the row depend on a test of the received value.
       if (is_contained(condition.operands, message) && !(step.isSimple && rest == step.text))
-        addTest(row, at, condition, enclosure(test, rest), " is done only if ");
+        addTest(row, at, condition, wrapInBlock(test, rest), " is done only if ");
       // Other threads can change a shared condition. So repeat the test around a wait, and make it atomic with a store.
       if (step.isSimple && isShared && mayWait)
         addTest(row, at, condition, edit(step.text, cat("while (", condition.text, ") ", step.text)),
@@ -179,7 +179,7 @@ private:
   }
 
   void addTest(const Outline::Row &row, size_t at, const Condition &condition, SourceEdit change, StringRef how) {
-    StringRef tested = withoutSemicolon(system.words.text.substr(change.offset, change.length));
+    StringRef tested = withoutSemicolon(system.editContext.text.substr(change.offset, change.length));
     if (row.lacksBraces) // Add braces, since an `else` may follow.
       change.text = cat("{ ", change.text, " }");
     ModelEdit &made = add(EditKind::Skip, {std::move(change)}, cat(quote(tested), how, quote(condition.text)));
@@ -195,7 +195,7 @@ private:
     const ast::IfStatement::Branch &branch = conditional->branches.front();
     Effects body = system.effects.of(branch.body);
     bool wouldSpin =
-        system.effects.of(branch.condition).isShared() && !body.isVisible() && !body.jumps && !body.asserts;
+        system.effects.of(branch.condition).isShared() && !body.isVisible() && !body.mayJumpOut && !body.asserts;
     if (body.isShared() || !body.writes.empty() || wouldSpin)
       replace(EditKind::Sibling, codeTokensOf(spellingOf(branch.head)).front().text, "while", step.text);
   }

@@ -14,7 +14,7 @@ using namespace llvm;
 
 namespace tenon {
 
-static FillingPrecedence tightnessWithin(ast::Node user) {
+static FillingPrecedence precedenceWithin(ast::Node user) {
   using enum ast::BinaryOperator;
   if (const auto *binary = user.as<ast::BinaryExpr>())
     return binary->op == Or                                       ? FillingPrecedence::Or
@@ -320,8 +320,8 @@ private:
 
 } // namespace
 
-Hole withWords(const HoleSite &site, const Meanings &meanings, const NamedValues &values, StringRef text) {
-  Hole hole{site, tightnessWithin(site.around.end()[-2])};
+Hole holeWithVocabulary(const HoleSite &site, const Meanings &meanings, const NamedValues &values, StringRef text) {
+  Hole hole{site, precedenceWithin(site.around.end()[-2])};
   HoleWordCollector(hole, meanings, values, text).run();
   return hole;
 }

@@ -147,7 +147,7 @@ static std::vector<LockBalance::Lock> locksOf(const SyncCode &code) {
         continue;
       std::string call = compactCall(spellingOf(simple->step.range));
       if (effects.calls.size() == 1 && code.roles.of(effects.calls.front()) == CallRole::Take &&
-          !code.roles.counts(effects.calls.front()))
+          !code.roles.isCounting(effects.calls.front()))
         pairs.emplace(call, compactCall(textOfCall(code.roles.releaseOf(effects.calls.front()))));
       if (effects.callsFunction && effects.calls.empty() && !effects.isVisible())
         functionCalls[call] = &effects;
@@ -164,28 +164,28 @@ static std::vector<LockBalance::Lock> locksOf(const SyncCode &code) {
   return locks;
 }
 
-LockBalance::LockBalance(const EditContext &words) {
-  for (const Lock &lock : locksOf(SyncCode(words))) {
+LockBalance::LockBalance(const EditContext &editContext) {
+  for (const Lock &lock : locksOf(SyncCode(editContext))) {
     std::vector<std::optional<int>> held;
-    held.reserve(words.editable.size());
-    for (const ast::Definition *definition : words.editable)
+    held.reserve(editContext.editable.size());
+    for (const ast::Definition *definition : editContext.editable)
       held.push_back(HeldCounter(lock).mostHeldIn(*definition));
     // Ignore a lock that some definition leaves unbalanced, since another may compensate, as when the lock is handed
     // over.
     auto isAtFault = [](const auto &entry) {
       return !std::get<1>(entry) && isa<ast::ComponentDefinition, ast::FunctionDefinition>(std::get<0>(entry));
     };
-    if (any_of(zip(words.editable, held), isAtFault))
+    if (any_of(zip(editContext.editable, held), isAtFault))
       continue;
-    for (auto [definition, most] : zip(words.editable, held))
+    for (auto [definition, most] : zip(editContext.editable, held))
       if (most > 0)
-        balanced[definition->name.name].emplace_back(lock, *most);
+        balancedLocks[definition->name.name].emplace_back(lock, *most);
   }
 }
 
 bool LockBalance::isUnbalancedBy(const ast::Definition &edited) const {
-  auto found = balanced.find(edited.name.name);
-  return found != balanced.end() && any_of(found->second, [&](const std::pair<Lock, int> &known) {
+  auto found = balancedLocks.find(edited.name.name);
+  return found != balancedLocks.end() && any_of(found->second, [&](const std::pair<Lock, int> &known) {
            std::optional<int> most = HeldCounter(known.first).mostHeldIn(edited);
            return !most || *most > known.second;
          });

@@ -160,7 +160,7 @@ struct PrimitiveCall {
   CallRole role;
   StringLiteral release = "";
   StringLiteral exclusive = ""; ///< The function that takes the same lock for writing.
-  bool counts = false;
+  bool isCounting = false;
   bool isPlain = true; ///< True if the call has no result and needs no further arguments.
 };
 
@@ -174,17 +174,17 @@ constexpr PrimitiveCall PrimitiveCalls[] = {
     {"ReadWriteLock", "readUnlock", CallRole::Release},
     {"ReadWriteLock", "writeLock", CallRole::Take, "writeUnlock"},
     {"ReadWriteLock", "writeUnlock", CallRole::Release},
-    {.primitive = "WaitGroup", .name = "add", .role = CallRole::Enlist, .counts = true},
-    {.primitive = "WaitGroup", .name = "done", .role = CallRole::Wake, .counts = true},
+    {.primitive = "WaitGroup", .name = "add", .role = CallRole::Enlist, .isCounting = true},
+    {.primitive = "WaitGroup", .name = "done", .role = CallRole::Wake, .isCounting = true},
     {"WaitGroup", "wait", CallRole::Wait},
-    {.primitive = "Semaphore", .name = "acquire", .role = CallRole::Take, .release = "release", .counts = true},
+    {.primitive = "Semaphore", .name = "acquire", .role = CallRole::Take, .release = "release", .isCounting = true},
     {.primitive = "Semaphore",
      .name = "tryAcquire",
      .role = CallRole::Take,
      .release = "release",
-     .counts = true,
+     .isCounting = true,
      .isPlain = false},
-    {.primitive = "Semaphore", .name = "release", .role = CallRole::Release, .counts = true},
+    {.primitive = "Semaphore", .name = "release", .role = CallRole::Release, .isCounting = true},
     {.primitive = "Once", .name = "beginOnce", .role = CallRole::Take, .release = "endOnce", .isPlain = false},
     {"Once", "endOnce", CallRole::Release},
     {.primitive = "Chan", .name = "send", .role = CallRole::Write, .isPlain = false},
@@ -239,7 +239,7 @@ LockRoles::LockRoles(ArrayRef<const ast::Definition *> system, const EffectFinde
     for (const OperationCall &take : own)
       for (const OperationCall &other : declaredRoleOf(take) == CallRole::Take ? own : ArrayRef<OperationCall>())
         if (other.prefix == take.prefix && other.provider == take.provider && other.name == releaseOf(take).name)
-          bracketed.insert(providerKeyOf(take));
+          balancedProviders.insert(providerKeyOf(take));
 }
 
 void LockRoles::addProvider(const ast::ComponentDefinition &provider, const EffectFinder &finder) {
@@ -249,8 +249,8 @@ void LockRoles::addProvider(const ast::ComponentDefinition &provider, const Effe
     if (const OperationFacts *release = facts.undoerOf(one))
       set_union(ofLocks, release->writes);
     if (any_of(make_pointee_range(one.stores), directionOfStore))
-      counting.insert(one.operation);
-    written[one.operation] = one.writes;
+      countingOperations.insert(one.operation);
+    writtenVariables[one.operation] = one.writes;
     CallRole &role = roles[one.operation];
     if (one.waits())
       role = CallRole::Wait;
@@ -272,27 +272,27 @@ void LockRoles::addProvider(const ast::ComponentDefinition &provider, const Effe
 }
 
 CallRole LockRoles::declaredRoleOf(const OperationCall &call) const {
-  if (call.isOfCond)
+  if (call.isCondCall)
     return call.name == "wait" ? CallRole::Wait : CallRole::Wake;
-  if (call.isOfMutex)
+  if (call.isMutexCall)
     return call.name == MutexLock ? CallRole::Take : CallRole::Release;
   if (!call.primitive.empty())
     return primitiveCallOf(call) ? primitiveCallOf(call)->role : CallRole::Read;
   return call.operation ? roles.at(call.operation) : CallRole::Write;
 }
 
-bool LockRoles::counts(const OperationCall &call) const {
-  return primitiveCallOf(call) ? primitiveCallOf(call)->counts : counting.contains(call.operation);
+bool LockRoles::isCounting(const OperationCall &call) const {
+  return primitiveCallOf(call) ? primitiveCallOf(call)->isCounting : countingOperations.contains(call.operation);
 }
 
 bool LockRoles::storesToSameVariables(const OperationCall &one, const OperationCall &other) const {
-  return !one.operation || written.at(one.operation) == written.at(other.operation);
+  return !one.operation || writtenVariables.at(one.operation) == writtenVariables.at(other.operation);
 }
 
 CallRole LockRoles::of(const OperationCall &call) const {
   CallRole role = declaredRoleOf(call);
   // A semaphore that no single definition both acquires and releases is used as a signal, not as a lock.
-  if (counts(call) && !bracketed.contains(providerKeyOf(call)))
+  if (isCounting(call) && !balancedProviders.contains(providerKeyOf(call)))
     return role == CallRole::Take ? CallRole::Wait : role == CallRole::Release ? CallRole::Wake : role;
   return role;
 }
@@ -303,8 +303,8 @@ OperationCall LockRoles::releaseOf(const OperationCall &take) const {
     release.name = known->release;
     return release;
   }
-  release.operation = take.isOfMutex ? nullptr : releases.at(take.operation);
-  release.name = take.isOfMutex ? StringRef(MutexUnlock) : release.operation->name.name;
+  release.operation = take.isMutexCall ? nullptr : releases.at(take.operation);
+  release.name = take.isMutexCall ? StringRef(MutexUnlock) : release.operation->name.name;
   return release;
 }
 

@@ -12,11 +12,11 @@
 namespace tenon {
 
 enum class CallRole {
-  Take, ///< Acquires a lock: waits for it or fails, and makes a change that another operation undoes.
+  Take,    ///< Acquires a lock: waits for it or fails, and makes a change that another operation undoes.
   Release, ///< Undoes a Take.
   Wait,    ///< Waits for anything else.
   Wake,    ///< Changes only variables that waits depend on, and may end a wait.
-  Enlist, ///< Changes only variables that waits depend on, but ends no wait, like `add` of a WaitGroup.
+  Enlist,  ///< Changes only variables that waits depend on, but ends no wait, like `add` of a WaitGroup.
   Read,
   Write,
 };
@@ -40,7 +40,7 @@ public:
   /// Returns the call that undoes a Take.
   OperationCall releaseOf(const OperationCall &take) const;
   /// Returns true if the operation is not idempotent: calling it twice differs from calling it once.
-  bool counts(const OperationCall &call) const;
+  bool isCounting(const OperationCall &call) const;
   /// Returns true if two operations store to the same variables.
   bool storesToSameVariables(const OperationCall &one, const OperationCall &other) const;
   /// Returns the calls in a component or function.
@@ -53,11 +53,11 @@ private:
 
   std::map<const ast::FunctionStatement *, CallRole> roles;
   std::map<const ast::FunctionStatement *, const ast::FunctionStatement *> releases;
-  std::map<const ast::FunctionStatement *, std::set<llvm::StringRef>> written;
+  std::map<const ast::FunctionStatement *, std::set<llvm::StringRef>> writtenVariables;
   /// The operations that increment or decrement a variable.
-  std::set<const ast::FunctionStatement *> counting;
+  std::set<const ast::FunctionStatement *> countingOperations;
   std::map<const ast::Definition *, std::vector<OperationCall>> calls;
-  llvm::StringSet<> bracketed; ///< The providers that a single definition both acquires and releases.
+  llvm::StringSet<> balancedProviders; ///< The providers that a single definition both acquires and releases.
 };
 
 } // namespace tenon

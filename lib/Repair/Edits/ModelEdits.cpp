@@ -20,13 +20,13 @@ using EditFamily = void (*)(const DefinitionEditor &);
 
 static void addFamilies(ArrayRef<EditFamily> families, const SystemCode &system, const Outline &own,
                         std::vector<ModelEdit> &edits) {
-  const EditContext &words = system.words;
+  const EditContext &editContext = system.editContext;
   // A process that is not editable still needs edits if a composition is editable, which may use an edited copy of it.
   bool mayBeCopied =
-      isa<ast::ProcessDefinition>(own.definition) && any_of(words.editable, IsaPred<ast::CompositeDefinition>);
-  if (words.fixed.contains(nameOf(own.definition)) || !system.isInEditedFile(own) ||
-      !(mayBeCopied || is_contained(words.editableData, &own.definition) ||
-        is_contained(words.editable, &own.definition)))
+      isa<ast::ProcessDefinition>(own.definition) && any_of(editContext.editable, IsaPred<ast::CompositeDefinition>);
+  if (editContext.fixedDefinitions.contains(nameOf(own.definition)) || !system.isInEditedFile(own) ||
+      !(mayBeCopied || is_contained(editContext.editableData, &own.definition) ||
+        is_contained(editContext.editable, &own.definition)))
     return;
   Vocabulary vocabulary(system, own);
   DefinitionEditor editor(system, own, vocabulary, edits);
@@ -45,7 +45,7 @@ static bool hasNestedChanges(const ModelEdit &edit) {
 
 static bool changesNoCode(const ModelEdit &edit, const SystemCode &system) {
   return all_of(edit.changes, [&](const SourceEdit &change) {
-    return system.keys.areSame(system.words.text.substr(change.offset, change.length), change.text);
+    return system.keys.areSame(system.editContext.text.substr(change.offset, change.length), change.text);
   });
 }
 
@@ -54,13 +54,13 @@ static bool changesNoCode(const ModelEdit &edit, const SystemCode &system) {
 static auto precedenceOf(const ModelEdit &edit, const SystemCode &system) {
   CodeKeys::Size before, after;
   if (const SourceEdit &change = edit.changes.front(); edit.kind == EditKind::Number || !edit.condition.empty()) {
-    before = system.keys.sizeOf(system.words.text.substr(change.offset, change.length));
+    before = system.keys.sizeOf(system.editContext.text.substr(change.offset, change.length));
     after = system.keys.sizeOf(change.text);
   }
   if (edit.kind == EditKind::Insert)
     after.hasNumber = system.keys.sizeOf(edit.changes.front().text).hasNumber;
-  return std::tuple(edit.weight(), !edit.isComputed || edit.weight() < SmallWeight, edit.kind, after.hasNumber,
-                    after.tokens - before.tokens, after.signs - before.signs);
+  return std::tuple(edit.weight(), !edit.hasComputedCondition || edit.weight() < SmallWeight, edit.kind,
+                    after.hasNumber, after.tokens - before.tokens, after.symbolCharCount - before.symbolCharCount);
 }
 
 /// Sorts the edits, and keeps the first of those that write the same code to the same places.
@@ -76,15 +76,15 @@ static std::vector<ModelEdit> distinctInOrder(std::vector<ModelEdit> edits, cons
   return distinct;
 }
 
-static std::vector<ModelEdit> editsOfFamilies(ArrayRef<EditFamily> families, const EditContext &words) {
-  SystemCode system(words);
-  std::vector<ModelEdit> edits = words.computed;
+static std::vector<ModelEdit> editsOfFamilies(ArrayRef<EditFamily> families, const EditContext &editContext) {
+  SystemCode system(editContext);
+  std::vector<ModelEdit> edits = editContext.computed;
   for (bool isComposite : {false, true})
     for (const Outline &outline : system.outlines)
       if (isComposite == isa<ast::CompositeDefinition>(outline.definition))
         addFamilies(families, system, outline, edits);
   erase_if(edits, [&](const ModelEdit &edit) {
-    return none_of(concat<const ast::Definition *const>(words.editable, words.editableData),
+    return none_of(concat<const ast::Definition *const>(editContext.editable, editContext.editableData),
                    [&](const ast::Definition *own) { return nameOf(*own) == edit.definition; }) ||
            hasNestedChanges(edit) || changesNoCode(edit, system);
   });
@@ -92,14 +92,14 @@ static std::vector<ModelEdit> editsOfFamilies(ArrayRef<EditFamily> families, con
   return distinctInOrder(std::move(edits), system);
 }
 
-std::vector<ModelEdit> editsOf(const EditContext &words) {
+std::vector<ModelEdit> editsOf(const EditContext &editContext) {
   return editsOfFamilies({addDeclarationEdits, addExpressionEdits, addGuardEdits, addEnclosingEdits, addAtomicEdits,
                           addStepEdits, addChoiceEdits, addNameEdits, addCompositionEdits},
-                         words);
+                         editContext);
 }
 
-std::vector<ModelEdit> orderingEditsOf(const EditContext &words) {
-  return editsOfFamilies({addAtomicEdits, addExchangeEdits, addCompositionEdits}, words);
+std::vector<ModelEdit> orderingEditsOf(const EditContext &editContext) {
+  return editsOfFamilies({addAtomicEdits, addExchangeEdits, addCompositionEdits}, editContext);
 }
 
 } // namespace tenon

@@ -36,7 +36,7 @@ private:
 
   static const Operation *findCalled(ArrayRef<Operation> siblings, const ast::LabelElement &callee) {
     for (const Operation &sibling : siblings)
-      if (sibling.function->name.name == lastWordIn(callee).name)
+      if (sibling.function->name.name == lastNamePartOf(callee).name)
         return &sibling;
     return nullptr;
   }
@@ -63,7 +63,7 @@ private:
   }
 
   SourceEdit calling(const ast::LabelElement &callee, const Operation &other) const {
-    return edit(spellingOf(lastWordIn(callee).range), other.function->name.name.str());
+    return edit(spellingOf(lastNamePartOf(callee).range), other.function->name.name.str());
   }
 
   void changeCallee(const ast::LabelElement &callee) {
@@ -71,7 +71,7 @@ private:
     for (const ast::FunctionStatement *around : own.functions)
       if (isPartOf(spellingOf(callee.range), spellingOf(around->range)))
         function = around->name.name;
-    std::vector<Operation> siblings = system.siblingsOf(lastWordIn(callee).name);
+    std::vector<Operation> siblings = system.operationsOfSameProvider(lastNamePartOf(callee).name);
     const ast::LabelElement *closing = closingOf(callee, siblings);
     for (const Operation &sibling : siblings) {
       if (!mayStandFor(*sibling.function, *findCalled(siblings, callee)->function))
@@ -93,10 +93,10 @@ private:
   void respell() {
     StringSet<> known;
     MapVector<StringRef, StringRef> owners;
-    for (const ast::Definition *other : system.words.system) {
+    for (const ast::Definition *other : system.editContext.system) {
       if (other == &own.definition)
         continue;
-      for (CodeContents theirs(other); const ast::LabelPart *word : theirs.actionWords) {
+      for (CodeContents theirs(other); const ast::LabelPart *word : theirs.actionNameParts) {
         known.insert(word->name);
         // Names in a composition only label its operands, so they are not candidates.
         if (!isa<ast::CompositeDefinition>(other))
@@ -104,7 +104,7 @@ private:
       }
     }
     MapVector<StringRef, std::vector<StringRef>> lone;
-    for (CodeContents contents(&own.definition); const ast::LabelPart *word : contents.actionWords)
+    for (CodeContents contents(&own.definition); const ast::LabelPart *word : contents.actionNameParts)
       if (!known.contains(word->name))
         lone[word->name].push_back(spellingOf(word->range));
     SmallVector<StringRef> candidates(make_first_range(owners));

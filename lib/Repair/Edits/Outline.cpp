@@ -69,14 +69,14 @@ Outline::Scope Outline::at(SMLoc place, Scope scope) const {
   return scope;
 }
 
-Outline::Outline(const ast::Definition &definition, const EditContext &words)
-    : definition(definition), meanings(*words.meanings) {
+Outline::Outline(const ast::Definition &definition, const EditContext &editContext)
+    : definition(definition), meanings(*editContext.meanings) {
   const Scope scope;
   auto begin = [&](const auto &own) {
     for (const ast::Parameter &parameter : own.parameters) {
       if (parameter.variable)
         continue;
-      subject = {parameter.name.range.Start, parameter.defaultValue->range.End};
+      enclosingCode = {parameter.name.range.Start, parameter.defaultValue->range.End};
       add(parameter.defaultValue, {});
       expressions.back().scope = {};
     }
@@ -93,7 +93,7 @@ Outline::Outline(const ast::Definition &definition, const EditContext &words)
     auto isHead = [&](const ast::Statement *item) {
       return isa<ast::FunctionStatement>(item) ||
              (isa<ast::DeclareStatement>(item) && CodeContents(item).calls.empty() &&
-              !EffectFinder(meanings, words.system).of(item).readsShared);
+              !EffectFinder(meanings, editContext.system).of(item).readsShared);
     };
     for (Step unused; !items.empty() && (component->isAutomaton || isHead(items.front())); items = items.drop_front())
       add(*items.front(), scope, unused);
@@ -101,14 +101,14 @@ Outline::Outline(const ast::Definition &definition, const EditContext &words)
   } else if (const auto *composite = dyn_cast<ast::CompositeDefinition>(&definition)) {
     begin(*composite);
     for (Expression &parameter : expressions)
-      parameter.isSize = true;
+      parameter.isCompositionSize = true;
     add(composite->body, scope);
   } else if (const auto *function = dyn_cast<ast::FunctionDefinition>(&definition)) {
     Step unused;
     add(*function->function, scope, unused);
   }
   for (const ast::LocalProcess &local : locals) {
-    subject = headOfState(local);
+    enclosingCode = headOfState(local);
     for (const ast::IndexSpec &index : local.indices)
       add(index, scope);
     add(local.body, scope, &local);
@@ -120,7 +120,7 @@ void Outline::add(const ast::Expr *expression, const Scope &scope, bool isCondit
     expressions.push_back({.root = expression,
                            .scope = at(expression->range.Start, scope),
                            .isCondition = isCondition,
-                           .subject = spellingOf(subject)});
+                           .enclosingCode = spellingOf(enclosingCode)});
 }
 
 void Outline::add(const ast::IndexSpec &index, const Scope &scope) {
@@ -128,7 +128,7 @@ void Outline::add(const ast::IndexSpec &index, const Scope &scope) {
     add(index.low, scope);
   add(index.high, scope);
   if (index.low && index.high && isa<ast::CompositeDefinition>(definition))
-    expressions.back().isSize = expressions.end()[-2].isSize = true;
+    expressions.back().isCompositionSize = expressions.end()[-2].isCompositionSize = true;
   add(index.filter, scope, /*isCondition=*/true);
 }
 
@@ -145,7 +145,7 @@ void Outline::add(const ast::ProcessBody *body, const Scope &scope, const ast::L
     return;
   if (const auto *reference = dyn_cast<ast::ReferenceBody>(body)) {
     references.emplace_back(reference, at(body->range.Start, scope));
-    subject = reference->range;
+    enclosingCode = reference->range;
     for (const ast::Expr *index : reference->indices)
       add(index, scope);
     for (const ast::SequentialCall &call : reference->calls)
@@ -184,7 +184,7 @@ void Outline::add(const ast::Alternative &alternative, const ast::ChoiceBody &ch
     const ast::Expr *constraint = hasData() ? constraintIn(*action) : nullptr;
     bool isSimple = !constraint && action->kind != ast::Action::Kind::Else;
     Step &step = row.steps.emplace_back(Step{text, at(action->range.Start, scope), isSimple, text, nullptr, action});
-    subject = action->range;
+    enclosingCode = action->range;
     if (constraint)
       expressions.push_back({constraint, at(constraint->range.Start, scope), true, hasElseAlternative(choice)});
     else
@@ -203,14 +203,14 @@ void Outline::add(const ast::Alternative &alternative, const ast::ChoiceBody &ch
 void Outline::add(const ast::CompositeBody *body, const Scope &scope, bool isInParallel) {
   if (const auto *conditional = dyn_cast_or_null<ast::CompositeIf>(body)) {
     for (const ast::CompositeIf::Branch &branch : conditional->branches) {
-      subject = branch.condition->range;
+      enclosingCode = branch.condition->range;
       add(branch.condition, scope);
       add(branch.body, scope);
     }
     add(conditional->otherwise, scope);
   } else if (const auto *forall = dyn_cast_or_null<ast::CompositeForall>(body)) {
     for (const ast::IndexSpec &index : forall->indices) {
-      subject = index.range;
+      enclosingCode = index.range;
       add(index, scope);
     }
     add(forall->body, scope);
@@ -221,7 +221,7 @@ void Outline::add(const ast::CompositeBody *body, const Scope &scope, bool isInP
     if (instance)
       operands.push_back({instance, at(body->range.Start, scope), isInParallel});
     for (const ast::RelabelClause *clause : decoration.relabels) {
-      subject = clause->range;
+      enclosingCode = clause->range;
       for (const ast::IndexSpec &index : clause->indices)
         add(index, scope);
       for (const ast::RelabelClause *one : clause->isForall() ? clause->clauses : ArrayRef(clause)) {
@@ -231,7 +231,7 @@ void Outline::add(const ast::CompositeBody *body, const Scope &scope, bool isInP
           relabelClauses.push_back(one);
       }
     }
-    subject = body->range;
+    enclosingCode = body->range;
     add(decoration.share, scope);
     add(decoration.prefix, scope);
     for (const ast::Expr *argument : instance ? instance->arguments : ArrayRef<const ast::Expr *>())
@@ -245,7 +245,7 @@ void Outline::add(const ast::CompositeBody *body, const Scope &scope, bool isInP
 void Outline::add(const ast::Declaration &declaration, const Scope &scope) {
   for (const ast::Declarator &item : declaration.items) {
     if (item.initial)
-      subject = {item.name.range.Start, item.initial->range.End};
+      enclosingCode = {item.name.range.Start, item.initial->range.End};
     add(item.initial, scope);
   }
 }
@@ -261,7 +261,7 @@ void Outline::addRow(ArrayRef<const ast::Statement *> statements, const Scope &s
   // Compute the scope at the end of the row. After a declaration, use the position of its semicolon, where its
   // variables are visible. After any other statement, use its start, to exclude its inner variables.
   const Step &last = row.steps.back();
-  const char *end = isa<ast::DeclareStatement>(last.core) ? last.text.end() - 1 : last.text.begin();
+  const char *end = isa<ast::DeclareStatement>(last.bareStatement) ? last.text.end() - 1 : last.text.begin();
   row.steps.push_back({last.text.take_back(0), at(SMLoc::getFromPointer(end), scope), false, {}});
   rows.push_back(std::move(row));
 }
@@ -275,7 +275,7 @@ void Outline::addBody(const ast::Statement *body, const Scope &scope) {
 }
 
 void Outline::add(const ast::SimpleStatement &step, const Scope &scope) {
-  subject = step.range;
+  enclosingCode = step.range;
   for (const ast::LabelElement *label : {step.target, step.place})
     add(label, scope);
   add(step.value, scope);
@@ -310,7 +310,7 @@ void Outline::addLoop(const ast::LoopStatement &loop, const Scope &scope) {
   if (loop.declaration)
     add(*loop.declaration, scope);
   if (loop.initial) {
-    subject = loop.initial->range;
+    enclosingCode = loop.initial->range;
     add(loop.initial->value, scope);
   }
   if (!isEndlessLoop(loop))
@@ -330,16 +330,16 @@ void Outline::addSelect(const ast::SelectStatement &select, const Scope &scope, 
     }
     end = branch.back()->range.End.getPointer();
     addRow(branch, scope);
-    rows.back().isBranch = true;
+    rows.back().isSelectBranch = true;
     choice.branches.push_back(rows.back().text());
   }
   choices.push_back(std::move(choice));
 }
 
 void Outline::add(const ast::Statement &statement, const Scope &scope, Step &step) {
-  step.core = &statement;
+  step.bareStatement = &statement;
   if (isa<ast::StepStatement, ast::AtomicStatement, ast::JumpStatement>(statement)) {
-    step.plain = withoutSemicolon(spellingOf(statement.range));
+    step.bareText = withoutSemicolon(spellingOf(statement.range));
     step.isSimple = !hasAssertOrAccept(statement);
   }
   if (const auto *simple = dyn_cast<ast::StepStatement>(&statement)) {
@@ -361,14 +361,14 @@ void Outline::add(const ast::Statement &statement, const Scope &scope, Step &ste
     add(*guarded->step, scope, step);
   } else if (const auto *choice = dyn_cast<ast::ChooseStatement>(&statement)) {
     for (const ast::IndexSpec &index : choice->indices) {
-      subject = index.range;
+      enclosingCode = index.range;
       add(index, scope);
     }
     addBody(choice->body, scope);
-    rows.back().isChosen = true;
+    rows.back().isChooseBody = true;
   } else if (const auto *each = dyn_cast<ast::ForEachStatement>(&statement)) {
     for (const ast::IndexSpec &index : each->indices) {
-      subject = index.range;
+      enclosingCode = index.range;
       add(index, scope);
     }
     addBody(each->body, scope);
@@ -390,7 +390,7 @@ void Outline::add(const ast::Statement &statement, const Scope &scope, Step &ste
   } else if (const auto *claim = dyn_cast<ast::ClaimStatement>(&statement); claim && !claim->isAssert) {
     add(claim->condition, scope, /*isCondition=*/true);
   } else if (const auto *result = dyn_cast<ast::ReturnStatement>(&statement); result && result->value) {
-    subject = {statement.range.Start, result->value->range.End};
+    enclosingCode = {statement.range.Start, result->value->range.End};
     add(result->value, scope);
   } else if (isa<ast::BlockStatement>(statement)) {
     addBody(&statement, scope);

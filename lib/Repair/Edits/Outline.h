@@ -10,11 +10,11 @@ namespace tenon {
 
 /// A definition of any kind, flattened into lists of its editable parts. All strings are slices of the source.
 struct Outline {
-  Outline(const ast::Definition &definition, const EditContext &words);
+  Outline(const ast::Definition &definition, const EditContext &editContext);
 
   struct Variable {
     llvm::StringRef name, type; ///< `type` is as written, such as `0..N` or `bool`, and empty for a parameter.
-    SourceType resolved = {};
+    SourceType resolvedType = {};
     bool isShared = false;
 
     bool isParameter() const { return type.empty(); }
@@ -29,12 +29,13 @@ struct Outline {
   };
   struct Step {
     llvm::StringRef text;
-    Scope scope;           ///< The scope just before the step.
-    bool isSimple = true; ///< True unless the step is a declaration, condition, loop or choice.
-    llvm::StringRef plain; ///< The text of a simple step without `idle`, its guard and its semicolon.
+    Scope scope;              ///< The scope just before the step.
+    bool isSimple = true;     ///< True unless the step is a declaration, condition, loop or choice.
+    llvm::StringRef bareText; ///< The text of a simple step without `idle`, its guard and its semicolon.
     const ast::Statement *statement = nullptr; ///< Null in an alternative, and at the end of a row.
     const ast::Action *action = nullptr;       ///< Set only for the actions of an alternative.
-    const ast::Statement *core = nullptr; ///< The statement in `statement` or `action`, without `idle` and its guard.
+    const ast::Statement *bareStatement =
+        nullptr; ///< The statement in `statement` or `action`, without `idle` and its guard.
     bool isIdle = false, isGuarded = false;
   };
   /// A sequence of steps: the actions of an alternative, or consecutive statements. An empty step marks the end.
@@ -42,8 +43,8 @@ struct Outline {
     std::vector<Step> steps;
     const ast::Alternative *alternative = nullptr;
     bool lacksBraces = false;
-    bool isBranch = false;                   ///< True if the row is a branch of a `select`.
-    bool isChosen = false;                   ///< True if the row is the body of a `choose`.
+    bool isSelectBranch = false;             ///< True if the row is a branch of a `select`.
+    bool isChooseBody = false;               ///< True if the row is the body of a `choose`.
     const ast::ChoiceBody *choice = nullptr; ///< The choice that the alternative belongs to.
 
     llvm::StringRef text() const;
@@ -60,9 +61,9 @@ struct Outline {
     const ast::Expr *root;
     Scope scope;
     bool isCondition;
-    bool hasElseBranch = false;   ///< True if another branch runs when the condition is false.
-    bool isSize = false;          ///< True if the expression gives the number of participants in a composition.
-    llvm::StringRef subject = {}; ///< The statement, declarator, action or next state that a value belongs to.
+    bool hasElseBranch = false;         ///< True if another branch runs when the condition is false.
+    bool isCompositionSize = false;     ///< True if the expression gives the number of participants in a composition.
+    llvm::StringRef enclosingCode = {}; ///< The statement, declarator, action or next state that a value belongs to.
   };
   struct Operand {
     const ast::CompositeInstance *instance;
@@ -108,7 +109,7 @@ private:
 
   // These are used only by the constructor.
   const Meanings &meanings;
-  llvm::SMRange subject; ///< The Expression::subject of the next expressions.
+  llvm::SMRange enclosingCode; ///< The Expression::enclosingCode of the next expressions.
 };
 
 /// Returns true if a value of one type could replace a value of the other.

@@ -38,7 +38,7 @@ class SparedTests {
 public:
   explicit SparedTests(const SystemCode &system) : system(system) {
     for (const Outline &outline : system.outlines)
-      if (is_contained(system.words.editable, &outline.definition))
+      if (is_contained(system.editContext.editable, &outline.definition))
         editable.push_back(&outline);
   }
 
@@ -90,7 +90,7 @@ public:
 private:
   struct Test {
     StringRef text;
-    bool mayBeEnclosed = false; ///< True if the test still works inside `atomic`. A forbidden action might not.
+    bool mayBeEnclosed = false;     ///< True if the test still works inside `atomic`. A forbidden action might not.
     bool mayBeLockedWithin = false; ///< True if a lock may be put around a part of the test.
   };
 
@@ -143,7 +143,7 @@ private:
                       const CodeContents &asserted) const {
     // For a top-level function, search the whole file, since components of other systems may call it too.
     bool isGlobal = isa<ast::FunctionDefinition>(owner.definition);
-    std::vector<StringRef> scopes{isGlobal ? system.words.text : spellingOf(owner.definition.range)};
+    std::vector<StringRef> scopes{isGlobal ? system.editContext.text : spellingOf(owner.definition.range)};
     for (const Outline &outline : system.outlines)
       if (isGlobal && !system.isInEditedFile(outline))
         scopes.push_back(spellingOf(outline.definition.range));
@@ -157,7 +157,7 @@ private:
     auto isVariable = [](const ast::Expr *argument) { return !CodeContents(argument).freeNames().empty(); };
     return !uses.empty() && all_of(uses, [&](StringRef use) {
       return any_of(asserted.calls, [&](const CodeContents::Call &call) {
-        return isPartOf(use, spellingOf(lastWordIn(*call.callee).range)) &&
+        return isPartOf(use, spellingOf(lastNamePartOf(*call.callee).range)) &&
                (call.arguments.empty() || any_of(call.arguments, isVariable));
       });
     });
@@ -190,10 +190,10 @@ private:
     for (SmallVector<StringRef> pending{alarm}; !pending.empty();)
       for (StringRef word = pending.pop_back_val(); const Outline &outline : system.outlines)
         for (const ast::RelabelClause *clause : outline.relabelClauses) {
-          if (lastWordIn(*clause->oldLabel).name != word)
+          if (lastNamePartOf(*clause->oldLabel).name != word)
             continue;
           tests.push_back({spellingOf(clause->range)});
-          if (StringRef renamed = lastWordIn(*clause->newLabel).name; seen.insert(renamed).second)
+          if (StringRef renamed = lastNamePartOf(*clause->newLabel).name; seen.insert(renamed).second)
             pending.push_back(renamed);
         }
   }
@@ -203,13 +203,13 @@ private:
     for (const CodeContents::Call &call : test.calls)
       for (const Outline *outline : editable)
         for (const ast::FunctionStatement *function : outline->functions)
-          if (function->body && function->name.name == lastWordIn(*call.callee).name)
+          if (function->body && function->name.name == lastNamePartOf(*call.callee).name)
             tests.push_back({spellingOf(function->body->range)});
   }
 
   bool harms(const ModelEdit &edit, const SourceEdit &change, const Test &test) const {
-    StringRef old = system.words.text.substr(change.offset, change.length);
-    bool holdsBack = restricts(edit.kind) || edit.kind == EditKind::Skip;
+    StringRef old = system.editContext.text.substr(change.offset, change.length);
+    bool holdsBack = onlyRemovesBehavior(edit.kind) || edit.kind == EditKind::Skip;
     if (old.empty() && old.begin() == test.text.begin())
       return holdsBack;
     if (old.end() <= test.text.begin() || old.begin() >= test.text.end())
@@ -238,8 +238,8 @@ void dropEditsOfAssertions(std::vector<ModelEdit> &edits, const SystemCode &syst
   tests.spare(edits);
 }
 
-void dropEditsOfTests(std::vector<ModelEdit> &edits, const EditContext &words, const StringSet<> &forbidden) {
-  SystemCode system(words);
+void dropEditsOfTests(std::vector<ModelEdit> &edits, const EditContext &editContext, const StringSet<> &forbidden) {
+  SystemCode system(editContext);
   SparedTests tests(system);
   tests.addAssertions();
   tests.addAlarms(forbidden);

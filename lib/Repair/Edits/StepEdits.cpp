@@ -1,7 +1,7 @@
 //===- StepEdits.cpp - Steps that are missing, misplaced or wrong ---------===//
 
 #include "EditFamilies.h"
-#include "LooseEnds.h"
+#include "MissingStepHints.h"
 #include "SparedTests.h"
 
 #include "llvm/ADT/Sequence.h"
@@ -51,7 +51,7 @@ private:
   void goTo(const Row &row, size_t at) {
     function = row.steps[at].scope.function;
     probe = insertion(row, at, ProbeAction);
-    place = placeIn(row, at);
+    place = describePosition(row, at);
   }
 
   void editAt(const Row &row, size_t at) {
@@ -84,7 +84,7 @@ private:
   bool isUnreachable(const Row &row, size_t at) const {
     if (at == 0 || row.alternative || row.steps[at - 1].isGuarded)
       return false;
-    const ast::Statement *before = row.steps[at - 1].core;
+    const ast::Statement *before = row.steps[at - 1].bareStatement;
     if (const auto *jump = dyn_cast<ast::JumpStatement>(before))
       return jump->word != ast::JumpStatement::Word::Accept;
     if (const auto *loop = dyn_cast<ast::LoopStatement>(before))
@@ -100,11 +100,11 @@ private:
     return !row.alternative && !step.scope.isAtomic && !step.isGuarded && !step.isIdle && at > 0;
   }
 
-  static std::string wordOfAction(const StepForm &step) {
-    return step.kind == StepForm::Kind::Action ? step.word.str() : "";
+  static std::string wordOfAction(const StepSummary &step) {
+    return step.kind == StepSummary::Kind::Action ? step.word.str() : "";
   }
 
-  static std::string quoteStep(const Outline::Step &step) { return quote(step.isSimple ? step.plain : step.text); }
+  static std::string quoteStep(const Outline::Step &step) { return quote(step.isSimple ? step.bareText : step.text); }
 
   /// Returns true if `step` could be placed before `next`, with its variables in scope. This avoids compiling edits
   /// that cannot work.
@@ -118,7 +118,7 @@ private:
   /// Returns true for a compound or guarded statement without assertions and endless loops. Declarations do not count.
   bool isBlock(const Outline::Step &step) const {
     if (!step.statement || (step.isSimple && !step.isGuarded) ||
-        isa<ast::DeclareStatement, ast::FunctionStatement, ast::EmptyStatement>(step.core))
+        isa<ast::DeclareStatement, ast::FunctionStatement, ast::EmptyStatement>(step.bareStatement))
       return false;
     return none_of(system[step].contents.statements, [](const ast::Statement *inner) {
       return isAssertion(inner) || (isa<ast::LoopStatement>(inner) && isEndlessLoop(*cast<ast::LoopStatement>(inner)));
@@ -127,18 +127,19 @@ private:
 
   /// Marks the edit as a typo fix if replacing the `count` steps from `at` with `steps` gives a sequence that occurs
   /// elsewhere.
-  void findEvidence(ModelEdit &made, const Row &row, size_t at, size_t count, ArrayRef<const StepForm *> steps) const {
-    for (const StepForm *step : steps)
+  void findEvidence(ModelEdit &made, const Row &row, size_t at, size_t count,
+                    ArrayRef<const StepSummary *> steps) const {
+    for (const StepSummary *step : steps)
       made.actions.push_back(step->word.str());
     if (made.kind == EditKind::Insert || made.kind == EditKind::Exchange)
-      made.evidence = system.evidenceFor(row, at, count, steps);
+      made.evidence = system.describeEvidenceFor(row, at, count, steps);
     if (!made.evidence.empty())
       made.claim = RepairKind::Slip;
   }
 
   /// Returns true if an action with indices fits another position of the row but not `at`. It fits where it would get a
   /// neighbor that it has in another row. Indices are ignored, so a fit is no evidence that the action is missing.
-  bool belongsElsewhere(const Row &row, size_t at, const StepForm &action) const {
+  bool belongsElsewhere(const Row &row, size_t at, const StepSummary &action) const {
     auto fits = [&](size_t gap) {
       return system.areAdjacentElsewhere(row, action, system[row.steps[gap]]) ||
              (gap > 0 && system.areAdjacentElsewhere(row, system[row.steps[gap - 1]], action));
@@ -148,62 +149,62 @@ private:
 
   /// Returns true if `step` is a store or a send, and the row starts with an action, a message or an assumption. That
   /// first step triggers the block, so `step` should not go before it.
-  bool precedesTrigger(const Row &row, const StepForm &step) const {
+  bool precedesTrigger(const Row &row, const StepSummary &step) const {
     const Outline::Step &first = row.steps.front();
     return !row.alternative && step.transfersValues() && !step.receives() &&
-           (is_contained({StepForm::Kind::Action, StepForm::Kind::Message}, system[first].kind) ||
-            (isa_and_nonnull<ast::ClaimStatement>(first.core) && !isAssertion(first.core)));
+           (is_contained({StepSummary::Kind::Action, StepSummary::Kind::Message}, system[first].kind) ||
+            (isa_and_nonnull<ast::ClaimStatement>(first.bareStatement) && !isAssertion(first.bareStatement)));
   }
 
-  void insert(const Row &row, size_t at, const StepForm &other) {
+  void insert(const Row &row, size_t at, const StepSummary &other) {
     const Outline::Step &step = row.steps[at];
     // Do not insert a store that undoes the store right after it, such as `n--` before `n++`.
-    if (other.stores && looseEnds.isSuppliedBy(other) && system[step].kind == StepForm::Kind::Store &&
+    if (other.stores && missingSteps.weaklySuggestsStep(other) && system[step].kind == StepSummary::Kind::Store &&
         system[step].effects.writes.contains(other.target))
       return;
     bool isKnown =
-        other.kind == StepForm::Kind::Action || other.isPlainCall || (system.hasStep(other) && !other.stores);
+        other.kind == StepSummary::Kind::Action || other.isPlainCall || (system.hasStep(other) && !other.stores);
     ModelEdit &made = add(isKnown ? EditKind::Insert : EditKind::Invent, {insertion(row, at, other.text())},
                           cat(quote(other.text()), " is put in", place));
     made.changesValues = other.transfersValues() && !(isKnown && other.receives());
     // A new action extends the alphabet, and so affects even runs that never reach it. Add a probe only if the action
     // cannot be new: the definition already has it, and no parameter could make it a different label.
-    if (!other.affectsAlphabet || (vocabulary.timesWritten(other.key) > 0 &&
+    if (!other.affectsAlphabet || (vocabulary.countOccurrencesOf(other.key) > 0 &&
                                    none_of(step.scope.variables, std::mem_fn(&Outline::Variable::isParameter))))
       made.probes = {probe};
     if (isPassedThrough(row, at))
-      made.onlyAction = wordOfAction(other);
+      made.soleAffectedAction = wordOfAction(other);
     findEvidence(made, row, at, 0, {&other});
     made.misplacedSteps = system.countMisordered(row, at, other) +
                           size_t((at == 0 && precedesTrigger(row, other)) || belongsElsewhere(row, at, other));
     // A step that the model evidently lacks gets a lighter kind, and does not count as changing values.
-    if (bool isTied = looseEnds.isResolvedBy(other); isTied || looseEnds.isSuppliedBy(other)) {
-      bool sendsResult = other.communicates && looseEnds.hasResultAt(other.value, step.text.begin());
+    if (bool isTied = missingSteps.stronglySuggestsStep(other); isTied || missingSteps.weaklySuggestsStep(other)) {
+      bool sendsResult = other.communicates && missingSteps.isWorthSendingAt(other.value, step.text.begin());
       made.kind = isTied || sendsResult ? EditKind::Partner : EditKind::Insert;
       made.changesValues = false;
     }
   }
 
-  void substitute(const Outline::Step &step, const StepForm &other) {
+  void substitute(const Outline::Step &step, const StepSummary &other) {
     const WrittenStep &old = system[step];
     auto isList = [](const ast::LabelPart &part) {
       return part.index.set || (part.set && !part.set->elements.empty());
     };
-    bool isSeveral = old.kind == StepForm::Kind::Atomic || (old.simple && any_of(old.simple->target->parts, isList));
+    bool isSeveral = old.kind == StepSummary::Kind::Atomic || (old.simple && any_of(old.simple->target->parts, isList));
     if (!isSeveral && old.stores == other.stores) {
-      ModelEdit &made = replace(EditKind::Replace, step.plain, other.text());
+      ModelEdit &made = replace(EditKind::Replace, step.bareText, other.text());
       made.probes = {probe};
       made.changesValues = old.transfersValues() || other.transfersValues();
     }
     if (!own.hasData())
-      replace(EditKind::Offer, step.plain, cat("{", step.plain, ", ", other.text(), "}")).probes = {probe};
+      replace(EditKind::Offer, step.bareText, cat("{", step.bareText, ", ", other.text(), "}")).probes = {probe};
   }
 
   void repeatBlocks(const Row &row, size_t at) {
     StringRef next = row.steps[at].text;
     for (const Outline::Step *block : make_second_range(blocks))
       if (!isPartOf(next, block->text) && fitsBefore(*block, row.steps[at]))
-        add(EditKind::Copy, {insertion(row, at, movedTo(block->text, next))},
+        add(EditKind::Copy, {insertion(row, at, reindentedFor(block->text, next))},
             cat(quote(block->text), " is repeated", place))
             .probes = {probe};
   }
@@ -213,13 +214,13 @@ private:
   /// is null if several steps are passed, and then only stores to shared variables are safe.
   bool shiftsValues(const Outline::Step &step, const Effects *passed = nullptr) const {
     const WrittenStep &form = system[step];
-    if (form.kind != StepForm::Kind::Store)
-      return form.stores || form.contents.counts ||
+    if (form.kind != StepSummary::Kind::Store)
+      return form.stores || form.contents.hasCompoundStore ||
              (isa_and_nonnull<ast::DeclareStatement>(step.statement) && form.contents.stores);
     StringRef target = form.simple->target->parts.front().name;
     if (passed && (passed->reads.contains(target) || passed->writes.contains(target)))
       return true;
-    bool isConstant = !form.contents.counts && CodeContents(form.simple->value).freeNames().empty();
+    bool isConstant = !form.contents.hasCompoundStore && CodeContents(form.simple->value).freeNames().empty();
     return !form.effects.shared.contains(target) && !(passed && isConstant);
   }
 
@@ -246,7 +247,7 @@ private:
     const WrittenStep &form = system[step];
     bool mayLeave = step.isSimple && !step.scope.isAtomic && (form.callee() || (form.stores && form.usesShared()));
     for (const Outline &owner : system.outlines) {
-      if (&owner != &own && !(mayLeave && is_contained(system.words.editable, &owner.definition)))
+      if (&owner != &own && !(mayLeave && is_contained(system.editContext.editable, &owner.definition)))
         continue;
       for (const Row &target : row.alternative ? ArrayRef(row) : ArrayRef(owner.rows))
         if (target.alternative == row.alternative && (&owner == &own || !target.alternative))
@@ -262,27 +263,27 @@ private:
     if (isNear || overlaps || isUnreachable(target, to) || !fitsBefore(step, target.steps[to]))
       return;
     bool isOwn = &owner == &own;
-    ModelEdit &made =
-        add(row.alternative || !isOwn ? EditKind::Replace : EditKind::Move,
-            {insertion(target, to, movedTo(step.text, target.steps[to].text)), removal(row, at)},
-            cat(quoteStep(step), " is moved", isOwn ? "" : cat(" to ", nameOf(owner.definition)), placeIn(target, to)));
+    ModelEdit &made = add(row.alternative || !isOwn ? EditKind::Replace : EditKind::Move,
+                          {insertion(target, to, reindentedFor(step.text, target.steps[to].text)), removal(row, at)},
+                          cat(quoteStep(step), " is moved", isOwn ? "" : cat(" to ", nameOf(owner.definition)),
+                              describePosition(target, to)));
     // Put the removal first, because the first change must lie in the definition that the report names.
     if (!isOwn)
       std::swap(made.changes.front(), made.changes.back());
     made.changesValues = row.alternative ? system[step].transfersValues() : shiftsValues(step);
     // Exclude actions with variable indices, since an index may be out of range at only one of the positions.
     if (isPassedThrough(row, at) && isPassedThrough(target, to) && system[step].contents.names.empty())
-      made.onlyAction = wordOfAction(system[step]);
+      made.soleAffectedAction = wordOfAction(system[step]);
     if (&target == &row)
       made.probes = {insertion(row, std::min(to, at), ProbeAction)};
     else if (!system[step].affectsAlphabet || (isOwn && system[step].contents.names.empty()))
       made.probes = {probe, insertion(target, to, ProbeAction)};
   }
 
-  LooseEnds looseEnds{system, own};
+  MissingStepHints missingSteps{system, own};
   Vocabulary::List<const Outline::Step *> blocks; ///< The compound statements of the file.
-  SourceEdit probe; ///< The probe that shows whether a run reaches the current step.
-  std::string place; ///< The current position, as descriptions phrase it.
+  SourceEdit probe;                               ///< The probe that shows whether a run reaches the current step.
+  std::string place;                              ///< The current position, as descriptions phrase it.
 };
 
 } // namespace

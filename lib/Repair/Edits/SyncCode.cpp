@@ -9,18 +9,19 @@ using namespace llvm;
 
 namespace tenon {
 
-SyncCode::SyncCode(const EditContext &words)
-    : EditText(words.text), words(words), finder(*words.meanings, words.system), roles(words.system, finder) {
-  for (const ast::Definition *definition : words.editable)
-    for (const Outline::Row &row : outlines.emplace_back(*definition, words).rows) {
+SyncCode::SyncCode(const EditContext &editContext)
+    : EditText(editContext.text), editContext(editContext), finder(*editContext.meanings, editContext.system),
+      roles(editContext.system, finder) {
+  for (const ast::Definition *definition : editContext.editable)
+    for (const Outline::Row &row : outlines.emplace_back(*definition, editContext).rows) {
       if (row.alternative || row.steps.front().scope.isAtomic)
         continue;
       Block &block = blocks.emplace_back(Block{definition, &row, {}});
       for (const Outline::Step &step : drop_end(row.steps))
         block.effects.push_back(finder.of(step.statement));
     }
-  std::vector<StringRef> texts{words.text};
-  for (const ast::Definition *definition : words.system)
+  std::vector<StringRef> texts{editContext.text};
+  for (const ast::Definition *definition : editContext.system)
     texts.push_back(spellingOf(definition->range));
   for (StringRef text : blocks.empty() ? ArrayRef<StringRef>() : ArrayRef(texts))
     for (const TextToken &token : tokenize(text))
@@ -32,7 +33,7 @@ bool SyncCode::calls(const Effects &effects, ArrayRef<CallRole> some) const {
 }
 
 bool SyncCode::onlyCalls(const Effects &effects, ArrayRef<CallRole> some) const {
-  bool doesMore = !effects.writes.empty() || effects.readsShared || effects.isVisible() || effects.jumps;
+  bool doesMore = !effects.writes.empty() || effects.readsShared || effects.isVisible() || effects.mayJumpOut;
   return !doesMore && !effects.calls.empty() &&
          all_of(effects.calls, [&](const OperationCall &call) { return is_contained(some, roles.of(call)); });
 }
@@ -43,17 +44,17 @@ bool SyncCode::callsProvider(const ast::Definition &definition, const OperationC
   });
 }
 
-std::vector<OperationCall> SyncCode::plainCalls() const {
+std::vector<OperationCall> SyncCode::argumentFreeCalls() const {
   std::vector<OperationCall> plain;
   StringSet<> seen;
-  for (const ast::Definition *definition : words.system)
+  for (const ast::Definition *definition : editContext.system)
     for (const OperationCall &call : roles.callsIn(*definition)) {
-      if (!seen.insert(providerKeyOf(call) + (call.isOfCond ? "cond" : "")).second)
+      if (!seen.insert(providerKeyOf(call) + (call.isCondCall ? "cond" : "")).second)
         continue;
-      if (call.isOfCond) {
-        plain.emplace_back(call).name = call.isOfMutex ? "notify" : "signal";
-        plain.emplace_back(call).name = call.isOfMutex ? "notifyAll" : "broadcast";
-      } else if (call.isOfMutex)
+      if (call.isCondCall) {
+        plain.emplace_back(call).name = call.isMutexCall ? "notify" : "signal";
+        plain.emplace_back(call).name = call.isMutexCall ? "notifyAll" : "broadcast";
+      } else if (call.isMutexCall)
         for (StringRef name : {MutexLock, MutexUnlock})
           plain.emplace_back(call).name = name;
       append_range(plain, plainCallsOfPrimitive(call));
@@ -92,13 +93,13 @@ std::string textOfCall(const OperationCall &call) {
   return cat(call.name, "(", StringRef(call.prefix).drop_back(), addsTask ? ", 1)" : ")");
 }
 
-ArrayRef<const ast::Statement *> statementsUnder(const ast::SynchronizedStatement &locked) {
+ArrayRef<const ast::Statement *> bodyStatementsOf(const ast::SynchronizedStatement &locked) {
   const auto *braces = dyn_cast<ast::BlockStatement>(locked.body);
   return braces ? braces->items : ArrayRef(locked.body);
 }
 
-void addSynchronizations(std::vector<ModelEdit> &edits, const EditContext &words) {
-  SyncCode code(words);
+void addSynchronizations(std::vector<ModelEdit> &edits, const EditContext &editContext) {
+  SyncCode code(editContext);
   addReorderEdits(code);
   addPrimitiveEdits(code);
   addSignalEdits(code);
@@ -115,14 +116,14 @@ void addSynchronizations(std::vector<ModelEdit> &edits, const EditContext &words
   edits.insert(edits.begin(), code.edits.begin(), code.edits.end());
 }
 
-LockOperations lockOperationsOf(const EditContext &words) {
-  EffectFinder finder(*words.meanings, words.system);
-  LockRoles roles(words.system, finder);
+LockOperations lockOperationsOf(const EditContext &editContext) {
+  EffectFinder finder(*editContext.meanings, editContext.system);
+  LockRoles roles(editContext.system, finder);
   LockOperations found;
-  for (const ast::Definition *definition : words.system)
+  for (const ast::Definition *definition : editContext.system)
     for (const OperationCall &call : roles.callsIn(*definition)) {
       if (roles.of(call) == CallRole::Take)
-        found.takes.insert(call.name);
+        found.acquires.insert(call.name);
       if (roles.of(call) == CallRole::Release)
         found.releases.insert(call.name);
       if (roles.of(call) == CallRole::Wait)

@@ -13,7 +13,7 @@ namespace tenon {
 /// The editable blocks of a system, with the effects of their statements. Also collects the synchronization edits.
 class SyncCode : public EditText {
 public:
-  explicit SyncCode(const EditContext &words);
+  explicit SyncCode(const EditContext &editContext);
 
   /// A sequence of statements between which other threads can interleave.
   struct Block {
@@ -39,7 +39,7 @@ public:
   bool callsProvider(const ast::Definition &definition, const OperationCall &like, CallRole role) const;
 
   /// Returns a call of each operation that has no arguments and no result, for each provider that the system calls.
-  std::vector<OperationCall> plainCalls() const;
+  std::vector<OperationCall> argumentFreeCalls() const;
   /// Returns a name that the system does not use.
   std::string unusedName(llvm::StringRef wish) const;
 
@@ -47,7 +47,7 @@ public:
   ModelEdit &add(EditKind kind, const Block &block, size_t at, std::vector<SourceEdit> changes,
                  std::string description);
 
-  const EditContext &words;
+  const EditContext &editContext;
   const EffectFinder finder;
   const LockRoles roles;
   std::vector<Block> blocks;
@@ -62,7 +62,7 @@ private:
 std::string textOfCall(const OperationCall &call);
 
 /// Returns the statements in the body of a `synchronized`, with or without braces.
-llvm::ArrayRef<const ast::Statement *> statementsUnder(const ast::SynchronizedStatement &locked);
+llvm::ArrayRef<const ast::Statement *> bodyStatementsOf(const ast::SynchronizedStatement &locked);
 
 // The families of synchronization edits, each in its own Sync*.cpp file.
 void addLockEdits(SyncCode &code);

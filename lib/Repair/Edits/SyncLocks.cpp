@@ -47,12 +47,12 @@ public:
     for (const SyncCode::Block &block : code.blocks)
       findRegions(block);
     std::ranges::stable_sort(regions, {}, &LockRegion::size);
-    for (const OperationCall &take : code.plainCalls())
+    for (const OperationCall &take : code.argumentFreeCalls())
       if (code.roles.of(take) == CallRole::Take && !isOfContract(take))
         addUsesOf(take, /*isNew=*/false);
-    for (const std::string &mutex : code.words.mutexes)
-      addUsesOf({mutex + ".", MutexLock, nullptr, nullptr, /*isOfMutex=*/true}, /*isNew=*/false);
-    addUsesOf({code.unusedName("guard") + ".", MutexLock, nullptr, nullptr, /*isOfMutex=*/true}, /*isNew=*/true);
+    for (const std::string &mutex : code.editContext.mutexes)
+      addUsesOf({mutex + ".", MutexLock, nullptr, nullptr, /*isMutexCall=*/true}, /*isNew=*/false);
+    addUsesOf({code.unusedName("guard") + ".", MutexLock, nullptr, nullptr, /*isMutexCall=*/true}, /*isNew=*/true);
   }
 
 private:
@@ -61,7 +61,7 @@ private:
   static constexpr size_t MaxPairs = 200;
 
   bool isOfContract(const OperationCall &take) const {
-    return take.isOfMutex && is_contained(code.words.mutexes, StringRef(take.prefix).rtrim('.'));
+    return take.isMutexCall && is_contained(code.editContext.mutexes, StringRef(take.prefix).rtrim('.'));
   }
 
   Footprint footprintOf(ArrayRef<Effects> statements) const {
@@ -137,17 +137,17 @@ private:
   std::string hold(const LockRegion &region, const OperationCall &take, std::vector<SourceEdit> &changes) const {
     OperationCall release = code.roles.releaseOf(take);
     const SyncCode::Block &block = *region.block;
-    bool jumps = any_of(region.effects(), std::mem_fn(&Effects::jumps)), declares = false;
+    bool mayJumpOut = any_of(region.effects(), std::mem_fn(&Effects::mayJumpOut)), declares = false;
     for (size_t at = region.begin; at < region.end; ++at)
       declares |= isa<ast::DeclareStatement>(block.statement(at));
     // Use `synchronized` if a jump may leave the region. Also use it for a mutex, unless its braces would cut the scope
     // of a declaration short.
-    if (jumps || (take.isOfMutex && !declares)) {
+    if (mayJumpOut || (take.isMutexCall && !declares)) {
       if (take.name != MutexLock || release.name != MutexUnlock || !take.primitive.empty())
         return "";
       std::string head =
           take.prefix.empty() ? "synchronized" : cat("synchronized (", StringRef(take.prefix).drop_back(), ")");
-      changes.push_back(code.enclosure(head, region.text()));
+      changes.push_back(code.wrapInBlock(head, region.text()));
       return cat(quote(head), " is put around ", quote(region.text()));
     }
     std::string first = textOfCall(take), second = textOfCall(release);
@@ -162,7 +162,7 @@ private:
 
   /// Returns the edit that declares the mutex before the definition `user` and its leading comment.
   SourceEdit declaration(StringRef mutex, const ast::Definition &user) const {
-    StringRef before = between(code.words.text.begin(), user.range.Start.getPointer());
+    StringRef before = between(code.editContext.text.begin(), user.range.Start.getPointer());
     while (before.rtrim(" \t").ends_with("\n")) {
       StringRef upper = before.rtrim(" \t").drop_back(), line = upper.substr(upper.rfind('\n') + 1);
       if (!line.ltrim().starts_with("//") || line.contains("*/"))
@@ -183,7 +183,7 @@ private:
       if (own.empty())
         return;
       description +=
-          region == &first ? own : cat(", and in ", code.words.nameOfPlace(region->text().begin()), ", ", own);
+          region == &first ? own : cat(", and in ", code.editContext.nameOfPlace(region->text().begin()), ", ", own);
       size += region->size();
     }
     if (StringRef mutex = StringRef(take.prefix).rtrim('.'); isNew) {
@@ -192,7 +192,7 @@ private:
     }
     EditKind kind = isNew ? EditKind::NewLock : held.size() == 1 ? EditKind::Bracket : EditKind::Enclose;
     ModelEdit &made = code.add(kind, *first.block, first.begin, std::move(changes), std::move(description));
-    made.extent = size;
+    made.statementSpan = size;
     made.addsLock = true;
     // A third lock around two others removes a deadlock, but defeats their purpose. So the edit counts only as a guess.
     if (any_of(held, [&](const LockRegion *region) { return holdsTwoLocks(*region); }))

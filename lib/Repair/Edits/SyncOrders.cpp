@@ -59,7 +59,7 @@ private:
       return false;
     for (auto [one, other] : {std::pair(&earlier, &later), {&later, &earlier}}) {
       // Moving a statement across a jump changes how often it runs, so only releases and signals may cross one.
-      if (one->jumps && !code.onlyCalls(*other, {CallRole::Release, CallRole::Wake, CallRole::Enlist}))
+      if (one->mayJumpOut && !code.onlyCalls(*other, {CallRole::Release, CallRole::Wake, CallRole::Enlist}))
         return false;
       // An action must not cross a wait. It may be the work that the wait protects, or tell the goals that the wait
       // begins.
@@ -88,8 +88,8 @@ private:
     }
     code.add(EditKind::Move, block, std::min(at, to),
              {code.insertion(*block.row, to, text), code.removal(*block.row, at)},
-             cat(quote(withoutSemicolon(text)), " is moved", placeIn(*block.row, to)))
-        .extent = std::max(at, to) - std::min(at, to);
+             cat(quote(withoutSemicolon(text)), " is moved", describePosition(*block.row, to)))
+        .statementSpan = std::max(at, to) - std::min(at, to);
   }
 
   /// Adds the edits that move statement `at` past `obstacle`, which overwrites a variable that it reads. The moved
@@ -115,8 +115,8 @@ private:
       code.add(EditKind::Move, block, at,
                {code.edit(text, cat(declared->type, " ", copy, " = ", variable, ";")),
                 code.insertion(*block.row, to, applyEdits(text, uses))},
-               cat(quote(text), " is moved", placeIn(*block.row, to), ", with a copy of ", quote(variable)))
-          .extent = to - at + 1;
+               cat(quote(text), " is moved", describePosition(*block.row, to), ", with a copy of ", quote(variable)))
+          .statementSpan = to - at + 1;
   }
 
   SyncCode &code;

@@ -34,7 +34,7 @@ public:
 private:
   /// Turns `if (empty) wait();` into `while (empty) wait();`.
   void loopAroundWait() {
-    if (!code.waits(body) || body.jumps || body.isVisible())
+    if (!code.waits(body) || body.mayJumpOut || body.isVisible())
       return;
     StringRef text = block.text(at), keyword = text.take_front(strlen("if"));
     code.add(EditKind::Sibling, block, at, {code.edit(keyword, "while")},
@@ -46,7 +46,7 @@ private:
   void repeatWayOut() {
     const auto *braces = dyn_cast<ast::BlockStatement>(branch.body);
     const ast::Statement *last = braces && !braces->items.empty() ? braces->items.back() : branch.body;
-    if (!body.jumps || !isa<ast::ReturnStatement, ast::JumpStatement>(last))
+    if (!body.mayJumpOut || !isa<ast::ReturnStatement, ast::JumpStatement>(last))
       return;
     std::vector<std::string> releases;
     for (size_t next = at + 1; next < block.size(); ++next) {
@@ -62,11 +62,11 @@ private:
       StringRef whole = block.text(at), jump = spellingOf(last->range);
       std::string wayOut;
       for (const std::string &release : reverse(releases))
-        wayOut += cat(release, ";", braces ? code.gapBefore(jump) : " ");
+        wayOut += cat(release, ";", braces ? code.separatorBefore(jump) : " ");
       wayOut = braces || releases.empty() ? cat(wayOut, jump) : cat("{ ", wayOut, jump, " }");
       std::string copy = cat(between(whole.begin(), jump.begin()), wayOut, between(jump.end(), whole.end()));
       code.add(EditKind::Copy, block, next + 1, {code.insertion(*block.row, next + 1, copy)},
-               cat(quote(copy), " tests again", placeIn(*block.row, next + 1)));
+               cat(quote(copy), " tests again", describePosition(*block.row, next + 1)));
     }
   }
 
@@ -74,7 +74,7 @@ private:
   void repeatUnderLock(const SyncCode::Block &inner) {
     for (size_t take = 0; take < inner.size(); ++take) {
       if (const auto *locked = dyn_cast<ast::SynchronizedStatement>(&inner.statement(take))) {
-        ArrayRef<const ast::Statement *> held = statementsUnder(*locked);
+        ArrayRef<const ast::Statement *> held = bodyStatementsOf(*locked);
         if (!held.empty())
           addSecondTest(spellingOf({held.front()->range.Start, held.back()->range.End}));
       }
@@ -87,7 +87,7 @@ private:
 
   void addSecondTest(StringRef held) {
     StringRef head = spellingOf(branch.head);
-    code.add(EditKind::Copy, block, at, {code.enclosure(head, held)},
+    code.add(EditKind::Copy, block, at, {code.wrapInBlock(head, held)},
              cat(quote(head), " tests again around ", quote(held)));
   }
 

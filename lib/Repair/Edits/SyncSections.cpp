@@ -16,7 +16,7 @@ static bool takeTheSameLock(const ast::SynchronizedStatement &one, const ast::Sy
 static void joinCalls(SyncCode &code, const SyncCode::Block &block, size_t at) {
   for (size_t next = at + 1; next + 1 < block.size(); ++next) {
     const Effects &effects = block.effects[next];
-    if (effects.jumps || code.waits(effects))
+    if (effects.mayJumpOut || code.waits(effects))
       return;
     if (code.onlyCalls(effects, CallRole::Take) &&
         textOfCall(code.roles.releaseOf(effects.calls.front())) == textOfCall(block.effects[at].calls.front())) {
@@ -34,7 +34,7 @@ static std::string textUnder(const ast::SynchronizedStatement &locked, const Syn
   // Keep the braces if the body ends in a comment, which would otherwise swallow the code after it.
   if (inner.empty() || tokenize(inner).back().kind == TextToken::Kind::Comment)
     return body.str();
-  return code.movedTo(inner, whole);
+  return code.reindentedFor(inner, whole);
 }
 
 /// Extends the `synchronized` at `at` over later statements, and removes their own `synchronized` on the same lock.
@@ -54,9 +54,9 @@ static void joinBlocks(SyncCode &code, const SyncCode::Block &block, size_t at) 
       }
     StringRef head = spellingOf(first.head), region = block.text(at, last + 1);
     if (block.effects[last].isShared() || block.effects[last].isVisible())
-      code.add(EditKind::Bracket, block, at, {code.enclosure(head, region, applyEdits(region, unwrapped))},
+      code.add(EditKind::Bracket, block, at, {code.wrapInBlock(head, region, applyEdits(region, unwrapped))},
                cat(quote(head), " reaches to the end of ", quote(block.text(last))))
-          .extent = last - at + 1;
+          .statementSpan = last - at + 1;
   }
 }
 
@@ -70,7 +70,7 @@ static void nestAnew(SyncCode &code, const SyncCode::Block &block, size_t at) {
       continue;
     StringRef second = spellingOf(inner->head);
     SourceEdit removal = code.edit(between(second.begin(), inner->body->range.Start.getPointer()), "");
-    bool isWholeBody = statementsUnder(outer).equals(statement);
+    bool isWholeBody = bodyStatementsOf(outer).equals(statement);
     if (isWholeBody && isa<ast::BlockStatement>(outer.body))
       removal = code.edit(spellingOf(inner->range), textUnder(*inner, code));
     if (takeTheSameLock(outer, *inner))

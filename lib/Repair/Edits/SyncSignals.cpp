@@ -17,8 +17,8 @@ public:
     for (size_t at = 0; at <= block.size(); ++at) {
       if (isWantedAt(call, at))
         code.add(EditKind::Insert, block, at, {code.insertion(*block.row, at, text)},
-                 cat(quote(text), " is put in", placeIn(*block.row, at)))
-            .extent = isEndOfSection(at) ? 0 : 1;
+                 cat(quote(text), " is put in", describePosition(*block.row, at)))
+            .statementSpan = isEndOfSection(at) ? 0 : 1;
       if (at < block.size() && code.roles.of(call) == CallRole::Wake)
         wakeOthers(call, at);
     }
@@ -40,7 +40,7 @@ private:
     for (const SyncCode::Block &outer : code.blocks)
       for (size_t i = 0; i < outer.size() && at > 0; ++i)
         if (const auto *locked = dyn_cast<ast::SynchronizedStatement>(&outer.statement(i));
-            locked && is_contained(statementsUnder(*locked), &block.statement(0)))
+            locked && is_contained(bodyStatementsOf(*locked), &block.statement(0)))
           return true;
     return false;
   }
@@ -101,7 +101,7 @@ private:
   /// duplicate anywhere in the block, and any other only right after the same call.
   bool isDoubled(const OperationCall &call, size_t at) const {
     ArrayRef<Effects> others = block.effects;
-    if (!code.roles.counts(call)) {
+    if (!code.roles.isCounting(call)) {
       others = others.take_front(at);
       while (!others.empty() && code.onlyCalls(others.back(), CallRole::Release))
         others = others.drop_back();
@@ -133,7 +133,7 @@ private:
 } // namespace
 
 void addSignalEdits(SyncCode &code) {
-  for (const OperationCall &call : code.plainCalls())
+  for (const OperationCall &call : code.argumentFreeCalls())
     for (const SyncCode::Block &block : code.blocks)
       SignalFamily(code, block).addEditsWith(call);
 }

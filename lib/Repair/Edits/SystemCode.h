@@ -15,17 +15,17 @@
 namespace tenon {
 
 /// A step without its guard, which is either written in the model or could be inserted by an edit.
-struct StepForm {
+struct StepSummary {
   /// Compound stands for any step that is not simple. Such a step has no text, and only an assumption has keys.
   enum class Kind { Compound, Action, Message, Call, Store, Atomic, Jump };
   Kind kind = Kind::Compound;
   /// The two parts of the step's text without comments, such as `cond[i].` and `signal()`.
   std::string prefix = {}, rest = {};
-  llvm::StringRef word = {};          ///< The name of the action, channel or callee, such as `signal`.
-  bool isPlainCall = false;           ///< True for a call without arguments.
+  llvm::StringRef word = {}; ///< The name of the action, channel or callee, such as `signal`.
+  bool isPlainCall = false;  ///< True for a call without arguments.
   bool stores = false, communicates = false;
   /// The keyOf() of the whole text, and of `rest`.
-  llvm::StringRef key = {}, keyOfRest = {};
+  llvm::StringRef key = {}, keyWithoutPrefix = {};
   llvm::StringRef target = {}; ///< The variable that a receive or an inserted store changes.
   std::string value = {};      ///< The value of an inserted store or send.
   /// True if the step may affect an alphabet even where it is unreachable. That is so if it has an action or a message,
@@ -38,9 +38,9 @@ struct StepForm {
 };
 
 /// The analysis of a step that is written in the model.
-struct WrittenStep : StepForm {
+struct WrittenStep : StepSummary {
   std::optional<ast::SimpleStatement> simple; ///< Set for an action, a message, a call and a store.
-  CodeContents contents; ///< The step's contents. Like `effects`, they include the guard.
+  CodeContents contents;                      ///< The step's contents. Like `effects`, they include the guard.
   Effects effects;
 
   bool usesShared() const { return effects.readsShared || effects.writesShared; }
@@ -54,16 +54,16 @@ struct WrittenStep : StepForm {
 /// The outlines and step analyses of all definitions of a system, computed once and shared by all edits.
 class SystemCode {
 public:
-  explicit SystemCode(const EditContext &words);
+  explicit SystemCode(const EditContext &editContext);
 
-  const WrittenStep &operator[](const Outline::Step &step) const { return written.at(&step); }
+  const WrittenStep &operator[](const Outline::Step &step) const { return writtenSteps.at(&step); }
   /// Returns the step with its keys filled in.
-  StepForm keyed(StepForm step) const;
+  StepSummary withKeys(StepSummary step) const;
   /// Returns true if the definition is in the edited file. Edits do not copy code from the library.
   bool isInEditedFile(const Outline &outline) const;
-  bool hasStep(const StepForm &step) const { return rowsWith.contains(step.key); }
+  bool hasStep(const StepSummary &step) const { return rowsByStepKey.contains(step.key); }
 
-  /// Returns StepForm::affectsAlphabet for code with these effects.
+  /// Returns StepSummary::affectsAlphabet for code with these effects.
   bool affectsAlphabet(const Effects &ofCode) const;
 
   struct Operation {
@@ -72,22 +72,22 @@ public:
     bool operator==(const Operation &) const = default;
   };
   /// Returns all operations of the providers that have one with this name.
-  std::vector<Operation> siblingsOf(llvm::StringRef operation) const;
+  std::vector<Operation> operationsOfSameProvider(llvm::StringRef operation) const;
 
   /// Returns evidence for replacing the `count` steps from `at` with `steps`, such as "line 4 has the same sequence".
   /// Empty unless the replacement increases the number of adjacent pairs of steps that also occur elsewhere.
-  std::string evidenceFor(const Outline::Row &row, size_t at, size_t count,
-                          llvm::ArrayRef<const StepForm *> steps) const;
+  std::string describeEvidenceFor(const Outline::Row &row, size_t at, size_t count,
+                                  llvm::ArrayRef<const StepSummary *> steps) const;
   /// Counts the steps of `row` that other rows have only on the opposite side of `step`, if that is inserted at `at`.
-  size_t countMisordered(const Outline::Row &row, size_t at, const StepForm &step) const;
+  size_t countMisordered(const Outline::Row &row, size_t at, const StepSummary &step) const;
   /// Returns true if another row has these two actions next to each other, possibly with other indices.
-  bool areAdjacentElsewhere(const Outline::Row &row, const StepForm &first, const StepForm &second) const;
+  bool areAdjacentElsewhere(const Outline::Row &row, const StepSummary &first, const StepSummary &second) const;
 
   /// Returns a name like `base` that the file does not have.
   std::string freshName(llvm::StringRef base) const;
 
-  const EditContext &words;
-  const Meanings &meanings = *words.meanings;
+  const EditContext &editContext;
+  const Meanings &meanings = *editContext.meanings;
   const EffectFinder effects;
   std::deque<Outline> outlines;
   mutable CodeKeys keys;
@@ -99,16 +99,16 @@ private:
     const char *start;
     bool endsInState = false; ///< True if the sequence is only one step and the next state.
   };
-  WrittenStep describe(const Outline::Step &step) const;
+  WrittenStep analyzeStep(const Outline::Step &step) const;
   void add(const Outline::Row &row, const Outline &owner);
-  std::vector<Sequence> sequencesLike(llvm::ArrayRef<const StepForm *> steps, const Outline::Row &except) const;
+  std::vector<Sequence> matchingSequences(llvm::ArrayRef<const StepSummary *> steps, const Outline::Row &except) const;
 
-  std::map<const Outline::Step *, WrittenStep> written;
+  std::map<const Outline::Step *, WrittenStep> writtenSteps;
   llvm::StringSet<> parameters;
-  llvm::DenseMap<std::pair<llvm::StringRef, llvm::StringRef>, std::vector<Sequence>> neighbors;
-  llvm::DenseMap<std::pair<llvm::StringRef, llvm::StringRef>, std::vector<const Outline::Row *>> neighborWords;
+  llvm::DenseMap<std::pair<llvm::StringRef, llvm::StringRef>, std::vector<Sequence>> adjacentSteps;
+  llvm::DenseMap<std::pair<llvm::StringRef, llvm::StringRef>, std::vector<const Outline::Row *>> adjacentActionNames;
   /// The rows that contain each step key.
-  llvm::DenseMap<llvm::StringRef, llvm::SetVector<const Outline::Row *>> rowsWith;
+  llvm::DenseMap<llvm::StringRef, llvm::SetVector<const Outline::Row *>> rowsByStepKey;
 };
 
 /// Returns the definition of this kind and name, or null if the system has none.

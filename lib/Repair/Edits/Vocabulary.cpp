@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace tenon {
 
-std::string oppositeCondition(const ast::Expr &condition) {
+std::string negatedCondition(const ast::Expr &condition) {
   using enum ast::BinaryOperator;
   static constexpr std::array Pairs{Less, GreaterEqual, Greater, LessEqual, Equal, NotEqual};
   const auto *binary = dyn_cast<ast::BinaryExpr>(&condition);
@@ -26,7 +26,7 @@ std::string oppositeCondition(const ast::Expr &condition) {
 Vocabulary::Vocabulary(const SystemCode &system, const Outline &own) : system(system), own(own) {
   for (const Outline::Step *step : own.simpleSteps())
     ++ownSteps[system[*step].key];
-  for (const ast::Definition *definition : system.words.system)
+  for (const ast::Definition *definition : system.editContext.system)
     if (const auto *set = dyn_cast<ast::SetDefinition>(definition))
       for (const ast::LabelElement *member : set->value->elements)
         if (member->parts.size() == 1)
@@ -44,9 +44,10 @@ void Vocabulary::findConstants() {
       constants.push_back(constant);
   };
   for (const TextToken &token : codeTokensOf(spellingOf(own.definition.range)))
-    if (token.kind == TextToken::Kind::Number || definitionNamed<ast::ConstDefinition>(token.text, system.words.system))
+    if (token.kind == TextToken::Kind::Number ||
+        definitionNamed<ast::ConstDefinition>(token.text, system.editContext.system))
       note(token.text);
-  for (const ast::Definition *definition : system.words.system)
+  for (const ast::Definition *definition : system.editContext.system)
     if (isa<ast::ConstDefinition>(definition) && constants.size() < MaxConstants)
       note(definition->name.name);
 }
@@ -54,7 +55,7 @@ void Vocabulary::findConstants() {
 /// Parses the abduced conditions, which are given as text. Each is wrapped in an invariant, the smallest definition
 /// that holds an expression.
 void Vocabulary::readAbduced() {
-  for (const std::string &text : system.words.conditions.lookup(nameOf(own.definition))) {
+  for (const std::string &text : system.editContext.conditions.lookup(nameOf(own.definition))) {
     SourceMgr sources;
     DiagnosticEngine diagnostics(sources);
     ast::AstContext context;
@@ -63,11 +64,11 @@ void Vocabulary::readAbduced() {
     if (diagnostics.hasErrors())
       continue;
     const ast::Expr *condition = cast<ast::InvariantDefinition>(file.definitions.front())->condition;
-    abduced.push_back({.text = text, .opposite = oppositeCondition(*condition), .isAbduced = true});
+    abducedConditions.push_back({.text = text, .negatedText = negatedCondition(*condition), .isAbduced = true});
     CodeContents contents(condition);
     std::vector<StringRef> names = contents.freeNames();
     for (StringRef name : concat<StringRef>(names, contents.fields))
-      abduced.back().operands.push_back(abducedNames.insert(name).first->getKey());
+      abducedConditions.back().operands.push_back(abducedNames.insert(name).first->getKey());
   }
 }
 
@@ -87,20 +88,20 @@ std::vector<StringRef> Vocabulary::valuesOf(const SourceType &type) const {
 
 /// Returns true if the index variables of some process code are in scope and it redeclares none. This avoids compiling
 /// edits that cannot work. Always true in a component.
-bool Vocabulary::fits(const CodeContents &contents, const Scope &scope) const {
+bool Vocabulary::hasIndicesInScope(const CodeContents &contents, const Scope &scope) const {
   auto isThere = [&](StringRef name) { return scope.find(name) != nullptr; };
-  return own.hasData() || (all_of(contents.freeNames(), isThere) && none_of(contents.bound, isThere));
+  return own.hasData() || (all_of(contents.freeNames(), isThere) && none_of(contents.boundVariables, isThere));
 }
 
 void Vocabulary::add(List<Condition> &all, const Condition &condition) const {
   all.insert({system.keys.of(condition.text), condition});
 }
 
-std::vector<Vocabulary::Reading> Vocabulary::readingsIn(const Scope &scope) const {
+std::vector<Vocabulary::Reading> Vocabulary::scalarsIn(const Scope &scope) const {
   std::vector<Reading> readings;
   for (const Outline::Variable &variable : scope.variables) {
-    readings.push_back({variable.name.str(), variable.resolved, &variable});
-    for (const Symbol *member : system.meanings.membersOf(variable.resolved))
+    readings.push_back({variable.name.str(), variable.resolvedType, &variable});
+    for (const Symbol *member : system.meanings.membersOf(variable.resolvedType))
       if (member->sizes.empty())
         readings.push_back({cat(variable.name, ".", member->name), system.meanings.typeOf(*member), &variable});
   }
@@ -115,7 +116,7 @@ ArrayRef<Fillings::Text> Vocabulary::fillingsFor(const SourceType &type, const S
   std::pair key(scope.variables.back().name.data(), StringRef(fillingSortOf(type.type).name()));
   if (!knownFillings.contains(key)) {
     Hole hole{{.type = type.type, .definition = &own.definition}};
-    for (const Reading &reading : readingsIn(scope))
+    for (const Reading &reading : scalarsIn(scope))
       hole.terms.push_back(
           {reading.text, reading.type.type, reading.variable->isParameter() ? Role::Parameter : Role::Reading});
     for (int number : {0, 1})
@@ -127,7 +128,7 @@ ArrayRef<Fillings::Text> Vocabulary::fillingsFor(const SourceType &type, const S
 
 /// Adds the comparisons of each variable and field with the bounds or members of its type.
 void Vocabulary::addComparisons(List<Condition> &all, const Scope &scope) const {
-  for (const auto &[text, type, variable] : readingsIn(scope)) {
+  for (const auto &[text, type, variable] : scalarsIn(scope)) {
     if (type.isTruth()) {
       add(all, {text, {variable->name}});
       add(all, {cat("!", text), {variable->name}});
@@ -143,7 +144,7 @@ void Vocabulary::addComparisons(List<Condition> &all, const Scope &scope) const 
 
 /// Adds the comparisons of each variable and field with the constants, the parameters and the earlier variables.
 void Vocabulary::addRelations(List<Condition> &all, const Scope &scope) const {
-  std::vector<Reading> readings = readingsIn(scope);
+  std::vector<Reading> readings = scalarsIn(scope);
   for (const Reading &reading : readings) {
     if (reading.variable->isParameter() || reading.type.isTruth())
       continue;
@@ -166,18 +167,18 @@ void Vocabulary::addRelations(List<Condition> &all, const Scope &scope) const {
 
 Vocabulary::List<Vocabulary::Condition> Vocabulary::conditionsIn(const Scope &scope, bool guesses) const {
   List<Condition> all;
-  for (const Condition &condition : abduced)
+  for (const Condition &condition : abducedConditions)
     add(all, condition);
   if (!guesses)
     return all;
   addComparisons(all, scope);
   addRelations(all, scope);
   for (const Outline::Expression &expression : own.expressions) {
-    if (!expression.isCondition || !fits(CodeContents(expression.root), scope))
+    if (!expression.isCondition || !hasIndicesInScope(CodeContents(expression.root), scope))
       continue;
     const ast::Expr &condition = withoutParentheses(*expression.root);
     add(all, {.text = oneLineOf(spellingOf(condition.range))});
-    add(all, {.text = oppositeCondition(condition)});
+    add(all, {.text = negatedCondition(condition)});
   }
   return all;
 }
@@ -185,7 +186,7 @@ Vocabulary::List<Vocabulary::Condition> Vocabulary::conditionsIn(const Scope &sc
 Vocabulary::List<Vocabulary::State> Vocabulary::statesIn(const Scope &scope) const {
   List<State> all;
   auto note = [&](StringRef text, StringRef name, const CodeContents &contents) {
-    if (fits(contents, scope))
+    if (hasIndicesInScope(contents, scope))
       all.insert({system.keys.of(text), {oneLineOf(text), name}});
   };
   for (const ast::LocalProcess &local : own.locals) {

@@ -12,7 +12,7 @@
 namespace tenon {
 
 /// Returns the negation of a condition, such as `a >= b` for `a < b`.
-std::string oppositeCondition(const ast::Expr &condition);
+std::string negatedCondition(const ast::Expr &condition);
 
 /// The values, conditions, states and steps that edits can write into one definition. Each List is in source order, and
 /// is keyed by keyOf() the code, so that it has no duplicates.
@@ -24,7 +24,7 @@ public:
   struct Condition {
     std::string text;
     std::vector<llvm::StringRef> operands = {}; ///< The names and values that the condition compares.
-    std::string opposite = {};                  ///< The negation. Known only for abduced conditions.
+    std::string negatedText = {};               ///< The negation. Known only for abduced conditions.
     bool isAbduced = false;
   };
   struct State {
@@ -49,14 +49,14 @@ public:
   List<State> statesIn(const Scope &scope) const;
 
   /// Returns the steps that could be inserted in this scope, the definition's own ones first.
-  const List<StepForm> &stepsIn(const Scope &scope);
+  const List<StepSummary> &stepsIn(const Scope &scope);
   /// Returns the actions of the system, with their numbers replaced by indices that are available in this scope.
-  List<StepForm> actionsIn(const Scope &scope) const;
+  List<StepSummary> actionsIn(const Scope &scope) const;
   /// Returns how often the definition contains the step with this key.
-  unsigned timesWritten(llvm::StringRef key) const { return ownSteps.lookup(key); }
+  unsigned countOccurrencesOf(llvm::StringRef key) const { return ownSteps.lookup(key); }
 
   std::vector<llvm::StringRef> constants; ///< The numbers and constants of the definition, and a few of the system.
-  std::vector<Condition> abduced;
+  std::vector<Condition> abducedConditions;
   List<SelectBranch> extraBranches; ///< Branches with other events that a component could wait for.
 
 private:
@@ -73,28 +73,28 @@ private:
     const Outline::Variable *variable;
   };
 
-  std::vector<Reading> readingsIn(const Scope &scope) const;
+  std::vector<Reading> scalarsIn(const Scope &scope) const;
   void findConstants();
   void readAbduced();
-  bool fits(const CodeContents &contents, const Scope &scope) const;
+  bool hasIndicesInScope(const CodeContents &contents, const Scope &scope) const;
   void addComparisons(List<Condition> &all, const Scope &scope) const;
   void addRelations(List<Condition> &all, const Scope &scope) const;
   void add(List<Condition> &all, const Condition &condition) const;
 
   // These are in VocabularyOfSteps.cpp.
-  void add(List<StepForm> &all, StepForm step) const;
+  void add(List<StepSummary> &all, StepSummary step) const;
   std::vector<std::vector<ActionPart>> actionFamilies() const;
   std::vector<std::string> indicesFor(const ActionPart &part, const Scope &scope, bool isLast) const;
-  bool mayJoinIn(const StepForm &action) const;
+  bool mayTakePartIn(const StepSummary &action) const;
   std::vector<llvm::StringRef> operandsOf(const SourceType &type, const Scope &scope) const;
   std::vector<std::string> fieldsOf(const SourceType &type, const Scope &scope) const;
   std::vector<std::string> membersOf(const ast::LabelElement &channel, const Scope &scope) const;
-  StepForm storeOf(llvm::StringRef place, llvm::StringRef value, const Scope &scope) const;
-  void addStores(List<StepForm> &all, const Scope &scope) const;
-  void addPlainCalls(List<StepForm> &all, bool onlyWaiting) const;
-  void addMessages(List<StepForm> &all, const ast::ChannelDefinition &channel, const Scope &scope) const;
-  void addCalls(List<StepForm> &all, const ast::FunctionStatement &callee, const Scope &scope) const;
-  void addStepsOf(List<StepForm> &all, const Outline &other, const Scope &scope) const;
+  StepSummary storeOf(llvm::StringRef place, llvm::StringRef value, const Scope &scope) const;
+  void addStores(List<StepSummary> &all, const Scope &scope) const;
+  void addPlainCalls(List<StepSummary> &all, bool onlyWaiting) const;
+  void addMessages(List<StepSummary> &all, const ast::ChannelDefinition &channel, const Scope &scope) const;
+  void addCalls(List<StepSummary> &all, const ast::FunctionStatement &callee, const Scope &scope) const;
+  void addStepsOf(List<StepSummary> &all, const Outline &other, const Scope &scope) const;
   bool dependsOnOthers(const Outline::Step &step) const;
   void findExtraBranches();
 
@@ -102,7 +102,7 @@ private:
   const Outline &own;
   llvm::StringMap<unsigned> ownSteps;
   llvm::StringSet<> setMembers, abducedNames;
-  std::map<std::pair<const char *, bool>, List<StepForm>> knownSteps;
+  std::map<std::pair<const char *, bool>, List<StepSummary>> knownSteps;
   std::map<std::pair<const char *, llvm::StringRef>, Fillings>
       knownFillings; ///< A cache, keyed by the innermost variable and the sort.
 };

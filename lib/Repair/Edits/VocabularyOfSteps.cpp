@@ -8,23 +8,23 @@ using namespace llvm;
 
 namespace tenon {
 
-void Vocabulary::add(List<StepForm> &all, StepForm step) const {
-  step = system.keyed(std::move(step));
+void Vocabulary::add(List<StepSummary> &all, StepSummary step) const {
+  step = system.withKeys(std::move(step));
   all.insert({step.key, step});
 }
 
-const Vocabulary::List<StepForm> &Vocabulary::stepsIn(const Scope &scope) {
+const Vocabulary::List<StepSummary> &Vocabulary::stepsIn(const Scope &scope) {
   const char *innermost = scope.variables.empty() ? nullptr : scope.variables.back().name.data();
   auto [entry, isNew] = knownSteps.try_emplace({innermost, scope.isAtomic});
-  List<StepForm> &all = entry->second;
+  List<StepSummary> &all = entry->second;
   if (!isNew)
     return all;
   for (const Outline::Step *step : own.simpleSteps())
-    if (fits(system[*step].contents, scope))
+    if (hasIndicesInScope(system[*step].contents, scope))
       add(all, system[*step]);
   if (!scope.isAtomic)
     for (const auto &[key, action] : actionsIn(scope))
-      if (mayJoinIn(action))
+      if (mayTakePartIn(action))
         add(all, action);
   if (!own.hasData())
     return all;
@@ -42,8 +42,8 @@ const Vocabulary::List<StepForm> &Vocabulary::stepsIn(const Scope &scope) {
 
 /// Groups the labels that differ only in their numbers.
 std::vector<std::vector<Vocabulary::ActionPart>> Vocabulary::actionFamilies() const {
-  auto labels = system.words.labels.find(nameOf(own.definition));
-  if (labels == system.words.labels.end())
+  auto labels = system.editContext.labels.find(nameOf(own.definition));
+  if (labels == system.editContext.labels.end())
     return {};
   std::vector<std::vector<ActionPart>> families;
   std::map<std::vector<StringRef>, size_t> positions;
@@ -83,16 +83,16 @@ std::vector<std::string> Vocabulary::indicesFor(const ActionPart &part, const Sc
   return indices;
 }
 
-Vocabulary::List<StepForm> Vocabulary::actionsIn(const Scope &scope) const {
+Vocabulary::List<StepSummary> Vocabulary::actionsIn(const Scope &scope) const {
   constexpr size_t MaxSpellings = 24;
-  List<StepForm> all;
+  List<StepSummary> all;
   for (const std::vector<ActionPart> &family : actionFamilies()) {
-    std::vector<StepForm> actions{{StepForm::Kind::Action}};
+    std::vector<StepSummary> actions{{StepSummary::Kind::Action}};
     for (auto [i, part] : enumerate(family)) {
       std::vector<std::string> indices;
       if (i > 0 || part.name.empty())
         indices = indicesFor(part, scope, i + 1 == family.size());
-      for (const StepForm &start : std::exchange(actions, {})) {
+      for (const StepSummary &start : std::exchange(actions, {})) {
         if (!part.name.empty())
           actions.push_back({start.kind, i == 0 ? "" : start.text() + ".", part.name.str(), part.name});
         for (const std::string &index : indices)
@@ -100,7 +100,7 @@ Vocabulary::List<StepForm> Vocabulary::actionsIn(const Scope &scope) const {
       }
       actions.resize(std::min(actions.size(), MaxSpellings));
     }
-    for (StepForm &action : actions)
+    for (StepSummary &action : actions)
       add(all, std::move(action));
   }
   return all;
@@ -108,7 +108,7 @@ Vocabulary::List<StepForm> Vocabulary::actionsIn(const Scope &scope) const {
 
 /// Returns true if the definition may get this action. A thread may join an action that others share, but must not take
 /// over one that only one other thread does, or clear a buffer.
-bool Vocabulary::mayJoinIn(const StepForm &action) const {
+bool Vocabulary::mayTakePartIn(const StepSummary &action) const {
   auto doesIt = [&](const Outline &thread) {
     return thread.locals.empty() &&
            any_of(thread.simpleSteps(), [&](const Outline::Step *step) { return system[*step].word == action.word; });
@@ -120,7 +120,7 @@ bool Vocabulary::mayJoinIn(const StepForm &action) const {
     return channel && channel->capacity;
   };
   // Every buffered channel implicitly has the action `clear`.
-  bool emptiesBuffer = action.word == "clear" && !action.prefix.empty() && any_of(system.words.system, isBuffer);
+  bool emptiesBuffer = action.word == "clear" && !action.prefix.empty() && any_of(system.editContext.system, isBuffer);
   return !emptiesBuffer && (!own.locals.empty() || count_if(system.outlines, doesIt) != 1);
 }
 
@@ -133,7 +133,7 @@ std::vector<StringRef> Vocabulary::operandsOf(const SourceType &type, const Scop
   if (operands.empty() && type.isNumber())
     operands = {"0"};
   for (const Outline::Variable &variable : scope.variables)
-    if (areInterchangeable(type, variable.resolved))
+    if (areInterchangeable(type, variable.resolvedType))
       operands.push_back(variable.name);
   return operands;
 }
@@ -142,17 +142,17 @@ std::vector<StringRef> Vocabulary::operandsOf(const SourceType &type, const Scop
 std::vector<std::string> Vocabulary::fieldsOf(const SourceType &type, const Scope &scope) const {
   std::vector<std::string> fields;
   for (const Outline::Variable &variable : scope.variables)
-    for (const Symbol *member : system.meanings.membersOf(variable.resolved))
+    for (const Symbol *member : system.meanings.membersOf(variable.resolvedType))
       if (areInterchangeable(type, system.meanings.typeOf(*member)))
         fields.push_back(cat(variable.name, ".", member->name));
   return fields;
 }
 
-StepForm Vocabulary::storeOf(StringRef place, StringRef value, const Scope &scope) const {
+StepSummary Vocabulary::storeOf(StringRef place, StringRef value, const Scope &scope) const {
   StringRef sign = own.locals.empty() || scope.isAtomic ? " = " : " := ";
   Effects ofStore;
   ofStore.writes.insert(codeTokensOf(place).front().text);
-  return {.kind = StepForm::Kind::Store,
+  return {.kind = StepSummary::Kind::Store,
           .rest = oneLineOf(cat(place, sign, value)),
           .stores = true,
           .target = *ofStore.writes.begin(),
@@ -178,19 +178,19 @@ static void collectTestedValues(const ast::Expr &expression, StringRef variable,
     collectTestedValues(*part, variable, values);
 }
 
-void Vocabulary::addStores(List<StepForm> &all, const Scope &scope) const {
+void Vocabulary::addStores(List<StepSummary> &all, const Scope &scope) const {
   for (const Outline::Variable &variable : scope.variables) {
     // A library primitive, such as a semaphore, is changed only through its calls.
-    if (variable.isParameter() || holdsPrimitive(variable.resolved.type))
+    if (variable.isParameter() || holdsPrimitive(variable.resolvedType.type))
       continue;
     for (StringRef sign : {"+", "-"}) {
-      StepForm count = storeOf(variable.name, cat(variable.name, sign, "1"), scope);
+      StepSummary count = storeOf(variable.name, cat(variable.name, sign, "1"), scope);
       if (own.locals.empty() || scope.isAtomic)
         count.rest = cat(variable.name, sign, sign);
-      if (variable.resolved.isNumber())
+      if (variable.resolvedType.isNumber())
         add(all, count);
     }
-    std::vector<StringRef> stored = operandsOf(variable.resolved, scope);
+    std::vector<StringRef> stored = operandsOf(variable.resolvedType, scope);
     for (const Outline &reader : system.outlines)
       if (&reader == &own || variable.isShared)
         for (const Outline::Expression &expression : reader.expressions)
@@ -198,7 +198,7 @@ void Vocabulary::addStores(List<StepForm> &all, const Scope &scope) const {
     for (StringRef value : stored)
       if (value != variable.name)
         add(all, storeOf(variable.name, value, scope));
-    for (const std::string &field : fieldsOf(variable.resolved, scope))
+    for (const std::string &field : fieldsOf(variable.resolvedType, scope))
       add(all, storeOf(variable.name, field, scope));
   }
   auto addStoresTo = [&](SMRange place, const ast::Expr *like) {
@@ -217,20 +217,20 @@ void Vocabulary::addStores(List<StepForm> &all, const Scope &scope) const {
     addStoresTo(place->range, place);
   for (const Outline::Step *step : own.simpleSteps())
     if (const WrittenStep &form = system[*step];
-        form.kind == StepForm::Kind::Store && form.simple->target->parts.size() > 1)
+        form.kind == StepSummary::Kind::Store && form.simple->target->parts.size() > 1)
       addStoresTo(form.simple->target->range, form.simple->value);
 }
 
 /// Adds a call of each operation without arguments and result, for each provider that the system calls. With
 /// `onlyWaiting`, adds only guarded operations.
-void Vocabulary::addPlainCalls(List<StepForm> &all, bool onlyWaiting) const {
+void Vocabulary::addPlainCalls(List<StepSummary> &all, bool onlyWaiting) const {
   for (const Outline &other : system.outlines)
     for (const ast::LabelElement *callee : other.calledLabels)
-      for (auto [sibling, provider] : system.siblingsOf(lastWordIn(*callee).name))
+      for (auto [sibling, provider] : system.operationsOfSameProvider(lastNamePartOf(*callee).name))
         if (StringRef name = sibling->name.name; sibling->formals.empty() &&
                                                  sibling->result.kind == ast::TypeName::Kind::Void &&
                                                  (sibling->guard || !onlyWaiting))
-          add(all, {.kind = StepForm::Kind::Call,
+          add(all, {.kind = StepSummary::Kind::Call,
                     .prefix = labelPrefixOf(*callee),
                     .rest = cat(name, "()"),
                     .word = name,
@@ -246,15 +246,15 @@ static bool isAssignableIn(const Outline::Scope &scope, StringRef operand) {
 /// Returns the channel expressions for a declared channel. For a single channel `c`, that is `c`. For an array `c[R]`,
 /// they are `c[i]` for each suitable parameter or variable, and `c[(i+1)%N]` for each parameter.
 std::vector<std::string> Vocabulary::membersOf(const ast::LabelElement &channel, const Scope &scope) const {
-  const ast::LabelPart &word = lastWordIn(channel), &end = channel.parts.back();
+  const ast::LabelPart &word = lastNamePartOf(channel), &end = channel.parts.back();
   SourceType range = system.meanings.typeOf(end.index);
   if (!range.low && !range.labels)
     return {spellingOf({word.range.Start, channel.range.End}).str()};
   StringRef name = spellingOf({word.range.Start, end.range.Start});
   std::vector<std::string> members;
   for (const Outline::Variable &variable : scope.variables) {
-    if (variable.isParameter() ||
-        ((variable.resolved.low || variable.resolved.labels) && areInterchangeable(range, variable.resolved)))
+    if (variable.isParameter() || ((variable.resolvedType.low || variable.resolvedType.labels) &&
+                                   areInterchangeable(range, variable.resolvedType)))
       members.push_back(cat(name, "[", variable.name, "]"));
     if (variable.isParameter() && range.low && isNumberLiteral(*range.low, 0))
       members.push_back(cat(name, "[", nextInRing(variable.name, *range.high), "]"));
@@ -262,13 +262,13 @@ std::vector<std::string> Vocabulary::membersOf(const ast::LabelElement &channel,
   return members;
 }
 
-void Vocabulary::addMessages(List<StepForm> &all, const ast::ChannelDefinition &channel, const Scope &scope) const {
+void Vocabulary::addMessages(List<StepSummary> &all, const ast::ChannelDefinition &channel, const Scope &scope) const {
   for (const ast::LabelElement *label : channel.names) {
-    const ast::LabelPart &last = lastWordIn(*label);
+    const ast::LabelPart &last = lastNamePartOf(*label);
     std::vector<std::string> members = membersOf(*label, scope);
     auto addMessage = [&](StringRef direction, StringRef value) {
       for (const std::string &member : members)
-        add(all, {.kind = StepForm::Kind::Message,
+        add(all, {.kind = StepSummary::Kind::Message,
                   .prefix = labelPrefixOf(*label),
                   .rest = oneLineOf(cat(member, direction, value)),
                   .word = last.name,
@@ -284,7 +284,7 @@ void Vocabulary::addMessages(List<StepForm> &all, const ast::ChannelDefinition &
   }
 }
 
-void Vocabulary::addCalls(List<StepForm> &all, const ast::FunctionStatement &callee, const Scope &scope) const {
+void Vocabulary::addCalls(List<StepSummary> &all, const ast::FunctionStatement &callee, const Scope &scope) const {
   std::vector<StringRef> arguments(1);
   if (!callee.formals.empty())
     arguments = operandsOf(system.meanings.typeOf(callee.formals.front().type), scope);
@@ -293,7 +293,7 @@ void Vocabulary::addCalls(List<StepForm> &all, const ast::FunctionStatement &cal
   for (StringRef argument : arguments) {
     std::string call = cat(callee.name.name, "(", oneLineOf(argument), ")");
     if (callee.result.kind == ast::TypeName::Kind::Void) {
-      add(all, {.kind = StepForm::Kind::Call,
+      add(all, {.kind = StepSummary::Kind::Call,
                 .rest = call,
                 .word = callee.name.name,
                 .isPlainCall = callee.formals.empty(),
@@ -301,9 +301,9 @@ void Vocabulary::addCalls(List<StepForm> &all, const ast::FunctionStatement &cal
       continue;
     }
     for (StringRef target : operandsOf(system.meanings.typeOf(callee.result), scope)) {
-      if (!isAssignableIn(scope, target) || holdsPrimitive(scope.find(target)->resolved.type))
+      if (!isAssignableIn(scope, target) || holdsPrimitive(scope.find(target)->resolvedType.type))
         continue;
-      StepForm store = storeOf(target, call, scope);
+      StepSummary store = storeOf(target, call, scope);
       store.affectsAlphabet |= affectsAlphabet;
       add(all, store);
     }
@@ -312,13 +312,13 @@ void Vocabulary::addCalls(List<StepForm> &all, const ast::FunctionStatement &cal
 
 /// Adds the messages and calls for the channels and functions that `other` declares. Also adds its steps that use
 /// shared variables, call or send.
-void Vocabulary::addStepsOf(List<StepForm> &all, const Outline &other, const Scope &scope) const {
+void Vocabulary::addStepsOf(List<StepSummary> &all, const Outline &other, const Scope &scope) const {
   std::vector<const Outline::Step *> steps;
   if (system.isInEditedFile(other))
     steps = other.simpleSteps();
   for (const Outline::Step *step : steps)
     if (const WrittenStep &form = system[*step];
-        !step->scope.isAtomic && form.usesShared() && form.kind != StepForm::Kind::Action)
+        !step->scope.isAtomic && form.usesShared() && form.kind != StepSummary::Kind::Action)
       add(all, form);
   if (scope.isAtomic)
     return;
@@ -361,7 +361,7 @@ void Vocabulary::findExtraBranches() {
   auto note = [&](const std::string &text, StringRef firstKey) {
     extraBranches.insert({system.keys.of(text), {text, firstKey}});
   };
-  List<StepForm> calls;
+  List<StepSummary> calls;
   addPlainCalls(calls, /*onlyWaiting=*/true);
   std::vector<SelectBranch> firsts;
   for (const auto &[key, call] : calls)
@@ -369,7 +369,7 @@ void Vocabulary::findExtraBranches() {
   for (const Outline &other : system.outlines)
     for (const Outline::Row &row : other.rows) {
       const Outline::Step &first = row.steps.front();
-      if (!row.isBranch || !system.isInEditedFile(other) || !dependsOnOthers(first))
+      if (!row.isSelectBranch || !system.isInEditedFile(other) || !dependsOnOthers(first))
         continue;
       StringRef key = first.isGuarded ? "" : system[first].key;
       if (none_of(row.steps, [&](const Outline::Step &step) { return system[step].effects.asserts; }))

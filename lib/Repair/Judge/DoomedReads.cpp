@@ -88,14 +88,14 @@ DoomedReads::DoomedReads(const EventGraph &faulty, const BitVector &passingState
   ReadFollower all(faulty, events), passing(faulty, events, &passingStates);
   for (EventId read : make_first_range(all.edgesOfReads))
     if (!passing.edgesOfReads.contains(read))
-      doomed[read] = std::nullopt;
+      suspiciousReads[read] = std::nullopt;
     else if (std::set<EventId> work = passing.workAfter(read); work != all.workAfter(read))
-      doomed[read] = std::move(work);
+      suspiciousReads[read] = std::move(work);
 }
 
 void DoomedReads::compare(const EventGraph &version, Comparison &comparison) const {
   ReadFollower now(version, events);
-  for (const auto &[read, passingWork] : doomed)
+  for (const auto &[read, passingWork] : suspiciousReads)
     if (now.edgesOfReads.contains(read) && (!passingWork || !std::ranges::includes(*passingWork, now.workAfter(read))))
       return comparison.add(Difference::Kind::NewRun, events.nameOf(events[read].threads) + " can now read `" +
                                                           events[read].text +

@@ -28,7 +28,7 @@ public:
 private:
   const RunEvents &events;
   /// The suspicious reads of failing runs. A read that passing runs have too maps to the work that followed it there.
-  std::map<EventId, std::optional<std::set<EventId>>> doomed;
+  std::map<EventId, std::optional<std::set<EventId>>> suspiciousReads;
 };
 
 } // namespace tenon

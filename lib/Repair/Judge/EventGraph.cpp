@@ -41,10 +41,10 @@ BitVector passingStatesOf(const EventGraph &graph, PassingCriteria end) {
       own.passes |= facts[parts.of[edge.target]].passes;
       if (parts.of[edge.target] == parts.of[state]) {
         own.hasCycle = true;
-        own.served |= end.needsAllThreads && graph.steps[edge.step].onlyPolls ? 0 : movers;
+        own.served |= end.allThreadsMustProgress && graph.steps[edge.step].onlyPolls ? 0 : movers;
       }
     }
-    own.served |= end.needsAllThreads ? graph.states[state].resting : ~able;
+    own.served |= end.allThreadsMustProgress ? graph.states[state].resting : ~able;
     own.passes |= own.hasCycle && (graph.fairThreads & ~own.served) == 0;
     own.passes |= edgesOf(state).empty() && (end.mayDeadlock || graph.states[state].isProperEnd);
   }

@@ -66,10 +66,11 @@ public:
 
 private:
   using Kind = RunEvent::Kind;
-  /// A run that only one of the two versions has. `instead` has the other version's alternatives to its last event.
+  /// A run that only one of the two versions has. `alternativeEvents` has the other version's alternatives to its last
+  /// event.
   struct Witness {
     EventFocus focus;
-    std::vector<EventId> run, instead;
+    std::vector<EventId> run, alternativeEvents;
   };
 
   Lts project(const RunSet &runs, EventFocus focus, Schedule schedule);
@@ -134,7 +135,7 @@ std::optional<RunComparison::Witness> RunComparison::follow(EventFocus focus, Ar
   isDecided &= result.isDecided;
   if (!result.lost)
     return std::nullopt;
-  return Witness{focus, simplifyLostRun(*result.lost, follower, events), std::move(result.instead)};
+  return Witness{focus, simplifyLostRun(*result.lost, follower, events), std::move(result.alternativeEvents)};
 }
 
 std::optional<RunComparison::Witness> RunComparison::findAddedRun(EventFocus focus, const Lts &now, ThreadSet leeway) {
@@ -238,15 +239,17 @@ std::string RunComparison::describe(const Witness &witness, StringRef otherSide)
     return last.threads ? events.nameOf(last.threads) + " does nothing" : "no thread does anything";
   if (last.text.empty())
     text += (text.empty() ? "" : "; ") + events.nameOf(last.threads) + ": " + textOf(last);
-  std::vector<std::string> instead;
-  for (EventId id : witness.instead)
+  std::vector<std::string> alternativeEvents;
+  for (EventId id : witness.alternativeEvents)
     if (const RunEvent &other = events[id]; ((other.threads & last.threads) || last.kind == Kind::Silence) &&
-                                            textOf(other) != textOf(last) && !is_contained(instead, textOf(other)))
-      instead.push_back(textOf(other));
-  if (instead.empty())
+                                            textOf(other) != textOf(last) &&
+                                            !is_contained(alternativeEvents, textOf(other)))
+      alternativeEvents.push_back(textOf(other));
+  if (alternativeEvents.empty())
     return text;
-  return join_items("", text, " (", otherSide, " `", join(ArrayRef(instead).take_front(ShownAlternatives), "` or `"),
-                    instead.size() > ShownAlternatives ? "` or the like" : "`", " in place of `", textOf(last), "`)");
+  return join_items(
+      "", text, " (", otherSide, " `", join(ArrayRef(alternativeEvents).take_front(ShownAlternatives), "` or `"),
+      alternativeEvents.size() > ShownAlternatives ? "` or the like" : "`", " in place of `", textOf(last), "`)");
 }
 
 /// Returns the start of the message about an added run, which says whether it is new or used to fail. In the second
@@ -282,7 +285,7 @@ std::optional<MissingGoal> RunComparison::missingGoal(const Lts &nonPreemptive, 
   if (std::optional<EventId> novel = findOnlyIn(after.events, before))
     return goalOn(Never, *novel);
   if (added && events[added->run.back()].kind >= Kind::End)
-    for (EventId skipped : make_filter_range(added->instead, isNameable))
+    for (EventId skipped : make_filter_range(added->alternativeEvents, isNameable))
       if (none_of(added->run, [&](EventId done) { return events[done].target == events[skipped].target; }))
         return goalOn(Eventually, skipped);
   for (const std::optional<Witness> *witness : {&added, &lost})
@@ -317,7 +320,7 @@ void RunComparison::addTo(Comparison &comparison) {
     compareFinalValues(comparison);
   // Reordered work together with a new lock is suspicious, since a store could have left the section that the lock
   // protects.
-  if (auto isNewLock = [&](const Occurrences::Use &use) { return use.takes && !before.uses.contains(use); };
+  if (auto isNewLock = [&](const Occurrences::Use &use) { return use.acquires && !before.uses.contains(use); };
       reordering && comparison.isVerified() && any_of(after.uses, isNewLock))
     comparison.add(NewOverlap,
                    "the order of the work has changed in " + events.nameOf(reordering) + ", and so has the locking");
@@ -340,7 +343,7 @@ bool FixJudge::hasPassingRuns() const {
 Comparison FixJudge::compare(const EventGraph &version, const Scope &scope, uint64_t &work) {
   RunEvents &events = faulty->events;
   Comparison comparison;
-  if (!events.tellsThreadsApart()) {
+  if (!events.hasBitForEachThread()) {
     comparison.add(Difference::Kind::Undecided, "there are too many threads to compare their runs");
     return comparison;
   }
@@ -349,7 +352,7 @@ Comparison FixJudge::compare(const EventGraph &version, const Scope &scope, uint
   work += version.edges.size() / 2;
   compareOccurrences(*faulty->ofPassing, faulty->ofAll, after, events, comparison);
   if (!hasPassingRuns()) {
-    if (ThreadSet idle = faulty->ofAll.working & ~after.active)
+    if (ThreadSet idle = faulty->ofAll.workingThreads & ~after.activeThreads)
       comparison.add(Difference::Kind::LostThread, "no work is done any more by " + events.nameOf(idle));
     comparison.add(Difference::Kind::NoPassingRun, "no run of the faulty text passes, so none shows what was meant");
     return comparison;

@@ -32,7 +32,7 @@ void addLostCases(const EventGraph &faulty, const BitVector &survived, const Occ
                   const Occurrences &version, Comparison &comparison) {
   auto runs = [](const Occurrences &side, StringRef code) {
     auto found = side.statements.find(code);
-    return found != side.statements.end() && found->second.running > 0;
+    return found != side.statements.end() && found->second.executed > 0;
   };
   std::vector<std::string> lost;
   for (unsigned number : survived.set_bits())
@@ -47,7 +47,7 @@ FreeChoices::FreeChoices(const EventGraph &graph, const RunEvents &table) {
   // Ignore steps that signal, because the scheduler, not the thread, chooses which waiter wakes up.
   BitVector counts(graph.steps.size());
   for (auto [number, step] : enumerate(graph.steps))
-    counts[number] = !step.isOptional && !step.isVariant && none_of(step.events, [&](EventId id) {
+    counts[number] = !step.isOptional && !step.isDuplicateChoice && none_of(step.events, [&](EventId id) {
       return table[id].kind == RunEvent::Kind::Synchronization && table[id].role == RunEvent::Role::Signals;
     });
   for (StateId state = 0; state < graph.states.size(); ++state) {
@@ -57,7 +57,7 @@ FreeChoices::FreeChoices(const EventGraph &graph, const RunEvents &table) {
         offered.push_back(&graph.steps[edge.step]);
     SmallDenseMap<ThreadSet, size_t, 8> alternatives;
     for (const EventGraph::Step *step : offered)
-      widest[step->threads] = std::max(widest[step->threads], ++alternatives[step->threads]);
+      maxAlternatives[step->threads] = std::max(maxAlternatives[step->threads], ++alternatives[step->threads]);
     for (const EventGraph::Step *step : offered) {
       // A step is part of a choice if its threads have another step, either alone or together with a partner.
       auto isRival = [&](const auto &group) {
@@ -76,8 +76,9 @@ void FreeChoices::compareWith(const FreeChoices &version, const Occurrences &ofV
     if (!ofVersion.events.contains(id) && !table[id].text.empty())
       return comparison.add(Difference::Kind::LostCase,
                             table.nameOf(table[id].threads) + " can no longer choose `" + table[id].text + "`");
-  for (auto [threads, count] : widest)
-    if (auto now = version.widest.find(threads); count > 1 && (now == version.widest.end() || now->second < count))
+  for (auto [threads, count] : maxAlternatives)
+    if (auto now = version.maxAlternatives.find(threads);
+        count > 1 && (now == version.maxAlternatives.end() || now->second < count))
       return comparison.add(Difference::Kind::LostCase, table.nameOf(threads) + " could choose among " +
                                                             std::to_string(count) + " steps, and now has fewer");
 }
@@ -87,7 +88,7 @@ void addUntestedCode(const Occurrences &faulty, const Occurrences &version, Comp
   for (const auto &[code, now] : version.statements)
     if (auto old = faulty.statements.find(code);
         old == faulty.statements.end() ||
-        (now.running >= old->second.running && now.idle.size() > old->second.idle.size()))
+        (now.executed >= old->second.executed && now.idle.size() > old->second.idle.size()))
       append_range(untested, map_range(now.idle, std::mem_fn(&StringRef::str)));
   if (!untested.empty())
     comparison.add(Difference::Kind::LostCase, "this never runs, so it is not checked: " + joinFirstFew(untested));

@@ -32,7 +32,7 @@ struct FreeChoices {
 
   std::set<EventId> actions; ///< The actions that some alternative does.
   /// The greatest number of alternatives that each set of threads has in one state.
-  std::map<ThreadSet, size_t> widest;
+  std::map<ThreadSet, size_t> maxAlternatives;
 };
 
 /// Adds a difference for new code that never runs. Such code is unchecked, so the fix may be right only for this set of

@@ -68,11 +68,11 @@ void Occurrences::findSignals(const RunSet &runs, const RunEvents &table) {
 
 Occurrences::Occurrences(const RunSet &runs, const RunEvents &table) {
   const EventGraph &graph = runs.graph;
-  BitVector running(graph.statements.size());
+  BitVector executed(graph.statements.size());
   ThreadSet parents = 0;
   for (BitVector taken = runs.takenSteps(); unsigned step : taken.set_bits()) {
     for (uint32_t statement : graph.steps[step].statements)
-      running.set(statement);
+      executed.set(statement);
     parents |= graph.steps[step].spawns ? graph.steps[step].threads : 0;
     for (EventId id : graph.steps[step].events) {
       events.insert(id);
@@ -80,16 +80,16 @@ Occurrences::Occurrences(const RunSet &runs, const RunEvents &table) {
         continue;
       uses.insert(useOf(table[id]));
       ThreadSet threads = table[id].kind == EventKind::Synchronization ? 0 : table[id].threads;
-      active |= has_single_bit(table[id].threads) ? threads : table[id].threads;
-      working |= has_single_bit(threads) ? threads : 0;
+      activeThreads |= has_single_bit(table[id].threads) ? threads : table[id].threads;
+      workingThreads |= has_single_bit(threads) ? threads : 0;
     }
   }
   for (StateId state : runs.states.set_bits())
-    busy.insert(~graph.states[state].resting);
+    runningThreadSets.insert(~graph.states[state].resting);
   findSignals(runs, table);
   for (auto [number, statement] : enumerate(graph.statements))
-    if (Places &places = statements[statement.code]; running[number])
-      ++places.running;
+    if (SameCodeLocations &places = statements[statement.code]; executed[number])
+      ++places.executed;
     else if (statement.isListed)
       places.idle.emplace_back(statement.text);
 
@@ -114,7 +114,7 @@ Occurrences::Occurrences(const RunSet &runs, const RunEvents &table) {
     if (oneThreads & otherThreads)
       continue;
     if (has_single_bit(oneThreads) && has_single_bit(otherThreads) && !((oneThreads | otherThreads) & parents))
-      concurrent.insert(oneThreads | otherThreads);
+      concurrentPairs.insert(oneThreads | otherThreads);
     for (const Use &one : oneUses)
       for (const Use &other : otherUses)
         if ((one.kind != EventKind::Read && other.kind != EventKind::Read) || conflict(one, other))
@@ -124,10 +124,10 @@ Occurrences::Occurrences(const RunSet &runs, const RunEvents &table) {
 
 void Occurrences::intersect(const Occurrences &other) {
   for (auto &[code, places] : statements)
-    places.running = std::min(places.running, other.statements.at(code).running);
+    places.executed = std::min(places.executed, other.statements.at(code).executed);
   std::erase_if(events, [&](EventId id) { return !other.events.contains(id); });
   std::erase_if(uses, [&](const Use &use) { return !other.uses.contains(use); });
-  working &= other.working;
+  workingThreads &= other.workingThreads;
 }
 
 std::string joinFirstFew(ArrayRef<std::string> phrases) {
@@ -149,7 +149,7 @@ static void addDeadCode(const Occurrences &passing, const Occurrences &version, 
   std::vector<std::string> dead;
   for (const auto &[code, now] : version.statements)
     if (auto old = passing.statements.find(code); old != passing.statements.end() &&
-                                                  now.running < old->second.running &&
+                                                  now.executed < old->second.executed &&
                                                   now.idle.size() > old->second.idle.size())
       append_range(dead, map_range(now.idle, std::mem_fn(&StringRef::str)));
   if (!dead.empty())
@@ -168,20 +168,20 @@ static bool isReplaced(const Use &lost, const Occurrences &passing, const Occurr
 static void addLostUses(const Occurrences &passing, const Occurrences &version, const RunEvents &events,
                         Comparison &comparison) {
   using enum Difference::Kind;
-  ThreadSet idle = passing.working & ~version.active;
+  ThreadSet idle = passing.workingThreads & ~version.activeThreads;
   if (idle)
     comparison.add(LostThread, "no work is done any more by " + events.nameOf(idle));
   ThreadSet withNewWait = 0;
   for (const Use &use : version.uses)
-    withNewWait |= use.takes && !passing.uses.contains(use) ? use.threads : 0;
+    withNewWait |= use.acquires && !passing.uses.contains(use) ? use.threads : 0;
   std::map<std::pair<Difference::Kind, std::string>, ThreadSet> threadsOfPhrase;
   for (const Use &use : passing.uses) {
     if (version.uses.contains(use) || !(use.threads & ~idle) || isReplaced(use, passing, version))
       continue;
-    Difference::Kind kind = use.kind == EventKind::Read                 ? LostRead
-                            : use.takes && !(use.threads & withNewWait) ? LostSynchronization
-                            : use.kind < EventKind::Store               ? LostAction
-                                                                        : LostWork;
+    Difference::Kind kind = use.kind == EventKind::Read                    ? LostRead
+                            : use.acquires && !(use.threads & withNewWait) ? LostSynchronization
+                            : use.kind < EventKind::Store                  ? LostAction
+                                                                           : LostWork;
     threadsOfPhrase[{kind, phraseOf(use)}] |= use.threads;
   }
   std::map<std::pair<Difference::Kind, ThreadSet>, std::vector<std::string>> phrasesOfThreads;
@@ -233,9 +233,10 @@ void compareOccurrences(const Occurrences &passing, const Occurrences &faulty, c
   addNewOverlap(faulty, version, events, comparison);
   // Report two threads that are no longer concurrent. One may now wait for the other, but must not start only after the
   // other has ended.
-  for (ThreadSet pair : passing.concurrent) {
+  for (ThreadSet pair : passing.concurrentPairs) {
     auto hasBoth = [&](ThreadSet threads) { return (threads & pair) == pair; };
-    if (hasBoth(version.working) && !version.concurrent.contains(pair) && none_of(version.busy, hasBoth))
+    if (hasBoth(version.workingThreads) && !version.concurrentPairs.contains(pair) &&
+        none_of(version.runningThreadSets, hasBoth))
       return comparison.add(Difference::Kind::LostConcurrency,
                             events.nameOf(pair) + " can no longer run at the same time");
   }

@@ -21,8 +21,8 @@ struct Occurrences {
     ThreadSet threads = 0;
     RunEvent::Kind kind = RunEvent::Kind::Action;
     std::string_view topic;
-    std::string_view operation = {};      ///< Set only for a synchronization.
-    bool takes = false, isAtomic = false; ///< See RunEvent.
+    std::string_view operation = {};         ///< Set only for a synchronization.
+    bool acquires = false, isAtomic = false; ///< See RunEvent.
     auto operator<=>(const Use &) const = default;
   };
 
@@ -30,23 +30,23 @@ struct Occurrences {
   void intersect(const Occurrences &other);
 
   /// The source locations that have the same code.
-  struct Places {
-    size_t running = 0;
+  struct SameCodeLocations {
+    size_t executed = 0;
     std::vector<llvm::StringRef> idle = {}; ///< The texts of the locations that never run.
   };
-  std::map<llvm::StringRef, Places> statements;
+  std::map<llvm::StringRef, SameCodeLocations> statements;
   std::set<EventId> events;
   std::set<Use> uses;
   /// The pairs of uses that different threads have enabled in one state. A read counts only if it conflicts with the
   /// other use.
   std::set<std::pair<Use, Use>> overlaps;
-  std::set<ThreadSet> concurrent; ///< The pairs of threads that are both enabled in some state, and never spawn.
-  std::set<ThreadSet>
-      busy; ///< The sets of threads that are running (started, and neither ended nor idle) together in some state.
+  std::set<ThreadSet> concurrentPairs;   ///< The pairs of threads that are both enabled in some state, and never spawn.
+  std::set<ThreadSet> runningThreadSets; ///< The sets of threads that are running (started, and neither ended nor idle)
+                                         ///< together in some state.
   /// The statements that signal, as opposed to locking and unlocking, by thread and synchronization object.
   std::map<std::pair<ThreadSet, std::string_view>, std::set<uint32_t>> signals;
-  ThreadSet working = 0; ///< The threads that do some work on their own.
-  ThreadSet active = 0;  ///< The threads that take part in some work, or in a joint action.
+  ThreadSet workingThreads = 0; ///< The threads that do some work on their own.
+  ThreadSet activeThreads = 0;  ///< The threads that take part in some work, or in a joint action.
 
 private:
   void findSignals(const RunSet &runs, const RunEvents &table);

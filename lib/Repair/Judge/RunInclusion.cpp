@@ -35,7 +35,7 @@ public:
       if (Subsets::Id reached = sets.after(set, *action); !sets[reached].empty())
         entry->second = reached;
       // The unit of work is one edge of a state space, which costs about as much as 8 set members.
-      work += (sets[set].size() + sets.lastEffort().silentSteps) / 8;
+      work += (sets[set].size() + sets.lastClosureCost().silentSteps) / 8;
     }
     return entry->second;
   }

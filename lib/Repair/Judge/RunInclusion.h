@@ -16,7 +16,8 @@ namespace tenon {
 struct RunInclusion {
   bool isDecided = true;
   std::optional<std::vector<EventId>> lost = {}; ///< A shortest run of the leaders that the follower lacks.
-  std::vector<EventId> instead = {}; ///< The events that the follower can do instead of that run's last event.
+  std::vector<EventId> alternativeEvents =
+      {}; ///< The events that the follower can do instead of that run's last event.
 
   bool holds() const { return isDecided && !lost; }
 };

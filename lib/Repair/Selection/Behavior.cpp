@@ -97,7 +97,7 @@ private:
       for (const StateSpace::Edge *edge : edges) {
         visit(edge->target);
         if (edge->action != LabelTable::Tau && ++seen[run.steps.emplace_back(edge->action)] >= Repeatedly)
-          ++result.recurring[edge->action];
+          ++result.recurringActions[edge->action];
       }
       if (!result.deadlock && space.isDeadlock(last))
         result.deadlock = run;
@@ -120,25 +120,27 @@ private:
           if (counts(edge) && next->component == number)
             (edge.isQuiet ? quiet : acting) |= edge.movers;
           if (counts(edge) && edge.action != LabelTable::Tau)
-            ++(next->component == number ? inside[edge.action] : result.possible[edge.action]);
+            ++(next->component == number ? inside[edge.action] : result.possibleActions[edge.action]);
         }
       terminalSets += isTerminal;
       uint64_t halting = isTerminal ? haltingBetweenRestarts(*component) : 0;
       for (auto [thread, name] : enumerate(space.threads)) {
         uint64_t bit = uint64_t(1) << thread;
-        if ((quiet & bit & ~space.quietThreads) && !result.spinning.contains(name) && spins(*component, bit))
-          result.spinning.insert(name);
+        if ((quiet & bit & ~space.actionlessThreads) && !result.spinningThreads.contains(name) &&
+            spins(*component, bit))
+          result.spinningThreads.insert(name);
         if ((halting & bit) ||
-            (isTerminal && !(acting & bit) && !result.stuck.contains(name) && staysPut(*component, bit)))
-          result.stuck.insert(name);
+            (isTerminal && !(acting & bit) && !result.stuckThreads.contains(name) && staysPut(*component, bit)))
+          result.stuckThreads.insert(name);
       }
       for (auto [action, count] : inside) {
-        result.possible[action] += count;
-        result.recurring[action] += count;
-        result.lasting[action] += isTerminal;
+        result.possibleActions[action] += count;
+        result.recurringActions[action] += count;
+        result.persistentActions[action] += isTerminal;
       }
     }
-    std::erase_if(result.lasting, [&](const auto &entry) { return entry.second < std::max(terminalSets, 1U); });
+    std::erase_if(result.persistentActions,
+                  [&](const auto &entry) { return entry.second < std::max(terminalSets, 1U); });
   }
 
   /// Returns true if the quiet steps of one thread form a cycle within a strongly connected component. Spurious wakeups
@@ -295,23 +297,23 @@ BehaviorChange compare(const Behavior &before, const Behavior &after) {
   // then.
   uint64_t often = after.isComplete ? 1 : 32;
   BehaviorChange change;
-  for (LabelId action : make_first_range(before.possible)) {
+  for (LabelId action : make_first_range(before.possibleActions)) {
     auto isGone = [&](auto list) {
       return (before.*list).contains(action) && (before.*list).at(action) >= often && !(after.*list).contains(action);
     };
-    if (isGone(&Behavior::possible))
-      change.impossible.push_back(action);
-    else if (isGone(&Behavior::recurring))
-      change.ceasing.push_back(action);
+    if (isGone(&Behavior::possibleActions))
+      change.noLongerPossible.push_back(action);
+    else if (isGone(&Behavior::recurringActions))
+      change.noLongerRecurring.push_back(action);
     else if (after.partners.lookup(action) < before.partners.lookup(action))
-      change.abandoned.push_back(action);
-    else if (after.isComplete && !after.deadlock && isGone(&Behavior::lasting))
-      change.endangered.push_back(action);
+      change.withFewerPartners.push_back(action);
+    else if (after.isComplete && !after.deadlock && isGone(&Behavior::persistentActions))
+      change.noLongerPersistent.push_back(action);
   }
   if (!before.deadlock)
     change.deadlock = after.deadlock;
   change.reachesError = after.reachesError && !before.reachesError;
-  change.isCertain = before.isComplete && after.isComplete && !before.isSampled && !after.isSampled;
+  change.isExhaustive = before.isComplete && after.isComplete && !before.isSampled && !after.isSampled;
   return change;
 }
 
@@ -331,14 +333,15 @@ std::string describeSteps(std::vector<StringRef> steps) {
 
 std::vector<std::string> BehaviorChange::describe(const LabelTable &labels) const {
   std::vector<std::string> sentences;
-  for (auto [actions, words] : {std::pair(&impossible, "this can no longer happen: "),
-                                {&ceasing, "this can no longer happen again and again: "},
-                                {&abandoned, "fewer take part in this than before: "},
-                                {&endangered, "after some runs this can never happen again, as it always could: "}})
+  for (auto [actions, words] :
+       {std::pair(&noLongerPossible, "this can no longer happen: "),
+        {&noLongerRecurring, "this can no longer happen again and again: "},
+        {&withFewerPartners, "fewer take part in this than before: "},
+        {&noLongerPersistent, "after some runs this can never happen again, as it always could: "}})
     if (!actions->empty())
       sentences.push_back(words + describeActions(*actions, labels));
   // An incomplete comparison may have missed the same fault in the earlier version, so use weaker wording.
-  std::string novelty = isCertain ? "as it could not before" : "which was not seen before";
+  std::string novelty = isExhaustive ? "as it could not before" : "which was not seen before";
   if (deadlock)
     sentences.push_back("the system can deadlock, " + novelty + ", after " + describeRun(*deadlock, labels));
   if (reachesError)

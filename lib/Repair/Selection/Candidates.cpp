@@ -20,7 +20,7 @@ static constexpr uint64_t GameWork = 5'000'000; ///< The work limit for computin
 
 /// Adds the conditions that ConditionGame.h computes to `words`. If all games were solved, it turns off the guessing of
 /// conditions.
-void Candidates::addComputed(EditContext &words) {
+void Candidates::addComputedConditions(EditContext &words) {
   std::vector<RepairQuestion> questions;
   for (const Aim &aim : faulty.aims)
     if (aim.before != Verdict::Unknown)
@@ -30,14 +30,14 @@ void Candidates::addComputed(EditContext &words) {
                      : faulty.claims().canProve()          ? GameWork
                                                            : GameWork / 2;
   ComputedConditions computed =
-      computeConditions(*base, *mentions, words, questions, faulty.settings, faulty.budget, maxWork);
+      computeConditions(*base, *dependencies, words, questions, faulty.settings, faulty.budget, maxWork);
   faulty.work += computed.work;
   // Keep guessing if the caller filters the edits, since it may reject the computed ones, or if unbounded data needs
   // abduction.
   words.guessesConditions = !computed.isComplete || options.allows || faulty.isUnbounded(faulty.question.system);
   for (std::vector<ModelEdit> *edits : {&computed.edits, &computed.dominated})
     for (ModelEdit &edit : *edits)
-      words.computed.emplace_back(std::move(edit)).isComputed = true;
+      words.computed.emplace_back(std::move(edit)).hasComputedCondition = true;
 }
 
 /// Returns the offsets of the `spawn` statements in the main file.
@@ -86,10 +86,10 @@ static StringMap<StringSet<>> usersOfWords(const LoadedModel &loaded) {
 void Candidates::dropForeignVariables(std::vector<ModelEdit> &edits, const StringMap<StringSet<>> &users) const {
   if (!base->theModel().isolated.empty())
     return;
-  StringSet<> own = mentions->partsOf(faulty.question.system), foreign;
+  StringSet<> own = dependencies->dependenciesOf(faulty.question.system), foreign;
   for (const Aim &aim : faulty.aims)
     if (aim.question.system == faulty.question.system)
-      for (StringSet<> parts = mentions->partsOf(aim.question.property); StringRef part : parts.keys())
+      for (StringSet<> parts = dependencies->dependenciesOf(aim.question.property); StringRef part : parts.keys())
         own.insert(part);
   auto isOwn = [&](StringRef user) { return own.contains(user); };
   auto isComponent = [&](StringRef user) {
@@ -112,25 +112,26 @@ void Candidates::dropForeignVariables(std::vector<ModelEdit> &edits, const Strin
 
 /// For a goal about states, removes the edits that only move or add an action which one thread does alone and nothing
 /// else names. They cannot affect that goal.
-void Candidates::dropUnnoticedActions(std::vector<ModelEdit> &edits, const ActionFacts &facts,
-                                      const StringMap<StringSet<>> &users) const {
+void Candidates::dropUnobservedActions(std::vector<ModelEdit> &edits, const ActionFacts &facts,
+                                       const StringMap<StringSet<>> &users) const {
   const ObserverModel *observer = base->theModel().findObserver(faulty.question.property);
   if (!faulty.isRefutableByRun(faulty.question) || faulty.isOnlyVacuous() ||
       !(faulty.question.property.empty() || (observer && observer->isInvariant)))
     return;
   erase_if(edits, [&](const ModelEdit &edit) {
-    auto own = users.find(edit.onlyAction);
+    auto own = users.find(edit.soleAffectedAction);
     return own != users.end() && own->second.size() == 1 && own->second.contains(edit.definition) &&
-           !facts.joint.contains(edit.onlyAction) && !facts.lone.contains(edit.onlyAction);
+           !facts.jointActions.contains(edit.soleAffectedAction) &&
+           !facts.loneActions.contains(edit.soleAffectedAction);
   });
 }
 
 bool Candidates::selectBase(LoadedModel &loaded, DefinitionGraph &known) {
-  mentions = &known;
+  dependencies = &known;
   // Reuse the previous result only for the faulty model. Another version could have the address of one that was
   // destroyed.
   if (base == &loaded && base == &faulty.original)
-    return wordsOfBase.has_value();
+    return baseEditContext.has_value();
   base = &loaded;
   probeResults.clear();
   std::vector<RepairQuestion> questions;
@@ -142,23 +143,24 @@ bool Candidates::selectBase(LoadedModel &loaded, DefinitionGraph &known) {
     if (faulty.isRefutableByRun(aim.question) || loaded.theModel().findSystem(aim.question.system))
       faulty.regret.spaceFor(aim.question.system, faulty.isRefutableByRun(aim.question) ? aim.question.property : "",
                              loaded.lowering());
-  wordsOfBase = expectedToStdOptional(editContextFor(loaded, known, faulty.question, questions, faulty.settings.sema));
-  if (!wordsOfBase)
+  baseEditContext =
+      expectedToStdOptional(editContextFor(loaded, known, faulty.question, questions, faulty.settings.sema));
+  if (!baseEditContext)
     return false;
-  wordsOfBase->nameOfLine = [this](size_t line) { return faulty.settings.nameOfLine(line, base->text()); };
-  wordsOfBase->guessesConditions = false;
+  baseEditContext->nameOfLine = [this](size_t line) { return faulty.settings.nameOfLine(line, base->text()); };
+  baseEditContext->guessesConditions = false;
   failure.reset();
   if (BadRun run;
       faulty.isRefutableByRun(faulty.question) && faulty.refute(faulty.aims.front(), loaded.lowering(), &run))
     failure = std::move(run);
-  locks = LockBalance(*wordsOfBase);
+  locks = LockBalance(*baseEditContext);
   return true;
 }
 
 std::vector<ModelEdit> Candidates::synchronizationsFor(LoadedModel &loaded, DefinitionGraph &known) {
   if (!selectBase(loaded, known))
     return {};
-  std::vector<ModelEdit> edits = filterAndClassify(orderingEditsOf(*wordsOfBase), *wordsOfBase);
+  std::vector<ModelEdit> edits = filterAndClassify(orderingEditsOf(*baseEditContext), *baseEditContext);
   erase_if(edits, [](const ModelEdit &edit) { return edit.claim != RepairKind::Synchronization; });
   return edits;
 }
@@ -166,10 +168,10 @@ std::vector<ModelEdit> Candidates::synchronizationsFor(LoadedModel &loaded, Defi
 std::vector<ModelEdit> Candidates::editsFor(LoadedModel &loaded, DefinitionGraph &known, bool withConditions) {
   if (!selectBase(loaded, known))
     return {};
-  EditContext words = *wordsOfBase;
+  EditContext words = *baseEditContext;
   words.guessesConditions = withConditions;
   if (withConditions && (&loaded == &faulty.original || failure))
-    addComputed(words);
+    addComputedConditions(words);
   bool abduces = words.guessesConditions || (withConditions && faulty.mayNeedSolver(faulty.question.system));
   if (&loaded == &faulty.original && abduces && faulty.isRefutableByRun(faulty.question) &&
       !faulty.question.property.empty() && isAboutSafety(faulty.question, faulty.original.theModel()))
@@ -188,25 +190,26 @@ std::vector<ModelEdit> Candidates::filterAndClassify(std::vector<ModelEdit> edit
   ActionFacts facts = faulty.regret.factsAbout(faulty.question.system);
   assignClaims(edits, words, facts, faulty.question.system, base->lowering());
   StringMap<StringSet<>> users = usersOfWords(*base);
-  filterEdits(edits, words.text, "nobody would notice that action", [&] { dropUnnoticedActions(edits, facts, users); });
+  filterEdits(edits, words.text, "nobody would notice that action",
+              [&] { dropUnobservedActions(edits, facts, users); });
   filterEdits(edits, words.text, "that variable belongs to another system",
               [&] { dropForeignVariables(edits, users); });
   filterEdits(edits, words.text, "it would switch a test off",
-              [&] { dropEditsOfTests(edits, words, faulty.regret.forbiddenWords()); });
+              [&] { dropEditsOfTests(edits, words, faulty.regret.forbiddenActionNames()); });
   filterEdits(edits, words.text, "it would change which threads are started", [&, spawns = spawnsIn(*base)] {
     erase_if(edits, [&](const ModelEdit &edit) { return changesThreads(edit, words.text, spawns); });
   });
-  if (faulty.isOnlyVacuous() && faulty.failsByStep(faulty.question) &&
+  if (faulty.isOnlyVacuous() && faulty.failsByErrorStep(faulty.question) &&
       !expectsVacuous(faulty.original.theModel(), faulty.question.system, faulty.question.property))
     filterEdits(edits, words.text, "to take runs away makes nothing happen",
-                [&] { erase_if(edits, [](const ModelEdit &edit) { return restricts(edit.kind); }); });
+                [&] { erase_if(edits, [](const ModelEdit &edit) { return onlyRemovesBehavior(edit.kind); }); });
   filterEdits(edits, words.text, "the question or the options do not allow it", [&] {
     erase_if(edits, [&](const ModelEdit &edit) {
       return (edit.kind == EditKind::Recast && faulty.question.component.empty()) ||
              (options.allows && !options.allows(edit));
     });
   });
-  for (bool areWatched = faulty.looksAtValues(); ModelEdit & edit : edits)
+  for (bool areWatched = faulty.goalReadsVariables(); ModelEdit & edit : edits)
     edit.changesCheckedValues = areWatched && edit.changesValues;
   return edits;
 }
@@ -228,7 +231,7 @@ static bool mayProbeWait(const StateSpace &space) {
 /// replayed only if it never passes that place. The test is inconclusive if the probe is hidden or needs a partner, or
 /// if it may itself block in a deadlock.
 Candidates::ProbeResult Candidates::tryProbe(const SourceEdit &probe) {
-  ModelVersion version(*base, *mentions, probe, faulty.settings, faulty.budget, QuickCheckWork);
+  ModelVersion version(*base, *dependencies, probe, faulty.settings, faulty.budget, QuickCheckWork);
   std::unique_ptr<StateSpace> space =
       version.lowering() ? faulty.regret.spaceFor(faulty.question.system, faulty.question.property, *version.lowering())
                          : nullptr;

@@ -32,8 +32,8 @@ private:
     /// The probe's cost. It is charged on first use, so that the number of jobs does not affect the search.
     uint64_t work = 0;
 
-    friend void carryMembers(Parcel &parcel, ProbeResult &probing) {
-      parcel.carry(probing.isAvoidedByRun, probing.work);
+    friend void serializeMembers(Parcel &parcel, ProbeResult &probing) {
+      parcel.serialize(probing.isAvoidedByRun, probing.work);
     }
   };
 
@@ -43,10 +43,10 @@ private:
   std::vector<ModelEdit> filterAndClassify(std::vector<ModelEdit> edits, const EditContext &words);
   ProbeResult tryProbe(const SourceEdit &probe);
   bool isAvoidedByRun(const SourceEdit &probe);
-  void addComputed(EditContext &words);
+  void addComputedConditions(EditContext &words);
   void dropForeignVariables(std::vector<ModelEdit> &edits, const llvm::StringMap<llvm::StringSet<>> &users) const;
-  void dropUnnoticedActions(std::vector<ModelEdit> &edits, const ActionFacts &facts,
-                            const llvm::StringMap<llvm::StringSet<>> &users) const;
+  void dropUnobservedActions(std::vector<ModelEdit> &edits, const ActionFacts &facts,
+                             const llvm::StringMap<llvm::StringSet<>> &users) const;
 
   FaultyModel &faulty;
   const RepairSearchOptions &options;
@@ -54,8 +54,8 @@ private:
   llvm::StringMap<std::vector<std::string>> abduced;
   // The remaining members describe the text whose edits are being tried.
   LoadedModel *base = nullptr;
-  DefinitionGraph *mentions = nullptr;
-  std::optional<EditContext> wordsOfBase; ///< The edit context of `base`, without computed or abduced conditions.
+  DefinitionGraph *dependencies = nullptr;
+  std::optional<EditContext> baseEditContext; ///< The edit context of `base`, without computed or abduced conditions.
   std::optional<BadRun> failure;
   /// A cache, keyed by the probe's offset and text.
   std::map<std::pair<size_t, std::string>, ProbeResult> probeResults;

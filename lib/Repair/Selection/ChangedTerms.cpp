@@ -25,11 +25,11 @@ static bool statesGoal(const ast::Definition &definition) {
 
 /// Returns the names of the definitions that specify what must hold, and of all that they depend on.
 static StringSet<> partsOfGoals(const LoadedModel &loaded, const DefinitionGraph &mentions, StringRef system) {
-  StringSet<> parts, repaired = mentions.partsOf(system);
+  StringSet<> parts, repaired = mentions.dependenciesOf(system);
   // Do not follow the names of the system's threads, which a goal may use in labels such as `Worker.done`.
   auto isThread = [&](StringRef name) { return repaired.contains(name) && loaded.theModel().findComponent(name); };
   auto add = [&](StringRef name) {
-    for (StringSet<> own = mentions.partsOf(name, isThread); StringRef part : own.keys())
+    for (StringSet<> own = mentions.dependenciesOf(name, isThread); StringRef part : own.keys())
       parts.insert(part);
   };
   for (const ast::Definition *definition : loaded.definitions())
@@ -157,10 +157,10 @@ private:
   }
 
   /// Returns the edit that replaces `range` in the new text, or no edit if the range is in an included file.
-  std::vector<SourceEdit> replacing(SMRange range, StringRef code) const {
+  std::vector<SourceEdit> replacement(SMRange range, StringRef code) const {
     if (range.Start.getPointer() < after.text().begin() || range.End.getPointer() > after.text().end())
       return {};
-    return {versions.after.replacing(range, code.str())};
+    return {versions.after.replacement(range, code.str())};
   }
 
   const ast::Definition *newVersionOf(const ast::Definition &old) const {
@@ -179,7 +179,7 @@ private:
         for (const TextToken &token : tokenize(code))
           words.insert(token.text);
     for (StringRef word : words.keys())
-      for (StringSet<> own = mentions.partsOf(word); StringRef part : own.keys())
+      for (StringSet<> own = mentions.dependenciesOf(word); StringRef part : own.keys())
         parts.insert(part);
     return parts;
   }
@@ -214,7 +214,7 @@ private:
       if (const auto *restriction = dyn_cast<ast::RestrictionDefinition>(definition);
           restriction && !old.contains(codeOf(spellingOf(definition->range))))
         add(Easier, formatv("it has a new `{0}`, which decides what runs are checked", restriction->word()),
-            replacing(definition->range, dropped));
+            replacement(definition->range, dropped));
   }
 
   /// Reports each assertion that was changed or removed. compareDefinition() covers those in `given` definitions.
@@ -253,12 +253,12 @@ private:
       return;
     if (isGiven(old))
       add(Easier, formatv("it changes {0}, which is {1}", name, old.given ? "given" : "part of the library"),
-          replacing(now->range, text));
+          replacement(now->range, text));
     else if (constant)
       compareConstant(*constant, cast<ast::ConstDefinition>(*now));
     else if (isa<ast::RangeDefinition, ast::SetDefinition>(old))
       add(losesValues(name) ? Easier : Fair, formatv("it changes the values of {0}", name),
-          replacing(now->range, text));
+          replacement(now->range, text));
     else if (const auto *channel = dyn_cast<ast::ChannelDefinition>(&old))
       compareChannel(*channel, cast<ast::ChannelDefinition>(*now));
     else if (const auto *composite = dyn_cast<ast::CompositeDefinition>(&old))
@@ -268,7 +268,7 @@ private:
   }
 
   void compareComposite(const ast::CompositeDefinition &old, const ast::CompositeDefinition &now) {
-    std::vector<SourceEdit> undo = replacing(now.range, spellingOf(old.range));
+    std::vector<SourceEdit> undo = replacement(now.range, spellingOf(old.range));
     if (nodesIn<ast::CompositeInstance>(&now).size() < nodesIn<ast::CompositeInstance>(&old).size() &&
         countLeaves(after.theModel()) <= countLeaves(before.theModel()))
       add(Easier, formatv("it takes a part out of {0}", old.name.name), undo);
@@ -300,7 +300,7 @@ private:
     add(to.number() > from.number() && makesRoom ? Fair : Easier,
         formatv("it changes the constant {0} from {1} to {2}", name, spellingOf(old.value->range),
                 spellingOf(now.value->range)),
-        replacing(now.value->range, spellingOf(old.value->range)));
+        replacement(now.value->range, spellingOf(old.value->range)));
   }
 
   /// Reports a change of a channel's faults or capacity. Shrinking a faulty buffer makes the question easier, since
@@ -315,8 +315,8 @@ private:
       return size;
     };
     auto withBuffer = [&](const ast::ChannelDefinition &sized) {
-      return replacing({now.type.range.End, now.range.End},
-                       sized.capacity ? join_items("", " buffer ", codeOfSize(sized), faultsOf(old), ";") : ";");
+      return replacement({now.type.range.End, now.range.End},
+                         sized.capacity ? join_items("", " buffer ", codeOfSize(sized), faultsOf(old), ";") : ";");
     };
     bool hasFewerFaults =
         (old.lossy && !now.lossy) || (old.duplicating && !now.duplicating) || (old.reordering && !now.reordering);
@@ -333,7 +333,8 @@ private:
   void compareCode(const ast::Definition &old, const ast::Definition &now) {
     StringRef name = old.name.name;
     if (ghosts.isPredicate(name)) {
-      add(Easier, formatv("it changes {0}, which an `assert` uses", name), replacing(now.range, spellingOf(old.range)));
+      add(Easier, formatv("it changes {0}, which an `assert` uses", name),
+          replacement(now.range, spellingOf(old.range)));
       changes.back().needsPassingRun = true;
     }
     const auto *oldThread = dyn_cast<ast::ComponentDefinition>(&old);
@@ -341,9 +342,9 @@ private:
     if (oldThread && oldThread->crash.isValid() &&
         (!newThread->crash.isValid() || oldThread->restarts != newThread->restarts))
       add(Easier, formatv("it takes {0} from {1}", quotedCode(spellingOf(oldThread->crash)), name),
-          newThread->isAutomaton
-              ? std::vector<SourceEdit>()
-              : replacing({newThread->braces.End, now.range.End}, oldThread->restarts ? " or restart;" : " or crash;"));
+          newThread->isAutomaton ? std::vector<SourceEdit>()
+                                 : replacement({newThread->braces.End, now.range.End},
+                                               oldThread->restarts ? " or restart;" : " or crash;"));
     for (const ast::LocalProcess &state : statesOfAutomaton(now)) {
       auto isIdleToo = [&](const ast::LocalProcess &other) { return other.idle && other.name.name == state.name.name; };
       if (state.idle && none_of(statesOfAutomaton(old), isIdleToo))
@@ -358,7 +359,7 @@ private:
     for (const TextToken &token : tokenize(spellingOf({owner.range.Start, state.body->range.Start})))
       if (token.text == "idle")
         mark = token.text;
-    return replacing({SMLoc::getFromPointer(mark.begin()), SMLoc::getFromPointer(mark.end())}, "");
+    return replacement({SMLoc::getFromPointer(mark.begin()), SMLoc::getFromPointer(mark.end())}, "");
   }
 
   /// Reports a changed initial value of a shared variable that only `given` code stores to, since that variable belongs
@@ -375,10 +376,10 @@ private:
     };
     std::map<StringRef, const ast::Expr *> now = sharedIn(newDefinitions);
     for (auto [name, old] : sharedIn(before.definitions()))
-      if (ghosts.belongsToGiven(name) && now.contains(name) &&
+      if (ghosts.isStoredOnlyByGiven(name) && now.contains(name) &&
           codeOf(spellingOf(old->range)) != codeOf(spellingOf(now[name]->range))) {
         add(Easier, formatv("it changes the initial value of {0}, which only given code stores to", name),
-            replacing(now[name]->range, spellingOf(old->range)));
+            replacement(now[name]->range, spellingOf(old->range)));
         changes.back().needsPassingRun = true;
       }
   }
@@ -394,21 +395,21 @@ private:
     for (const CodeItem &item : versions.after.all)
       for (const ast::Statement *mark : item.marks) {
         StringRef word = wordOfMark(*mark), owner = item.definition->name.name;
-        const CodeItem *old = versions.sameAs(item), *edited = versions.counterpartOf(item);
+        const CodeItem *old = versions.identicalItemOf(item), *edited = versions.counterpartOf(item);
         bool isNew = old ? !hasMark(*old, word)
                          : !(edited && hasMark(*edited, word)) && before.definitionOf(owner) &&
                                countMarks(versions.after, owner, word) > countMarks(versions.before, owner, word);
         SMLoc end = SMLoc::getFromPointer(mark->range.Start.getPointer() + word.size());
         if (isNew && versions.after.isEditable(*item.definition))
           add(Easier, formatv("it marks {0} as `{1}`", quotedCode(spellingOf({end, mark->range.End})), word),
-              replacing({mark->range.Start, end}, ""));
+              replacement({mark->range.Start, end}, ""));
       }
     for (const CodeItem &old : versions.before.all)
       for (const ast::Statement *mark : old.marks)
         if (const CodeItem *now = versions.counterpartOf(old);
             now && !isa<ast::IdleStatement>(mark) && !hasMark(*now, wordOfMark(*mark)))
           add(Easier, formatv("it takes the mark from {0}", quotedCode(spellingOf(mark->range))),
-              replacing({now->statement->range.Start, now->statement->range.Start}, wordOfMark(*mark).str() + " "));
+              replacement({now->statement->range.Start, now->statement->range.Start}, wordOfMark(*mark).str() + " "));
   }
 
   /// Reports each `any` that was changed or removed, since it models a choice of the environment.
@@ -421,20 +422,20 @@ private:
     for (bool hasStayed : {true, false})
       for (const CodeItem &old : versions.before.all) {
         bool isFixed = !versions.before.isEditable(*old.definition);
-        if (!old.statement || hasStayed != (isFixed || versions.sameAs(old)))
+        if (!old.statement || hasStayed != (isFixed || versions.identicalItemOf(old)))
           continue;
         for (const ast::CallExpr *call : arbitraryValuesIn(old.statement))
           if (StringRef text = spellingOf(call->range), own = spellingOf(old.range);
               own.begin() <= text.begin() && text.end() <= own.end() && kept.extract(codeOf(text)).empty() && !isFixed)
             add(Easier, formatv("it changes or drops {0} in {1}", quotedCode(text), old.definition->name.name),
-                restoring(old));
+                editsRestoring(old));
       }
   }
 
-  std::vector<SourceEdit> restoring(const CodeItem &old) const {
+  std::vector<SourceEdit> editsRestoring(const CodeItem &old) const {
     if (const CodeItem *now = versions.counterpartOf(old))
-      return replacing(now->range, spellingOf(old.range));
-    return versions.restoring(old, spellingOf(old.whole->range));
+      return replacement(now->range, spellingOf(old.range));
+    return versions.editsRestoring(old, spellingOf(old.wholeStatement->range));
   }
 
   const CodeAlignment &versions;
@@ -453,7 +454,7 @@ std::vector<QuestionChange> changesOfQuestion(const CodeAlignment &versions, con
   return TermComparison(versions, ghosts, system).run();
 }
 
-StringSet<> wordsOfGoals(const LoadedModel &loaded, StringRef system) {
+StringSet<> tokensOfGoals(const LoadedModel &loaded, StringRef system) {
   StringSet<> parts = partsOfGoals(loaded, DefinitionGraph(loaded), system), words;
   for (const ast::Definition *definition : loaded.definitions())
     if (isa<ast::GoalDefinition>(definition) || parts.contains(definition->name.name))

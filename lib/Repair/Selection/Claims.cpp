@@ -20,8 +20,8 @@ static constexpr uint64_t WorkOfClaims = 8 * WholeSystemWork;
 static constexpr const char *TooManyStates = "there are too many states or values to compare the runs";
 
 ClaimProver::ClaimProver(FaultyModel &faulty) : faulty(faulty) {
-  events.goalWords = wordsOfGoals(faulty.original, faulty.question.system);
-  events.judged = faulty.ghosts().judgedVariables();
+  events.goalTokens = tokensOfGoals(faulty.original, faulty.question.system);
+  events.checkedVariables = faulty.ghosts().variablesReadByGoals();
   if (std::optional<EditContext> words = expectedToStdOptional(
           editContextFor(faulty.original, DefinitionGraph(faulty.original), faulty.question, {}, faulty.settings.sema)))
     events.locks = lockOperationsOf(*words);
@@ -29,10 +29,10 @@ ClaimProver::ClaimProver(FaultyModel &faulty) : faulty(faulty) {
     const RepairQuestion &asked = aim.question;
     if (asked.system != faulty.question.system || aim.before == Verdict::Holds)
       continue;
-    if (faulty.failsByStep(asked) && !asked.property.empty())
+    if (faulty.failsByErrorStep(asked) && !asked.property.empty())
       properties.push_back(asked.property);
     end.mayDeadlock &= asked.kind != Goal::Kind::DeadlockFree && asked.kind != Goal::Kind::StuckFree;
-    end.needsAllThreads |= asked.kind == Goal::Kind::StuckFree;
+    end.allThreadsMustProgress |= asked.kind == Goal::Kind::StuckFree;
     hasRaces |= asked.kind == Goal::Kind::RaceFree;
   }
   if (properties.empty())
@@ -57,8 +57,9 @@ bool ClaimProver::isExplored(uint64_t maxWork) {
   if (graphs.size() != properties.size())
     return false;
   // If some thread is stuck in all runs, that is a separate fault. Tolerate it, or no run would count as passing.
-  if (faulty.question.kind != Goal::Kind::StuckFree && end.needsAllThreads && !passingStatesOf(graphs.front(), end)[0])
-    end.needsAllThreads = false;
+  if (faulty.question.kind != Goal::Kind::StuckFree && end.allThreadsMustProgress &&
+      !passingStatesOf(graphs.front(), end)[0])
+    end.allThreadsMustProgress = false;
   judge.emplace(std::move(graphs), end, events.table);
   return true;
 }
@@ -120,7 +121,7 @@ const Comparison &ClaimProver::comparisonOf(StringRef text) {
 
 /// Returns true if a typo fix keeps the passing runs, when the actions that it concerns are hidden. They are hidden
 /// because the typo affects all runs.
-bool ClaimProver::keepsRunsApartFromSlip(const Revision &revision) {
+bool ClaimProver::keepsRunsExceptForTypo(const Revision &revision) {
   using enum Difference::Kind;
   LoadedModel version = faulty.load(revision.repair.text);
   std::optional<EventGraph> graph =
@@ -130,17 +131,17 @@ bool ClaimProver::keepsRunsApartFromSlip(const Revision &revision) {
     return !judge->compare(*graph, {isIgnored, WholeSystemWork}, work).has({LostRun, Undecided});
   };
   // For a swap, it suffices to hide either of the two steps, since only one was misplaced.
-  return graph &&
-         (revision.has(EditKind::Exchange) ? any_of(revision.exempt, isKeptWithout) : isKeptWithout(revision.exempt));
+  return graph && (revision.has(EditKind::Exchange) ? any_of(revision.slipActions, isKeptWithout)
+                                                    : isKeptWithout(revision.slipActions));
 }
 
 /// If guesses are allowed, an unverified edit that loses no passing run also keeps its kind for now. It is then ranked
-/// above plain guesses, and explain() demotes it later.
+/// above plain guesses, and finalizeClaim() demotes it later.
 void ClaimProver::proveClaim(Revision &revision) {
   using enum Difference::Kind;
   FoundRepair &repair = revision.repair;
   if (repair.kind == RepairKind::Slip) {
-    if (keepsRunsApartFromSlip(revision))
+    if (keepsRunsExceptForTypo(revision))
       repair.grounds = {revision.evidence + ", and apart from this the passing runs without preemption are kept"};
   } else if (const Comparison &facts = comparisonOf(repair.text);
              facts.isVerified() ||
@@ -165,19 +166,19 @@ void ClaimProver::checkGhostStores(Revision &revision, const LoadedModel &versio
 }
 
 /// Lost actions are not counted here but by Regret, which knows which of them belong to the fault.
-void ClaimProver::weigh(Revision &revision) {
+void ClaimProver::assessLosses(Revision &revision) {
   using enum Difference::Kind;
   for (const Difference &difference : comparisonOf(revision.repair.editedText).differences) {
     bool isTooMuch =
         is_contained({LostThread, LostConcurrency, DeadCode, LostSynchronization, NewRace}, difference.kind);
-    revision.loses |= isTooMuch;
-    revision.against.lostWork += difference.kind == LostWork && revision.repair.kind != RepairKind::Slip;
+    revision.losesBehavior |= isTooMuch;
+    revision.penalties.lostWork += difference.kind == LostWork && revision.repair.kind != RepairKind::Slip;
     if (isTooMuch)
       revision.repair.costs.push_back(difference.sentence);
   }
 }
 
-void ClaimProver::explain(FoundRepair &repair) {
+void ClaimProver::finalizeClaim(FoundRepair &repair) {
   if (repair.counts && repair.kind == RepairKind::Slip)
     return;
   std::vector<std::string> facts = comparisonOf(repair.editedText).sentences();

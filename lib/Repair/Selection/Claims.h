@@ -35,15 +35,15 @@ public:
   /// Marks a revision that changes the stores to ghost variables (GhostCode.h). This check is syntactic.
   void checkGhostStores(Revision &revision, const LoadedModel &version);
   /// Marks a revision that loses too much behavior, and counts the kinds of work that it loses.
-  void weigh(Revision &revision);
+  void assessLosses(Revision &revision);
   /// Demotes a repair to a guess unless it is acceptable and verified, and sets the grounds of a guess.
-  void explain(FoundRepair &repair);
+  void finalizeClaim(FoundRepair &repair);
 
 private:
   std::optional<EventGraph> explore(LoadedModel &loaded, llvm::StringRef property, uint64_t maxWork);
   const Comparison &comparisonOf(llvm::StringRef text);
   void checkLargerSizes(LoadedModel &version, Comparison &comparison);
-  bool keepsRunsApartFromSlip(const Revision &revision);
+  bool keepsRunsExceptForTypo(const Revision &revision);
 
   FaultyModel &faulty;
   /// The properties that a passing run must satisfy, where an empty name means only that ERROR is avoided. Goals that

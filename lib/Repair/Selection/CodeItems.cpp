@@ -15,7 +15,7 @@ namespace tenon {
 std::optional<size_t> CodeItem::branchIndexIn(const CodeItem &head) const {
   for (const CodeItem *inner = this; inner->parent; inner = inner->parent)
     if (inner->parent == &head)
-      return inner->way;
+      return inner->branchIndex;
   return std::nullopt;
 }
 
@@ -51,9 +51,9 @@ private:
   /// The position of a statement in its enclosing code.
   struct Site {
     const CodeItem *parent = nullptr;
-    size_t way = 0;
-    const ast::Statement *whole = nullptr;
-    bool isInList = false;
+    size_t branchIndex = 0;
+    const ast::Statement *wholeStatement = nullptr;
+    bool isInStatementList = false;
   };
 
   /// Returns the code of the conditions and assertions in a statement, or an empty string if it contains anything else.
@@ -95,8 +95,8 @@ private:
   }
 
   CodeItem &emit(Kind kind, SMRange range, const ast::Statement *statement, const Site &site) {
-    items.push_back({kind, codeOf(spellingOf(range)), range, definition, statement, site.whole, site.isInList,
-                     std::exchange(marks, {}), site.parent, site.way, items.size()});
+    items.push_back({kind, codeOf(spellingOf(range)), range, definition, statement, site.wholeStatement,
+                     site.isInStatementList, std::exchange(marks, {}), site.parent, site.branchIndex, items.size()});
     return items.back();
   }
 
@@ -104,14 +104,14 @@ private:
     return {statement.range.Start, body.range.Start};
   }
 
-  void addInList(ArrayRef<const ast::Statement *> statements, const CodeItem *parent, size_t way) {
+  void addInList(ArrayRef<const ast::Statement *> statements, const CodeItem *parent, size_t branchIndex) {
     for (const ast::Statement *statement : statements)
-      add(*statement, {parent, way, statement, /*isInList=*/true});
+      add(*statement, {parent, branchIndex, statement, /*isInStatementList=*/true});
   }
 
-  void addBody(const ast::Statement *body, const CodeItem *parent, size_t way) {
+  void addBody(const ast::Statement *body, const CodeItem *parent, size_t branchIndex) {
     if (body)
-      add(*body, {parent, way, body, /*isInList=*/false});
+      add(*body, {parent, branchIndex, body, /*isInStatementList=*/false});
   }
 
   void addIf(const ast::IfStatement &conditional, Site site) {
@@ -119,7 +119,7 @@ private:
       const CodeItem &head = emit(Kind::Head, branch.head, &conditional, site);
       addBody(branch.body, &head, 0);
       site.parent = &head;
-      site.way = 1;
+      site.branchIndex = 1;
     }
     addBody(conditional.otherwise, site.parent, 1);
   }
@@ -148,7 +148,7 @@ private:
     auto addHead = [&](SMRange range) { return &emit(Kind::Head, range, &statement, site); };
     switch (statement.kind()) {
     case Form::Block:
-      return addInList(cast<ast::BlockStatement>(statement).items, site.parent, site.way);
+      return addInList(cast<ast::BlockStatement>(statement).items, site.parent, site.branchIndex);
     case Form::Function: {
       const auto &function = cast<ast::FunctionStatement>(statement);
       return addBody(function.body, &emit(Kind::Start, function.name.range, &statement, site), 0);
@@ -169,15 +169,15 @@ private:
     }
     case Form::Select: {
       const CodeItem *head = addHead({statement.range.Start, statement.range.Start});
-      for (auto [way, branch] : enumerate(cast<ast::SelectStatement>(statement).branches))
-        addInList(branch, head, way);
+      for (auto [branchIndex, branch] : enumerate(cast<ast::SelectStatement>(statement).branches))
+        addInList(branch, head, branchIndex);
       return;
     }
     case Form::Switch: {
       const auto &choice = cast<ast::SwitchStatement>(statement);
       const CodeItem *head = addHead(choice.head);
-      for (auto [way, one] : enumerate(choice.cases))
-        addBody(one.body, head, way);
+      for (auto [branchIndex, one] : enumerate(choice.cases))
+        addBody(one.body, head, branchIndex);
       return;
     }
     case Form::Atomic: {
@@ -187,7 +187,8 @@ private:
     }
     case Form::Synchronized: {
       const ast::Statement *body = cast<ast::SynchronizedStatement>(statement).body;
-      return addBracketed(Kind::Bracket, statement, *body, site, {site.parent, site.way, body, /*isInList=*/false});
+      return addBracketed(Kind::Bracket, statement, *body, site,
+                          {site.parent, site.branchIndex, body, /*isInStatementList=*/false});
     }
     case Form::When: {
       const ast::Statement *step = cast<ast::WhenStatement>(statement).step;
@@ -238,7 +239,7 @@ const CodeItem *CodeItems::neighborOf(const CodeItem &item, int direction) const
   using enum CodeItem::Kind;
   for (size_t at = item.position + direction; at < all.size() && item.parent; at += direction) {
     const CodeItem &other = all[at];
-    if (other.branchIndexIn(*item.parent) != item.way)
+    if (other.branchIndexIn(*item.parent) != item.branchIndex)
       break;
     if (other.parent == item.parent && !is_contained({Start, Assertion, Bracket, Declaration}, other.kind))
       return &other;
@@ -246,23 +247,23 @@ const CodeItem *CodeItems::neighborOf(const CodeItem &item, int direction) const
   return nullptr;
 }
 
-SourceEdit CodeItems::replacing(SMRange range, std::string code) const {
+SourceEdit CodeItems::replacement(SMRange range, std::string code) const {
   return {static_cast<size_t>(range.Start.getPointer() - loaded.text().begin()), spellingOf(range).size(),
           std::move(code)};
 }
 
-std::vector<SourceEdit> CodeItems::insertingBefore(const CodeItem &item, StringRef statement) const {
-  auto [start, end] = item.whole->range;
-  if (item.isInList)
-    return {replacing({start, start}, join_items("", statement, " "))};
-  return {replacing({start, start}, join_items("", "{ ", statement, " ")), replacing({end, end}, " }")};
+std::vector<SourceEdit> CodeItems::insertionBefore(const CodeItem &item, StringRef statement) const {
+  auto [start, end] = item.wholeStatement->range;
+  if (item.isInStatementList)
+    return {replacement({start, start}, join_items("", statement, " "))};
+  return {replacement({start, start}, join_items("", "{ ", statement, " ")), replacement({end, end}, " }")};
 }
 
-std::vector<SourceEdit> CodeItems::insertingAfter(const CodeItem &item, StringRef statement) const {
-  auto [start, end] = item.whole->range;
-  if (item.isInList)
-    return {replacing({end, end}, join_items("", " ", statement))};
-  return {replacing({start, start}, "{ "), replacing({end, end}, join_items("", " ", statement, " }"))};
+std::vector<SourceEdit> CodeItems::insertionAfter(const CodeItem &item, StringRef statement) const {
+  auto [start, end] = item.wholeStatement->range;
+  if (item.isInStatementList)
+    return {replacement({end, end}, join_items("", " ", statement))};
+  return {replacement({start, start}, "{ "), replacement({end, end}, join_items("", " ", statement, " }"))};
 }
 
 //===----------------------------------------------------------------------===//
@@ -291,14 +292,14 @@ CodeAlignment::CodeAlignment(const CodeItems &before, const CodeItems &after) : 
   differences.push_back({old.size(), 0, now.size(), 0});
   for (size_t oldNext = 0, newNext = 0; const DiffHunk &difference : differences) {
     for (; oldNext < difference.oldPosition; ++oldNext, ++newNext) {
-      same[old[oldNext]] = now[newNext];
-      same[now[newNext]] = old[oldNext];
+      identicalItems[old[oldNext]] = now[newNext];
+      identicalItems[now[newNext]] = old[oldNext];
     }
     oldNext += difference.removed;
     newNext += difference.added;
   }
   auto pairUp = [&](Items some, Items others, auto &pairs, function_ref<bool(const CodeItem &, const CodeItem &)> fit) {
-    auto isFree = [&](const CodeItem *item) { return !same.contains(item) && !replaced.contains(item); };
+    auto isFree = [&](const CodeItem *item) { return !identicalItems.contains(item) && !replacedItems.contains(item); };
     for (const CodeItem *one : make_filter_range(some, isFree))
       if (const auto *other = find_if(others, [&](const CodeItem *item) { return isFree(item) && fit(*one, *item); });
           other != others.end()) {
@@ -306,26 +307,26 @@ CodeAlignment::CodeAlignment(const CodeItems &before, const CodeItems &after) : 
         pairs[*other] = one;
       }
   };
-  pairUp(old, now, same, [](const CodeItem &one, const CodeItem &other) {
+  pairUp(old, now, identicalItems, [](const CodeItem &one, const CodeItem &other) {
     return one.code == other.code && one.definition->name.name == other.definition->name.name;
   });
-  pairUp(old, now, same, [](const CodeItem &one, const CodeItem &other) { return one.code == other.code; });
+  pairUp(old, now, identicalItems, [](const CodeItem &one, const CodeItem &other) { return one.code == other.code; });
   for (const DiffHunk &difference : differences)
     pairUp(Items(old).slice(difference.oldPosition, difference.removed),
-           Items(now).slice(difference.newPosition, difference.added), replaced,
+           Items(now).slice(difference.newPosition, difference.added), replacedItems,
            [](const CodeItem &one, const CodeItem &other) { return one.kind == other.kind; });
 }
 
 const CodeItem *CodeAlignment::counterpartOf(const CodeItem &item) const {
-  const CodeItem *equal = sameAs(item);
-  return equal ? equal : replaced.lookup(&item);
+  const CodeItem *equal = identicalItemOf(item);
+  return equal ? equal : replacedItems.lookup(&item);
 }
 
-std::vector<SourceEdit> CodeAlignment::restoring(const CodeItem &old, StringRef statement) const {
+std::vector<SourceEdit> CodeAlignment::editsRestoring(const CodeItem &old, StringRef statement) const {
   for (int direction : {1, -1})
     for (const CodeItem *neighbor = &old; (neighbor = before.neighborOf(*neighbor, direction));)
       if (const CodeItem *now = counterpartOf(*neighbor))
-        return direction > 0 ? after.insertingBefore(*now, statement) : after.insertingAfter(*now, statement);
+        return direction > 0 ? after.insertionBefore(*now, statement) : after.insertionAfter(*now, statement);
   return {};
 }
 

@@ -27,20 +27,20 @@ struct CodeItem {
     Work,        ///< A store, a message or a call.
   };
   Kind kind = Kind::Work;
-  std::string code; ///< The item's normalized code (see codeOf()).
+  std::string code;    ///< The item's normalized code (see codeOf()).
   llvm::SMRange range; ///< The source range. For a Head, it excludes the bodies.
   const ast::Definition *definition = nullptr;
   const ast::Statement *statement = nullptr; ///< Null for the Start of a component.
 
   /// The whole statement, including any `when` or mark before it.
-  const ast::Statement *whole = nullptr;
-  bool isInList = false; ///< False if the item is a body without braces.
+  const ast::Statement *wholeStatement = nullptr;
+  bool isInStatementList = false; ///< False if the item is a body without braces.
   /// The `idle`, `weak`, `strong` or `unfair` marks before the item.
   llvm::SmallVector<const ast::Statement *, 1> marks;
 
   const CodeItem *parent = nullptr; ///< The innermost enclosing Head or Start.
-  size_t way = 0;      ///< The index of the parent's branch that contains the item. `else` is the second of an `if`.
-  size_t position = 0; ///< The index in CodeItems::all.
+  size_t branchIndex = 0; ///< The index of the parent's branch that contains the item. `else` is the second of an `if`.
+  size_t position = 0;    ///< The index in CodeItems::all.
 
   /// Returns the index of the branch of `head` that contains this item at any depth, if any.
   std::optional<size_t> branchIndexIn(const CodeItem &head) const;
@@ -57,10 +57,10 @@ public:
   /// and declarations.
   const CodeItem *neighborOf(const CodeItem &item, int direction) const;
 
-  SourceEdit replacing(llvm::SMRange range, std::string code) const;
+  SourceEdit replacement(llvm::SMRange range, std::string code) const;
   /// These return the edits that insert a statement next to an item, adding braces where needed.
-  std::vector<SourceEdit> insertingBefore(const CodeItem &item, llvm::StringRef statement) const;
-  std::vector<SourceEdit> insertingAfter(const CodeItem &item, llvm::StringRef statement) const;
+  std::vector<SourceEdit> insertionBefore(const CodeItem &item, llvm::StringRef statement) const;
+  std::vector<SourceEdit> insertionAfter(const CodeItem &item, llvm::StringRef statement) const;
 
   const LoadedModel &loaded;
   const SymbolTable symbols;
@@ -75,18 +75,18 @@ public:
 
   /// Returns the item with the same code in the other version, or null. Works in both directions, as does
   /// counterpartOf().
-  const CodeItem *sameAs(const CodeItem &item) const { return same.lookup(&item); }
-  /// Returns sameAs(item), or else an item of the same kind that has replaced it, or else null.
+  const CodeItem *identicalItemOf(const CodeItem &item) const { return identicalItems.lookup(&item); }
+  /// Returns identicalItemOf(item), or else an item of the same kind that has replaced it, or else null.
   const CodeItem *counterpartOf(const CodeItem &item) const;
 
   /// Returns the edits that insert a statement into the new version where the item `old` was. Returns none if all its
   /// neighbors are gone.
-  std::vector<SourceEdit> restoring(const CodeItem &old, llvm::StringRef statement) const;
+  std::vector<SourceEdit> editsRestoring(const CodeItem &old, llvm::StringRef statement) const;
 
   const CodeItems &before, &after;
 
 private:
-  llvm::DenseMap<const CodeItem *, const CodeItem *> same, replaced;
+  llvm::DenseMap<const CodeItem *, const CodeItem *> identicalItems, replacedItems;
 };
 
 } // namespace tenon

@@ -87,7 +87,7 @@ Expected<RepairSearchResult> searchMutations(StringRef text, StringRef file, con
       return problem("--no-mutate: there is no function '" + name + "'");
   RepairSearchOptions search;
   search.alternatives = options.maxRepairs ? options.maxRepairs : std::numeric_limits<unsigned>::max();
-  search.listsAll = true;
+  search.listsAllGuesses = true;
   search.maxEdits = options.maxSize ? std::min(options.maxSize, tokens.size()) : tokens.size();
   search.allows = [&](const ModelEdit &edit) {
     return mutationLevelOf(edit, components.contains(edit.definition)) <= options.mutations.level &&

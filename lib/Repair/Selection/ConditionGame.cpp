@@ -135,8 +135,8 @@ private:
   void addValuesOf(size_t position) {
     if (terms[position - 1].isTruth) {
       add({0, position}, GameAtom::Unlike, textOf(position));
-      const std::string &opposite = terms[position - 1].opposite;
-      add({0, position}, GameAtom::Equal, opposite.empty() ? "!" + textOf(position) : opposite);
+      const std::string &negatedText = terms[position - 1].negatedText;
+      add({0, position}, GameAtom::Equal, negatedText.empty() ? "!" + textOf(position) : negatedText);
     }
     for (bool isEqual : {true, false})
       for (auto [value, member] : enumerate(terms[position - 1].members))
@@ -226,11 +226,11 @@ struct GameStrategy {
 
 struct GameWinner {
   std::string condition;
-  GameStrategy strategy; ///< The strategy. Its atoms are valid only as long as its SiteGame.
+  GameStrategy strategy;                       ///< The strategy. Its atoms are valid only as long as its SiteGame.
   std::pair<unsigned, GameAtom::Style> length; ///< The number of comparisons, and the worst of their styles.
-  size_t lost = 0; ///< The number of kinds of moves that become impossible.
-  double kept = 0; ///< The fraction of the original system's moves that remain possible.
-  bool isPartial = false; ///< True if other failures of the first aim remain.
+  size_t lost = 0;                             ///< The number of kinds of moves that become impossible.
+  double kept = 0;                             ///< The fraction of the original system's moves that remain possible.
+  bool isPartial = false;                      ///< True if other failures of the first aim remain.
   const ConditionSite *site = nullptr;
 
   /// Returns true if this winner dominates `other`. A new `if` never does, since skipping statements keeps many moves
@@ -241,8 +241,8 @@ struct GameWinner {
   }
 };
 
-void carryMembers(Parcel &parcel, GameWinner &winner) {
-  parcel.carry(winner.condition, winner.strategy.use, winner.length, winner.lost, winner.kept, winner.isPartial);
+void serializeMembers(Parcel &parcel, GameWinner &winner) {
+  parcel.serialize(winner.condition, winner.strategy.use, winner.length, winner.lost, winner.kept, winner.isPartial);
 }
 
 class SiteGame {
@@ -305,7 +305,7 @@ private:
 
   struct Play {
     std::optional<Kind> failure; ///< The failure that ended the play, if any.
-    Decisions cause; ///< The decisions that lead every strategy to that failure.
+    Decisions cause;             ///< The decisions that lead every strategy to that failure.
     std::set<Kind> failures;
     BitVector reached, done, decided; ///< The states reached, the kinds of moves made, and the decisions taken.
     size_t kept = 0;
@@ -330,7 +330,7 @@ private:
 
   /// Returns the strategy's decision that disables `move`, or nothing if the move is enabled.
   std::optional<GameMove::Decision> obstacle(const GameStrategy &strategy, const GameMove &move) {
-    for (GameMove::Decision decision : move.needs)
+    for (GameMove::Decision decision : move.requiredDecisions)
       if (!agrees(strategy, decision))
         return decision ^ 1;
     return std::nullopt;
@@ -348,7 +348,7 @@ private:
     std::set<GameMove::Decision> cause;
     for (;; last = visits[last.parent]) {
       if (last.move)
-        cause.insert(last.move->needs.begin(), last.move->needs.end());
+        cause.insert(last.move->requiredDecisions.begin(), last.move->requiredDecisions.end());
       for (const GameMove &other : arena.edges(visits[last.parent].state))
         if (auto decision = !last.move || (last.move->isLow && !other.isLow) ? obstacle(strategy, other) : std::nullopt)
           cause.insert(*decision);
@@ -391,7 +391,7 @@ private:
           continue;
         }
         hasMoved = true;
-        for (GameMove::Decision decision : move.needs)
+        for (GameMove::Decision decision : move.requiredDecisions)
           mark(result.decided, decision);
         if (move.target == ErrorState) {
           if (endsWith(move.kind == GameMove::Verdict && visit.move ? visit.move->kind : move.kind, {0, next, &move}))
@@ -563,13 +563,13 @@ private:
 struct SiteOutcome {
   std::vector<GameWinner> winners;
   uint64_t work = 0;
-  bool isComplete = false; ///< True if no other condition can help at this site.
+  bool isComplete = false;  ///< True if no other condition can help at this site.
   bool isUnbounded = false; ///< True if the environment has too many values to choose from.
-  bool isTooLarge = false; ///< True if the work ran out before any failure was found.
+  bool isTooLarge = false;  ///< True if the work ran out before any failure was found.
 };
 
-void carryMembers(Parcel &parcel, SiteOutcome &outcome) {
-  parcel.carry(outcome.winners, outcome.work, outcome.isComplete, outcome.isUnbounded, outcome.isTooLarge);
+void serializeMembers(Parcel &parcel, SiteOutcome &outcome) {
+  parcel.serialize(outcome.winners, outcome.work, outcome.isComplete, outcome.isUnbounded, outcome.isTooLarge);
 }
 
 struct SitePlayer {
@@ -626,7 +626,7 @@ ComputedConditions computeConditions(LoadedModel &base, DefinitionGraph &mention
   ArrayRef<ConditionSite> rest = sites;
   std::vector<GameWinner> winners;
   size_t leastLost = SIZE_MAX; // The minimum over the winners that are not partial.
-  bool isTooLarge = false; // If one site's game is too large, so are the others.
+  bool isTooLarge = false;     // If one site's game is too large, so are the others.
   for (uint64_t dearest = share;
        !rest.empty() && !isTooLarge && result.work < maxWork && budget.exceeded() == Budget::Limit::None;) {
     uint64_t left = maxWork - result.work;

@@ -21,7 +21,7 @@ namespace tenon {
 bool blamesContract(const RepairQuestion &question, const Answer &answer, LoadedModel &model) {
   std::optional<ContractInstance> broken = brokenContract(question, answer, model.theModel());
   return broken && (question.component.empty() ||
-                    DefinitionGraph(model).partsOf(broken->goal->subject.text).contains(question.component));
+                    DefinitionGraph(model).dependenciesOf(broken->goal->subject.text).contains(question.component));
 }
 
 namespace {
@@ -98,7 +98,7 @@ private:
         std::optional<Answer> result = expectedToStdOptional(searchThread(shrunk, *same, small->settings));
         if (result && result->verdict == Verdict::Holds)
           return foundWith(*small, std::move(*result));
-        atRealSize.hasFailed = true;
+        atRealSize.hasFailedBefore = true;
       }
     }
     return searchThread(original, thread, atRealSize);
@@ -189,7 +189,7 @@ private:
                        : isolatedArgumentsOf(*goal->contract)});
     for (const Goal &goal : loaded.theModel().goals)
       if (goal.method.text == ContractsMethod)
-        if (auto used = argumentsIn(goal.subject.text, definition, loaded.lowering()); !used.empty()) {
+        if (auto used = argumentListsIn(goal.subject.text, definition, loaded.lowering()); !used.empty()) {
           add({failing.goal, used.front()});
           add({failing.goal, used.back()});
         }
@@ -218,7 +218,7 @@ private:
       local.sema.leftOut.insert(composite.name.text);
     for (const ast::Definition *user : original.definitions())
       if (user->name.name == definition || isa<ast::ProcessDefinition, ast::SpecDefinition>(user))
-        for (StringSet<> parts = mentions.partsOf(user->name.name); StringRef part : parts.keys())
+        for (StringSet<> parts = mentions.dependenciesOf(user->name.name); StringRef part : parts.keys())
           local.sema.leftOut.erase(part);
     return Error::success();
   }
@@ -256,7 +256,7 @@ private:
     DefinitionGraph mentions(original);
     for (const ast::Definition *old : original.definitions())
       if (!spellings.contains(spellingOf(old->range)))
-        for (StringRef user : mentions.usersOf(old->name.name).keys())
+        for (StringRef user : mentions.dependentsOf(old->name.name).keys())
           changed.insert(user);
     return changed;
   }
@@ -292,7 +292,7 @@ private:
       if (!goal.contract)
         outcomes.push_back((now == wanted ? "proved again: " : "not proved after this repair: ") + objection);
       if (now == Verdict::Holds && !avoids)
-        expectToHold(asked, repaired, expectations);
+        addExpectHoldsEdits(asked, repaired, expectations);
     }
     llvm::sort(expectations, [](const SourceEdit &a, const SourceEdit &b) { return a.offset < b.offset; });
     expectations.erase(
@@ -334,7 +334,7 @@ private:
       std::optional<Answer> proof =
           loaded.isGood() ? worstResultOf(alone, loaded.lowering(), local, false, /*certifies=*/true) : std::nullopt;
       result.certified = proof ? proof->certified : std::nullopt;
-      result.isAfterTranslation = proof && proof->isAfterTranslation;
+      result.trustsTranslation = proof && proof->trustsTranslation;
       report.steps.clear();
     }
     report.source = best.source;
@@ -362,8 +362,8 @@ private:
   std::string isolatedText;
   RepairQuestion alone;
   RepairSettings local;
-  std::string bestAlone; ///< The source of the best repair, still with the generated goals.
-  std::string objection; ///< The requirement that the most recently rejected repair failed.
+  std::string bestAlone;               ///< The source of the best repair, still with the generated goals.
+  std::string objection;               ///< The requirement that the most recently rejected repair failed.
   std::vector<std::string> afterwards; ///< Notes on the verdicts of the file's goals after the best repair.
 };
 

@@ -93,20 +93,20 @@ public:
     std::optional<RunSpace::Path> path = prepare() ? graph->pathOf(counterexample) : std::nullopt;
     if (!path)
       return {};
-    size_t stemLength = path->size() - (counterexample.rests() ? 0 : counterexample.cycle.size());
+    size_t stemLength = path->size() - (counterexample.isIdleForever() ? 0 : counterexample.cycle.size());
     auto search = [&] { return findTurningPoint(*graph, *path, stemLength, success, lowering.theBudget()); };
     std::optional<TurningPoint> point = search();
     // If only a deadlock could ever avoid the failure, count deadlocks as success, since many models end in STOP on
     // purpose.
-    if (point && point->certainAfter == 0U && point->byDeadlock && !isAboutStandstill()) {
+    if (point && point->inevitableAfterSteps == 0U && point->escapesByDeadlock && !isAboutStandstill()) {
       success.mayDeadlock = true;
       point = search();
     }
     if (!point)
       return {};
     std::vector<std::string> sentences{describeCertainty(*point, *path)};
-    if (point->rescue)
-      append_range(sentences, describeRescue(*point->rescue, point->certainAfter.has_value()));
+    if (point->successfulRun)
+      append_range(sentences, describeRescue(*point->successfulRun, point->inevitableAfterSteps.has_value()));
     return sentences;
   }
 
@@ -129,7 +129,7 @@ private:
     else if (!data || !counterexample.programs || !prepareWhole(*data, assertion))
       return false;
     const Network &network = whole ? whole->network : *counterexample.network;
-    success.needsAllThreads = violation.kind == CheckKind::Stuck;
+    success.allThreadsMustProgress = violation.kind == CheckKind::Stuck;
     if (assertion) {
       FormulaOverValues over(*assertion->formula, network, whole.get(), lowering);
       success.formula = buchiAutomaton(over.model, *over.formula, lowering.theBudget(), {.occurring = &over.occurring});
@@ -142,8 +142,8 @@ private:
     for (const std::string &name :
          violation.terminalSets().empty() ? counterexample.starving : violation.terminalSets().front().missing)
       if (LabelId label = 0; model.labels->lookup(name, label))
-        success.recurring.insert(label);
-    return !success.recurring.empty();
+        success.recurringActions.insert(label);
+    return !success.recurringActions.empty();
   }
 
   bool preparePrograms(const SystemModel &data) {
@@ -163,7 +163,7 @@ private:
   /// impossible, as after a reduced search.
   bool prepareWhole(const SystemModel &data, const AssertionModel *assertion) {
     GraphOptions view{GraphOptions::Threads::Stuck};
-    view.maxStates = settings.check.engines->schedule().openingStates;
+    view.maxStates = settings.check.engines->schedule().smallSystemStates;
     if (assertion) {
       collectLabels(model, *assertion->formula, view.labels);
       for (uint32_t number : fluentsOf(*assertion->formula))
@@ -193,7 +193,7 @@ private:
     for (auto mover :
          run.programs ? ArrayRef(run.trace.back().inPrograms.movers) : ArrayRef<std::pair<uint32_t, uint32_t>>())
       if (const Program &program = programAt(*run.programs, mover.first);
-          !program.process.empty() && !transitionAt(*run.programs, mover).isBystander)
+          !program.process.empty() && !transitionAt(*run.programs, mover).onlyPassesValue)
         leaves.leaves.push_back({.name = program.name,
                                  .process = program.process,
                                  .stateCount = program.locations.size(),
@@ -225,13 +225,13 @@ private:
       takers.push_back(counterexample.shown(name) + (where.empty() ? "" : " (" + where + ")"));
     };
     for (const Run::Statement &statement : step.statements)
-      if (!statement.isInner || step.inPrograms.movers.size() == 1)
+      if (!statement.isInternal || step.inPrograms.movers.size() == 1)
         add(statement.component, statement.source);
     for (const Run::Leaf &leaf : processesOf(run))
       add(leaf.name, leaf.source);
     if (takers.empty() && !step.movers.empty())
       add(step.movers.front(), {});
-    std::string values = join(describeValues(step.values, /*withInner=*/false), ", ");
+    std::string values = join(describeValues(step.values, /*withInternal=*/false), ", ");
     return "`" + wordsOf(step) + "`" + (takers.empty() ? "" : " by " + join(takers, " and ")) +
            (values.empty() ? "" : ", with " + values);
   }
@@ -247,30 +247,30 @@ private:
           liveVariables(*programs, variable.component)[owner.initial][id])
         open.push_back(value);
     }
-    std::string values = join(describeValues(open, /*withInner=*/false), ", ");
+    std::string values = join(describeValues(open, /*withInternal=*/false), ", ");
     return values.empty() ? "" : ", with " + values;
   }
 
   std::string describeCertainty(const TurningPoint &point, const RunSpace::Path &path) {
-    if (!point.certainAfter)
+    if (!point.inevitableAfterSteps)
       return "no step makes the failure certain, since the counterexample can always leave its cycle";
     // Give a count of steps rather than a step number, because the printed trace may be reordered. The choice of
     // initial values is not counted.
-    Run run = graph->runAlong(ArrayRef(path).take_front(*point.certainAfter));
+    Run run = graph->runAlong(ArrayRef(path).take_front(*point.inevitableAfterSteps));
     size_t number = count_if(run.trace, [](const Run::Step &step) { return !step.isInitialChoice; });
     std::string text = "the failure is certain ";
     if (number == 0) {
       text += "from the start" + describeOpenValues();
     } else {
-      fatalStep = describeLastStep(path, *point.certainAfter);
-      text += formatv("{0}after {1}, ending with {2}", point.isFirst ? "" : "at the latest ", countOf(number, "step"),
-                      fatalStep);
+      fatalStep = describeLastStep(path, *point.inevitableAfterSteps);
+      text += formatv("{0}after {1}, ending with {2}", point.isEarliest ? "" : "at the latest ",
+                      countOf(number, "step"), fatalStep);
     }
     std::vector<std::string> escapes;
     for (auto [isPossible, words] :
-         {std::pair(point.byDeadlock && !isAboutStandstill(), "a deadlock"),
-          std::pair(point.byError && !isAboutError(), "ERROR"), std::pair(point.byCrash, "a crash"),
-          std::pair(point.byStarving && !success.needsAllThreads, "starving a thread"),
+         {std::pair(point.escapesByDeadlock && !isAboutStandstill(), "a deadlock"),
+          std::pair(point.escapesByError && !isAboutError(), "ERROR"), std::pair(point.escapesByCrash, "a crash"),
+          std::pair(point.escapesByStarvation && !success.allThreadsMustProgress, "starving a thread"),
           std::pair(point.isSampled, "a value that was not tried")})
       if (isPossible)
         escapes.emplace_back(words);
@@ -296,17 +296,18 @@ private:
     return words.empty() ? "silent steps" : join(words, ", ");
   }
 
-  std::vector<std::string> describeRescue(const TurningPoint::SuccessfulRun &rescue, bool isCertainOtherwise) const {
-    Run run = graph->runAlong(rescue.path);
+  std::vector<std::string> describeRescue(const TurningPoint::SuccessfulRun &successfulRun,
+                                          bool isCertainOtherwise) const {
+    Run run = graph->runAlong(successfulRun.path);
     locate({&run}, lowering);
-    size_t next = rescue.shared, end = rescue.path.size();
+    size_t next = successfulRun.shared, end = successfulRun.path.size();
     std::vector<std::string> sentences;
     std::string text = "from where that cycle begins, a run that succeeds ";
     if (isCertainOtherwise && next < end) {
-      std::string other = run.trace[next].isInitialChoice ? "" : describeLastStep(rescue.path, next + 1);
+      std::string other = run.trace[next].isInitialChoice ? "" : describeLastStep(successfulRun.path, next + 1);
       if (other.empty())
         sentences.push_back("a run that succeeds begins with " +
-                            join(describeValues(run.initialValues, /*withInner=*/false), ", "));
+                            join(describeValues(run.initialValues, /*withInternal=*/false), ", "));
       else
         sentences.push_back("instead, this could happen: " +
                             (other == fatalStep ? "the same with another outcome" : other));
@@ -315,13 +316,15 @@ private:
     } else if (isCertainOtherwise) {
       text = "without that step, the run ";
     }
-    if (next > rescue.cycleStart)
+    if (next > successfulRun.cycleStart)
       text += (next < end ? "goes on with " + listOf(run, next, end) + ", and " : "") + "is then back where it was";
     else
-      text += (next < rescue.cycleStart ? "goes on with " + listOf(run, next, rescue.cycleStart) + ", and " : "") +
-              (rescue.cycleStart < end ? "repeats for ever " + listOf(run, rescue.cycleStart, end)
-               : rescue.deadlocks      ? "ends in a deadlock, but without the failure"
-                                       : "ends properly");
+      text +=
+          (next < successfulRun.cycleStart ? "goes on with " + listOf(run, next, successfulRun.cycleStart) + ", and "
+                                           : "") +
+          (successfulRun.cycleStart < end ? "repeats for ever " + listOf(run, successfulRun.cycleStart, end)
+           : successfulRun.deadlocks      ? "ends in a deadlock, but without the failure"
+                                          : "ends properly");
     sentences.push_back(std::move(text));
     return sentences;
   }
@@ -345,7 +348,7 @@ std::vector<std::string> diagnose(const RepairQuestion &question, const Answer &
   if (!violation.counterexample || is_contained({CheckKind::Reachability, CheckKind::Race}, violation.kind))
     return {};
   std::vector<std::string> sentences;
-  if (std::optional<Run> failing = withAllCopies(*violation.counterexample, lowering.theBudget()))
+  if (std::optional<Run> failing = withChoicesExpanded(*violation.counterexample, lowering.theBudget()))
     sentences = Diagnoser(question, violation, *failing, lowering, settings).run();
   if (const Run &run = *violation.counterexample; run.programs)
     if (std::optional<std::string> race = describeRace(run))

@@ -14,7 +14,7 @@ namespace tenon {
 
 /// If a process behaves like a lock, adds its actions to `locks` and returns true. It does so if all its actions are
 /// joint, and each either leaves the initial state or returns to it.
-static bool addProcessLock(const Lts &lts, const StringSet<> &joint, LockOperations &locks) {
+static bool addProcessLock(const Lts &lts, const StringSet<> &jointActions, LockOperations &locks) {
   auto wordOf = [&](const Transition &step) {
     return lastWordOf(lts.alphabet().table()->path(lts.alphabet().label(step.action)));
   };
@@ -22,23 +22,23 @@ static bool addProcessLock(const Lts &lts, const StringSet<> &joint, LockOperati
     return false;
   for (StateId state = 0; state < lts.stateCount(); ++state)
     for (const Transition &step : lts.successors(state))
-      if (!joint.contains(wordOf(step)) || (state == Lts::initial()) == (step.target == Lts::initial()))
+      if (!jointActions.contains(wordOf(step)) || (state == Lts::initial()) == (step.target == Lts::initial()))
         return false;
   for (StateId state = 0; state < lts.stateCount(); ++state)
     for (const Transition &step : lts.successors(state)) {
       locks.all.insert(wordOf(step));
       if (state == Lts::initial())
-        locks.takes.insert(wordOf(step));
+        locks.acquires.insert(wordOf(step));
     }
   return true;
 }
 
-StringSet<> wordsOfProcessLocks(StringRef system, const StringSet<> &joint, Lowering &lowering) {
+StringSet<> actionsOfProcessLocks(StringRef system, const StringSet<> &jointActions, Lowering &lowering) {
   LockOperations locks;
   for (const Participant &who : participantsOf(system, lowering))
     if (LtsRef lts = lowering.theModel().findProcess(who.leaf.definition) ? lowering.process(who.leaf) : nullptr;
         lts && lts->stateCount() == 2)
-      addProcessLock(*lts, joint, locks);
+      addProcessLock(*lts, jointActions, locks);
   return std::move(locks.all);
 }
 
@@ -57,11 +57,11 @@ static void assignClaim(ModelEdit &edit, const ActionFacts &facts, const LockOpe
     return;
   }
   bool exchanges = edit.kind == EditKind::Exchange || edit.kind == EditKind::Mirror;
-  if (exchanges && areAllAmong(edit.actions, locks.takes)) {
+  if (exchanges && areAllAmong(edit.actions, locks.acquires)) {
     edit.claim = RepairKind::Synchronization;
     return;
   }
-  if (edit.kind == EditKind::Insert && areAllAmong(edit.actions, facts.lone)) {
+  if (edit.kind == EditKind::Insert && areAllAmong(edit.actions, facts.loneActions)) {
     edit.kind = EditKind::Partner;
     edit.claim = RepairKind::Slip;
     edit.evidence = formatv("a partner has been doing `{0}` alone", edit.actions.front());
@@ -78,7 +78,7 @@ void assignClaims(std::vector<ModelEdit> &edits, const EditContext &words, const
   StringSet<> seen, processLocks;
   for (const Participant &who : participantsOf(system, lowering))
     if (lowering.theModel().findProcess(who.leaf.definition) && seen.insert(who.leaf.definition).second)
-      if (LtsRef lts = lowering.process(who.leaf); lts && addProcessLock(*lts, facts.joint, locks))
+      if (LtsRef lts = lowering.process(who.leaf); lts && addProcessLock(*lts, facts.jointActions, locks))
         processLocks.insert(who.leaf.definition);
   const LockOperations none; // Used for edits of a lock process, which acquires no locks itself.
   for (ModelEdit &edit : edits)

@@ -30,20 +30,22 @@ struct Look {
   uint64_t work = 0;
 };
 
-void carryMembers(Parcel &parcel, Look &look) {
-  auto &[outcome, loses, harms, changesQuestion, depth, stillViolated, against, notes] = look.assessment;
-  parcel.carry(outcome, loses, harms, changesQuestion, depth, stillViolated, notes, look.work);
+void serializeMembers(Parcel &parcel, Look &quickCheck) {
+  auto &[outcome, losesBehavior, addsFault, changesQuestion, depth, violatedGoalCount, penalties, notes] =
+      quickCheck.assessment;
+  parcel.serialize(outcome, losesBehavior, addsFault, changesQuestion, depth, violatedGoalCount, notes,
+                   quickCheck.work);
   auto &[missingActions, failures, lostWork, exceedsTypo, changesCheckedValues, suppliesNoMissingStep, misplacedSteps,
-         changedRuns] = against;
-  parcel.carry(missingActions, failures, lostWork, exceedsTypo, changesCheckedValues, suppliesNoMissingStep,
-               misplacedSteps, changedRuns);
+         changedRuns] = penalties;
+  parcel.serialize(missingActions, failures, lostWork, exceedsTypo, changesCheckedValues, suppliesNoMissingStep,
+                   misplacedSteps, changedRuns);
 }
 
 /// Returns why an edit is rejected on the basis of its syntax or types alone, or an empty string.
 StringRef objectionTo(const ModelEdit &edit, ModelVersion &version, const Model &base) {
   if (version.unbalancesLock)
     return "it would take a lock again, release it unheld, or keep it on some way out";
-  if (version.sharesInJointStep(base))
+  if (version.usesSharedInJointStep(base))
     return "it would use shared variables in a step with a partner";
   size_t constantTests =
       version.lowering() && edit.kind != EditKind::Copy ? countConstantTests(version.lowering()->theModel()) : 0;
@@ -67,10 +69,10 @@ public:
                              canGuessWin(edits * (weightOf({}) + 1) - 1);
          ++edits) {
       // A repair that changes the values that the goals check does not shorten the search.
-      bool isInHand = leader && leader->stillViolated == 0 && !leader->against.changesCheckedValues;
+      bool isInHand = leader && leader->violatedGoalCount == 0 && !leader->penalties.changesCheckedValues;
       uint64_t limit =
           isInHand ? workUntilLeader + workOfRivals() : judge.work + options.maxWork / (edits == 2 ? 4 : 12);
-      if (mayGoOn(limit))
+      if (hasWorkLeft(limit))
         goOnFrom(promising(edits - 1), limit);
     }
     std::vector<Revision *> best = ranking.proveBest(countWanted(), /*counts=*/true, /*isPatient=*/true);
@@ -98,21 +100,21 @@ private:
 
   static constexpr uint64_t WorkOfWriting = 50; ///< The work that generating one edit is charged.
 
-  bool mayGoOn(uint64_t limit) const { return judge.work < limit && budget.exceeded() == Budget::Limit::None; }
+  bool hasWorkLeft(uint64_t limit) const { return judge.work < limit && budget.exceeded() == Budget::Limit::None; }
   unsigned countWanted() const {
     return leader && !leader->isGuess() ? options.alternatives : std::max(options.alternatives, options.guesses);
   }
   bool wantsAll() const { return options.alternatives == std::numeric_limits<unsigned>::max(); }
   /// Returns true if guesses are wanted even when a clearly better repair is known.
-  bool wantsGuessesAnyway() const { return options.listsAll || lacksSecond; }
+  bool wantsGuessesAnyway() const { return options.listsAllGuesses || lacksSecond; }
   /// Returns true if the best repair so far is a guess that a larger one could beat by staying closer to the passing
   /// runs.
-  bool hasLooseGuess() const { return leader && leader->isGuess() && leader->departure > RunDistance(); }
+  bool hasLooseGuess() const { return leader && leader->isGuess() && leader->runDistance > RunDistance(); }
   /// Returns true if a guess of this weight could beat the best repair so far. A heavier one can only if that repair
   /// changes what a thread does.
   bool canGuessWin(unsigned weight) const {
-    return settings.allowsGuess &&
-           (!leader || (leader->isGuess() && (weight <= leader->weight || leader->departure >= RunDistance{true, 0})));
+    return settings.allowsGuess && (!leader || (leader->isGuess() && (weight <= leader->weight ||
+                                                                      leader->runDistance >= RunDistance{true, 0})));
   }
 
   /// Tries all single edits, synchronizations first. Skips the rest, whose conditions are costly to compute, if a
@@ -138,7 +140,7 @@ private:
     limit = std::min(limit, options.maxWork);
     for (const Revision &parent : parents) {
       bool canWin = parent.isGuess() ? canGuessWin(weightAfter(parent, weightOf({}))) : !leader || leader->isGuess();
-      if (!canWin || !mayGoOn(limit))
+      if (!canWin || !hasWorkLeft(limit))
         continue;
       if (LoadedModel base(parent.repair.text, file, settings.sema, budget, original.frontend().overlay);
           base.isGood()) {
@@ -171,16 +173,16 @@ private:
     child.repair.changes.push_back({edit.definition.str(), edit.description, line, edit.condition, edit.kind});
     child.repair.kind = edit.claim;
     child.evidence = edit.evidence;
-    child.exempt = parent.exempt;
-    append_range(child.exempt, edit.actions);
-    child.extent = parent.extent + edit.extent;
+    child.slipActions = parent.slipActions;
+    append_range(child.slipActions, edit.actions);
+    child.statementSpan = parent.statementSpan + edit.statementSpan;
     child.changed = parent.changed;
     for (StringRef name : changed.keys())
       child.changed.insert(name);
     child.weight = weightAfter(parent, edit.weight());
     child.addsLock = parent.addsLock || edit.addsLock;
     child.changesValues = parent.changesValues || edit.changesValues;
-    child.hasFoundCondition = edit.isComputed || edit.isAbduced;
+    child.hasFoundCondition = edit.hasComputedCondition || edit.isAbduced;
     child.kinds = parent.kinds;
     child.kinds.push_back(edit.kind);
     return child;
@@ -195,19 +197,20 @@ private:
   }
 
   Look lookAtOne(const ModelEdit &edit, const Revision &parent, LoadedModel &base, DefinitionGraph &mentions) {
-    Look look;
+    Look quickCheck;
     ModelVersion version(base, mentions, edit.changes, settings, budget, judge.maxStates, &judge.locks);
     StringRef objection = objectionTo(edit, version, base.theModel());
     if (!objection.empty() && isRepairLogged())
-      look.assessment.notes = {objection.str()};
+      quickCheck.assessment.notes = {objection.str()};
     if (version.lowering() && objection.empty())
-      look.work =
-          workOf([&] { look.assessment = judge.look(*version.lowering(), revised(parent, edit, version.changed)); });
+      quickCheck.work = workOf([&] {
+        quickCheck.assessment = judge.quickCheck(*version.lowering(), revised(parent, edit, version.changed));
+      });
     // Some errors show only when the judge lowers the version.
     if (isRepairLogged() && !version.lowering() && objection.empty())
-      look.assessment.notes = {"it does not compile: " + version.firstError()};
-    look.work += version.work;
-    return look;
+      quickCheck.assessment.notes = {"it does not compile: " + version.firstError()};
+    quickCheck.work += version.work;
+    return quickCheck;
   }
 
   /// Runs the quick check on each edit of a batch. The slices are distributed over the worker processes, if there are
@@ -217,10 +220,10 @@ private:
     std::vector<Look> looks =
         computeInSlices<Look>(batch.size(), SliceSize, settings.check.jobs, budget, [&](size_t i) {
           if (i % SliceSize == 0)
-            judge.forget();
+            judge.clearLearnedRuns();
           return lookAtOne(*batch[i], parent, base, mentions);
         });
-    judge.forget();
+    judge.clearLearnedRuns();
     return looks;
   }
 
@@ -232,20 +235,20 @@ private:
   bool isSatisfied(unsigned weight, bool isGuess) {
     if (!leader || wantsAll())
       return false;
-    if (judge.work > options.workForRivals && weight >= leader->weight && leader->stillViolated == 0 &&
-        leader->against.lostWork == 0)
+    if (judge.work > options.workForRivals && weight >= leader->weight && leader->violatedGoalCount == 0 &&
+        leader->penalties.lostWork == 0)
       return true;
     auto hasUsed = [&](uint64_t work) { return judge.work - workUntilLeader > work; };
     // Keep searching if goals are still violated, since any edit may fix more. For other flaws, which the user did not
     // ask about, try only small edits.
-    if (leader->stillViolated > 0 || (!leader->isFlawless() && weight <= SmallWeight))
+    if (leader->violatedGoalCount > 0 || (!leader->isFlawless() && weight <= SmallWeight))
       return hasUsed(options.maxWork / 5);
     if (hasUsed(workOfRivals()))
       return true;
     bool canWin = std::pair(isGuess, weight) <= std::pair(leader->isGuess(), leader->weight);
     // Such guesses would not be reported. Try only those no heavier than the best repair, and only if that is a guess
     // or a slip, on which they can cast doubt.
-    if (isGuess && !wantsGuessesAnyway() && leader->isFlawless() && ranking.isClose(*leader))
+    if (isGuess && !wantsGuessesAnyway() && leader->isFlawless() && ranking.keepsPassingRuns(*leader))
       return weight > leader->weight || !is_contained({RepairKind::Guess, RepairKind::Slip}, leader->repair.kind);
     return !canWin && !hasLooseGuess() &&
            ((!leader->isFlawless() && !leader->isGuess()) ||
@@ -255,7 +258,7 @@ private:
   /// Returns true if the best repair is a synchronization that fixes all goals. Only a typo fix can then be more
   /// plausible.
   bool isSynchronized() const {
-    return leader && leader->repair.kind == RepairKind::Synchronization && leader->stillViolated == 0 &&
+    return leader && leader->repair.kind == RepairKind::Synchronization && leader->violatedGoalCount == 0 &&
            !wantsGuessesAnyway() && !wantsAll();
   }
 
@@ -263,7 +266,7 @@ private:
   /// any single model. So an invented step competes only with a guess that departs from the passing runs, and a
   /// replaced value with no flawless repair.
   bool isFarFetched(const ModelEdit &edit) const {
-    if (!leader || leader->stillViolated > 0 || wantsGuessesAnyway() || wantsAll())
+    if (!leader || leader->violatedGoalCount > 0 || wantsGuessesAnyway() || wantsAll())
       return false;
     if (isSynchronized() && edit.claim != RepairKind::Synchronization)
       return edit.weight() > weightOf({});
@@ -275,7 +278,7 @@ private:
   /// lock can beat one that adds a lock, and a computed condition with a claim beats any guess.
   bool canDisplaceLeader(const ModelEdit &edit) const {
     return leader && ((leader->addsLock && edit.claim == RepairKind::Synchronization && !edit.addsLock) ||
-                      (leader->isGuess() && edit.isComputed && edit.claim != RepairKind::Guess));
+                      (leader->isGuess() && edit.hasComputedCondition && edit.claim != RepairKind::Guess));
   }
 
   /// Returns the edits of `base` that may be combined with the edits of `parent`.
@@ -339,7 +342,7 @@ private:
     ArrayRef<ModelEdit> rest = edits;
     bool hasTriedAll = true;
     // Start with small batches and grow them, so that the search stops in time if the checks are expensive.
-    for (size_t size = FirstBatchSize; !rest.empty() && mayGoOn(limit);) {
+    for (size_t size = FirstBatchSize; !rest.empty() && hasWorkLeft(limit);) {
       unsigned weight = weightAfter(parent, rest.front().weight());
       bool wantsGuesses =
           (!isFirst && parent.isGuess() && canGuessWin(weight)) || !isSatisfied(weight, /*isGuess=*/true);
@@ -368,8 +371,8 @@ private:
       std::vector<Look> looks = lookAt(batch, parent, base, mentions);
       if (isRepairLogged() && budget.exceeded() != Budget::Limit::None)
         logRepair([] { return "the budget has ended, so the next edits may fail only for that reason"; });
-      for (auto [edit, look] : zip(batch, looks))
-        keep(parent, *edit, look, mentions.changedBy(base, edit->changes));
+      for (auto [edit, quickCheck] : zip(batch, looks))
+        keep(parent, *edit, quickCheck, mentions.changedBy(base, edit->changes));
       size =
           judge.work - before < options.maxWork / (leader ? 400 : 100) ? std::min(2 * size, BatchSize) : FirstBatchSize;
       std::vector<Revision *> best = ranking.proveBest(1, /*counts=*/true, /*isPatient=*/false);
@@ -388,26 +391,26 @@ private:
     return hasTriedAll && rest.empty();
   }
 
-  void keep(const Revision &parent, const ModelEdit &edit, const Look &look, const StringSet<> &changed) {
+  void keep(const Revision &parent, const ModelEdit &edit, const Look &quickCheck, const StringSet<> &changed) {
     ++result.candidates;
-    judge.work += look.work;
-    result.refuted += look.assessment.outcome < Outcome::Passes;
+    judge.work += quickCheck.work;
+    result.refuted += quickCheck.assessment.outcome < Outcome::Passes;
     auto assessed = [&] {
       Revision revision = revised(parent, edit, changed);
-      static_cast<Assessment &>(revision) = look.assessment;
-      revision.against.misplacedSteps = parent.against.misplacedSteps + edit.misplacedSteps;
-      revision.against.changesCheckedValues = edit.changesCheckedValues;
-      revision.against.exceedsTypo =
+      static_cast<Assessment &>(revision) = quickCheck.assessment;
+      revision.penalties.misplacedSteps = parent.penalties.misplacedSteps + edit.misplacedSteps;
+      revision.penalties.changesCheckedValues = edit.changesCheckedValues;
+      revision.penalties.exceedsTypo =
           revision.weight >= SmallWeight || !revision.has({EditKind::Operator, EditKind::Sibling, EditKind::Exchange});
-      revision.against.suppliesNoMissingStep = !revision.has(EditKind::Partner);
+      revision.penalties.suppliesNoMissingStep = !revision.has(EditKind::Partner);
       return revision;
     };
     logRepair([&] { return "tried: " + describeRevision(assessed()); });
-    if (look.assessment.outcome == Outcome::Fails)
+    if (quickCheck.assessment.outcome == Outcome::Fails)
       return;
     Revision revision = assessed();
     if (parent.repair.changes.empty())
-      result.suspects.insert(revision.repair.changes.front().line);
+      result.suspectLines.insert(revision.repair.changes.front().line);
     if (revision.outcome == Outcome::Passes || edit.claim == RepairKind::Synchronization ||
         edit.weight() <= SmallWeight)
       ranking.revisions.push_back(std::move(revision));
@@ -426,25 +429,25 @@ private:
     return parents;
   }
 
-  /// Calls EditJudge::weigh() on the revisions in order, until its share of the work is used up. Returns the number of
-  /// calls.
-  size_t weighSome(ArrayRef<Revision *> failing) {
+  /// Calls EditJudge::assessLosses() on the revisions in order, until its share of the work is used up. Returns the
+  /// number of calls.
+  size_t assessSome(ArrayRef<Revision *> failing) {
     constexpr size_t AtOnce = 12;
     uint64_t limit = std::min(options.maxWork, judge.work + options.maxWork / 16);
     size_t weighed = 0;
-    while (weighed < failing.size() && mayGoOn(limit)) {
+    while (weighed < failing.size() && hasWorkLeft(limit)) {
       ArrayRef<Revision *> batch = failing.drop_front(weighed).take_front(AtOnce);
       std::vector<Look> looks = computeInSlices<Look>(batch.size(), 1, settings.check.jobs, budget, [&](size_t i) {
         Revision revision = *batch[i];
-        uint64_t work = workOf([&] { judge.weigh(revision); });
+        uint64_t work = workOf([&] { judge.assessLosses(revision); });
         if (isRepairLogged())
           append_range(revision.notes, revision.repair.costs);
         return Look{revision, work};
       });
-      for (auto [i, look] : enumerate(looks)) {
+      for (auto [i, quickCheck] : enumerate(looks)) {
         Revision &revision = *batch[i];
-        static_cast<Assessment &>(revision) = look.assessment;
-        judge.work += look.work;
+        static_cast<Assessment &>(revision) = quickCheck.assessment;
+        judge.work += quickCheck.work;
         logRepair([&] { return "weighed for a further edit: " + describeRevision(revision); });
         revision.repair.kind = RepairKind::Guess;
       }
@@ -462,13 +465,13 @@ private:
       if (revision.kinds.size() == edits) {
         if (revision.outcome == Outcome::FailsLater && (edits > 1 || revision.weight <= SmallWeight))
           failing.push_back(&revision);
-        else if (revision.outcome >= Outcome::Passes && revision.harms)
+        else if (revision.outcome >= Outcome::Passes && revision.addsFault)
           harmful.push_back(&revision);
       }
     std::ranges::stable_sort(failing, {},
                              [](const Revision *one) { return std::pair(!one->hasFoundCondition, ~one->depth); });
-    failing.resize(weighSome(ArrayRef(failing).take_front(MaxWeighed)));
-    erase_if(failing, [](const Revision *one) { return one->loses || one->changesQuestion; });
+    failing.resize(assessSome(ArrayRef(failing).take_front(MaxWeighed)));
+    erase_if(failing, [](const Revision *one) { return one->losesBehavior || one->changesQuestion; });
     std::vector<Revision> parents;
     auto take = [&](std::vector<Revision *> &from, size_t count, auto key) {
       std::ranges::stable_sort(from, {}, key);
@@ -478,13 +481,14 @@ private:
     // Alternate between the three orderings, since the work may suffice for only the first few revisions.
     for (size_t round = 0; round < OfEach; ++round) {
       take(failing, 1, [](const Revision *one) {
-        return std::tuple(one->harms, ~one->depth, one->weight, !one->hasFoundCondition, one->against.changedRuns);
+        return std::tuple(one->addsFault, ~one->depth, one->weight, !one->hasFoundCondition,
+                          one->penalties.changedRuns);
       });
       take(failing, 1, [](const Revision *one) { return std::tuple(!one->hasFoundCondition, one->rank()); });
       take(failing, 1,
-           [](const Revision *one) { return std::tuple(one->harms, one->weight, one->against.changedRuns); });
+           [](const Revision *one) { return std::tuple(one->addsFault, one->weight, one->penalties.changedRuns); });
     }
-    take(harmful, 2 * OfEach, [](const Revision *one) { return std::tuple(one->loses, one->rank()); });
+    take(harmful, 2 * OfEach, [](const Revision *one) { return std::tuple(one->losesBehavior, one->rank()); });
     return parents;
   }
 
@@ -494,9 +498,9 @@ private:
   const RepairSettings &settings;
   const EditSearchOptions &options;
   const Budget &budget;
-  Ranking ranking{judge, settings, options.maxWork / 4, options.listsAll, budget};
+  Ranking ranking{judge, settings, options.maxWork / 4, options.listsAllGuesses, budget};
   const Revision *leader = nullptr; ///< The best acceptable repair that is proved so far, or null.
-  bool lacksSecond = false; ///< True if the user asked for alternatives, and `leader` has a claim but no runner-up.
+  bool lacksSecond = false;     ///< True if the user asked for alternatives, and `leader` has a claim but no runner-up.
   uint64_t workUntilLeader = 0; ///< The judge's work, excluding that spent on competitors of `leader`.
   EditSearchResult result;
 };

@@ -29,7 +29,7 @@ public:
     if (!isNew)
       return;
     List &list = lists.emplace_back();
-    for (const SeenStore *store : entry->first) {
+    for (const ObservedStore *store : entry->first) {
       list.stores.push_back(programs->labels->intern(store->text));
       if (const ProgramVariable &variable = programs->variables[store->variable]; variable.queues)
         list.channel = programs->labels->intern(variable.name);
@@ -41,7 +41,7 @@ public:
 private:
   const ProgramSystem *programs = nullptr;
   std::optional<StepStores> finder;
-  std::map<SmallVector<const SeenStore *, 4>, uint32_t> notes;
+  std::map<SmallVector<const ObservedStore *, 4>, uint32_t> notes;
 };
 
 EffectSpace::EffectSpace(const Regret &regret, StringRef system, StringRef property, LoadedModel &loaded)

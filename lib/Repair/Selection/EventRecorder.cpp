@@ -27,9 +27,9 @@ void ModelEvents::matchThreads(ArrayRef<std::string> threads) {
     oldThreads = threads;
   auto added = make_filter_range(threads, [&](const std::string &name) { return !is_contained(oldThreads, name); });
   auto dropped = make_filter_range(oldThreads, [&](const std::string &name) { return !is_contained(threads, name); });
-  formerNames.clear();
+  faultyThreadNames.clear();
   for (auto [name, former] : zip(added, dropped))
-    formerNames[name] = former;
+    faultyThreadNames[name] = former;
 }
 
 /// Returns true if a program is not a thread: it is shared memory, a buffer, or a provider that only answers calls.
@@ -42,33 +42,33 @@ void EventRecorder::begin(const ProgramSystem &programs) {
   for (const Program &component : programs.components)
     if (!serves(component))
       threads.push_back(component.name);
-  shared.matchThreads(threads);
+  modelEvents.matchThreads(threads);
   system = &programs;
   stores.emplace(programs, /*onlyChanges=*/false);
-  waiting.emplace(programs);
+  syncVariables.emplace(programs);
   for (const Program &component : programs.components) {
     isProvider.push_back(any_of(component.transitions, answersCall));
     hasArguments |= any_of(component.transitions, [](const auto &step) { return !step.action.arguments.empty(); });
-    bits.push_back(serves(component) ? 0 : shared.bitOf(component.name, shownNameOf(component)));
-    isNewProvider.push_back(isProvider.back() && shared.isNew(component.name));
+    threadBits.push_back(serves(component) ? 0 : modelEvents.bitOf(component.name, shownNameOf(component)));
+    isNewProvider.push_back(isProvider.back() && modelEvents.isNew(component.name));
   }
   for (const ProgramVariable &variable : programs.variables) {
     std::string owner = variable.isShared ? "" : programs.components[variable.component].name + ".";
-    isNewVariable.push_back(variable.written && shared.isNew(owner + variable.written->root));
+    isNewVariable.push_back(variable.written && modelEvents.isNew(owner + variable.written->root));
   }
 }
 
 void EventRecorder::begin(ArrayRef<std::string> processes) {
-  shared.matchThreads(processes);
+  modelEvents.matchThreads(processes);
   for (const std::string &process : processes)
-    bits.push_back(shared.bitOf(process, process));
+    threadBits.push_back(modelEvents.bitOf(process, process));
 }
 
 ThreadSet EventRecorder::threadsOf(ArrayRef<Mover> movers) const {
   ThreadSet threads = 0;
   for (Mover mover : movers)
-    if (mover.first < bits.size() && !(system && transitionAt(*system, mover).isBystander))
-      threads |= bits[mover.first];
+    if (mover.first < threadBits.size() && !(system && transitionAt(*system, mover).onlyPassesValue))
+      threads |= threadBits[mover.first];
   return threads;
 }
 
@@ -91,37 +91,38 @@ RunEvent EventRecorder::actionEvent(LabelId action, LabelId label, ThreadSet thr
 }
 
 EventId EventRecorder::addPlainAction(RunEvent event) {
-  if (!has_single_bit(event.threads) && !shared.goalWords.contains(event.word))
-    event.kind = lockWords.contains(event.word) ? EventKind::Synchronization : EventKind::Handshake;
+  if (!has_single_bit(event.threads) && !modelEvents.goalTokens.contains(event.word))
+    event.kind = lockActionNames.contains(event.word) ? EventKind::Synchronization : EventKind::Handshake;
   event.role = RunEvent::Role::Takes;
   return events.add(std::move(event));
 }
 
-static RunEvent synchronizationOn(const std::string &object, ThreadSet threads, bool takes) {
+static RunEvent synchronizationOn(const std::string &object, ThreadSet threads, bool acquires) {
   return {.kind = EventKind::Synchronization,
           .name = object,
           .threads = threads,
           .topic = object,
-          .role = takes ? RunEvent::Role::Takes : RunEvent::Role::Signals};
+          .role = acquires ? RunEvent::Role::Takes : RunEvent::Role::Signals};
 }
 
-void EventRecorder::addCall(RunEvent event, const ProgramAction &call, const Program &provider, Part &part) {
-  event.kind = waiting->calls.contains(call.label)      ? EventKind::Synchronization
-               : waiting->readings.contains(call.label) ? EventKind::Read
-                                                        : EventKind::Store;
+void EventRecorder::addCall(RunEvent event, const ProgramAction &call, const Program &provider, ComponentEvents &part) {
+  event.kind = syncVariables->calls.contains(call.label)           ? EventKind::Synchronization
+               : syncVariables->readOnlyCalls.contains(call.label) ? EventKind::Read
+                                                                   : EventKind::Store;
   if (event.kind == EventKind::Synchronization)
     event.name = event.topic;
-  event.role = shared.locks.takes.contains(event.word) || shared.locks.waits.contains(event.word)
+  event.role = modelEvents.locks.acquires.contains(event.word) || modelEvents.locks.waits.contains(event.word)
                    ? RunEvent::Role::Takes
-               : shared.locks.releases.contains(event.word) ? RunEvent::Role::Releases
-                                                            : RunEvent::Role::Signals;
+               : modelEvents.locks.releases.contains(event.word) ? RunEvent::Role::Releases
+                                                                 : RunEvent::Role::Signals;
   event.topic = shownNameOf(provider);
   event.target.clear();
   event.isAtomic = true;
   part.first.push_back(events.add(std::move(event)));
 }
 
-void EventRecorder::addCommunication(ArrayRef<Mover> movers, const SpaceEdge &edge, std::vector<Part> &parts) {
+void EventRecorder::addCommunication(ArrayRef<Mover> movers, const SpaceEdge &edge,
+                                     std::vector<ComponentEvents> &parts) {
   const ProgramAction &lead = transitionAt(*system, movers.front()).action;
   // The edge has no label if its action is hidden and uses shared variables. Use the transition's label then.
   bool isNamed = edge.label != LabelTable::Tau;
@@ -129,14 +130,14 @@ void EventRecorder::addCommunication(ArrayRef<Mover> movers, const SpaceEdge &ed
   size_t reader = movers.size() > 1 && transitionAt(*system, movers[1]).action.kind == ActionKind::Read ? 1 : 0;
   ThreadSet threads = 0;
   for (auto [position, mover] : enumerate(movers))
-    threads |= position == 0 || position != reader ? bits[mover.first] : 0;
+    threads |= position == 0 || position != reader ? threadBits[mover.first] : 0;
   RunEvent event = actionEvent(action, isNamed ? edge.label : lead.label, threads);
   if (lead.isOperation()) {
     if (uint32_t provider = movers[reader].first; !isNewProvider[provider])
       addCall(std::move(event), lead, system->components[provider], parts.front());
     else
       parts.front().first.push_back(
-          events.add(synchronizationOn(system->components[provider].name, threads, /*takes=*/true)));
+          events.add(synchronizationOn(system->components[provider].name, threads, /*acquires=*/true)));
     return;
   }
   if (!lead.communicates())
@@ -153,12 +154,12 @@ void EventRecorder::addCommunication(ArrayRef<Mover> movers, const SpaceEdge &ed
   } else {
     parts.front().first.push_back(events.add(event));
     event.text.clear();
-    if (reader == 0 || bits[movers[reader].first] == 0)
+    if (reader == 0 || threadBits[movers[reader].first] == 0)
       return;
   }
   event.name.insert(0, "?");
   event.target.clear();
-  event.threads = bits[movers[reader].first];
+  event.threads = threadBits[movers[reader].first];
   parts[reader].first.push_back(events.add(event));
 }
 
@@ -169,20 +170,20 @@ bool EventRecorder::spawns(Mover mover) const {
 }
 
 /// Adds synchronization events for joins and condition variables, which are lowered to internal shared variables.
-void EventRecorder::addHiddenUses(Mover mover, Part &part) {
+void EventRecorder::addInternalSyncEvents(Mover mover, ComponentEvents &part) {
   const Program &program = system->components[mover.first];
   const ProgramTransition &step = transitionAt(*system, mover);
-  auto add = [&](const std::string &name, bool takes) {
-    part.first.push_back(events.add(synchronizationOn(name, bits[mover.first], takes)));
+  auto add = [&](const std::string &name, bool acquires) {
+    part.first.push_back(events.add(synchronizationOn(name, threadBits[mover.first], acquires)));
   };
   auto isLink = [&](VariableId id) { return system->variables[id].linksThreads; };
   std::vector<VariableId> written = step.action.variablesWritten();
   if (none_of(written, isLink) && any_of(step.action.variablesRead(), isLink) &&
       !(program.isSpawned && step.from == program.initial))
-    add("join", /*takes=*/true);
+    add("join", /*acquires=*/true);
   for (VariableId id : written)
     if (const ProgramVariable &variable = system->variables[id]; variable.isShared && variable.isScratch && !isLink(id))
-      add(variable.written ? variable.written->root : variable.name, /*takes=*/false);
+      add(variable.written ? variable.written->root : variable.name, /*acquires=*/false);
 }
 
 /// Returns true if a variable is the state of a mutex or a library primitive. Messages in a primitive's buffer count as
@@ -195,37 +196,37 @@ static bool isLockState(const ProgramVariable &variable) {
 }
 
 bool EventRecorder::onlySynchronizes(const ProgramAction &action) const {
-  return waiting->calls.contains(action.label) ||
+  return syncVariables->calls.contains(action.label) ||
          any_of(action.variablesWritten(), [&](VariableId id) { return isLockState(system->variables[id]); });
 }
 
-void EventRecorder::addReads(Mover mover, Part &part) {
+void EventRecorder::addReads(Mover mover, ComponentEvents &part) {
   for (VariableId id : transitionAt(*system, mover).action.variablesRead()) {
     const ProgramVariable &variable = system->variables[id];
     if (!variable.isShared || !variable.written || variable.isScratch || (isLockState(variable) && !isNewVariable[id]))
       continue;
     const std::string &root = variable.written->root;
     if (isNewVariable[id])
-      part.first.push_back(events.add(synchronizationOn(root, bits[mover.first], /*takes=*/true)));
+      part.first.push_back(events.add(synchronizationOn(root, threadBits[mover.first], /*acquires=*/true)));
     else if (variable.sort.kind != SortKind::Array && variable.written->type.columns().size() == 1)
       part.readScalars.push_back(id);
     else
-      part.first.push_back(events.add({EventKind::Read, root, bits[mover.first], root, "", root}));
+      part.first.push_back(events.add({EventKind::Read, root, threadBits[mover.first], root, "", root}));
   }
 }
 
-EventId EventRecorder::readOf(const SeenStore &value, uint32_t mover) {
+EventId EventRecorder::readOf(const ObservedStore &value, uint32_t mover) {
   auto [entry, isNew] = knownReads.try_emplace({&value, mover});
   if (isNew)
-    entry->second = events.add(
-        {EventKind::Read, value.text, bits[mover], system->variables[value.variable].written->root, "", value.text});
+    entry->second = events.add({EventKind::Read, value.text, threadBits[mover],
+                                system->variables[value.variable].written->root, "", value.text});
   return entry->second;
 }
 
-void EventRecorder::addAssertions(Mover mover, Part &part) {
+void EventRecorder::addAssertions(Mover mover, ComponentEvents &part) {
   const Program &program = system->components[mover.first];
   const ProgramTransition &step = transitionAt(*system, mover);
-  if (bits[mover.first] == 0 || onlySynchronizes(step.action))
+  if (threadBits[mover.first] == 0 || onlySynchronizes(step.action))
     return;
   for (const ProgramTransition &outcome : program.from(step.from))
     for (const FailureCauses::Cause &cause : outcome.action.causes.all) {
@@ -233,25 +234,29 @@ void EventRecorder::addAssertions(Mover mover, Part &part) {
         continue;
       std::string text = StringRef(quotedCode(spellingOf(cause.range))).trim("`;").str();
       EventId event =
-          events.add({EventKind::Assertion, codeOf(spellingOf(cause.range)), bits[mover.first], text, "", text});
+          events.add({EventKind::Assertion, codeOf(spellingOf(cause.range)), threadBits[mover.first], text, "", text});
       if (!is_contained(part.first, event))
         part.first.push_back(event);
     }
 }
 
-std::vector<EventRecorder::Part> EventRecorder::partsOf(ArrayRef<Mover> movers, const SpaceEdge &edge) {
-  std::vector<Part> parts;
+std::vector<EventRecorder::ComponentEvents> EventRecorder::componentEventsOf(ArrayRef<Mover> movers,
+                                                                             const SpaceEdge &edge) {
+  std::vector<ComponentEvents> parts;
   for (Mover mover : movers) {
     const ProgramTransition &step = transitionAt(*system, mover);
-    Part &part = parts.emplace_back(Part{mover.first});
+    ComponentEvents &part = parts.emplace_back(ComponentEvents{mover.first});
     addReads(mover, part);
     if (edge.target == ErrorState)
       continue;
-    addHiddenUses(mover, part);
+    addInternalSyncEvents(mover, part);
     addAssertions(mover, part);
     if (system->components[mover.first].locations[step.to].end)
-      part.last.push_back(events.add(
-          {.kind = EventKind::End, .name = "", .threads = bits[mover.first], .text = "its end", .isOrdered = false}));
+      part.last.push_back(events.add({.kind = EventKind::End,
+                                      .name = "",
+                                      .threads = threadBits[mover.first],
+                                      .text = "its end",
+                                      .isOrdered = false}));
   }
   if (const ProgramAction &lead = transitionAt(*system, movers.front()).action;
       edge.target != ErrorState && lead.label != LabelTable::Tau && !isRendezvous(lead.message.get()))
@@ -259,20 +264,20 @@ std::vector<EventRecorder::Part> EventRecorder::partsOf(ArrayRef<Mover> movers, 
   return parts;
 }
 
-std::optional<EventId> EventRecorder::eventOf(const SeenStore &store, uint32_t mover) {
+std::optional<EventId> EventRecorder::eventOf(const ObservedStore &store, uint32_t mover) {
   auto [entry, isNew] = knownStores.try_emplace({&store, mover});
-  if (!isNew || isNewVariable[store.variable] || waiting->variables[store.variable])
+  if (!isNew || isNewVariable[store.variable] || syncVariables->variables[store.variable])
     return entry->second;
   const ProgramVariable &variable = system->variables[store.variable];
   const Program &owner = system->components[variable.component];
   std::string topic = isProvider[variable.component] ? shownNameOf(owner) : variable.written->root;
   if (isLockState(variable))
-    return entry->second = events.add(synchronizationOn(topic, bits[mover], variable.written->isMutex));
-  RunEvent event{EventKind::Store, store.text, bits[mover], topic, store.place, store.text};
+    return entry->second = events.add(synchronizationOn(topic, threadBits[mover], variable.written->isMutex));
+  RunEvent event{EventKind::Store, store.text, threadBits[mover], topic, store.place, store.text};
   event.isLocal = variable.component == mover;
   event.isOrdered = !event.isLocal;
   event.isAtomic = isProvider[variable.component] || variable.queues || stepsToPrimitive(*variable.written);
-  if (event.isLocal && !shared.judged.contains(variable.written->root))
+  if (event.isLocal && !modelEvents.checkedVariables.contains(variable.written->root))
     return std::nullopt;
   if (std::string prefix = shownNameOf(owner) + "."; event.isLocal && event.text.starts_with(prefix))
     event.text.erase(0, prefix.size());
@@ -301,50 +306,52 @@ EventId EventRecorder::withArguments(EventId id, const SystemStep &step, Evaluat
   return events.add(std::move(event));
 }
 
-uint32_t EventRecorder::extend(uint32_t note, EventId event) {
-  auto [entry, isNew] = extensions.try_emplace({note, event}, notes.size());
+uint32_t EventRecorder::appendEvent(uint32_t note, EventId event) {
+  auto [entry, isNew] = appendCache.try_emplace({note, event}, eventLists.size());
   if (isNew)
-    notes.emplace_back(notes[note]).push_back(event);
+    eventLists.emplace_back(eventLists[note]).push_back(event);
   return entry->second;
 }
 
 void EventRecorder::see(const SystemStep &step, Evaluator valueOf, SpaceEdge &edge) {
   SmallVector<Mover, 2> movers = step.movers;
-  erase_if(movers, [&](Mover mover) { return mover.first == bits.size() || transitionAt(*system, mover).isBystander; });
+  erase_if(movers, [&](Mover mover) {
+    return mover.first == threadBits.size() || transitionAt(*system, mover).onlyPassesValue;
+  });
   if (movers.empty())
     return;
-  auto [entry, isNew] = knownParts.try_emplace({edge.label, edge.target == ErrorState, movers});
+  auto [entry, isNew] = componentEventCache.try_emplace({edge.label, edge.target == ErrorState, movers});
   if (isNew)
-    entry->second = partsOf(movers, edge);
-  ArrayRef<const SeenStore *> stored;
+    entry->second = componentEventsOf(movers, edge);
+  ArrayRef<const ObservedStore *> stored;
   if (edge.target != ErrorState)
     stored = stores->of(step, valueOf);
   // Attribute each store to the component that writes it, but those of an operation to its caller.
-  auto authorOf = [&](const SeenStore &store) {
+  auto authorOf = [&](const ObservedStore &store) {
     for (Mover mover : reverse(drop_begin(movers)))
       if (const ProgramTransition &own = transitionAt(*system, mover);
           !answersCall(own) && is_contained(own.action.variablesWritten(), store.variable))
         return mover.first;
     return movers.front().first;
   };
-  for (const Part &part : entry->second) {
+  for (const ComponentEvents &part : entry->second) {
     for (VariableId id : part.readScalars)
-      edge.note = extend(edge.note, readOf(stores->presentValueOf(id, valueOf), part.component));
+      edge.note = appendEvent(edge.note, readOf(stores->currentValueOf(id, valueOf), part.component));
     for (EventId event : part.first)
-      edge.note = extend(edge.note, withArguments(event, step, valueOf));
-    for (const SeenStore *store : stored)
+      edge.note = appendEvent(edge.note, withArguments(event, step, valueOf));
+    for (const ObservedStore *store : stored)
       if (std::optional<EventId> event =
               authorOf(*store) == part.component ? eventOf(*store, part.component) : std::nullopt)
-        edge.note = extend(edge.note, *event);
+        edge.note = appendEvent(edge.note, *event);
     for (EventId event : part.last)
-      edge.note = extend(edge.note, event);
+      edge.note = appendEvent(edge.note, event);
   }
 }
 
 ArrayRef<EventId> EventRecorder::eventsOf(const SpaceEdge &edge, ArrayRef<Mover> movers) {
   if (system || edge.label == LabelTable::Tau || edge.target == ErrorState)
-    return notes[edge.note];
-  return notes[extend(0, addPlainAction(actionEvent(edge.action, edge.label, threadsOf(movers))))];
+    return eventLists[edge.note];
+  return eventLists[appendEvent(0, addPlainAction(actionEvent(edge.action, edge.label, threadsOf(movers))))];
 }
 
 } // namespace tenon

@@ -14,8 +14,8 @@ namespace tenon {
 /// The data that the event graphs of a faulty model and of its versions share.
 struct ModelEvents {
   RunEvents table;
-  llvm::StringSet<> goalWords; ///< The words that occur in the goals.
-  llvm::StringSet<> judged;    ///< The variables whose values flow into goals or assertions.
+  llvm::StringSet<> goalTokens;       ///< The words that occur in the goals.
+  llvm::StringSet<> checkedVariables; ///< The variables whose values flow into goals or assertions.
   LockOperations locks;
   bool isFaultyVersion = true; ///< True while the graph being built is one of the faulty model.
 
@@ -23,7 +23,7 @@ struct ModelEvents {
   /// So the threads that only this version has are matched, in order, with those that only the faulty model has.
   void matchThreads(llvm::ArrayRef<std::string> threads);
   ThreadSet bitOf(llvm::StringRef thread, llvm::StringRef shownName) {
-    return table.bitOf(formerNames.contains(thread) ? formerNames[thread] : thread, shownName);
+    return table.bitOf(faultyThreadNames.contains(thread) ? faultyThreadNames[thread] : thread, shownName);
   }
 
   /// Returns true if the faulty model lacks this variable, provider or condition. While `isFaultyVersion` is set, the
@@ -35,7 +35,7 @@ struct ModelEvents {
 private:
   llvm::StringSet<> oldNames;
   std::vector<std::string> oldThreads;
-  llvm::StringMap<std::string> formerNames;
+  llvm::StringMap<std::string> faultyThreadNames;
 };
 
 /// Annotates the edges of one state space with their events. A step's events are ordered: the send, the sender's
@@ -44,7 +44,8 @@ private:
 /// variable has no events unless a goal or assertion depends on it.
 class EventRecorder final : public StepObserver {
 public:
-  EventRecorder(ModelEvents &shared, const LabelTable &labels) : shared(shared), events(shared.table), labels(labels) {}
+  EventRecorder(ModelEvents &modelEvents, const LabelTable &labels)
+      : modelEvents(modelEvents), events(modelEvents.table), labels(labels) {}
 
   void begin(const ProgramSystem &programs) override;
   bool needsAllValues() const override { return hasArguments; }
@@ -60,47 +61,47 @@ public:
   ThreadSet threadsOf(llvm::ArrayRef<Mover> movers) const;
   bool spawns(Mover mover) const;
 
-  llvm::StringSet<> lockWords; ///< The last words of the actions that acquire or release a lock-like process.
+  llvm::StringSet<> lockActionNames; ///< The last words of the actions that acquire or release a lock-like process.
 
 private:
   /// The events of one component in a step, apart from its stores.
-  struct Part {
+  struct ComponentEvents {
     uint32_t component;
     /// The events before and after the component's stores.
     llvm::SmallVector<EventId, 2> first = {}, last = {};
     llvm::SmallVector<VariableId, 2> readScalars = {}; ///< The variables whose reads become events with values.
   };
 
-  std::vector<Part> partsOf(llvm::ArrayRef<Mover> movers, const SpaceEdge &edge);
-  void addCommunication(llvm::ArrayRef<Mover> movers, const SpaceEdge &edge, std::vector<Part> &parts);
-  void addCall(RunEvent event, const ProgramAction &call, const Program &provider, Part &part);
-  void addHiddenUses(Mover mover, Part &part);
-  void addReads(Mover mover, Part &part);
-  void addAssertions(Mover mover, Part &part);
+  std::vector<ComponentEvents> componentEventsOf(llvm::ArrayRef<Mover> movers, const SpaceEdge &edge);
+  void addCommunication(llvm::ArrayRef<Mover> movers, const SpaceEdge &edge, std::vector<ComponentEvents> &parts);
+  void addCall(RunEvent event, const ProgramAction &call, const Program &provider, ComponentEvents &part);
+  void addInternalSyncEvents(Mover mover, ComponentEvents &part);
+  void addReads(Mover mover, ComponentEvents &part);
+  void addAssertions(Mover mover, ComponentEvents &part);
   bool onlySynchronizes(const ProgramAction &action) const;
   RunEvent actionEvent(LabelId action, LabelId label, ThreadSet threads) const;
   EventId addPlainAction(RunEvent event);
-  std::optional<EventId> eventOf(const SeenStore &store, uint32_t mover);
-  EventId readOf(const SeenStore &value, uint32_t mover);
+  std::optional<EventId> eventOf(const ObservedStore &store, uint32_t mover);
+  EventId readOf(const ObservedStore &value, uint32_t mover);
   /// Returns the action `id` with the arguments of its `step`, which the label lacks.
   EventId withArguments(EventId id, const SystemStep &step, Evaluator valueOf);
-  /// Returns the index in `notes` of the list `note` with `event` appended.
-  uint32_t extend(uint32_t note, EventId event);
+  /// Returns the index in `eventLists` of the list `note` with `event` appended.
+  uint32_t appendEvent(uint32_t note, EventId event);
 
-  ModelEvents &shared;
+  ModelEvents &modelEvents;
   RunEvents &events;
   const LabelTable &labels;
   const ProgramSystem *system = nullptr;
   std::optional<StepStores> stores;
-  std::optional<SyncVariables> waiting;
-  bool hasArguments = false;   ///< True if some `step` has arguments. Their variables may be read nowhere else.
-  std::vector<ThreadSet> bits; ///< The thread bit of each component, or 0 if it never moves on its own.
+  std::optional<SyncVariables> syncVariables;
+  bool hasArguments = false;         ///< True if some `step` has arguments. Their variables may be read nowhere else.
+  std::vector<ThreadSet> threadBits; ///< The thread bit of each component, or 0 if it never moves on its own.
   llvm::BitVector isProvider, isNewProvider, isNewVariable;
-  std::map<std::tuple<LabelId, bool, llvm::SmallVector<Mover, 2>>, std::vector<Part>> knownParts;
-  llvm::DenseMap<std::pair<const SeenStore *, uint32_t>, std::optional<EventId>> knownStores;
-  llvm::DenseMap<std::pair<const SeenStore *, uint32_t>, EventId> knownReads;
-  llvm::DenseMap<std::pair<uint32_t, EventId>, uint32_t> extensions;
-  std::deque<std::vector<EventId>> notes{1};
+  std::map<std::tuple<LabelId, bool, llvm::SmallVector<Mover, 2>>, std::vector<ComponentEvents>> componentEventCache;
+  llvm::DenseMap<std::pair<const ObservedStore *, uint32_t>, std::optional<EventId>> knownStores;
+  llvm::DenseMap<std::pair<const ObservedStore *, uint32_t>, EventId> knownReads;
+  llvm::DenseMap<std::pair<uint32_t, EventId>, uint32_t> appendCache;
+  std::deque<std::vector<EventId>> eventLists{1};
 };
 
 } // namespace tenon

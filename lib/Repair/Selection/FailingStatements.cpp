@@ -80,7 +80,7 @@ std::optional<std::string> describeFailingStatements(FaultyModel &faulty) {
     for (const SpaceEdge &edge : space->edges(state)) {
       SmallBitVector passed = *before[state];
       statements.addTo(passed, space->transitionsOf(edge.step));
-      if (edge.target == ErrorState && faulty.failsByStep(asked))
+      if (edge.target == ErrorState && faulty.failsByErrorStep(asked))
         meetWith(ofFailures, passed);
       else if (edge.target != ErrorState && meetWith(before[edge.target], passed))
         pending.push_back(edge.target);

@@ -32,8 +32,8 @@ Error FaultyModel::prepare(const Answer *known) {
   if (!original.isGood())
     return original.failure();
   settings.sema.labels = original.theModel().labels;
-  alone = settings;
-  alone.check.jobs = 1;
+  singleJobSettings = settings;
+  singleJobSettings.check.jobs = 1;
   std::vector<RepairQuestion> all{goal};
   append_range(all, questionsOf(original.lowering(), settings));
   for (const RepairQuestion &one : all) {
@@ -46,7 +46,7 @@ Error FaultyModel::prepare(const Answer *known) {
       return original.failure();
     if (mustAvoidTarget(goal, one, original.theModel())) {
       if (answer->verdict == Verdict::Violated)
-        unreached.push_back(one);
+        avoidedTargets.push_back(one);
       continue;
     }
     if (!aims.empty() && one.property == DefaultProgress && answer->verdict == Verdict::Holds)
@@ -56,18 +56,19 @@ Error FaultyModel::prepare(const Answer *known) {
     aims.push_back({one, answer->verdict, answer->vacuous, {}, {}});
     if (aims.size() > 1)
       continue;
-    asWritten = *answer;
+    originalAnswer = *answer;
     if (answer->verdict != Verdict::Violated)
       return Error::success();
   }
-  numbers = numbersOf(question.system, original.lowering(),
-                      isRefutableByRun(question) && !regret.processOf(question.property) ? question.property : "");
-  learn(aims.front(), asWritten, /*takesValues=*/true);
+  numbers =
+      numbersOf(question.system, original.lowering(),
+                isRefutableByRun(question) && !regret.propertyProcessOf(question.property) ? question.property : "");
+  recordCounterexample(aims.front(), originalAnswer, /*takesValues=*/true);
   for (const Aim &aim : aims)
     if (aim.before == Verdict::Violated)
-      regret.allowFor(aim.question);
-  if (failsByStep(question) || question.kind == Goal::Kind::RaceFree)
-    regret.findRace(question);
+      regret.addAllowedLosses(aim.question);
+  if (failsByErrorStep(question) || question.kind == Goal::Kind::RaceFree)
+    regret.detectRace(question);
   return Error::success();
 }
 
@@ -75,12 +76,12 @@ ClaimProver &FaultyModel::claims() {
   return prover ? *prover : prover.emplace(*this);
 }
 
-const CodeItems &FaultyModel::items() {
+const CodeItems &FaultyModel::statementItems() {
   return codeItems ? *codeItems : codeItems.emplace(original);
 }
 
 const GhostCode &FaultyModel::ghosts() {
-  return ghostCode ? *ghostCode : ghostCode.emplace(items());
+  return ghostCode ? *ghostCode : ghostCode.emplace(statementItems());
 }
 
 bool FaultyModel::isRefutableByRun(const RepairQuestion &asked) const {
@@ -88,18 +89,18 @@ bool FaultyModel::isRefutableByRun(const RepairQuestion &asked) const {
   return asked.kind == Goal::Kind::DeadlockFree || asked.kind == Goal::Kind::ErrorFree ||
          (asked.kind == Goal::Kind::Satisfies &&
           (asked.property.empty() || model.findDefinition(asked.property) || model.findObserver(asked.property) ||
-           regret.processOf(asked.property)));
+           regret.propertyProcessOf(asked.property)));
 }
 
-bool FaultyModel::failsByStep(const RepairQuestion &asked) const {
+bool FaultyModel::failsByErrorStep(const RepairQuestion &asked) const {
   return isRefutableByRun(asked) && asked.kind != Goal::Kind::DeadlockFree;
 }
 
 bool FaultyModel::isOnlyVacuous() const {
-  return asWritten.vacuous && !asWritten.counterexample;
+  return originalAnswer.vacuous && !originalAnswer.counterexample;
 }
 
-bool FaultyModel::looksAtValues() const {
+bool FaultyModel::goalReadsVariables() const {
   const Model &model = original.theModel();
   const AssertionModel *assertion = model.findAssertion(question.property);
   return model.findObserver(question.property) ||
@@ -130,7 +131,7 @@ BadRun FaultyModel::badRunOf(const Run &run, const RepairQuestion &asked) const 
   return bad;
 }
 
-std::vector<uint64_t> FaultyModel::turnsOf(const Run &run, const std::string &system) {
+std::vector<uint64_t> FaultyModel::threadScheduleOf(const Run &run, const std::string &system) {
   if (!original.theModel().findSystem(system))
     return {};
   std::unique_ptr<StateSpace> space = regret.spaceFor(system, "", original.lowering());
@@ -156,13 +157,13 @@ std::string FaultyModel::describeSteps(const Run &run) const {
              : describeRun(actions, labels);
 }
 
-void FaultyModel::learn(Aim &aim, const Answer &answer, bool takesValues) {
+void FaultyModel::recordCounterexample(Aim &aim, const Answer &answer, bool takesValues) {
   constexpr size_t MaxNumbers = 12, MaxKnown = 8;
   if (!answer.counterexample || !isRefutableByRun(aim.question))
     return;
   aim.known.resize(std::min(aim.known.size(), MaxKnown));
   aim.known.insert(aim.known.begin(), badRunOf(*answer.counterexample, aim.question));
-  aim.known.front().turns = turnsOf(*answer.counterexample, aim.question.system);
+  aim.known.front().turns = threadScheduleOf(*answer.counterexample, aim.question.system);
   // A run of a network needs no sample values, since its LTSs already enumerate all values.
   for (const Run::Step &step :
        takesValues && !answer.counterexample->network ? ArrayRef(answer.counterexample->trace) : ArrayRef<Run::Step>())
@@ -179,7 +180,7 @@ std::optional<Refutation> FaultyModel::refute(Aim &aim, Lowering &lowering, BadR
   if (!isRefutableByRun(aim.question)) {
     // For `satisfies`, skip compiling the components to LTSs, which takes longer than searching the system directly.
     lowering.setMaxStates(aim.question.kind == Goal::Kind::Satisfies ? 1 : DefaultMaxStates);
-    std::optional<Answer> answer = worstResultOf(aim.question, lowering, alone, false, false);
+    std::optional<Answer> answer = worstResultOf(aim.question, lowering, singleJobSettings, false, false);
     lowering.setMaxStates(DefaultMaxStates);
     // Charge more for a system of components, which take longer to lower than processes.
     work += QuickCheckWork / (lowering.theModel().findSystem(aim.question.system) ? 2 : 10) +
@@ -198,12 +199,12 @@ std::optional<Refutation> FaultyModel::refute(Aim &aim, Lowering &lowering, BadR
     return std::nullopt;
   bool isSame = same && reproducesFailure(*space, *same);
   std::optional<BadRun> run;
-  for (const BadRun &known : concat<const BadRun>(aim.recent, aim.known))
+  for (const BadRun &known : concat<const BadRun>(aim.recentRuns, aim.known))
     if (!isSame && !run && reproducesFailure(*space, known, QuickCheckWork))
       run = known;
   // Remember a new counterexample, since similar edits tend to fail in the same way.
   if (!isSame && !run && (run = findBadRun(*space, aim.question.kind == Goal::Kind::DeadlockFree, QuickCheckWork)))
-    aim.recent.insert(aim.recent.begin(), *run);
+    aim.recentRuns.insert(aim.recentRuns.begin(), *run);
   work += space->work;
   if (found && run)
     *found = *run;
@@ -216,21 +217,21 @@ std::optional<Refutation> FaultyModel::refute(Aim &aim, Lowering &lowering, BadR
   });
 }
 
-bool FaultyModel::isDropped(const RepairQuestion &asked, const Model &version) const {
+bool FaultyModel::isGoalDropped(const RepairQuestion &asked, const Model &version) const {
   return hasGoal(asked, original.theModel()) && !hasGoal(asked, version);
 }
 
 bool FaultyModel::checkTargets(Revision &revision, Lowering &lowering, const RepairSettings &how) {
   bool isDecided = true;
-  for (const RepairQuestion &target : unreached) {
+  for (const RepairQuestion &target : avoidedTargets) {
     if ((!revision.changed.empty() && !revision.changed.contains(target.system)) ||
-        isDropped(target, lowering.theModel()))
+        isGoalDropped(target, lowering.theModel()))
       continue;
     std::optional<Answer> answer = worstResultOf(target, lowering, how, false, false);
     work += QuickCheckWork / 10 + (answer ? std::min(answer->statistics.transitions, 2 * ProofWork) : 0);
     isDecided &= answer && answer->verdict != Verdict::Unknown;
     if (answer && answer->verdict == Verdict::Holds) {
-      revision.harms = true;
+      revision.addsFault = true;
       revision.repair.costs.push_back("now " + target.statement() + ", which a goal forbids");
     }
   }

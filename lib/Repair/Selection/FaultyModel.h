@@ -29,15 +29,15 @@ struct Aim {
   RepairQuestion question;
   Verdict before;
   bool wasVacuous;
-  std::vector<BadRun> known, recent; ///< The counterexamples from proofs, and those from the latest quick checks.
+  std::vector<BadRun> known, recentRuns; ///< The counterexamples from proofs, and those from the latest quick checks.
 
-  std::string describeUntouched() const { return "'" + question.statement() + "' stays violated"; }
+  std::string describeStillViolated() const { return "'" + question.statement() + "' stays violated"; }
 };
 
 /// A counterexample that is known or quickly found.
 struct Refutation {
-  size_t depth = 0;   ///< The run's length, or 0 if the version fails as the text before the edit did.
-  std::string forLog; ///< A description, made only while repair logging is on.
+  size_t depth = 0;    ///< The run's length, or 0 if the version fails as the text before the edit did.
+  std::string logText; ///< A description, made only while repair logging is on.
 };
 
 /// What is known about a model before any edit. All parts of a repair for one goal share this object.
@@ -51,26 +51,26 @@ public:
   llvm::Error prepare(const Answer *known = nullptr);
   /// Returns true if `version` no longer has the goal that asks this question. The definitions that the goal names may
   /// then be gone too.
-  bool isDropped(const RepairQuestion &asked, const Model &version) const;
+  bool isGoalDropped(const RepairQuestion &asked, const Model &version) const;
   /// Reads another version of the file.
   LoadedModel load(llvm::StringRef text) const { return {text, file, settings.sema, budget}; }
 
   // These are created on first use. claims() requires prepare().
   ClaimProver &claims();
-  const CodeItems &items();
+  const CodeItems &statementItems();
   const GhostCode &ghosts();
 
   /// Returns true if a single run to ERROR or to a deadlock is a counterexample to the question.
   bool isRefutableByRun(const RepairQuestion &asked) const;
-  bool failsByStep(const RepairQuestion &asked) const;
+  bool failsByErrorStep(const RepairQuestion &asked) const;
   bool isOnlyVacuous() const;
-  bool looksAtValues() const;
+  bool goalReadsVariables() const;
   bool isUnbounded(llvm::StringRef system);
   /// Returns true if a version may need a solver, which only a time limit stops. An edit can make any `int` unbounded.
   bool mayNeedSolver(llvm::StringRef system) const;
 
   /// Remembers the counterexample of a proof and, with `takesValues`, uses its input values as samples.
-  void learn(Aim &aim, const Answer &answer, bool takesValues);
+  void recordCounterexample(Aim &aim, const Answer &answer, bool takesValues);
   /// Looks for a counterexample, first by replaying `same`. If it finds a different run, it stores that in `found`.
   std::optional<Refutation> refute(Aim &aim, Lowering &lowering, BadRun *found = nullptr, const BadRun *same = nullptr);
   /// Marks a revision that reaches a forbidden target. Returns false if that is not decided.
@@ -80,22 +80,23 @@ public:
 
   llvm::StringRef file;
   const RepairQuestion &goal;
-  RepairQuestion question;        ///< The goal, with the edited side as its system.
-  RepairSettings settings, alone; ///< `alone` is `settings` with one job, for checks that already run in parallel.
+  RepairQuestion question; ///< The goal, with the edited side as its system.
+  RepairSettings settings,
+      singleJobSettings; ///< `singleJobSettings` is `settings` with one job, for checks that already run in parallel.
   const Budget &budget;
   uint64_t &work;
   LoadedModel original;
   /// The answer to `goal` in the unedited file.
-  Answer asWritten;
-  std::vector<Aim> aims;                 ///< The question under repair comes first.
-  std::vector<RepairQuestion> unreached; ///< The forbidden targets that the faulty model avoids.
+  Answer originalAnswer;
+  std::vector<Aim> aims;                      ///< The question under repair comes first.
+  std::vector<RepairQuestion> avoidedTargets; ///< The forbidden targets that the faulty model avoids.
   /// The sample values for unbounded inputs.
   std::vector<Rational> numbers;
   Regret regret{original, settings, numbers, budget};
 
 private:
   BadRun badRunOf(const Run &run, const RepairQuestion &asked) const;
-  std::vector<uint64_t> turnsOf(const Run &run, const std::string &system);
+  std::vector<uint64_t> threadScheduleOf(const Run &run, const std::string &system);
 
   std::optional<ClaimProver> prover;
   std::optional<CodeItems> codeItems;

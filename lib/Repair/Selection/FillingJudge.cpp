@@ -41,11 +41,11 @@ FillingJudge::FillingJudge(LoadedModel &draft, const RepairSettings &settings, c
     const SystemModel *data = model.findSystem(question.system);
     isUnbounded |= data && !whyInfinite(*data).empty();
     StringRef property = question.property;
-    bool isAboutRuns = question.kind == Goal::Kind::DeadlockFree || question.kind == Goal::Kind::ErrorFree ||
-                       (question.kind == Goal::Kind::Satisfies &&
-                        (property.empty() || model.findDefinition(property) || model.findObserver(property)));
-    aims.push_back({question, isAboutRuns && wantedFor(question) == Verdict::Holds,
-                    numbersOf(question.system, draft.lowering(), isAboutRuns ? property : "")});
+    bool isRefutableByRun = question.kind == Goal::Kind::DeadlockFree || question.kind == Goal::Kind::ErrorFree ||
+                            (question.kind == Goal::Kind::Satisfies &&
+                             (property.empty() || model.findDefinition(property) || model.findObserver(property)));
+    aims.push_back({question, isRefutableByRun && expectedVerdictOf(question) == Verdict::Holds,
+                    numbersOf(question.system, draft.lowering(), isRefutableByRun ? property : "")});
   }
 }
 
@@ -55,7 +55,7 @@ bool FillingJudge::expectsViolation(const RepairQuestion &question) const {
   });
 }
 
-Verdict FillingJudge::wantedFor(const RepairQuestion &question) const {
+Verdict FillingJudge::expectedVerdictOf(const RepairQuestion &question) const {
   bool isToHold = any_of(model.goals, [&](const Goal &goal) {
     return is_contained({Goal::Expectation::None, Goal::Expectation::Holds}, goal.expectation) &&
            question.hasSameGoal(RepairQuestion::of(goal));
@@ -82,7 +82,7 @@ bool FillingJudge::hasBadRun(Aim &aim, Lowering &version) {
 }
 
 bool FillingJudge::hasBadRun(Lowering &version) {
-  auto failed = find_if(aims, [&](Aim &aim) { return aim.isAboutRuns && hasBadRun(aim, version); });
+  auto failed = find_if(aims, [&](Aim &aim) { return aim.isRefutableByRun && hasBadRun(aim, version); });
   if (failed == aims.end())
     return false;
   ++refutations[failed->question.statement()];
@@ -90,20 +90,20 @@ bool FillingJudge::hasBadRun(Lowering &version) {
   return true;
 }
 
-bool FillingJudge::missesOtherGoal(Lowering &version) {
+bool FillingJudge::violatesOtherGoal(Lowering &version) {
   // Skip unbounded systems, since a solver would ignore the version's work limit.
   if (isUnbounded)
     return false;
   RepairSettings alone = settings;
   alone.check.jobs = 1;
   for (const Aim &aim : aims) {
-    if (aim.isAboutRuns)
+    if (aim.isRefutableByRun)
       continue;
     std::optional<Answer> answer = worstResultOf(aim.question, version, alone, /*reviews=*/false, /*certifies=*/false);
     if (!answer)
       return true;
     work += workForFilling(*answer);
-    if (answer->verdict != Verdict::Unknown && answer->verdict != wantedFor(aim.question)) {
+    if (answer->verdict != Verdict::Unknown && answer->verdict != expectedVerdictOf(aim.question)) {
       ++refutations[aim.question.statement()];
       return true;
     }
@@ -130,7 +130,7 @@ void FillingJudge::addFlaws(StateSpace &space, FillingFlaws &flaws) {
     flaws.sentences.emplace_back("some runs end in ERROR");
   if (behavior.deadlock)
     flaws.sentences.push_back("there is a deadlock after " + describeRun(*behavior.deadlock, *space.labels));
-  for (const std::string &thread : behavior.stuck)
+  for (const std::string &thread : behavior.stuckThreads)
     flaws.sentences.push_back(thread + " can get stuck while others go on");
   flaws.faults += flaws.sentences.size() - told;
 
@@ -142,17 +142,17 @@ void FillingJudge::addFlaws(StateSpace &space, FillingFlaws &flaws) {
     StringRef word = lastWordOf(label);
     if (space.calls.contains(action) || space.hidden.contains(action))
       continue;
-    bool isPossible = behavior.possible.contains(action);
+    bool isPossible = behavior.possibleActions.contains(action);
     canHappen[dottedText(upToLastWord(label))] |= isPossible;
     if (isPossible)
       words.insert(word);
   }
   flaws.actions += words.size();
   if (behavior.isComplete)
-    flaws.dead += behavior.unvisited + count(make_second_range(canHappen), false);
+    flaws.deadCodeCount += behavior.unvisited + count(make_second_range(canHappen), false);
 }
 
-Answer FillingJudge::askAll(LoadedModel &filled, bool certifies) {
+Answer FillingJudge::checkAllGoals(LoadedModel &filled, bool certifies) {
   Answer all;
   all.verdict = Verdict::Holds;
   all.certified = true;
@@ -161,7 +161,7 @@ Answer FillingJudge::askAll(LoadedModel &filled, bool certifies) {
     std::optional<Answer> answer = worstResultOf(question, filled.lowering(), settings, /*reviews=*/true, certifies);
     work += answer ? workForFilling(*answer) : 0;
     if (!answer || answer->vacuous || answer->certified == false ||
-        (answer->verdict != Verdict::Unknown && answer->verdict != wantedFor(question))) {
+        (answer->verdict != Verdict::Unknown && answer->verdict != expectedVerdictOf(question))) {
       ++refutations[question.statement()];
       all.verdict = Verdict::Violated;
       return all;
@@ -170,7 +170,7 @@ Answer FillingJudge::askAll(LoadedModel &filled, bool certifies) {
       all.verdict = Verdict::Unknown;
     if (!answer->certified)
       all.certified.reset();
-    all.isAfterTranslation |= answer->isAfterTranslation;
+    all.trustsTranslation |= answer->trustsTranslation;
   }
   if (budget.exceeded() != Budget::Limit::None) {
     all.verdict = Verdict::Unknown;
@@ -190,7 +190,7 @@ Verdict FillingJudge::prove(StringRef text, StringRef file) {
   else
     allowance.limitWork(WorkPerMillisecond * 1000 * Seconds);
   LoadedModel filled(text, file, settings.sema, allowance);
-  Verdict verdict = filled.isGood() ? askAll(filled, /*certifies=*/false).verdict : Verdict::Violated;
+  Verdict verdict = filled.isGood() ? checkAllGoals(filled, /*certifies=*/false).verdict : Verdict::Violated;
   work += 8 * text.size();
   if (isUnbounded)
     work += verdict == Verdict::Unknown ? UndecidedWork : SolverWork;

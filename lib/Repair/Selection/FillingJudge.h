@@ -12,13 +12,14 @@ constexpr uint64_t FillingCheckWork = 30'000;
 
 /// The defects in the systems of a filled model, regardless of the goals.
 struct FillingFlaws {
-  size_t faults = 0; ///< The number of faults found: ERROR, deadlock, and each stuck thread.
-  size_t dead = 0;   ///< The number of actions and statements that cannot happen.
-  /// The number of actions that can happen. It complements `dead`, which misses actions that drop out of the alphabet.
+  size_t faults = 0;        ///< The number of faults found: ERROR, deadlock, and each stuck thread.
+  size_t deadCodeCount = 0; ///< The number of actions and statements that cannot happen.
+  /// The number of actions that can happen. It complements `deadCodeCount`, which misses actions that drop out of the
+  /// alphabet.
   size_t actions = 0;
   std::vector<std::string> sentences;
 
-  auto rank() const { return std::pair(faults, static_cast<int64_t>(dead) - static_cast<int64_t>(actions)); }
+  auto rank() const { return std::pair(faults, static_cast<int64_t>(deadCodeCount) - static_cast<int64_t>(actions)); }
 };
 
 class FillingJudge {
@@ -30,7 +31,7 @@ public:
   bool hasBadRun(Lowering &version);
   /// Returns true if the version has an error, or if the checker refutes one of the goals that hasBadRun() does not
   /// cover, within the version's limits. Always false if the data is unbounded.
-  bool missesOtherGoal(Lowering &version);
+  bool violatesOtherGoal(Lowering &version);
   SpaceOptions optionsFor(const std::string &system, bool showsStores = false) const;
   /// Returns a state space for each of the `systems`. A space is null if it hit a limit.
   std::vector<std::unique_ptr<StateSpace>> spacesOf(Lowering &version, bool showsStores = true) const;
@@ -38,14 +39,14 @@ public:
   /// Reads a whole text, and decides with limited work whether it meets all goals.
   Verdict prove(llvm::StringRef text, llvm::StringRef file);
   /// Checks all goals. The result has only the overall verdict and the outcome of certification.
-  Answer askAll(LoadedModel &filled, bool certifies);
+  Answer checkAllGoals(LoadedModel &filled, bool certifies);
   /// Returns the statement of the goal that has ruled out the most fillings, or an empty string if none has.
   std::string hardestGoal() const;
   /// Returns true if some goal that asks this question says `expect violated`.
   bool expectsViolation(const RepairQuestion &question) const;
   /// Returns the verdict that the goals expect for a question. If they disagree, as a `repair` goal does with a check
   /// that says `expect violated`, the result is Holds.
-  Verdict wantedFor(const RepairQuestion &question) const;
+  Verdict expectedVerdictOf(const RepairQuestion &question) const;
 
   std::vector<RepairQuestion> questions;
   std::vector<std::string> systems;
@@ -54,7 +55,7 @@ public:
 private:
   struct Aim {
     RepairQuestion question;
-    bool isAboutRuns;
+    bool isRefutableByRun;
     std::vector<Rational> numbers;
     std::vector<BadRun> known = {};
   };

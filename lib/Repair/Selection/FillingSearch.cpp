@@ -27,7 +27,7 @@ public:
           result.fillings.empty() ? std::nullopt : differenceToReport(kept.front(), candidate);
       std::string difference;
       if (run)
-        difference = (run->isOfFirst ? "cannot begin with " : "can begin with ") +
+        difference = (run->isOnlyInFirst ? "cannot begin with " : "can begin with ") +
                      describeRun({false, run->steps}, *settings.sema.labels);
       if (run || result.fillings.empty())
         result.fillings.push_back({candidate.texts, candidate.flaws.sentences, difference});
@@ -59,9 +59,9 @@ private:
     // Stop early if nothing compiles, which means that the model has an error outside the holes.
     if (kept.empty())
       return (result.compiled == 0 && judge.work > WorkForRivals) ||
-             (!result.idle.empty() && judge.work - workAtBest > WorkForBetter);
+             (!result.trivialFillingNote.empty() && judge.work - workAtBest > WorkForBetter);
     const Candidate &best = kept.front();
-    bool mayBeBeaten = best.size == size || best.flaws.faults + best.flaws.dead > 0;
+    bool mayBeBeaten = best.size == size || best.flaws.faults + best.flaws.deadCodeCount > 0;
     return judge.work - workAtBest > (mayBeBeaten ? WorkForBetter : WorkForRivals);
   }
 
@@ -78,7 +78,7 @@ private:
       for (const Fillings::Text &text : sketch.holes[hole].ofSize(own)) {
         if (isOver() || any_of(chosen, [&](const Fillings::Text *earlier) { return isIllFormed.lookup(earlier); }))
           return;
-        if (isIllFormed.lookup(&text) || (text.isIdle && !result.idle.empty()))
+        if (isIllFormed.lookup(&text) || (text.isTrivial && !result.trivialFillingNote.empty()))
           continue;
         chosen.push_back(&text);
         extend(rest - own);
@@ -120,7 +120,7 @@ private:
     bool passes = lowering && !judge.hasBadRun(*lowering);
     if (passes)
       candidate.spaces = judge.spacesOf(*lowering);
-    passes = passes && !judge.missesOtherGoal(*lowering);
+    passes = passes && !judge.violatesOtherGoal(*lowering);
     // Check again for errors, since some appear only when the judge lowers the model.
     if (!candidate.version->lowering())
       return false;
@@ -130,7 +130,7 @@ private:
     for (const std::unique_ptr<StateSpace> &space : candidate.spaces)
       if (space)
         judge.addFlaws(*space, candidate.flaws);
-    candidate.flaws.dead += count_if(candidate.texts, std::mem_fn(&Fillings::Text::skipsCode));
+    candidate.flaws.deadCodeCount += count_if(candidate.texts, std::mem_fn(&Fillings::Text::skipsCode));
     return true;
   }
 
@@ -143,7 +143,7 @@ private:
       std::optional<RunDifference> run = shortestDifference(*one, *other, 4 * FillingCheckWork);
       judge.work += std::min(other->work, 4 * FillingCheckWork);
       if (run) {
-        onlyAdds = !run->isOfFirst && compareRuns(*one, *other, run->steps.size() + RunCounts::Length).lost == 0;
+        onlyAdds = !run->isOnlyInFirst && compareRuns(*one, *other, run->steps.size() + RunCounts::Length).lost == 0;
         return run;
       }
     }
@@ -158,7 +158,7 @@ private:
     };
     for (auto [i, system, one, other] : enumerate(judge.systems, first.spaces, second.spaces)) {
       std::optional<RunDifference> run = between(one, other);
-      if (run && left && right && (overlooksStores(system, *left, *other) || overlooksStores(system, *right, *one)))
+      if (run && left && right && (dropsStoresSeenIn(system, *left, *other) || dropsStoresSeenIn(system, *right, *one)))
         run =
             between(judge.spacesOf(*left, /*showsStores=*/false)[i], judge.spacesOf(*right, /*showsStores=*/false)[i]);
       if (run)
@@ -167,13 +167,14 @@ private:
     return std::nullopt;
   }
 
-  bool isIdle(const Candidate &candidate) {
-    std::optional<std::string> objection = idleFillings.objectionTo(candidate.texts, *candidate.version->lowering());
-    if (objection && result.idle.empty() && kept.empty()) {
-      result.idle = *objection;
+  bool isTrivial(const Candidate &candidate) {
+    std::optional<std::string> objection =
+        trivialFillings.describeTriviality(candidate.texts, *candidate.version->lowering());
+    if (objection && result.trivialFillingNote.empty() && kept.empty()) {
+      result.trivialFillingNote = *objection;
       workAtBest = judge.work;
     }
-    return objection || any_of(candidate.texts, std::mem_fn(&Fillings::Text::isIdle));
+    return objection || any_of(candidate.texts, std::mem_fn(&Fillings::Text::isTrivial));
   }
 
   /// Proves and keeps a candidate if it is among the best ones with distinct behavior. Returns a description of the
@@ -194,7 +195,7 @@ private:
       return "it behaves like an earlier one";
     if (position == wanted)
       return "others are better";
-    if (isIdle(candidate))
+    if (isTrivial(candidate))
       return "it is constant, or changes nothing";
     ++result.proofs;
     Verdict verdict = judge.prove(sketch.textWith(candidate.texts), sketch.file);
@@ -214,7 +215,7 @@ private:
   const RepairSettings &settings;
   const Budget &budget;
   DefinitionGraph mentions;
-  TrivialFillings idleFillings{sketch, judge, settings, budget};
+  TrivialFillings trivialFillings{sketch, judge, settings, budget};
   unsigned size = 0;
   HoleFilling chosen;
   DenseMap<const Fillings::Text *, bool> isIllFormed;

@@ -17,7 +17,8 @@ struct ProvedFilling {
 struct FillingSearchResult {
   /// Fillings that differ in behavior, best first. Includes a second one even if only one was requested.
   std::vector<ProvedFilling> fillings;
-  std::string idle; ///< A sentence about the first filling that met the goals but was constant or had no effect.
+  std::string
+      trivialFillingNote; ///< A sentence about the first filling that met the goals but was constant or had no effect.
   uint64_t tried = 0, compiled = 0, proofs = 0, undecided = 0;
 };
 

@@ -55,7 +55,7 @@ static std::optional<Monitor> monitorFor(StringRef property, ProgramSystem &syst
   Monitor monitor =
       monitorOf(data ? *watcher : *network->restrictToVisible(*network->overRules(watcher)), *system.terms);
   if (data)
-    followValues(monitor.program, *data, lowering.theModel(), *system.terms);
+    matchMessageEvents(monitor.program, *data, lowering.theModel(), *system.terms);
   return monitor;
 }
 
@@ -110,8 +110,8 @@ bool GameArena::findProbes() {
     if (suffix.starts_with("free"))
       choices.push_back(id);
     else if (size_t position = 0; !suffix.consumeInteger(10, position) && position <= site.terms.size())
-      termOf[id] = position;
-    if (!suffix.empty() || termOf.contains(id))
+      termIndexOf[id] = position;
+    if (!suffix.empty() || termIndexOf.contains(id))
       noticed.insert(id);
   }
   for (const ProgramTransition &t :
@@ -125,21 +125,21 @@ bool GameArena::findProbes() {
   for (const Program &program : system.components) {
     isShown |= any_of(program.events, isProbe);
     bool alwaysAccepts = all_of(program.locations, std::mem_fn(&ProgramLocation::accepting));
-    for (auto &&[location, station] : enumerate(stations.emplace_back(program.locations.size()))) {
+    for (auto &&[location, station] : enumerate(locationRoles.emplace_back(program.locations.size()))) {
       ArrayRef<ProgramTransition> steps = program.from(location);
       station.isPrivate = program.process.empty() && alwaysAccepts && !steps.empty();
       for (const ProgramTransition &step : steps) {
         bool isDeciding = any_of(step.action.variablesRead(), [&](VariableId id) { return is_contained(choices, id); });
         if (isDeciding)
-          deciding.insert(&step);
-        station.decides |= isDeciding;
+          choiceTransitions.insert(&step);
+        station.readsChoice |= isDeciding;
         station.isPrivate &= step.action.label == LabelTable::Tau && !step.isAccess() && !isDeciding &&
                              none_of(step.action.stores, [&](const auto &s) { return noticed.contains(s.variable); });
         if (isProbe(step.action.label))
           station.probe.emplace_back(decisionIn(system.labels->path(step.action.label)), step.to);
       }
       if (!station.probe.empty() && any_of(steps, [&](const ProgramTransition &step) {
-            return !isProbe(step.action.label) && !step.isBystander;
+            return !isProbe(step.action.label) && !step.onlyPassesValue;
           }))
         return false;
       // Remove duplicates, since a shared process (`::`) has a copy of the probe for each prefix.
@@ -194,40 +194,40 @@ Extent GameArena::expand(StateId state, std::vector<GameMove> &moves) {
     tried = start();
   } else {
     PartialMove from{stateOf(state)};
-    advance(from);
+    extendMove(from);
   }
   while (!pending.empty() && work <= maxWork) {
     PartialMove next = std::move(pending.back());
     pending.pop_back();
-    if (!advance(next) && next.revealed.empty())
-      finish(next);
+    if (!extendMove(next) && next.probedValues.empty())
+      finishMove(next);
   }
   pending.clear();
   auto isViolated = [](const GameMove &move) { return move.kind == GameMove::Verdict && move.target == ErrorState; };
-  if (auto verdict = find_if(found, isViolated); verdict != found.end())
-    found = {*verdict};
-  moves.swap(found);
+  if (auto verdict = find_if(foundMoves, isViolated); verdict != foundMoves.end())
+    foundMoves = {*verdict};
+  moves.swap(foundMoves);
   return work > maxWork || states.hasOverflowed() ? Extent::Cut : tried;
 }
 
 Extent GameArena::start() {
   if (states.initialCount() <= MaxArenaChoices) {
     states.initialStates([&](uint32_t first) {
-      settle({{states.place(first), states.row(first)}});
+      passProcessProbes({{states.place(first), states.row(first)}});
       return true;
     });
     return Extent::Whole;
   }
   if (PartialMove first; states.start([](SmallDomain d) { return std::clamp<int64_t>(0, d.low, d.high); }, first.state))
-    settle(std::move(first));
+    passProcessProbes(std::move(first));
   return Extent::Sampled;
 }
 
 /// Extends the move `from` by each possible next step. Returns false if there is none.
-bool GameArena::advance(PartialMove &from) {
+bool GameArena::extendMove(PartialMove &from) {
   bool isStuck = true, mayDecide = false;
-  for (auto [own, location] : zip(stations, from.state.place))
-    mayDecide |= site.hasElseBranch && own[location].decides;
+  for (auto [own, location] : zip(locationRoles, from.state.place))
+    mayDecide |= site.hasElseBranch && own[location].readsChoice;
   for (bool choice : {true, false}) {
     if (!choice && !mayDecide)
       break;
@@ -236,7 +236,7 @@ bool GameArena::advance(PartialMove &from) {
     work += 1 + states.offers(from.state, offers) / 8;
     for (const FiniteStates::Offer &offer : offers) {
       if ((from.mover != Nobody && !is_contained(make_first_range(offer.movers), from.mover)) ||
-          (!choice && none_of(offer.movers, [&](auto mover) { return decides(mover); })))
+          (!choice && none_of(offer.movers, [&](auto mover) { return readsChoice(mover); })))
         continue;
       if (countValues(offer.inputs) > MaxArenaChoices) {
         isUnbounded = true;
@@ -244,36 +244,36 @@ bool GameArena::advance(PartialMove &from) {
         continue;
       }
       forEachValue(offer.inputs, [&](ArrayRef<DataValue> inputs) {
-        if (offer.isFiltered && !states.admits(offer, inputs))
+        if (offer.mayRejectInputs && !states.admits(offer, inputs))
           return;
         isStuck = false;
-        take(from, offer, inputs, choice);
+        takeStep(from, offer, inputs, choice);
       });
     }
   }
   return !isStuck;
 }
 
-void GameArena::take(const PartialMove &from, const FiniteStates::Offer &offer, ArrayRef<DataValue> inputs,
-                     bool choice) {
+void GameArena::takeStep(const PartialMove &from, const FiniteStates::Offer &offer, ArrayRef<DataValue> inputs,
+                         bool choice) {
   constexpr uint64_t StepWork = 3;
   work += StepWork;
   PartialMove next{{}, from.move, Nobody, {}, from.passedHash};
   if (!states.follow(offer, inputs, next.state))
     return;
   for (auto [who, mover] : enumerate(offer.movers)) {
-    Valuation valuation = mover.first == from.mover ? from.revealed : Valuation();
-    reveal(offer, who, inputs, from.state.row, valuation);
+    Valuation valuation = mover.first == from.mover ? from.probedValues : Valuation();
+    readProbeValues(offer, who, inputs, from.state.row, valuation);
     // If the probe has stored its terms but not yet read the choice, the same component must continue. A restart also
     // writes the probe's variables, but only zeros.
-    if (!decides(mover) && !valuation.empty() && valuation.front() != 0) {
-      if (offer.fails && !from.revealed.empty())
+    if (!readsChoice(mover) && !valuation.empty() && valuation.front() != 0) {
+      if (offer.fails && !from.probedValues.empty())
         return; // Evaluating a term failed, which is not a failure of the model.
       next.mover = mover.first;
-      next.revealed = std::move(valuation);
+      next.probedValues = std::move(valuation);
     } else if (!valuation.empty() && valuation.front()-- > 0) {
-      next.move.needs.push_back(decisionFor(valuation, choice));
-    } else if (decides(mover) && !choice) {
+      next.move.requiredDecisions.push_back(decisionFor(valuation, choice));
+    } else if (readsChoice(mover) && !choice) {
       return; // This path of an atomic step skips the site, so it was already taken with `choice` true.
     }
   }
@@ -286,15 +286,15 @@ void GameArena::take(const PartialMove &from, const FiniteStates::Offer &offer, 
                                       kinds.size() + 1)
                          .first->second;
   next.move.isLow = network && network->isLow(label);
-  settle(std::move(next));
+  passProcessProbes(std::move(next));
 }
 
 /// Records in `valuation` what the component `who` stores to the probe's variables. The successor state cannot be used
 /// for this, because a failing step stores nothing.
-void GameArena::reveal(const FiniteStates::Offer &offer, size_t who, ArrayRef<DataValue> inputs, ValueRow row,
-                       Valuation &valuation) {
+void GameArena::readProbeValues(const FiniteStates::Offer &offer, size_t who, ArrayRef<DataValue> inputs, ValueRow row,
+                                Valuation &valuation) {
   const ProgramAction &action = transitionAt(system, offer.movers[who]).action;
-  if (none_of(action.stores, [&](const ProgramAction::Store &store) { return termOf.contains(store.variable); }))
+  if (none_of(action.stores, [&](const ProgramAction::Store &store) { return termIndexOf.contains(store.variable); }))
     return;
   // Compute the inputs of this component. The sender, which comes first, passes its message to the receiver, and gets
   // the result back.
@@ -317,52 +317,54 @@ void GameArena::reveal(const FiniteStates::Offer &offer, size_t who, ArrayRef<Da
   evaluator.setInputs(received);
   valuation.resize(site.terms.size() + 1);
   for (const ProgramAction::Store &store : action.stores)
-    if (termOf.contains(store.variable) && (received.size() >= action.inputs.size() || !mentionsInputs(store.value)))
-      valuation[termOf[store.variable]] = static_cast<int64_t>(
+    if (termIndexOf.contains(store.variable) &&
+        (received.size() >= action.inputs.size() || !mentionsInputs(store.value)))
+      valuation[termIndexOf[store.variable]] = static_cast<int64_t>(
           std::clamp(evaluator.scalar(store.value, row).numerator, DynamicAPInt(INT32_MIN), DynamicAPInt(INT32_MAX)));
 }
 
 /// Advances each process through its probe, branching on the decisions. Then finishes the move, or queues it for a
 /// component to continue.
-void GameArena::settle(PartialMove next) {
+void GameArena::passProcessProbes(PartialMove next) {
   constexpr size_t MaxNeeds = 64;
-  for (VariableId id : make_first_range(termOf))
+  for (VariableId id : make_first_range(termIndexOf))
     next.state.row[layout.offset(id)] = 0;
   Place &place = next.state.place;
-  for (size_t i = 0; i < stations.size(); ++i) {
-    if (place[i] == ErrorLocation || stations[i][place[i]].probe.empty())
+  for (size_t i = 0; i < locationRoles.size(); ++i) {
+    if (place[i] == ErrorLocation || locationRoles[i][place[i]].probe.empty())
       continue;
-    for (auto [decision, target] : stations[i][place[i]].probe)
-      if (!is_contained(next.move.needs, decision ^ 1) && next.move.needs.size() < MaxNeeds && ++work <= maxWork) {
+    for (auto [decision, target] : locationRoles[i][place[i]].probe)
+      if (!is_contained(next.move.requiredDecisions, decision ^ 1) && next.move.requiredDecisions.size() < MaxNeeds &&
+          ++work <= maxWork) {
         PartialMove way = next;
         way.state.place[i] = target;
-        way.move.needs.push_back(decision);
-        settle(std::move(way));
+        way.move.requiredDecisions.push_back(decision);
+        passProcessProbes(std::move(way));
       }
     return;
   }
   if (isViolation(system, place)) {
-    found.emplace_back(std::move(next.move)).target = ErrorState;
+    foundMoves.emplace_back(std::move(next.move)).target = ErrorState;
     return;
   }
-  for (uint32_t i = 0; i < stations.size() && next.mover == Nobody; ++i)
+  for (uint32_t i = 0; i < locationRoles.size() && next.mover == Nobody; ++i)
     if (uint64_t bit = uint64_t(1) << (place[i] + 17 * i) % 64;
-        stations[i][place[i]].isPrivate && !(next.passedHash & bit)) {
+        locationRoles[i][place[i]].isPrivate && !(next.passedHash & bit)) {
       next.passedHash |= bit;
       next.mover = i;
     }
   if (next.mover == Nobody)
-    finish(next);
+    finishMove(next);
   else
     pending.push_back(std::move(next));
 }
 
-void GameArena::finish(PartialMove &next) {
+void GameArena::finishMove(PartialMove &next) {
   for (VariableId id : choices)
     next.state.row[layout.offset(id)] = 0;
   StateKey key(next.state.place.begin(), next.state.place.end());
   append_range(key, next.state.row);
-  found.emplace_back(std::move(next.move)).target = numbers.numberOf(key);
+  foundMoves.emplace_back(std::move(next.move)).target = numbers.numberOf(key);
 }
 
 } // namespace tenon

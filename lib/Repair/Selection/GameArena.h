@@ -24,7 +24,7 @@ struct GameMove {
   StateId target = 0;
   Kind kind = Verdict;
   bool isLow = false; ///< True if the move has low priority, and yields to the other moves.
-  llvm::SmallVector<Decision, 2> needs = {};
+  llvm::SmallVector<Decision, 2> requiredDecisions = {};
 };
 
 /// The game graph of a system in which one condition site is replaced by its probe, built on demand. The probe's steps
@@ -50,33 +50,36 @@ private:
   static constexpr uint32_t Nobody = ~0U;
   /// The role of one location of a component.
   struct LocationRole {
-    bool isPrivate = false; ///< True if no other component can observe the location's steps.
-    bool decides = false;   ///< True if one of the location's steps reads the probe's choice.
+    bool isPrivate = false;   ///< True if no other component can observe the location's steps.
+    bool readsChoice = false; ///< True if one of the location's steps reads the probe's choice.
     llvm::SmallVector<std::pair<Decision, Location>, 0> probe = {}; ///< The branches of a probe in a process.
   };
   /// A move that is still being extended.
   struct PartialMove {
     FiniteStates::UnstoredState state;
     GameMove move = {};
-    uint32_t mover = Nobody; ///< The only component that may continue the move.
-    Valuation revealed = {}; ///< The term values seen so far. Non-empty while `mover` is inside a probe.
-    uint64_t passedHash = 0; ///< A hashed bit set of the private locations passed so far, to cut off loops.
+    uint32_t mover = Nobody;     ///< The only component that may continue the move.
+    Valuation probedValues = {}; ///< The term values seen so far. Non-empty while `mover` is inside a probe.
+    uint64_t passedHash = 0;     ///< A hashed bit set of the private locations passed so far, to cut off loops.
   };
 
   bool findProbes();
   Decision decisionFor(const Valuation &valuation, bool holds);
   Decision decisionIn(LabelPath label);
-  bool decides(std::pair<uint32_t, uint32_t> mover) const { return deciding.contains(&transitionAt(system, mover)); }
+  bool readsChoice(std::pair<uint32_t, uint32_t> mover) const {
+    return choiceTransitions.contains(&transitionAt(system, mover));
+  }
   Extent expand(StateId state, std::vector<GameMove> &moves) override;
   bool isAtRest(StateId state) override;
   FiniteStates::UnstoredState stateOf(StateId state) const;
   Extent start();
-  bool advance(PartialMove &from);
-  void take(const PartialMove &from, const FiniteStates::Offer &offer, llvm::ArrayRef<DataValue> inputs, bool choice);
-  void reveal(const FiniteStates::Offer &offer, size_t who, llvm::ArrayRef<DataValue> inputs, ValueRow row,
-              Valuation &valuation);
-  void settle(PartialMove next);
-  void finish(PartialMove &next);
+  bool extendMove(PartialMove &from);
+  void takeStep(const PartialMove &from, const FiniteStates::Offer &offer, llvm::ArrayRef<DataValue> inputs,
+                bool choice);
+  void readProbeValues(const FiniteStates::Offer &offer, size_t who, llvm::ArrayRef<DataValue> inputs, ValueRow row,
+                       Valuation &valuation);
+  void passProcessProbes(PartialMove next);
+  void finishMove(PartialMove &next);
 
   const ConditionSite &site;
   ProgramSystem system;
@@ -85,16 +88,16 @@ private:
   RowLayout layout{system.variables};
   PlacesOfRest rest{system};
 
-  std::vector<std::vector<LocationRole>> stations;
-  llvm::DenseMap<VariableId, size_t> termOf; ///< The variables of the probe, with their positions in a valuation.
+  std::vector<std::vector<LocationRole>> locationRoles;
+  llvm::DenseMap<VariableId, size_t> termIndexOf; ///< The variables of the probe, with their positions in a valuation.
   std::vector<VariableId> choices;
-  llvm::DenseSet<const ProgramTransition *> deciding;
+  llvm::DenseSet<const ProgramTransition *> choiceTransitions;
 
   StateNumbers numbers{/*first=*/1};
   std::map<Valuation, uint32_t> valuationNumbers;
   llvm::DenseMap<std::pair<uint32_t, uint32_t>, GameMove::Kind> kinds;
   std::vector<PartialMove> pending;
-  std::vector<GameMove> found;
+  std::vector<GameMove> foundMoves;
   std::vector<FiniteStates::Offer> offers;
 };
 

@@ -40,9 +40,9 @@ public:
           is_contained({SymbolKind::DataVariable, SymbolKind::SharedVariable, SymbolKind::Function},
                        items.symbols[name.symbol].kind))
         addUse(name);
-    judgedDirectly = judged;
-    spread(judged);
-    spread(steering);
+    judgedDirectly = checkedVariables;
+    spread(checkedVariables);
+    spread(controlVariables);
   }
 
   std::optional<SymbolId> symbolAt(const char *name) const {
@@ -51,8 +51,9 @@ public:
   }
 
   /// The symbols that a goal or an assertion reads, directly and transitively.
-  DenseSet<SymbolId> judgedDirectly, judged;
-  DenseSet<SymbolId> steering; ///< The symbols whose values reach a condition, a message or a call of the program.
+  DenseSet<SymbolId> judgedDirectly, checkedVariables;
+  DenseSet<SymbolId>
+      controlVariables; ///< The symbols whose values reach a condition, a message or a call of the program.
 
 private:
   void addUse(const Occurrence &name) {
@@ -61,11 +62,11 @@ private:
     if (item == items.all.end())
       return addUseOutsideOfStatements(name);
     if (item->kind == CodeItem::Kind::Assertion)
-      judged.insert(name.symbol);
+      checkedVariables.insert(name.symbol);
     else if (std::optional<SymbolId> receiver = receiverOf(place, *item))
       sources[*receiver].push_back(name.symbol);
     else if (!isReceived(place, *item))
-      steering.insert(name.symbol);
+      controlVariables.insert(name.symbol);
   }
 
   void addUseOutsideOfStatements(const Occurrence &name) {
@@ -73,9 +74,9 @@ private:
       if (!liesWithin(name.range.Start, definition->range))
         continue;
       else if (isa<ast::ComponentDefinition, ast::FunctionDefinition>(definition))
-        steering.insert(name.symbol);
+        controlVariables.insert(name.symbol);
       else if (!isa<ast::RestrictionDefinition, ast::SharedDefinition>(definition))
-        judged.insert(name.symbol);
+        checkedVariables.insert(name.symbol);
   }
 
   static bool isReceived(SMLoc place, const CodeItem &item) {
@@ -150,13 +151,13 @@ GhostCode::GhostCode(const CodeItems &items) : awaitedAssertions(awaitedAssertio
   // A local variable is a ghost only if a goal or an assertion reads it directly. Otherwise it is just a temporary.
   auto isGhost = [&](SymbolId id) {
     bool isShared = items.symbols[id].kind == SymbolKind::SharedVariable;
-    return !flow.steering.contains(id) && (isShared ? flow.judged : flow.judgedDirectly).contains(id);
+    return !flow.controlVariables.contains(id) && (isShared ? flow.checkedVariables : flow.judgedDirectly).contains(id);
   };
   for (const CodeItem &item : items.all)
     if (std::optional<SymbolId> target = flow.symbolAt(targetOfStore(item))) {
       stores[items.symbols[*target].name].insert(item.code);
       if (item.parent->kind == CodeItem::Kind::Head && !items.neighborOf(item, -1) && !items.neighborOf(item, 1))
-        conditions[items.symbols[*target].name].insert(item.parent->code);
+        storeConditions[items.symbols[*target].name].insert(item.parent->code);
     }
   for (const CodeItem &item : items.all)
     if (const auto *declare = dyn_cast_or_null<ast::DeclareStatement>(item.statement))
@@ -169,15 +170,15 @@ GhostCode::GhostCode(const CodeItems &items) : awaitedAssertions(awaitedAssertio
       if (!target || items.symbols[*target].kind != SymbolKind::SharedVariable || item.definition->given != isGiven)
         continue;
       if (isGiven)
-        ofGiven.insert(items.symbols[*target].name);
+        storedOnlyByGiven.insert(items.symbols[*target].name);
       else
-        ofGiven.erase(items.symbols[*target].name);
+        storedOnlyByGiven.erase(items.symbols[*target].name);
     }
   for (auto [id, symbol] : enumerate(items.symbols.symbols())) {
-    if (symbol.kind != SymbolKind::Function && flow.steering.contains(id))
-      steering.insert(symbol.name);
-    if (symbol.kind != SymbolKind::Function && flow.judged.contains(id))
-      judged.insert(symbol.name);
+    if (symbol.kind != SymbolKind::Function && flow.controlVariables.contains(id))
+      controlVariables.insert(symbol.name);
+    if (symbol.kind != SymbolKind::Function && flow.checkedVariables.contains(id))
+      checkedVariables.insert(symbol.name);
     if (symbol.kind != SymbolKind::Function && isGhost(id))
       ghosts.insert(symbol.name);
     if (const auto *function = symbol.as<ast::FunctionStatement>();
@@ -191,13 +192,14 @@ void GhostCode::compareWith(const GhostCode &version, Comparison &comparison) co
     if (!awaitedAssertions.contains(assertion))
       comparison.add(Difference::Kind::GhostTest, "the program now waits for what " + assertion + " tests");
   for (StringRef ghost : ghosts)
-    if (version.steering.contains(ghost) && !steering.contains(ghost))
+    if (version.controlVariables.contains(ghost) && !controlVariables.contains(ghost))
       comparison.add(Difference::Kind::GhostRead,
                      join_items("", "the program now reads `", ghost, "`, which only goals and assertions read"));
-    else if (!steering.contains(ghost) && stores.lookup(ghost) != version.stores.lookup(ghost))
+    else if (!controlVariables.contains(ghost) && stores.lookup(ghost) != version.stores.lookup(ghost))
       comparison.add(Difference::Kind::GhostStore,
                      join_items("", "the stores to `", ghost, "` have changed, which only goals and assertions read"));
-    else if (!steering.contains(ghost) && conditions.lookup(ghost) != version.conditions.lookup(ghost))
+    else if (!controlVariables.contains(ghost) &&
+             storeConditions.lookup(ghost) != version.storeConditions.lookup(ghost))
       comparison.add(Difference::Kind::GhostTest, join_items("", "another condition decides on a store to `", ghost,
                                                              "`, which only goals and assertions read"));
 }

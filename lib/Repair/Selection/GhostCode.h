@@ -21,18 +21,18 @@ public:
   /// other statements. Also adds one for each assertion before which `version` newly waits for the asserted variables.
   void compareWith(const GhostCode &version, Comparison &comparison) const;
   /// Returns the names of the variables whose values flow into a goal or an assertion.
-  const llvm::StringSet<> &judgedVariables() const { return judged; }
+  const llvm::StringSet<> &variablesReadByGoals() const { return checkedVariables; }
   /// Returns true if only `given` code stores to this shared variable, so that the environment controls its value.
-  bool belongsToGiven(llvm::StringRef variable) const { return ofGiven.contains(variable); }
+  bool isStoredOnlyByGiven(llvm::StringRef variable) const { return storedOnlyByGiven.contains(variable); }
   /// Returns true if the function computes a truth value from the state, and only goals and assertions call it.
   bool isPredicate(llvm::StringRef function) const { return predicates.contains(function); }
 
 private:
   std::set<llvm::StringRef> ghosts;
-  llvm::StringSet<> judged, steering, predicates, ofGiven;
+  llvm::StringSet<> checkedVariables, controlVariables, predicates, storedOnlyByGiven;
   llvm::StringMap<std::multiset<std::string>> stores; ///< The code of the stores to each variable.
   /// For each variable, the heads of the `if`s and loops with a branch that only stores to it.
-  llvm::StringMap<std::multiset<std::string>> conditions;
+  llvm::StringMap<std::multiset<std::string>> storeConditions;
   std::set<std::string> awaitedAssertions; ///< The assertions that directly follow a wait for one of their variables.
 };
 

@@ -27,11 +27,11 @@ Expected<std::optional<FoundRepair>> judgeRepair(StringRef before, StringRef aft
   // Skip the comparison of runs if the repaired system is still unbounded. It would take seconds and be undecided.
   LoadedModel repaired = faulty.load(after);
   const SystemModel *data = repaired.isGood() ? repaired.theModel().findSystem(question.system) : nullptr;
-  if (data && !revision.repair.isCompared && !whyUnbounded(*data, repaired.lowering()).empty()) {
+  if (data && !revision.repair.isFullyCompared && !whyUnbounded(*data, repaired.lowering()).empty()) {
     revision.repair.kind = RepairKind::Guess;
     revision.repair.grounds = {"there are too many states or values to show that it keeps the passing runs"};
   } else {
-    faulty.claims().explain(revision.repair);
+    faulty.claims().finalizeClaim(revision.repair);
   }
   return prover.certify(revision.repair) ? std::optional(revision.repair) : std::nullopt;
 }

@@ -26,25 +26,25 @@ public:
 
   void run() {
     if (judge.questions.empty() && sketch.draft->frontend().diagnosticEngine().hasErrors())
-      return sketch.adoptDiagnostics(*sketch.draft, sketch.drafted);
+      return sketch.adoptDiagnostics(*sketch.draft, sketch.draftFilling);
     if (!checkGoals())
       return;
     result.system = join(judge.systems, ", ");
     result.property = judge.questions.size() == 1 ? judge.questions.front().aim() : "all goals";
     FillingSearchResult found = searchFillings(sketch, judge, settings, budget);
-    Budget::Limit endedBy = budget.exceeded();
+    Budget::Limit runWithEnding = budget.exceeded();
     report.details = {formatv("{0} fillings tried, {1} checked in full", found.tried, found.proofs)};
     if (found.fillings.empty())
-      return reportFailure(found, endedBy);
+      return reportFailure(found, runWithEnding);
     if (!certify(found.fillings.front().texts)) {
       result.reason = "the filled text could not be proved and certified";
       return;
     }
     reportFillings(found.fillings);
-    if (endedBy != Budget::Limit::None)
+    if (runWithEnding != Budget::Limit::None)
       result.notes.push_back(
           "this is the best filling so far, proved but not certified; the search was cut short, as " +
-          budget.describe(endedBy));
+          budget.describe(runWithEnding));
     else if (!result.certified)
       result.notes.emplace_back("proved, but the independent check has not covered all goals");
   }
@@ -78,7 +78,7 @@ private:
     for (const Fillings &fillings : sketch.holes) {
       const Hole &hole = fillings.hole;
       StringRef name = hole.definition->name.name;
-      const StringSet<> &users = mentions.usersOf(name);
+      const StringSet<> &users = mentions.dependentsOf(name);
       if (any_of(judge.questions, [&](const RepairQuestion &question) { return isSpecifiedBy(question, users); }))
         diagnostics.error(hole.range, "a hole cannot stand in '" + name + "', which a goal uses as its specification")
             .note("the goals decide how holes are filled, so write out what is meant");
@@ -93,35 +93,35 @@ private:
     if (budget.exceeded() != Budget::Limit::None)
       return true;
     LoadedModel filled(sketch.textWith(filling), sketch.file, settings.sema, budget);
-    Answer all = judge.askAll(filled, /*certifies=*/true);
+    Answer all = judge.checkAllGoals(filled, /*certifies=*/true);
     sketch.adoptDiagnostics(filled, filling);
     if (all.verdict == Verdict::Violated)
       return false;
     result.certified = all.certified;
-    result.isAfterTranslation = all.isAfterTranslation;
+    result.trustsTranslation = all.trustsTranslation;
     return true;
   }
 
-  void reportFailure(const FillingSearchResult &found, Budget::Limit endedBy) {
-    if (endedBy != Budget::Limit::None) {
-      result.reason = budget.describe(endedBy);
+  void reportFailure(const FillingSearchResult &found, Budget::Limit runWithEnding) {
+    if (runWithEnding != Budget::Limit::None) {
+      result.reason = budget.describe(runWithEnding);
     } else if (found.undecided > 0) {
       result.reason = "some fillings might meet the goals, but none could be proved";
     } else {
       result.verdict = Verdict::Violated;
       report.outcome = RepairOutcome::Unrepairable;
       result.reason = "no filling was found that meets the goals";
-      if (!found.idle.empty())
-        report.diagnosis.push_back(found.idle);
+      if (!found.trivialFillingNote.empty())
+        report.diagnosis.push_back(found.trivialFillingNote);
       if (std::string goal = judge.hardestGoal(); !goal.empty())
         report.diagnosis.push_back(formatv(
             "{0} short fillings were tried, and the goal that ruled out the most is that {1}", found.tried, goal));
       report.diagnosis.emplace_back("the fault may lie elsewhere, or the text may be too long to find: write out a "
                                     "part of it, as in `?? && n > 0`");
     }
-    if (found.compiled == 0 && endedBy == Budget::Limit::None) {
+    if (found.compiled == 0 && runWithEnding == Budget::Limit::None) {
       Checker(sketch.draft->lowering(), settings.check).run();
-      sketch.adoptDiagnostics(*sketch.draft, sketch.drafted);
+      sketch.adoptDiagnostics(*sketch.draft, sketch.draftFilling);
     }
   }
 
@@ -134,7 +134,7 @@ private:
     alternative.costs = filling.flaws;
     std::string met = "all goals are met";
     for (const RepairQuestion &question : judge.questions)
-      if (judge.wantedFor(question) == Verdict::Violated) {
+      if (judge.expectedVerdictOf(question) == Verdict::Violated) {
         alternative.costs.push_back("it does not hold that " + question.statement() +
                                     ", since that goal says `expect violated`");
       } else if (judge.expectsViolation(question)) {

@@ -70,10 +70,10 @@ HoleSketch::HoleSketch(Frontend &frontend) : frontend(frontend) {
 }
 
 bool HoleSketch::read(const SemaOptions &options, const Budget &budget) {
-  return locate(options) && makeDraft(options, budget);
+  return locateHoles(options) && makeDraft(options, budget);
 }
 
-bool HoleSketch::locate(SemaOptions options) {
+bool HoleSketch::locateHoles(SemaOptions options) {
   constexpr size_t MaxHoles = 32;
   DiagnosticEngine &diagnostics = frontend.diagnosticEngine();
   std::vector<SMRange> places = takeHoles(diagnostics);
@@ -90,7 +90,7 @@ bool HoleSketch::locate(SemaOptions options) {
   for (SMRange place : places) {
     const HoleSite *hole = find_if(found, [&](const HoleSite &one) { return one.range.Start == place.Start; });
     if (checkPlaceOfHole(place, hole == found.end() ? nullptr : hole, frontend))
-      holes.emplace_back(withWords(*hole, meanings, values, text));
+      holes.emplace_back(holeWithVocabulary(*hole, meanings, values, text));
   }
   return !diagnostics.hasErrors();
 }
@@ -111,7 +111,7 @@ bool HoleSketch::makeDraft(const SemaOptions &options, const Budget &budget) {
           .note("declare a variable for it, or write a record with a hole for each field, as in `{??, ??}`");
       return false;
     }
-    drafted.push_back(own.front());
+    draftFilling.push_back(own.front());
   }
   // Sema may stop at the first error of a statement, so a later error position also counts as progress.
   auto badness = [&](LoadedModel &loaded, const HoleFilling &filling) {
@@ -124,21 +124,21 @@ bool HoleSketch::makeDraft(const SemaOptions &options, const Budget &budget) {
         rests.push_back(text.end() - originOf(one.range.Start, sources, filling).getPointer());
     return std::pair(found.errorCount(), rests);
   };
-  draft = std::make_unique<LoadedModel>(textWith(drafted), file, options, budget);
+  draft = std::make_unique<LoadedModel>(textWith(draftFilling), file, options, budget);
   for (auto [hole, own] : enumerate(tries))
     for (size_t next = 1; next < own.size() && !draft->isGood(); ++next) {
       if (budget.exceeded() != Budget::Limit::None)
         return false;
-      HoleFilling other = drafted;
+      HoleFilling other = draftFilling;
       other[hole] = own[next];
       auto loaded = std::make_unique<LoadedModel>(textWith(other), file, options, budget);
-      if (badness(*loaded, other) < badness(*draft, drafted)) {
+      if (badness(*loaded, other) < badness(*draft, draftFilling)) {
         draft = std::move(loaded);
-        drafted = other;
+        draftFilling = other;
       }
     }
   if (!draft->isGood())
-    adoptDiagnostics(*draft, drafted);
+    adoptDiagnostics(*draft, draftFilling);
   return draft->isGood();
 }
 
@@ -158,7 +158,7 @@ std::string HoleSketch::textWith(const HoleFilling &filling) const {
 }
 
 SourceEdit HoleSketch::editOfDraft(size_t hole, const Fillings::Text &other) const {
-  return {offsetOf(hole, drafted), drafted[hole]->text.size(), other.text};
+  return {offsetOf(hole, draftFilling), draftFilling[hole]->text.size(), other.text};
 }
 
 /// Maps a location in the filled source back to the source with holes. Both include the same files in the same order.

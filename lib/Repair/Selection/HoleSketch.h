@@ -30,11 +30,11 @@ public:
   llvm::StringRef text, file;
   std::deque<Fillings> holes; ///< In source order.
   /// The filling that `draft` has.
-  HoleFilling drafted;
+  HoleFilling draftFilling;
   std::unique_ptr<LoadedModel> draft;
 
 private:
-  bool locate(SemaOptions options);
+  bool locateHoles(SemaOptions options);
   bool makeDraft(const SemaOptions &options, const Budget &budget);
   size_t offsetOf(size_t hole, const HoleFilling &filling) const;
   llvm::SMLoc originOf(llvm::SMLoc place, const llvm::SourceMgr &filled, const HoleFilling &filling) const;

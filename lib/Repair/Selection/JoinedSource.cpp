@@ -121,7 +121,7 @@ SourcePlace JoinedSource::placeOfLine(size_t line, StringRef version) const {
   return {.line = line};
 }
 
-void JoinedSource::separate(Answer &result, StringRef before) const {
+void JoinedSource::splitResultIntoFiles(Answer &result, StringRef before) const {
   if (!hasIncludes())
     return;
   auto &report = std::get<RepairReport>(result.evidence);

@@ -55,7 +55,7 @@ static void addStates(EventGraph &graph, StateSpace &space, StateId count,
   graph.fairThreads = threadsOf(maskTrailingOnes<uint64_t>(space.threads.size()));
 }
 
-EventGraph graphOfMoves(StateSpace &space, StateId count) {
+EventGraph graphWithoutEvents(StateSpace &space, StateId count) {
   EventGraph graph;
   std::map<uint64_t, uint32_t> numbers;
   auto stepOf = [&](const SpaceEdge &edge) {
@@ -170,7 +170,7 @@ std::optional<EventGraph> eventGraphOf(LoadedModel &loaded, GraphRequest request
   const ProgramSystem *programs = space->programs();
   if (!programs)
     recorder->begin(space->processes);
-  recorder->lockWords = wordsOfProcessLocks(request.system, jointWordsOf(*space), loaded.lowering());
+  recorder->lockActionNames = actionsOfProcessLocks(request.system, jointWordsOf(*space), loaded.lowering());
   std::optional<StateId> count = exploreWhole(*space, request.maxWork);
   // Add a fixed charge for parsing and lowering the text.
   work += space->work + WholeSystemWork / 100;

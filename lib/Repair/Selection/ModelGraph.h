@@ -15,7 +15,7 @@ namespace tenon {
 std::optional<StateId> exploreWhole(StateSpace &space, uint64_t maxWork);
 
 /// Returns the graph of a fully explored space, with the same state IDs, but without events.
-EventGraph graphOfMoves(StateSpace &space, StateId count);
+EventGraph graphWithoutEvents(StateSpace &space, StateId count);
 
 struct GraphRequest {
   llvm::StringRef system;

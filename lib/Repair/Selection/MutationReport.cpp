@@ -29,19 +29,20 @@ std::string describeOtherRepairs(const MutationReport &report, const MutationSea
   if (!isNone && report.repairs.size() == options.maxRepairs)
     return "; there may be others";
   std::string text = isNone ? "no repair found" : "; others are possible";
-  if (report.finishedSize)
+  if (report.exhaustedSize)
     text = formatv(isNone ? "no repair with at most {0}" : "; there are no others with at most {0}",
-                   countOf(report.finishedSize, "change"));
+                   countOf(report.exhaustedSize, "change"));
   if (!limit.empty())
     text += "; " + limit;
   if (report.statistics.undecided)
     text += "; " + countOf(report.statistics.undecided, "candidate") + " undecided";
-  if (report.statistics.unwritten)
-    text += "; " + countOf(report.statistics.unwritten, "other") + " cannot be written where it would have to stand";
-  if (report.statistics.artefacts)
-    text += "; " + countOf(report.statistics.artefacts, "candidate") + " would fail or not end beyond the bound";
-  if (report.statistics.evasions)
-    text += "; " + countOf(report.statistics.evasions, "candidate") + " would make an assertion unreachable";
+  if (report.statistics.inexpressibleRepairs)
+    text += "; " + countOf(report.statistics.inexpressibleRepairs, "other") +
+            " cannot be written where it would have to stand";
+  if (report.statistics.boundArtifacts)
+    text += "; " + countOf(report.statistics.boundArtifacts, "candidate") + " would fail or not end beyond the bound";
+  if (report.statistics.assertionEvasions)
+    text += "; " + countOf(report.statistics.assertionEvasions, "candidate") + " would make an assertion unreachable";
   if (report.trivial && isNone)
     text += "; " + countOf(report.trivial, "candidate") + " would cost too much" +
             optionAdvice(" (--allow-trivial takes the best)");
@@ -64,10 +65,10 @@ Expected<MutationReport> reportMutations(StringRef text, StringRef file, const R
                      : found->editable.size() == 1 ? found->editable.front()
                                                    : question.system;
   report.trivial = found->trivial;
-  report.finishedSize = found->triedAll && (!options.maxRepairs || found->repairs.size() < options.maxRepairs) ? 1 : 0;
-  if (options.explain && found->triedAll && !found->suspects.empty()) {
+  report.exhaustedSize = found->triedAll && (!options.maxRepairs || found->repairs.size() < options.maxRepairs) ? 1 : 0;
+  if (options.explain && found->triedAll && !found->suspectLines.empty()) {
     report.refuted.push_back({report.component, {}});
-    for (unsigned line : found->suspects)
+    for (unsigned line : found->suspectLines)
       addPlace(report.refuted.back().places, file, line);
   }
   for (const FoundRepair &repair : found->repairs) {
@@ -90,14 +91,14 @@ Expected<MutationReport> reportMutations(StringRef text, StringRef file, const R
   statistics.solverCalls = found->proved;
   statistics.undecided = found->undecided;
   statistics.seconds = statistics.secondsToFirst = watch.seconds();
-  std::string limit = found->asWritten.verdict == Verdict::Unknown ? found->asWritten.reason : "";
+  std::string limit = found->originalAnswer.verdict == Verdict::Unknown ? found->originalAnswer.reason : "";
   if (budget.exceeded() != Budget::Limit::None)
     limit = budget.describe(budget.exceeded());
-  report.isComplete = found->asWritten.verdict == Verdict::Holds;
+  report.isComplete = found->originalAnswer.verdict == Verdict::Holds;
   if (report.isComplete || !report.repairs.empty())
     report.verdict = Verdict::Holds;
   else if (limit.empty() && !found->undecided)
-    report.verdict = found->asWritten.verdict;
+    report.verdict = found->originalAnswer.verdict;
   report.summary =
       report.isComplete ? question.statement() + ": nothing to repair" : describeOtherRepairs(report, options, limit);
   return report;

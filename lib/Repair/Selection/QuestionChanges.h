@@ -26,7 +26,7 @@ struct QuestionChange {
     Fair,   ///< A fix may rely on the change, such as a larger buffer.
   };
   Effect effect;
-  std::string sentence; ///< A description, such as "it changes Disk, which is given".
+  std::string sentence;              ///< A description, such as "it changes Disk, which is given".
   std::vector<SourceEdit> undo = {}; ///< Edits of the new text that undo the change. Empty if it cannot be undone.
   /// True if the change is objectionable only when some run passes. Otherwise the fault may lie in what has changed.
   bool needsPassingRun = false;
@@ -38,7 +38,7 @@ std::vector<QuestionChange> changesOfQuestion(const CodeAlignment &versions, con
                                               llvm::StringRef system);
 
 /// Returns the words that occur in the goals, and in the definitions that specify what has to hold.
-llvm::StringSet<> wordsOfGoals(const LoadedModel &loaded, llvm::StringRef system);
+llvm::StringSet<> tokensOfGoals(const LoadedModel &loaded, llvm::StringRef system);
 
 } // namespace tenon
 

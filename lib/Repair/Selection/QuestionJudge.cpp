@@ -9,8 +9,8 @@ using namespace llvm;
 namespace tenon {
 
 QuestionJudge::QuestionJudge(FaultyModel &faulty, LoadedModel &version)
-    : faulty(faulty), version(version), items(version), alignment(faulty.items(), items),
-      found(changesOfQuestion(alignment, faulty.ghosts(), faulty.goal.system)) {}
+    : faulty(faulty), version(version), statementItems(version), alignment(faulty.statementItems(), statementItems),
+      questionChanges(changesOfQuestion(alignment, faulty.ghosts(), faulty.goal.system)) {}
 
 /// Sorts the edits, and drops each one that overlaps an earlier one.
 static std::vector<SourceEdit> withoutOverlaps(std::vector<SourceEdit> edits) {
@@ -54,7 +54,7 @@ void QuestionJudge::judgeChanges(Revision &revision) {
   constexpr const char *Needed = ", and the fix rests on that";
   std::vector<std::string> &costs = revision.repair.costs;
   std::vector<const QuestionChange *> easier;
-  for (const QuestionChange &change : found) {
+  for (const QuestionChange &change : questionChanges) {
     if (change.needsPassingRun && !faulty.aims.empty() && !faulty.claims().mayHavePassingRuns())
       continue;
     revision.changesQuestion |= change.effect == Other;

@@ -15,7 +15,7 @@ public:
   /// Both models must be free of errors, and must outlive this.
   QuestionJudge(FaultyModel &faulty, LoadedModel &version);
 
-  llvm::ArrayRef<QuestionChange> changes() const { return found; }
+  llvm::ArrayRef<QuestionChange> changes() const { return questionChanges; }
 
   /// Undoes the changes and checks the goals again. If they then fail, marks the revision, and records in its costs
   /// what the fix relies on.
@@ -28,9 +28,9 @@ private:
 
   FaultyModel &faulty;
   LoadedModel &version;
-  const CodeItems items;
+  const CodeItems statementItems;
   const CodeAlignment alignment;
-  std::vector<QuestionChange> found;
+  std::vector<QuestionChange> questionChanges;
 };
 
 } // namespace tenon

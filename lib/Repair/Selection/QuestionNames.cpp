@@ -41,7 +41,7 @@ RepairQuestion withNamedSideFirst(RepairQuestion question, LoadedModel &loaded) 
   DefinitionGraph mentions(loaded);
   auto hasComponent = [&](const RepairQuestion &side) {
     // The component may be named by its definition, or by one of its instances.
-    return mentions.partsOf(side.system).contains(side.component) ||
+    return mentions.dependenciesOf(side.system).contains(side.component) ||
            !errorToBool(editContextFor(loaded, mentions, side, {}).takeError());
   };
   RepairQuestion other = question;

@@ -20,8 +20,8 @@ bool Ranking::hasNeedlessEdit(const Revision &revision) const {
     });
   };
   auto leadsOnlyByFlaws = [&](const Revision &other) {
-    return revision.isGuess() && revision.stillViolated == other.stillViolated && revision.faults() < other.faults() &&
-           revision.departure >= other.departure;
+    return revision.isGuess() && revision.violatedGoalCount == other.violatedGoalCount &&
+           revision.faults() < other.faults() && revision.runDistance >= other.runDistance;
   };
   return all.size() > 1 && any_of(revisions, [&](const Revision &part) {
            return part.outcome == Outcome::Proved && part.counts() && part.repair.changes.size() < all.size() &&
@@ -30,21 +30,21 @@ bool Ranking::hasNeedlessEdit(const Revision &revision) const {
 }
 
 /// Returns true if a guess is not worth reporting beside the repairs that are already chosen.
-bool Ranking::isOutclassed(const Revision &revision, ArrayRef<Revision *> chosen) const {
-  if (listsAll || !revision.isGuess() || chosen.empty())
+bool Ranking::isRedundantGuess(const Revision &revision, ArrayRef<Revision *> chosen) const {
+  if (listsAllGuesses || !revision.isGuess() || chosen.empty())
     return false;
   const Revision &best = *chosen.front();
-  if (revision.against.missingActions > best.against.missingActions)
+  if (revision.penalties.missingActions > best.penalties.missingActions)
     return true;
   // If the user asked for alternatives, report one guess beside a repair with a claim.
   if (!best.isGuess())
     return chosen.size() > 1 || settings.alternatives == 1;
   // If the best guess keeps all sampled passing runs, report only guesses that are equally good.
-  if (isClose(best))
-    return revision.weight > best.weight || revision.departure > RunDistance();
+  if (keepsPassingRuns(best))
+    return revision.weight > best.weight || revision.runDistance > RunDistance();
   // The run distance of a typo fix is not measured, so then also require that this guess changes at least as many runs.
-  return best.departure && revision.departure > best.departure && revision.weight >= best.weight &&
-         (best.against.exceedsTypo || revision.against.changedRuns >= best.against.changedRuns);
+  return best.runDistance && revision.runDistance > best.runDistance && revision.weight >= best.weight &&
+         (best.penalties.exceedsTypo || revision.penalties.changedRuns >= best.penalties.changedRuns);
 }
 
 /// Returns true if a revision claims to fix a slip, but a lighter edit works as well, which undermines the evidence.
@@ -60,11 +60,11 @@ bool Ranking::onlyDisablesBranch(const Revision &revision) {
   return revision.repair.kind == RepairKind::Condition && any_of(revisions, [&](const Revision &other) {
            return other.outcome >= Outcome::Passes && other.kinds.size() == 1 && other.has(EditKind::LeaveOut) &&
                   other.repair.changes.front().definition == revision.repair.changes.front().definition &&
-                  other.against.changedRuns == revision.against.changedRuns && !differ(&other, &revision);
+                  other.penalties.changedRuns == revision.penalties.changedRuns && !differInBehavior(&other, &revision);
          });
 }
 
-bool Ranking::differ(const Revision *better, const Revision *other) {
+bool Ranking::differInBehavior(const Revision *better, const Revision *other) {
   auto [entry, isNew] = differences.try_emplace({better, other});
   if (isNew)
     entry->second = judge.difference(*better, *other);
@@ -80,7 +80,7 @@ size_t Ranking::countLostOrders(const Revision &revision) {
 
 /// Returns the best of the `open` revisions. A new lock makes threads wait, so a larger synchronization without one is
 /// preferred, unless it loses more runs.
-Revision &Ranking::firstOf(ArrayRef<Revision *> open) {
+Revision &Ranking::bestOf(ArrayRef<Revision *> open) {
   Revision &first = **std::ranges::min_element(open, {}, &Revision::rank);
   if (!first.addsLock || first.isGuess())
     return first;
@@ -102,8 +102,8 @@ std::vector<Revision *> Ranking::proveBest(unsigned wanted, bool counts, bool is
     if (revision.outcome >= Outcome::Passes && revision.counts() == counts)
       open.push_back(&revision);
   for (uint64_t limit = judge.work + maxWork; !open.empty() && best.size() < wanted;) {
-    Revision &revision = firstOf(open);
-    if (isOutclassed(revision, best)) {
+    Revision &revision = bestOf(open);
+    if (isRedundantGuess(revision, best)) {
       std::erase(open, &revision);
       continue;
     }
@@ -116,22 +116,24 @@ std::vector<Revision *> Ranking::proveBest(unsigned wanted, bool counts, bool is
       logRepair([&] { return "claim checked: " + describeRevision(revision); });
       continue;
     }
-    if (revision.isGuess() && !revision.departure && revision.against.suppliesNoMissingStep && counts &&
+    if (revision.isGuess() && !revision.runDistance && revision.penalties.suppliesNoMissingStep && counts &&
         settings.allowsGuess) {
       // Reserve half of the work for proofs. Revisions that are not measured by then rank last.
-      revision.departure = mayGoOn(limit - maxWork / 2) ? judge.runDistanceOf(revision) : RunDistance{true, SIZE_MAX};
-      if (!revision.against.exceedsTypo)
-        revision.departure->steps = 0;
+      revision.runDistance =
+          hasWorkLeft(limit - maxWork / 2) ? judge.runDistanceOf(revision) : RunDistance{true, SIZE_MAX};
+      if (!revision.penalties.exceedsTypo)
+        revision.runDistance->steps = 0;
       continue;
     }
     bool isDue = revision.outcome == Outcome::Passes ||
                  (revision.outcome == Outcome::Undecided && isPatient && retried.insert(&revision).second);
     // A revision that loses behavior was not checked against the other goals, so its rank may be too good. Give it only
     // half of the work.
-    uint64_t ownLimit = revision.loses ? limit - maxWork / 2 : limit;
-    bool isWanted = revision.counts() == counts && (isDue ? mayGoOn(ownLimit) : revision.outcome == Outcome::Proved) &&
+    uint64_t ownLimit = revision.losesBehavior ? limit - maxWork / 2 : limit;
+    bool isWanted = revision.counts() == counts &&
+                    (isDue ? hasWorkLeft(ownLimit) : revision.outcome == Outcome::Proved) &&
                     (settings.allowsGuess || !revision.isGuess()) && !hasNeedlessEdit(revision) &&
-                    all_of(best, [&](const Revision *better) { return differ(better, &revision); });
+                    all_of(best, [&](const Revision *better) { return differInBehavior(better, &revision); });
     if (isWanted && isDue) {
       ++proofs;
       judge.prove(revision, isPatient);
@@ -147,14 +149,14 @@ std::vector<Revision *> Ranking::proveBest(unsigned wanted, bool counts, bool is
 
 /// Explains for the log why proveBest() chose or rejected a passing revision. It does not call the judge, so logging
 /// cannot change the result.
-std::string Ranking::standingOf(const Revision &revision, ArrayRef<Revision *> best) const {
+std::string Ranking::describeStanding(const Revision &revision, ArrayRef<Revision *> best) const {
   if (is_contained(best, &revision))
     return revision.counts() ? "chosen" : "chosen for lack of one that counts";
   if (!revision.counts())
     return "does not count";
   if (hasNeedlessEdit(revision))
     return "a part of it is enough";
-  if (isOutclassed(revision, best))
+  if (isRedundantGuess(revision, best))
     return "a better one leaves no need for this guess";
   for (const Revision *better : best)
     if (auto found = differences.find({better, &revision}); found != differences.end() && !found->second)
@@ -178,7 +180,8 @@ void Ranking::logOrder(ArrayRef<Revision *> best, uint64_t candidates) const {
   size_t place = 0;
   for (const Revision *revision : passing)
     logRepair([&] {
-      return formatv("place {0}, {1}: {2}", ++place, standingOf(*revision, best), describeRevision(*revision)).str();
+      return formatv("place {0}, {1}: {2}", ++place, describeStanding(*revision, best), describeRevision(*revision))
+          .str();
     });
 }
 

@@ -13,13 +13,14 @@ namespace tenon {
 /// they are done only for a revision that would otherwise be among the best.
 class Ranking {
 public:
-  /// With `listsAll`, a guess is returned even beside a clearly better repair.
-  Ranking(EditJudge &judge, const RepairSettings &settings, uint64_t maxWork, bool listsAll, const Budget &budget)
-      : judge(judge), settings(settings), maxWork(maxWork), listsAll(listsAll), budget(budget) {}
+  /// With `listsAllGuesses`, a guess is returned even beside a clearly better repair.
+  Ranking(EditJudge &judge, const RepairSettings &settings, uint64_t maxWork, bool listsAllGuesses,
+          const Budget &budget)
+      : judge(judge), settings(settings), maxWork(maxWork), listsAllGuesses(listsAllGuesses), budget(budget) {}
 
   /// Returns true if the repair has a claim, or is a guess that does not depart from the passing runs.
-  bool isClose(const Revision &revision) const {
-    return !revision.isGuess() || (judge.knowsPassingRuns() && revision.departure == RunDistance());
+  bool keepsPassingRuns(const Revision &revision) const {
+    return !revision.isGuess() || (judge.knowsPassingRuns() && revision.runDistance == RunDistance());
   }
 
   /// Returns the best revisions that are proved and differ in behavior. `counts` selects the acceptable revisions or
@@ -38,20 +39,20 @@ public:
 private:
   using Outcome = Assessment::Outcome;
 
-  bool mayGoOn(uint64_t limit) const { return judge.work < limit && budget.exceeded() == Budget::Limit::None; }
+  bool hasWorkLeft(uint64_t limit) const { return judge.work < limit && budget.exceeded() == Budget::Limit::None; }
   bool hasNeedlessEdit(const Revision &revision) const;
-  bool isOutclassed(const Revision &revision, llvm::ArrayRef<Revision *> chosen) const;
+  bool isRedundantGuess(const Revision &revision, llvm::ArrayRef<Revision *> chosen) const;
   bool isDoubtfulSlip(const Revision &revision) const;
   bool onlyDisablesBranch(const Revision &revision);
-  bool differ(const Revision *better, const Revision *other);
+  bool differInBehavior(const Revision *better, const Revision *other);
   size_t countLostOrders(const Revision &revision);
-  Revision &firstOf(llvm::ArrayRef<Revision *> open);
-  std::string standingOf(const Revision &revision, llvm::ArrayRef<Revision *> best) const;
+  Revision &bestOf(llvm::ArrayRef<Revision *> open);
+  std::string describeStanding(const Revision &revision, llvm::ArrayRef<Revision *> best) const;
 
   EditJudge &judge;
   const RepairSettings &settings;
   uint64_t maxWork;
-  bool listsAll;
+  bool listsAllGuesses;
   const Budget &budget;
   std::map<std::pair<const Revision *, const Revision *>, std::optional<std::string>> differences;
   std::map<const Revision *, size_t> lostOrders;

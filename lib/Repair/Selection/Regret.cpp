@@ -57,31 +57,31 @@ static DenseSet<LabelId> clearingActionsOf(StringRef system, const Model &model)
 /// assumptions may allow just one value for them.
 static Behavior::Names assignedVariablesOf(StringRef system, Lowering &lowering) {
   const SystemModel *data = lowering.theModel().findSystem(system);
-  Behavior::Names assigned;
+  Behavior::Names assignedVariables;
   if (std::optional<ProgramSystem> programs = data ? lowerSystem(*data, lowering) : std::nullopt)
     for (const Program &program : programs->components)
       for (const ProgramTransition &transition : program.transitions)
         for (const ProgramAction::Store &store : transition.action.stores)
           if (const ProgramVariable &variable = programs->variables[store.variable];
               !variable.isScratch && transition.action.inputs.empty())
-            assigned.insert(variable.name);
-  return assigned;
+            assignedVariables.insert(variable.name);
+  return assignedVariables;
 }
 
 static double stepsOf(const Behavior &behavior) {
   double steps = 0;
-  for (uint64_t count : make_second_range(behavior.possible))
+  for (uint64_t count : make_second_range(behavior.possibleActions))
     steps += static_cast<double>(count);
   return steps;
 }
 
-StringRef Regret::nameOf(LabelId label) const {
+StringRef Regret::nameWithoutValues(LabelId label) const {
   LabelTable &labels = *settings.sema.labels;
   LabelPath name = upToLastWord(labels.path(label));
   return name.empty() ? StringRef() : labels.text(labels.intern(name));
 }
 
-LtsRef Regret::processOf(StringRef formula) const {
+LtsRef Regret::propertyProcessOf(StringRef formula) const {
   auto [entry, isNew] = formulas.try_emplace(formula);
   const Model &model = faulty.theModel();
   const AssertionModel *assertion = isNew ? model.findAssertion(formula) : nullptr;
@@ -100,46 +100,47 @@ std::unique_ptr<StateSpace> Regret::spaceFor(StringRef system, StringRef propert
 }
 
 SpaceOptions Regret::optionsFor(StringRef property, bool showsStores) const {
-  return {property, /*showsHidden=*/true, settings.check.meaning.reading, numbers, processOf(property), showsStores};
+  return {property, /*showsHidden=*/true,        settings.check.meaning.reading,
+          numbers,  propertyProcessOf(property), showsStores};
 }
 
-void Regret::allowFor(const RepairQuestion &violated) {
+void Regret::addAllowedLosses(const RepairQuestion &violated) {
   if (violated.kind == Goal::Kind::Simulates || violated.kind == Goal::Kind::Reaches)
     return;
   const Model &model = faulty.theModel();
-  AllowedLosses &allowed = allowances[violated.system];
-  allowed.wantsNoneStuck |= violated.kind == Goal::Kind::StuckFree;
-  bool isWatched = model.findObserver(violated.property) || processOf(violated.property) ||
+  AllowedLosses &allowed = allowedLosses[violated.system];
+  allowed.forbidsStuckThreads |= violated.kind == Goal::Kind::StuckFree;
+  bool isWatched = model.findObserver(violated.property) || propertyProcessOf(violated.property) ||
                    (violated.kind == Goal::Kind::Satisfies && model.findDefinition(violated.property));
-  if (auto watched = isWatched ? spaceFor(violated.system, violated.property, faulty.lowering()) : nullptr) {
+  if (auto watchedByGoals = isWatched ? spaceFor(violated.system, violated.property, faulty.lowering()) : nullptr) {
     if (model.findObserver(violated.property))
-      allowed.forbidden.insert(watched->blocked.begin(), watched->blocked.end());
-    Behavior early = behaviorOf(*watched, ThoroughWork / 100, budget);
+      allowed.forbiddenActions.insert(watchedByGoals->blocked.begin(), watchedByGoals->blocked.end());
+    Behavior early = behaviorOf(*watchedByGoals, ThoroughWork / 100, budget);
     DenseSet<StringRef> names;
-    for (LabelId action : make_first_range(early.possible))
-      names.insert(nameOf(action));
-    for (LabelId action : make_first_range(watched->partners))
-      if (early.isComplete && !early.possible.contains(action) && names.contains(nameOf(action)))
-        allowed.late.insert(action);
-    if (size_t cases = countInvariantCases(*watched, watched->work + ThoroughWork / 100).count)
+    for (LabelId action : make_first_range(early.possibleActions))
+      names.insert(nameWithoutValues(action));
+    for (LabelId action : make_first_range(watchedByGoals->partners))
+      if (early.isComplete && !early.possibleActions.contains(action) && names.contains(nameWithoutValues(action)))
+        allowed.valuesAfterViolation.insert(action);
+    if (size_t cases = countInvariantCases(*watchedByGoals, watchedByGoals->work + ThoroughWork / 100).count)
       invariants[violated.system][violated.property] = cases;
   }
   if (const AssertionModel *assertion = model.findAssertion(violated.property)) {
-    addForbidden(*assertion->formula, true, model, allowed.forbidden);
-    addWatched(*assertion->formula, model, allowed.watched);
+    addForbidden(*assertion->formula, true, model, allowed.forbiddenActions);
+    addWatched(*assertion->formula, model, allowed.watchedByGoals);
   }
   if (auto space =
           model.findDefinition(violated.property) ? spaceFor(violated.property, "", faulty.lowering()) : nullptr) {
     Behavior property = behaviorOf(*space, ThoroughWork, budget);
     for (LabelId label : make_first_range(space->partners)) {
-      allowed.watched.insert(label);
-      if (!property.recurring.contains(label))
-        (property.possible.contains(label) ? allowed.limited : allowed.forbidden).insert(label);
+      allowed.watchedByGoals.insert(label);
+      if (!property.recurringActions.contains(label))
+        (property.possibleActions.contains(label) ? allowed.limitedActions : allowed.forbiddenActions).insert(label);
     }
   }
 }
 
-void Regret::findRace(const RepairQuestion &violated) {
+void Regret::detectRace(const RepairQuestion &violated) {
   if (violated.kind == Goal::Kind::RaceFree) {
     isRace = true;
     return;
@@ -166,19 +167,19 @@ void Regret::findRace(const RepairQuestion &violated) {
   isRace = true;
 }
 
-StringSet<> Regret::forbiddenWords() const {
+StringSet<> Regret::forbiddenActionNames() const {
   StringSet<> words;
   auto add = [&](LabelId label) {
     if (!settings.sema.labels->isTagged(label) && !settings.sema.labels->path(label).back().isNumber())
-      words.insert(wordOf(label));
+      words.insert(lastNameOf(label));
   };
-  for (const auto &[system, allowed] : allowances) {
-    if (allowed.forbidden.empty())
+  for (const auto &[system, allowed] : allowedLosses) {
+    if (allowed.forbiddenActions.empty())
       continue;
-    for_each(allowed.forbidden, add);
+    for_each(allowed.forbiddenActions, add);
     for (const Participant &who : participantsOf(system, faulty.lowering()))
       for (const Participant::Part &part : who.parts)
-        if (who.leaf.component && allowed.forbidden.contains(part.label))
+        if (who.leaf.component && allowed.forbiddenActions.contains(part.label))
           add(part.written);
   }
   return words;
@@ -190,40 +191,40 @@ Regret::Baseline &Regret::baselineOf(const std::string &system) {
   if (!isNew || !(baseline.space = spaceFor(system, "", faulty.lowering())))
     return baseline;
   // Match the allowances of other systems by action name, since they use the same actions under other prefixes.
-  DenseSet<StringRef> joint, forbidden, limited;
-  for (const auto &[other, allowed] : allowances) {
+  DenseSet<StringRef> jointActions, forbiddenActions, limitedActions;
+  for (const auto &[other, allowed] : allowedLosses) {
     if (other == system)
       baseline.allowed = allowed;
-    for (LabelId label : concat<const LabelId>(allowed.forbidden, allowed.limited))
+    for (LabelId label : concat<const LabelId>(allowed.forbiddenActions, allowed.limitedActions))
       if (other != system)
-        (allowed.forbidden.contains(label) ? forbidden : limited).insert(wordOf(label));
+        (allowed.forbiddenActions.contains(label) ? forbiddenActions : limitedActions).insert(lastNameOf(label));
   }
-  for (LabelId label : baseline.allowed.watched)
-    if (!baseline.allowed.forbidden.contains(label))
-      baseline.absent.insert(nameOf(label).str());
-  baseline.clearing = clearingActionsOf(system, faulty.theModel());
+  for (LabelId label : baseline.allowed.watchedByGoals)
+    if (!baseline.allowed.forbiddenActions.contains(label))
+      baseline.absentActions.insert(nameWithoutValues(label).str());
+  baseline.bufferClearActions = clearingActionsOf(system, faulty.theModel());
   if (faulty.theModel().isolated.contains(system)) {
-    baseline.contract.emplace(*baseline.space, baseline.allowed.watched);
-    baseline.assigned = assignedVariablesOf(system, faulty.lowering());
+    baseline.contract.emplace(*baseline.space, baseline.allowed.watchedByGoals);
+    baseline.assignedVariables = assignedVariablesOf(system, faulty.lowering());
   }
   for (auto [action, partners] : baseline.space->partners)
     if (partners > 1 && !(baseline.contract && baseline.space->blocked.contains(action))) {
-      joint.insert(wordOf(action));
-      baseline.jointNames.insert(nameOf(action));
+      jointActions.insert(lastNameOf(action));
+      baseline.jointNames.insert(nameWithoutValues(action));
     }
   for (auto [action, partners] : baseline.space->partners) {
-    baseline.absent.erase(nameOf(action).str());
-    if (partners == 1 && joint.contains(wordOf(action)) && !baseline.space->calls.contains(action) &&
+    baseline.absentActions.erase(nameWithoutValues(action).str());
+    if (partners == 1 && jointActions.contains(lastNameOf(action)) && !baseline.space->calls.contains(action) &&
         !(baseline.contract && baseline.contract->isGuaranteed(action)))
-      baseline.lone.insert(action);
-    if (baseline.lone.contains(action) && baseline.jointNames.contains(nameOf(action)))
-      baseline.stray.insert(action);
+      baseline.loneActions.insert(action);
+    if (baseline.loneActions.contains(action) && baseline.jointNames.contains(nameWithoutValues(action)))
+      baseline.loneOnlyByValue.insert(action);
     if (partners == 1 && baseline.contract && baseline.contract->isOutOfRange(action))
-      baseline.allowed.late.insert(action);
-    if (forbidden.contains(wordOf(action)))
-      baseline.allowed.forbidden.insert(action);
-    if (limited.contains(wordOf(action)))
-      baseline.allowed.limited.insert(action);
+      baseline.allowed.valuesAfterViolation.insert(action);
+    if (forbiddenActions.contains(lastNameOf(action)))
+      baseline.allowed.forbiddenActions.insert(action);
+    if (limitedActions.contains(lastNameOf(action)))
+      baseline.allowed.limitedActions.insert(action);
   }
   return baseline;
 }
@@ -254,11 +255,11 @@ ActionFacts Regret::factsAbout(const std::string &system) {
     return facts;
   for (auto [action, partners] : baseline.space->partners) {
     if (partners > 1)
-      facts.joint.insert(wordOf(action));
-    if (baseline.lone.contains(action))
-      facts.lone.insert(wordOf(action));
+      facts.jointActions.insert(lastNameOf(action));
+    if (baseline.loneActions.contains(action))
+      facts.loneActions.insert(lastNameOf(action));
     if (baseline.space->calls.contains(action))
-      facts.calls.insert(wordOf(action));
+      facts.calls.insert(lastNameOf(action));
   }
   return facts;
 }
@@ -270,54 +271,55 @@ Behavior::Names Regret::deadActions(const Baseline &before, const Behavior &all,
   Behavior::Names dead;
   for (LabelId action : make_first_range(before.space->partners))
     if (!before.space->calls.contains(action) && !before.space->blocked.contains(action) &&
-        all.possible.contains(action) == allowed.possible.contains(action) &&
-        !before.allowed.forbidden.contains(action) && !before.clearing.contains(action) &&
+        all.possibleActions.contains(action) == allowed.possibleActions.contains(action) &&
+        !before.allowed.forbiddenActions.contains(action) && !before.bufferClearActions.contains(action) &&
         !settings.sema.labels->isTagged(action))
-      dead.insert(nameOf(action).str());
-  for (LabelId action : make_first_range(after.possible))
-    dead.erase(nameOf(action).str());
+      dead.insert(nameWithoutValues(action).str());
+  for (LabelId action : make_first_range(after.possibleActions))
+    dead.erase(nameWithoutValues(action).str());
   return dead;
 }
 
-size_t Regret::countAbsent(const Baseline &before, const Behavior &after) const {
-  Behavior::Names absent = before.absent;
-  for (LabelId action : make_first_range(after.possible))
-    absent.erase(nameOf(action).str());
-  return absent.size();
+size_t Regret::countAbsentActions(const Baseline &before, const Behavior &after) const {
+  Behavior::Names absentActions = before.absentActions;
+  for (LabelId action : make_first_range(after.possibleActions))
+    absentActions.erase(nameWithoutValues(action).str());
+  return absentActions.size();
 }
 
-bool Regret::uncovers(const std::string &system, const Behavior &after, uint64_t effort) {
+bool Regret::exposesHiddenBehavior(const std::string &system, const Behavior &after, uint64_t effort) {
   const Baseline &before = baselineOf(system);
   const Behavior &all = behaviorWithout({}, system, effort);
-  return any_of(make_first_range(after.possible), [&](LabelId action) {
-    if (before.lone.contains(action) && after.partners.lookup(action) > 1)
+  return any_of(make_first_range(after.possibleActions), [&](LabelId action) {
+    if (before.loneActions.contains(action) && after.partners.lookup(action) > 1)
       return true;
     if (!all.partners.contains(action))
-      return before.absent.contains(nameOf(action).str());
-    return all.isComplete && !all.possible.contains(action) && !before.space->calls.contains(action);
+      return before.absentActions.contains(nameWithoutValues(action).str());
+    return all.isComplete && !all.possibleActions.contains(action) && !before.space->calls.contains(action);
   });
 }
 
-size_t Regret::countLone(const Baseline &before, const Behavior &after) const {
-  DenseSet<StringRef> lone;
-  for (LabelId action : before.lone)
+size_t Regret::countLoneActions(const Baseline &before, const Behavior &after) const {
+  DenseSet<StringRef> loneActions;
+  for (LabelId action : before.loneActions)
     if (unsigned partners = after.partners.lookup(action);
-        (partners == 0 && !before.stray.contains(action)) || (partners == 1 && after.possible.contains(action)))
-      lone.insert(nameOf(action));
+        (partners == 0 && !before.loneOnlyByValue.contains(action)) ||
+        (partners == 1 && after.possibleActions.contains(action)))
+      loneActions.insert(nameWithoutValues(action));
   // Count a new value that the partners lack. It would bypass them, and so evade any deadlock.
-  for (LabelId action : make_first_range(after.possible))
+  for (LabelId action : make_first_range(after.possibleActions))
     if (after.partners.lookup(action) == 1 && !before.space->partners.contains(action) &&
-        before.jointNames.contains(nameOf(action)))
-      lone.insert(nameOf(action));
+        before.jointNames.contains(nameWithoutValues(action)))
+      loneActions.insert(nameWithoutValues(action));
   // Under a contract, the guarantees stand in for the partners.
   for (auto [action, partners] : before.space->partners)
     if (before.contract && after.partners.lookup(action) < partners && before.contract->isGuaranteed(action))
-      lone.insert(nameOf(action));
+      loneActions.insert(nameWithoutValues(action));
   for (LabelId action : make_first_range(after.partners))
     if (before.contract && !before.space->partners.contains(action) && !settings.sema.labels->isTagged(action) &&
         !before.contract->isGuaranteed(action))
-      lone.insert(nameOf(action));
-  return lone.size();
+      loneActions.insert(nameWithoutValues(action));
+  return loneActions.size();
 }
 
 static bool isMeans(LabelId action, const StateSpace &space) {
@@ -325,7 +327,7 @@ static bool isMeans(LabelId action, const StateSpace &space) {
 }
 
 static size_t countJoint(const Behavior &behavior) {
-  return count_if(make_first_range(behavior.possible),
+  return count_if(make_first_range(behavior.possibleActions),
                   [&](LabelId action) { return behavior.partners.lookup(action) > 1; });
 }
 
@@ -344,21 +346,23 @@ BehaviorChange Regret::changeOfActions(const Baseline &before, const Behavior &f
   BehaviorChange change = compare(from, after);
   auto isRenamed = [&](LabelId action) {
     return after.partners.lookup(action) < from.partners.lookup(action) &&
-           (renames || isSharedChannel(wordOf(action), version));
+           (renames || isSharedChannel(lastNameOf(action), version));
   };
   // Detect actions `c[v]` of a process that have become the single action `c`, because a component now uses that
   // channel.
   auto isMessageNow = [&](LabelId action) {
     LabelId channel = 0;
-    return !after.partners.contains(action) && settings.sema.labels->lookup(nameOf(action), channel) &&
+    return !after.partners.contains(action) && settings.sema.labels->lookup(nameWithoutValues(action), channel) &&
            !from.partners.contains(channel) &&
-           (from.recurring.contains(action) ? after.recurring : after.possible).contains(channel);
+           (from.recurringActions.contains(action) ? after.recurringActions : after.possibleActions).contains(channel);
   };
-  erase_if(change.impossible, isMessageNow);
-  for (std::vector<LabelId> *actions : {&change.impossible, &change.ceasing, &change.endangered})
+  erase_if(change.noLongerPossible, isMessageNow);
+  for (std::vector<LabelId> *actions :
+       {&change.noLongerPossible, &change.noLongerRecurring, &change.noLongerPersistent})
     erase_if(*actions, [&](LabelId action) { return isRenamed(action) || isMeans(action, *before.space); });
   // Keep hidden actions in this list. If one partner drops such an action, the others can do it unconstrained.
-  erase_if(change.abandoned, [&](LabelId action) { return isRenamed(action) || before.space->calls.contains(action); });
+  erase_if(change.withFewerPartners,
+           [&](LabelId action) { return isRenamed(action) || before.space->calls.contains(action); });
   return change;
 }
 
@@ -378,13 +382,13 @@ static DenseSet<LabelId> failingActionsOf(StateSpace &space, const Behavior &beh
   return actions;
 }
 
-std::vector<std::string> Regret::describeDead(const Baseline &before, const Behavior &all, StateSpace &space,
-                                              const Behavior &after, Behavior::Names dead) const {
-  for (LabelId action : make_first_range(all.possible))
-    dead.erase(nameOf(action).str());
+std::vector<std::string> Regret::describeDeadActions(const Baseline &before, const Behavior &all, StateSpace &space,
+                                                     const Behavior &after, Behavior::Names dead) const {
+  for (LabelId action : make_first_range(all.possibleActions))
+    dead.erase(nameWithoutValues(action).str());
   std::vector<LabelId> stillDead;
   copy_if(make_first_range(before.space->partners), std::back_inserter(stillDead), [&](LabelId action) {
-    return dead.contains(nameOf(action).str()) && !before.space->hidden.contains(action);
+    return dead.contains(nameWithoutValues(action).str()) && !before.space->hidden.contains(action);
   });
   if (stillDead.empty())
     return {};
@@ -401,8 +405,8 @@ std::vector<std::string> Regret::describeDead(const Baseline &before, const Beha
   return {join(clauses, "; ")};
 }
 
-void Regret::weighInvariants(Revision &revision, const std::string &system, Lowering &lowering, uint64_t effort,
-                             uint64_t &work) {
+void Regret::assessInvariantCases(Revision &revision, const std::string &system, Lowering &lowering, uint64_t effort,
+                                  uint64_t &work) {
   for (const auto &[invariant, before] : invariants[system]) {
     std::unique_ptr<StateSpace> space = spaceFor(system, invariant, lowering);
     if (!space)
@@ -410,7 +414,7 @@ void Regret::weighInvariants(Revision &revision, const std::string &system, Lowe
     InvariantCases after = countInvariantCases(*space, effort, before);
     work += space->work;
     if (after.isComplete && after.count < before) {
-      revision.against.lostWork += before - after.count;
+      revision.penalties.lostWork += before - after.count;
       revision.repair.costs.push_back("a part of " + invariant +
                                       " no longer changes, so the goal says less than it did");
     }
@@ -422,7 +426,7 @@ void Regret::weighInvariants(Revision &revision, const std::string &system, Lowe
 static bool passesFault(StateSpace &space, const Behavior &behavior, const BadRun &run) {
   ArrayRef<LabelId> passed = ArrayRef(run.steps).drop_back(!run.steps.empty());
   if (behavior.isComplete && any_of(passed, [&](LabelId step) {
-        return space.partners.contains(step) && !space.calls.contains(step) && !behavior.possible.contains(step);
+        return space.partners.contains(step) && !space.calls.contains(step) && !behavior.possibleActions.contains(step);
       }))
     return true;
   std::vector<StateId> states{0};
@@ -450,34 +454,34 @@ static Behavior::Names newlySpinning(const Behavior &before, const Behavior &aft
   if (!before.isComplete || after.unvisited < before.unvisited)
     return {};
   // Instances of one definition share their code. If one could spin before, the loop is intended in all.
-  Behavior::Names spinning = after.spinning;
-  for (StringRef old : before.spinning)
-    std::erase_if(spinning, [&](StringRef name) { return name.split('[').first == old.split('[').first; });
-  return spinning;
+  Behavior::Names spinningThreads = after.spinningThreads;
+  for (StringRef old : before.spinningThreads)
+    std::erase_if(spinningThreads, [&](StringRef name) { return name.split('[').first == old.split('[').first; });
+  return spinningThreads;
 }
 
 /// Returns the stuck threads that can terminate or have an action. Other threads, such as the nodes of a protocol, also
 /// appear stuck when they have simply finished.
 static Behavior::Names stuckAtWork(const Behavior &behavior, const StateSpace &space) {
-  Behavior::Names stuck = behavior.stuck;
+  Behavior::Names stuckThreads = behavior.stuckThreads;
   for (auto [number, thread] : enumerate(space.threads))
-    if (space.quietThreads >> number & 1)
-      stuck.erase(thread);
-  return stuck;
+    if (space.actionlessThreads >> number & 1)
+      stuckThreads.erase(thread);
+  return stuckThreads;
 }
 
-std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &system, Lowering &lowering,
-                                      uint64_t effort, bool isAsked, uint64_t &work) {
+std::optional<Behavior> Regret::assessLosses(Revision &revision, const std::string &system, Lowering &lowering,
+                                             uint64_t effort, bool isAsked, uint64_t &work) {
   Baseline &before = baselineOf(system);
   std::unique_ptr<StateSpace> space = before.space ? spaceFor(system, "", lowering) : nullptr;
   if (!space)
     return std::nullopt;
-  std::set<LabelId> avoided(before.allowed.forbidden.begin(), before.allowed.forbidden.end());
+  std::set<LabelId> avoided(before.allowed.forbiddenActions.begin(), before.allowed.forbiddenActions.end());
   const Behavior &all = behaviorWithout({}, system, effort), &allowed = behaviorWithout(avoided, system, effort);
-  avoided.insert(before.allowed.late.begin(), before.allowed.late.end());
+  avoided.insert(before.allowed.valuesAfterViolation.begin(), before.allowed.valuesAfterViolation.end());
   // Doing an action without its partner was part of the fault, so that need not be preserved.
-  for (LabelId action : before.lone)
-    if (space->partners.lookup(action) > 1 || before.stray.contains(action))
+  for (LabelId action : before.loneActions)
+    if (space->partners.lookup(action) > 1 || before.loneOnlyByValue.contains(action))
       avoided.insert(action);
   const Behavior &owed = behaviorWithout(avoided, system, effort);
   Behavior after = behaviorOf(*space, effort, budget);
@@ -487,66 +491,72 @@ std::optional<Behavior> Regret::weigh(Revision &revision, const std::string &sys
   // Report all lost behavior (`told`), but count against the repair only what it had to preserve (`lost`).
   BehaviorChange told = changeOfActions(before, all, after, lowering.theModel(), renames),
                  lost = changeOfActions(before, owed, after, lowering.theModel(), renames);
-  for (std::vector<LabelId> *actions : {&lost.ceasing, &lost.abandoned, &lost.endangered})
-    erase_if(*actions, [&](LabelId action) { return before.allowed.limited.contains(action); });
+  for (std::vector<LabelId> *actions : {&lost.noLongerRecurring, &lost.withFewerPartners, &lost.noLongerPersistent})
+    erase_if(*actions, [&](LabelId action) { return before.allowed.limitedActions.contains(action); });
   // Another system only has to keep passing its default checks. If it already failed the progress check, lost actions
   // do not count.
-  auto canStop = [&](LabelId action) { return !isMeans(action, *before.space) && !all.lasting.contains(action); };
-  bool owesNothing = !isAsked && (any_of(make_first_range(all.possible), canStop) || uncovers(system, after, effort));
+  auto canStop = [&](LabelId action) {
+    return !isMeans(action, *before.space) && !all.persistentActions.contains(action);
+  };
+  bool owesNothing = !isAsked && (any_of(make_first_range(all.possibleActions), canStop) ||
+                                  exposesHiddenBehavior(system, after, effort));
   if (owesNothing || (!trustsSamples && !after.isComplete)) {
     lost = {};
-    told.impossible = told.ceasing = told.abandoned = told.endangered = {};
+    told.noLongerPossible = told.noLongerRecurring = told.withFewerPartners = told.noLongerPersistent = {};
   }
   // In another system, a deadlock that replaces ERROR is no new fault, since ERROR may have hidden it.
   std::optional<BadRun> newDeadlock =
       !isAsked && all.reachesError && !after.reachesError ? std::nullopt : told.deadlock;
   bool isWhole = isAsked && after.isComplete && !after.isSampled;
   std::vector<std::string> costs = told.describe(*space->labels);
-  revision.loses |= !lost.impossible.empty() || !lost.ceasing.empty() || !lost.abandoned.empty();
+  revision.losesBehavior |=
+      !lost.noLongerPossible.empty() || !lost.noLongerRecurring.empty() || !lost.withFewerPartners.empty();
   // If the faulty model can reach ERROR, its runs are cut short, so it does not show which actions always remain
   // possible.
-  revision.harms |= (!all.reachesError && (after.reachesError || !lost.endangered.empty())) ||
-                    (newDeadlock && isNewDeadlock(*newDeadlock, system, all));
+  revision.addsFault |= (!all.reachesError && (after.reachesError || !lost.noLongerPersistent.empty())) ||
+                        (newDeadlock && isNewDeadlock(*newDeadlock, system, all));
   auto addHarm = [&](StringRef what, const Behavior::Names &threads) {
-    revision.harms |= !threads.empty();
+    revision.addsFault |= !threads.empty();
     if (!threads.empty())
       costs.push_back(what.str() + join(threads, ", "));
   };
   addHarm("this can now spin for ever by itself: ", newlySpinning(all, after));
   // If the faulty model can reach ERROR, its threads may never have finished their work. So ignore threads that only
   // appear stuck.
-  if (Behavior::Names stuck = all.reachesError ? stuckAtWork(after, *space) : after.stuck; all.isComplete)
+  if (Behavior::Names stuckThreads = all.reachesError ? stuckAtWork(after, *space) : after.stuckThreads; all.isComplete)
     addHarm("this can get stuck while others go on: ",
-            before.allowed.wantsNoneStuck ? after.stuck : set_difference(stuck, all.stuck));
+            before.allowed.forbidsStuckThreads ? after.stuckThreads : set_difference(stuckThreads, all.stuckThreads));
   // Find variables that have become constant. Freezing a counter is a trivial way to satisfy a goal.
   Behavior::Names frozen =
       isWhole && revision.changesValues ? set_difference(owed.varying, after.varying) : Behavior::Names();
   if (!frozen.empty())
     costs.push_back("this no longer changes: " + join(frozen, ", "));
   Behavior::Names dead = deadActions(before, all, allowed, after);
-  for (LabelId action : make_first_range(all.possible))
+  for (LabelId action : make_first_range(all.possibleActions))
     if (renames && !after.partners.contains(action))
-      dead.erase(nameOf(action).str());
+      dead.erase(nameWithoutValues(action).str());
   if (isWhole)
-    append_range(costs, describeDead(before, all, *space, after, dead));
+    append_range(costs, describeDeadActions(before, all, *space, after, dead));
   for (const std::string &cost : costs)
     revision.repair.costs.push_back(isAsked ? cost : join_items("", "in ", system, ", ", cost));
-  revision.repair.isCompared &= told.isCertain;
-  if (isAsked && (countsRunsAfterLoss || !revision.loses)) {
-    revision.against.missingActions = dead.size() + countLone(before, after) + countAbsent(before, after);
-    revision.against.failures =
+  revision.repair.isFullyCompared &= told.isExhaustive;
+  if (isAsked && (countsRunsAfterLoss || !revision.losesBehavior)) {
+    revision.penalties.missingActions =
+        dead.size() + countLoneActions(before, after) + countAbsentActions(before, after);
+    revision.penalties.failures =
         unsigned(after.reachesError) + unsigned(after.deadlock.has_value()) + stuckAtWork(after, *space).size();
-    revision.against.lostWork = frozen.size() + size_t(after.isComplete && !after.isSampled &&
-                                                       !std::ranges::includes(after.varying, before.assigned));
+    revision.penalties.lostWork =
+        frozen.size() +
+        size_t(after.isComplete && !after.isSampled && !std::ranges::includes(after.varying, before.assignedVariables));
     // A synchronization may lose cases of an invariant, since its purpose is to remove the states that preemption leads
     // to.
     if (revision.repair.kind != RepairKind::Synchronization && after.isComplete && revision.counts())
-      weighInvariants(revision, system, lowering, 2 * effort, work);
+      assessInvariantCases(revision, system, lowering, 2 * effort, work);
     RunCounts runs = compareRuns(*before.space, *space);
     revision.repair.runs = runs;
     // Break ties between equal short runs by the relative change in the number of transitions.
     double old = stepsOf(all), now = stepsOf(after);
-    revision.against.changedRuns = runs.lost + runs.added + std::abs(now - old) / (now + old + 1);
+    revision.penalties.changedRuns = runs.lost + runs.added + std::abs(now - old) / (now + old + 1);
   }
   work += space->work;
   return after;

@@ -18,10 +18,10 @@ namespace tenon {
 /// The behavior that the violated goals ask a repair to remove, and whose loss is therefore no cost.
 struct AllowedLosses {
   /// The actions that a goal never allows, and those that it allows only a bounded number of times.
-  llvm::DenseSet<LabelId> forbidden, limited;
-  llvm::DenseSet<LabelId> late; ///< The labels with values that an action has only after a violation.
-  llvm::DenseSet<LabelId> watched; ///< The actions that the goals mention.
-  bool wantsNoneStuck = false;
+  llvm::DenseSet<LabelId> forbiddenActions, limitedActions;
+  llvm::DenseSet<LabelId> valuesAfterViolation; ///< The labels with values that an action has only after a violation.
+  llvm::DenseSet<LabelId> watchedByGoals;       ///< The actions that the goals mention.
+  bool forbidsStuckThreads = false;
 };
 
 /// Finds out what a version of a model makes worse than the faulty one.
@@ -34,26 +34,26 @@ public:
 
   /// Records which losses a violated goal permits. Actions that it never allows may disappear, and those that it allows
   /// only a few times may stop recurring.
-  void allowFor(const RepairQuestion &violated);
+  void addAllowedLosses(const RepairQuestion &violated);
   /// Finds out whether a safety violation requires a thread to be preempted between two of its actions. If so, each
   /// thread is correct on its own, and a repair has to keep what it does.
-  void findRace(const RepairQuestion &violated);
+  void detectRace(const RepairQuestion &violated);
   /// Returns the names of the actions that the violated goals never allow with any values, both before and after
   /// relabeling.
-  llvm::StringSet<> forbiddenWords() const;
+  llvm::StringSet<> forbiddenActionNames() const;
   ActionFacts factsAbout(const std::string &system);
 
   /// Returns true if a version exposes a part of the system that the fault has hidden: an action gets its partner, or
   /// an action of the system or a goal can happen for the first time. The faulty model says nothing about that part.
-  bool uncovers(const std::string &system, const Behavior &after, uint64_t effort);
+  bool exposesHiddenBehavior(const std::string &system, const Behavior &after, uint64_t effort);
 
   /// Records in a revision what has become worse in one of its systems, as far as `effort` shows. With `isAsked`, for
   /// the system under repair, also sets the ranking criteria. Returns nullopt if there is no such system.
-  std::optional<Behavior> weigh(Revision &revision, const std::string &system, Lowering &lowering, uint64_t effort,
-                                bool isAsked, uint64_t &work);
+  std::optional<Behavior> assessLosses(Revision &revision, const std::string &system, Lowering &lowering,
+                                       uint64_t effort, bool isAsked, uint64_t &work);
 
   /// Returns the property process of a safety formula over actions, or null if `formula` names none.
-  LtsRef processOf(llvm::StringRef formula) const;
+  LtsRef propertyProcessOf(llvm::StringRef formula) const;
   SpaceOptions optionsFor(llvm::StringRef property, bool showsStores = false) const;
   std::unique_ptr<StateSpace> spaceFor(llvm::StringRef system, llvm::StringRef property, Lowering &lowering,
                                        bool showsStores = false) const;
@@ -66,13 +66,14 @@ private:
     std::unique_ptr<StateSpace> space;
     AllowedLosses allowed;
     /// The actions that one process does alone, although another with the same name is joint.
-    llvm::DenseSet<LabelId> lone;
-    llvm::DenseSet<LabelId> stray;    ///< The `lone` actions that differ from joint ones only in their values.
-    llvm::DenseSet<LabelId> clearing; ///< The actions that empty a buffer.
-    llvm::StringSet<> jointNames;     ///< The names of the actions that are joint for some of their values.
-    Behavior::Names absent;           ///< The actions that a violated goal waits for, and that the system lacks.
+    llvm::DenseSet<LabelId> loneActions;
+    llvm::DenseSet<LabelId>
+        loneOnlyByValue; ///< The `loneActions` actions that differ from joint ones only in their values.
+    llvm::DenseSet<LabelId> bufferClearActions; ///< The actions that empty a buffer.
+    llvm::StringSet<> jointNames;               ///< The names of the actions that are joint for some of their values.
+    Behavior::Names absentActions; ///< The actions that a violated goal waits for, and that the system lacks.
     std::optional<GuaranteedActions> contract; ///< Set if the system is a definition under its assumptions.
-    Behavior::Names assigned;                  ///< The variables that such a definition stores to.
+    Behavior::Names assignedVariables;         ///< The variables that such a definition stores to.
     /// A cache of the system's behavior, by work limit and avoided actions.
     std::map<std::pair<uint64_t, std::set<LabelId>>, Behavior> behaviors;
     /// A cache of whether the system has a deadlock after a run, by the run's steps and turns.
@@ -87,25 +88,25 @@ private:
   BehaviorChange changeOfActions(const Baseline &before, const Behavior &from, const Behavior &after,
                                  const Model &version, bool renames) const;
   /// Returns sentences about the actions that the fault has prevented, and that still cannot happen.
-  std::vector<std::string> describeDead(const Baseline &before, const Behavior &all, StateSpace &space,
-                                        const Behavior &after, Behavior::Names dead) const;
+  std::vector<std::string> describeDeadActions(const Baseline &before, const Behavior &all, StateSpace &space,
+                                               const Behavior &after, Behavior::Names dead) const;
   Behavior::Names deadActions(const Baseline &before, const Behavior &all, const Behavior &allowed,
                               const Behavior &after) const;
   /// Counts the actions that a violated goal waits for, and that neither the faulty system nor the version has.
-  size_t countAbsent(const Baseline &before, const Behavior &after) const;
-  size_t countLone(const Baseline &before, const Behavior &after) const;
+  size_t countAbsentActions(const Baseline &before, const Behavior &after) const;
+  size_t countLoneActions(const Baseline &before, const Behavior &after) const;
   /// Counts the cases of a violated invariant that a revision has surely lost.
-  void weighInvariants(Revision &revision, const std::string &system, Lowering &lowering, uint64_t effort,
-                       uint64_t &work);
+  void assessInvariantCases(Revision &revision, const std::string &system, Lowering &lowering, uint64_t effort,
+                            uint64_t &work);
   /// Returns a label without its trailing values.
-  llvm::StringRef nameOf(LabelId label) const;
-  llvm::StringRef wordOf(LabelId label) const { return lastWordOf(settings.sema.labels->path(label)); }
+  llvm::StringRef nameWithoutValues(LabelId label) const;
+  llvm::StringRef lastNameOf(LabelId label) const { return lastWordOf(settings.sema.labels->path(label)); }
 
   LoadedModel &faulty;
   const RepairSettings &settings;
   const std::vector<Rational> &numbers;
   const Budget &budget;
-  std::map<std::string, AllowedLosses> allowances; ///< The allowed losses of each system with a violated goal.
+  std::map<std::string, AllowedLosses> allowedLosses; ///< The allowed losses of each system with a violated goal.
   std::map<std::string, Baseline> baselines;
   /// The violated invariants of each system, with their numbers of cases (InvariantCases.h).
   std::map<std::string, std::map<std::string, size_t>> invariants;

@@ -38,7 +38,7 @@ RepairQuestion questionOf(const Answer &result) {
 std::vector<RepairQuestion> questionsOf(Lowering &lowering, const RepairSettings &settings, StringRef system) {
   std::vector<RepairQuestion> questions;
   for (const Goal &goal : lowering.theModel().goals)
-    if (isAsked(goal, lowering))
+    if (goalApplies(goal, lowering))
       questions.push_back(RepairQuestion::of(goal));
   CheckOptions options = checkOptionsOf(settings);
   options.seeksStuckThreads = true;
@@ -65,7 +65,7 @@ std::optional<Answer> worstResultOf(const RepairQuestion &question, Lowering &lo
       asked.method = written.method;
       asked.meaning = written.meaning;
     }
-  asked.method.isBinding = false; // Allow a fallback, since the method may not apply to the edited system.
+  asked.method.isRequired = false; // Allow a fallback, since the method may not apply to the edited system.
   // Use the default checks where possible, since they stop searching for a deadlock once an ERROR makes that pointless.
   bool isDefault = question.kind == Goal::Kind::DeadlockFree
                        ? reviews && !certifies && model.goals.empty() && model.findSystem(question.system)
@@ -156,7 +156,7 @@ std::map<std::string, Verdict> defaultVerdictsOf(StringRef system, Lowering &low
   return verdicts;
 }
 
-void expectToHold(const RepairQuestion &held, const LoadedModel &loaded, std::vector<SourceEdit> &edits) {
+void addExpectHoldsEdits(const RepairQuestion &held, const LoadedModel &loaded, std::vector<SourceEdit> &edits) {
   for (const Goal &written : loaded.theModel().goals)
     if (StringRef text = spellingOf(written.range), word = "violated";
         held.hasSameGoal(RepairQuestion::of(written)) && written.expectation == Goal::Expectation::Violated &&

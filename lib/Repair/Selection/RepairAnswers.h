@@ -20,7 +20,7 @@ std::map<std::string, Verdict> defaultVerdictsOf(llvm::StringRef system, Lowerin
                                                  const RepairSettings &settings);
 
 /// Adds the edits that turn `expect violated` into `expect holds` in the goals that ask a question.
-void expectToHold(const RepairQuestion &held, const LoadedModel &loaded, std::vector<SourceEdit> &edits);
+void addExpectHoldsEdits(const RepairQuestion &held, const LoadedModel &loaded, std::vector<SourceEdit> &edits);
 
 /// Converts a repair of `text` to its form in a report.
 RepairReport::Alternative alternativeOf(const FoundRepair &repair, llvm::StringRef text, llvm::StringRef file,

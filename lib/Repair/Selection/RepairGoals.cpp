@@ -58,9 +58,9 @@ public:
     std::optional<Answer> answer = answerOf(question, original.lowering(), settings);
     if (!answer)
       return original.failure();
-    asWritten = std::move(*answer);
-    if (blamesContract(question, asWritten, original))
-      return repairByContract(original, file, question, asWritten, settings, budget);
+    originalAnswer = std::move(*answer);
+    if (blamesContract(question, originalAnswer, original))
+      return repairByContract(original, file, question, originalAnswer, settings, budget);
     bool hasLoop = isAboutSafety(question, original.theModel()), isBest = settings.method == RepairMethod::Best;
     isLoopNamed =
         hasLoop && (settings.method <= RepairMethod::Aggressive || (isBest && settings.place == Placement::End));
@@ -73,28 +73,28 @@ public:
     if (Error left = handleErrors(std::move(error),
                                   [&](std::unique_ptr<StringError> own) { return reconsider(std::move(own)); }))
       return left;
-    endedBy = budget.exceeded();
+    runWithEnding = budget.exceeded();
     if (hasLoop && isBest && settings.allowsGuess && !isLoopNamed && attempt.outcome != Outcome::Verified &&
         attempt.outcome != Outcome::Repaired)
       briefly([&](const Budget &limits) { tryMethodsOfPaper(attempt, limits); });
     // A proof by contracts needs no learned assumption, unless the user asks for one.
-    bool wantsAssumption = settings.sema.isolated.empty() && (settings.needsAssumption || !asWritten.contracts());
+    bool wantsAssumption = settings.sema.isolated.empty() && (settings.needsAssumption || !originalAnswer.contracts());
     if (hasLoop && attempt.result.assumptions.empty() && wantsAssumption && holds(attempt) &&
-        endedBy == Budget::Limit::None) {
-      if ((isLoopNamed && isAsInPaper) || settings.needsAssumption)
+        runWithEnding == Budget::Limit::None) {
+      if ((isLoopNamed && usesOnlyBasicFeatures) || settings.needsAssumption)
         learnAssumption(attempt, budget);
       else if (settings.showsAssumption)
         briefly([&](const Budget &limits) { learnAssumption(attempt, limits); },
                 spawnsThreads() ? ShortSeconds : BriefSeconds);
     }
     if (!holds(attempt))
-      endedBy = budget.exceeded();
-    if (!holds(attempt) && asWritten.verdict == Verdict::Violated) {
+      runWithEnding = budget.exceeded();
+    if (!holds(attempt) && originalAnswer.verdict == Verdict::Violated) {
       attempt.report.diagnosis = diagnosis();
       if (std::string names = join(editableInIncludes(), ", "); !names.empty() && userHasCommandLine)
         advice.push_back("--edit-includes lets a repair change included files, which define " + names);
     }
-    if (asWritten.verdict == Verdict::Unknown && lacksController())
+    if (originalAnswer.verdict == Verdict::Unknown && lacksController())
       advice.emplace_back("a plant is not changed to make a controller exist; `tenon synthesize` shows how the "
                           "environment wins, and `??` marks what may change");
     return report(std::move(attempt));
@@ -132,7 +132,7 @@ private:
 
   std::vector<std::string> diagnosis() {
     if (budget.exceeded() != Budget::Limit::Time)
-      return diagnose(question, asWritten, original.lowering(), settings);
+      return diagnose(question, originalAnswer, original.lowering(), settings);
     // After a timeout the diagnosis is the only result, so give it one extra second.
     Budget moment;
     moment.inherit(budget);
@@ -192,7 +192,7 @@ private:
   /// Searches for repairs. For a simulation, either side may be the specification, so it searches both and returns the
   /// better result.
   Expected<RepairSearchResult> searchBothSides(RepairSearchOptions options) {
-    options.asWritten = &asWritten;
+    options.originalAnswer = &originalAnswer;
     Expected<RepairSearchResult> first = searchRepairs(text, file, question, settings, options, budget);
     if (!first || question.kind != Goal::Kind::Simulates || !question.component.empty())
       return first;
@@ -214,14 +214,14 @@ private:
 
   /// Searches for edits if the question is violated. Otherwise only lists the editable definitions.
   Expected<RepairSearchResult> searchIfNeeded(const RepairSearchOptions &options) {
-    if (asWritten.verdict == Verdict::Violated)
+    if (originalAnswer.verdict == Verdict::Violated)
       return searchBothSides(options);
     Expected<EditContext> words =
         editContextFor(original, DefinitionGraph(original), withNamedSideFirst(question, original), {});
     if (!words)
       return words.takeError();
     RepairSearchResult result;
-    result.asWritten = asWritten;
+    result.originalAnswer = originalAnswer;
     for (const ast::Definition *definition : words->editable)
       result.editable.push_back(definition->name.name.str());
     return result;
@@ -232,20 +232,20 @@ private:
     options.alternatives = settings.alternatives;
     options.guesses = settings.guesses;
     if (onlyRestricts)
-      options.allows = [](const ModelEdit &edit) { return restricts(edit.kind); };
+      options.allows = [](const ModelEdit &edit) { return onlyRemovesBehavior(edit.kind); };
     Expected<RepairSearchResult> found = searchIfNeeded(options);
     if (!found)
       return found.takeError();
     RepairAttempt attempt;
     attempt.repairs = std::move(found->repairs);
-    why = std::move(found->why);
+    violationNotes = std::move(found->violationNotes);
     attempt.report.details = {describeEffort(*found)};
     if (found->editable.size() == 1)
       attempt.report.component = found->editable.front();
-    if (found->asWritten.verdict == Verdict::Holds) {
+    if (found->originalAnswer.verdict == Verdict::Holds) {
       attempt.outcome = Outcome::Verified;
-    } else if (found->asWritten.verdict == Verdict::Unknown) {
-      attempt.result.reason = found->asWritten.reason;
+    } else if (found->originalAnswer.verdict == Verdict::Unknown) {
+      attempt.result.reason = found->originalAnswer.reason;
     } else if (!attempt.repairs.empty()) {
       const FoundRepair &best = attempt.repairs.front();
       attempt.outcome = best.counts ? Outcome::Repaired : Outcome::Trivial;
@@ -253,7 +253,7 @@ private:
       attempt.result.iterations = best.changes.size() + 1;
       for (const FoundRepair::Change &change : best.changes)
         if (!change.condition.empty())
-          attempt.report.steps.push_back({"membership query", partOfRun(found->asWritten, change.definition),
+          attempt.report.steps.push_back({"membership query", partOfRun(found->originalAnswer, change.definition),
                                           change.condition,
                                           change.definition + ", " + settings.nameOfLine(change.line, text)});
     } else if (!settings.allowsGuess && found->undecided == 0 && !found->editable.empty()) {
@@ -316,7 +316,7 @@ private:
     if (!removal)
       return removal.takeError();
     logRepair([&] {
-      std::vector<std::string> findings{outcomeName(removal->outcome).str(), removal->reason, removal->unwritable};
+      std::vector<std::string> findings{outcomeName(removal->outcome).str(), removal->reason, removal->whyUnwritable};
       erase(findings, "");
       append_range(findings, removal->details);
       return formatv("method {0} on {1}: {2}", repairMethodName(loopMethod), component, join(findings, "; ")).str();
@@ -330,9 +330,9 @@ private:
     attempt.report.steps = removal->steps;
     attempt.report.details = removal->details;
     attempt.report.cycle = removal->cycle;
-    if (!removal->unwritable.empty()) {
-      unwritable = removal->unwritable;
-      return undecided(attempt, unwritable);
+    if (!removal->whyUnwritable.empty()) {
+      whyUnwritable = removal->whyUnwritable;
+      return undecided(attempt, whyUnwritable);
     }
     if (!removal->written)
       return attempt;
@@ -367,8 +367,8 @@ private:
     Expected<RemovalScope> scope = scopeOfRemoval(original, askedOf(question.component));
     if (!scope)
       return scope.takeError();
-    isAsInPaper = scope->isAsInPaper;
-    if (!isAsInPaper && !isLoopNamed) // The search has already tried guards and restrictions.
+    usesOnlyBasicFeatures = scope->usesOnlyBasicFeatures;
+    if (!usesOnlyBasicFeatures && !isLoopNamed) // The search has already tried guards and restrictions.
       return RepairAttempt();
     std::vector<RepairAttempt> attempts;
     for (const std::string &component : question.component.empty() ? scope->editable : std::vector{question.component})
@@ -398,7 +398,7 @@ private:
                                  other->report.component, costs.empty() ? "" : ", but ", costs));
         return;
       }
-      if (!other || !isAsInPaper || holds(attempt) || limits.exceeded() != Budget::Limit::None)
+      if (!other || !usesOnlyBasicFeatures || holds(attempt) || limits.exceeded() != Budget::Limit::None)
         return;
     }
   }
@@ -406,22 +406,22 @@ private:
   /// Runs the trace removal method that the user chose. The checker's verdict decides whether there is anything to
   /// repair, so that `check` and `repair` agree.
   Expected<RepairAttempt> loopAsNamed() {
-    if (asWritten.verdict == Verdict::Unknown)
-      return undecided({}, asWritten.reason);
-    if (asWritten.verdict == Verdict::Holds || (asWritten.vacuous && !asWritten.counterexample)) {
+    if (originalAnswer.verdict == Verdict::Unknown)
+      return undecided({}, originalAnswer.reason);
+    if (originalAnswer.verdict == Verdict::Holds || (originalAnswer.vacuous && !originalAnswer.counterexample)) {
       Expected<RemovalScope> scope = scopeOfRemoval(original, askedOf(question.component));
       if (!scope)
         return scope.takeError();
-      isAsInPaper = scope->isAsInPaper;
+      usesOnlyBasicFeatures = scope->usesOnlyBasicFeatures;
       return RepairAttempt{Outcome::Verified, {}, {}, {}};
     }
     Expected<RepairAttempt> attempt = loopOnEach(budget);
-    if (!attempt || attempt->counts() || unwritable.empty())
+    if (!attempt || attempt->counts() || whyUnwritable.empty())
       return attempt;
     Expected<RepairAttempt> restricted = search(/*onlyRestricts=*/true);
     if (restricted && !restricted->counts() && holds(*attempt))
       return attempt;
-    why.push_back(unwritable + "; restrictions of its text were tried instead");
+    violationNotes.push_back(whyUnwritable + "; restrictions of its text were tried instead");
     return restricted;
   }
 
@@ -436,8 +436,8 @@ private:
     bool lacksSolver = !hasSolver() && data;
     if (lacksSolver && !holds(attempt) && !whyInfinite(*data).empty())
       attempt = undecided(attempt, needsSolver());
-    if (endedBy != Budget::Limit::None && !holds(attempt))
-      attempt = undecided(attempt, budget.describe(endedBy));
+    if (runWithEnding != Budget::Limit::None && !holds(attempt))
+      attempt = undecided(attempt, budget.describe(runWithEnding));
     result.kind = CheckKind::Repair;
     result.system = question.system;
     result.property = question.aim();
@@ -447,11 +447,11 @@ private:
     result.iterations = result.iterations.value_or(1);
     result.membershipQueries = result.membershipQueries.value_or(0);
     result.equivalenceQueries = result.equivalenceQueries.value_or(0);
-    result.notes = why;
-    if (const auto *sets = std::get_if<TerminalSets>(&asWritten.evidence);
+    result.notes = violationNotes;
+    if (const auto *sets = std::get_if<TerminalSets>(&originalAnswer.evidence);
         sets && !sets->listed.empty() && attempt.outcome == Outcome::Verified)
       result.notes.emplace_back("a check finds this test violated, but only where the system ends properly");
-    result.vacuous = attempt.outcome == Outcome::Verified && asWritten.vacuous &&
+    result.vacuous = attempt.outcome == Outcome::Verified && originalAnswer.vacuous &&
                      !expectsVacuous(original.theModel(), question.system, question.property);
     if (result.vacuous)
       result.reason = "no repair was found for the vacuous goal";
@@ -480,7 +480,7 @@ private:
     append_range(result.notes, advice);
     if (!holds(attempt) || attempt.repairs.empty())
       return result;
-    if (!attempt.repairs.front().isCompared)
+    if (!attempt.repairs.front().isFullyCompared)
       result.notes.emplace_back("what this costs was compared on some states and values, not on all");
     result.notes.push_back(repairKindName(*best.kind).str() + ": " + best.grounds.front());
     append_range(result.notes, drop_begin(best.grounds));
@@ -491,10 +491,10 @@ private:
     repair.remarks = best.changes;
     repair.costs = best.costs;
     result.certified = attempt.repairs.front().certified;
-    result.isAfterTranslation = attempt.repairs.front().isAfterTranslation;
-    if (endedBy != Budget::Limit::None)
+    result.trustsTranslation = attempt.repairs.front().trustsTranslation;
+    if (runWithEnding != Budget::Limit::None)
       result.notes.push_back(formatv("this is the best repair so far, proved{0}; the search was cut short, as {1}",
-                                     result.certified ? "" : " but not certified", budget.describe(endedBy)));
+                                     result.certified ? "" : " but not certified", budget.describe(runWithEnding)));
     else if (!result.certified)
       result.notes.push_back(lacksSolver ? needsSolver("proved, but the independent check")
                                          : "proved, but too large for the independent check");
@@ -506,12 +506,12 @@ private:
   const RepairSettings &settings;
   const Budget &budget;
   LoadedModel original;
-  Answer asWritten;
-  bool isLoopNamed = false, isAsInPaper = true;
+  Answer originalAnswer;
+  bool isLoopNamed = false, usesOnlyBasicFeatures = true;
   RepairMethod loopMethod = settings.method <= RepairMethod::Aggressive ? settings.method : RepairMethod::Approximate;
-  Budget::Limit endedBy = Budget::Limit::None; ///< The limit that ended the search early, if any.
-  std::string unwritable; ///< Why the result of trace removal cannot be written in the source language.
-  std::vector<std::string> why, advice;
+  Budget::Limit runWithEnding = Budget::Limit::None; ///< The limit that ended the search early, if any.
+  std::string whyUnwritable; ///< Why the result of trace removal cannot be written in the source language.
+  std::vector<std::string> violationNotes, advice;
 };
 
 } // namespace

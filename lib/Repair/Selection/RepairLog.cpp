@@ -67,7 +67,7 @@ void logUntried(ArrayRef<ModelEdit> edits, StringRef text, StringRef why) {
     });
 }
 
-static bool storesToSameVariables(const ModelEdit &one, const ModelEdit &other) {
+static bool isSameEdit(const ModelEdit &one, const ModelEdit &other) {
   auto membersOf = [](const SourceEdit &change) { return std::tie(change.offset, change.length, change.text); };
   return one.kind == other.kind && std::ranges::equal(one.changes, other.changes, {}, membersOf, membersOf);
 }
@@ -79,7 +79,7 @@ void filterEdits(std::vector<ModelEdit> &edits, StringRef text, StringRef why, f
   filter();
   ArrayRef<ModelEdit> kept = edits;
   for (const ModelEdit &edit : before)
-    if (!kept.empty() && storesToSameVariables(edit, kept.front()))
+    if (!kept.empty() && isSameEdit(edit, kept.front()))
       kept = kept.drop_front();
     else
       logUntried(edit, text, why);
@@ -95,10 +95,10 @@ std::string describeEdits(const Revision &revision) {
 static std::string describeOutcome(const Assessment &assessment) {
   static constexpr StringLiteral Outcomes[] = {"fails", "fails later", "passes", "is undecided", "is proved"};
   std::string text = Outcomes[static_cast<size_t>(assessment.outcome)].str();
-  if (assessment.loses)
+  if (assessment.losesBehavior)
     text += ", but loses behavior";
-  if (assessment.harms)
-    text += assessment.loses ? " and has a new fault" : ", but has a new fault";
+  if (assessment.addsFault)
+    text += assessment.losesBehavior ? " and has a new fault" : ", but has a new fault";
   if (assessment.changesQuestion)
     text += ", but changes the question";
   return text;
@@ -112,15 +112,15 @@ static std::string describeKeys(const Revision &revision) {
   if (revision.outcome == Assessment::Outcome::FailsLater)
     return formatv("{0}, depth {1}", ofEdits, revision.depth);
   std::string kind = repairKindName(revision.repair.kind).str();
-  if (const std::optional<RunDistance> &departure = revision.departure)
-    kind += formatv("{0}, departure {1}", departure->changesThread ? ", changes a thread" : "", departure->steps);
-  const Preferences &against = revision.against;
-  ofEdits += against.changesCheckedValues ? ", bends-values" : against.exceedsTypo ? "" : ", typo";
-  ofEdits += against.suppliesNoMissingStep ? "" : ", loose-end";
+  if (const std::optional<RunDistance> &runDistance = revision.runDistance)
+    kind += formatv("{0}, departure {1}", runDistance->changesThread ? ", changes a thread" : "", runDistance->steps);
+  const Preferences &penalties = revision.penalties;
+  ofEdits += penalties.changesCheckedValues ? ", bends-values" : penalties.exceedsTypo ? "" : ", typo";
+  ofEdits += penalties.suppliesNoMissingStep ? "" : ", loose-end";
   return formatv("unmended {0}, missing-actions {1}, failures {2}, lost-work {3}, {4}, {5}, misplaced-steps {6}, "
                  "changed-runs {7:f3}",
-                 revision.stillViolated, against.missingActions, against.failures, against.lostWork, kind, ofEdits,
-                 against.misplacedSteps, against.changedRuns);
+                 revision.violatedGoalCount, penalties.missingActions, penalties.failures, penalties.lostWork, kind,
+                 ofEdits, penalties.misplacedSteps, penalties.changedRuns);
 }
 
 std::string describeRevision(const Revision &revision) {

@@ -31,7 +31,7 @@ public:
   }
 
   Expected<RepairSearchResult> run() {
-    if (Error error = faulty.prepare(options.asWritten))
+    if (Error error = faulty.prepare(options.originalAnswer))
       return error;
     Expected<EditContext> words =
         editContextFor(faulty.original, DefinitionGraph(faulty.original), faulty.question, {}, faulty.settings.sema);
@@ -39,7 +39,7 @@ public:
       return words.takeError();
     RepairSearchResult result;
     if (canSearch()) {
-      logRepair([&] { return "searching for edits, since " + describeFailure(faulty.goal, faulty.asWritten); });
+      logRepair([&] { return "searching for edits, since " + describeFailure(faulty.goal, faulty.originalAnswer); });
       EditSearchResult &found = result;
       if (!isFutile()) {
         found = searchAtSmallSize();
@@ -47,30 +47,31 @@ public:
           found = search();
       }
       if (result.repairs.empty() && faulty.isOnlyVacuous())
-        faulty.asWritten.verdict = Verdict::Holds;
+        faulty.originalAnswer.verdict = Verdict::Holds;
       bool hasCertified = false;
       result.undecided += std::erase_if(result.repairs, [&](FoundRepair &repair) {
-        return (!hasCertified || options.listsAll) && !(hasCertified = prover.certify(repair));
+        return (!hasCertified || options.listsAllGuesses) && !(hasCertified = prover.certify(repair));
       });
-      if (const std::optional<Run> &run = faulty.asWritten.counterexample;
+      if (const std::optional<Run> &run = faulty.originalAnswer.counterexample;
           run && faulty.isRefutableByRun(faulty.question))
-        result.why.push_back(faulty.question.system +
-                             (faulty.question.kind == Goal::Kind::DeadlockFree ? " deadlocks"
-                              : run->condition || run->culprit == faulty.question.property ||
-                                      faulty.regret.processOf(faulty.question.property)
-                                  ? " violates " + faulty.question.property
-                                  : " comes to ERROR in " + run->culprit) +
-                             " after " + faulty.describeSteps(*run));
+        result.violationNotes.push_back(faulty.question.system +
+                                        (faulty.question.kind == Goal::Kind::DeadlockFree ? " deadlocks"
+                                         : run->condition || run->culprit == faulty.question.property ||
+                                                 faulty.regret.propertyProcessOf(faulty.question.property)
+                                             ? " violates " + faulty.question.property
+                                             : " comes to ERROR in " + run->culprit) +
+                                        " after " + faulty.describeSteps(*run));
       else if (run && !run->race.empty())
-        result.why.push_back(faulty.question.system + " has a data race on " + run->race.front().place +
-                             (run->trace.empty() ? " at its start" : " after " + faulty.describeSteps(*run)));
+        result.violationNotes.push_back(
+            faulty.question.system + " has a data race on " + run->race.front().place +
+            (run->trace.empty() ? " at its start" : " after " + faulty.describeSteps(*run)));
       if (result.repairs.empty() || !result.repairs.front().counts)
         if (std::optional<std::string> common = describeFailingStatements(faulty))
-          result.why.push_back(std::move(*common));
+          result.violationNotes.push_back(std::move(*common));
     }
     for (const ast::Definition *definition : words->editable)
       result.editable.push_back(nameOf(*definition).str());
-    result.asWritten = std::move(faulty.asWritten);
+    result.originalAnswer = std::move(faulty.originalAnswer);
     return result;
   }
 
@@ -81,15 +82,15 @@ private:
   /// they need not each do it.
   bool canSearch() {
     Revision unchanged;
-    return faulty.asWritten.verdict == Verdict::Violated &&
-           faulty.regret.weigh(unchanged, faulty.question.system, faulty.original.lowering(), QuickCheckWork, true,
-                               work);
+    return faulty.originalAnswer.verdict == Verdict::Violated &&
+           faulty.regret.assessLosses(unchanged, faulty.question.system, faulty.original.lowering(), QuickCheckWork,
+                                      true, work);
   }
 
   /// Returns true if the goal is `stuckfree` and a search for `deadlockfree` has just failed. A deadlock leaves all
   /// threads stuck, so that search would have found any repair.
   bool isFutile() const {
-    return faulty.settings.hasFailed && faulty.question.kind == Goal::Kind::StuckFree &&
+    return faulty.settings.hasFailedBefore && faulty.question.kind == Goal::Kind::StuckFree &&
            any_of(faulty.aims, [&](const Aim &aim) {
              return aim.before == Verdict::Violated && aim.question.kind == Goal::Kind::DeadlockFree &&
                     aim.question.system == faulty.question.system;
@@ -98,16 +99,16 @@ private:
 
   EditSearchResult search() {
     // Reduce the limit for unbounded data, whose checks take about twice as long per unit of work.
-    uint64_t maxWork = SearchWork / (faulty.settings.hasFailed || faulty.isOnlyVacuous() ? 3
-                                     : faulty.isUnbounded(faulty.question.system)        ? 2
-                                                                                         : 1);
+    uint64_t maxWork = SearchWork / (faulty.settings.hasFailedBefore || faulty.isOnlyVacuous() ? 3
+                                     : faulty.isUnbounded(faulty.question.system)              ? 2
+                                                                                               : 1);
     // For a merely vacuous goal, do not fall back on an unacceptable repair.
-    EditSearchResult result = searchEdits(
-        faulty.original, faulty.file, *this, faulty.settings,
-        {options.alternatives, options.guesses, options.maxEdits, maxWork, !faulty.isOnlyVacuous(), options.listsAll},
-        faulty.budget);
+    EditSearchResult result = searchEdits(faulty.original, faulty.file, *this, faulty.settings,
+                                          {options.alternatives, options.guesses, options.maxEdits, maxWork,
+                                           !faulty.isOnlyVacuous(), options.listsAllGuesses},
+                                          faulty.budget);
     for (FoundRepair &repair : result.repairs)
-      faulty.claims().explain(repair);
+      faulty.claims().finalizeClaim(repair);
     return result;
   }
 
@@ -181,12 +182,12 @@ private:
     });
   }
 
-  void forget() override {
+  void clearLearnedRuns() override {
     for (Aim &aim : faulty.aims)
-      aim.recent.clear();
+      aim.recentRuns.clear();
   }
 
-  Assessment look(Lowering &version, const Revision &edited) override {
+  Assessment quickCheck(Lowering &version, const Revision &edited) override {
     Revision revision = edited;
     Assessment failed;
     faulty.regret.countsRunsAfterLoss = !hasRepair;
@@ -194,11 +195,11 @@ private:
             faulty.refute(faulty.aims.front(), version, nullptr, candidates.failingRun())) {
       failed.outcome = refuted->depth == 0 ? Outcome::Fails : Outcome::FailsLater;
       failed.depth = static_cast<uint32_t>(refuted->depth);
-      noteForLog(failed, [&] { return refuted->forLog; });
+      noteForLog(failed, [&] { return refuted->logText; });
       return failed;
     }
     std::optional<Behavior> behavior =
-        faulty.regret.weigh(revision, faulty.question.system, version, QuickCheckWork, true, work);
+        faulty.regret.assessLosses(revision, faulty.question.system, version, QuickCheckWork, true, work);
     if (behavior && behavior->deadlock && faulty.question.kind == Goal::Kind::DeadlockFree) {
       noteForLog(failed, [&] {
         return "it deadlocks after " + describeRun(*behavior->deadlock, *faulty.settings.sema.labels);
@@ -210,17 +211,17 @@ private:
     for (Aim &aim : drop_begin(faulty.aims)) {
       bool isChanged =
           revision.changed.contains(aim.question.system) || revision.changed.contains(aim.question.property);
-      if (revision.loses || aim.before == Verdict::Unknown)
+      if (revision.losesBehavior || aim.before == Verdict::Unknown)
         continue;
       std::optional<Refutation> refuted = isChanged ? faulty.refute(aim, version) : std::nullopt;
       bool fails = isChanged ? refuted.has_value() : aim.before == Verdict::Violated;
       if (fails)
-        noteForLog(revision, [&] { return refuted ? refuted->forLog : aim.describeUntouched(); });
-      revision.harms |= fails && aim.before == Verdict::Holds;
-      revision.stillViolated += fails;
+        noteForLog(revision, [&] { return refuted ? refuted->logText : aim.describeStillViolated(); });
+      revision.addsFault |= fails && aim.before == Verdict::Holds;
+      revision.violatedGoalCount += fails;
     }
-    if (!revision.loses)
-      faulty.checkTargets(revision, version, faulty.alone);
+    if (!revision.losesBehavior)
+      faulty.checkTargets(revision, version, faulty.singleJobSettings);
     // Only the Assessment is returned, so copy the costs into its notes for the log.
     if (isRepairLogged())
       append_range(revision.notes, revision.repair.costs);
@@ -229,7 +230,7 @@ private:
 
   /// A failing edit that changes the number of threads has changed the question, and must not be extended by further
   /// edits.
-  void weigh(Revision &revision) override {
+  void assessLosses(Revision &revision) override {
     auto countThreads = [&](const LoadedModel &model) {
       const SystemModel *system = model.theModel().findSystem(faulty.question.system);
       return system ? system->leaves.size() : 0;
@@ -239,19 +240,19 @@ private:
       return;
     revision.changesQuestion |= countThreads(loaded) != countThreads(faulty.original);
     if (!revision.changesQuestion)
-      faulty.regret.weigh(revision, faulty.question.system, loaded.lowering(), QuickCheckWork, true, work);
+      faulty.regret.assessLosses(revision, faulty.question.system, loaded.lowering(), QuickCheckWork, true, work);
   }
 
   bool knowsPassingRuns() override {
     const RepairQuestion &asked = faulty.question;
     if (!sample && !faulty.isOnlyVacuous()) {
-      bool failsByStep = faulty.failsByStep(asked);
-      if (EffectSpace watched(faulty.regret, asked.system, failsByStep ? asked.property : "", faulty.original);
+      bool failsByErrorStep = faulty.failsByErrorStep(asked);
+      if (EffectSpace watched(faulty.regret, asked.system, failsByErrorStep ? asked.property : "", faulty.original);
           watched.space)
-        sample.emplace(
-            watched,
-            PassingCriteria{.mayDeadlock = failsByStep, .needsAllThreads = asked.kind == Goal::Kind::StuckFree},
-            /*isTooLarge=*/!faulty.claims().isExplored());
+        sample.emplace(watched,
+                       PassingCriteria{.mayDeadlock = failsByErrorStep,
+                                       .allThreadsMustProgress = asked.kind == Goal::Kind::StuckFree},
+                       /*isTooLarge=*/!faulty.claims().isExplored());
     }
     return sample && !sample->empty();
   }
@@ -270,12 +271,12 @@ private:
   }
 
   RunDistance runDistanceOf(const Revision &revision) override {
-    RunDistance departure = compareWithSample(revision, &RunSample::runDistanceOf);
+    RunDistance runDistance = compareWithSample(revision, &RunSample::runDistanceOf);
     // For a liveness goal, the sampled runs may contain the fault, and any repair must change some steps. So ignore the
     // distance.
     if (!faulty.isRefutableByRun(faulty.question))
-      departure.steps = 0;
-    return departure;
+      runDistance.steps = 0;
+    return runDistance;
   }
   size_t countLostOrders(const Revision &revision) override {
     return compareWithSample(revision, &RunSample::countLostOrders);
@@ -298,14 +299,14 @@ private:
     std::optional<RunDifference> found =
         one && two ? shortestDifference(*one, *two, 10 * QuickCheckWork) : std::nullopt;
     work += QuickCheckWork + (two ? two->work : 0);
-    if (found && (overlooksStores(faulty.question.system, first.lowering(), *two) ||
-                  overlooksStores(faulty.question.system, second.lowering(), *one))) {
+    if (found && (dropsStoresSeenIn(faulty.question.system, first.lowering(), *two) ||
+                  dropsStoresSeenIn(faulty.question.system, second.lowering(), *one))) {
       one = faulty.regret.spaceFor(faulty.question.system, "", first.lowering());
       two = faulty.regret.spaceFor(faulty.question.system, "", second.lowering());
       found = one && two ? shortestDifference(*one, *two, 10 * QuickCheckWork) : std::nullopt;
     }
     // If the goal checks values, two guesses may differ only in thread-local values, so compare those too.
-    if (!found && better.isGuess() && other.isGuess() && faulty.looksAtValues()) {
+    if (!found && better.isGuess() && other.isGuess() && faulty.goalReadsVariables()) {
       one = spaceWithAllChanges(first);
       two = spaceWithAllChanges(second);
       found = one && two ? shortestDifference(*one, *two, 10 * QuickCheckWork) : std::nullopt;
@@ -313,8 +314,8 @@ private:
     }
     if (!found)
       return std::nullopt;
-    return (found->isOfFirst ? "unlike the first repair, it cannot begin with "
-                             : "unlike the first repair, it can begin with ") +
+    return (found->isOnlyInFirst ? "unlike the first repair, it cannot begin with "
+                                 : "unlike the first repair, it can begin with ") +
            describeRun({false, found->steps}, *faulty.settings.sema.labels);
   }
 
@@ -322,7 +323,7 @@ private:
     // Double the time if a solver may be needed, to allow for slow processors.
     double seconds = (isPatient ? 4 : faulty.mayNeedSolver(faulty.question.system) ? 2 : 1) * ProofSeconds;
     // Keep the distance from the quick check, so that it stays comparable with those of unproved revisions.
-    SaveAndRestore distance(revision.against.changedRuns);
+    SaveAndRestore distance(revision.penalties.changedRuns);
     besideCertificate(revision, [&] {
       prover.proveWithin(revision, SubBudget(faulty.budget, seconds, faulty.mayNeedSolver(faulty.question.system)));
       return revision.outcome == Outcome::Proved && revision.counts();

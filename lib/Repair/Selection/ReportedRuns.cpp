@@ -12,7 +12,7 @@ using namespace llvm;
 
 namespace tenon {
 
-bool overlooksStores(StringRef system, Lowering &version, const StateSpace &other) {
+bool dropsStoresSeenIn(StringRef system, Lowering &version, const StateSpace &other) {
   const SystemModel *data = version.theModel().findSystem(system);
   bool hasMemory = other.programs() && any_of(other.programs()->components, std::mem_fn(&Program::isShared));
   std::optional<ProgramSystem> programs = data && hasMemory ? lowerSystem(*data, version) : std::nullopt;
@@ -73,7 +73,7 @@ void countPassingRuns(MutableArrayRef<FoundRepair> repairs, StringRef text, Stri
   auto spaceIn = [&](LoadedModel &loaded) {
     return loaded.isGood() ? regret.spaceFor(question.system, property, loaded.lowering()) : nullptr;
   };
-  std::unique_ptr<StateSpace> before = isWatcher || regret.processOf(property) ? spaceIn(faulty) : nullptr;
+  std::unique_ptr<StateSpace> before = isWatcher || regret.propertyProcessOf(property) ? spaceIn(faulty) : nullptr;
   if (!before)
     return;
   PassingSpace passing(*before);

@@ -9,7 +9,7 @@ namespace tenon {
 
 /// Returns true if `other` has changed a shared variable that `version` never reads. The state space of `version` then
 /// drops the variable and its stores, so the two spaces can be compared only by their actions.
-bool overlooksStores(llvm::StringRef system, Lowering &version, const StateSpace &other);
+bool dropsStoresSeenIn(llvm::StringRef system, Lowering &version, const StateSpace &other);
 
 /// Recomputes FoundRepair::runs without the runs that violate the question's property. Leaves the counts unchanged if
 /// the property cannot monitor a run, or at a limit.

@@ -28,7 +28,7 @@ public:
   GoodWalker(const EffectSpace &faulty, PassingCriteria ending, bool isTooLarge)
       : faulty(faulty), space(*faulty.space), ending(ending) {
     if (std::optional<StateId> count = isTooLarge ? std::nullopt : exploreWhole(space, WholeSystemWork))
-      good = passingStatesOf(graphOfMoves(space, *count), ending);
+      good = passingStatesOf(graphWithoutEvents(space, *count), ending);
   }
 
   /// Returns random passing runs in which a thread is preempted after `patience` steps on average. Returns none if most
@@ -102,7 +102,7 @@ unsigned editDistance(const EffectSpace &version, const Events &run) {
   constexpr unsigned StatesPerEvent = 32;
   struct Position {
     unsigned edits;
-    size_t left; ///< The number of events of the run that remain.
+    size_t left;      ///< The number of events of the run that remain.
     unsigned detours; ///< The unmatched steps since the last event by threads other than that of the next.
     StateId state;
 
@@ -197,19 +197,19 @@ RunDistance RunSample::runDistanceOf(const EffectSpace &version) const {
     sum += entry->second;
   }
   // Round the mean down, since the sample is too small for fractions to be meaningful.
-  RunDistance departure{false, sum / fewSwitchRuns.size()};
+  RunDistance runDistance{false, sum / fewSwitchRuns.size()};
   if (space.threads != threads)
-    return departure;
+    return runDistance;
   uint64_t maxWork = space.work + SequenceWork;
-  for (size_t number = 0; number < threads.size() && !departure.changesThread; ++number) {
+  for (size_t number = 0; number < threads.size() && !runDistance.changesThread; ++number) {
     uint64_t thread = uint64_t(1) << number;
     auto isOwn = [&](const Edge &edge) {
       return (edge.movers & thread & threadsOfAction.lookup(version.actionOf(edge))) != 0;
     };
-    departure.changesThread = any_of(
+    runDistance.changesThread = any_of(
         changed, [&](const Events *run) { return lacksSequence(version, actionsIn(*run, thread), isOwn, maxWork); });
   }
-  return departure;
+  return runDistance;
 }
 
 size_t RunSample::countLostOrders(const EffectSpace &version) const {

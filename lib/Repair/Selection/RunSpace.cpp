@@ -31,7 +31,7 @@ public:
   std::optional<Path> pathOf(const Run &run) override {
     // A run from a system graph omits the step that chooses the initial values, so try each such choice.
     const ComponentOrigin *origin = network.components.front().origin.get();
-    if (run.network || !origin || !origin->meaningOf(0).isChoosing)
+    if (run.network || !origin || !origin->meaningOf(0).choosesInitialValues)
       return follow(run, {});
     for (uint32_t choice = 0; choice < edges(0).size(); ++choice)
       if (std::optional<Path> path = follow(run, {choice}))
@@ -211,7 +211,7 @@ private:
       const ProgramTransition &transition = transitionAt(system, mover);
       const ComponentModel *source = mover.first < leaves.size() ? leaves[mover.first].component : nullptr;
       move.isCrash |= source && source->crash && transition.range.Start == source->crash->range.Start;
-      bool serves = transition.isBystander || mover.first == system.components.size() ||
+      bool serves = transition.onlyPassesValue || mover.first == system.components.size() ||
                     programAt(system, mover.first).isBuffer ||
                     (transition.action.kind == ActionKind::Read && transition.action.isOperation());
       move.threads[mover.first] = !serves || choice.step->movers.size() == 1;

@@ -14,9 +14,9 @@ namespace tenon {
 
 struct ThreadMove {
   StateId target = 0;
-  LabelId label = LabelTable::Tau; ///< The label that formulas and progress tests see. Set only for networks.
-  llvm::SmallBitVector threads;    ///< The threads that take part in the move.
-  llvm::SmallBitVector acting;     ///< The threads that do more than compute and read. Set only for networks.
+  LabelId label = LabelTable::Tau;    ///< The label that formulas and progress tests see. Set only for networks.
+  llvm::SmallBitVector threads;       ///< The threads that take part in the move.
+  llvm::SmallBitVector actingThreads; ///< The threads that do more than compute and read. Set only for networks.
   bool isCrash = false;
 };
 

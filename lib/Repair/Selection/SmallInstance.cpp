@@ -30,7 +30,7 @@ static std::vector<std::pair<std::string, int>> sizesOf(LoadedModel &model, Stri
       to_integer(given->second, value);
     sizes.emplace_back(name, value);
   };
-  StringSet<> parts = DefinitionGraph(model).partsOf(system);
+  StringSet<> parts = DefinitionGraph(model).dependenciesOf(system);
   for (const ast::Definition *definition : model.definitions()) {
     if (!system.empty() && !parts.contains(definition->name.name))
       continue;

@@ -35,7 +35,7 @@ bool StepStores::mentions(Term term, VariableId id) {
   return entry->second;
 }
 
-const SeenStore &StepStores::storeOf(VariableId id, const DataValue &value, size_t first, size_t count) {
+const ObservedStore &StepStores::storeOf(VariableId id, const DataValue &value, size_t first, size_t count) {
   auto [entry, isNew] =
       known.try_emplace({id, first, to_vector<1>(ArrayRef(value.elements.all()).slice(first, count))});
   if (!isNew)
@@ -51,7 +51,7 @@ const SeenStore &StepStores::storeOf(VariableId id, const DataValue &value, size
   return entry->second;
 }
 
-const SeenStore &StepStores::presentValueOf(VariableId id, StepObserver::Evaluator valueOf) {
+const ObservedStore &StepStores::currentValueOf(VariableId id, StepObserver::Evaluator valueOf) {
   return storeOf(id, valueOf(variables[id]), 0, 1);
 }
 
@@ -111,7 +111,7 @@ void StepStores::addCells(const DeclaredVariable &variable, const SystemStep &st
     if (isOverwritten || cell.in(before) != cell.in(after)) {
       std::string name = variable.owner + variable.root + cell.path,
                   text = name + " = " + namedTextOf(cell.type, cell.in(after));
-      found.push_back(&messages.try_emplace(text, SeenStore{variable.columns.front(), name, text}).first->second);
+      found.push_back(&messages.try_emplace(text, ObservedStore{variable.columns.front(), name, text}).first->second);
     }
 }
 
@@ -127,7 +127,7 @@ void StepStores::addQueues(VariableId first, const SystemStep &step, StepObserve
   for (auto [position, old, now] : enumerate(queuedMessages(type, before), queuedMessages(type, after))) {
     std::string name = queueName(system.variables[first], position);
     auto add = [&](const std::string &text) {
-      found.push_back(&messages.try_emplace(text, SeenStore{first, name, text}).first->second);
+      found.push_back(&messages.try_emplace(text, ObservedStore{first, name, text}).first->second);
     };
     for (const std::string &message : old)
       if (auto kept = find(now, message); kept != now.end())
@@ -139,7 +139,7 @@ void StepStores::addQueues(VariableId first, const SystemStep &step, StepObserve
   }
 }
 
-ArrayRef<const SeenStore *> StepStores::of(const SystemStep &step, StepObserver::Evaluator valueOf) {
+ArrayRef<const ObservedStore *> StepStores::of(const SystemStep &step, StepObserver::Evaluator valueOf) {
   found.clear();
   SmallSetVector<VariableId, 2> channels;
   SmallSetVector<const DeclaredVariable *, 2> wholes;
@@ -149,7 +149,7 @@ ArrayRef<const SeenStore *> StepStores::of(const SystemStep &step, StepObserver:
       continue;
     if (auto channel = channelOf.find(update.variable); channel != channelOf.end())
       channels.insert(channel->second);
-    else if (const DeclaredVariable *whole = declared.find(update.variable); whole && whole->type.isPadded())
+    else if (const DeclaredVariable *whole = declared.find(update.variable); whole && whole->type.mayHaveUnusedSlots())
       wholes.insert(whole);
     else if (variable.written && !variable.isScratch && !system.components[variable.component].isBuffer)
       addUpdate(update, valueOf);
@@ -159,7 +159,7 @@ ArrayRef<const SeenStore *> StepStores::of(const SystemStep &step, StepObserver:
   for (VariableId first : channels)
     addQueues(first, step, valueOf);
   if (found.size() > 1)
-    std::ranges::stable_sort(found, {}, &SeenStore::place);
+    std::ranges::stable_sort(found, {}, &ObservedStore::place);
   return found;
 }
 
@@ -175,7 +175,7 @@ class ChangeNamer final : public StepObserver {
     if (edge.target == ErrorState)
       return;
     SmallVector<StringRef> parts;
-    for (const SeenStore *store : stores->of(step, valueOf))
+    for (const ObservedStore *store : stores->of(step, valueOf))
       parts.push_back(store->text);
     if (parts.empty())
       return;

@@ -81,7 +81,7 @@ SyncVariables::SyncVariables(const ProgramSystem &system) {
       calls.insert(operation->label);
   for (const ProgramAction *operation : operations)
     if (!operation->sent.empty() && !calls.contains(operation->label))
-      readings.insert(operation->label);
+      readOnlyCalls.insert(operation->label);
   for (const ProgramAction *operation : operations)
     for (const ProgramAction::Store &store : operation->stores)
       if (!variables[store.variable])

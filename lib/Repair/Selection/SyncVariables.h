@@ -16,8 +16,8 @@ struct SyncVariables {
   /// The provider variables that decide whether a call blocks, unless an operation returns them or other code uses
   /// them. Also a caller's variables that only pass a ticket from one of the `calls` to the next.
   llvm::BitVector variables;
-  llvm::DenseSet<LabelId> calls;    ///< The operations that wait or store, and store only to `variables`.
-  llvm::DenseSet<LabelId> readings; ///< The operations that return a value, and neither wait nor store.
+  llvm::DenseSet<LabelId> calls;         ///< The operations that wait or store, and store only to `variables`.
+  llvm::DenseSet<LabelId> readOnlyCalls; ///< The operations that return a value, and neither wait nor store.
 };
 
 } // namespace tenon

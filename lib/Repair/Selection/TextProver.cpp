@@ -32,10 +32,10 @@ void TextProver::proveWithin(Revision &revision, const Budget &allowance) {
   if (std::optional<Refutation> refuted = faulty.isRefutableByRun(faulty.question)
                                               ? faulty.refute(faulty.aims.front(), loaded.lowering())
                                               : std::nullopt)
-    return noteForLog(revision, [&] { return refuted->forLog; });
+    return noteForLog(revision, [&] { return refuted->logText; });
   repair.costs.clear();
-  repair.isCompared = true;
-  revision.loses = revision.harms = revision.changesQuestion = false;
+  repair.isFullyCompared = true;
+  revision.losesBehavior = revision.addsFault = revision.changesQuestion = false;
   QuestionJudge(faulty, loaded).judgeChanges(revision);
   faulty.claims().checkGhostStores(revision, loaded);
   if (!revision.counts())
@@ -45,7 +45,7 @@ void TextProver::proveWithin(Revision &revision, const Budget &allowance) {
     return;
   compareSystems(revision);
   if (revision.counts())
-    faulty.claims().weigh(revision);
+    faulty.claims().assessLosses(revision);
   // If the budget ran out, the comparison was incomplete and proves nothing.
   if (faulty.budget.exceeded() != Budget::Limit::None)
     revision.outcome = Outcome::Undecided;
@@ -58,17 +58,17 @@ static bool isChangedBy(const Revision &revision, StringRef name) {
 void TextProver::checkGoals(Revision &revision, LoadedModel &loaded) {
   FoundRepair &repair = revision.repair;
   revision.outcome = Outcome::Fails;
-  revision.stillViolated = 0;
+  revision.violatedGoalCount = 0;
   auto isChanged = [&](StringRef name) { return isChangedBy(revision, name); };
   std::vector<SourceEdit> expectations;
   for (Aim &aim : faulty.aims) {
     bool isAsked = &aim == &faulty.aims.front();
-    if (faulty.isDropped(aim.question, loaded.theModel()))
+    if (faulty.isGoalDropped(aim.question, loaded.theModel()))
       continue;
     if (!isAsked && !isChanged(aim.question.system) && !isChanged(aim.question.property)) {
-      revision.stillViolated += aim.before == Verdict::Violated;
+      revision.violatedGoalCount += aim.before == Verdict::Violated;
       if (aim.before == Verdict::Violated)
-        noteForLog(revision, [&] { return aim.describeUntouched(); });
+        noteForLog(revision, [&] { return aim.describeStillViolated(); });
       continue;
     }
     if (!isAsked && aim.before == Verdict::Unknown &&
@@ -84,24 +84,24 @@ void TextProver::checkGoals(Revision &revision, LoadedModel &loaded) {
       noteForLog(revision, [&] { return describeFailure(aim.question, *answer); });
     // Cap the charge, since a decision diagram counts transitions that it never enumerates.
     faulty.work += QuickCheckWork + std::min(answer->statistics.transitions / 2, 2 * ProofWork);
-    faulty.learn(aim, *answer, /*takesValues=*/false);
+    faulty.recordCounterexample(aim, *answer, /*takesValues=*/false);
     if (answer->verdict == Verdict::Unknown && (isAsked || aim.before == Verdict::Holds))
       revision.outcome = Outcome::Undecided;
     if (revision.outcome == Outcome::Undecided || (isAsked && answer->verdict == Verdict::Violated))
       return;
-    revision.stillViolated += answer->verdict == Verdict::Violated;
+    revision.violatedGoalCount += answer->verdict == Verdict::Violated;
     if (answer->vacuous && (isAsked || !aim.wasVacuous)) {
-      revision.loses = true;
+      revision.losesBehavior = true;
       bool wantsNothing = expectsVacuous(loaded.theModel(), aim.question.system, aim.question.property);
       repair.costs.push_back(
           join_items("", wantsNothing ? "something" : "nothing", " happens that ", aim.question.aim(), " speaks of"));
     } else if (answer->verdict == Verdict::Violated && aim.before == Verdict::Holds) {
-      revision.harms = true;
+      revision.addsFault = true;
       noteBroken(revision, aim.question.statement());
     } else if (answer->verdict == Verdict::Violated && aim.before == Verdict::Unknown) {
       repair.costs.push_back("it was unknown whether " + aim.question.statement() + ", and now that is violated");
     } else if (answer->verdict == Verdict::Holds) {
-      expectToHold(aim.question, loaded, expectations);
+      addExpectHoldsEdits(aim.question, loaded, expectations);
     }
   }
   revision.outcome =
@@ -135,9 +135,9 @@ void TextProver::compareSystem(Revision &revision, const std::string &system) {
   LoadedModel loaded(revision.repair.editedText, faulty.file, faulty.settings.sema, allowance);
   uint64_t effort = isSampled || !isAsked ? 8 * QuickCheckWork : ProofWork;
   std::optional<Behavior> behavior =
-      faulty.regret.weigh(revision, system, loaded.lowering(), effort, isAsked, faulty.work);
+      faulty.regret.assessLosses(revision, system, loaded.lowering(), effort, isAsked, faulty.work);
   if (!behavior) {
-    revision.repair.isCompared = false;
+    revision.repair.isFullyCompared = false;
     return;
   }
 
@@ -161,11 +161,11 @@ void TextProver::compareSystem(Revision &revision, const std::string &system) {
   for (const auto &[statement, verdict] : verdictsIn(revision.repair.editedText)) {
     if (verdict != Verdict::Violated)
       continue;
-    auto [before, isNew] = defaults.try_emplace(system);
+    auto [before, isNew] = defaultVerdicts.try_emplace(system);
     if (isNew)
       before->second = verdictsIn(faulty.original.text());
     if (auto old = before->second.find(statement); old != before->second.end() && old->second == Verdict::Holds) {
-      revision.harms |= !faulty.regret.uncovers(system, *behavior, effort);
+      revision.addsFault |= !faulty.regret.exposesHiddenBehavior(system, *behavior, effort);
       noteBroken(revision, statement);
     }
   }
@@ -178,11 +178,11 @@ TextProver::Certification TextProver::certificationOf(StringRef text, const Budg
                       : std::nullopt;
   if (!answer)
     return {.isDecided = true, .isValid = false};
-  return {answer->certified.has_value(), answer->certified == true, answer->isAfterTranslation};
+  return {answer->certified.has_value(), answer->certified == true, answer->trustsTranslation};
 }
 
 void TextProver::startCertification(const FoundRepair &repair) {
-  if (faulty.settings.check.jobs == 1 || std::exchange(textOfCertifier, repair.text) == repair.text)
+  if (faulty.settings.check.jobs == 1 || std::exchange(textBeingCertified, repair.text) == repair.text)
     return;
   certifier.abandonAll();
   certifier.start(0, [&] {
@@ -194,13 +194,13 @@ void TextProver::startCertification(const FoundRepair &repair) {
 
 void TextProver::cancelCertification() {
   certifier.abandonAll();
-  textOfCertifier.clear();
+  textBeingCertified.clear();
 }
 
 /// Waits for the worker that certifies `text`. Returns nothing if there is none, if it crashed, or if the budget ends.
 std::optional<TextProver::Certification> TextProver::awaitCertification(StringRef text) {
   std::optional<EndedJob> ended;
-  if (text == textOfCertifier)
+  if (text == textBeingCertified)
     ended = certifier.wait([&] { return faulty.budget.exceeded() != Budget::Limit::None; });
   cancelCertification();
   return ended ? unpackParcel<Certification>(ended->answer) : std::nullopt;
@@ -211,7 +211,7 @@ bool TextProver::certify(FoundRepair &repair) {
   if (!found)
     found = certificationOf(repair.text, faulty.budget);
   repair.certified = found->isDecided ? std::optional(found->isValid) : std::nullopt;
-  repair.isAfterTranslation = found->isAfterTranslation;
+  repair.trustsTranslation = found->trustsTranslation;
   if (repair.certified == false)
     logRepair([&] {
       auto descriptions = map_range(repair.changes, std::mem_fn(&FoundRepair::Change::description));

@@ -30,10 +30,10 @@ private:
   using Outcome = Assessment::Outcome;
 
   struct Certification {
-    bool isDecided = false, isValid = false, isAfterTranslation = false;
+    bool isDecided = false, isValid = false, trustsTranslation = false;
 
-    friend void carryMembers(Parcel &parcel, Certification &own) {
-      parcel.carry(own.isDecided, own.isValid, own.isAfterTranslation);
+    friend void serializeMembers(Parcel &parcel, Certification &own) {
+      parcel.serialize(own.isDecided, own.isValid, own.trustsTranslation);
     }
   };
 
@@ -43,9 +43,10 @@ private:
   std::optional<Certification> awaitCertification(llvm::StringRef text);
 
   FaultyModel &faulty;
-  std::map<std::string, std::map<std::string, Verdict>> defaults; ///< The faulty model's default verdicts, by system.
+  std::map<std::string, std::map<std::string, Verdict>>
+      defaultVerdicts; ///< The faulty model's default verdicts, by system.
   WorkerPool certifier{1};
-  std::string textOfCertifier;
+  std::string textBeingCertified;
 };
 
 } // namespace tenon

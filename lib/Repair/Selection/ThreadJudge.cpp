@@ -55,9 +55,9 @@ ThreadJudge::ThreadJudge(LoadedModel &faulty, StringRef file, const RepairQuesti
 
 Expected<EditSearchResult> ThreadJudge::search(unsigned alternatives, unsigned guesses) {
   constexpr uint64_t WorkOfSearch = 90'000'000, WorkForRivals = 3'000'000;
-  if (Error error = wordsOf(faulty, DefinitionGraph(faulty)).takeError())
+  if (Error error = editContextOf(faulty, DefinitionGraph(faulty)).takeError())
     return error;
-  EditSearchOptions options{alternatives, guesses, /*maxEdits=*/2, WorkOfSearch / (settings.hasFailed ? 6 : 1)};
+  EditSearchOptions options{alternatives, guesses, /*maxEdits=*/2, WorkOfSearch / (settings.hasFailedBefore ? 6 : 1)};
   if (alternatives == 1)
     options.workForRivals = guesses > 1 ? WorkForRivals : 0;
   return searchEdits(faulty, file, *this, settings, options, budget);
@@ -65,17 +65,17 @@ Expected<EditSearchResult> ThreadJudge::search(unsigned alternatives, unsigned g
 
 /// Returns the edit context. The other threads of the system contribute vocabulary, but only this thread and its
 /// functions are editable.
-Expected<EditContext> ThreadJudge::wordsOf(LoadedModel &base, const DefinitionGraph &mentions) const {
+Expected<EditContext> ThreadJudge::editContextOf(LoadedModel &base, const DefinitionGraph &mentions) const {
   const Model &model = base.theModel();
   auto host = find_if(model.goals, [&](const Goal &goal) {
-    return !goal.contract && mentions.partsOf(goal.subject.text).contains(thread.definition);
+    return !goal.contract && mentions.dependenciesOf(goal.subject.text).contains(thread.definition);
   });
   RepairQuestion asked{host == model.goals.end() ? thread.definition : host->subject.text.str(), question.component,
                        ""};
   Expected<EditContext> words = editContextFor(base, mentions, asked, {}, settings.sema);
   if (!words)
     return words;
-  StringSet<> own = mentions.partsOf(thread.definition);
+  StringSet<> own = mentions.dependenciesOf(thread.definition);
   erase_if(words->editable, [&](const ast::Definition *one) { return !own.contains(one->name.name); });
   words->editableData.clear();
   words->nameOfLine = [this, &base](size_t line) { return settings.nameOfLine(line, base.text()); };
@@ -85,9 +85,9 @@ Expected<EditContext> ThreadJudge::wordsOf(LoadedModel &base, const DefinitionGr
 
 std::vector<ModelEdit> ThreadJudge::editsFor(LoadedModel &base, DefinitionGraph &mentions, bool /*withConditions*/) {
   current = &base;
-  currentMentions = &mentions;
+  currentDependencies = &mentions;
   isAvoidable.clear();
-  std::optional<EditContext> words = expectedToStdOptional(wordsOf(base, mentions));
+  std::optional<EditContext> words = expectedToStdOptional(editContextOf(base, mentions));
   if (!words)
     return {};
   std::vector<ModelEdit> edits = editsOf(*words);
@@ -96,7 +96,7 @@ std::vector<ModelEdit> ThreadJudge::editsFor(LoadedModel &base, DefinitionGraph 
   filterEdits(edits, words->text, "the contract or the options do not allow it", [&] {
     erase_if(edits, [&](const ModelEdit &edit) {
       return is_contained({EditKind::NewLock, EditKind::Recast, EditKind::Mirror}, edit.kind) ||
-             (settings.method == RepairMethod::Restriction && !restricts(edit.kind));
+             (settings.method == RepairMethod::Restriction && !onlyRemovesBehavior(edit.kind));
     });
   });
   // Give guessed conditions heavier kinds, so that they are tried later. No game computes conditions here, and there
@@ -125,7 +125,8 @@ bool ThreadJudge::canHelp(const ModelEdit &edit) {
   if (isNew) {
     barrier.text.replace(word, ProbeAction.size(), "assume(false)");
     ChargedBudget share(budget, work, quickCheckWork);
-    if (ModelVersion version(*current, *currentMentions, barrier, settings, budget, maxStates); version.lowering()) {
+    if (ModelVersion version(*current, *currentDependencies, barrier, settings, budget, maxStates);
+        version.lowering()) {
       ThreadSurvey barred = surveyThread(thread, /*despiteFault=*/false, *version.lowering(), share);
       entry->second = barred.verdict == Verdict::Violated && (current != &faulty || barred.fault == before.fault);
     }
@@ -133,7 +134,7 @@ bool ThreadJudge::canHelp(const ModelEdit &edit) {
   return !entry->second;
 }
 
-Assessment ThreadJudge::look(Lowering &version, const Revision &edited) {
+Assessment ThreadJudge::quickCheck(Lowering &version, const Revision &edited) {
   ChargedBudget share(budget, work, quickCheckWork);
   ThreadSurvey after = surveyThread(thread, /*despiteFault=*/false, version, share);
   Revision revision = edited;
@@ -183,7 +184,7 @@ Verdict ThreadJudge::verdictOf(const Goal &goal, StringRef text) {
   return !answer || answer->vacuous ? Verdict::Violated : answer->verdict;
 }
 
-void ThreadJudge::askGoals(Revision &revision) {
+void ThreadJudge::checkAffectedGoals(Revision &revision) {
   FoundRepair &repair = revision.repair;
   const Model &model = faulty.theModel();
   LoadedModel loaded(repair.text, file, settings.sema, budget);
@@ -198,18 +199,18 @@ void ThreadJudge::askGoals(Revision &revision) {
     Verdict wanted = mustAvoidTarget(question, asked, model) ? Verdict::Violated : Verdict::Holds;
     Verdict now = verdictOf(goal, repair.text);
     if (now == Verdict::Holds && now == wanted)
-      expectToHold(asked, loaded, expectations);
+      addExpectHoldsEdits(asked, loaded, expectations);
     if (now == wanted || (now == Verdict::Unknown && !isProvedByContracts(goal)))
       continue;
     noteForLog(revision, [&] { return "the goal '" + asked.statement() + "' is not met"; });
     if (goal.contract && asked.hasSameGoal(question))
       return;
-    ++revision.stillViolated;
+    ++revision.violatedGoalCount;
     if (!verdicts.contains(&goal))
       verdicts[&goal] = verdictOf(goal, faulty.text());
     if (verdicts[&goal] != wanted)
       continue;
-    revision.harms = true;
+    revision.addsFault = true;
     repair.costs.push_back(wanted == Verdict::Holds ? "it is no longer proved that " + asked.statement()
                                                     : "now " + asked.statement() + ", which a goal forbids");
   }
@@ -247,7 +248,7 @@ void ThreadJudge::assess(Revision &revision) {
   if (after.verdict != Verdict::Holds)
     return;
   assessThreadRegret(revision, thread.definition, faulty.text(), before, after);
-  askGoals(revision);
+  checkAffectedGoals(revision);
   revision.repair.counts = revision.counts();
   revision.repair.grounds = {thread.definition +
                              " was judged alone, which shows neither the passing runs nor the deadlocks of a system"};

@@ -32,15 +32,15 @@ private:
   void prove(Revision &revision, bool isPatient) override;
   std::vector<ModelEdit> editsFor(LoadedModel &base, DefinitionGraph &mentions, bool withConditions) override;
   bool canHelp(const ModelEdit &edit) override;
-  Assessment look(Lowering &version, const Revision &edited) override;
-  void forget() override {}
+  Assessment quickCheck(Lowering &version, const Revision &edited) override;
+  void clearLearnedRuns() override {}
   std::optional<std::string> difference(const Revision &better, const Revision &other) override;
 
-  llvm::Expected<EditContext> wordsOf(LoadedModel &base, const DefinitionGraph &mentions) const;
+  llvm::Expected<EditContext> editContextOf(LoadedModel &base, const DefinitionGraph &mentions) const;
   const ThreadSurvey &surveyOf(const Revision &revision);
   Verdict verdictOf(const Goal &goal, llvm::StringRef text);
   bool changesQuestion(llvm::StringRef text) const;
-  void askGoals(Revision &revision);
+  void checkAffectedGoals(Revision &revision);
 
   LoadedModel &faulty;
   llvm::StringRef file;
@@ -50,11 +50,11 @@ private:
   const Budget &budget;
   ThreadSurvey before;
   Work quickCheckWork = 0;
-  llvm::StringMap<ThreadSurvey> surveys; ///< A cache, keyed by the text of a revision.
+  llvm::StringMap<ThreadSurvey> surveys;    ///< A cache, keyed by the text of a revision.
   std::map<const Goal *, Verdict> verdicts; ///< The verdicts of the faulty text.
   // The remaining members describe the text whose edits are being tried.
   LoadedModel *current = nullptr;
-  DefinitionGraph *currentMentions = nullptr;
+  DefinitionGraph *currentDependencies = nullptr;
   std::map<std::pair<size_t, std::string>, bool> isAvoidable; ///< Keyed by the offset and text of a probe.
 };
 

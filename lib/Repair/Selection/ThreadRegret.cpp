@@ -24,7 +24,7 @@ public:
           charge("can no longer " + wordsOf(deed) + " again and again", true);
         continue;
       }
-      ++revision.against.lostWork;
+      ++revision.penalties.lostWork;
       if (before.taken.effects.contains(deed))
         charge("can no longer " + wordsOf(deed), true);
       else
@@ -54,10 +54,10 @@ public:
       // The statement still runs, possibly as part of a larger step.
       if (any_of(live.keys(), [&](StringRef other) { return other.contains(code); }))
         continue;
-      ++revision.against.changedRuns;
+      ++revision.penalties.changedRuns;
       if (StringRef(newCode).count(code) < StringRef(oldCode).count(code))
         continue;
-      ++revision.against.lostWork;
+      ++revision.penalties.lostWork;
       bool wasSpare = !before.taken.statements.contains(statement) && !before.failing.contains(statement);
       charge("never runs " + quoted(statement), !(wasSpare && kept.contains(code)));
     }
@@ -71,15 +71,15 @@ public:
   void compareWaits() {
     bool mendsBound = revision.has({EditKind::Operator, EditKind::Number});
     bool isExcused = false;
-    StringSet<> known = codesOf(before.stalls), written = codesOf(before.written.statements);
-    for (const std::string &statement : after.stalls) {
+    StringSet<> known = codesOf(before.blockingStatements), written = codesOf(before.written.statements);
+    for (const std::string &statement : after.blockingStatements) {
       std::string code = codeOf(statement);
       if (known.contains(code))
         continue;
       bool needsLock = revision.addsLock && codesOf(before.failing).contains(code);
       bool isMeant = (written.contains(code) ? needsLock : mendsBound) && after.taken.statements.contains(statement);
       isExcused |= isMeant;
-      ++revision.against.failures;
+      ++revision.penalties.failures;
       charge("can wait for ever at " + quoted(statement) + ", whatever the others do", !isMeant);
     }
     if (after.canIdle && !before.canIdle && !isExcused && revision.counts())
@@ -91,7 +91,7 @@ public:
 private:
   void charge(const std::string &cost, bool isTooMuch) {
     revision.repair.costs.push_back(thread.str() + " " + cost);
-    revision.loses |= isTooMuch;
+    revision.losesBehavior |= isTooMuch;
   }
 
   static StringSet<> codesOf(const std::set<std::string> &statements) {
@@ -129,9 +129,9 @@ private:
 void assessThreadRegret(Revision &revision, StringRef thread, StringRef faulty, const ThreadSurvey &before,
                         const ThreadSurvey &after) {
   revision.repair.costs.clear();
-  revision.loses = false;
-  revision.against.failures = revision.against.lostWork = 0;
-  revision.against.changedRuns = 0;
+  revision.losesBehavior = false;
+  revision.penalties.failures = revision.penalties.lostWork = 0;
+  revision.penalties.changedRuns = 0;
   ThreadComparison comparison(revision, thread, before, after);
   comparison.compareDeeds();
   comparison.compareStatements(faulty);

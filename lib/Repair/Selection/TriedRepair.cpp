@@ -51,7 +51,7 @@ public:
       return errorsOfGiven();
     if (Error error = checkIncludes())
       return error;
-    if (faulty.isDropped(question, given.theModel()) &&
+    if (faulty.isGoalDropped(question, given.theModel()) &&
         (given.definitionOf(question.system) || !original.definitionOf(question.system)))
       return reject(RepairOutcome::Unrepairable, "the new text drops the goal that " + question.statement());
     if (Error error = checkNames(question, given.theModel()))
@@ -113,7 +113,7 @@ private:
   std::vector<const Goal *> addedGoals() {
     std::vector<const Goal *> added;
     for (const Goal &goal : given.theModel().goals)
-      if (isAsked(goal, given.lowering()) && !hasGoal(RepairQuestion::of(goal), faulty.original.theModel()))
+      if (goalApplies(goal, given.lowering()) && !hasGoal(RepairQuestion::of(goal), faulty.original.theModel()))
         added.push_back(&goal);
     return added;
   }
@@ -168,7 +168,7 @@ private:
   Answer repeat(const Answer &earlier, const Answer &after) {
     report = *earlier.repair();
     result.certified = report.source.empty() ? std::nullopt : after.certified;
-    result.isAfterTranslation = after.isAfterTranslation;
+    result.trustsTranslation = after.trustsTranslation;
     return conclude(earlier.verdict, report.outcome, earlier.reason);
   }
 
@@ -188,7 +188,7 @@ private:
 
   /// Returns true if it suffices to judge the thread under its assumptions, mainly because nothing else has changed.
   bool isAllThatChanged(const ThreadCase &thread) {
-    StringSet<> own = DefinitionGraph(given).partsOf(thread.definition);
+    StringSet<> own = DefinitionGraph(given).dependenciesOf(thread.definition);
     auto asksOther = [](const QuestionChange &change) { return change.effect == QuestionChange::Effect::Other; };
     return question.kind == Goal::Kind::Contract || any_of(QuestionJudge(faulty, given).changes(), asksOther) ||
            all_of(revision.repair.changes,
@@ -209,8 +209,8 @@ private:
     prover.checkGoals(revision, given);
     if (revision.outcome == Assessment::Outcome::Proved && !prover.certify(revision.repair))
       revision.outcome = Assessment::Outcome::Undecided;
-    // Here `loses` means that a goal has become vacuous, which `tenon check` counts as a failure.
-    revision.harms |= revision.loses;
+    // Here `losesBehavior` means that a goal has become vacuous, which `tenon check` counts as a failure.
+    revision.addsFault |= revision.losesBehavior;
     return judgeBy([&](Comparison &facts) {
       facts = compareAtSomeSize();
       if (facts.isVerified())
@@ -262,7 +262,7 @@ private:
       if (aim.before == Verdict::Violated)
         done.insert(aim.question.system);
     for (const Aim &aim : faulty.aims) {
-      StringSet<> parts = DefinitionGraph(given).partsOf(aim.question.system);
+      StringSet<> parts = DefinitionGraph(given).dependenciesOf(aim.question.system);
       auto isOfSystem = [&](const FoundRepair::Change &one) {
         return one.definition.empty() || parts.contains(one.definition);
       };
@@ -295,7 +295,7 @@ private:
     if (revision.changesQuestion && !settings.allowTrivial)
       return reject(RepairOutcome::Trivial,
                     "the new text changes what is asked" + std::string(optionAdvice(" (--allow-trivial takes it)")));
-    if (revision.harms)
+    if (revision.addsFault)
       return reject(RepairOutcome::Unrepairable, "the new text meets the goal, but breaks another");
     if (revision.outcome != Assessment::Outcome::Proved) {
       Budget::Limit limit = budget.exceeded();
@@ -319,7 +319,7 @@ private:
     report.costs = alternative.costs;
     report.alternatives = {alternative};
     result.certified = revision.repair.certified;
-    result.isAfterTranslation = revision.repair.isAfterTranslation;
+    result.trustsTranslation = revision.repair.trustsTranslation;
     if (facts.isVerified())
       return conclude(Verdict::Holds, RepairOutcome::Repaired, "verified");
     if (settings.allowTrivial)

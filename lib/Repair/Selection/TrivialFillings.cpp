@@ -74,7 +74,7 @@ const TrivialFillings::TrivialVersion &TrivialFillings::trivialVersionOf(const H
   return entry->second;
 }
 
-std::optional<std::string> TrivialFillings::objectionTo(const HoleFilling &filling, Lowering &version) {
+std::optional<std::string> TrivialFillings::describeTriviality(const HoleFilling &filling, Lowering &version) {
   constexpr uint64_t ComparisonWork = 10 * FillingCheckWork;
   Spaces filled;
   auto areAlike = [&](const std::unique_ptr<StateSpace> &own, const std::unique_ptr<StateSpace> &other) {

@@ -17,7 +17,7 @@ public:
 
   /// Returns an objection if some hole could have a trivial text instead, with the goals still met and the same actions
   /// and stores. `version` is the model with the filling.
-  std::optional<std::string> objectionTo(const HoleFilling &filling, Lowering &version);
+  std::optional<std::string> describeTriviality(const HoleFilling &filling, Lowering &version);
 
 private:
   using Spaces = std::vector<std::unique_ptr<StateSpace>>;

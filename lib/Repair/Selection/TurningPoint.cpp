@@ -34,22 +34,22 @@ public:
       after.emplace_back(next.begin(), next.end());
     }
     for (size_t steps = after.size(); steps-- > 0;) {
-      std::optional<TurningPoint::SuccessfulRun> rescue = searchFrom(after[steps]);
-      if (rescue && !result.certainAfter && steps != stemLength)
-        rescue = searchFrom(after[steps = stemLength]);
-      if (rescue) {
-        rescue->path.insert(rescue->path.begin(), counterexample.begin(),
-                            counterexample.begin() + static_cast<ptrdiff_t>(steps));
-        rescue->shared = steps;
-        rescue->cycleStart += steps;
-        result.rescue = std::move(rescue);
+      std::optional<TurningPoint::SuccessfulRun> successfulRun = searchFrom(after[steps]);
+      if (successfulRun && !result.inevitableAfterSteps && steps != stemLength)
+        successfulRun = searchFrom(after[steps = stemLength]);
+      if (successfulRun) {
+        successfulRun->path.insert(successfulRun->path.begin(), counterexample.begin(),
+                                   counterexample.begin() + static_cast<ptrdiff_t>(steps));
+        successfulRun->shared = steps;
+        successfulRun->cycleStart += steps;
+        result.successfulRun = std::move(successfulRun);
         break;
       }
-      if (!result.isFirst)
+      if (!result.isEarliest)
         break;
-      result.certainAfter = steps;
+      result.inevitableAfterSteps = steps;
     }
-    return result.certainAfter || result.rescue ? std::optional(result) : std::nullopt;
+    return result.inevitableAfterSteps || result.successfulRun ? std::optional(result) : std::nullopt;
   }
 
 private:
@@ -80,9 +80,10 @@ private:
   }
 
   void addLinks(Node &node, const SmallBitVector &resting, const ThreadMove &move, uint32_t position) {
-    SmallBitVector serves = success.needsAllThreads ? move.acting | resting : move.threads;
-    serves.push_back(success.formula ? success.formula->accepting[node.automaton]
-                                     : success.recurring.empty() || success.recurring.contains(move.label));
+    SmallBitVector serves = success.allThreadsMustProgress ? move.actingThreads | resting : move.threads;
+    serves.push_back(success.formula
+                         ? success.formula->accepting[node.automaton]
+                         : success.recurringActions.empty() || success.recurringActions.contains(move.label));
     graph.work += LinkWork;
     if (!success.formula)
       return node.links->push_back({nodeOf(move.target, node.automaton), position, serves, move.isCrash});
@@ -96,8 +97,8 @@ private:
     if (node.links)
       return *node.links;
     node.links.emplace();
-    SmallBitVector resting = success.needsAllThreads ? graph.resting(node.state) : SmallBitVector();
-    node.demands.resize(graph.threadCount, success.needsAllThreads);
+    SmallBitVector resting = success.allThreadsMustProgress ? graph.resting(node.state) : SmallBitVector();
+    node.demands.resize(graph.threadCount, success.allThreadsMustProgress);
     for (auto [position, move] : enumerate(graph.edges(node.state))) {
       if (!move.isCrash)
         node.demands |= move.threads;
@@ -141,7 +142,7 @@ private:
   }
 
   /// Searches for a successful run from one of the `roots`. If it returns nothing, either all reachable nodes are now
-  /// marked as doomed, or the work ran out and `isFirst` is false.
+  /// marked as doomed, or the work ran out and `isEarliest` is false.
   std::optional<TurningPoint::SuccessfulRun> searchFrom(ArrayRef<uint32_t> roots) {
     constexpr size_t FirstRound = 4096;
     region.clear();
@@ -155,15 +156,15 @@ private:
       if (next < region.size())
         walkFrom(region[random() % rootCount], end / 2);
       bool starves = false;
-      if (std::optional<TurningPoint::SuccessfulRun> rescue = rescueInRegion(rootCount, starves))
-        return rescue;
+      if (std::optional<TurningPoint::SuccessfulRun> successfulRun = rescueInRegion(rootCount, starves))
+        return successfulRun;
       if (next == region.size()) {
-        result.byStarving |= starves;
+        result.escapesByStarvation |= starves;
         for_each(region, [&](uint32_t node) { doom(nodes[node]); });
         return std::nullopt;
       }
       if (!hasWorkLeft() || budget.exceeded() != Budget::Limit::None) {
-        result.isFirst = false;
+        result.isEarliest = false;
         return std::nullopt;
       }
     }
@@ -172,10 +173,10 @@ private:
   void doom(Node &node) {
     node.isDoomed = true;
     result.isSampled |= graph.extent(node.state) != Extent::Whole;
-    result.byDeadlock |= standsStill(node.state) && !graph.mayRest(node.state) && !success.mayDeadlock;
+    result.escapesByDeadlock |= standsStill(node.state) && !graph.mayRest(node.state) && !success.mayDeadlock;
     for (const ThreadMove &move : graph.edges(node.state)) {
-      result.byError |= move.target == ErrorState;
-      result.byCrash |= move.isCrash;
+      result.escapesByError |= move.target == ErrorState;
+      result.escapesByCrash |= move.isCrash;
     }
   }
 
@@ -240,14 +241,14 @@ private:
   std::optional<TurningPoint::SuccessfulRun> rescueInRegion(size_t rootCount, bool &starves) {
     std::vector<Arcs> arcs = arcsOfRegion(), fair = arcs;
     keepFairCycles(fair, starves);
-    TurningPoint::SuccessfulRun rescue;
+    TurningPoint::SuccessfulRun successfulRun;
     auto roots = to_vector(seq<uint32_t>(rootCount));
     const uint32_t *onCycle = find_if(roots, [&](uint32_t root) { return !fair[root].empty(); });
     uint32_t at = onCycle == roots.end() ? 0 : *onCycle;
     auto take = [&](const Arcs &way) {
       for (auto [target, link] : way) {
         if (link->move != NoMove)
-          rescue.path.push_back(link->move);
+          successfulRun.path.push_back(link->move);
         at = target;
       }
       return !way.empty();
@@ -255,8 +256,8 @@ private:
     if (onCycle == roots.end() &&
         !take(shortestWay(arcs, roots, [&](uint32_t target, const Link &) { return !fair[target].empty(); })))
       return std::nullopt;
-    rescue.cycleStart = rescue.path.size();
-    rescue.deadlocks = !graph.mayRest(nodes[region[at]].state);
+    successfulRun.cycleStart = successfulRun.path.size();
+    successfulRun.deadlocks = !graph.mayRest(nodes[region[at]].state);
 
     // Build the cycle greedily: go to the nearest link that meets an outstanding obligation, and return to the start
     // once all are met.
@@ -274,7 +275,7 @@ private:
       open.reset(served);
       take(way);
     }
-    return rescue;
+    return successfulRun;
   }
 
   RunSpace &graph;

@@ -15,18 +15,19 @@ namespace tenon {
 /// Each enabled thread must move on the cycle, because starving a thread would postpone nearly any failure.
 struct SuccessCriteria {
   bool mayDeadlock = false;
-  bool needsAllThreads = false; ///< If true, each thread must act or rest on the cycle, even if it is not enabled.
-  std::optional<BuchiAutomaton> formula = {}; ///< An automaton that must accept the run.
-  llvm::DenseSet<LabelId> recurring = {};     ///< If not empty, the cycle must contain one of these labels.
+  bool allThreadsMustProgress =
+      false; ///< If true, each thread must act or rest on the cycle, even if it is not enabled.
+  std::optional<BuchiAutomaton> formula = {};    ///< An automaton that must accept the run.
+  llvm::DenseSet<LabelId> recurringActions = {}; ///< If not empty, the cycle must contain one of these labels.
 };
 
 struct TurningPoint {
   /// The number of counterexample steps after which no run succeeds. Empty if success always remains possible.
-  std::optional<size_t> certainAfter;
-  bool isFirst = true; ///< False if the work ran out, so that fewer steps may suffice.
+  std::optional<size_t> inevitableAfterSteps;
+  bool isEarliest = true; ///< False if the work ran out, so that fewer steps may suffice.
 
   /// The ways in which runs from that point can avoid the failure without succeeding.
-  bool byDeadlock = false, byError = false, byCrash = false, byStarving = false;
+  bool escapesByDeadlock = false, escapesByError = false, escapesByCrash = false, escapesByStarvation = false;
   bool isSampled = false; ///< True if not all values were tried from that point on.
 
   /// The nearest successful run. Its first `shared` steps are the counterexample's, and those from `cycleStart` on
@@ -36,7 +37,7 @@ struct TurningPoint {
     size_t shared = 0, cycleStart = 0;
     bool deadlocks = false;
   };
-  std::optional<SuccessfulRun> rescue;
+  std::optional<SuccessfulRun> successfulRun;
 };
 
 /// Walks backward along a counterexample, and searches from each state for a successful run. States without one are not

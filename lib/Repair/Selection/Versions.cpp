@@ -49,7 +49,7 @@ DefinitionGraph::DefinitionGraph(const LoadedModel &loaded) {
       positions.try_emplace(token.text, positions.size());
     if (definition->name.name.empty())
       continue;
-    StringSet<> &own = mentioned[definition->name.name];
+    StringSet<> &own = directDependencies[definition->name.name];
     for (const TextToken &token : tokens)
       if (!localNames.contains(token.text.data()))
         own.insert(token.text);
@@ -64,11 +64,11 @@ DefinitionGraph::DefinitionGraph(const LoadedModel &loaded) {
       if (isa<ast::ComponentDefinition>(other))
         own.erase(other->name.name);
     if (isa<ast::ProcessDefinition, ast::ComponentDefinition>(definition))
-      mentioned[defaultSystemName(loaded.theModel())].insert(definition->name.name);
+      directDependencies[defaultSystemName(loaded.theModel())].insert(definition->name.name);
   }
   // If a process hides a composite's name, the model renames the composite. Link that name to the one in the text.
   for (const CompositeModel &composite : loaded.theModel().composites)
-    mentioned[composite.name.text].insert(spellingOf(composite.name.range));
+    directDependencies[composite.name.text].insert(spellingOf(composite.name.range));
 }
 
 size_t DefinitionGraph::positionOf(StringRef word) const {
@@ -76,22 +76,22 @@ size_t DefinitionGraph::positionOf(StringRef word) const {
   return found == positions.end() ? positions.size() : found->second;
 }
 
-StringSet<> DefinitionGraph::partsOf(StringRef name, function_ref<bool(StringRef)> isLeftOut) const {
+StringSet<> DefinitionGraph::dependenciesOf(StringRef name, function_ref<bool(StringRef)> isLeftOut) const {
   StringSet<> parts{name};
   for (SmallVector<StringRef> pending{name}; !pending.empty();)
-    if (auto found = mentioned.find(pending.pop_back_val()); found != mentioned.end())
+    if (auto found = directDependencies.find(pending.pop_back_val()); found != directDependencies.end())
       for (StringRef part : found->second.keys())
-        if (mentioned.contains(part) && !(isLeftOut && isLeftOut(part)) && parts.insert(part).second)
+        if (directDependencies.contains(part) && !(isLeftOut && isLeftOut(part)) && parts.insert(part).second)
           pending.push_back(part);
   return parts;
 }
 
-const StringSet<> &DefinitionGraph::usersOf(StringRef name) {
-  if (!users.contains(name))
-    for (StringRef user : mentioned.keys())
-      if (!mentioned.contains(name) || partsOf(user).contains(name))
-        users[name].insert(user);
-  return users[name];
+const StringSet<> &DefinitionGraph::dependentsOf(StringRef name) {
+  if (!dependentsCache.contains(name))
+    for (StringRef user : directDependencies.keys())
+      if (!directDependencies.contains(name) || dependenciesOf(user).contains(name))
+        dependentsCache[name].insert(user);
+  return dependentsCache[name];
 }
 
 static bool liesIn(const SourceEdit &change, const ast::Definition &definition, StringRef file) {
@@ -106,7 +106,8 @@ StringSet<> DefinitionGraph::changedBy(LoadedModel &loaded, ArrayRef<SourceEdit>
       // A changed record or typedef affects all definitions, since they can use it through channels and variables
       // without naming it.
       for (StringRef user :
-           usersOf(isa<ast::StructDefinition, ast::TypedefDefinition>(definition) ? "" : definition->name.name).keys())
+           dependentsOf(isa<ast::StructDefinition, ast::TypedefDefinition>(definition) ? "" : definition->name.name)
+               .keys())
         changed.insert(user);
   return changed;
 }
@@ -221,7 +222,7 @@ static bool usesSharedWithPartner(const ComponentModel &component) {
   return isFound;
 }
 
-bool ModelVersion::sharesInJointStep(const Model &base) const {
+bool ModelVersion::usesSharedInJointStep(const Model &base) const {
   return model && any_of(model->components, [&](const ComponentModel &component) {
            auto didSo = [&](const ComponentModel &old) {
              return old.declaredName == component.declaredName && usesSharedWithPartner(old);
@@ -312,18 +313,18 @@ static StringSet<> functionsOf(const LoadedModel &loaded) {
   return functions;
 }
 
-/// Adds the `given` definitions and their dependencies to `fixed`. User code that given code calls or spawns, as a test
-/// does, remains editable.
-static void addGiven(const LoadedModel &loaded, const DefinitionGraph &mentions, StringSet<> &fixed) {
+/// Adds the `given` definitions and their dependencies to `fixedDefinitions`. User code that given code calls or
+/// spawns, as a test does, remains editable.
+static void addGiven(const LoadedModel &loaded, const DefinitionGraph &mentions, StringSet<> &fixedDefinitions) {
   StringSet<> functions = functionsOf(loaded), code = functions;
   for (const ast::Definition *definition : loaded.definitions())
     if (isa<ast::ComponentDefinition>(definition))
       code.insert(definition->name.name);
   for (StringRef name : loaded.theModel().given.keys()) {
     const StringSet<> &open = code.contains(name) ? code : functions;
-    for (StringSet<> inner = mentions.partsOf(name); StringRef part : inner.keys())
+    for (StringSet<> inner = mentions.dependenciesOf(name); StringRef part : inner.keys())
       if (part == name || !open.contains(part))
-        fixed.insert(part);
+        fixedDefinitions.insert(part);
   }
 }
 
@@ -337,8 +338,9 @@ Expected<EditContext> editContextFor(LoadedModel &loaded, const DefinitionGraph 
                                      const RepairQuestion &question, ArrayRef<RepairQuestion> others,
                                      const SemaOptions &options) {
   const Model &model = loaded.theModel();
-  StringSet<> parts = mentions.partsOf(question.system), specification = mentions.partsOf(question.property),
-              fixed = calledInConditions(loaded, functionsOf(loaded));
+  StringSet<> parts = mentions.dependenciesOf(question.system),
+              specification = mentions.dependenciesOf(question.property),
+              fixedDefinitions = calledInConditions(loaded, functionsOf(loaded));
   std::vector<Participant> participants = participantsOf(question.system, loaded.lowering());
   std::set<LabelId> actions;
   StringRef named = question.component;
@@ -350,14 +352,14 @@ Expected<EditContext> editContextFor(LoadedModel &loaded, const DefinitionGraph 
     if (named == who.leaf.name || named == dottedText(who.leaf.prefix) + ":" + who.leaf.definition)
       named = who.leaf.definition;
     if (who.isProperty)
-      fixed.insert(who.leaf.definition);
+      fixedDefinitions.insert(who.leaf.definition);
   }
   for (StringSet<> clauses = clausesOfContracts(model); StringRef name : clauses.keys())
-    fixed.insert(name);
-  for (StringRef name : to_vector(fixed.keys()))
-    for (StringSet<> inner = mentions.partsOf(name); StringRef part : inner.keys())
-      fixed.insert(part);
-  addGiven(loaded, mentions, fixed);
+    fixedDefinitions.insert(name);
+  for (StringRef name : to_vector(fixedDefinitions.keys()))
+    for (StringSet<> inner = mentions.dependenciesOf(name); StringRef part : inner.keys())
+      fixedDefinitions.insert(part);
+  addGiven(loaded, mentions, fixedDefinitions);
   for (const RepairQuestion &other : others) {
     const ProcessModel *process = other.system == question.system ? model.findProcess(other.property) : nullptr;
     if (LtsRef property = process ? loaded.lowering().process(*process, {}) : nullptr)
@@ -371,10 +373,10 @@ Expected<EditContext> editContextFor(LoadedModel &loaded, const DefinitionGraph 
   if (!model.isolated.empty())
     dropMessages(actions, participants, *model.labels);
 
-  EditContext words{loaded.text(), {}, {}, fixed, {}, {}};
+  EditContext words{loaded.text(), {}, {}, fixedDefinitions, {}, {}};
   words.meanings = checkedMeaningsOf(loaded.frontend(), options);
   for (StringRef name : specification.keys())
-    words.fixed.insert(name);
+    words.fixedDefinitions.insert(name);
   std::vector<StringRef> known;
   for (const ast::Definition *definition : loaded.definitions()) {
     StringRef name = definition->name.name;
@@ -384,8 +386,9 @@ Expected<EditContext> editContextFor(LoadedModel &loaded, const DefinitionGraph 
     if (isData && !definition->given && named.empty() && model.isolated.empty() && model.findSystem(question.system) &&
         is_contained(loaded.frontend().files().back().definitions, definition))
       (isa<ast::ChannelDefinition>(definition) ? words.editable : words.editableData).push_back(definition);
-    if (!parts.contains(name) || specification.contains(name) || fixed.contains(name) || model.findObserver(name) ||
-        model.isolated.contains(name) || !is_contained(loaded.frontend().files().back().definitions, definition) ||
+    if (!parts.contains(name) || specification.contains(name) || fixedDefinitions.contains(name) ||
+        model.findObserver(name) || model.isolated.contains(name) ||
+        !is_contained(loaded.frontend().files().back().definitions, definition) ||
         !isa<ast::ProcessDefinition, ast::ComponentDefinition, ast::CompositeDefinition, ast::FunctionDefinition>(
             definition))
       continue;
@@ -397,8 +400,9 @@ Expected<EditContext> editContextFor(LoadedModel &loaded, const DefinitionGraph 
     // it, which names the actions differently.
     auto who = find_if(participants, [&](const Participant &one) { return one.leaf.definition == name; });
     if (who == participants.end())
-      who = find_if(participants,
-                    [&](const Participant &one) { return mentions.partsOf(one.leaf.definition).contains(name); });
+      who = find_if(participants, [&](const Participant &one) {
+        return mentions.dependenciesOf(one.leaf.definition).contains(name);
+      });
     if (who != participants.end())
       words.labels[name] = inOrderOfText(namesFor(who->leaf, actions, model), *model.labels, mentions);
   }

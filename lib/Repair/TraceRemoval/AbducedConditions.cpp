@@ -32,7 +32,7 @@ std::vector<std::string> abducedConditions(LoadedModel &loaded, const RemovalQue
     SearchAnswer answer = ErrorSearch(system, position, options.check, budget).check(repair.program());
     if (RepairStep step; !blocker.block(answer.run, step))
       break;
-    append_range(found, blocker.considered);
+    append_range(found, blocker.candidateConditions);
   }
   // Put the final constraints first, since they cover all the traces.
   for (const ComponentRepair::Gate &gate : repair.gates())

@@ -111,7 +111,7 @@ std::optional<AssumptionReport> reportAssumption(const RepairTarget &target, siz
         variable.high = declared.high;
       }
   part->variables = system.variables;
-  report.automaton.source = QuotedSteps(*part, *system.labels).quoteIn(*own, system);
+  report.automaton.source = QuotedSteps(*part, *system.labels).quoteUnprintableSteps(*own, system);
   if (!lowered.isSpawned) {
     report.automaton.source += printProgram(*own, variables, position, *system.labels);
     return report;

@@ -35,13 +35,13 @@ struct GuardRound {
   bool run(RepairedText &written);
   Error listStates();
   std::optional<RemainingBehavior> bestRest(BitVector usable) const;
-  std::vector<GuardValuation> viewsAt(uint32_t site, const BitVector &among) const;
+  std::vector<GuardValuation> valuationsAt(uint32_t site, const BitVector &among) const;
   std::optional<GuardChange> changeAt(uint32_t site, const RemainingBehavior &rest);
   void report(uint32_t site, const GuardChange &change, const RemainingBehavior &rest, RepairedText &written);
 
   LoadedModel &loaded;
   ArrayRef<GuardSite> places; ///< The guard sites in the text of `loaded`.
-  LoadedModel &searched; ///< The version that `target` was lowered from, which may keep more indices.
+  LoadedModel &searched;      ///< The version that `target` was lowered from, which may keep more indices.
   const RepairTarget &target;
   StringRef file;
   const RemovalQuestion &question;
@@ -56,11 +56,11 @@ struct GuardRound {
 
 } // namespace
 
-std::vector<GuardValuation> GuardRound::viewsAt(uint32_t site, const BitVector &among) const {
+std::vector<GuardValuation> GuardRound::valuationsAt(uint32_t site, const BitVector &among) const {
   std::vector<GuardValuation> found;
-  for (unsigned view : among.set_bits())
-    if (guards.views[view].site == site)
-      found.push_back(guards.views[view].values);
+  for (unsigned valuation : among.set_bits())
+    if (guards.valuations[valuation].site == site)
+      found.push_back(guards.valuations[valuation].values);
   return found;
 }
 
@@ -75,7 +75,8 @@ std::optional<RemainingBehavior> GuardRound::bestRest(BitVector usable) const {
       rest = std::move(early);
     if (!best || rest->moves > best->moves)
       best = rest;
-    auto closed = find_if(rest->traces, [&](const auto &entry) { return viewsAt(entry.first, rest->kept).empty(); });
+    auto closed =
+        find_if(rest->traces, [&](const auto &entry) { return valuationsAt(entry.first, rest->kept).empty(); });
     if (closed == rest->traces.end())
       break;
     usable.reset(closed->first);
@@ -90,16 +91,16 @@ std::optional<GuardChange> GuardRound::changeAt(uint32_t number, const Remaining
       obstacle = "the traces cannot be removed at " + site.name() + " in '" + target.definition + "': " + why;
     return std::nullopt;
   };
-  GuardChange change{places[site.position].asOneStep(loaded.text()), ""};
+  GuardChange change{places[site.position].asAtomicStep(loaded.text()), ""};
   if (!site.hasSeveralSteps) {
-    if (options.loop.method == SyntacticMethod::Exact && !viewsAt(number, rest.harmless).empty())
+    if (options.loop.method == SyntacticMethod::Exact && !valuationsAt(number, rest.blockingGoodSteps).empty())
       return refuse("no variable there tells them from good ones, which " + methodAdvice("approximate") +
                     " would give up");
     std::optional<GuardText> guard =
-        separatingGuard(site.operands, viewsAt(number, rest.kept), viewsAt(number, rest.removed), budget);
+        separatingGuard(site.operands, valuationsAt(number, rest.kept), valuationsAt(number, rest.removed), budget);
     if (!guard)
       return refuse("no short condition tells them from the others");
-    change = {places[site.position].withGuard(guard->text, guard->isLoose, loaded.text()), guard->text};
+    change = {places[site.position].withGuard(guard->text, guard->isDisjunction, loaded.text()), guard->text};
   }
   LoadedModel changed(applyEdits(loaded.text(), change.edits), file, options.sema, budget);
   if (errorToBool(targetOf(changed, question, /*mayKeepChoices=*/true).takeError()))
@@ -113,7 +114,7 @@ void GuardRound::report(uint32_t site, const GuardChange &change, const Remainin
   std::vector<std::string> trace;
   for (GuardedMove move : rest.traces.at(site))
     if (SMRange range = transitionAt(target.system, move).range; range.isValid())
-      trace.push_back(StringRef(quoteOf(range)).rtrim(';').str());
+      trace.push_back(StringRef(shortSourceText(range)).rtrim(';').str());
   std::string name = guards.sites[site].name();
   written.changes.push_back(
       name + (change.condition.empty() ? " becomes one step" : " gets the guard `" + change.condition + "`"));
@@ -183,7 +184,7 @@ bool GuardRound::run(RepairedText &written) {
   if (Budget::Limit limit = budget.exceeded(); limit != Budget::Limit::None) {
     removal.reason = budget.describe(limit);
   } else if (!obstacle.empty()) {
-    removal.unwritable = obstacle;
+    removal.whyUnwritable = obstacle;
   } else {
     removal.outcome = RepairOutcome::Unrepairable;
     removal.reason = "an error trace passes no step of " + target.definition + " that could wait for a condition";

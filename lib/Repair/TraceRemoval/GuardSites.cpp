@@ -24,28 +24,28 @@ static bool bindsLikeAnd(const ast::Expr &e) {
   return !isa<ast::ConditionalExpr, ast::QuantifierExpr>(e);
 }
 
-std::vector<SourceEdit> GuardSite::withGuard(const std::string &condition, bool isLoose, StringRef file) const {
+std::vector<SourceEdit> GuardSite::withGuard(const std::string &condition, bool isDisjunction, StringRef file) const {
   if (form == Form::Receive)
-    return textsAround(guarded, "atomic { ", " assume(" + condition + "); }", file);
+    return textsAround(guardedText, "atomic { ", " assume(" + condition + "); }", file);
   if (guard) {
     const ast::Expr &old = withoutParentheses(*guard);
-    std::string more = isLoose ? " && (" + condition + ")" : " && " + condition;
+    std::string more = isDisjunction ? " && (" + condition + ")" : " && " + condition;
     return textsAround(spellingOf(old.range), bindsLikeAnd(old) ? "" : "(", bindsLikeAnd(old) ? more : ")" + more,
                        file);
   }
   std::string when = "when (" + condition + ") ";
   if (form == Form::LaterAction)
-    return textsAround(guarded, "(" + when, ")", file);
-  return textsAround(guarded, when, "", file);
+    return textsAround(guardedText, "(" + when, ")", file);
+  return textsAround(guardedText, when, "", file);
 }
 
-std::vector<SourceEdit> GuardSite::asOneStep(StringRef file) const {
-  return textsAround(guarded, "atomic { ", " }", file);
+std::vector<SourceEdit> GuardSite::asAtomicStep(StringRef file) const {
+  return textsAround(guardedText, "atomic { ", " }", file);
 }
 
 std::string GuardSite::name() const {
   StringRef shown = operation ? operation->name.name : code.rtrim(';');
-  return "`" + quoteOf({SMLoc::getFromPointer(shown.begin()), SMLoc::getFromPointer(shown.end())}) + "`";
+  return "`" + shortSourceText({SMLoc::getFromPointer(shown.begin()), SMLoc::getFromPointer(shown.end())}) + "`";
 }
 
 static bool hasCallWithin(const ast::Statement &statement) {
@@ -137,7 +137,7 @@ std::string withIndicesKept(ArrayRef<GuardSite> sites, StringRef file) {
   std::vector<SourceEdit> edits;
   for (const GuardSite &site : sites)
     if (site.hasIndices)
-      append_range(edits, textsAround(site.guarded, "weak ", "", file));
+      append_range(edits, textsAround(site.guardedText, "weak ", "", file));
   return applyEdits(file, std::move(edits));
 }
 

@@ -20,16 +20,16 @@ struct GuardSite {
   Form form = Form::Statement;
   const ast::Definition *definition = nullptr;
   llvm::StringRef code;             ///< The site's source text. The steps that begin in it belong to the site.
-  llvm::StringRef guarded;          ///< The text that the condition precedes or encloses.
+  llvm::StringRef guardedText;      ///< The text that the condition precedes or encloses.
   const ast::Expr *guard = nullptr; ///< The site's existing guard, if any.
   const ast::FunctionStatement *operation = nullptr;
   bool isCall = false, isOneStep = true; ///< True if the site is a call, and if it is one step, judging by the syntax.
   bool hasIndices = false; ///< True for a statement in a `choose`, or in a function with value parameters.
 
-  /// Returns the edits that add a guard. `file` is the text that the site points into. Set `isLoose` if the condition
-  /// has lower precedence than `&&`.
-  std::vector<SourceEdit> withGuard(const std::string &condition, bool isLoose, llvm::StringRef file) const;
-  std::vector<SourceEdit> asOneStep(llvm::StringRef file) const;
+  /// Returns the edits that add a guard. `file` is the text that the site points into. Set `isDisjunction` if the
+  /// condition has lower precedence than `&&`.
+  std::vector<SourceEdit> withGuard(const std::string &condition, bool isDisjunction, llvm::StringRef file) const;
+  std::vector<SourceEdit> asAtomicStep(llvm::StringRef file) const;
   /// Returns the site's name in reports.
   std::string name() const;
 };

@@ -37,14 +37,15 @@ public:
 
 private:
   GuardTerm partOf(const GuardTerm &whole, const std::string &text, DataType type,
-                   function_ref<size_t(size_t view)> offsetIn) const;
+                   function_ref<size_t(size_t valuation)> offsetIn) const;
   void addTerms(const GuardTerm &term);
   void addElements(const GuardTerm &array);
   void addMemberships(const GuardTerm &set);
   void addHeads(const GuardTerm &list);
-  void addTest(const std::string &text, function_ref<bool(size_t view)> holdsIn);
-  void compare(const GuardTerm &left, const std::string &right, function_ref<ArrayRef<int64_t>(size_t view)> valueIn);
-  void addComparisons(size_t view);
+  void addTest(const std::string &text, function_ref<bool(size_t valuation)> holdsIn);
+  void compare(const GuardTerm &left, const std::string &right,
+               function_ref<ArrayRef<int64_t>(size_t valuation)> valueIn);
+  void addComparisons(size_t valuation);
 
   BitVector isKept;
   std::vector<GuardTerm> roots, terms;
@@ -72,8 +73,8 @@ GuardWriter::GuardWriter(ArrayRef<GuardOperand> operands, ArrayRef<GuardValuatio
   isKept.resize(kept.size() + removed.size());
   for (size_t offset = 0; const GuardOperand &operand : operands) {
     roots.push_back({operand.name, operand.type, {}});
-    for (const GuardValuation &view : concat<const GuardValuation>(kept, removed))
-      roots.back().values.push_back(ArrayRef(view).slice(offset, operand.type.scalarCount()));
+    for (const GuardValuation &valuation : concat<const GuardValuation>(kept, removed))
+      roots.back().values.push_back(ArrayRef(valuation).slice(offset, operand.type.scalarCount()));
     offset += operand.type.scalarCount();
   }
   for (const GuardTerm &root : roots)
@@ -83,8 +84,8 @@ GuardWriter::GuardWriter(ArrayRef<GuardOperand> operands, ArrayRef<GuardValuatio
 GuardTerm GuardWriter::partOf(const GuardTerm &whole, const std::string &text, DataType type,
                               function_ref<size_t(size_t)> offsetIn) const {
   GuardTerm part{text, type, {}};
-  for (size_t view = 0; view < isKept.size(); ++view)
-    part.values.push_back(whole.values[view].slice(offsetIn(view), type.scalarCount()));
+  for (size_t valuation = 0; valuation < isKept.size(); ++valuation)
+    part.values.push_back(whole.values[valuation].slice(offsetIn(valuation), type.scalarCount()));
   return part;
 }
 
@@ -94,7 +95,7 @@ void GuardWriter::addElements(const GuardTerm &array) {
   for (const GuardTerm &index : roots)
     if (fitsAsIndex(index.type, type.index()))
       addTerms(partOf(array, array.text + "[" + index.text + "]", type.element(),
-                      [&](size_t view) { return type.offsetOf(index.values[view].front() - first); }));
+                      [&](size_t valuation) { return type.offsetOf(index.values[valuation].front() - first); }));
   for (uint32_t i = 0; i < type.size(); ++i)
     addTerms(partOf(array, array.text + "[" + indexText(type.index(), i) + "]", type.element(),
                     [&](size_t) { return type.offsetOf(i); }));
@@ -121,16 +122,16 @@ void GuardWriter::addTerms(const GuardTerm &term) {
 
 void GuardWriter::addTest(const std::string &text, function_ref<bool(size_t)> holdsIn) {
   BitVector holds(isKept.size());
-  for (size_t view = 0; view < isKept.size(); ++view)
-    holds[view] = holdsIn(view);
+  for (size_t valuation = 0; valuation < isKept.size(); ++valuation)
+    holds[valuation] = holdsIn(valuation);
   if (holds.anyCommon(isKept) && !holds.all())
     candidates.push_back({text, std::move(holds)});
 }
 
 void GuardWriter::addMemberships(const GuardTerm &container) {
   DataType type = container.type, member = type.element();
-  auto has = [&](size_t view, ArrayRef<int64_t> sought) {
-    ArrayRef<int64_t> all = container.values[view];
+  auto has = [&](size_t valuation, ArrayRef<int64_t> sought) {
+    ArrayRef<int64_t> all = container.values[valuation];
     if (type.isSet()) {
       std::vector<Rational> scalars;
       for (int64_t number : sought)
@@ -145,22 +146,22 @@ void GuardWriter::addMemberships(const GuardTerm &container) {
   };
   auto addBoth = [&](const std::string &sought, function_ref<bool(size_t)> isIn) {
     addTest(sought + " in " + container.text, isIn);
-    addTest("!(" + sought + " in " + container.text + ")", [&](size_t view) { return !isIn(view); });
+    addTest("!(" + sought + " in " + container.text + ")", [&](size_t valuation) { return !isIn(valuation); });
   };
   for (const GuardTerm &root : roots)
     if (fitsAsIndex(root.type, member) || (member == DataType() && root.type.valueType() == member))
-      addBoth(root.text, [&](size_t view) { return has(view, root.values[view]); });
+      addBoth(root.text, [&](size_t valuation) { return has(valuation, root.values[valuation]); });
   for (uint32_t flag = 0; type.isSet() && flag < type.partCount(); ++flag)
     addBoth(textOf(member, member.valueAt(DynamicAPInt(flag))),
-            [&](size_t view) { return container.values[view][flag] != 0; });
+            [&](size_t valuation) { return container.values[valuation][flag] != 0; });
 }
 
 /// Adds tests that a variable is the first element of `list`, since a thread often waits until it heads a queue.
 void GuardWriter::addHeads(const GuardTerm &list) {
   for (const GuardTerm &root : roots)
     if (root.type.valueType() == list.type.element().valueType())
-      addTest("#" + list.text + " > 0 && " + list.text + "[0] == " + root.text, [&](size_t view) {
-        ArrayRef<int64_t> all = list.values[view], sought = root.values[view];
+      addTest("#" + list.text + " > 0 && " + list.text + "[0] == " + root.text, [&](size_t valuation) {
+        ArrayRef<int64_t> all = list.values[valuation], sought = root.values[valuation];
         return all.front() > 0 && all.drop_front(list.type.offsetOfSlot(0)).take_front(sought.size()) == sought;
       });
 }
@@ -168,22 +169,24 @@ void GuardWriter::addHeads(const GuardTerm &list) {
 void GuardWriter::compare(const GuardTerm &left, const std::string &right,
                           function_ref<ArrayRef<int64_t>(size_t)> valueIn) {
   if (left.isNumber()) {
-    addTest(left.text + " < " + right, [&](size_t view) { return left.values[view].front() < valueIn(view).front(); });
-    addTest(left.text + " > " + right, [&](size_t view) { return left.values[view].front() > valueIn(view).front(); });
+    addTest(left.text + " < " + right,
+            [&](size_t valuation) { return left.values[valuation].front() < valueIn(valuation).front(); });
+    addTest(left.text + " > " + right,
+            [&](size_t valuation) { return left.values[valuation].front() > valueIn(valuation).front(); });
   }
-  addTest(left.text + " == " + right, [&](size_t view) { return left.values[view] == valueIn(view); });
-  addTest(left.text + " != " + right, [&](size_t view) { return left.values[view] != valueIn(view); });
+  addTest(left.text + " == " + right, [&](size_t valuation) { return left.values[valuation] == valueIn(valuation); });
+  addTest(left.text + " != " + right, [&](size_t valuation) { return left.values[valuation] != valueIn(valuation); });
   if (left.isNumber()) {
     addTest(left.text + " <= " + right,
-            [&](size_t view) { return left.values[view].front() <= valueIn(view).front(); });
+            [&](size_t valuation) { return left.values[valuation].front() <= valueIn(valuation).front(); });
     addTest(left.text + " >= " + right,
-            [&](size_t view) { return left.values[view].front() >= valueIn(view).front(); });
+            [&](size_t valuation) { return left.values[valuation].front() >= valueIn(valuation).front(); });
   }
 }
 
-/// Sets `candidates` to the comparisons that are false in the valuation `view`. Their constants are values from that
-/// and other valuations.
-void GuardWriter::addComparisons(size_t view) {
+/// Sets `candidates` to the comparisons that are false in the valuation `valuation`. Their constants are values from
+/// that and other valuations.
+void GuardWriter::addComparisons(size_t valuation) {
   constexpr size_t MaxPaired = 24, MaxConstants = 64;
   candidates.clear();
   for (const GuardTerm &term : terms) {
@@ -197,14 +200,14 @@ void GuardWriter::addComparisons(size_t view) {
     if (term.type.isList())
       addHeads(term);
     if (term.type.isSet()) {
-      auto size = count(term.values[view], 1);
+      auto size = count(term.values[valuation], 1);
       addTest("#" + term.text + " < " + std::to_string(size),
               [&](size_t other) { return count(term.values[other], 1) < size; });
       addTest("#" + term.text + " > " + std::to_string(size),
               [&](size_t other) { return count(term.values[other], 1) > size; });
       continue;
     }
-    std::vector<ArrayRef<int64_t>> constants{term.values[view]};
+    std::vector<ArrayRef<int64_t>> constants{term.values[valuation]};
     for (ArrayRef<int64_t> value : term.values)
       if (constants.size() < MaxConstants && !is_contained(constants, value))
         constants.push_back(value);
@@ -215,7 +218,7 @@ void GuardWriter::addComparisons(size_t view) {
     for (const GuardTerm &left : ArrayRef(terms).take_front(right))
       if (left.type.valueType() == terms[right].type.valueType())
         compare(left, terms[right].text, [&](size_t other) { return terms[right].values[other]; });
-  erase_if(candidates, [&](const GuardComparison &candidate) { return candidate.holds[view]; });
+  erase_if(candidates, [&](const GuardComparison &candidate) { return candidate.holds[valuation]; });
 }
 
 std::optional<GuardText> GuardWriter::run(const Budget &budget) {

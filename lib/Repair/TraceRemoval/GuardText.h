@@ -20,7 +20,7 @@ using GuardValuation = std::vector<int64_t>;
 
 struct GuardText {
   std::string text;
-  bool isLoose = false; ///< True if the outermost operator is `||`.
+  bool isDisjunction = false; ///< True if the outermost operator is `||`.
 };
 
 /// Returns a conjunction of disjunctions of comparisons that holds for all `kept` valuations and for no `removed` one.

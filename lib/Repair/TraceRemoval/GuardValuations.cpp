@@ -119,13 +119,13 @@ std::optional<GuardValuations::Source> GuardValuations::parameterOf(StringRef na
   return Source{{name.str(), DataType::range(DynamicAPInt(low), DynamicAPInt(high))}, Source::Kind::Constant, *own};
 }
 
-/// Returns how many values an index of this type occupies in a fairness obligation (StepDuty).
+/// Returns how many values an index of this type occupies in a fairness obligation (FairnessDuty).
 static size_t widthInDuty(DataType type) {
   return typesOfRow(type, /*inColumns=*/true).size();
 }
 
 std::optional<GuardValuations::Source> GuardValuations::indexOf(StringRef name, GuardedMove move) const {
-  const std::vector<StepDuty> &duties = transitionAt(system, move).action.duties;
+  const std::vector<FairnessDuty> &duties = transitionAt(system, move).action.duties;
   std::optional<Source> found;
   auto visit = [&](const ir::Stmt &s) {
     if (!s.isFairnessMark() || s.range.Start != duties.back().site)
@@ -170,7 +170,7 @@ std::optional<GuardValuations::Source> GuardValuations::sourceOf(const Symbol &s
 std::vector<GuardValuations::Source> GuardValuations::sourcesOf(const Site &site, GuardedMove move) const {
   std::vector<Source> sources;
   std::vector<const Symbol *> symbols =
-      meanings.variablesAt(SMLoc::getFromPointer(site.guarded.begin()), *site.definition);
+      meanings.variablesAt(SMLoc::getFromPointer(site.guardedText.begin()), *site.definition);
   for (const Symbol *symbol : reverse(symbols))
     if (std::optional<Source> found = sourceOf(*symbol, site, move);
         found && !(symbol->type && symbol->type->name.name == ast::CondWord))
@@ -235,9 +235,9 @@ std::optional<uint32_t> GuardValuations::valuationOf(const FiniteStates::Success
       }
     }
   }
-  auto [entry, isNew] = numbers.try_emplace({reader.site, values}, views.size());
+  auto [entry, isNew] = numbers.try_emplace({reader.site, values}, valuations.size());
   if (isNew)
-    views.push_back({reader.site, std::move(values)});
+    valuations.push_back({reader.site, std::move(values)});
   return entry->second;
 }
 

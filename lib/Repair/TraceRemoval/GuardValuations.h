@@ -37,12 +37,12 @@ public:
   /// All arguments must outlive this. `states` are those of the target's system, which was lowered from `source`.
   GuardValuations(LoadedModel &loaded, const RepairTarget &target, const SystemModel &source, FiniteStates &states);
 
-  /// Returns the index in `views` of what the guard of `move` sees in a step from the state `row`. Returns nullopt if
-  /// no guard can block the step, or if the step is the failure of that component's own assertion.
+  /// Returns the index in `valuations` of what the guard of `move` sees in a step from the state `row`. Returns nullopt
+  /// if no guard can block the step, or if the step is the failure of that component's own assertion.
   std::optional<uint32_t> valuationOf(const FiniteStates::Successor &step, GuardedMove move, ValueRow row);
 
   std::vector<Site> sites;
-  std::vector<SiteValuation> views;
+  std::vector<SiteValuation> valuations;
 
 private:
   struct Source {

@@ -104,12 +104,13 @@ bool GuardedRuns::isFarFromFrontier(uint32_t state) const {
 
 /// Returns the first participant of an edge whose guard could block it, or null.
 const GuardedRuns::Mover *GuardedRuns::blockerOf(const Edge &edge, const BitVector &usable) const {
-  const Mover *holder =
-      find_if(edge.movers, [&](const Mover &mover) { return mover.view && usable[guards.views[*mover.view].site]; });
+  const Mover *holder = find_if(edge.movers, [&](const Mover &mover) {
+    return mover.valuation && usable[guards.valuations[*mover.valuation].site];
+  });
   return holder == edge.movers.end() ? nullptr : holder;
 }
 
-void GuardedRuns::closeBackwards(BitVector &states, function_ref<bool(const Edge &)> follows) const {
+void GuardedRuns::addPredecessors(BitVector &states, function_ref<bool(const Edge &)> follows) const {
   SmallVector<uint32_t> pending(states.set_bits());
   while (!pending.empty())
     for (const Edge *edge : incoming[pending.pop_back_val()])
@@ -138,7 +139,7 @@ bool GuardedRuns::addStalls(BitVector &doomed, const BitVector &usable) const {
     if (waiting.any()) {
       for (uint32_t unexpanded : drop_begin(found, expanded))
         moving.set(unexpanded);
-      closeBackwards(moving, [&](const Edge &edge) { return !doomed[edge.from]; });
+      addPredecessors(moving, [&](const Edge &edge) { return !doomed[edge.from]; });
       doomed |= waiting.reset(moving);
     }
   return doomed.count() > before;
@@ -155,24 +156,24 @@ std::vector<const GuardedRuns::Edge *> GuardedRuns::search(function_ref<bool(con
   return arrivals;
 }
 
-RemainingBehavior GuardedRuns::restWithout(const BitVector &removed, const BitVector &doomed) const {
+RemainingBehavior GuardedRuns::behaviorWithout(const BitVector &removed, const BitVector &doomed) const {
   RemainingBehavior rest;
-  rest.kept = rest.removed = rest.harmless = BitVector(removed.size());
+  rest.kept = rest.removed = rest.blockingGoodSteps = BitVector(removed.size());
   DenseSet<GuardedMove> taken;
   std::map<uint32_t, std::pair<const Edge *, uint32_t>> firstHeld;
   std::vector<const Edge *> arrivals = search([&](const Edge &edge) {
     for (const Mover &mover : edge.movers)
-      if (mover.view && removed[*mover.view]) {
-        rest.removed.set(*mover.view);
+      if (mover.valuation && removed[*mover.valuation]) {
+        rest.removed.set(*mover.valuation);
         if (!doomed[edge.to] && isFarFromFrontier(edge.from))
-          rest.harmless.set(*mover.view);
-        firstHeld.try_emplace(guards.views[*mover.view].site, &edge, mover.move.first);
+          rest.blockingGoodSteps.set(*mover.valuation);
+        firstHeld.try_emplace(guards.valuations[*mover.valuation].site, &edge, mover.move.first);
         return false;
       }
     for (const Mover &mover : edge.movers) {
       taken.insert(mover.move);
-      if (mover.view && isFarFromFrontier(edge.from))
-        rest.kept.set(*mover.view);
+      if (mover.valuation && isFarFromFrontier(edge.from))
+        rest.kept.set(*mover.valuation);
     }
     return true;
   });
@@ -192,7 +193,7 @@ std::optional<RemainingBehavior> GuardedRuns::remove(const BitVector &usable, bo
                                                      const Budget &budget) const {
   BitVector doomed = violations;
   do {
-    closeBackwards(doomed, [&](const Edge &edge) { return !blockerOf(edge, usable); });
+    addPredecessors(doomed, [&](const Edge &edge) { return !blockerOf(edge, usable); });
     if (any_of(initial, [&](uint32_t state) { return doomed[state]; }) || budget.exceeded() != Budget::Limit::None)
       return std::nullopt;
   } while (avoidsStalls && addStalls(doomed, usable));
@@ -202,18 +203,18 @@ std::optional<RemainingBehavior> GuardedRuns::remove(const BitVector &usable, bo
     BitVector needed(known.size());
     search([&](const Edge &edge) {
       if (!doomed[edge.to])
-        return none_of(edge.movers, [&](const Mover &mover) { return mover.view && known[*mover.view]; });
-      known.set(*blockerOf(edge, usable)->view);
-      needed.set(*blockerOf(edge, usable)->view);
+        return none_of(edge.movers, [&](const Mover &mover) { return mover.valuation && known[*mover.valuation]; });
+      known.set(*blockerOf(edge, usable)->valuation);
+      needed.set(*blockerOf(edge, usable)->valuation);
       return false;
     });
     return needed;
   };
   // Blocking one valuation can make an earlier one unnecessary, so a second pass drops those. A third pass restores any
   // that were still needed.
-  BitVector removed = neededBeside(neededBeside(BitVector(guards.views.size())));
+  BitVector removed = neededBeside(neededBeside(BitVector(guards.valuations.size())));
   removed |= neededBeside(removed);
-  return restWithout(removed, doomed);
+  return behaviorWithout(removed, doomed);
 }
 
 } // namespace tenon

@@ -18,9 +18,10 @@ namespace tenon {
 
 /// What remains of a system after its error traces are removed.
 struct RemainingBehavior {
-  llvm::BitVector kept, removed; ///< Indexed like GuardValuations::views. A valuation in neither set no longer occurs.
-  llvm::BitVector harmless;      ///< The removed valuations that also block a step that leads to no failure.
-  size_t moves = 0;              ///< The number of program transitions that are still taken.
+  llvm::BitVector kept,
+      removed; ///< Indexed like GuardValuations::valuations. A valuation in neither set no longer occurs.
+  llvm::BitVector blockingGoodSteps; ///< The removed valuations that also block a step that leads to no failure.
+  size_t moves = 0;                  ///< The number of program transitions that are still taken.
   /// For each site that blocks a step, the component's moves up to the first blocked one.
   std::map<uint32_t, std::vector<GuardedMove>> traces;
 };
@@ -47,24 +48,24 @@ public:
 private:
   struct Mover {
     GuardedMove move;
-    std::optional<uint32_t> view;
+    std::optional<uint32_t> valuation;
   };
   struct Edge {
     uint32_t from = 0, to = 0;
     llvm::SmallVector<Mover, 1> movers;
 
     bool hasValuation() const {
-      return llvm::any_of(movers, [](const Mover &mover) { return mover.view.has_value(); });
+      return llvm::any_of(movers, [](const Mover &mover) { return mover.valuation.has_value(); });
     }
   };
 
   std::vector<Edge> edgesOf(const FiniteStates::Successor &step, FiniteStates &states, uint32_t from, ValueRow row);
   bool isFarFromFrontier(uint32_t state) const;
   const Mover *blockerOf(const Edge &edge, const llvm::BitVector &usable) const;
-  void closeBackwards(llvm::BitVector &states, llvm::function_ref<bool(const Edge &)> follows) const;
+  void addPredecessors(llvm::BitVector &states, llvm::function_ref<bool(const Edge &)> follows) const;
   bool addStalls(llvm::BitVector &doomed, const llvm::BitVector &usable) const;
   std::vector<const Edge *> search(llvm::function_ref<bool(const Edge &)> takes) const;
-  RemainingBehavior restWithout(const llvm::BitVector &removed, const llvm::BitVector &doomed) const;
+  RemainingBehavior behaviorWithout(const llvm::BitVector &removed, const llvm::BitVector &doomed) const;
 
   const ProgramSystem &system;
   GuardValuations &guards;

@@ -33,7 +33,7 @@ TraceBlocker::Site TraceBlocker::siteOf(ArrayRef<SystemStep> run, const AbducedC
   return site;
 }
 
-ComponentRepair TraceBlocker::with(const Site &site) {
+ComponentRepair TraceBlocker::withConstraintAt(const Site &site) {
   ComponentRepair changed = repair;
   // A constraint that is written before the first statement also applies at the start.
   bool isWritten = options.place == Placement::Early && options.hasPlaceFor && site.isWritable;
@@ -51,8 +51,8 @@ Verdict TraceBlocker::quickCheck(const Program &program) const {
 }
 
 /// Returns true if some run may get past the constraint. If none does, it helps only by blocking everything.
-bool TraceBlocker::isPassed(const Site &site) {
-  ComponentRepair changed = with(site);
+bool TraceBlocker::isPassable(const Site &site) {
+  ComponentRepair changed = withConstraintAt(site);
   Program program = changed.program();
   for (uint32_t gate : changed.lastInserted())
     program.transitions[gate].to = ErrorLocation;
@@ -61,21 +61,21 @@ bool TraceBlocker::isPassed(const Site &site) {
 
 /// Returns the first site whose constraint makes the property hold. If none does, extrapolates the last constraints at
 /// each location, which helps when each error trace is slightly longer than the previous one.
-std::optional<TraceBlocker::Site> TraceBlocker::sufficient(ArrayRef<Site> sites) {
+std::optional<TraceBlocker::Site> TraceBlocker::findSufficientSite(ArrayRef<Site> sites) {
   constexpr size_t RowLength = 3;
-  auto isEnough = [&](const Site &site) { return quickCheck(with(site).program()) == Verdict::Holds; };
+  auto isEnough = [&](const Site &site) { return quickCheck(withConstraintAt(site).program()) == Verdict::Holds; };
   if (const Site *found = find_if(sites, isEnough); found != sites.end())
     return *found;
   for (Site site : sites) {
     if (site.hasToSuffice)
       continue;
-    std::vector<Term> &row = excluded[repair.origins()[site.location]];
+    std::vector<Term> &row = excludedRegions[repair.origins()[site.location]];
     row.push_back(context.terms().notOf(site.condition));
     if (row.size() < RowLength)
       continue;
     for (Term region : extrapolateRegions(ArrayRef(row).take_back(RowLength), context, budget)) {
       site.condition = readable(context, context.terms().notOf(region), sourceNumbers(system), budget);
-      if (isEnough(site) && isPassed(site))
+      if (isEnough(site) && isPassable(site))
         return site;
     }
   }
@@ -102,20 +102,20 @@ bool TraceBlocker::block(ArrayRef<SystemStep> run, RepairStep &step) {
       });
       sites.push_back(site);
     }
-  erase_if(sites, [&](const Site &site) { return !isPassed(site); });
+  erase_if(sites, [&](const Site &site) { return !isPassable(site); });
   // Prefer writable sites, then shorter conditions, then earlier steps.
   std::ranges::stable_sort(sites, {},
                            [](const Site &site) { return std::pair(!site.isWritable, termSize(site.condition)); });
   if (all_of(sites, std::mem_fn(&Site::hasToSuffice)))
     sites.push_back(siteOf(run, *abduction.atEnd));
-  considered.clear();
-  transform(sites, std::back_inserter(considered), std::mem_fn(&Site::condition));
-  Site chosen = sufficient(sites).value_or(*find_if_not(sites, std::mem_fn(&Site::hasToSuffice)));
+  candidateConditions.clear();
+  transform(sites, std::back_inserter(candidateConditions), std::mem_fn(&Site::condition));
+  Site chosen = findSufficientSite(sites).value_or(*find_if_not(sites, std::mem_fn(&Site::hasToSuffice)));
   Location origin = repair.origins()[chosen.location];
   step.location = system.components[component].locations[origin].name;
   step.shownLocation = shownLocation(system.components[component], origin);
   step.constraint = printWithin(repair.program(), chosen.condition, system.variables);
-  repair = with(chosen);
+  repair = withConstraintAt(chosen);
   return true;
 }
 

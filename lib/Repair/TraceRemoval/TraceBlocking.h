@@ -22,7 +22,7 @@ public:
   /// Blocks a run, and describes the change in `step`. Returns false if no constraint blocks it.
   bool block(llvm::ArrayRef<SystemStep> run, RepairStep &step);
 
-  std::vector<Term> considered; ///< The candidate conditions of the last call.
+  std::vector<Term> candidateConditions; ///< The candidate conditions of the last call.
 
 private:
   struct Site : AbducedConstraint {
@@ -32,10 +32,10 @@ private:
     bool isWritable = true;
   };
   Site siteOf(llvm::ArrayRef<SystemStep> run, const AbducedConstraint &constraint) const;
-  ComponentRepair with(const Site &site);
+  ComponentRepair withConstraintAt(const Site &site);
   Verdict quickCheck(const Program &program) const;
-  bool isPassed(const Site &site);
-  std::optional<Site> sufficient(llvm::ArrayRef<Site> sites);
+  bool isPassable(const Site &site);
+  std::optional<Site> findSufficientSite(llvm::ArrayRef<Site> sites);
 
   const ProgramSystem &system;
   uint32_t component;
@@ -44,7 +44,7 @@ private:
   SmtContext context;
   const Budget &budget;
   /// The regions already excluded at each original location, without success.
-  std::map<Location, std::vector<Term>> excluded;
+  std::map<Location, std::vector<Term>> excludedRegions;
 };
 
 } // namespace tenon

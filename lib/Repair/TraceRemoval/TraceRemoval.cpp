@@ -117,7 +117,7 @@ Expected<RemovalResult> removeTraces(StringRef text, StringRef file, const Remov
     if (!result.component || (result.outcome != Repaired && (result.outcome != Trivial || !options.allowTrivial)))
       return removal;
     if (Error error = writeRepair(loaded, *target, copy, *result.component, written)) {
-      removal.unwritable = toString(std::move(error));
+      removal.whyUnwritable = toString(std::move(error));
       return removal;
     }
     if (target->copies.size() == 1)

@@ -34,7 +34,7 @@ const SystemLimits &systemLimits() {
 }
 
 // clang-format off
-void noteShortage(Shortage shortage) { shortageOfThread = shortage; }
+void recordShortage(Shortage shortage) { shortageOfThread = shortage; }
 Shortage lastShortage() { return shortageOfThread; }
 
 bool hasWorkers() { return false; }
@@ -50,16 +50,16 @@ bool isLogged(LogTopic) { return false; }
 void writeLog(LogTopic, const Twine &) {}
 // clang-format on
 
-bool runGuarded(function_ref<void()> work) {
+bool runCatchingExceptions(function_ref<void()> work) {
   try {
     work();
     return true;
   } catch (const std::system_error &) {
-    noteShortage(Shortage::Threads);
+    recordShortage(Shortage::Threads);
   } catch (const std::bad_alloc &) {
-    noteShortage(Shortage::Allocation);
+    recordShortage(Shortage::Allocation);
   } catch (...) { // Z3 and MiniSat throw their own types when memory runs out.
-    noteShortage(errno == ENOMEM ? Shortage::Allocation : Shortage::Unknown);
+    recordShortage(errno == ENOMEM ? Shortage::Allocation : Shortage::Unknown);
   }
   return false;
 }
@@ -104,7 +104,7 @@ std::optional<Shortage> runAsGuest(function_ref<void()> work, Budget &budget,
     // Parse and print numbers in the C locale, as the command does, whatever the process's locale is.
     static const locale_t PlainLocale = newlocale(LC_ALL_MASK, "C", nullptr);
     uselocale(PlainLocale);
-    if (!runGuarded(work))
+    if (!runCatchingExceptions(work))
       shortage = lastShortage();
     std::lock_guard lock(mutex);
     hasEnded = true;
@@ -115,7 +115,7 @@ std::optional<Shortage> runAsGuest(function_ref<void()> work, Budget &budget,
     return change.wait_for(lock, Interval, [&] { return hasEnded; });
   };
   Thread thread;
-  runGuarded([&] {
+  runCatchingExceptions([&] {
     throwWhereLlvmFails();
     thread = threadWithLargeStack(run);
   });

@@ -9,7 +9,7 @@
 #include "tenon/Repair/Selection/HoleRepair.h"
 #include "tenon/Services/Workspace/EverySize.h"
 #include "tenon/Services/Workspace/GivenNames.h"
-#include "tenon/Services/Workspace/RepairInTurn.h"
+#include "tenon/Services/Workspace/RepairInSequence.h"
 #include "tenon/Services/Workspace/TryFix.h"
 #include "tenon/Support/Characters.h"
 #include "tenon/Support/Host/SystemLimits.h"
@@ -143,7 +143,7 @@ api::Report ApiCall::checkGoalsAbout(StringRef system) {
     Error unknown = checkSystemName(workspace->model(), system);
     return conclude(unknown ? std::move(unknown) : problem("the model has no goal about '" + system + "'")).report();
   }
-  if (workspace->refusesGoals())
+  if (workspace->rejectsGoals())
     return conclude().report();
   std::vector<Answer> answers;
   for (const Question &question : questions)
@@ -206,12 +206,12 @@ api::Report ApiCall::repair() {
   Expected<std::vector<RepairTask>> tasks = repairTasks(*workspace, scope);
   if (!tasks || workspace->diagnostics().hasErrors())
     return conclude(tasks.takeError()).report();
-  Expected<bool> byMutation = asksForMutations(*tasks);
+  Expected<bool> byMutation = usesMutation(*tasks);
   if (!byMutation)
     return conclude(byMutation.takeError()).report();
   if (*byMutation)
     return mutate(*tasks);
-  Expected<RepairedModel> repaired = repairInTurn(*workspace, *tasks, {});
+  Expected<RepairedModel> repaired = repairInSequence(*workspace, *tasks, {});
   if (!repaired)
     return conclude(repaired.takeError()).report();
   return withRepair(conclude().report(std::move(repaired->results)), repaired->text);
@@ -266,7 +266,7 @@ api::Report answerCall(const GivenModel &model, const api::Options &options, Api
     report = call(one);
   };
   if (std::optional<Shortage> shortage = runAsGuest(work, budget, options.shouldCancel))
-    runGuarded([&] {
+    runCatchingExceptions([&] {
       Reporter reporter(model.path);
       reporter.add(undecidedBecause(*shortage == Shortage::Unknown
                                         ? "a step has failed, which is a fault in Tenon or in a solver"
@@ -287,7 +287,7 @@ struct api::Model::Source {
   /// Loads a model from `text`, or from the file at `path` if there is no text.
   static Model load(std::string_view path, std::optional<std::string_view> text, const Values &constants) {
     Model model;
-    runGuarded([&] {
+    runCatchingExceptions([&] {
       // "-" names a file here, not standard input.
       GivenModel given{std::string(path == "-" ? "./-" : path), std::nullopt, constants};
       if (text)
@@ -312,7 +312,7 @@ struct api::Model::Source {
       return answerCall(model.source->given, options, call);
     Report report;
     if (model.source)
-      runGuarded([&] { report = model.source->loading; });
+      runCatchingExceptions([&] { report = model.source->loading; });
     return report;
   }
 };
@@ -332,7 +332,7 @@ api::Model::operator bool() const {
 std::vector<api::Diagnostic> api::Model::diagnostics() const {
   std::vector<Diagnostic> all;
   if (source)
-    runGuarded([&] { all = source->loading.diagnostics; });
+    runCatchingExceptions([&] { all = source->loading.diagnostics; });
   return all;
 }
 

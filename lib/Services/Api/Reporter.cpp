@@ -10,7 +10,7 @@ using namespace llvm;
 
 namespace tenon {
 
-static api::Diagnostic published(const PlacedDiagnostic &diagnostic) {
+static api::Diagnostic toApi(const PlacedDiagnostic &diagnostic) {
   api::Diagnostic result;
   result.severity = diagnostic.severity == PlacedDiagnostic::Error     ? api::Severity::Error
                     : diagnostic.severity == PlacedDiagnostic::Warning ? api::Severity::Warning
@@ -20,11 +20,11 @@ static api::Diagnostic published(const PlacedDiagnostic &diagnostic) {
   result.begin = {diagnostic.file, diagnostic.begin.line, diagnostic.begin.column};
   result.end = {diagnostic.file, diagnostic.end.line, diagnostic.end.column};
   for (const PlacedDiagnostic &note : diagnostic.notes)
-    result.notes.push_back(published(note));
+    result.notes.push_back(toApi(note));
   return result;
 }
 
-static api::Values published(ArrayRef<Valuation> values) {
+static api::Values toApi(ArrayRef<Valuation> values) {
   api::Values result;
   for (const Valuation &value : values)
     if (!value.isScratch)
@@ -32,10 +32,10 @@ static api::Values published(ArrayRef<Valuation> values) {
   return result;
 }
 
-static std::vector<api::Step> published(ArrayRef<Run::Step> steps) {
+static std::vector<api::Step> toApi(ArrayRef<Run::Step> steps) {
   std::vector<api::Step> result;
   for (const Run::Step &step : steps) {
-    result.push_back({step.action, step.movers, {}, published(step.values)});
+    result.push_back({step.action, step.movers, {}, toApi(step.values)});
     for (const Run::Statement &statement : step.statements)
       if (statement.source.line != 0)
         result.back().statements.push_back({statement.source.file, statement.source.line});
@@ -43,36 +43,36 @@ static std::vector<api::Step> published(ArrayRef<Run::Step> steps) {
   return result;
 }
 
-static api::Verdict published(Verdict verdict) {
+static api::Verdict toApi(Verdict verdict) {
   return verdict == Verdict::Holds      ? api::Verdict::Holds
          : verdict == Verdict::Violated ? api::Verdict::Violated
                                         : api::Verdict::Unknown;
 }
 
-static api::Result published(const Answer &answer) {
+static api::Result toApi(const Answer &answer) {
   api::Result result;
   result.kind = checkKindName(answer.kind);
   result.system = unqualifiedName(answer.system);
   result.property = answer.property;
-  result.verdict = published(answer.verdict);
+  result.verdict = toApi(answer.verdict);
   result.isVacuous = answer.vacuous;
   result.isAsWanted = answer.meetsExpectation();
   result.reason = answer.reason;
   if (const std::optional<Run> &run = answer.counterexample; run && run->word)
-    result.trace = {{}, published(runOfWord(*run->word).trace), {}};
+    result.trace = {{}, toApi(runOfWord(*run->word).trace), {}};
   else if (run)
-    result.trace = {published(run->initialValues), published(run->trace), published(run->cycle)};
+    result.trace = {toApi(run->initialValues), toApi(run->trace), toApi(run->cycle)};
   for (const AssumptionReport &assumption : answer.assumptions)
     result.assumptions.push_back(assumption.automaton.source);
   return result;
 }
 
-static api::Result published(const MutationReport &report) {
+static api::Result toApi(const MutationReport &report) {
   api::Result result;
   result.kind = checkKindName(CheckKind::Repair);
   result.system = report.system;
   result.property = report.property;
-  result.verdict = published(report.verdict);
+  result.verdict = toApi(report.verdict);
   result.isVacuous = report.isVacuous;
   result.isAsWanted = exitCodeOf(report) == ExitCode::Success;
   result.reason = (report.repairs.empty() ? "" : countOf(report.repairs.size(), "repair")) + report.summary;
@@ -84,7 +84,7 @@ Error undecidedBecause(const Twine &reason) {
 }
 
 void Reporter::add(const DiagnosticEngine &engine) {
-  raw_string_ostream os(printed);
+  raw_string_ostream os(diagnosticsText);
   engine.print(os);
   for (PlacedDiagnostic &diagnostic : placed(engine)) {
     diagnostic.input = path;
@@ -101,14 +101,14 @@ void Reporter::add(Error error) {
   handleAllErrors(
       std::move(error),
       [&](const PrintedDiagnostics &others) {
-        printed += others.message() + '\n';
+        diagnosticsText += others.message() + '\n';
         for_each(others.all(), keep);
       },
       [&](const ErrorInfoBase &other) {
         PlacedDiagnostic::Level severity = other.convertToErrorCode() == std::errc::operation_canceled
                                                ? PlacedDiagnostic::Undecided
                                                : PlacedDiagnostic::Error;
-        printed += severityName(severity).str() + ": " + other.message() + '\n';
+        diagnosticsText += severityName(severity).str() + ": " + other.message() + '\n';
         keep({severity, other.message()});
       });
 }
@@ -121,14 +121,14 @@ ReportOptions Reporter::style() const {
 api::Report Reporter::begin(ExitCode code) const {
   api::Report result;
   for (const PlacedDiagnostic &diagnostic : diagnostics) {
-    result.diagnostics.push_back(published(diagnostic));
+    result.diagnostics.push_back(toApi(diagnostic));
     if (diagnostic.severity == PlacedDiagnostic::Error)
       code = ExitCode::BadInput;
     else if (diagnostic.severity == PlacedDiagnostic::Undecided)
       code = worseOf(code, ExitCode::Undecided);
   }
   result.status = static_cast<api::Status>(code);
-  result.text = printed;
+  result.text = diagnosticsText;
   return result;
 }
 
@@ -140,7 +140,7 @@ api::Report Reporter::report(std::vector<Answer> answers) const {
   FileReport file{path, std::move(answers)};
   api::Report result = begin(exitCodeOf(file.results));
   for (const Answer &answer : file.results)
-    result.results.push_back(published(answer));
+    result.results.push_back(toApi(answer));
   raw_string_ostream text(result.text), json(result.json);
   if (!file.results.empty())
     writeText(file, style(), watch.seconds(), text);
@@ -155,7 +155,7 @@ api::Report Reporter::report(ArrayRef<MutationReport> mutations) const {
   api::Report result = begin(code);
   raw_string_ostream text(result.text), json(result.json);
   for (const MutationReport &mutation : mutations) {
-    result.results.push_back(published(mutation));
+    result.results.push_back(toApi(mutation));
     writeText(mutation, style(), text);
   }
   writeJson(mutations, diagnostics, watch.seconds(), json);
@@ -165,12 +165,12 @@ api::Report Reporter::report(ArrayRef<MutationReport> mutations) const {
 api::Report Reporter::report(const logs::LogReport &followed) {
   for (const logs::LogResult &log : followed.logs)
     if (log.error) {
-      printed += logs::errorText(*log.error);
+      diagnosticsText += logs::errorText(*log.error);
       diagnostics.push_back(*log.error);
     }
   api::Report result = begin(followed.exitCode());
   for (const logs::LogResult &log : followed.logs)
-    result.results.emplace_back(published(logs::answerOf(log))).kind = "log";
+    result.results.emplace_back(toApi(logs::answerOf(log))).kind = "log";
   raw_string_ostream text(result.text), json(result.json);
   logs::writeLogText(followed, style(), text);
   logs::writeLogJson(followed, diagnostics, watch.seconds(), json);

@@ -32,7 +32,7 @@ private:
 
   std::string path;
   std::vector<PlacedDiagnostic> diagnostics;
-  std::string printed;
+  std::string diagnosticsText;
   Stopwatch watch;
 };
 

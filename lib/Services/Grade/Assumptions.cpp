@@ -44,8 +44,8 @@ std::vector<const ast::Definition *> boundsOfReference(const Exercise &exercise)
   return all;
 }
 
-std::vector<Overwrite> withoutBounds(const LoadedModel &submission) {
-  std::vector<Overwrite> places;
+std::vector<TextOverwrite> withoutBounds(const LoadedModel &submission) {
+  std::vector<TextOverwrite> places;
   for (const ast::Definition *definition : submission.definitions())
     if (isBoundDefinition(definition))
       places.push_back({spellingOf(definition->range)});
@@ -61,14 +61,14 @@ static std::vector<const ComponentModel *> componentsIn(StringRef system, const 
   return components;
 }
 
-std::vector<Overwrite> withoutExcessFairness(const LoadedModel &submission, const Exercise &exercise) {
+std::vector<TextOverwrite> withoutExcessFairness(const LoadedModel &submission, const Exercise &exercise) {
   bool hasMarks = false, hasStrong = false;
   for (const GradedSystem &system : exercise.systems)
     for (const ComponentModel *component : componentsIn(system.name, exercise.source().theModel())) {
       hasMarks |= component->fairness.isValid();
       hasStrong |= component->hasStrongFairness;
     }
-  std::vector<Overwrite> words;
+  std::vector<TextOverwrite> words;
   for (const ast::Definition *definition : submission.definitions())
     ast::walk(definition, [&](ast::Node node) {
       if (const auto *fair = node.as<ast::FairStatement>(); fair && !(fair->isStrong ? hasStrong : hasMarks))
@@ -105,7 +105,8 @@ static std::vector<const ast::IdleStatement *> idleStatementsIn(const ast::Defin
 /// - A component keeps its marks if the reference's component of the same name can be idle.
 /// - A new component may be a server, and keeps them if the reference has `idle` or has fewer components.
 /// - A mark on acquiring a mutex stays only if the reference has one too.
-static void removeExcessIdle(const LoadedModel &submission, const Exercise &exercise, std::vector<Overwrite> &words) {
+static void removeExcessIdle(const LoadedModel &submission, const Exercise &exercise,
+                             std::vector<TextOverwrite> &words) {
   const LoadedModel &reference = exercise.source();
   StringSet<> idleNames, components;
   bool locksIdly = false;
@@ -122,24 +123,25 @@ static void removeExcessIdle(const LoadedModel &submission, const Exercise &exer
     return any_of(parts.keys(), [&](StringRef part) { return idleNames.contains(part); });
   };
   bool mayHaveServer = any_of(exercise.systems, [&](const GradedSystem &system) {
-    return isIdle(mentions.partsOf(system.name)) || componentsIn(system.own, submission.theModel()).size() >
-                                                        componentsIn(system.name, reference.theModel()).size();
+    return isIdle(mentions.dependenciesOf(system.name)) || componentsIn(system.own, submission.theModel()).size() >
+                                                               componentsIn(system.name, reference.theModel()).size();
   });
   for (const ast::SourceFile &file : submission.frontend().files())
     for (const ast::Definition *definition :
          file.isLibrary ? ArrayRef<const ast::Definition *>() : ArrayRef(file.definitions)) {
       StringRef name = definition->name.name;
-      bool counts = components.contains(name)
-                        ? isIdle(mentions.partsOf(name, [&](StringRef part) { return components.contains(part); }))
-                        : mayHaveServer;
+      bool counts =
+          components.contains(name)
+              ? isIdle(mentions.dependenciesOf(name, [&](StringRef part) { return components.contains(part); }))
+              : mayHaveServer;
       for (const ast::IdleStatement *idle : idleStatementsIn(definition))
         if (!counts || (isLocking(idle->marked) && !locksIdly))
           words.push_back({spellingOf(idle->range).take_front(StringRef("idle").size())});
     }
 }
 
-std::vector<Overwrite> withoutWaitAnnotations(const LoadedModel &submission, const Exercise &exercise) {
-  std::vector<Overwrite> words;
+std::vector<TextOverwrite> withoutWaitAnnotations(const LoadedModel &submission, const Exercise &exercise) {
+  std::vector<TextOverwrite> words;
   if (!submission.isGood())
     return words;
   removeExcessIdle(submission, exercise, words);

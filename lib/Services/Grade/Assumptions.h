@@ -21,17 +21,17 @@ std::vector<const ast::Definition *> ungradedRestrictions(const LoadedModel &exe
 std::vector<const ast::Definition *> boundsOfReference(const Exercise &exercise);
 
 /// A piece of a file and its replacement text, which must not be longer.
-struct Overwrite {
+struct TextOverwrite {
   llvm::StringRef place, text = {};
 };
 /// Returns edits for each `weak` and `strong` of a submission that assumes more fairness than the reference does
 /// anywhere.
-std::vector<Overwrite> withoutExcessFairness(const LoadedModel &submission, const Exercise &exercise);
+std::vector<TextOverwrite> withoutExcessFairness(const LoadedModel &submission, const Exercise &exercise);
 /// Returns edits that remove the annotations with which a submission would excuse a thread that waits forever, unless
 /// the reference has them too: `idle`, `or crash`, `or restart` and `// tenon: allow open-channel`.
-std::vector<Overwrite> withoutWaitAnnotations(const LoadedModel &submission, const Exercise &exercise);
+std::vector<TextOverwrite> withoutWaitAnnotations(const LoadedModel &submission, const Exercise &exercise);
 /// Returns edits that remove the bounds of a submission.
-std::vector<Overwrite> withoutBounds(const LoadedModel &submission);
+std::vector<TextOverwrite> withoutBounds(const LoadedModel &submission);
 /// Returns true if a system has an `unfair` statement.
 bool isUnfair(llvm::StringRef system, const Model &model);
 

@@ -36,7 +36,7 @@ struct ParsedPart {
     StringRef name;
   };
   std::vector<Definition> definitions; ///< The definitions, including those that the parser recovered.
-  const Diagnostic *error = nullptr; ///< The first error in the text, or null.
+  const Diagnostic *error = nullptr;   ///< The first error in the text, or null.
 
 private:
   std::string copy;

@@ -21,7 +21,7 @@ struct DriverChannels::Member {
   }
 
   SystemLeaf leaf;
-  std::set<LabelId> actions; ///< The actions, as its definition names them.
+  std::set<LabelId> actions;            ///< The actions, as its definition names them.
   const GradedSystem *system = nullptr; ///< The graded system, or null for a driver.
 };
 
@@ -36,14 +36,15 @@ static std::set<LabelId> messagesAmong(const auto &all, const GradedChannel &cha
 }
 
 DriverChannels::DriverChannels(const Goal &goal, ArrayRef<GradedSystem> systems, const SystemVersions &versions,
-                               Lowering &judge)
-    : judge(judge), labels(*judge.theModel().labels) {
+                               Lowering &exerciseLowering)
+    : exerciseLowering(exerciseLowering), labels(*exerciseLowering.theModel().labels) {
   for (StringRef side : {goal.subject.text, goal.property.text}) {
-    if (none_of(systems, [&](const GradedSystem &one) { return !one.channels.empty() && one.users.contains(side); }))
+    if (none_of(systems,
+                [&](const GradedSystem &one) { return !one.channels.empty() && one.dependents.contains(side); }))
       continue;
     std::vector<Member> members;
     DenseSet<LabelId> known; // The channels that a component of the exercise uses, which need no help.
-    for (const Participant &who : participantsOf(side, judge)) {
+    for (const Participant &who : participantsOf(side, exerciseLowering)) {
       Member &member = members.emplace_back(Member{who.leaf, {}});
       for (const Participant::Part &part : who.parts)
         if (part.isChannel)
@@ -73,8 +74,8 @@ DriverChannels::DriverChannels(const Goal &goal, ArrayRef<GradedSystem> systems,
 
 /// Records which messages a driver's `action` on the whole channel stands for: all that the driver does not name
 /// individually.
-void DriverChannels::noteValues(const Member &member, LabelId action, const GradedChannel &channel,
-                                const std::set<LabelId> &messages) {
+void DriverChannels::recordDriverValues(const Member &member, LabelId action, const GradedChannel &channel,
+                                        const std::set<LabelId> &messages) {
   if (member.system || member.leaf.component || member.leaf.kind != DefinitionKind::Process)
     return;
   Driver &driver = drivers[instanceName(member.leaf.definition, member.leaf.arguments, labels)];
@@ -89,7 +90,7 @@ void DriverChannels::noteValues(const Member &member, LabelId action, const Grad
 void DriverChannels::connect(const Member &owner, const GradedChannel &channel, const Member &other) {
   std::set<LabelId> own = messagesAmong(owner.actions, channel, labels);
   // Ignore an ungraded channel that the submission lacks, as for any ungraded action.
-  if (own.empty() && messagesAmong(owner.system->reference.shown.labels(), channel, labels).empty())
+  if (own.empty() && messagesAmong(owner.system->reference.gradedLabels.labels(), channel, labels).empty())
     return;
   std::vector<LabelId> names = labelsInSystem(channel.label, owner.leaf, labels), candidates;
   for (const ExtendedLabel &longer : extendedLabelsOf(channel.label, owner.leaf, labels))
@@ -100,7 +101,7 @@ void DriverChannels::connect(const Member &owner, const GradedChannel &channel, 
       named.insert(image);
       for (LabelId name : names)
         if (image == name && !own.empty())
-          noteValues(other, action, channel, own);
+          recordDriverValues(other, action, channel, own);
         else if (startsWith(labels.path(image), labels.path(name)))
           candidates.push_back(labels.extended(channel.label, labels.after(name, image)));
     }
@@ -119,7 +120,7 @@ void DriverChannels::expandWholeChannels(Lowering &lowering) const {
       else
         images.push_back(label);
     };
-    if (LtsRef lts = judge.process(driver.leaf))
+    if (LtsRef lts = exerciseLowering.process(driver.leaf))
       lowering.substitute(entry.first, networkOfOne(std::make_shared<const Lts>(mapLabels(*lts, expandChannels))), {},
                           ChannelNames(labels), /*restMatters=*/true);
   }

@@ -17,27 +17,27 @@ namespace tenon {
 /// How the compositions of one goal are connected to the channels of the graded systems.
 class DriverChannels {
 public:
-  /// `judge` lowers the exercise with an empty process in place of each system.
+  /// `exerciseLowering` lowers the exercise with an empty process in place of each system.
   DriverChannels(const Goal &goal, llvm::ArrayRef<GradedSystem> systems, const SystemVersions &versions,
-                 Lowering &judge);
+                 Lowering &exerciseLowering);
 
   bool empty() const { return blocked.empty() && drivers.empty(); }
   /// Returns the messages that other parts use, and that the system must block because this version lacks them.
-  std::set<LabelId> blockedBy(const GradedSystem &system) const { return blocked.lookup(system.name); }
+  std::set<LabelId> messagesBlockedBy(const GradedSystem &system) const { return blocked.lookup(system.name); }
   /// Replaces each process that names a whole channel by one that names its single values.
   void expandWholeChannels(Lowering &lowering) const;
 
 private:
   struct Member;
-  void noteValues(const Member &member, LabelId action, const GradedChannel &channel,
-                  const std::set<LabelId> &messages);
+  void recordDriverValues(const Member &member, LabelId action, const GradedChannel &channel,
+                          const std::set<LabelId> &messages);
   void connect(const Member &owner, const GradedChannel &channel, const Member &other);
 
   struct Driver {
     SystemLeaf leaf;
     std::map<LabelId, std::set<LabelId>> values; ///< The values of each channel, by its name in the definition.
   };
-  Lowering &judge;
+  Lowering &exerciseLowering;
   LabelTable &labels;
   llvm::StringMap<std::set<LabelId>> blocked;
   std::map<std::string, Driver> drivers;

@@ -86,7 +86,7 @@ SemaOptions Exercise::plainOptions() const {
   return plain;
 }
 
-Error Exercise::refuse(SMRange place, const Twine &message) {
+Error Exercise::errorAt(SMRange place, const Twine &message) {
   written->frontend().diagnosticEngine().error(place, message);
   return written->failure();
 }
@@ -120,15 +120,15 @@ void Exercise::chooseSystems() {
   StringSet<> covered, means;
   auto addTo = [](StringSet<> &all, const StringSet<> &more) { all.insert(more.keys().begin(), more.keys().end()); };
   auto cover = [&](StringRef system) {
-    addTo(covered, mentions.usersOf(system));
-    addTo(means, mentions.partsOf(system));
+    addTo(covered, mentions.dependentsOf(system));
+    addTo(means, mentions.dependenciesOf(system));
   };
   for (const GradedSystem &system : systems)
     cover(system.name);
   for (const Goal &goal : model.goals) {
-    addTo(means, mentions.partsOf(subjectAndPropertyOf(goal).second));
+    addTo(means, mentions.dependenciesOf(subjectAndPropertyOf(goal).second));
     if (systemPlace.isValid() && isAbout(goal, covered))
-      addTo(means, mentions.partsOf(subjectAndPropertyOf(goal).first));
+      addTo(means, mentions.dependenciesOf(subjectAndPropertyOf(goal).first));
   }
   for (const Goal &goal : model.goals)
     if (StringRef name = subjectAndPropertyOf(goal).first;
@@ -137,12 +137,12 @@ void Exercise::chooseSystems() {
   for (GradedSystem &system : systems) {
     system.isProperty = isDeclaredProperty(system.name, model);
     system.labels = model.labels;
-    system.called = system.own = system.name;
+    system.submittedName = system.own = system.name;
   }
 }
 
 /// Returns edits that replace each goal about variables or threads with a placeholder, so that all goals keep their
-/// indices in `judge`. The goals that `check S;` expands to share one source range.
+/// indices in `placeholderModel`. The goals that `check S;` expands to share one source range.
 static std::vector<SourceEdit> standInsForInnerGoals(const LoadedModel &exercise, const std::string &system) {
   const Model &model = exercise.theModel();
   StringRef text = exercise.text();
@@ -161,9 +161,9 @@ static std::vector<SourceEdit> standInsForInnerGoals(const LoadedModel &exercise
   return edits;
 }
 
-/// Returns the source of `judge`: the exercise with STOP in place of each graded system. It omits the invariants, and
-/// the bounds and initial conditions that are not in `kept`.
-std::string Exercise::textOfJudge(ArrayRef<const ast::Definition *> kept) const {
+/// Returns the source of `placeholderModel`: the exercise with STOP in place of each graded system. It omits the
+/// invariants, and the bounds and initial conditions that are not in `kept`.
+std::string Exercise::placeholderSource(ArrayRef<const ast::Definition *> kept) const {
   std::vector<SourceEdit> blanks;
   for (const GradedSystem &system : systems) {
     StringRef old = spellingOf(written->definitionOf(system.name)->range);
@@ -181,17 +181,17 @@ std::string Exercise::textOfJudge(ArrayRef<const ast::Definition *> kept) const 
   return applyEdits(written->text(), blanks);
 }
 
-Error Exercise::loadJudge(const Budget &budget) {
+Error Exercise::loadPlaceholderModel(const Budget &budget) {
   for (const Goal &goal : written->theModel().goals)
     if (goal.isPart && goal.expectation == Goal::Expectation::Violated)
-      return refuse(goal.range, "this stands for several goals; write the one that should not hold");
+      return errorAt(goal.range, "this stands for several goals; write the one that should not hold");
   for (const Goal &goal : written->theModel().goals)
     if (goal.every)
-      return refuse(goal.range, "a submission is graded at one size, so leave `every` out");
+      return errorAt(goal.range, "a submission is graded at one size, so leave `every` out");
   for (const GradedSystem &system : systems)
     if (!written->definitionOf(system.name))
-      return refuse(systemPlace,
-                    "the exercise has to define its system in its own file, and name it: '// grade: system NAME'");
+      return errorAt(systemPlace,
+                     "the exercise has to define its system in its own file, and name it: '// grade: system NAME'");
   std::string tail;
   // Append a menu, so that Sema evaluates the `actions` directive. Append a dummy process for each -D parameter, which
   // may have belonged only to a replaced system.
@@ -201,30 +201,32 @@ Error Exercise::loadJudge(const Budget &budget) {
     if (!isLower(name.front()))
       tail += ("\nOverridden_" + Twine(name) + "(" + name + "=0) = STOP.").str();
   std::vector<const ast::Definition *> kept;
-  auto load = [&] { return std::make_unique<LoadedModel>(textOfJudge(kept) + tail, path, plainOptions(), budget); };
-  judge = load();
-  size_t lastLine = StringRef(textOfJudge(kept)).count('\n') + 1;
-  for (const PlacedDiagnostic &error : placed(judge->frontend().diagnosticEngine()))
+  auto load = [&] {
+    return std::make_unique<LoadedModel>(placeholderSource(kept) + tail, path, plainOptions(), budget);
+  };
+  placeholderModel = load();
+  size_t lastLine = StringRef(placeholderSource(kept)).count('\n') + 1;
+  for (const PlacedDiagnostic &error : placed(placeholderModel->frontend().diagnosticEngine()))
     if (error.severity == PlacedDiagnostic::Error) {
       if (error.begin.line > lastLine)
-        return refuse(actionsPlace, "these are no actions, as '{a, b}' would be: " + error.message);
-      return refuse(written->definitionOf(mainSystem())->name.range,
-                    "goals see the actions of a submission, but not its parameters or variables: " + error.message);
+        return errorAt(actionsPlace, "these are no actions, as '{a, b}' would be: " + error.message);
+      return errorAt(written->definitionOf(mainSystem())->name.range,
+                     "goals see the actions of a submission, but not its parameters or variables: " + error.message);
     }
   // Keep each `bound` and `initially` of an ungraded system, unless it also reads the variables of a graded one.
   for (const ast::Definition *restriction : ungradedRestrictions(*written, systems)) {
     kept.push_back(restriction);
     if (std::unique_ptr<LoadedModel> next = load(); next->isGood())
-      judge = std::move(next);
+      placeholderModel = std::move(next);
     else
       kept.pop_back();
   }
-  DefinitionGraph mentions(*judge);
+  DefinitionGraph mentions(*placeholderModel);
   for (GradedSystem &system : systems) {
-    system.users = mentions.usersOf(system.name);
-    users.insert(system.users.keys().begin(), system.users.keys().end());
+    system.dependents = mentions.dependentsOf(system.name);
+    dependents.insert(system.dependents.keys().begin(), system.dependents.keys().end());
   }
-  return refuseSharing();
+  return rejectSharedVariables();
 }
 
 /// Returns the names of the shared variables and shared buffers that these processes and components use.
@@ -253,20 +255,20 @@ static StringRef nameSharedIn(const SystemModel &composition, ArrayRef<GradedSys
   return {};
 }
 
-/// Fails if a goal's composition shares a variable with a graded system. `judge` connects systems only by their
-/// actions, so it would check a different composition.
-Error Exercise::refuseSharing() {
-  const Model &model = judge->theModel();
-  DiagnosticEngine unheard(judge->frontend().sourceManager());
+/// Fails if a goal's composition shares a variable with a graded system. `placeholderModel` connects systems only by
+/// their actions, so it would check a different composition.
+Error Exercise::rejectSharedVariables() {
+  const Model &model = placeholderModel->theModel();
+  DiagnosticEngine unheard(placeholderModel->frontend().sourceManager());
   Evaluator evaluator(*model.labels, unheard, settings.sema.language);
   for (auto [goal, source] : zip(model.goals, written->theModel().goals))
     for (StringRef side : {goal.subject.text, goal.property.text}) {
-      if (!isCheck(goal) || !users.contains(side) || !written->theModel().hasData(side))
+      if (!isCheck(goal) || !dependents.contains(side) || !written->theModel().hasData(side))
         continue;
       if (std::optional<SystemModel> composition = flattenToProcesses(side, model, evaluator))
         if (StringRef name = nameSharedIn(*composition, systems, written->theModel()); !name.empty())
-          return refuse(source.range, "this goal sees only the actions of a submission, so the rest of " + side +
-                                          " cannot share '" + name + "' with it");
+          return errorAt(source.range, "this goal sees only the actions of a submission, so the rest of " + side +
+                                           " cannot share '" + name + "' with it");
     }
   return Error::success();
 }
@@ -277,18 +279,18 @@ static void takeReference(GradedSystem &system, const SystemVersion &version, co
   std::vector<LabelId> all = version.network.visibleAlphabet().labels();
   for (const GradedStep &step : steps)
     all.push_back(step.label);
-  system.listed = LabelMatcher(system.labels, named);
-  if (none_of(all, [&](LabelId label) { return system.listed.matches(label); }))
-    system.listed = LabelMatcher(system.labels, all);
+  system.gradedActions = LabelMatcher(system.labels, named);
+  if (none_of(all, [&](LabelId label) { return system.gradedActions.matches(label); }))
+    system.gradedActions = LabelMatcher(system.labels, all);
   for (LabelId label : all)
-    system.families.insert(familyOf(system.labels->path(label)));
+    system.gradedFamilies.insert(familyOf(system.labels->path(label)));
   for (LabelId label : all)
-    if (system.listed.matches(label))
-      system.watched.insert(label);
+    if (system.gradedActions.matches(label))
+      system.watchedLabels.insert(label);
     else
-      system.families.erase(familyOf(system.labels->path(label)));
+      system.gradedFamilies.erase(familyOf(system.labels->path(label)));
   system.reference = version;
-  system.reference.shown = system.visiblePart(version.network.visibleAlphabet());
+  system.reference.gradedLabels = system.visiblePart(version.network.visibleAlphabet());
 }
 
 static std::vector<GradedChannel> visibleChannelsOf(const GradedSystem &system, Lowering &lowering) {
@@ -325,21 +327,21 @@ Error Exercise::chooseActions(const SystemVersions &versions, Lowering &lowering
   const LabelTable &labels = *settings.sema.labels;
   std::vector<LabelId> all, named;
   if (!actions.empty())
-    named = judge->theModel().menus.back().labels;
+    named = placeholderModel->theModel().menus.back().labels;
   for (auto [system, version] : zip(systems, versions)) {
     append_range(all, version->network.visibleAlphabet().labels());
     std::vector<GradedStep> steps = stepsOf(system.name, lowering);
     takeReference(system, *version, named, steps);
     for (const GradedStep &step : steps)
-      if (step.hasValues && !namedValues.contains(step.word))
+      if (step.hasValues && !stepsWithNamedValues.contains(step.word))
         system.optionalArguments.push_back(step.label);
     system.channels = visibleChannelsOf(system, lowering);
-    findVisible(system, system.reference, seesChoices(), lowering);
+    findVisible(system, system.reference, comparesBranching(), lowering);
   }
   for (LabelId name : named)
     if (none_of(all, [&](LabelId label) { return labels.covers(name, label); }))
-      return refuse(actionsPlace, (systems.size() > 1 ? "the exercise" : mainSystem()) + " has no action '" +
-                                      labels.text(name) + "'");
+      return errorAt(actionsPlace, (systems.size() > 1 ? "the exercise" : mainSystem()) + " has no action '" +
+                                       labels.text(name) + "'");
   return Error::success();
 }
 
@@ -359,7 +361,7 @@ void Exercise::leaveUngraded(size_t number) {
 }
 
 /// Returns true if a `refines` or `simulates` goal compares steps with arguments, while the labels of some steps in
-/// `judge` omit them.
+/// `placeholderModel` omit them.
 bool Exercise::comparesSteps(const Goal &goal) const {
   if (goal.kind != Goal::Kind::Refines && goal.kind != Goal::Kind::Simulates)
     return false;
@@ -367,17 +369,17 @@ bool Exercise::comparesSteps(const Goal &goal) const {
   for (StringRef side : {goal.subject.text, goal.property.text}) {
     FeatureSet features = featuresOf(side, "", written->theModel());
     hasArguments |= features.contains(Feature::StepArguments) || features.contains(Feature::StepValues);
-    for (const GradedStep &step : stepsOf(side, judge->lowering()))
+    for (const GradedStep &step : stepsOf(side, placeholderModel->lowering()))
       hasPlainSteps |= !step.hasValues;
   }
   return hasArguments && hasPlainSteps;
 }
 
 void Exercise::chooseGoals(Lowering &lowering) {
-  const Model &model = judge->theModel();
+  const Model &model = placeholderModel->theModel();
   for (auto [number, source] : enumerate(written->theModel().goals)) {
     const Goal &goal = needsInternalState(source, written->theModel()) ? source : model.goals[number];
-    if (!isAbout(goal, users)) {
+    if (!isAbout(goal, dependents)) {
       leaveUngraded(number);
       continue;
     }
@@ -390,15 +392,16 @@ void Exercise::chooseGoals(Lowering &lowering) {
     std::vector<LabelId> labels;
     if (const AssertionModel *assertion = model.findAssertion(goal.property.text))
       collectLabels(model, *assertion->formula, labels);
-    else if (LtsRef property =
-                 model.findDefinition(goal.property.text) ? judge->lowering().ltsNamed(goal.property.text) : nullptr)
+    else if (LtsRef property = model.findDefinition(goal.property.text)
+                                   ? placeholderModel->lowering().ltsNamed(goal.property.text)
+                                   : nullptr)
       labels = property->alphabet().labels();
     for (GradedSystem &system : systems)
-      if (isAbout(goal, system.users))
-        system.watched.insert(labels.begin(), labels.end());
+      if (isAbout(goal, system.dependents))
+        system.watchedLabels.insert(labels.begin(), labels.end());
     if (LabelMatcher own(model.labels, labels);
-        goal.kind != Goal::Kind::Reaches && doesAnyOf(*options.check.engines, goal.subject.text, lowering, own))
-      concerns[{goal.subject.text, goal.property.text}] = own;
+        goal.kind != Goal::Kind::Reaches && canPerformAnyOf(*options.check.engines, goal.subject.text, lowering, own))
+      actionsOfGoals[{goal.subject.text, goal.property.text}] = own;
   }
   criteria.push_back({"behavior", behaviorPoints});
 }
@@ -419,7 +422,7 @@ Error Exercise::checkReference(const SystemVersions &versions, Lowering &lowerin
     return written->failure();
   for (auto [goal, mark] : zip(goals, marks))
     if (!mark.holds())
-      return refuse(goal.range, "the reference itself does not meet this goal; 'tenon check' tells why");
+      return errorAt(goal.range, "the reference itself does not meet this goal; 'tenon check' tells why");
   return Error::success();
 }
 
@@ -443,18 +446,18 @@ Error Exercise::read(StringRef text, const StringSet<> &steps, const Budget &bud
     if (StringRef words = spellingOf(comment.range).trim("/* \t\n"); words.consume_front_insensitive("grade:"))
       readDirective(words, comment.range);
   chooseSystems();
-  return loadJudge(budget);
+  return loadPlaceholderModel(budget);
 }
 
 /// Returns the names of the steps that the criterion `behavior` compares.
 StringSet<> Exercise::comparedSteps() {
   StringSet<> words;
-  LabelMatcher listed;
+  LabelMatcher gradedActions;
   if (!actions.empty())
-    listed = LabelMatcher(settings.sema.labels, judge->theModel().menus.back().labels);
+    gradedActions = LabelMatcher(settings.sema.labels, placeholderModel->theModel().menus.back().labels);
   for (const GradedSystem &system : systems)
     for (const GradedStep &step : stepsOf(system.name, written->lowering()))
-      if (actions.empty() || listed.matches(step.label))
+      if (actions.empty() || gradedActions.matches(step.label))
         words.insert(step.word);
   return words;
 }
@@ -470,10 +473,10 @@ Error Exercise::load(StringRef file, const Budget &budget, bool comparesArgument
   if (Error error = draft.read(*text, {}, budget))
     return error;
   for (StringRef word : draft.written->theModel().source.spelledSteps.keys())
-    namedValues.insert(word);
+    stepsWithNamedValues.insert(word);
   if (Error error = read(*text, comparesArguments ? draft.comparedSteps() : StringSet<>(), budget))
     return error;
-  Lowering lowering = unwatched(written->lowering(), systems.front());
+  Lowering lowering = withoutMonitors(written->lowering(), systems.front());
   Lowered<SystemVersions> versions = lowerSystems(lowering, systems.front());
   if (versions)
     chooseGoals(lowering);
@@ -486,11 +489,11 @@ Error Exercise::load(StringRef file, const Budget &budget, bool comparesArgument
   if (Error error = checkReference(*versions, lowering))
     return error;
   for (GradedSystem &system : systems) {
-    system.threads = threadsToKeep(system.name, lowering);
-    for (const Diagnostic &refusal : refusalsOf(system.name, lowering))
-      system.refusals.insert(refusal.name);
+    system.threads = requiredThreadCount(system.name, lowering);
+    for (const Diagnostic &refusal : reviewErrorsOf(system.name, lowering))
+      system.referenceErrorNames.insert(refusal.name);
   }
-  spelledSteps = wordsWithValues(*settings.sema.labels);
+  spelledSteps = namesWithValues(*settings.sema.labels);
   return Error::success();
 }
 
@@ -498,7 +501,7 @@ Error Exercise::load(StringRef file, const Budget &budget, bool comparesArgument
 // Judging
 //===----------------------------------------------------------------------===//
 
-Lowering Exercise::unwatched(Lowering &lowering, const GradedSystem &system) const {
+Lowering Exercise::withoutMonitors(Lowering &lowering, const GradedSystem &system) const {
   lowering.setMaxStates(options.maxStates);
   if (system.isProperty)
     return {lowering.theModel(), lowering.theDiagnostics(), lowering.theBudget(), settings.sema.language};
@@ -513,29 +516,29 @@ Lowered<SystemVersions> Exercise::lowerSystems(Lowering &lowering, const GradedS
       continue;
     std::optional<Lowering> other;
     if (one.isProperty != system.isProperty)
-      other.emplace(unwatched(lowering, one));
+      other.emplace(withoutMonitors(lowering, one));
     Lowered<SystemVersion> lowered = SystemVersion::lower(*options.check.engines, one.own, other ? *other : lowering);
     if (!lowered)
       return lowered.failure();
     version = std::move(*lowered);
-    version->shown = one.visiblePart(version->network.visibleAlphabet());
+    version->gradedLabels = one.visiblePart(version->network.visibleAlphabet());
     for (const GradedStep &step : stepsOf(one.own, lowering))
-      if (is_contained(one.reference.shown.labels(), step.label) && !one.reference.hasValuesOf(step.label))
+      if (is_contained(one.reference.gradedLabels.labels(), step.label) && !one.reference.hasValuesOf(step.label))
         version->ignoreArguments(step.label);
   }
   return versions;
 }
 
 bool GradedSystem::counts(LabelId label) const {
-  return listed.matches(label) || families.contains(familyOf(labels->path(label)));
+  return gradedActions.matches(label) || gradedFamilies.contains(familyOf(labels->path(label)));
 }
 
 Alphabet GradedSystem::visiblePart(const Alphabet &all) const {
-  std::vector<LabelId> counted = all.labels(), shown = counted;
+  std::vector<LabelId> counted = all.labels(), gradedLabels = counted;
   erase_if(counted, [&](LabelId label) { return !counts(label); });
   LabelMatcher matcher(labels, counted);
-  erase_if(shown, [&](LabelId label) { return !matcher.matches(label); });
-  return {labels, shown};
+  erase_if(gradedLabels, [&](LabelId label) { return !matcher.matches(label); });
+  return {labels, gradedLabels};
 }
 
 GradedSystem GradedSystem::forComparisonWith(const SystemVersion &own) const {
@@ -609,11 +612,11 @@ static Mark markOfMissing(const GradedSystem &system) {
 
 Mark Exercise::compare(const GradedSystem &system, SystemVersion &own, Lowering &lowering) const {
   SystemVersion reference = system.forComparisonWith(own).reference;
-  if (own.network.components.size() > 1 && haveSameParts(own.network, reference.network))
+  if (own.network.components.size() > 1 && haveSameComponents(own.network, reference.network))
     return {Mark::Verdict::Holds};
-  findVisible(system, own, seesChoices(), lowering);
+  findVisible(system, own, comparesBranching(), lowering);
   if (!own.visible || !reference.visible) {
-    Mark mark = compareParts(*options.check.engines, own, reference, seesChoices(), lowering.theBudget());
+    Mark mark = compareUncomposed(*options.check.engines, own, reference, comparesBranching(), lowering.theBudget());
     uint64_t maxStates = needsSameBehavior() ? UINT64_MAX : ManyStates;
     if (mark.verdict != Mark::Verdict::Unknown || !own.compose(maxStates, lowering) ||
         !reference.compose(maxStates, lowering))
@@ -659,7 +662,7 @@ std::vector<Answer> Exercise::ask(const Goal &goal, bool errs, Lowering &lowerin
   CheckOptions check = options.check;
   check.review = goal.expectation == Goal::Expectation::Vacuous;
   Question question(check, goal);
-  Method named = {question.method.engine, question.method.mayDivide};
+  Method named = {question.method.engine, question.method.isExplicitAuto};
   if (goal.mapping.empty())
     question.goal = nullptr; // Its range is in the exercise, and errors in its method are not the student's.
   std::vector<Answer> results;
@@ -687,7 +690,7 @@ Mark Exercise::checkGoal(const Goal &goal, const Goal &asked, const SystemVersio
                          Budget &budget) const {
   const Mark *erring = nullptr;
   for (auto [system, version] : zip(systems, versions)) {
-    if (!isAbout(goal, system.users))
+    if (!isAbout(goal, system.dependents))
       continue;
     if (!version)
       return markOfMissing(system);
@@ -707,8 +710,9 @@ Mark Exercise::checkGoal(const Goal &goal, const Goal &asked, const SystemVersio
     if (erring && goal.kind == Goal::Kind::Satisfies &&
         mayReachError(*options.check.engines, asked.subject.text, lowering))
       return *erring;
-    auto own = concerns.find({goal.subject.text, goal.property.text});
-    if (own != concerns.end() && !doesAnyOf(*options.check.engines, asked.subject.text, lowering, own->second))
+    auto own = actionsOfGoals.find({goal.subject.text, goal.property.text});
+    if (own != actionsOfGoals.end() &&
+        !canPerformAnyOf(*options.check.engines, asked.subject.text, lowering, own->second))
       return {.verdict = Mark::Verdict::Vacuous, .reason = "nothing happens that this goal is about"};
     return {Mark::Verdict::Holds};
   }
@@ -721,45 +725,45 @@ Mark Exercise::checkGoal(const Goal &goal, const Goal &asked, const SystemVersio
     run = runOfWord(*run->word);
   if (!run && goal.kind == Goal::Kind::Reaches)
     return {.verdict = Mark::Verdict::Violated, .reason = "no run gets there"};
-  if (!run || !users.contains(goal.subject.text))
+  if (!run || !dependents.contains(goal.subject.text))
     return {Mark::Verdict::Violated};
   Mark mark{Mark::Verdict::Violated, visibleActions(run->trace), visibleActions(run->cycle)};
   bool isEndless = result->kind == CheckKind::Progress || !run->cycle.empty();
   if (result->kind == CheckKind::Deadlock)
-    mark.endWith("it is stuck");
+    mark.setFinalStateReason("it is stuck");
   else if (result->kind == CheckKind::Stuck)
-    mark.endWith("a thread is stuck for ever");
+    mark.setFinalStateReason("a thread is stuck for ever");
   else if (result->kind == CheckKind::Race)
-    mark.endWith("two threads are in a data race");
+    mark.setFinalStateReason("two threads are in a data race");
   else if (result->kind == CheckKind::Reachability)
     mark.reason = "no run should get there";
   else if (run->condition)
-    mark.endWith("the invariant is broken");
+    mark.setFinalStateReason("the invariant is broken");
   else if (result->kind == CheckKind::Invariant || goal.kind == Goal::Kind::ErrorFree)
-    mark.endWith("it is in ERROR");
+    mark.setFinalStateReason("it is in ERROR");
   else if (isEndless && mark.cycle.empty())
-    mark.endWith("nothing happens any more");
+    mark.setFinalStateReason("nothing happens any more");
   else if (!isEndless && std::ranges::count(systems, StringRef(run->culprit).split('.').first, &GradedSystem::name) > 0)
-    mark.endWith("it is in ERROR");
+    mark.setFinalStateReason("it is in ERROR");
   else if (!isEndless)
     mark.reason = "the last step is not allowed";
   return mark;
 }
 
-bool Exercise::hasInnerGoal(const GradedSystem &system) const {
+bool Exercise::hasInternalStateGoal(const GradedSystem &system) const {
   return any_of(goals, [&](Goal goal) {
     goal.fairness = Goal::Fairness::On; // Ignore fairness, which alone does not make a goal about threads.
-    return isAbout(goal, system.users) && needsInternalState(goal, written->theModel());
+    return isAbout(goal, system.dependents) && needsInternalState(goal, written->theModel());
   });
 }
 
-std::vector<Diagnostic> Exercise::refusalsOf(StringRef system, Lowering &lowering) const {
+std::vector<Diagnostic> Exercise::reviewErrorsOf(StringRef system, Lowering &lowering) const {
   if (!lowering.theModel().hasData(system))
     return {};
   CheckOptions check = options.check;
   check.review = true;
   size_t mark = lowering.theDiagnostics().all().size();
-  Checker(lowering, check).reviewer().warnAbout(system);
+  Checker(lowering, check).reviewer().warnAboutSystem(system);
   std::vector<Diagnostic> found = lowering.theDiagnostics().takeSince(mark);
   erase_if(found, [](const Diagnostic &one) { return one.severity != Severity::Error; });
   return found;
@@ -767,8 +771,8 @@ std::vector<Diagnostic> Exercise::refusalsOf(StringRef system, Lowering &lowerin
 
 void Exercise::reportModelErrors(const GradedSystem &system, Lowering &lowering) const {
   // Do not report an action without a partner, since the comparison with the reference covers the actions.
-  for (const Diagnostic &refusal : refusalsOf(system.called, lowering))
-    if (refusal.name != warningName(Warning::LoneAction) && !system.refusals.contains(refusal.name) &&
+  for (const Diagnostic &refusal : reviewErrorsOf(system.submittedName, lowering))
+    if (refusal.name != warningName(Warning::LoneAction) && !system.referenceErrorNames.contains(refusal.name) &&
         !written->text().contains(refusal.name))
       lowering.theDiagnostics().add(refusal);
 }
@@ -782,7 +786,7 @@ static std::vector<LabelId> channelNamesOf(const GradedSystem &system) {
 /// Returns the labels that must be in a system's alphabet, or the exercise's processes could do them alone. With
 /// `meetsComponents`, the channel names are included, each of which covers all its values.
 static std::vector<LabelId> labelsBlockedBy(const GradedSystem &system, bool meetsComponents) {
-  std::vector<LabelId> blocked = system.reference.shown.labels();
+  std::vector<LabelId> blocked = system.reference.gradedLabels.labels();
   if (meetsComponents)
     append_range(blocked, channelNamesOf(system));
   return blocked;
@@ -802,7 +806,7 @@ static std::string lackingActionsOf(const GradedSystem &system, const SystemVers
                   : !goesWithChannel && !own.contains(label) && !system.labels->isTagged(label))
       lacking.push_back(sourceName(system.labels->path(label)));
   }
-  for (LabelId label : drivers.blockedBy(system))
+  for (LabelId label : drivers.messagesBlockedBy(system))
     lacking.push_back(sourceName(system.labels->path(label)));
   return join(lacking, ", ");
 }
@@ -829,8 +833,9 @@ variablesOfDrivers(const LoadedModel &exercise, ArrayRef<GradedSystem> systems, 
 }
 
 /// Loads the submission with `goal` appended as its last goal. Returns null if the goal does not compile there.
-std::unique_ptr<LoadedModel> Exercise::withGoal(const Goal &goal, LoadedModel &loaded, StringRef text,
-                                                const Budget &budget, const StringMap<std::string> &blocked) const {
+std::unique_ptr<LoadedModel> Exercise::submissionWithGoal(const Goal &goal, LoadedModel &loaded, StringRef text,
+                                                          const Budget &budget,
+                                                          const StringMap<std::string> &blocked) const {
   const SourceMgr &sources = loaded.frontend().sourceManager();
   StringRef file = sources.getMemoryBuffer(sources.getMainFileID())->getBufferIdentifier();
   // Try with copies of the exercise's types first, and then with the submission's own. A goal that passes a
@@ -839,8 +844,8 @@ std::unique_ptr<LoadedModel> Exercise::withGoal(const Goal &goal, LoadedModel &l
   // Add the drivers' variables only as a fallback, because their names may clash with others in the submission.
   std::vector<const ast::Definition *> variables = variablesOfDrivers(*written, systems, loaded);
   if (!variables.empty())
-    for (bool sharesTypes : {false, true})
-      fits.push_back({sharesTypes, variables, blocked});
+    for (bool usesSubmissionTypes : {false, true})
+      fits.push_back({usesSubmissionTypes, variables, blocked});
   for (const GoalAdaptation &fit : fits) {
     std::string added = goalTextToAdd(goal, *written, systems, settings.sema, fit);
     StringSet<> hidden = builtinsHiddenBy(loaded, added, *written);
@@ -856,13 +861,13 @@ std::unique_ptr<LoadedModel> Exercise::withGoal(const Goal &goal, LoadedModel &l
   return nullptr;
 }
 
-Mark Exercise::checkInside(const Goal &goal, const SystemVersions &versions, LoadedModel &loaded, StringRef text,
-                           Budget &budget) const {
+Mark Exercise::checkInSubmission(const Goal &goal, const SystemVersions &versions, LoadedModel &loaded, StringRef text,
+                                 Budget &budget) const {
   StringMap<std::string> blocked;
-  DriverChannels drivers(goal, systems, versions, judge->lowering());
-  bool meetsComponents = judge->theModel().hasData(goal.subject.text);
+  DriverChannels drivers(goal, systems, versions, placeholderModel->lowering());
+  bool meetsComponents = placeholderModel->theModel().hasData(goal.subject.text);
   for (auto [system, version] : zip(systems, versions)) {
-    if (!isAbout(goal, system.users))
+    if (!isAbout(goal, system.dependents))
       continue;
     if (!version)
       return markOfMissing(system);
@@ -872,7 +877,7 @@ Mark Exercise::checkInside(const Goal &goal, const SystemVersions &versions, Loa
           !lacking.empty())
         blocked[system.name] = std::move(lacking);
   }
-  std::unique_ptr<LoadedModel> joined = withGoal(goal, loaded, text, budget, blocked);
+  std::unique_ptr<LoadedModel> joined = submissionWithGoal(goal, loaded, text, budget, blocked);
   if (!joined)
     return {.verdict = Mark::Verdict::Violated,
             .reason = "it lacks a variable that this goal looks at, or a type or member that it names"};
@@ -891,7 +896,7 @@ bool Exercise::forcesUnfairSteps(const Goal &goal, const Model &submission) cons
   if (goal.kind != Goal::Kind::Satisfies ||
       Question(options.check, goal).fairnessIn(written->theModel()) != Choice::Fair ||
       none_of(systems,
-              [&](const GradedSystem &one) { return isAbout(goal, one.users) && isUnfair(one.own, submission); }))
+              [&](const GradedSystem &one) { return isAbout(goal, one.dependents) && isUnfair(one.own, submission); }))
     return false;
   const Model &model = written->theModel();
   if (const AssertionModel *assertion = model.findAssertion(goal.property.text))
@@ -923,10 +928,10 @@ bool Exercise::mayBeVacuous(const Goal &goal, const SystemVersions &versions) co
   return !lacking.empty();
 }
 
-/// Returns true if a goal holds vacuously. It is checked in the submission's own text, because in `judge` each system
-/// has all graded actions.
+/// Returns true if a goal holds vacuously. It is checked in the submission's own text, because in `placeholderModel`
+/// each system has all graded actions.
 bool Exercise::isVacuous(const Goal &goal, LoadedModel &loaded, StringRef text, Budget &budget) const {
-  std::unique_ptr<LoadedModel> joined = withGoal(goal, loaded, text, budget, /*blocked=*/{});
+  std::unique_ptr<LoadedModel> joined = submissionWithGoal(goal, loaded, text, budget, /*blocked=*/{});
   if (!joined)
     return false;
   Lowering lowering = joined->lowering().withoutProperties(joined->frontend().diagnosticEngine(), budget);
@@ -940,16 +945,18 @@ bool Exercise::isVacuous(const Goal &goal, LoadedModel &loaded, StringRef text, 
 
 std::vector<Mark> Exercise::checkGoals(const SystemVersions &versions, const Lowering &origin, LoadedModel &loaded,
                                        StringRef text) {
-  DiagnosticEngine unheard(judge->frontend().sourceManager());
+  DiagnosticEngine unheard(placeholderModel->frontend().sourceManager());
   Budget budget;
   budget.inherit(origin.theBudget());
   std::vector<Mark> marks(goals.size());
   // Group the goals that can share a lowering: they need the systems in the same form, and have no drivers to connect.
-  auto hasDriver = [&](StringRef side) { return users.contains(side) && judge->theModel().hasData(side); };
+  auto hasDriver = [&](StringRef side) {
+    return dependents.contains(side) && placeholderModel->theModel().hasData(side);
+  };
   std::map<std::tuple<bool, bool, size_t>, std::vector<size_t>> byForm;
   std::vector<DriverChannels> connections;
   for (auto [number, goal] : enumerate(goals)) {
-    bool mayShare = connections.emplace_back(goal, systems, versions, judge->lowering()).empty();
+    bool mayShare = connections.emplace_back(goal, systems, versions, placeholderModel->lowering()).empty();
     byForm[{goal.kind != Goal::Kind::Satisfies, hasDriver(goal.subject.text) || hasDriver(goal.property.text),
             mayShare ? goals.size() : number}]
         .push_back(number);
@@ -957,14 +964,14 @@ std::vector<Mark> Exercise::checkGoals(const SystemVersions &versions, const Low
   for (const auto &[form, positions] : byForm) {
     auto [restMatters, meetsComponents, onlyGoal] = form;
     const DriverChannels &drivers = connections[positions.front()];
-    Lowering lowering(judge->theModel(), unheard, budget, settings.sema.language);
+    Lowering lowering(placeholderModel->theModel(), unheard, budget, settings.sema.language);
     if (drivers.empty())
-      lowering.reuse(judge->lowering(), users);
+      lowering.reuse(placeholderModel->lowering(), dependents);
     drivers.expandWholeChannels(lowering);
     for (auto [system, version] : zip(systems, versions))
       if (version) {
         std::vector<LabelId> blocked = labelsBlockedBy(system, meetsComponents);
-        append_range(blocked, drivers.blockedBy(system));
+        append_range(blocked, drivers.messagesBlockedBy(system));
         lowering.substitute(system.name, version->network, std::move(blocked), origin.channelsOf(version->network.name),
                             restMatters);
       }
@@ -975,9 +982,9 @@ std::vector<Mark> Exercise::checkGoals(const SystemVersions &versions, const Low
       if (goal.expectation != Goal::Expectation::Violated && forcesUnfairSteps(goal, origin.theModel())) {
         Goal weak = goal;
         weak.fairness = Goal::Fairness::Weak;
-        marks[position] = checkInside(weak, versions, loaded, text, budget);
+        marks[position] = checkInSubmission(weak, versions, loaded, text, budget);
       } else if (needsInternalState(goal, written->theModel()) || comparesSteps(goal)) {
-        marks[position] = checkInside(goal, versions, loaded, text, budget);
+        marks[position] = checkInSubmission(goal, versions, loaded, text, budget);
       } else {
         marks[position] = checkGoal(goal, goal, versions, lowering, budget);
       }

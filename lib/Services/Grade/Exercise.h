@@ -26,21 +26,22 @@ struct GradedSystem {
   GradedSystem forComparisonWith(const SystemVersion &own) const;
 
   std::string name;
-  /// `called` is the current submission's name for the system. `own` is the definition that is graded, which may
+  /// `submittedName` is the current submission's name for the system. `own` is the definition that is graded, which may
   /// relabel that one to the exercise's actions.
-  std::string called, own;
+  std::string submittedName, own;
   bool isProperty = false;
   std::shared_ptr<LabelTable> labels;
   SystemVersion reference;
-  llvm::DenseSet<LabelId> watched;     ///< The graded labels, and those that goals observe.
-  llvm::StringSet<> users;             ///< The system, and all definitions that are built from it.
-  std::vector<GradedChannel> channels; ///< The visible channels of the reference.
+  llvm::DenseSet<LabelId> watchedLabels; ///< The graded labels, and those that goals observe.
+  llvm::StringSet<> dependents;          ///< The system, and all definitions that are built from it.
+  std::vector<GradedChannel> channels;   ///< The visible channels of the reference.
   /// Matches the graded actions.
-  LabelMatcher listed;
-  llvm::StringSet<> families;             ///< Labels without their indices, for which every index is graded.
+  LabelMatcher gradedActions;
+  llvm::StringSet<> gradedFamilies;       ///< Labels without their indices, for which every index is graded.
   std::vector<LabelId> optionalArguments; ///< The steps with arguments whose values the exercise never names.
-  llvm::StringSet<> refusals; ///< The names of the diagnostics that the reference itself gets without its driver.
-  unsigned threads = 0;       ///< The number of the reference's threads that can run at the same time.
+  llvm::StringSet<>
+      referenceErrorNames; ///< The names of the diagnostics that the reference itself gets without its driver.
+  unsigned threads = 0;    ///< The number of the reference's threads that can run at the same time.
 };
 
 /// A model's version of each system, if it defines one.
@@ -57,8 +58,8 @@ public:
   llvm::Error load(llvm::StringRef file, const Budget &budget, bool comparesArguments);
 
   /// Returns a lowering that leaves out the properties of a model, unless the graded system is itself a property.
-  Lowering unwatched(Lowering &lowering, const GradedSystem &system) const;
-  /// Lowers a model's version of each graded system. `lowering` must come from unwatched() for `system`.
+  Lowering withoutMonitors(Lowering &lowering, const GradedSystem &system) const;
+  /// Lowers a model's version of each graded system. `lowering` must come from withoutMonitors() for `system`.
   Lowered<SystemVersions> lowerSystems(Lowering &lowering, const GradedSystem &system) const;
   /// Compares the visible behavior of a system with the reference's. The mark shows the first difference.
   Mark compare(const Lts &visible, const Lts &reference) const;
@@ -72,10 +73,10 @@ public:
   std::vector<Mark> checkGoals(const SystemVersions &versions, const Lowering &origin, LoadedModel &loaded,
                                llvm::StringRef text);
   /// Returns true if a goal about the system looks at its variables or threads.
-  bool hasInnerGoal(const GradedSystem &system) const;
+  bool hasInternalStateGoal(const GradedSystem &system) const;
   /// Reports the errors that `tenon check` would report in a submission's system, such as an open channel. An error
   /// does not count if the exercise allows it, or the reference would get it without its driver. `lowering` must come
-  /// from unwatched().
+  /// from withoutMonitors().
   void reportModelErrors(const GradedSystem &system, Lowering &lowering) const;
   /// Returns the system that a file must define to be a submission.
   const std::string &mainSystem() const { return systems.front().name; }
@@ -102,39 +103,40 @@ private:
   void readDirective(llvm::StringRef text, llvm::SMRange place);
   void chooseSystems();
   void leaveUngraded(size_t number);
-  std::string textOfJudge(llvm::ArrayRef<const ast::Definition *> kept) const;
-  llvm::Error loadJudge(const Budget &budget);
-  llvm::Error refuseSharing();
+  std::string placeholderSource(llvm::ArrayRef<const ast::Definition *> kept) const;
+  llvm::Error loadPlaceholderModel(const Budget &budget);
+  llvm::Error rejectSharedVariables();
   llvm::Error chooseActions(const SystemVersions &versions, Lowering &lowering);
-  std::vector<Diagnostic> refusalsOf(llvm::StringRef system, Lowering &lowering) const;
+  std::vector<Diagnostic> reviewErrorsOf(llvm::StringRef system, Lowering &lowering) const;
   bool comparesSteps(const Goal &goal) const;
   void chooseGoals(Lowering &lowering);
-  llvm::Error refuse(llvm::SMRange place, const llvm::Twine &message);
+  llvm::Error errorAt(llvm::SMRange place, const llvm::Twine &message);
   llvm::Error checkReference(const SystemVersions &versions, Lowering &lowering);
   std::vector<Answer> ask(const Goal &goal, bool errs, Lowering &lowering, Budget &budget) const;
   Mark checkGoal(const Goal &goal, const Goal &asked, const SystemVersions &versions, Lowering &lowering,
                  Budget &budget) const;
-  std::unique_ptr<LoadedModel> withGoal(const Goal &goal, LoadedModel &loaded, llvm::StringRef text,
-                                        const Budget &budget, const llvm::StringMap<std::string> &blocked) const;
-  Mark checkInside(const Goal &goal, const SystemVersions &versions, LoadedModel &loaded, llvm::StringRef text,
-                   Budget &budget) const;
+  std::unique_ptr<LoadedModel> submissionWithGoal(const Goal &goal, LoadedModel &loaded, llvm::StringRef text,
+                                                  const Budget &budget,
+                                                  const llvm::StringMap<std::string> &blocked) const;
+  Mark checkInSubmission(const Goal &goal, const SystemVersions &versions, LoadedModel &loaded, llvm::StringRef text,
+                         Budget &budget) const;
   bool forcesUnfairSteps(const Goal &goal, const Model &submission) const;
   bool mayBeVacuous(const Goal &goal, const SystemVersions &versions) const;
   bool isVacuous(const Goal &goal, LoadedModel &loaded, llvm::StringRef text, Budget &budget) const;
 
   std::string path;
-  llvm::StringSet<> namedValues; ///< The steps whose values the text names.
+  llvm::StringSet<> stepsWithNamedValues; ///< The steps whose values the text names.
   std::unique_ptr<LoadedModel> written;
-  std::unique_ptr<LoadedModel> judge; ///< The exercise with an empty process in place of each system.
-  llvm::StringSet<> users;            ///< The systems, and all definitions that are built from them.
-  std::vector<Goal> goals;            ///< The goals of `judge`, or of `written` if they look at variables or threads.
+  std::unique_ptr<LoadedModel> placeholderModel; ///< The exercise with an empty process in place of each system.
+  llvm::StringSet<> dependents;                  ///< The systems, and all definitions that are built from them.
+  std::vector<Goal> goals; ///< The goals of `placeholderModel`, or of `written` if they look at variables or threads.
 
   /// The actions that each goal observes, by subject and property. Present only if the reference performs one of them.
-  std::map<std::pair<llvm::StringRef, llvm::StringRef>, LabelMatcher> concerns;
+  std::map<std::pair<llvm::StringRef, llvm::StringRef>, LabelMatcher> actionsOfGoals;
   std::map<size_t, double> goalPoints; ///< Keyed by the goal's index among all goals of the file.
   double behaviorPoints = 1;
   enum class Relation { Trace, Failures, Weak } relation = Relation::Trace;
-  bool seesChoices() const { return relation != Relation::Trace; }
+  bool comparesBranching() const { return relation != Relation::Trace; }
   llvm::StringRef actions;
   llvm::SMRange systemPlace, actionsPlace;
 };

@@ -97,8 +97,8 @@ static std::optional<CanvasReading> canvasReadingAt(ArrayRef<StringRef> fields, 
   owner.name = name.empty() ? AnonymousName.str() : std::move(name);
   owner.id = fields[place];
   owner.key = owner.name + "/" + owner.id;
-  owner.ownName = Again.sub("\\1", own);
-  reading.isAgain = owner.ownName != own;
+  owner.originalName = Again.sub("\\1", own);
+  reading.isAgain = owner.originalName != own;
   reading.hasDateAsId = isPartOfDate(fields, place);
   return reading;
 }

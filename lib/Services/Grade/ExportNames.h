@@ -19,7 +19,7 @@ struct FileOwner {
   Source source = Source::Plain;
   std::string key; ///< A key that is equal for all files of one student.
   std::string name, id = {};
-  std::string ownName = {}; ///< The student's original name for the file.
+  std::string originalName = {}; ///< The student's original name for the file.
   uint64_t upload = 0;
   bool isFeedback = false; ///< True if a teacher wrote the file.
 };

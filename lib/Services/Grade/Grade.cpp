@@ -16,25 +16,25 @@ using namespace llvm;
 
 namespace tenon {
 
-static void carryMembers(Parcel &parcel, Mark &mark) {
-  parcel.carry(mark.verdict, mark.trace, mark.cycle, mark.reason, mark.isAboutState);
+static void serializeMembers(Parcel &parcel, Mark &mark) {
+  parcel.serialize(mark.verdict, mark.trace, mark.cycle, mark.reason, mark.isAboutState);
 }
 
-static void carryMembers(Parcel &parcel, GradeHint &hint) {
-  parcel.carry(hint.line, hint.edit);
+static void serializeMembers(Parcel &parcel, GradeHint &hint) {
+  parcel.serialize(hint.line, hint.edit);
 }
 
-static void carryMembers(Parcel &parcel, PlacedDiagnostic &diagnostic) {
-  parcel.carry(diagnostic.severity, diagnostic.name, diagnostic.cause, diagnostic.meant, diagnostic.message,
-               diagnostic.file, diagnostic.notes);
-  parcel.carry(diagnostic.begin.line, diagnostic.begin.column, diagnostic.end.line, diagnostic.end.column);
+static void serializeMembers(Parcel &parcel, PlacedDiagnostic &diagnostic) {
+  parcel.serialize(diagnostic.severity, diagnostic.name, diagnostic.cause, diagnostic.meant, diagnostic.message,
+                   diagnostic.file, diagnostic.notes);
+  parcel.serialize(diagnostic.begin.line, diagnostic.begin.column, diagnostic.end.line, diagnostic.end.column);
 }
 
 /// Serializes a worker's result. The file and the student are omitted, since the parent process knows them.
-static void carryMembers(Parcel &parcel, Submission &result) {
-  parcel.carry(result.status, result.reason, result.points, result.marks, result.hints, result.diff, result.diagnostics,
-               result.assumed, result.remarks);
-  parcel.carry(result.text, result.lines, result.likeness, result.includes, result.inputs, result.lacksSystem);
+static void serializeMembers(Parcel &parcel, Submission &result) {
+  parcel.serialize(result.status, result.reason, result.points, result.marks, result.hints, result.diff,
+                   result.diagnostics, result.assumptions, result.remarks);
+  parcel.serialize(result.text, result.lines, result.groupingKey, result.includes, result.inputs, result.lacksSystem);
 }
 
 static Submission undecidedBecause(std::string reason) {
@@ -163,7 +163,7 @@ static void formGroups(std::vector<Submission> all, Gradebook &book) {
       book.skip(submission.file, "it has no " + book.system + ", and is included by " + includer);
       continue;
     }
-    size_t number = numbers.try_emplace(submission.word() + submission.likeness, numbers.size()).first->second;
+    size_t number = numbers.try_emplace(submission.word() + submission.groupingKey, numbers.size()).first->second;
     book.groups.resize(numbers.size());
     book.groups[number].push_back(std::move(submission));
   }

@@ -78,8 +78,8 @@ static std::string whose(const Submission &submission) {
 /// Returns the assumptions and remarks that a submission's grade depends on.
 static std::vector<std::string> conditionsOf(const Submission &submission) {
   std::vector<std::string> remarks = submission.remarks;
-  if (!submission.assumed.empty())
-    remarks.insert(remarks.begin(), "assumed: " + join(submission.assumed, "; "));
+  if (!submission.assumptions.empty())
+    remarks.insert(remarks.begin(), "assumed: " + join(submission.assumptions, "; "));
   return remarks;
 }
 
@@ -235,8 +235,8 @@ static void writeSubmission(const Gradebook &book, const Submission &submission,
     text("edit", hint.edit);
   });
   text("diff", submission.diff);
-  if (!submission.assumed.empty())
-    writeTexts(json, "assumed", submission.assumed);
+  if (!submission.assumptions.empty())
+    writeTexts(json, "assumed", submission.assumptions);
   if (!submission.remarks.empty())
     writeTexts(json, "remarks", submission.remarks);
   writeDiagnostics(submission.diagnostics, json);

@@ -21,7 +21,7 @@ std::vector<GradedStep> stepsOf(StringRef system, Lowering &lowering) {
   return steps;
 }
 
-StringSet<> wordsWithValues(const LabelTable &labels) {
+StringSet<> namesWithValues(const LabelTable &labels) {
   StringSet<> words;
   for (LabelId label = 0; label < labels.size(); ++label)
     if (LabelPath path = labels.path(label); !path.empty())

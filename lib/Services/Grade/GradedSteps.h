@@ -22,7 +22,7 @@ struct GradedStep {
 std::vector<GradedStep> stepsOf(llvm::StringRef system, Lowering &lowering);
 
 /// Returns the names that are followed by a further part in some label of the table, such as `put` for `put[1]`.
-llvm::StringSet<> wordsWithValues(const LabelTable &labels);
+llvm::StringSet<> namesWithValues(const LabelTable &labels);
 
 /// Loads a model in which the steps named in `words` have their arguments in their labels. A name is skipped if its
 /// steps differ in their types. Afterwards, `options` has the names that were used.

@@ -57,8 +57,8 @@ private:
   /// Returns true if `word` occurs in the lenient relabeling of the student's actions. A hint must not introduce such a
   /// word.
   bool isRenamed(StringRef word) const {
-    return system.own != system.called && any_of(tokenize(spellingOf(base->definitionOf(system.own)->range)),
-                                                 [&](const TextToken &token) { return token.text == word; });
+    return system.own != system.submittedName && any_of(tokenize(spellingOf(base->definitionOf(system.own)->range)),
+                                                        [&](const TextToken &token) { return token.text == word; });
   }
 
   /// Returns the edits that only a reference can suggest: replacing a number with one of the exercise, or an action
@@ -101,15 +101,15 @@ private:
   std::vector<ModelEdit> editsFor(LoadedModel &loaded, DefinitionGraph &mentions, bool /*withConditions*/) override {
     constexpr uint64_t MaxGrowth = 4;
     base = &loaded;
-    before.emplace(exercise.unwatched(loaded.lowering(), system));
+    before.emplace(exercise.withoutMonitors(loaded.lowering(), system));
     LtsRef original = before->ltsNamed(system.own);
     if (!original)
       return {};
     known = exercise.compare(visiblePart(*original), reference);
     maxStates = MaxGrowth * std::max(original->stateCount(), reference.stateCount());
-    forget();
+    clearLearnedRuns();
     EditContext words = cantFail(editContextFor(loaded, mentions, {system.own, "", ""}, {}, exercise.settings.sema));
-    if (system.own != system.called) {
+    if (system.own != system.submittedName) {
       erase(words.system, loaded.definitionOf(system.own));
       erase(words.editable, loaded.definitionOf(system.own));
     }
@@ -176,13 +176,13 @@ private:
            describeDroppedPart(exercise, *versions, lowering, *base, text).empty();
   }
 
-  void forget() override {
+  void clearLearnedRuns() override {
     differences.clear();
     keepDifference(known);
   }
 
-  Assessment look(Lowering &version, const Revision &revision) override {
-    Lowering lowering = exercise.unwatched(version, system);
+  Assessment quickCheck(Lowering &version, const Revision &revision) override {
+    Lowering lowering = exercise.withoutMonitors(version, system);
     lowering.reuse(*before, revision.changed);
     LtsRef whole = differsAsKnown(lowering) ? nullptr : lowering.ltsNamed(system.own);
     if (!whole || version.theDiagnostics().hasErrors())
@@ -194,7 +194,7 @@ private:
     bool mayPass = mark.holds() || (!exercise.needsSameBehavior() && set_is_subset(transitionLabelsOf(reference, false),
                                                                                    transitionLabelsOf(visible, false)));
     if (mayPass && passes(lowering, revision.repair.text))
-      return {.outcome = Outcome::Passes, .stillViolated = !mark.holds()};
+      return {.outcome = Outcome::Passes, .violatedGoalCount = !mark.holds()};
     if (mark.trace.size() < known.trace.size() || mark.trace == known.trace)
       return {};
     ComposedSpace wanted(reference), found(visible);
@@ -202,13 +202,13 @@ private:
     work += found.work;
     return {.outcome = Outcome::FailsLater,
             .depth = static_cast<uint32_t>(mark.trace.size()),
-            .against = {.changedRuns = runs.lost + runs.added}};
+            .penalties = {.changedRuns = runs.lost + runs.added}};
   }
 
-  /// Nothing remains to prove, since look() has composed the version and checked all goals.
+  /// Nothing remains to prove, since quickCheck() has composed the version and checked all goals.
   void prove(Revision &revision, bool) override {
     revision.outcome = Outcome::Proved;
-    passing[revision.repair.text] = {revision.weight, revision.stillViolated > 0};
+    passing[revision.repair.text] = {revision.weight, revision.violatedGoalCount > 0};
   }
 
   Exercise &exercise;
@@ -236,7 +236,7 @@ std::optional<HintedText> findHints(Exercise &exercise, const GradedSystem &syst
     return std::nullopt;
   HintedText mended{std::move(found.repairs.front().text), {}};
   HintJudge::Passing passing = judge.passing.lookup(mended.text);
-  mended.isSmall = passing.weight <= SmallWeight;
+  mended.isSmallEdit = passing.weight <= SmallWeight;
   mended.needsReview = passing.behavesOtherwise;
   for (const FoundRepair::Change &change : found.repairs.front().changes)
     mended.hints.push_back({static_cast<int>(change.line), change.description});

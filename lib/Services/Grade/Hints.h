@@ -10,7 +10,7 @@ namespace tenon {
 struct HintedText {
   std::string text;
   std::vector<GradeHint> hints;
-  bool isSmall = false;     ///< True if only one word or one step has changed.
+  bool isSmallEdit = false; ///< True if only one word or one step has changed.
   bool needsReview = false; ///< True if the text passes, but does not behave like the reference.
 };
 

@@ -116,10 +116,11 @@ public:
     StringSet<> parts;
     for (const GradedSystem &system : graded) {
       systems[system.name] = &system;
-      for (const auto &part : mentions.partsOf(system.name))
+      for (const auto &part : mentions.dependenciesOf(system.name))
         parts.insert(part.getKey());
     }
-    StringSet<> operations = namesOfOperations(all), types = fit.sharesTypes ? namesOfTypes(all) : StringSet<>();
+    StringSet<> operations = namesOfOperations(all),
+                types = fit.usesSubmissionTypes ? namesOfTypes(all) : StringSet<>();
     for (const ast::Definition *definition : all)
       if (StringRef name = definition->name.name; !systems.contains(name) && !operations.contains(name) &&
                                                   !types.contains(name) &&
@@ -144,7 +145,7 @@ public:
         // In `System.x`, use the student's own definition, since the relabeling composition has no variables.
         StringRef rest = text.substr(token.text.end() - text.begin());
         bool hasVariable = rest.size() > 1 && rest.front() == '.';
-        std::string name = hasVariable ? system->called : system->own;
+        std::string name = hasVariable ? system->submittedName : system->own;
         if (piece == Piece::Composition && fit.blocked.contains(system->name))
           name = system->name + "_blocking";
         edits.push_back({size_t(token.text.begin() - text.begin()), token.text.size(), name});

@@ -21,7 +21,7 @@ std::string sourceOfGoal(const Goal &goal);
 /// How a goal is adapted to a submission.
 struct GoalAdaptation {
   /// True to use the submission's enumerations and records as variable types, instead of copying the exercise's.
-  bool sharesTypes = false;
+  bool usesSubmissionTypes = false;
   /// The declarations of shared variables to add. They keep their names.
   llvm::ArrayRef<const ast::Definition *> variables;
   /// For each graded system, a list of further actions that it blocks in the compositions of the exercise.

@@ -83,7 +83,7 @@ static Concurrency concurrencyOf(const SystemModel &system, std::vector<size_t> 
   return {most, most >= enough || space->isExact()};
 }
 
-unsigned threadsToKeep(StringRef name, Lowering &lowering) {
+unsigned requiredThreadCount(StringRef name, Lowering &lowering) {
   const SystemModel *system = lowering.theModel().findSystem(name);
   std::vector<size_t> all, childless;
   for (auto [number, leaf] : enumerate(system ? ArrayRef(system->leaves) : ArrayRef<SystemLeaf>()))
@@ -153,7 +153,7 @@ struct AssertionProbe {
     LoadedModel variant(applyEdits(text, {edit}), file, exercise.settings.sema, budget, loaded.frontend().overlay);
     if (!variant.isGood())
       return std::nullopt;
-    Lowering lowering = exercise.unwatched(variant.lowering(), system);
+    Lowering lowering = exercise.withoutMonitors(variant.lowering(), system);
     std::optional<Network> network = lowering.networkNamed(name);
     if (!network)
       return std::nullopt;
@@ -175,7 +175,7 @@ static StringRef mainFileOf(const LoadedModel &loaded) {
 }
 
 static std::vector<const ast::Definition *> definitionsOfSystem(StringRef system, const LoadedModel &loaded) {
-  StringSet<> parts = DefinitionGraph(loaded).partsOf(system);
+  StringSet<> parts = DefinitionGraph(loaded).dependenciesOf(system);
   std::vector<const ast::Definition *> definitions;
   for (const ast::SourceFile &file : loaded.frontend().files())
     if (!file.isLibrary)
@@ -284,7 +284,7 @@ std::string describeDroppedPart(const Exercise &exercise, const SystemVersions &
     std::vector<WrittenAssertion> wanted = assertionsIn(definitionsOfSystem(system.name, exercise.source()));
     // If the exercise checks only actions, the number of threads does not matter, unless the exercise spawns threads
     // and the submission has components.
-    bool needsThreads = !wanted.empty() || exercise.hasInnerGoal(system) ||
+    bool needsThreads = !wanted.empty() || exercise.hasInternalStateGoal(system) ||
                         (lowering.theModel().hasData(system.own) && !exercise.source().theModel().spawned.empty());
     if (system.threads > 1 && needsThreads) {
       if (!hasThreadsOf(system, lowering))

@@ -15,7 +15,7 @@ namespace tenon {
 /// Returns the maximum number of the reference's threads that run at the same time, as far as a bounded search finds. A
 /// thread counts if it is spawned or uses shared variables, and spawns no other. A spawning thread counts only if the
 /// others never overlap, since a submission may do its work before the spawn.
-unsigned threadsToKeep(llvm::StringRef system, Lowering &lowering);
+unsigned requiredThreadCount(llvm::StringRef system, Lowering &lowering);
 
 /// Describes a thread or assertion of the exercise that a submission has dropped, or returns an empty string. `text` is
 /// the source that `lowering` lowers, with the includes of `loaded`. Each assertion costs a few searches of the

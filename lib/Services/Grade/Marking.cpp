@@ -26,8 +26,8 @@ using namespace llvm;
 
 namespace tenon {
 
-static std::vector<Overwrite> withoutGoals(const LoadedModel &submission) {
-  std::vector<Overwrite> places;
+static std::vector<TextOverwrite> withoutGoals(const LoadedModel &submission) {
+  std::vector<TextOverwrite> places;
   for (const ast::Definition *definition : submission.definitions())
     if (isa<ast::GoalDefinition>(definition))
       places.push_back({spellingOf(definition->range)});
@@ -66,7 +66,7 @@ public:
   /// Compiles and grades an interpretation of the student's original `text`.
   void run(const std::string &text, const Reading &chosen) {
     result.text = text;
-    result.assumed = chosen.assumed;
+    result.assumptions = chosen.assumptions;
     compile(chosen);
     if (!isComplete())
       return;
@@ -75,7 +75,7 @@ public:
     if (diagnostics().hasErrors() && !wantedSteps.empty()) {
       wantedSteps.clear();
       versions.clear();
-      unwatched.reset();
+      withoutMonitors.reset();
       compile(chosen);
       judge();
     }
@@ -95,7 +95,7 @@ public:
     if (result.status == Submission::Status::Error || level == HintLevel::Edit)
       result.diagnostics = placed(diagnostics());
     erase_if(result.diagnostics, [&](const PlacedDiagnostic &one) {
-      return !reading.renamings.empty() && one.file == file.path &&
+      return !reading.appendedSource.empty() && one.file == file.path &&
              one.begin.line > StringRef(result.text).count('\n') + 1;
     });
     return result;
@@ -107,7 +107,7 @@ private:
   void useReading() {
     exercise.settings.sema.spelledSteps = spelledSteps;
     for (auto [number, system] : enumerate(exercise.systems))
-      std::tie(system.called, system.own) =
+      std::tie(system.submittedName, system.own) =
           reading.names.empty() ? std::pair(system.name, system.name) : reading.names[number];
   }
 
@@ -119,16 +119,16 @@ private:
     };
     std::string text =
         (overwritten.contains(file.path) ? overwritten[file.path].substr(0, reading.text.size()) : reading.text) +
-        reading.renamings;
+        reading.appendedSource;
     return loadWithArguments(wantedSteps, exercise.settings.sema, [&] {
       return std::make_unique<LoadedModel>(text, file.path, exercise.settings.sema, limits, overlay);
     });
   }
 
   /// Overwrites parts of the files for the next load, preserving all positions. Returns true if there were any changes.
-  bool overwrite(ArrayRef<Overwrite> changes) {
+  bool overwrite(ArrayRef<TextOverwrite> changes) {
     const SourceMgr &sources = loaded->frontend().sourceManager();
-    for (const Overwrite &change : changes) {
+    for (const TextOverwrite &change : changes) {
       const MemoryBuffer &buffer =
           *sources.getMemoryBuffer(sources.FindBufferContainingLoc(SMLoc::getFromPointer(change.place.begin())));
       std::string &text = overwritten.try_emplace(buffer.getBufferIdentifier(), buffer.getBuffer()).first->second;
@@ -141,21 +141,21 @@ private:
 
   /// Appends a bound of the exercise to the text. Returns false if it does not compile with the submission's variables.
   bool addBound(const ast::Definition &bound, size_t number) {
-    std::string before = reading.renamings;
-    for (bool sharesTypes : {false, true}) {
-      reading.renamings = before + boundToAdd(bound, number, exercise.source(), exercise.systems,
-                                              exercise.settings.sema, {sharesTypes, {}, {}});
+    std::string before = reading.appendedSource;
+    for (bool usesSubmissionTypes : {false, true}) {
+      reading.appendedSource = before + boundToAdd(bound, number, exercise.source(), exercise.systems,
+                                                   exercise.settings.sema, {usesSubmissionTypes, {}, {}});
       if (load()->isGood())
         return true;
     }
-    reading.renamings = before;
+    reading.appendedSource = before;
     return false;
   }
 
   /// Replaces the student's bounds with the exercise's. Keeps the student's if one of those does not compile, since the
   /// submission then has other variables to bound.
   void exchangeBounds() {
-    std::vector<Overwrite> own = withoutBounds(*loaded);
+    std::vector<TextOverwrite> own = withoutBounds(*loaded);
     std::vector<const ast::Definition *> bounds = boundsOfReference(exercise);
     if (own.empty() && bounds.empty())
       return;
@@ -181,21 +181,22 @@ private:
   /// Returns true if the file at the real path `real` belongs to this submission, and so may be included. If the
   /// submission has no folder of its own, that requires that no other submission could own the file.
   bool isOwn(StringRef real) const {
-    if (!isWithin(real, file.home) || is_contained(exercise.files, real))
+    if (!isWithin(real, file.includeRoot) || is_contained(exercise.files, real))
       return false;
-    if (!file.isLoose)
+    if (!file.lacksOwnFolder)
       return true;
-    bool isBeside = sys::path::parent_path(real) == file.home;
-    return none_of(
-        isBeside ? exercise.submittedPaths : modelsBelow(file.home, exercise.files), [&](const std::string &other) {
-          if (!isWithin(other, file.home) || other == realPathOf(file.path) || is_contained(exercise.files, other))
-            return false;
-          std::string text = expectedToStdOptional(readSavedText(other)).value_or("");
-          // With lenient grading the system may have any name, so each file that this one does not include may be a
-          // submission.
-          return (StringRef(text).contains(exercise.mainSystem()) && definesSystem(text)) ||
-                 (exercise.modes.lenient && !StringRef(reading.text).contains(sys::path::filename(other)));
-        });
+    bool isBeside = sys::path::parent_path(real) == file.includeRoot;
+    return none_of(isBeside ? exercise.submittedPaths : modelsBelow(file.includeRoot, exercise.files),
+                   [&](const std::string &other) {
+                     if (!isWithin(other, file.includeRoot) || other == realPathOf(file.path) ||
+                         is_contained(exercise.files, other))
+                       return false;
+                     std::string text = expectedToStdOptional(readSavedText(other)).value_or("");
+                     // With lenient grading the system may have any name, so each file that this one does not include
+                     // may be a submission.
+                     return (StringRef(text).contains(exercise.mainSystem()) && definesSystem(text)) ||
+                            (exercise.modes.lenient && !StringRef(reading.text).contains(sys::path::filename(other)));
+                   });
   }
 
   static const char *whyWithoutText(const SavedFile &saved) {
@@ -287,7 +288,7 @@ private:
       if (const ProcessModel *process = model.findProcess(who.leaf.definition); process && process->hiding) {
         ProcessModel open = *process;
         open.hiding.reset();
-        if (LtsRef lts = exercise.unwatched(loaded->lowering(), system).process(open, who.leaf.arguments))
+        if (LtsRef lts = exercise.withoutMonitors(loaded->lowering(), system).process(open, who.leaf.arguments))
           written = lts->alphabet().labels();
       }
       SystemLeaf leaf = who.leaf;
@@ -295,7 +296,7 @@ private:
       for (LabelId own : written)
         for (LabelId label : labelsInSystem(own, leaf, *model.labels))
           if (StringRef name = model.labels->text(label);
-              system.watched.contains(label) && !visible.contains(label) &&
+              system.watchedLabels.contains(label) && !visible.contains(label) &&
               none_of(visible.labels(), [&](LabelId shown) { return model.labels->covers(label, shown); })) {
             diagnostics().error(placeOfAction(who, own, model),
                                 "'" + name + "' counts in this exercise, and must not be hidden by `\\` or `@`");
@@ -329,7 +330,8 @@ private:
   }
 
   void judge() {
-    Lowering &lowering = unwatched.emplace(exercise.unwatched(loaded->lowering(), exercise.systems.front()));
+    Lowering &lowering =
+        withoutMonitors.emplace(exercise.withoutMonitors(loaded->lowering(), exercise.systems.front()));
     Lowered<SystemVersions> lowered = exercise.lowerSystems(lowering, exercise.systems.front());
     versions = lowered ? std::move(*lowered) : SystemVersions();
     std::vector<Participant> participants;
@@ -345,14 +347,14 @@ private:
     Mark behavior = exercise.compareAll(versions, lowering);
     if (versions.empty() || (behavior.verdict == Mark::Verdict::Unknown && exercise.needsSameBehavior())) {
       result.status = Submission::Status::Undecided;
-      result.reason = (lowered ? LoweringFailure::outOf(lowering.theBudget()) : lowered.failure()).reason;
+      result.reason = (lowered ? LoweringFailure::fromExhaustedBudget(lowering.theBudget()) : lowered.failure()).reason;
       return;
     }
     result.marks = exercise.checkGoals(versions, lowering, *loaded, loaded->text());
     result.marks.push_back(behavior);
     if (std::string dropped = describeDroppedPart(exercise, versions, lowering, *loaded, loaded->text());
         !dropped.empty()) {
-      result.likeness += dropped;
+      result.groupingKey += dropped;
       for (Mark &mark : result.marks)
         if (mark.holds())
           mark = {.verdict = Mark::Verdict::Vacuous, .reason = dropped};
@@ -361,12 +363,12 @@ private:
     result.status = passes ? Submission::Status::Passed : Submission::Status::Failed;
     if (!result.marks.back().holds())
       for (std::optional<SystemVersion> &version : versions)
-        result.likeness += !version                                ? "missing"
-                           : version->compose(FewStates, lowering) ? digestOfRuns(*version->visible)
-                                                                   : result.text;
+        result.groupingKey += !version                                ? "missing"
+                              : version->compose(FewStates, lowering) ? digestOfRuns(*version->visible)
+                                                                      : result.text;
     for (auto [criterion, mark] : zip(exercise.criteria, result.marks)) {
       result.points += mark.holds() ? criterion.points : 0;
-      result.likeness += mark.word();
+      result.groupingKey += mark.word();
       if (level < HintLevel::Run || (&mark == &result.marks.back() && !exercise.needsSameBehavior()))
         mark = {mark.verdict};
       for (const std::string &action : concat<std::string>(mark.trace, mark.cycle))
@@ -376,7 +378,7 @@ private:
   }
 
   void addHints() {
-    Lowering &lowering = *unwatched;
+    Lowering &lowering = *withoutMonitors;
     // If the behavior must match the reference and does not, edit only the systems that differ.
     bool isAnySuspect = result.marks.back().holds() || !exercise.needsSameBehavior();
     for (auto [system, version] : zip(exercise.systems, versions))
@@ -391,7 +393,7 @@ private:
       result.remarks.emplace_back("the hints need review: with them the goals hold, but the behavior differs from the "
                                   "solution's");
     // Exclude from the diff what was blanked or appended for grading.
-    auto own = [&](StringRef text) { return text.drop_back(reading.renamings.size()); };
+    auto own = [&](StringRef text) { return text.drop_back(reading.appendedSource.size()); };
     if (level == HintLevel::Edit)
       result.diff = diffOfFiles(FileChange{file.path, result.text,
                                            applyEdits(result.text, lineEdits(own(loaded->text()), own(mended->text)))});
@@ -402,10 +404,10 @@ private:
   double closeness() {
     double sum = 0;
     for (auto [system, version] : zip(exercise.systems, versions))
-      if (version && !version->compose(FewStates, *unwatched))
+      if (version && !version->compose(FewStates, *withoutMonitors))
         sum += 1;
       else if (SystemVersion reference = version ? system.forComparisonWith(*version).reference : SystemVersion();
-               version && reference.compose(ManyStates, *unwatched))
+               version && reference.compose(ManyStates, *withoutMonitors))
         sum += closenessOf(*version->visible, *reference.visible);
     return sum / double(versions.size());
   }
@@ -417,7 +419,10 @@ private:
     double most = 0;
     for (const Criterion &criterion : exercise.criteria)
       most += criterion.points;
-    unsigned edits = slips + (result.status == Submission::Status::Passed ? 0 : !mended ? 3 : mended->isSmall ? 1 : 2);
+    unsigned edits = slips + (result.status == Submission::Status::Passed ? 0
+                              : !mended                                   ? 3
+                              : mended->isSmallEdit                       ? 1
+                                                                          : 2);
     if (edits <= 2) {
       result.points = most * (edits == 1 ? OneEdit : TwoEdits);
       result.remarks.emplace_back(edits == 1 ? "partial credit: one small edit fixes it"
@@ -443,7 +448,7 @@ private:
   std::vector<std::string> refused;
   std::set<std::string> leftOut;
   StringMap<std::string> paths; ///< For each file in memory, the path by which it was first included.
-  std::optional<Lowering> unwatched;
+  std::optional<Lowering> withoutMonitors;
   SystemVersions versions;
   std::optional<HintedText> mended;
 };
@@ -465,11 +470,11 @@ static Submission markText(Exercise &exercise, const SubmittedFile &file, const 
     Marking scratch(exercise, file, level, budget);
     auto load = [&](const Reading &reading) -> LoadedModel & { return scratch.compile(reading); };
     for (auto [rank, reading] : enumerate(lenientReadings(exercise, text, load, gaveUp))) {
-      if (best->result.status == Submission::Status::Passed || reading.assumed.empty())
+      if (best->result.status == Submission::Status::Passed || reading.assumptions.empty())
         continue;
       std::unique_ptr<Marking> next = mark(reading);
       bool isBetter = next->result.status == Submission::Status::Error
-                          ? best->result.status == Submission::Status::Error && reading.renamings.empty()
+                          ? best->result.status == Submission::Status::Error && reading.appendedSource.empty()
                           : next->result.points >= best->result.points || exercise.modes.partialCredit;
       if (next->result.status == Submission::Status::Passed || (rank == 0 && isBetter))
         best = std::move(next);
@@ -509,9 +514,9 @@ Submission gradeFile(Exercise &exercise, const SubmittedFile &file, HintLevel le
   if (exercise.modes.partialCredit && result.status == Submission::Status::Error)
     creditSlip(result, exercise, file, level, budget);
   for (const PlacedDiagnostic &diagnostic : result.diagnostics)
-    if (diagnostic.severity == PlacedDiagnostic::Error && result.likeness.empty())
-      result.likeness = diagnostic.message;
-  result.likeness += std::to_string(result.points);
+    if (diagnostic.severity == PlacedDiagnostic::Error && result.groupingKey.empty())
+      result.groupingKey = diagnostic.message;
+  result.groupingKey += std::to_string(result.points);
   return result;
 }
 

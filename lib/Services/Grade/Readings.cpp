@@ -43,8 +43,8 @@ static void passOverErrors(LoadedModel &loaded, Reading &reading, StringSet<> &b
     StringRef text = reading.text;
     if (text.slice(piece.begin, piece.end).trim().empty())
       continue;
-    reading.assumed.push_back(formatv("line {0} does not matter, although it has an error: {1}",
-                                      text.take_front(piece.place).count('\n') + 1, piece.message));
+    reading.assumptions.push_back(formatv("line {0} does not matter, although it has an error: {1}",
+                                          text.take_front(piece.place).count('\n') + 1, piece.message));
     blankOut(reading.text, piece.begin, piece.end - piece.begin);
     broken.insert(piece.name);
   }
@@ -70,7 +70,7 @@ static std::vector<StringRef> candidatesFor(const GradedSystem &system, const Ex
     const auto *composite = dyn_cast<ast::CompositeDefinition>(definition);
     if (exercise.systems.size() == 1 &&
         !(composite && composite->priority && spellingOf(definition->range).count("||") == 1))
-      for (StringSet<> parts = mentions.partsOf(name); StringRef part : parts.keys())
+      for (StringSet<> parts = mentions.dependenciesOf(name); StringRef part : parts.keys())
         if (part != name)
           means.insert(part);
   }
@@ -94,22 +94,23 @@ static std::vector<NamedRenaming> meaningsOf(const GradedSystem &system, ArrayRe
                                              const Exercise &exercise, LoadedModel &loaded, bool &gaveUp) {
   std::vector<NamedRenaming> all;
   for (StringRef name : names) {
-    Lowering lowering = exercise.unwatched(loaded.lowering(), system);
+    Lowering lowering = exercise.withoutMonitors(loaded.lowering(), system);
     std::optional<SystemVersion> version = SystemVersion::lower(*exercise.options.check.engines, name, lowering);
     lowering.theDiagnostics().takeSince(0);
     std::vector<Renaming> found;
     if (version) {
-      version->shown = version->network.visibleAlphabet();
+      version->gradedLabels = version->network.visibleAlphabet();
       found = findRenamings(exercise, system.forComparisonWith(*version), version->network, gaveUp);
     }
     // If no renaming was searched for, assume that the action names are right. Grading will show whether they are.
     if (found.empty())
-      found.push_back({.fits = version.has_value()});
+      found.push_back({.matchesReference = version.has_value()});
     for (Renaming &renaming : found)
       all.emplace_back(name, std::move(renaming));
   }
-  std::ranges::stable_sort(all, std::greater(),
-                           [](const NamedRenaming &one) { return std::pair(one.second.fits, one.second.closeness); });
+  std::ranges::stable_sort(all, std::greater(), [](const NamedRenaming &one) {
+    return std::pair(one.second.matchesReference, one.second.closeness);
+  });
   return all;
 }
 
@@ -117,9 +118,9 @@ static void assume(const GradedSystem &system, const NamedRenaming &meaning, con
   const auto &[name, renaming] = meaning;
   reading.names.emplace_back(name, name);
   if (name != system.name)
-    reading.assumed.push_back(formatv("{0} stands for {1}", name, system.name));
+    reading.assumptions.push_back(formatv("{0} stands for {1}", name, system.name));
   for (const auto &[from, to] : renaming.patterns)
-    reading.assumed.push_back(formatv("{0} stands for {1}", from, to));
+    reading.assumptions.push_back(formatv("{0} stands for {1}", from, to));
   if (renaming.patterns.empty())
     return;
   std::set<std::string> pairs;
@@ -136,7 +137,7 @@ static void assume(const GradedSystem &system, const NamedRenaming &meaning, con
       pairs.insert(sourceName(to) + "/" + sourceName(from));
   }
   reading.names.back().second = system.name + "_renamed";
-  reading.renamings += formatv("\n||{0} = ({1})/{{{2}}.", reading.names.back().second, name, join(pairs, ", "));
+  reading.appendedSource += formatv("\n||{0} = ({1})/{{{2}}.", reading.names.back().second, name, join(pairs, ", "));
 }
 
 std::vector<Reading> lenientReadings(const Exercise &exercise, const std::string &text,
@@ -146,9 +147,9 @@ std::vector<Reading> lenientReadings(const Exercise &exercise, const std::string
   StringSet<> broken;
   LoadedModel *loaded = &load(plain);
   for (size_t round = 0; !loaded->isGood(); ++round, loaded = &load(plain)) {
-    size_t before = plain.assumed.size();
+    size_t before = plain.assumptions.size();
     passOverErrors(*loaded, plain, broken);
-    if (round == MaxRounds || plain.assumed.size() == before)
+    if (round == MaxRounds || plain.assumptions.size() == before)
       return {};
   }
   DefinitionGraph mentions(*loaded);
@@ -162,13 +163,13 @@ std::vector<Reading> lenientReadings(const Exercise &exercise, const std::string
     // Exclude candidates that use a broken name, which could mean either of two definitions, and those taken by an
     // earlier system.
     erase_if(names, [&](StringRef name) {
-      StringSet<> parts = mentions.partsOf(name);
+      StringSet<> parts = mentions.dependenciesOf(name);
       return any_of(parts.keys(), isBroken) ||
              any_of(meanings, [&](const auto &earlier) { return !earlier.empty() && earlier.front().first == name; });
     });
     std::vector<NamedRenaming> &own = meanings.emplace_back(meaningsOf(system, names, exercise, *loaded, gaveUp));
     // The real system may be broken or missing. In that case, do not substitute a definition that is mostly different.
-    if (!own.empty() && !own.front().first.equals_insensitive(system.name) && !own.front().second.fits &&
+    if (!own.empty() && !own.front().first.equals_insensitive(system.name) && !own.front().second.matchesReference &&
         own.front().second.closeness < 0.5 && (!broken.empty() || meanings.size() > 1))
       own.clear();
     if (own.empty() && (meanings.size() == 1 || loaded->theModel().findDefinition(system.name)))
@@ -179,7 +180,7 @@ std::vector<Reading> lenientReadings(const Exercise &exercise, const std::string
     Reading reading = plain;
     bool isNew = false;
     for (auto [system, own] : zip(exercise.systems, meanings)) {
-      bool mayPass = rank < own.size() && (own[rank].second.fits || !exercise.needsSameBehavior());
+      bool mayPass = rank < own.size() && (own[rank].second.matchesReference || !exercise.needsSameBehavior());
       isNew |= mayPass;
       assume(system, own.empty() ? NamedRenaming(system.name, {}) : own[mayPass ? rank : 0], loaded->theModel(),
              reading);

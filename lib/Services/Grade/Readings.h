@@ -11,7 +11,7 @@ struct Renaming {
   std::map<LabelId, LabelId> labels = {}; ///< The new label for each of the student's labels, including unchanged ones.
   std::map<std::string, std::string> patterns = {}; ///< The labels that change, as patterns like `car[i].enter`.
   double closeness = 0;
-  bool fits = false; ///< True if the renamed system matches the reference.
+  bool matchesReference = false; ///< True if the renamed system matches the reference.
 };
 
 /// Finds the renamings under which a system comes closest to the reference, or none if either is large. The work is
@@ -31,8 +31,8 @@ struct Reading {
   std::string text; ///< The source. Ignored parts are blanked, so all positions stay the same.
   /// For each system, the student's name for it and the name of the graded definition. Empty if nothing is assumed.
   std::vector<std::pair<std::string, std::string>> names = {};
-  std::string renamings = {}; ///< Source appended to `text`, which gives it the names and bounds of the exercise.
-  std::vector<std::string> assumed = {};
+  std::string appendedSource = {}; ///< Source appended to `text`, which gives it the names and bounds of the exercise.
+  std::vector<std::string> assumptions = {};
 };
 
 /// Returns the interpretations for `--lenient` (docs/teaching.md), the likeliest first. The others count only if they

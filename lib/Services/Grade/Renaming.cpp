@@ -127,8 +127,8 @@ public:
         wantedOrders(ordersOf(runs)), wantedLabels(transitionLabelsOf(runs, false)) {
     std::set<NamePattern> knownPatterns;
     for (const GradedSystem &one : exercise.systems)
-      for (const auto &labels :
-           {one.reference.network.visibleAlphabet().labels(), std::vector(one.watched.begin(), one.watched.end())})
+      for (const auto &labels : {one.reference.network.visibleAlphabet().labels(),
+                                 std::vector(one.watchedLabels.begin(), one.watchedLabels.end())})
         for (LabelId label : labels) {
           knownPatterns.insert(patternOf(system.labels->path(label)));
           for (const PathPart &word : system.labels->path(label))
@@ -256,7 +256,7 @@ private:
       if (auto meaning = meanings.find(part.text()); meaning != meanings.end())
         part = PathPart(meaning->second);
     LabelId id = system.labels->intern(path);
-    return system.counts(id) || system.watched.contains(id) ? id : label;
+    return system.counts(id) || system.watchedLabels.contains(id) ? id : label;
   }
 
   void weigh(size_t loss) {
@@ -275,8 +275,9 @@ private:
     if (std::exchange(bound, loss) > loss)
       found.clear();
     renaming.closeness = closenessOf(renamed, runs) * agreement();
-    renaming.fits = exercise.compare(graded(renamed), graded(*system.reference.network.components[0].lts)).holds();
-    isDone = renaming.fits && renaming.closeness == 1;
+    renaming.matchesReference =
+        exercise.compare(graded(renamed), graded(*system.reference.network.components[0].lts)).holds();
+    isDone = renaming.matchesReference && renaming.closeness == 1;
     found.push_back(std::move(renaming));
   }
 
@@ -289,9 +290,9 @@ private:
   StringSet<> knownWords;
   Families unknown;
   std::vector<std::pair<Action, Action>> matches; ///< Pairs of a student's action and its match in `runs`.
-  std::map<NamePattern, NamePattern> chosen; ///< Maps each matched pattern of the student to the reference's.
-  StringMap<std::string> meanings; ///< Maps each renamed word of the student to the reference's.
-  std::vector<Renaming> found; ///< The best renamings so far, all with the loss `bound`.
+  std::map<NamePattern, NamePattern> chosen;      ///< Maps each matched pattern of the student to the reference's.
+  StringMap<std::string> meanings;                ///< Maps each renamed word of the student to the reference's.
+  std::vector<Renaming> found;                    ///< The best renamings so far, all with the loss `bound`.
   int64_t work = 0;
   size_t knownLoss = 0, bound = 0;
   bool needsSameCounts = false, isDone = false;
@@ -308,21 +309,23 @@ std::vector<Renaming> findRenamings(const Exercise &exercise, const GradedSystem
     return one.components.size() == 1 && lts.alphabet().size() * lts.transitionCount() <= MaxOrderWork;
   };
   if (!isSmall(network) || !isSmall(system.reference.network)) {
-    gaveUp |= system.visiblePart(network.visibleAlphabet()).size() < system.reference.shown.size();
+    gaveUp |= system.visiblePart(network.visibleAlphabet()).size() < system.reference.gradedLabels.size();
     return {};
   }
   Lts own = cantFail(minimized(*network.components[0].lts, Equivalence::Branching, Budget()));
   const Lts &whole = *system.reference.network.components[0].lts;
-  std::vector<LabelId> all = whole.alphabet().labels(), watched = all, shown = system.reference.shown.labels();
-  erase_if(watched,
-           [&](LabelId label) { return !system.watched.contains(label) && !system.reference.shown.contains(label); });
+  std::vector<LabelId> all = whole.alphabet().labels(), watchedLabels = all,
+                       gradedLabels = system.reference.gradedLabels.labels();
+  erase_if(watchedLabels, [&](LabelId label) {
+    return !system.watchedLabels.contains(label) && !system.reference.gradedLabels.contains(label);
+  });
   // First match all actions of the reference. A system with about the same structure has the ungraded ones too, and
   // none of them may pose as a graded one. Otherwise match only the actions of the goals, and finally only the graded
   // ones.
-  for (const std::vector<LabelId> &labels : {all, watched, shown}) {
+  for (const std::vector<LabelId> &labels : {all, watchedLabels, gradedLabels}) {
     RenamingSearch search(exercise, system, own, hidden(whole, {LabelMatcher(system.labels, labels), /*expose=*/true}));
     if (std::vector<Renaming> found = search.run(gaveUp);
-        labels.size() == shown.size() || (!found.empty() && search.agreement() > SameStructure))
+        labels.size() == gradedLabels.size() || (!found.empty() && search.agreement() > SameStructure))
       return found;
   }
   llvm_unreachable("the last labels are the graded ones");

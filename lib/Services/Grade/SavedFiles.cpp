@@ -66,9 +66,9 @@ static void passOverLink(const std::string &path, ArrayRef<std::string> ofExerci
   book.skip(path, "it is a link", book.modes.byStudent && !is_contained(ofExercise, realPathOf(path)));
 }
 
-/// Adds the files below `folder` to `found`. Each direct subfolder of the top folder becomes the SubmittedFile::home of
-/// its files.
-static void addFolder(const std::string &folder, const std::string &home, ArrayRef<std::string> ofExercise,
+/// Adds the files below `folder` to `found`. Each direct subfolder of the top folder becomes the
+/// SubmittedFile::includeRoot of its files.
+static void addFolder(const std::string &folder, const std::string &includeRoot, ArrayRef<std::string> ofExercise,
                       Gradebook &book, std::vector<SubmittedFile> &found) {
   if (book.modes.byStudent)
     found.push_back({StringRef(folder).rtrim('/').str()});
@@ -82,15 +82,15 @@ static void addFolder(const std::string &folder, const std::string &home, ArrayR
     } else if (sys::fs::is_symlink_file(path))
       passOverLink(path, ofExercise, book);
     else if (name.starts_with(".") && !book.modes.byStudent)
-      passOverHidden(path, /*isInClass=*/home.empty(), ofExercise, book);
+      passOverHidden(path, /*isInClass=*/includeRoot.empty(), ofExercise, book);
     else if (sys::fs::is_directory(path))
-      addFolder(path, home.empty() ? realPathOf(path) : home, ofExercise, book, found);
+      addFolder(path, includeRoot.empty() ? realPathOf(path) : includeRoot, ofExercise, book, found);
     else if (is_contained(ofExercise, realPathOf(path)))
       book.skip(path, "it belongs to the exercise");
     else if (!isModelName(path) && !book.modes.byStudent)
       book.skip(path, "it does not end in .fsp, .lts or .txt");
     else
-      found.push_back({path, home.empty() ? realPathOf(folder) : home, home.empty()});
+      found.push_back({path, includeRoot.empty() ? realPathOf(folder) : includeRoot, includeRoot.empty()});
   }
   if (error)
     book.skip(folder, error.message(), /*mayBeSubmission=*/true);
@@ -147,7 +147,7 @@ Expected<std::vector<SubmittedFile>> findSubmissions(ArrayRef<std::string> paths
     if (sys::fs::is_directory(path))
       addFolder(path, "", ofExercise, book, found);
     else
-      found.push_back({path, sys::path::parent_path(realPathOf(path)).str(), /*isLoose=*/true});
+      found.push_back({path, sys::path::parent_path(realPathOf(path)).str(), /*lacksOwnFolder=*/true});
   }
   std::ranges::stable_sort(found, {}, &SubmittedFile::path);
   StringSet<> seen;

@@ -29,8 +29,8 @@ struct SavedFile {
 
 struct SubmittedFile {
   std::string path;
-  std::string home = {}; ///< The real path of the folder from which it may include files.
-  bool isLoose = false;  ///< True if that folder is not known to belong to one student.
+  std::string includeRoot = {}; ///< The real path of the folder from which it may include files.
+  bool lacksOwnFolder = false;  ///< True if that folder is not known to belong to one student.
   /// All files of the student, including this one, the latest first. If there are any, the disk is not accessed.
   std::vector<SavedFile> own = {};
   std::string student = {}, id = {};

@@ -81,8 +81,8 @@ static void collectFiles(ArrayRef<StudentFiles> shares, SubmittedFile &work, Gra
       const FileOwner &owner = share.owner;
       if (file.isFolder)
         continue;
-      file.name =
-          share.place == file.path && !owner.ownName.empty() ? owner.ownName : sys::path::filename(file.path).str();
+      file.name = share.place == file.path && !owner.originalName.empty() ? owner.originalName
+                                                                          : sys::path::filename(file.path).str();
       file.upload = owner.upload;
       bool isHidden = StringRef(file.path).drop_front(share.place.size()).contains("/.");
       (isHidden ? hidden : work.own).push_back(std::move(file));

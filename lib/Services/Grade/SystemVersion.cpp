@@ -29,7 +29,7 @@ Mark runToFailure(const EngineTable &engines, Network network, bool isDeadlock, 
     return {search.limit == Budget::Limit::None ? Mark::Verdict::Holds : Mark::Verdict::Unknown};
   Mark mark{Mark::Verdict::Violated};
   if (isDeadlock || finding->culprit < own)
-    mark.endWith(isDeadlock ? "it is stuck" : "it is in ERROR");
+    mark.setFinalStateReason(isDeadlock ? "it is stuck" : "it is in ERROR");
   for (const Step &step : finding->trace.steps)
     if (step.label != LabelTable::Tau)
       mark.trace.push_back(network.table->text(step.label).str());
@@ -51,7 +51,7 @@ static ModifierSet modifiersOf(StringRef name, const Model &model) {
   return composite ? composite->modifiers : ModifierSet();
 }
 
-bool doesAnyOf(const EngineTable &engines, StringRef system, Lowering &lowering, const LabelMatcher &actions) {
+bool canPerformAnyOf(const EngineTable &engines, StringRef system, Lowering &lowering, const LabelMatcher &actions) {
   auto matches = [&](LabelId label) { return actions.matches(label); };
   if (!modifiersOf(system, lowering.theModel()).property) {
     std::optional<Network> network = lowering.networkNamed(system);
@@ -81,18 +81,19 @@ static LoweredLts productOf(const Network &network, uint64_t maxStates, Lowering
   return nullptr;
 }
 
-/// Minimizes a network compositionally over the `shown` actions. Returns null if project() gives up or would lose
-/// information. With `tellsEnd`, END and idle states must stay distinct.
-static LtsRef projectionOf(const Network &network, const Alphabet &shown, bool tellsEnd, const Budget &budget) {
+/// Minimizes a network compositionally over the `gradedLabels` actions. Returns null if project() gives up or would
+/// lose information. With `tellsEnd`, END and idle states must stay distinct.
+static LtsRef projectionOf(const Network &network, const Alphabet &gradedLabels, bool tellsEnd, const Budget &budget) {
   RestRule rule = network.restRule();
   if (network.priority || (rule.isPossible() && !rule.covers().empty()) ||
       (tellsEnd && rule.canEnd() && rule.hasIdle()))
     return nullptr;
-  ProjectedNetwork small = project(network, shown.labels(), ManyStates / 2, budget);
+  ProjectedNetwork small = project(network, gradedLabels.labels(), ManyStates / 2, budget);
   if (small.limit != Budget::Limit::None)
     return nullptr;
   auto byName = [&](LabelId own, SmallVectorImpl<LabelId> &images) { images.push_back(network.visible(own)); };
-  return std::make_shared<const Lts>(reachable(mapLabels(*small.network.components[0].lts, byName, shown.labels())));
+  return std::make_shared<const Lts>(
+      reachable(mapLabels(*small.network.components[0].lts, byName, gradedLabels.labels())));
 }
 
 Lowered<SystemVersion> SystemVersion::lower(const EngineTable &engines, StringRef name, Lowering &lowering) {
@@ -116,7 +117,7 @@ Lowered<SystemVersion> SystemVersion::lower(const EngineTable &engines, StringRe
   version.error = runToFailure(engines, version.network, /*isDeadlock=*/false, budget);
   if (version.error.verdict != Mark::Verdict::Unknown)
     return version;
-  return LoweringFailure::outOf(budget);
+  return LoweringFailure::fromExhaustedBudget(budget);
 }
 
 static LtsRef withoutArguments(const LtsRef &lts, const DenseSet<LabelId> &steps) {
@@ -128,22 +129,23 @@ static LtsRef withoutArguments(const LtsRef &lts, const DenseSet<LabelId> &steps
 }
 
 bool SystemVersion::hasValuesOf(LabelId name) const {
-  return any_of(shown.labels(), [&](LabelId label) { return label != name && shown.table()->covers(name, label); });
+  return any_of(gradedLabels.labels(),
+                [&](LabelId label) { return label != name && gradedLabels.table()->covers(name, label); });
 }
 
 void SystemVersion::ignoreArguments(LabelId step) {
-  if (hasValuesOf(step) && plainSteps.insert(step).second)
-    visible = withoutArguments(visible, plainSteps);
+  if (hasValuesOf(step) && stepsWithoutArguments.insert(step).second)
+    visible = withoutArguments(visible, stepsWithoutArguments);
 }
 
 void SystemVersion::dropIgnoredArguments() {
-  if (plainSteps.empty() || network.components.size() != 1)
+  if (stepsWithoutArguments.empty() || network.components.size() != 1)
     return;
-  network = networkOfOne(withoutArguments(network.components[0].lts, plainSteps));
-  std::vector<LabelId> labels = shown.labels();
+  network = networkOfOne(withoutArguments(network.components[0].lts, stepsWithoutArguments));
+  std::vector<LabelId> labels = gradedLabels.labels();
   for (LabelId &label : labels)
-    label = withoutValue(label, plainSteps, *network.table);
-  shown = {network.table, labels};
+    label = withoutValue(label, stepsWithoutArguments, *network.table);
+  gradedLabels = {network.table, labels};
 }
 
 bool SystemVersion::compose(uint64_t maxStates, Lowering &lowering) {
@@ -151,16 +153,16 @@ bool SystemVersion::compose(uint64_t maxStates, Lowering &lowering) {
     return true;
   if (LtsRef whole =
           network.components.size() == 1 ? network.components[0].lts : productOf(network, maxStates, lowering))
-    visible = std::make_shared<const Lts>(hidden(*whole, {LabelMatcher(network.table, shown.labels()), true}));
-  visible = withoutArguments(visible, plainSteps);
+    visible = std::make_shared<const Lts>(hidden(*whole, {LabelMatcher(network.table, gradedLabels.labels()), true}));
+  visible = withoutArguments(visible, stepsWithoutArguments);
   return visible != nullptr;
 }
 
 /// Returns true if a component is deterministic, has only graded actions, and takes part in every step with one of
 /// them. Each trace of the system then projects to a trace of the component.
-static bool isOpen(const Component &part, const Network &network, const Alphabet &shown) {
+static bool isOpen(const Component &part, const Network &network, const Alphabet &gradedLabels) {
   return part.lts->isDeterministic() && all_of(part.lts->alphabet().labels(), [&](LabelId rule) {
-           return shown.contains(rule) && network.visible(rule) == rule &&
+           return gradedLabels.contains(rule) && network.visible(rule) == rule &&
                   !is_contained(make_second_range(network.seenAs), rule);
          });
 }
@@ -168,25 +170,25 @@ static bool isOpen(const Component &part, const Network &network, const Alphabet
 /// Returns true if the traces of a system are exactly those that all its components allow.
 static bool isOpen(const SystemVersion &version) {
   return !version.network.priority && all_of(version.network.components, [&](const Component &part) {
-    return isOpen(part, version.network, version.shown);
+    return isOpen(part, version.network, version.gradedLabels);
   });
 }
 
 void SystemVersion::minimize(bool isWeak, const Budget &budget) {
   if (!visible && !isOpen(*this))
-    visible = withoutArguments(projectionOf(network, shown, isWeak, budget), plainSteps);
+    visible = withoutArguments(projectionOf(network, gradedLabels, isWeak, budget), stepsWithoutArguments);
 }
 
 static bool isSamePart(const Component &left, const Component &right) {
   auto members = [](const RestProfile &p) {
-    return std::tie(p.hasEnd, p.hasIdle, p.needsMark, p.labels, p.awaited, p.inner, p.serves);
+    return std::tie(p.hasEnd, p.hasIdle, p.needsIdleState, p.labels, p.awaited, p.inner, p.offersOutside);
   };
   return left.lts->alphabet() == right.lts->alphabet() &&
          (left.rest && right.rest ? members(*left.rest) == members(*right.rest) : left.rest == right.rest) &&
          cantFail(compareLts(*left.lts, *right.lts, Equivalence::Strong, Budget())).equivalent;
 }
 
-bool haveSameParts(const Network &left, const Network &right) {
+bool haveSameComponents(const Network &left, const Network &right) {
   auto isSame = [&](LabelId rule) {
     return left.visible(rule) == right.visible(rule) && left.isLow(rule) == right.isLow(rule);
   };
@@ -198,13 +200,14 @@ bool haveSameParts(const Network &left, const Network &right) {
 /// is unknown, its fully visible deterministic components serve as properties, except those that `one` has too.
 static Mark runBeyond(const EngineTable &engines, const SystemVersion &one, const SystemVersion &other,
                       StringRef reason, const Budget &budget) {
-  std::vector<Lts> properties{forbidding(one.shown, [&](LabelId label) { return !other.shown.contains(label); })};
+  std::vector<Lts> properties{
+      forbidding(one.gradedLabels, [&](LabelId label) { return !other.gradedLabels.contains(label); })};
   if (other.visible)
     properties.push_back(completedProperty(cantFail(determinized(*other.visible, Budget()))));
   else
     for (const Component &part : other.network.components)
-      if (isOpen(part, other.network, other.shown) && none_of(one.network.components, [&](const Component &own) {
-            return isSamePart(own, part) && isOpen(own, one.network, one.shown);
+      if (isOpen(part, other.network, other.gradedLabels) && none_of(one.network.components, [&](const Component &own) {
+            return isSamePart(own, part) && isOpen(own, one.network, one.gradedLabels);
           }))
         properties.push_back(completedProperty(*part.lts));
   Mark run = runToFailure(engines, one.network, /*isDeadlock=*/false, budget, properties, ManyStates);
@@ -213,9 +216,9 @@ static Mark runBeyond(const EngineTable &engines, const SystemVersion &one, cons
   return run;
 }
 
-Mark compareParts(const EngineTable &engines, const SystemVersion &own, const SystemVersion &reference, bool isWeak,
-                  const Budget &budget) {
-  if (!reference.error.holds() || !own.plainSteps.empty() || !reference.plainSteps.empty())
+Mark compareUncomposed(const EngineTable &engines, const SystemVersion &own, const SystemVersion &reference,
+                       bool isWeak, const Budget &budget) {
+  if (!reference.error.holds() || !own.stepsWithoutArguments.empty() || !reference.stepsWithoutArguments.empty())
     return {Mark::Verdict::Unknown};
   Mark more = runBeyond(engines, own, reference, ExtraStepReason, budget);
   Mark less = own.error.holds() ? runBeyond(engines, reference, own, MissingStepReason, budget) : more;
@@ -223,13 +226,13 @@ Mark compareParts(const EngineTable &engines, const SystemVersion &own, const Sy
     return runToFailure(engines, one.network, true, budget, {}, ManyStates);
   };
   auto isViolated = [](const Mark &mark) { return mark.verdict == Mark::Verdict::Violated; };
-  erase_if(more.trace, [&](StringRef action) { return !own.shown.find(action); });
-  erase_if(less.trace, [&](StringRef action) { return !reference.shown.find(action); });
+  erase_if(more.trace, [&](StringRef action) { return !own.gradedLabels.find(action); });
+  erase_if(less.trace, [&](StringRef action) { return !reference.gradedLabels.find(action); });
   auto order = [&](const Mark &mark) { return std::tuple(!isViolated(mark), mark.trace.size(), mark.trace); };
   if (const Mark &first = std::ranges::min(more, less, {}, order); isViolated(first))
     return first;
   Mark deadlock = stuck(own), wanted = deadlock.holds() ? deadlock : stuck(reference);
-  erase_if(deadlock.trace, [&](StringRef action) { return !own.shown.find(action); });
+  erase_if(deadlock.trace, [&](StringRef action) { return !own.gradedLabels.find(action); });
   if (isViolated(deadlock) && wanted.holds())
     return deadlock;
   // Deterministic systems with the same traces are bisimilar, except that they may differ in their END and idle states.

@@ -25,24 +25,25 @@ struct SystemVersion {
   /// Also removes the ignored arguments from a `network` of one component. Goals can then no longer see them.
   void dropIgnoredArguments();
 
-  Network network; ///< The system. It has the product as its only component, unless that is too large.
-  Mark error;      ///< A run to ERROR. The mark holds if there is none.
-  Alphabet shown;  ///< The graded actions.
-  LtsRef visible; ///< An LTS equivalent to the product with the ungraded actions hidden. Null until computed.
-  llvm::DenseSet<LabelId> plainSteps = {}; ///< The steps whose arguments `visible` lacks.
+  Network network;       ///< The system. It has the product as its only component, unless that is too large.
+  Mark error;            ///< A run to ERROR. The mark holds if there is none.
+  Alphabet gradedLabels; ///< The graded actions.
+  LtsRef visible;        ///< An LTS equivalent to the product with the ungraded actions hidden. Null until computed.
+  llvm::DenseSet<LabelId> stepsWithoutArguments = {}; ///< The steps whose arguments `visible` lacks.
 };
 
 /// Returns true if a system can perform one of the actions.
-bool doesAnyOf(const EngineTable &engines, llvm::StringRef system, Lowering &lowering, const LabelMatcher &actions);
+bool canPerformAnyOf(const EngineTable &engines, llvm::StringRef system, Lowering &lowering,
+                     const LabelMatcher &actions);
 /// Searches for a run to a deadlock or to ERROR. The mark holds if there is none, and is unknown if a limit is reached.
 /// It has no reason if the run ends because one of `properties` is violated.
 Mark runToFailure(const EngineTable &engines, Network network, bool isDeadlock, const Budget &budget,
                   llvm::ArrayRef<Lts> properties = {}, uint64_t maxStates = 0);
 /// Returns true if the networks are equal up to the order, names and strong bisimilarity of their components.
-bool haveSameParts(const Network &left, const Network &right);
+bool haveSameComponents(const Network &left, const Network &right);
 /// Returns the mark for behavior if bounded searches of the networks decide it, and otherwise an unknown mark.
-Mark compareParts(const EngineTable &engines, const SystemVersion &own, const SystemVersion &reference, bool isWeak,
-                  const Budget &budget);
+Mark compareUncomposed(const EngineTable &engines, const SystemVersion &own, const SystemVersion &reference,
+                       bool isWeak, const Budget &budget);
 
 constexpr const char *ExtraStepReason = "the last step should not be possible";
 constexpr const char *MissingStepReason = "the last step should be possible";

@@ -20,7 +20,7 @@ static constexpr size_t LookAhead = 256 << 10;
 static CsvRow peekRow(LogInput &input, size_t position, char delimiter, size_t limit = SIZE_MAX) {
   size_t end = input.endOfLine(position);
   CsvRow row = splitRow(input.text().slice(position, end), delimiter);
-  while (row.mistake == CsvRow::Mistake::OpenQuote && end < limit && input.has(end)) {
+  while (row.syntaxError == CsvRow::SyntaxError::OpenQuote && end < limit && input.has(end)) {
     size_t begin = end;
     end = input.endOfLine(begin);
     // Quotes within a cell come in pairs, so only a line with an odd number of quotes can close the cell.
@@ -64,25 +64,27 @@ std::vector<std::string> likelyCells(StringRef line) {
 
 static bool isHeader(const CsvRow &row, const CsvColumns &columns) {
   auto hasColumn = [&](StringRef name) {
-    return any_of(row.cells, [&](StringRef cell) { return !cell.empty() && looseName(cell) == looseName(name); });
+    return any_of(row.cells,
+                  [&](StringRef cell) { return !cell.empty() && normalizedName(cell) == normalizedName(name); });
   };
-  return row.mistake == CsvRow::Mistake::None &&
+  return row.syntaxError == CsvRow::SyntaxError::None &&
          any_of(columns.actions, [&](ArrayRef<std::string> needed) { return all_of(needed, hasColumn); });
 }
 
 CsvReader::CsvReader(LogInput &text, const CsvColumns &asked, char between, size_t rowsAbove, const CsvRow &top)
-    : input(text), wanted(asked), delimiter(between), rowsAboveHeader(rowsAbove), header(top.cells) {
+    : input(text), wantedColumns(asked), delimiter(between), titleRowsLeft(rowsAbove), header(top.cells) {
   StringSet<> names;
-  for (ArrayRef<std::string> needed : wanted.actions)
+  for (ArrayRef<std::string> needed : wantedColumns.actions)
     for (StringRef name : needed)
-      names.insert(looseName(name));
+      names.insert(normalizedName(name));
   for (auto [number, cell] : enumerate(header))
-    if (names.contains(looseName(cell)))
+    if (names.contains(normalizedName(cell)))
       actionCells.push_back(number);
 }
 
 bool CsvReader::hasAction(const CsvRow &row) const {
-  return any_of(actionCells, [&](size_t cell) { return cell < row.cells.size() && wanted.isAction(row.cells[cell]); });
+  return any_of(actionCells,
+                [&](size_t cell) { return cell < row.cells.size() && wantedColumns.isAction(row.cells[cell]); });
 }
 
 /// Returns true if the row has the header's cells in any order, as happens in concatenated files.
@@ -95,13 +97,13 @@ bool CsvReader::repeatsHeader(const CsvRow &row) const {
 /// Returns true if a line below the header begins like a JSON or EDN object. The search stops at the first row that
 /// would be an error in a log of objects. Rows that such a log would skip, such as EDN comments, stop it only after ten
 /// of them have held events.
-bool CsvReader::hasObjectsBelow(bool skipsOthers) const {
+bool CsvReader::hasObjectsBelow(bool skipsNonRecords) const {
   constexpr size_t EnoughEvents = 10;
   for (size_t events = 0, position = firstRow; events < EnoughEvents && position < LookAhead && input.has(position);) {
     if (beginsLikeObject(peekLine(input, position)))
       return true;
     CsvRow row = peekRow(input, position, delimiter, LookAhead);
-    if (!row.isEmpty() && !skipsOthers && input.text()[position] != ';')
+    if (!row.isEmpty() && !skipsNonRecords && input.text()[position] != ';')
       return false;
     events += hasAction(row);
     position += row.length;
@@ -111,7 +113,7 @@ bool CsvReader::hasObjectsBelow(bool skipsOthers) const {
 
 /// Tries all delimiters on one row before reading the next, so that a wrong delimiter does not block on rows after the
 /// header.
-std::optional<CsvReader> CsvReader::recognize(LogInput &input, const CsvColumns &columns, bool skipsOthers) {
+std::optional<CsvReader> CsvReader::recognize(LogInput &input, const CsvColumns &columns, bool skipsNonRecords) {
   constexpr size_t LongestTitle = 20;
   std::optional<char> declared = declaredDelimiter(peekLine(input, 0));
   std::string delimiters = declared ? std::string(1, *declared) : Delimiters.str();
@@ -129,7 +131,7 @@ std::optional<CsvReader> CsvReader::recognize(LogInput &input, const CsvColumns 
       }
     }
     if (best)
-      return best->hasObjectsBelow(skipsOthers) ? std::nullopt : best;
+      return best->hasObjectsBelow(skipsNonRecords) ? std::nullopt : best;
   }
   return std::nullopt;
 }
@@ -138,7 +140,7 @@ void CsvReader::readTitle(const CsvRow &row, Record &record) const {
   record.isFatal = row.cells.size() == header.size() && hasAction(row);
   record.isTitle = !record.isFatal;
   if (record.isFatal)
-    blame(record, row, 0, "this row has an event, but stands above the header; move the header to the top");
+    reportAtCell(record, row, 0, "this row has an event, but stands above the header; move the header to the top");
 }
 
 static bool mayHaveInnerFields(StringRef name) {
@@ -150,10 +152,10 @@ static bool mayHaveInnerFields(StringRef name) {
 static std::string fieldOfColumn(const std::string &cell, const StringSet<> &header, const CsvColumns &columns) {
   if (cell.empty() || columns.read.contains(cell))
     return cell;
-  std::string loose = looseName(cell);
-  bool isHistory = none_of(header.keys(), [](StringRef name) { return looseName(name) == "action"; });
-  for (const std::string &name : concat<const std::string>(columns.read, columns.ofHistories))
-    if (looseName(name) == loose && !header.contains(name) && (isHistory || columns.read.contains(name)))
+  std::string loose = normalizedName(cell);
+  bool isHistory = none_of(header.keys(), [](StringRef name) { return normalizedName(name) == "action"; });
+  for (const std::string &name : concat<const std::string>(columns.read, columns.historyFields))
+    if (normalizedName(name) == loose && !header.contains(name) && (isHistory || columns.read.contains(name)))
       return name;
   auto [first, inner] = StringRef(cell).split('.');
   std::string outer = first.lower();
@@ -171,21 +173,26 @@ void CsvReader::readHeader(const CsvRow &row, Record &record) {
   for (StringRef cell : header)
     cells.insert(cell);
   for (auto [number, cell] : enumerate(header)) {
-    std::string name = fieldOfColumn(cell, cells, wanted);
+    std::string name = fieldOfColumn(cell, cells, wantedColumns);
     StringRef outer = StringRef(name).split('.').first;
     bool isTaken = !names.insert(name).second && name != "values";
-    if (isTaken && (wanted.read.contains(name) || (mayHaveInnerFields(outer) && wanted.read.contains(outer.str())))) {
+    if (isTaken && (wantedColumns.read.contains(name) ||
+                    (mayHaveInnerFields(outer) && wantedColumns.read.contains(outer.str())))) {
       record.isFatal = true;
-      return blame(record, row, number, "two columns are named '" + name + "'; rename the one that is not meant");
+      return reportAtCell(record, row, number,
+                          "two columns are named '" + name + "'; rename the one that is not meant");
     }
     if (name.empty() || isTaken)
       name = "column " + std::to_string(number + 1);
-    columns.push_back({.name = name, .isList = wanted.lists.contains(name), .isKey = wanted.keys.contains(name)});
+    columns.push_back({.name = name,
+                       .isList = wantedColumns.lists.contains(name),
+                       .isSessionKey = wantedColumns.keys.contains(name)});
   }
-  for (const std::string &name : wanted.read) {
-    auto alike = find_if(columns, [&](const Column &column) { return looseName(column.name) == looseName(name); });
+  for (const std::string &name : wantedColumns.read) {
+    auto alike =
+        find_if(columns, [&](const Column &column) { return normalizedName(column.name) == normalizedName(name); });
     // The action column often has a title such as `State` or `Result`. It is then not read as that field too.
-    if (alike == columns.end() || is_contained(wanted.actions, std::vector{alike->name}))
+    if (alike == columns.end() || is_contained(wantedColumns.actions, std::vector{alike->name}))
       continue;
     if (names.insert(name).second)
       alike->aliases.push_back(name);
@@ -201,11 +208,11 @@ void CsvReader::findInnerFields(const CsvRow &row, Record &record, const StringS
     if (!names.contains(outer)) {
       column.outer = outer;
       column.inner = inner;
-    } else if (wanted.read.contains(outer.str()) && !wanted.read.contains(column.name)) {
+    } else if (wantedColumns.read.contains(outer.str()) && !wantedColumns.read.contains(column.name)) {
       record.isFatal = true;
-      return blame(record, row, number,
-                   "the column '" + column.name + "' is a part of the column '" + outer.str() +
-                       "'; rename the one that is not meant");
+      return reportAtCell(record, row, number,
+                          "the column '" + column.name + "' is a part of the column '" + outer.str() +
+                              "'; rename the one that is not meant");
     }
   }
 }
@@ -223,7 +230,7 @@ static std::optional<size_t> decimalsOfInteger(StringRef cell) {
   return isInteger ? std::optional(decimals.size()) : std::nullopt;
 }
 
-static json::Value valueOfCell(StringRef cell, PartReader &parts) {
+static json::Value valueOfCell(StringRef cell, CellParser &parts) {
   if (cell == "NULL")
     return nullptr;
   return parts.valueOf(cell.contains('.') && decimalsOfInteger(cell) ? cell.split('.').first : cell, "[{");
@@ -231,7 +238,7 @@ static json::Value valueOfCell(StringRef cell, PartReader &parts) {
 
 void CsvReader::compareDecimals(const CsvRow &row, Record &record) {
   for (auto [column, cell] : zip(columns, row.cells))
-    if (std::optional<size_t> decimals = column.isKey ? decimalsOfInteger(cell) : std::nullopt)
+    if (std::optional<size_t> decimals = column.isSessionKey ? decimalsOfInteger(cell) : std::nullopt)
       record.hasOtherDecimals |= std::exchange(column.decimals, decimals).value_or(*decimals) != *decimals;
 }
 
@@ -248,15 +255,15 @@ static void fillGaps(json::Object &values, size_t width) {
 void CsvReader::readCells(const CsvRow &row, Record &record) const {
   for (size_t extra = columns.size(); extra < row.cells.size(); ++extra)
     if (!row.cells[extra].empty())
-      return blame(record, row, extra,
-                   "this cell has no column, since the header has " + std::to_string(columns.size()) +
-                       "; a cell with the delimiter in it needs quotes");
-  record.isShort = any_of(ArrayRef(header).drop_front(std::min(row.cells.size(), header.size())),
-                          [](StringRef cell) { return !cell.empty(); });
+      return reportAtCell(record, row, extra,
+                          "this cell has no column, since the header has " + std::to_string(columns.size()) +
+                              "; a cell with the delimiter in it needs quotes");
+  record.hasTooFewCells = any_of(ArrayRef(header).drop_front(std::min(row.cells.size(), header.size())),
+                                 [](StringRef cell) { return !cell.empty(); });
   json::Object fields;
   json::Array values; // Several columns named `values` form one list, in which an empty cell keeps its position.
   size_t filled = 0;
-  PartReader parts;
+  CellParser parts;
   auto countColumns = [&](StringRef name) {
     return count_if(columns, [&](const Column &column) { return column.name == name; });
   };
@@ -285,12 +292,12 @@ void CsvReader::readCells(const CsvRow &row, Record &record) const {
   record.repeatedKeys = std::move(parts.repeatedKeys);
 }
 
-void CsvReader::blame(Record &record, const CsvRow &row, size_t cell, std::string mistake) const {
+void CsvReader::reportAtCell(Record &record, const CsvRow &row, size_t cell, std::string syntaxError) const {
   StringRef before = input.text().take_front(row.offsets[cell]);
   record.line += before.count('\n');
   record.column = before.contains('\n') ? before.size() - before.rfind('\n') : record.column + before.size();
-  record.mistake = std::move(mistake);
-  record.isBroken = true;
+  record.syntaxError = std::move(syntaxError);
+  record.isMalformedRecord = true;
 }
 
 std::optional<Record> CsvReader::next() {
@@ -298,17 +305,17 @@ std::optional<Record> CsvReader::next() {
   Record record{nullptr, "", input.line, input.column};
   StringRef text = input.text().take_front(row.length).rtrim("\r\n").trim('"');
   bool hasRecord = !row.isEmpty() && !text.equals_insensitive(std::string("sep=") + delimiter);
-  if (rowsAboveHeader != 0) {
-    --rowsAboveHeader;
+  if (titleRowsLeft != 0) {
+    --titleRowsLeft;
     readTitle(row, record);
   } else if (columns.empty() || repeatsHeader(row)) {
     readHeader(row, record);
     hasRecord = record.isFatal;
-  } else if (row.mistake != CsvRow::Mistake::None) {
-    blame(record, row, row.cells.size() - 1,
-          row.mistake == CsvRow::Mistake::OpenQuote
-              ? "the quote of this cell is not closed"
-              : "text follows the closing quote of this cell; a quote within a cell is written twice");
+  } else if (row.syntaxError != CsvRow::SyntaxError::None) {
+    reportAtCell(record, row, row.cells.size() - 1,
+                 row.syntaxError == CsvRow::SyntaxError::OpenQuote
+                     ? "the quote of this cell is not closed"
+                     : "text follows the closing quote of this cell; a quote within a cell is written twice");
   } else if (hasRecord) {
     compareDecimals(row, record);
     readCells(row, record);

@@ -20,7 +20,7 @@ struct CsvColumns {
   std::vector<std::vector<std::string>> actions; ///< A row is a header if it has all names of one of these lists.
   /// The columns to read. The header may vary their case and separators, and may have each only once.
   std::set<std::string> read;
-  std::set<std::string> ofHistories; ///< The columns of a Jepsen history, read instead if none is called `action`.
+  std::set<std::string> historyFields; ///< The columns of a Jepsen history, read instead if none is called `action`.
   std::set<std::string> lists = {"values"};               ///< The columns whose cells are comma-separated lists.
   std::set<std::string> keys;                             ///< The columns that name sessions.
   std::map<std::string, std::set<std::string>> variables; ///< The model's variables, by lowercase name.
@@ -38,7 +38,7 @@ public:
   /// Looks for a header and its delimiter, without consuming input. Returns nullopt if one of the first rows begins
   /// like an object, because the text is then a log of objects with other lines between them. Blocks until it has the
   /// rows that it needs, so the result does not depend on the timing of a pipe.
-  static std::optional<CsvReader> recognize(LogInput &input, const CsvColumns &columns, bool skipsOthers);
+  static std::optional<CsvReader> recognize(LogInput &input, const CsvColumns &columns, bool skipsNonRecords);
 
   /// Reads one row. Returns nullopt for an empty row or a header.
   std::optional<Record> next();
@@ -50,7 +50,7 @@ private:
     std::string name;
     std::string outer = {}, inner = {};    ///< A column such as `state.count` is a field of the object `state`.
     std::vector<std::string> aliases = {}; ///< Other spellings by which the options ask for the column.
-    bool isList = false, isKey = false;
+    bool isList = false, isSessionKey = false;
     std::optional<size_t> decimals = {}; ///< The number of decimals of the last integer in this key column.
   };
 
@@ -58,8 +58,8 @@ private:
 
   bool hasAction(const CsvRow &row) const;
   bool repeatsHeader(const CsvRow &row) const;
-  bool hasObjectsBelow(bool skipsOthers) const;
-  void blame(Record &record, const CsvRow &row, size_t cell, std::string mistake) const;
+  bool hasObjectsBelow(bool skipsNonRecords) const;
+  void reportAtCell(Record &record, const CsvRow &row, size_t cell, std::string syntaxError) const;
   void readTitle(const CsvRow &row, Record &record) const;
   void readHeader(const CsvRow &row, Record &record);
   void findInnerFields(const CsvRow &row, Record &record, const llvm::StringSet<> &names);
@@ -67,9 +67,9 @@ private:
   void readCells(const CsvRow &row, Record &record) const;
 
   LogInput &input;
-  const CsvColumns &wanted;
+  const CsvColumns &wantedColumns;
   char delimiter;
-  size_t rowsAboveHeader;
+  size_t titleRowsLeft;
   std::vector<std::string> header;
   std::vector<size_t> actionCells; ///< The indices of the columns that the action may be read from.
   std::vector<Column> columns;     ///< Empty until the header has been read.

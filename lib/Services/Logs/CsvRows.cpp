@@ -9,7 +9,7 @@ using namespace llvm;
 namespace tenon::logs {
 
 bool CsvRow::isEmpty() const {
-  return mistake == Mistake::None && all_of(cells, std::mem_fn(&std::string::empty));
+  return syntaxError == SyntaxError::None && all_of(cells, std::mem_fn(&std::string::empty));
 }
 
 /// Consumes a quoted cell from the text and returns its content, or nullopt if the quote is not closed.
@@ -43,12 +43,12 @@ CsvRow splitRow(StringRef text, char delimiter) {
     StringRef plain = rest.take_until(endsCell);
     rest = rest.substr(plain.size());
     if (isQuoted && !quoted)
-      row.mistake = CsvRow::Mistake::OpenQuote;
+      row.syntaxError = CsvRow::SyntaxError::OpenQuote;
     else if (isQuoted && !all_of(plain, isBlank))
-      row.mistake = CsvRow::Mistake::TextBehindQuote;
+      row.syntaxError = CsvRow::SyntaxError::TextAfterQuote;
     row.cells.push_back(quoted ? std::move(*quoted) : plain.trim().str());
-  } while (row.mistake == CsvRow::Mistake::None && rest.consume_front(StringRef(&delimiter, 1)));
-  size_t end = row.mistake == CsvRow::Mistake::None ? text.size() - rest.size() : row.offsets.back();
+  } while (row.syntaxError == CsvRow::SyntaxError::None && rest.consume_front(StringRef(&delimiter, 1)));
+  size_t end = row.syntaxError == CsvRow::SyntaxError::None ? text.size() - rest.size() : row.offsets.back();
   row.length = end + lengthOfLine(text.substr(end));
   return row;
 }

@@ -11,12 +11,13 @@
 namespace tenon::logs {
 
 struct CsvRow {
-  enum class Mistake { None, OpenQuote, TextBehindQuote };
+  enum class SyntaxError { None, OpenQuote, TextAfterQuote };
 
-  std::vector<std::string> cells;  ///< Surrounding blanks belong to a cell only inside quotes.
-  std::vector<size_t> offsets;     ///< Where each cell begins in the text.
-  size_t length = 0;               ///< The row's length, including the line end.
-  Mistake mistake = Mistake::None; ///< A syntax error in the last cell. The row then ends with that cell's first line.
+  std::vector<std::string> cells; ///< Surrounding blanks belong to a cell only inside quotes.
+  std::vector<size_t> offsets;    ///< Where each cell begins in the text.
+  size_t length = 0;              ///< The row's length, including the line end.
+  SyntaxError syntaxError =
+      SyntaxError::None; ///< A syntax error in the last cell. The row then ends with that cell's first line.
 
   bool isEmpty() const;
 };

@@ -57,8 +57,8 @@ private:
   DriveResult result;
   std::optional<TestRun> failure;
   std::optional<TestRun> last; ///< The last test that passed since the program was started.
-  std::deque<Test> passed; ///< The most recent passed tests, which are searched for the cause of a bad exit code.
-  bool isSound = false; ///< True if the program still replies, so that it needs only a reset and no restart.
+  std::deque<Test> passed;     ///< The most recent passed tests, which are searched for the cause of a bad exit code.
+  bool isSound = false;        ///< True if the program still replies, so that it needs only a reset and no restart.
 };
 
 } // namespace
@@ -67,17 +67,17 @@ private:
 void Campaign::finish(TestRun trial) {
   constexpr size_t MaxPassed = 1 << 16;
   ++result.tests;
-  result.calls += trial.sent.size();
+  result.calls += trial.sentInputs.size();
   trial.checkLastSteps();
   if (trial.passes() && subject.options.coverage)
     judge(trial);
   if (trial.passes() || (trial.reason.empty() && judge(trial).answer == LogResult::Answer::Run)) {
     if (passed.size() == MaxPassed)
       passed.pop_front();
-    passed.push_back(trial.sent);
+    passed.push_back(trial.sentInputs);
     last.emplace(std::move(trial)).answer = DriveResult::Answer::Passed;
-  } else if (trial.sent.empty() && last) {
-    failure.emplace(std::move(*last)).takeBlameFor(trial);
+  } else if (trial.sentInputs.empty() && last) {
+    failure.emplace(std::move(*last)).adoptResetFailureOf(trial);
   } else {
     failure = std::move(trial);
   }
@@ -100,11 +100,12 @@ void Campaign::testTransitions() {
       TestRun trial = begin();
       Test way = plan.pathThrough(*edge);
       trial.sendAll(way);
-      result.tested += round == 0 && trial.sent == way;
-      ArrayRef<Test> identifiers = trial.showsState ? ArrayRef<Test>() : plan.identifiers(edge->to);
-      if (round < identifiers.size())
-        trial.sendAll(identifiers[round]);
-      if (round + 1 < identifiers.size())
+      result.testedTransitions += round == 0 && trial.sentInputs == way;
+      ArrayRef<Test> identifyingSuffixes =
+          trial.replyShowsFullState ? ArrayRef<Test>() : plan.identifyingSuffixes(edge->to);
+      if (round < identifyingSuffixes.size())
+        trial.sendAll(identifyingSuffixes[round]);
+      if (round + 1 < identifyingSuffixes.size())
         pending.push_back(edge);
       finish(std::move(trial));
     }
@@ -122,9 +123,9 @@ void Campaign::testRandomly() {
   };
   TestRun trial = begin();
   for (uint64_t left = std::min(ShortestRun << random() % Doublings, options.calls - result.calls);
-       left > 0 && !trial.offers().empty(); --left) {
+       left > 0 && !trial.allowedInputs().empty(); --left) {
     SmallMapVector<const NamedAction *, std::pair<Input, double>, 16> picks;
-    for (Input input : trial.offers()) {
+    for (Input input : trial.allowedInputs()) {
       double weight = 1;
       for (int64_t value : ArrayRef(inputs.argumentsOf(input)).take_front(LikedArguments))
         weight *= liking(ofValue[value]);
@@ -159,7 +160,7 @@ Error Campaign::repeat(const SavedTest &test) {
   for (const SavedTest::Call &call : test.calls) {
     if (!trial.passes())
       break;
-    if (!trial.takes(call.input, /*mayFail=*/test.isCounterexample))
+    if (!trial.acceptsInput(call.input, /*mayFail=*/test.isCounterexample))
       return problem(call.place + ": the model does not take " +
                      describeCall(inputs.actionOf(call.input), inputs.argumentsOf(call.input)) +
                      " after the replies so far");
@@ -210,17 +211,17 @@ void Campaign::shorten() {
   constexpr uint64_t FewCalls = 10'000;
   // The last input cannot be removed if it is the one that failed.
   auto removable = [&] {
-    return failure->sent.size() - !(failure->sent.empty() || failure->endsInReset || failure->endsInExit);
+    return failure->sentInputs.size() - !(failure->sentInputs.empty() || failure->endsInReset || failure->endsInExit);
   };
   unsigned hangs = 0;
   uint64_t calls = 0, mostCalls = std::max(options.calls, FewCalls);
-  for (size_t before = SIZE_MAX; std::exchange(before, failure->sent.size()) != failure->sent.size();)
+  for (size_t before = SIZE_MAX; std::exchange(before, failure->sentInputs.size()) != failure->sentInputs.size();)
     for (size_t piece = bit_floor(before); piece > 0; piece /= 2)
       for (size_t first = 0; first + piece <= removable() && hangs < MaxHangs && calls < mostCalls;) {
         if (subject.lowering.theBudget().exceeded() != Budget::Limit::None)
           return;
-        Test test = ArrayRef(failure->sent).take_front(first);
-        append_range(test, drop_begin(failure->sent, first + piece));
+        Test test = ArrayRef(failure->sentInputs).take_front(first);
+        append_range(test, drop_begin(failure->sentInputs, first + piece));
         calls += test.size();
         if (failsAgain(test))
           hangs += failure->answer == DriveResult::Answer::Hangs;
@@ -259,7 +260,7 @@ void Campaign::findCauseOfExit() {
   failure->endsInReset = true;
   if (failsAgain(passed[first]))
     return;
-  failure->sent.clear();
+  failure->sentInputs.clear();
   failure->log.clear();
   result.notes.emplace_back("no single test was found that causes this");
 }
@@ -268,7 +269,7 @@ void Campaign::findCauseOfExit() {
 void Campaign::isolate() {
   auto failsAlone = [&] {
     isSound = false;
-    return failsAgain(Test(failure->sent));
+    return failsAgain(Test(failure->sentInputs));
   };
   if (!failsAlone()) {
     if (subject.lowering.theBudget().exceeded() != Budget::Limit::None)
@@ -279,8 +280,9 @@ void Campaign::isolate() {
   }
   TestRun whole = *failure;
   shorten();
-  if (failure->sent.size() < whole.sent.size() && (failure->answer == DriveResult::Answer::Hangs || failsAlone()))
-    result.notes.push_back("the test was shortened from " + countOf(whole.sent.size(), "call"));
+  if (failure->sentInputs.size() < whole.sentInputs.size() &&
+      (failure->answer == DriveResult::Answer::Hangs || failsAlone()))
+    result.notes.push_back("the test was shortened from " + countOf(whole.sentInputs.size(), "call"));
   else
     failure = std::move(whole);
 }
@@ -300,7 +302,7 @@ Expected<DriveResult> Campaign::run() {
     testExit();
     if (failure && failure->endsInExit && failure->answer == DriveResult::Answer::Dies)
       findCauseOfExit();
-    if (failure && !failure->sent.empty() && failure->answer != DriveResult::Answer::Unknown)
+    if (failure && !failure->sentInputs.empty() && failure->answer != DriveResult::Answer::Unknown)
       isolate();
   } else if (Error error = repeatAll()) {
     return error;

@@ -17,17 +17,17 @@ const json::Value *partOf(const json::Value &value, StringRef step) {
   return value.getAsObject() ? value.getAsObject()->get(step) : nullptr;
 }
 
-static const RecordPositions *outlineOfPart(const json::Value &whole, const RecordPositions *outline,
-                                            const json::Value &part, StringRef step) {
-  if (!outline || &part == &whole)
-    return outline;
+static const RecordPositions *positionsOfPart(const json::Value &whole, const RecordPositions *positions,
+                                              const json::Value &part, StringRef step) {
+  if (!positions || &part == &whole)
+    return positions;
   if (!whole.getAsArray())
-    return outline->field(step);
+    return positions->field(step);
   size_t index = &part - whole.getAsArray()->data();
-  return index < outline->parts.size() ? &outline->parts[index] : nullptr;
+  return index < positions->parts.size() ? &positions->parts[index] : nullptr;
 }
 
-static void collectElements(ArrayRef<std::string> path, const json::Value &value, const RecordPositions *outline,
+static void collectElements(ArrayRef<std::string> path, const json::Value &value, const RecordPositions *positions,
                             Element outer, std::vector<Element> &found) {
   if (path.empty() || value.getAsNull()) {
     outer.isEmptyArray = !path.empty() && path.front() == EachElement; // Go writes an empty slice as null.
@@ -38,7 +38,7 @@ static void collectElements(ArrayRef<std::string> path, const json::Value &value
   if (step != EachElement) {
     if (!named)
       return found.push_back(std::move(outer));
-    return collectElements(path.drop_front(), *named, outlineOfPart(value, outline, *named, step), outer, found);
+    return collectElements(path.drop_front(), *named, positionsOfPart(value, positions, *named, step), outer, found);
   }
   // If the object has a field literally named `*`, the star selects that field.
   ArrayRef<json::Value> elements = named ? ArrayRef(*named) : elementsOf(value);
@@ -47,7 +47,7 @@ static void collectElements(ArrayRef<std::string> path, const json::Value &value
     return found.push_back(std::move(outer));
   }
   for (const json::Value &element : elements) {
-    const RecordPositions *place = outlineOfPart(value, outline, element, step);
+    const RecordPositions *place = positionsOfPart(value, positions, element, step);
     Element inner = outer;
     inner.values.push_back(&element);
     if (place) {
@@ -59,9 +59,9 @@ static void collectElements(ArrayRef<std::string> path, const json::Value &value
 }
 
 std::vector<Element> elementsAlong(ArrayRef<std::string> path, const json::Value &record,
-                                   const RecordPositions &outline) {
+                                   const RecordPositions &positions) {
   std::vector<Element> found;
-  collectElements(path, record, &outline, {}, found);
+  collectElements(path, record, &positions, {}, found);
   return found;
 }
 

@@ -24,9 +24,9 @@ struct Element {
 const llvm::json::Value *partOf(const llvm::json::Value &value, llvm::StringRef step);
 
 /// Returns the bindings of the path's stars in text order, at least one. A value that is not an array counts as an
-/// array of one element, since XML converters write it that way. `outline` may be empty.
+/// array of one element, since XML converters write it that way. `positions` may be empty.
 std::vector<Element> elementsAlong(llvm::ArrayRef<std::string> path, const llvm::json::Value &record,
-                                   const RecordPositions &outline);
+                                   const RecordPositions &positions);
 
 } // namespace tenon::logs
 

@@ -27,7 +27,7 @@ static std::vector<BitVector> liveDataOf(const ProgramSystem &system, uint32_t c
   return live;
 }
 
-Endings::Endings(Subject &system) : subject(system), components(system.rules.components.size()) {
+EndingClassifier::EndingClassifier(Subject &system) : subject(system), components(system.rules.components.size()) {
   for (auto [number, own] : enumerate(components))
     own.live = liveDataOf(subject.programs, number);
   findStarts();
@@ -35,13 +35,13 @@ Endings::Endings(Subject &system) : subject(system), components(system.rules.com
     BitVector resting;
     for (const ProgramLocation &location : subject.programs.components[number].locations)
       resting.push_back(location.end || location.idle);
-    for (const Numbers &start : own.starts)
+    for (const Numbers &start : own.startStates)
       resting.set(start.front());
-    own.mayRest = subject.rules.leadingTo(number, std::move(resting));
+    own.mayComeToRest = subject.rules.locationsReaching(number, std::move(resting));
   }
 }
 
-Numbers Endings::localState(uint32_t component, const Row &row) const {
+Numbers EndingClassifier::localState(uint32_t component, const Row &row) const {
   Numbers state{row[component]};
   for (VariableId id : components[component].live[row[component]].set_bits())
     for (unsigned slot = subject.rules.slots.slotOf(id); slot < subject.rules.slots.slotOf(id + 1); ++slot)
@@ -52,27 +52,27 @@ Numbers Endings::localState(uint32_t component, const Row &row) const {
 /// Returns the number of transitions from a location, not counting those that fail or crash.
 static size_t waysFrom(const Program &program, Location location) {
   return count_if(program.from(location), [&](const ProgramTransition &transition) {
-    return transition.to != ErrorLocation && !transition.isBystander && !isCrash(program, transition);
+    return transition.to != ErrorLocation && !transition.onlyPassesValue && !isCrash(program, transition);
   });
 }
 
 /// Returns the state after the silent step that a component must take next. Returns nullopt if the component is
 /// blocked, if its next step is an action, or if anything but its own variables chooses between steps.
-std::optional<Row> Endings::afterForcedStep(uint32_t component, const Row &row) {
-  const Rules::AtLocation &at = subject.rules.components[component].at[row[component]];
+std::optional<Row> EndingClassifier::afterForcedStep(uint32_t component, const Row &row) {
+  const Rules::LocationInfo &at = subject.rules.components[component].at[row[component]];
   auto chooses = [&](uint32_t partner) {
     const Program &program = subject.programs.components[partner];
     return !program.isBuffer && waysFrom(program, row[partner]) > 1;
   };
-  const size_t ownWays = count_if(at.led, [&](uint32_t number) {
+  const size_t ownWays = count_if(at.ledRules, [&](uint32_t number) {
     const StepRule &rule = subject.rules.all[number];
-    return rule.readsOnlyOwn && !rule.action && rule.transition->to != ErrorLocation;
+    return rule.readsOnlyOwnSlots && !rule.action && rule.transition->to != ErrorLocation;
   });
   if (chooses(component) && ownWays < waysFrom(subject.programs.components[component], row[component]))
     return std::nullopt;
   std::optional<Row> next;
   size_t moves = 0;
-  for (uint32_t number : at.led) {
+  for (uint32_t number : at.ledRules) {
     const StepRule &rule = subject.rules.all[number];
     if (rule.action)
       continue;
@@ -86,7 +86,7 @@ std::optional<Row> Endings::afterForcedStep(uint32_t component, const Row &row) 
   return moves == 1 ? next : std::nullopt;
 }
 
-void Endings::findStarts() {
+void EndingClassifier::findStarts() {
   std::vector<Row> pending = subject.stepper.initialRows();
   StringSet<> seen;
   StateKey key;
@@ -97,7 +97,7 @@ void Endings::findStarts() {
     if (!seen.insert(key.bytes).second)
       continue;
     for (auto [number, own] : enumerate(components)) {
-      own.starts.insert(localState(number, row));
+      own.startStates.insert(localState(number, row));
       if (std::optional<Row> next = afterForcedStep(number, row))
         pending.push_back(std::move(*next));
     }
@@ -106,18 +106,18 @@ void Endings::findStarts() {
 }
 
 /// Returns true if the component's local state is one of its starts. An uninitialized variable matches any value.
-bool Endings::isAtStart(uint32_t component, const Row &row) const {
+bool EndingClassifier::isAtStart(uint32_t component, const Row &row) const {
   const Numbers now = localState(component, row);
-  const std::set<Numbers> &starts = components[component].starts;
-  auto here = make_range(starts.lower_bound({now.front()}), starts.lower_bound({now.front() + 1}));
-  return starts.contains(now) || any_of(here, [&](const Numbers &start) {
+  const std::set<Numbers> &startStates = components[component].startStates;
+  auto here = make_range(startStates.lower_bound({now.front()}), startStates.lower_bound({now.front() + 1}));
+  return startStates.contains(now) || any_of(here, [&](const Numbers &start) {
            return std::ranges::equal(
                start, now, [](int64_t first, int64_t value) { return first == Unspecified || first == value; });
          });
 }
 
 /// Returns true if the system has no step at all, not even a failing one.
-bool Endings::hasHalted(const Row &row, bool isStable) {
+bool EndingClassifier::hasHalted(const Row &row, bool isStable) {
   for (const StepRule *rule : rulesAt(subject.rules, row))
     if (isStable && !rule->action)
       subject.stepper.take(*rule, row, {}, [&](const Move &) { isStable = false; });
@@ -126,7 +126,7 @@ bool Endings::hasHalted(const Row &row, bool isStable) {
 
 /// Returns true if every component rests. If the system has halted, buffers may still hold messages, since no component
 /// can receive them.
-bool Endings::rests(const Row &row, bool isHalted) const {
+bool EndingClassifier::isAtRest(const Row &row, bool isHalted) const {
   return all_of(llvm::seq<uint32_t>(components.size()), [&](uint32_t number) {
     const Program &program = subject.programs.components[number];
     if (program.isBuffer)
@@ -136,32 +136,33 @@ bool Endings::rests(const Row &row, bool isHalted) const {
   });
 }
 
-bool Endings::needsEvent(const Row &row) const {
+bool EndingClassifier::needsEvent(const Row &row) const {
   return any_of(llvm::seq<uint32_t>(components.size()),
-                [&](uint32_t number) { return !components[number].mayRest[row[number]]; });
+                [&](uint32_t number) { return !components[number].mayComeToRest[row[number]]; });
 }
 
-Ending Endings::of(ArrayRef<NodeRef> states) {
+Ending EndingClassifier::of(ArrayRef<NodeRef> states) {
   std::vector<NodeRef> hopeful;
   Row row;
   for (const NodeRef &node : states) {
     node->unpack(row);
-    if (node->breach || needsEvent(row))
+    if (node->violationNode || needsEvent(row))
       continue;
-    if (rests(row, /*isHalted=*/false))
+    if (isAtRest(row, /*isHalted=*/false))
       return Ending::Finished;
     hopeful.push_back(node);
   }
-  subject.stepper.omission = nullptr;
+  subject.stepper.omissionReason = nullptr;
   bool isFinished = false;
   auto visit = [&](const NodeRef &, const Row &next, bool isStable) {
-    isFinished = isFinished || (!subject.watch.broken(next) && rests(next, hasHalted(next, isStable)));
+    isFinished =
+        isFinished || (!subject.goalMonitors.violatedWatcher(next) && isAtRest(next, hasHalted(next, isStable)));
   };
   bool isComplete =
       visitUnloggedClosure(subject, hopeful, MostStatesAroundEnd, visit, nullptr, /*followsWatchers=*/true);
   if (isFinished)
     return Ending::Finished;
-  return isComplete && knowsAllStarts && !subject.stepper.omission ? Ending::Unfinished : Ending::Unknown;
+  return isComplete && knowsAllStarts && !subject.stepper.omissionReason ? Ending::Unfinished : Ending::Unknown;
 }
 
 } // namespace tenon::logs

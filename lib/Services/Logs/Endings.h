@@ -17,19 +17,19 @@ enum class Ending { Finished, Unfinished, Unknown };
 /// The start of a component is its local state before its first event and its first choice. A state after a choice is
 /// no start, since another branch may pass through it in the middle of its work. The local state includes the live
 /// variables, both the component's own and shared ones.
-class Endings {
+class EndingClassifier {
 public:
-  explicit Endings(Subject &system);
+  explicit EndingClassifier(Subject &system);
 
   /// Classifies a session that is in one of these states. Returns Unknown if unlogged steps lead to many thousands
   /// more.
   Ending of(llvm::ArrayRef<NodeRef> states);
 
 private:
-  struct OfComponent {
+  struct ComponentInfo {
     std::vector<llvm::BitVector> live; ///< The local and shared variables that are live at each location.
-    std::set<Numbers> starts;          ///< Each start is a location, followed by the values of its live variables.
-    llvm::BitVector mayRest;           ///< The locations from which the component may come to rest without an event.
+    std::set<Numbers> startStates;     ///< Each start is a location, followed by the values of its live variables.
+    llvm::BitVector mayComeToRest;     ///< The locations from which the component may come to rest without an event.
   };
 
   Numbers localState(uint32_t component, const Row &row) const;
@@ -37,11 +37,11 @@ private:
   void findStarts();
   bool isAtStart(uint32_t component, const Row &row) const;
   bool hasHalted(const Row &row, bool isStable);
-  bool rests(const Row &row, bool isHalted) const;
+  bool isAtRest(const Row &row, bool isHalted) const;
   bool needsEvent(const Row &row) const;
 
   Subject &subject;
-  std::vector<OfComponent> components;
+  std::vector<ComponentInfo> components;
   bool knowsAllStarts = false;
 };
 

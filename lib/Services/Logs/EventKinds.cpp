@@ -28,9 +28,9 @@ static void widen(std::optional<NumberRange> &range, StringRef part) {
 EventKinds::EventKinds(const Rules &table, const Model &source) : rules(table), model(source) {
   for (const auto &named : rules.actions)
     for (ArrayRef<std::string> rest = named.second.parts; !rest.empty(); rest = rest.drop_front()) {
-      words.insert(rest.front());
+      labelParts.insert(rest.front());
       for (ArrayRef<std::string> run = rest.take_until(isNumericPart); !run.empty(); run = run.drop_back())
-        byLooseName[looseName(join(run, ""))].insert(join(run, "."));
+        byNormalizedName[normalizedName(join(run, ""))].insert(join(run, "."));
     }
   for (const ast::Definition *definition : model.source.definitions)
     if (const auto *provider = dyn_cast<ast::ComponentDefinition>(definition))
@@ -42,7 +42,7 @@ EventKinds::EventKinds(const Rules &table, const Model &source) : rules(table), 
 
 bool EventKinds::isAction(StringRef name) const {
   NameParts parts = partsOf(name);
-  return all_of(parts, [&](StringRef part) { return words.contains(part); }) &&
+  return all_of(parts, [&](StringRef part) { return labelParts.contains(part); }) &&
          any_of(rules.actions, [&](const auto &named) { return mentions(named.second.parts, parts); });
 }
 
@@ -52,8 +52,8 @@ std::optional<StringRef> EventKinds::spellingOf(StringRef action) {
     return known->second;
   std::string spelling = isAction(action) ? action.str() : action.take_front().lower() + action.substr(1).str();
   if (!isAction(spelling)) {
-    auto alike = byLooseName.find(looseName(action));
-    if (alike == byLooseName.end() || alike->second.size() > 1)
+    auto alike = byNormalizedName.find(normalizedName(action));
+    if (alike == byNormalizedName.end() || alike->second.size() > 1)
       return std::nullopt;
     spelling = *alike->second.begin();
   }
@@ -67,7 +67,7 @@ Error EventKinds::unknownAction(StringRef name, StringRef advice) const {
   for (const auto &named : rules.actions)
     append_range(names, named.second.parts);
   std::string meant = suggestion(name, names);
-  return problem("the model has no visible action '" + shortened(name) + "'" +
+  return problem("the model has no visible action '" + truncated(name) + "'" +
                  (meant.empty() ? advice : StringRef(meant)));
 }
 
@@ -81,22 +81,22 @@ static bool isNameInTraces(std::string who, const Program &component) {
 
 /// Finds the actions that an event's names can mean. `who` is tried as the whole label prefix, then as a suffix of that
 /// prefix, and then as the name of a participating component.
-Error EventKinds::resolve(EventKind &kind) const {
+Error EventKinds::resolveActions(EventKind &kind) const {
   NameParts who = partsOf(kind.who), name = partsOf(kind.action);
-  std::array<std::vector<ActionReading>, 3> found;
+  std::array<std::vector<ActionCandidate>, 3> found;
   std::set<std::string> families;
   auto isWho = [&](uint32_t component) {
     NameParts own = partsOf(rules.system.components[component].name);
     return ArrayRef(own).take_back(who.size()).equals(who) || ArrayRef(own).take_front(who.size()).equals(who) ||
            isNameInTraces(kind.who, rules.system.components[component]);
   };
-  std::vector<ActionReading> named;
+  std::vector<ActionCandidate> named;
   for (const auto &[key, action] : rules.actions)
     for (ArrayRef<std::string> rest = action.parts; !rest.empty() && !name.empty(); rest = rest.drop_front()) {
       if (!rest.take_front(name.size()).equals(name))
         continue;
-      const ActionReading &reading =
-          named.emplace_back(ActionReading{&action, rest.drop_front(name.size()), action.rules});
+      const ActionCandidate &reading =
+          named.emplace_back(ActionCandidate{&action, rest.drop_front(name.size()), action.rules});
       ArrayRef<std::string> prefix = ArrayRef(action.parts).drop_back(rest.size());
       if (prefix.take_back(who.size()).equals(who)) {
         found[prefix.size() != who.size()].push_back(reading);
@@ -105,52 +105,53 @@ Error EventKinds::resolve(EventKind &kind) const {
     }
   if (found[0].empty() && !who.empty() && families.size() > 1)
     return problem("'" + kind.who + "' could be " + join(families, " or ") + "; write the whole prefix");
-  for (ActionReading &reading : families.empty() ? MutableArrayRef(named) : MutableArrayRef<ActionReading>()) {
+  for (ActionCandidate &reading : families.empty() ? MutableArrayRef(named) : MutableArrayRef<ActionCandidate>()) {
     llvm::erase_if(reading.rules, [&](uint32_t rule) { return none_of(rules.all[rule].partners, isWho); });
     if (!reading.rules.empty())
       found[2].push_back(reading);
   }
-  for (std::vector<ActionReading> &readings : found)
-    if (!readings.empty()) {
-      kind.readings = std::move(readings);
-      complete(kind);
+  for (std::vector<ActionCandidate> &candidates : found)
+    if (!candidates.empty()) {
+      kind.candidates = std::move(candidates);
+      findLeaders(kind);
       return Error::success();
     }
-  return problem("the model has no action '" + kind.action + "' of '" + shortened(kind.who) + "', but it has " +
+  return problem("the model has no action '" + kind.action + "' of '" + truncated(kind.who) + "', but it has " +
                  writtenName(named.back().action->parts));
 }
 
-void EventKinds::complete(EventKind &kind) const {
-  std::map<NameParts, const ActionReading *> byLabel;
+void EventKinds::findLeaders(EventKind &kind) const {
+  std::map<NameParts, const ActionCandidate *> byLabel;
   std::set<std::string> prefixes;
   size_t nameLength = partsOf(kind.action).size();
-  for (const ActionReading &reading : kind.readings) {
+  for (const ActionCandidate &reading : kind.candidates) {
     byLabel[reading.action->parts] = &reading;
     prefixes.insert(writtenName(ArrayRef(reading.action->parts).drop_back(nameLength + reading.indices.size())));
   }
   if (prefixes.size() == 1)
     kind.prefix = *prefixes.begin();
-  for (ActionReading &reading : kind.readings) {
+  for (ActionCandidate &reading : kind.candidates) {
     for (size_t cut = reading.indices.size(); cut > 0; --cut)
       if (auto shorter = byLabel.find(ArrayRef(reading.action->parts).drop_back(cut)); shorter != byLabel.end())
-        reading.fewestValues = reading.indices.size() - cut + shorter->second->action->type->argumentScalars + 1;
+        reading.minValueCount = reading.indices.size() - cut + shorter->second->action->type->argumentScalars + 1;
     for (uint32_t rule : reading.rules)
-      if (!is_contained(kind.leaders, rules.all[rule].leader()))
-        kind.leaders.push_back(rules.all[rule].leader());
+      if (!is_contained(kind.leadingComponents, rules.all[rule].leader()))
+        kind.leadingComponents.push_back(rules.all[rule].leader());
   }
-  kind.hasSeveralOwners = prefixes.size() > 1 || kind.leaders.size() > 1;
+  kind.hasSeveralOwners = prefixes.size() > 1 || kind.leadingComponents.size() > 1;
   auto named = find_if(rules.system.components, [&](const Program &one) { return isNameInTraces(kind.who, one); });
   if (named != rules.system.components.end() && !kind.who.empty() && partsOf(kind.who) != partsOf(kind.prefix))
     kind.owner = named->name;
   else
-    kind.owner = kind.leaders.size() == 1 ? rules.system.components[kind.leaders.front()].name : kind.who;
-  if (kind.leaders.size() != 1)
+    kind.owner =
+        kind.leadingComponents.size() == 1 ? rules.system.components[kind.leadingComponents.front()].name : kind.who;
+  if (kind.leadingComponents.size() != 1)
     return;
-  kind.sources.resize(rules.components[kind.leaders.front()].at.size());
-  for (const ActionReading &reading : kind.readings)
+  kind.sources.resize(rules.components[kind.leadingComponents.front()].at.size());
+  for (const ActionCandidate &reading : kind.candidates)
     for (uint32_t rule : reading.rules)
       kind.sources.set(rules.all[rule].transition->from);
-  kind.approaches = rules.leadingTo(kind.leaders.front(), kind.sources);
+  kind.reachesSource = rules.locationsReaching(kind.leadingComponents.front(), kind.sources);
 }
 
 std::shared_ptr<const MessageType> EventKinds::declaredTypeOf(const NamedAction &action) const {
@@ -188,9 +189,9 @@ std::set<std::string> EventKinds::allParameters() const {
 }
 
 void EventKinds::describeValues(EventKind &kind) const {
-  const ActionReading &first = kind.readings.front();
+  const ActionCandidate &first = kind.candidates.front();
   kind.parameters = parametersOf(*first.action);
-  for (ActionReading &reading : kind.readings) {
+  for (ActionCandidate &reading : kind.candidates) {
     reading.type = declaredTypeOf(*reading.action);
     kind.hasValues |= !reading.indices.empty() || !reading.type->parameters.empty();
     kind.hasResult |= reading.type->result.has_value();
@@ -207,7 +208,7 @@ Expected<const EventKind *> EventKinds::find(StringRef who, StringRef action) {
     return &kind;
   kind.who = who;
   kind.action = action;
-  if (Error error = resolve(kind)) {
+  if (Error error = resolveActions(kind)) {
     kinds.erase(known);
     return error;
   }

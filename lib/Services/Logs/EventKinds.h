@@ -13,28 +13,28 @@
 namespace tenon::logs {
 
 /// One interpretation of an event's names as an action of the model.
-struct ActionReading {
+struct ActionCandidate {
   const NamedAction *action = nullptr;
   /// The trailing parts of the action's label, which the event's first values must match.
   llvm::ArrayRef<std::string> indices;
   std::vector<uint32_t> rules;
-  size_t fewestValues = 0;                      ///< With fewer values than this, the event means a shorter label.
+  size_t minValueCount = 0;                     ///< With fewer values than this, the event means a shorter label.
   std::shared_ptr<const MessageType> type = {}; ///< The action's message type, with the range of a channel of numbers.
 };
 
 /// What all events with the same `who` and `action` have in common.
 struct EventKind {
   std::string who, action;
-  std::vector<ActionReading> readings;
+  std::vector<ActionCandidate> candidates;
   std::string prefix; ///< The label prefix before the action, if all readings have the same.
   std::string owner;  ///< The component in which an unqualified name in `state` is looked up first.
   bool isIgnored = false;
   /// True if the event fits several components or prefixes, so that a more specific `who` would narrow it.
   bool hasSeveralOwners = false;
-  std::vector<uint32_t> leaders; ///< The leading components of the kind's rules (StepRule::leader).
+  std::vector<uint32_t> leadingComponents; ///< The leading components of the kind's rules (StepRule::leader).
   /// The source locations of the rules, and the locations from which unlogged steps reach them. Set only if there is
   /// exactly one leader.
-  llvm::BitVector sources, approaches;
+  llvm::BitVector sources, reachesSource;
 
   std::vector<std::optional<NumberRange>> indexRanges; ///< The range of each index, or nullopt if it is never a number.
   std::vector<std::string> parameters;       ///< The names of an operation's parameters, or of a message's members.
@@ -58,17 +58,18 @@ public:
   bool isAction(llvm::StringRef name) const;
 
 private:
-  llvm::Error resolve(EventKind &kind) const;
-  void complete(EventKind &kind) const;
+  llvm::Error resolveActions(EventKind &kind) const;
+  void findLeaders(EventKind &kind) const;
   void describeValues(EventKind &kind) const;
   std::shared_ptr<const MessageType> declaredTypeOf(const NamedAction &action) const;
   std::vector<std::string> parametersOf(const NamedAction &action) const;
 
   const Rules &rules;
   const Model &model;
-  llvm::StringSet<> words;                            ///< The parts of all labels.
-  llvm::StringMap<std::set<std::string>> byLooseName; ///< The sequences of label parts without numbers, by looseName().
-  llvm::StringMap<std::vector<std::string>> formals;  ///< The parameter names of each operation.
+  llvm::StringSet<> labelParts; ///< The parts of all labels.
+  llvm::StringMap<std::set<std::string>>
+      byNormalizedName; ///< The sequences of label parts without numbers, by normalizedName().
+  llvm::StringMap<std::vector<std::string>> formals; ///< The parameter names of each operation.
   llvm::StringMap<std::string> spellings;
   llvm::StringMap<EventKind> kinds;
   llvm::StringMap<std::optional<NumberRange>> families;

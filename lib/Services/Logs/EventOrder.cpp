@@ -30,10 +30,10 @@ EventOrder::EventOrder(LogReader &log, LogTime skew) : chains(1) {
     events.push_back(std::move(*event));
   }
   if (!log.hasFailed())
-    arrange(std::move(events), log.timeline, skew);
+    buildChains(std::move(events), log.timeline, skew);
 }
 
-void EventOrder::arrange(std::vector<Event> events, const Timeline &timeline, LogTime skew) {
+void EventOrder::buildChains(std::vector<Event> events, const Timeline &timeline, LogTime skew) {
   if (!events.empty() && events.front().clock)
     return orderByClocks(std::move(events));
   if (events.empty() || events.front().source == events.back().source) {
@@ -80,8 +80,8 @@ void EventOrder::orderByTimes(std::vector<std::vector<Event>> files, LogTime ske
     for (Event &event : reverse(file)) {
       earliest = std::min(earliest, event.time->time);
       for (const std::vector<LogTime> &times : latest)
-        event.needs.push_back(partition_point(times, [&](LogTime time) { return time + skew < earliest; }) -
-                              times.begin());
+        event.predecessorCounts.push_back(partition_point(times, [&](LogTime time) { return time + skew < earliest; }) -
+                                          times.begin());
     }
   }
   llvm::sort(sequence);
@@ -91,9 +91,9 @@ void EventOrder::orderByTimes(std::vector<std::vector<Event>> files, LogTime ske
 
 void EventOrder::append(size_t chain, Event event) {
   for (auto [slot, value] : event.state) {
-    observed.resize(std::max(observed.size(), slot + 1));
-    observedCount += !observed[slot];
-    observed.set(slot);
+    observedSlots.resize(std::max(observedSlots.size(), slot + 1));
+    observedCount += !observedSlots[slot];
+    observedSlots.set(slot);
   }
   event.rank = count++;
   chains[chain].push_back(std::move(event));
@@ -115,8 +115,8 @@ const Event *EventOrder::peek(uint64_t position) {
   return at(0, position);
 }
 
-void EventOrder::forgetBefore(uint64_t rank) {
-  for (; chains.size() == 1 && forgotten < rank; ++forgotten)
+void EventOrder::discardBefore(uint64_t rank) {
+  for (; chains.size() == 1 && discardedCount < rank; ++discardedCount)
     chains.front().pop_front();
 }
 
@@ -140,10 +140,10 @@ void EventOrder::orderByClocks(std::vector<Event> events) {
     size_t home = chains.size();
     for (auto [number, chain] : enumerate(chains)) {
       auto later = partition_point(chain, [&](const Event &other) { return happensBefore(other, event); });
-      event.needs.push_back(later - chain.begin());
+      event.predecessorCounts.push_back(later - chain.begin());
       const EventKind &last = *chain.back().kind;
       if (later == chain.end() && last.who == event.kind->who &&
-          (!last.who.empty() || last.leaders == event.kind->leaders))
+          (!last.who.empty() || last.leadingComponents == event.kind->leadingComponents))
         home = number;
     }
     chains.resize(std::max(chains.size(), home + 1));

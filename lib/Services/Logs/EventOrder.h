@@ -16,14 +16,14 @@ public:
   EventOrder(LogReader &log, LogTime skew);
   /// The events of each source must be contiguous, and in their order.
   explicit EventOrder(std::vector<Event> events, const Timeline &timeline = {}, LogTime skew = {}) {
-    arrange(std::move(events), timeline, skew);
+    buildChains(std::move(events), timeline, skew);
   }
 
   /// Returns the event at this position of a chain, or null.
   const Event *at(size_t chain, uint64_t position) {
     while (reader && position >= count)
       readOne(/*mayWait=*/true);
-    return position - forgotten < chains[chain].size() ? &chains[chain][position - forgotten] : nullptr;
+    return position - discardedCount < chains[chain].size() ? &chains[chain][position - discardedCount] : nullptr;
   }
   /// Like at() for the first chain, but returns null instead of waiting for a pipe.
   const Event *peek(uint64_t position);
@@ -32,22 +32,22 @@ public:
   /// Treats the events read so far as the whole log.
   void stopReading() { reader = nullptr; }
   /// Discards the events before this rank, which must not be requested again.
-  void forgetBefore(uint64_t rank);
+  void discardBefore(uint64_t rank);
 
   std::vector<std::deque<Event>> chains;
-  uint64_t count = 0;       ///< The number of events read so far.
-  llvm::BitVector observed; ///< The state slots to which the events give values.
+  uint64_t count = 0;            ///< The number of events read so far.
+  llvm::BitVector observedSlots; ///< The state slots to which the events give values.
   unsigned observedCount = 0;
 
 private:
   bool readOne(bool mayWait);
   void append(size_t chain, Event event);
-  void arrange(std::vector<Event> events, const Timeline &timeline, LogTime skew);
+  void buildChains(std::vector<Event> events, const Timeline &timeline, LogTime skew);
   void orderByTimes(std::vector<std::vector<Event>> files, LogTime skew);
   void orderByClocks(std::vector<Event> events);
 
   LogReader *reader = nullptr;
-  uint64_t forgotten = 0;
+  uint64_t discardedCount = 0;
 };
 
 } // namespace tenon::logs

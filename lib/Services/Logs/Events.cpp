@@ -12,12 +12,12 @@ using namespace llvm;
 namespace tenon::logs {
 
 std::string Event::text() const {
-  std::string legend = originals.empty() ? "" : ", where " + originals;
-  if (ways.empty())
-    return kind->action + unmatched + (kind->who.empty() ? "" : " of " + kind->who) + legend;
-  const NamedAction &action = *ways.front().reading->action;
-  return describeCall(ways.size() == 1 ? action : NamedAction{partsOf(kind->action), action.type},
-                      ways.front().message) +
+  std::string legend = numberLegend.empty() ? "" : ", where " + numberLegend;
+  if (matches.empty())
+    return kind->action + unmatchedValues + (kind->who.empty() ? "" : " of " + kind->who) + legend;
+  const NamedAction &action = *matches.front().reading->action;
+  return describeCall(matches.size() == 1 ? action : NamedAction{partsOf(kind->action), action.type},
+                      matches.front().message) +
          legend;
 }
 
@@ -42,58 +42,59 @@ Error EventParser::configure(const FollowOptions &options) {
     if (!kinds.isAction(name))
       return kinds.unknownAction(name, ", which --unlogged names");
   for (const std::string &text : options.patterns)
-    if (Error error = LinePattern::create(text).moveInto(forms.patterns.emplace_back()))
+    if (Error error = LinePattern::create(text).moveInto(formats.patterns.emplace_back()))
       return error;
   actionKeys = fields.actionKeys();
-  for (const LinePattern &pattern : forms.patterns)
-    for (const auto &[name, text] : pattern.beginnings)
-      if (Error error = is_contained(actionKeys, name) ? LinePattern::create(text).moveInto(beginnings.emplace_back())
-                                                       : Error::success())
+  for (const LinePattern &pattern : formats.patterns)
+    for (const auto &[name, text] : pattern.prefixPatterns)
+      if (Error error = is_contained(actionKeys, name)
+                            ? LinePattern::create(text).moveInto(prefixPatterns.emplace_back())
+                            : Error::success())
         return error;
-  forms.columns = fields.columns();
-  forms.columns.read.merge(kinds.allParameters());
+  formats.columns = fields.columns();
+  formats.columns.read.merge(kinds.allParameters());
   for (const ProgramVariable &variable : rules.system.variables)
     for (StringRef name = variable.name; !name.empty(); name = name.split('.').second)
-      forms.columns.variables[name.lower()].insert(name.str());
-  forms.columns.isAction = [this](StringRef cell) {
+      formats.columns.variables[name.lower()].insert(name.str());
+  formats.columns.isAction = [this](StringRef cell) {
     return !cell.empty() && !integerIn(cell) && kinds.spellingOf(cell);
   };
-  forms.mayBeTable = options.patterns.empty() || (options.arePatternsOfModel && !options.ignoresOthers);
-  forms.skipsOthers = options.ignoresOthers;
-  forms.areArrays = fields.readsArrays();
-  forms.needPositions = !fields.pathToElements().empty();
+  formats.mayBeCsv = options.patterns.empty() || (options.arePatternsOfModel && !options.ignoresOthers);
+  formats.skipsNonRecords = options.ignoresOthers;
+  formats.recordsAreArrays = fields.readsArrays();
+  formats.needPositions = !fields.pathToElements().empty();
   if (!options.skew.empty()) {
     std::optional<WrittenTime> duration = readDuration(options.skew);
     if (!duration)
       return problem("--skew takes a number that is not negative, such as 0.5, or for dates also 20ms");
-    if (fields.isOff(Fields::Time))
+    if (fields.isDisabled(Fields::Time))
       return problem("--skew is for logs with --merge and --field time=PATH");
     skew = *duration;
   }
   if (!options.null.empty())
-    reader.null = valueNamed(inUtf8(options.null), model);
-  isNumbering = !options.numbered.empty();
+    reader.null = valueNamed(toValidUtf8(options.null), model);
+  isNumbering = !options.numberedFields.empty();
   if (isNumbering)
-    special = specialValuesOf(rules.system);
+    specialValues = specialValuesOf(rules.system);
   return Error::success();
 }
 
 void EventParser::beginLog(bool isAgain) {
   tally = {};
   fields.beginLog();
-  nodes.clear();
+  clockIndices.clear();
   formOfTimes.reset();
-  if (isAgain && fields.isOff(Fields::Session))
+  if (isAgain && fields.isDisabled(Fields::Session))
     memoryOf("").slots.clear();
   else
     sessions.clear();
 }
 
-EventParser::SessionMemory &EventParser::memoryOf(StringRef session) {
-  return sessions.try_emplace(session, SessionMemory{Numbering(special)}).first->second;
+EventParser::SessionData &EventParser::memoryOf(StringRef session) {
+  return sessions.try_emplace(session, SessionData{Numbering(specialValues)}).first->second;
 }
 
-bool EventParser::forget(StringRef session) {
+bool EventParser::forgetSession(StringRef session) {
   auto memory = sessions.find(session);
   if (memory == sessions.end())
     return true;
@@ -140,14 +141,14 @@ Expected<std::string> EventParser::readAction(const json::Value &record) {
     if (!word->empty())
       name = word->str();
   }
-  for (const json::Value *other : fields.passedActions())
+  for (const json::Value *other : fields.skippedActions())
     if (isEventName(plainText(*other)))
       tally.addDoubt("another element of this record holds an event, and was not read");
   if (!name || integerIn(StringRef(*name))) {
-    if (forms.skipsOthers && !tally.doubt && hasKeyedAction(jsonText(record)))
+    if (formats.skipsNonRecords && !tally.doubt && hasKeyedAction(jsonText(record)))
       tally.addDoubt("this record holds an event outside of the field '" + fields.pathsOf(Fields::Action) +
                      "', and was skipped");
-    if (forms.skipsOthers)
+    if (formats.skipsNonRecords)
       return "";
     NameSample members;
     fields.visitUnread(nullptr, [&](const UnreadField &field) { members.add(field.path); });
@@ -171,20 +172,20 @@ Expected<std::string> EventParser::readAction(const json::Value &record) {
   }
   if (spelling)
     return spelling->str();
-  if (!forms.skipsOthers)
+  if (!formats.skipsNonRecords)
     return kinds.unknownAction(*name, "; --ignore skips such events, and --ignore-others all unknown ones");
   if (name->contains('\x1b') && isEventName(withoutColors(*name)))
     tally.addDoubt("this event was skipped, because its action has the control characters of a color");
-  tally.otherActions.add(*name);
+  tally.unknownActions.add(*name);
   return "";
 }
 
 bool EventParser::isEventName(StringRef name) {
-  return forms.columns.isAction(name) && !isIgnored("", name) && !isIgnored("", *kinds.spellingOf(name));
+  return formats.columns.isAction(name) && !isIgnored("", name) && !isIgnored("", *kinds.spellingOf(name));
 }
 
 bool EventParser::beginsLikeEvent(StringRef text) {
-  return any_of(beginnings, [&](const LinePattern &pattern) {
+  return any_of(prefixPatterns, [&](const LinePattern &pattern) {
     std::optional<LinePattern::Match> match = pattern.match(text);
     return match && any_of(actionKeys, [&](StringRef key) {
              const json::Value *action = match->record.getAsObject()->get(key);
@@ -214,7 +215,7 @@ bool EventParser::holdsEvent(StringRef text) {
 }
 
 Error EventParser::readSession(Event &event) {
-  if (fields.isOff(Fields::Session))
+  if (fields.isDisabled(Fields::Session))
     return Error::success();
   std::vector<std::string> keys;
   for (LoggedValue key : fields.all(Fields::Session)) {
@@ -229,7 +230,7 @@ Error EventParser::readSession(Event &event) {
   return Error::success();
 }
 
-Error EventParser::assignSlot(const json::Object &operation, SessionMemory &memory) {
+Error EventParser::assignSlot(const json::Object &operation, SessionData &memory) {
   std::optional<int64_t> process = integerIn(*operation.get("process"));
   std::optional<StringRef> type = operation.getString("type");
   auto slot = find(memory.slots, process);
@@ -252,7 +253,7 @@ Error EventParser::assignSlot(const json::Object &operation, SessionMemory &memo
 Error EventParser::readKind(StringRef action, Event &event) {
   std::string who = fields.text(Fields::Who).value_or("");
   if (who.empty())
-    fields.noteLack(Fields::Who);
+    fields.noteMissing(Fields::Who);
   else if (isNumbering && fields.one(Fields::Who).isNumbered)
     if (const std::optional<NumberRange> &family = kinds.familyOf(action)) {
       if (LoggedValue first = fields.one(Fields::Who); first.value)
@@ -283,7 +284,7 @@ Error EventParser::readKind(StringRef action, Event &event) {
 /// Looks up the arguments by parameter name, in `object` if it is given and otherwise in the record. The action's
 /// indices are left unspecified.
 EventParser::LoggedValues EventParser::valuesByName(const EventKind &kind, LoggedValue object) {
-  LoggedValues values(kind.readings.front().indices.size());
+  LoggedValues values(kind.candidates.front().indices.size());
   for (const std::string &name : kind.parameters)
     values.push_back(object.value ? LoggedValue{object.value->getAsObject()->get(name), object.isNumbered}
                                   : fields.parameter(name));
@@ -293,7 +294,7 @@ EventParser::LoggedValues EventParser::valuesByName(const EventKind &kind, Logge
 /// Returns true if the value is an object that maps parameter names to arguments, rather than a record value of the
 /// model.
 static bool hasNamedArguments(const json::Value &value, const EventKind &kind) {
-  const MessageType &type = *kind.readings.front().type;
+  const MessageType &type = *kind.candidates.front().type;
   return value.getAsObject() && type.isOperation && all_of(*value.getAsObject(), [&](const auto &member) {
            return is_contained(kind.parameters, member.first.str()) &&
                   !(type.parameters.front().hasFields() && type.parameters.front().find(member.first));
@@ -315,7 +316,7 @@ EventParser::LoggedValues EventParser::valuesOf(const EventKind &kind, LoggedVal
       (kind.hasResult ? value : result).value = nullptr;
   if (none_of(values, std::mem_fn(&LoggedValue::value)))
     return valuesByName(kind, {});
-  const ActionReading &first = kind.readings.front();
+  const ActionCandidate &first = kind.candidates.front();
   size_t places = first.indices.size() + first.type->parameters.size();
   if (values.size() > 1) {
     if (values.size() != places)
@@ -347,16 +348,16 @@ Error EventParser::findMatches(ArrayRef<LoggedValue> values, LoggedValue result,
   SmallVector<std::optional<std::string>, 4> labels;
   for (size_t i = 0; i < std::min(values.size(), event.kind->indexRanges.size()); ++i) {
     auto isIndex = [&](StringRef text) {
-      return any_of(event.kind->readings,
-                    [&](const ActionReading &one) { return i < one.indices.size() && one.indices[i] == text; });
+      return any_of(event.kind->candidates,
+                    [&](const ActionCandidate &one) { return i < one.indices.size() && one.indices[i] == text; });
     };
     if (Error error = reader.readIndex(values[i], event.kind->indexRanges[i], isIndex, labels.emplace_back()))
       return error;
   }
   std::string mistake;
-  for (const ActionReading &reading : event.kind->readings) {
+  for (const ActionCandidate &reading : event.kind->candidates) {
     size_t indices = std::min(values.size(), reading.indices.size());
-    bool fits = values.size() >= reading.fewestValues && !reading.rules.empty();
+    bool fits = values.size() >= reading.minValueCount && !reading.rules.empty();
     for (size_t i = 0; fits && i < indices; ++i)
       fits = !labels[i] || labels[i] == reading.indices[i];
     if (!fits)
@@ -365,12 +366,12 @@ Error EventParser::findMatches(ArrayRef<LoggedValue> values, LoggedValue result,
     if (Error error = reader.readMessage(*reading.type, values.drop_front(indices), result, message))
       mistake = toString(std::move(error));
     else
-      event.ways.push_back({&reading, std::move(message)});
+      event.matches.push_back({&reading, std::move(message)});
   }
-  if (!event.ways.empty())
+  if (!event.matches.empty())
     return Error::success();
   for (LoggedValue value : values)
-    event.unmatched += "[" + (value.value ? shortened(plainText(*value.value)) : "_") + "]";
+    event.unmatchedValues += "[" + (value.value ? truncated(plainText(*value.value)) : "_") + "]";
   return mistake.empty() ? Error::success() : problem("in '" + event.kind->action + "', " + mistake);
 }
 
@@ -391,7 +392,7 @@ Error EventParser::readValues(Event &event) {
   const EventKind &kind = *event.kind;
   LoggedValue result = fields.one(Fields::Result);
   LoggedValues values = valuesOf(kind, result);
-  if (size_t indices = kind.readings.front().indices.size(); isNumbering && values.size() > indices)
+  if (size_t indices = kind.candidates.front().indices.size(); isNumbering && values.size() > indices)
     for (auto [value, name] : zip(drop_begin(values, indices), kind.parameters))
       value.isNumbered |= fields.isNumbered(name);
   reader.definiteNulls.clear();
@@ -411,21 +412,22 @@ Error EventParser::readValues(Event &event) {
   if (tally.nulls != nulls && !reader.null)
     tally.addDoubt("this reply is null, which the model cannot give; --null=VALUE says what null means, and "
                    "--null=null lets it match any value");
-  if (event.ways.empty())
+  if (event.matches.empty())
     return Error::success();
-  const Event::ActionMatch &way = event.ways.front();
+  const Event::ActionMatch &way = event.matches.front();
   lacksValues = values.size() < way.reading->indices.size() || !all_of(values, std::mem_fn(&LoggedValue::value)) ||
                 (!hasNullValue &&
                  is_contained(ArrayRef(way.message).take_front(way.reading->type->argumentScalars), Unspecified));
   lacksResult = way.reading->type->result && !result.value;
   if (lacksValues)
-    fields.noteLack(Fields::Values);
+    fields.noteMissing(Fields::Values);
   if (lacksResult)
-    fields.noteLack(Fields::Result);
-  tally.incomplete += lacksValues || lacksResult;
-  tally.lackedOptions += !(reader.null && reader.null->getAsNull()) &&
-                         ((reader.lacksOption && !fields.isOff(Fields::Values)) ||
-                          (lacksResult && way.reading->type->result->isOption() && !fields.isOff(Fields::Result)));
+    fields.noteMissing(Fields::Result);
+  tally.incompleteEvents += lacksValues || lacksResult;
+  tally.missingOptionals +=
+      !(reader.null && reader.null->getAsNull()) &&
+      ((reader.lacksOption && !fields.isDisabled(Fields::Values)) ||
+       (lacksResult && way.reading->type->result->isOption() && !fields.isDisabled(Fields::Result)));
   return Error::success();
 }
 
@@ -450,10 +452,10 @@ bool EventParser::fitsAsValues(const json::Value &value, const EventKind &kind) 
       values.push_back({&element});
   Event trial;
   trial.kind = &kind;
-  if (!values.empty() && !errorToBool(findMatches(values, {}, trial)) && !trial.ways.empty())
+  if (!values.empty() && !errorToBool(findMatches(values, {}, trial)) && !trial.matches.empty())
     return true;
   std::string text = plainText(value);
-  return any_of(kind.readings, [&](const ActionReading &reading) {
+  return any_of(kind.candidates, [&](const ActionCandidate &reading) {
     return is_contained(reading.indices, text) ||
            any_of(reading.type->parameters, [&](const DataType &type) { return isValueOrMemberOf(type, value); });
   });
@@ -462,7 +464,7 @@ bool EventParser::fitsAsValues(const json::Value &value, const EventKind &kind) 
 StrayFields::Fit EventParser::fitOf(const UnreadField &field, StrayFields::Part part, const EventKind &kind) {
   using enum StrayFields::Fit;
   StringRef name = StringRef(field.path).substr(field.path.rfind('.') + 1);
-  auto isNamed = [&](StringRef wanted) { return looseName(name) == looseName(wanted); };
+  auto isNamed = [&](StringRef wanted) { return normalizedName(name) == normalizedName(wanted); };
   if (part == StrayFields::Who) {
     const std::optional<NumberRange> &family = kinds.familyOf(kind.action);
     if (isNamed("who") || isNamed("thread") || (family && isNamed(family->family)))
@@ -475,10 +477,10 @@ StrayFields::Fit EventParser::fitOf(const UnreadField &field, StrayFields::Part 
            : fitsAsValues(field.value, kind)                     ? ByValue
                                                                  : No;
   if (part == StrayFields::Result) {
-    auto returnsIt = [&](const ActionReading &one) {
+    auto returnsIt = [&](const ActionCandidate &one) {
       return one.type->result && isValueOrMemberOf(*one.type->result, field.value);
     };
-    return isNamed("result") ? ByName : any_of(kind.readings, returnsIt) ? ByValue : No;
+    return isNamed("result") ? ByName : any_of(kind.candidates, returnsIt) ? ByValue : No;
   }
   auto isState = [&](StringRef variable) {
     ValueReader plain;
@@ -490,13 +492,13 @@ StrayFields::Fit EventParser::fitOf(const UnreadField &field, StrayFields::Part 
 }
 
 /// Searches the nested fields of an unread object for the parts that the event lacks.
-void EventParser::noteMembers(const UnreadField &outer, StrayFields::Lacks lacks, const EventKind &kind) {
+void EventParser::noteNestedFields(const UnreadField &outer, StrayFields::MissingParts lacks, const EventKind &kind) {
   lacks[StrayFields::State] = false;
   if (const json::Object *object = outer.value.getAsObject())
     for (const auto &[name, value] : *object) {
-      UnreadField field{outer.path + "." + name.str(), value, outer.isBehindIndex};
-      tally.strays.note(field, lacks, [&](StrayFields::Part part) { return fitOf(field, part, kind); });
-      noteMembers(field, lacks, kind);
+      UnreadField field{outer.path + "." + name.str(), value, outer.isInIndexedElement};
+      tally.strayFields.note(field, lacks, [&](StrayFields::Part part) { return fitOf(field, part, kind); });
+      noteNestedFields(field, lacks, kind);
     }
 }
 
@@ -504,15 +506,15 @@ void EventParser::noteMembers(const UnreadField &outer, StrayFields::Lacks lacks
 /// `--field` gives its path or says that the log has none.
 void EventParser::noteUnread(const EventKind &kind) {
   bool isParameterGiven = lacksValues && any_of(kind.parameters, [&](StringRef name) { return fields.isGiven(name); });
-  StrayFields::Lacks lacks{kind.who.empty() && kind.hasSeveralOwners && !fields.isGiven(Fields::Who),
-                           lacksValues && !fields.isGiven(Fields::Values) && !isParameterGiven,
-                           lacksResult && !fields.isGiven(Fields::Result) && !fields.isOff(Fields::Values),
-                           !fields.isGiven(Fields::State) && !fields.isOff(Fields::Values)};
+  StrayFields::MissingParts lacks{kind.who.empty() && kind.hasSeveralOwners && !fields.isGiven(Fields::Who),
+                                  lacksValues && !fields.isGiven(Fields::Values) && !isParameterGiven,
+                                  lacksResult && !fields.isGiven(Fields::Result) && !fields.isDisabled(Fields::Values),
+                                  !fields.isGiven(Fields::State) && !fields.isDisabled(Fields::Values)};
   fields.visitUnread(&kind, [&](const UnreadField &field) {
-    if (tally.strays.note(field, lacks, [&](StrayFields::Part part) { return fitOf(field, part, kind); }))
+    if (tally.strayFields.note(field, lacks, [&](StrayFields::Part part) { return fitOf(field, part, kind); }))
       tally.unread.add(field.path);
     if (lacks[StrayFields::Who] || lacks[StrayFields::Values] || lacks[StrayFields::Result])
-      noteMembers(field, lacks, kind);
+      noteNestedFields(field, lacks, kind);
   });
 }
 
@@ -521,14 +523,14 @@ void EventParser::noteUnread(const EventKind &kind) {
 //===----------------------------------------------------------------------===//
 
 Error EventParser::readTimeOf(Event &event) {
-  if (fields.isOff(Fields::Time))
+  if (fields.isDisabled(Fields::Time))
     return Error::success();
   LoggedValue member = fields.one(Fields::Time);
   if (!member.isKnown())
     return problem("this event has no time in its field '" + fields.pathsOf(Fields::Time) + "'");
   std::optional<WrittenTime> written = readTime(*member.value);
   if (!written)
-    return problem(shortened(jsonText(*member.value)) +
+    return problem(truncated(jsonText(*member.value)) +
                    " is no time; write a number, 14:37:20.5, or a date such as 2024-10-13T14:37:20.5Z");
   if (std::exchange(formOfTimes, written->form).value_or(written->form) != written->form)
     return problem("this time has another form than those before it, so they cannot be compared");
@@ -541,14 +543,14 @@ Error EventParser::readTimeOf(Event &event) {
 Error EventParser::readClock(Event &event) {
   LoggedValue clock = fields.one(Fields::Clock);
   if (!clock.isKnown()) {
-    fields.noteLack(Fields::Clock);
+    fields.noteMissing(Fields::Clock);
     return Error::success();
   }
   std::vector<uint64_t> &counts = event.clock.emplace();
   bool isGood = clock.value->getAsObject() || clock.value->getAsArray();
   auto add = [&](StringRef node, const json::Value &ticks) {
-    size_t position = nodes.try_emplace(node, nodes.size()).first->second;
-    counts.resize(nodes.size());
+    size_t position = clockIndices.try_emplace(node, clockIndices.size()).first->second;
+    counts.resize(clockIndices.size());
     counts[position] = ticks.getAsUINT64().value_or(0);
     isGood &= ticks.getAsUINT64() || to_integer(plainText(ticks), counts[position], 10);
   };
@@ -566,7 +568,7 @@ Error EventParser::readClock(Event &event) {
 Error EventParser::parse(const json::Value &record, const Element &element, Event &event) {
   fields.begin(record, element);
   if (fields.lacksEvent()) {
-    fields.readWhoAndWhen();
+    fields.markContextFieldsRead();
     fields.visitUnread(&ignoredKind, [&](const UnreadField &field) { tally.unread.add(field.path); });
     return Error::success();
   }
@@ -587,7 +589,7 @@ Error EventParser::parse(const json::Value &record, const Element &element, Even
     if (Error error = (this->*part)(event))
       return error;
   if (isNumbering)
-    event.originals = std::exchange(reader.numbering, nullptr)->takeOriginals();
+    event.numberLegend = std::exchange(reader.numbering, nullptr)->takeLegend();
   noteUnread(*event.kind);
   return Error::success();
 }

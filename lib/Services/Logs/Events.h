@@ -14,12 +14,12 @@ namespace tenon::logs {
 struct Event {
   const EventKind *kind = nullptr;
   struct ActionMatch {
-    const ActionReading *reading;
+    const ActionCandidate *reading;
     Numbers message;
   };
-  llvm::SmallVector<ActionMatch, 1> ways;
-  std::string unmatched; ///< The event's values as text, if no action matches them.
-  std::string originals; ///< The log's names for the numbers that `--number` assigned.
+  llvm::SmallVector<ActionMatch, 1> matches;
+  std::string unmatchedValues; ///< The event's values as text, if no action matches them.
+  std::string numberLegend;    ///< The log's names for the numbers that `--number` assigned.
   std::string session;
   SlotValues state;
   std::optional<WrittenTime> time;
@@ -27,21 +27,21 @@ struct Event {
   uint32_t source = 0;
   uint32_t column = 0; ///< 0 unless the event is an array element within its record.
   uint64_t line = 0;
-  uint64_t rank = 0;           ///< The event's position in one linearization of the partial order.
-  std::vector<uint32_t> needs; ///< With clocks or times: how many events of each chain precede this one.
+  uint64_t rank = 0;                       ///< The event's position in one linearization of the partial order.
+  std::vector<uint32_t> predecessorCounts; ///< With clocks or times: how many events of each chain precede this one.
 
   std::string text() const;
 };
 
 /// Statistics on how much of a log was actually checked.
-struct LogTally {
+struct LogStatistics {
   uint64_t compared = 0, nulls = 0; ///< The numbers of scalar values that were compared, and that were null.
-  uint64_t incomplete = 0;          ///< The number of events that lack a value or a result that the model has.
-  uint64_t lackedOptions = 0;       ///< The number of events that lack a value that could be `none`.
-  uint64_t uncovered = 0;           ///< The number of events whose lines have text that the pattern did not match.
-  std::string firstUncovered;
-  NameSample unread, otherActions;
-  StrayFields strays;
+  uint64_t incompleteEvents = 0;    ///< The number of events that lack a value or a result that the model has.
+  uint64_t missingOptionals = 0;    ///< The number of events that lack a value that could be `none`.
+  uint64_t unmatchedTexts = 0;      ///< The number of events whose lines have text that the pattern did not match.
+  std::string firstUnmatchedText;
+  NameSample unread, unknownActions;
+  StrayFields strayFields;
 
   /// The first place in the log that may have been misread. It turns the answer "accepted" into "unknown".
   struct Doubt {
@@ -77,29 +77,29 @@ public:
   /// Returns a session's numbering. A log without sessions counts as one session with an empty name.
   Numbering &numberingOf(llvm::StringRef session) { return memoryOf(session).numbering; }
   /// Discards a session's numbering. Returns false instead if a call of its Jepsen history is still pending.
-  bool forget(llvm::StringRef session);
+  bool forgetSession(llvm::StringRef session);
 
   Fields fields;
-  LogTally tally;
-  RecordForms forms;
+  LogStatistics tally;
+  RecordFormats formats;
   WrittenTime skew;
 
 private:
-  struct SessionMemory {
+  struct SessionData {
     Numbering numbering;
     /// The process that holds each slot of a Jepsen history. A call without an outcome holds its slot forever.
     std::vector<std::optional<int64_t>> slots = {};
   };
   using LoggedValues = llvm::SmallVector<LoggedValue, 4>;
 
-  SessionMemory &memoryOf(llvm::StringRef session);
+  SessionData &memoryOf(llvm::StringRef session);
   bool isIgnored(llvm::StringRef who, llvm::StringRef action) const;
   llvm::Expected<std::string> readAction(const llvm::json::Value &record);
   bool isEventName(llvm::StringRef name);
   bool beginsLikeEvent(llvm::StringRef text);
   bool hasKeyedAction(llvm::StringRef text);
   llvm::Error readSession(Event &event);
-  llvm::Error assignSlot(const llvm::json::Object &operation, SessionMemory &memory);
+  llvm::Error assignSlot(const llvm::json::Object &operation, SessionData &memory);
   llvm::Error readKind(llvm::StringRef action, Event &event);
   LoggedValues valuesByName(const EventKind &kind, LoggedValue object);
   LoggedValues valuesOf(const EventKind &kind, LoggedValue &result);
@@ -111,7 +111,7 @@ private:
   llvm::Error readClock(Event &event);
   bool fitsAsValues(const llvm::json::Value &value, const EventKind &kind);
   StrayFields::Fit fitOf(const UnreadField &field, StrayFields::Part part, const EventKind &kind);
-  void noteMembers(const UnreadField &outer, StrayFields::Lacks lacks, const EventKind &kind);
+  void noteNestedFields(const UnreadField &outer, StrayFields::MissingParts lacks, const EventKind &kind);
   void noteUnread(const EventKind &kind);
 
   const Rules &rules;
@@ -123,13 +123,13 @@ private:
   std::vector<NameParts> ignored;
   std::vector<std::string> ignoredLists;
   std::vector<std::string> actionKeys;
-  std::vector<LinePattern> beginnings;           ///< The patterns, cut off after their action groups.
+  std::vector<LinePattern> prefixPatterns; ///< The patterns, cut off after their action groups.
   /// True if the event that was read last lacks some values, or its result.
   bool lacksValues = false, lacksResult = false;
   bool isNumbering = false;
-  ValuesByRange special;
-  llvm::StringMap<SessionMemory> sessions;
-  llvm::StringMap<size_t> nodes;
+  ValuesByRange specialValues;
+  llvm::StringMap<SessionData> sessions;
+  llvm::StringMap<size_t> clockIndices;
   std::optional<WrittenTime::Form> formOfTimes;
 };
 

@@ -15,7 +15,7 @@ void NameSample::add(StringRef name) {
   constexpr size_t Few = 16;
   if (names.contains(std::string_view(name)))
     return;
-  names.insert(shortened(name));
+  names.insert(truncated(name));
   if (names.size() > Few) {
     names.erase(std::prev(names.end()));
     hasMore = true;
@@ -32,8 +32,8 @@ static constexpr StringRef VariablePrefix = "state.";
 Fields::Path Fields::pathAlong(StringRef text, NameParts steps) {
   Path path{text.str(), std::move(steps)};
   path.stars = count(path.steps, EachElement);
-  path.behindStars = path.steps.rend() - find(reverse(path.steps), EachElement);
-  path.firstUnnamed.assign(path.steps.size(), SIZE_MAX);
+  path.stepAfterStars = path.steps.rend() - find(reverse(path.steps), EachElement);
+  path.firstUnnamedIndex.assign(path.steps.size(), SIZE_MAX);
   return path;
 }
 
@@ -47,7 +47,7 @@ Fields::Field Fields::fieldOf(StringRef name, StringRef paths) const {
 
 std::vector<Fields::Path *> Fields::allPaths() {
   std::vector<Path *> paths;
-  for (Field &field : concat<Field>(parts, make_second_range(others)))
+  for (Field &field : concat<Field>(parts, make_second_range(namedFields)))
     append_range(paths, make_pointer_range(field.paths));
   return paths;
 }
@@ -55,18 +55,18 @@ std::vector<Fields::Path *> Fields::allPaths() {
 Error Fields::findElements() {
   const Path *deepest = nullptr;
   for (const Path *path : allPaths()) {
-    ArrayRef<std::string> own = ArrayRef(path->steps).take_front(path->behindStars);
-    if (own.take_front(toElements.size()) != ArrayRef(toElements).take_front(own.size()))
+    ArrayRef<std::string> own = ArrayRef(path->steps).take_front(path->stepAfterStars);
+    if (own.take_front(elementPath.size()) != ArrayRef(elementPath).take_front(own.size()))
       return problem("'" + deepest->text + "' and '" + path->text +
                      "' have * in different arrays, but an event is an element of only one");
-    if (own.size() > toElements.size()) {
-      toElements = own;
+    if (own.size() > elementPath.size()) {
+      elementPath = own;
       deepest = path;
     }
   }
-  for (size_t step = 0; step < toElements.size(); ++step)
-    if (ArrayRef<std::string> steps = ArrayRef(toElements).take_front(step); toElements[step] == EachElement)
-      toArrays.push_back(pathAlong(join(steps, "."), steps));
+  for (size_t step = 0; step < elementPath.size(); ++step)
+    if (ArrayRef<std::string> steps = ArrayRef(elementPath).take_front(step); elementPath[step] == EachElement)
+      arrayPaths.push_back(pathAlong(join(steps, "."), steps));
   return Error::success();
 }
 
@@ -78,33 +78,33 @@ void Fields::findUnnamedIndices() {
       return element.take_front(other->steps.size()) == ArrayRef(other->steps).take_front(element.size());
     });
   };
-  append_range(paths, make_pointer_range(toArrays));
+  append_range(paths, make_pointer_range(arrayPaths));
   for (Path *path : paths)
     for (size_t step = 0; step < path->steps.size(); ++step) {
       NameParts element = ArrayRef(path->steps).take_front(step + 1);
-      for (size_t index = 0; index <= paths.size() && path->firstUnnamed[step] == SIZE_MAX; ++index) {
+      for (size_t index = 0; index <= paths.size() && path->firstUnnamedIndex[step] == SIZE_MAX; ++index) {
         element.back() = std::to_string(index);
         if (!isRead(element))
-          path->firstUnnamed[step] = index;
+          path->firstUnnamedIndex[step] = index;
       }
     }
 }
 
 Error Fields::configure(const FollowOptions &options, const std::set<std::string> &parameters) {
-  numbered = options.numbered;
+  numberedFields = options.numberedFields;
   for (Name name : {Who, Action, Values, Result, State, Clock}) {
-    usual[name] = fieldOf(FieldNames[name], FieldNames[name]);
-    usual[name].paths.front().isUsual = true;
+    defaultFields[name] = fieldOf(FieldNames[name], FieldNames[name]);
+    defaultFields[name].paths.front().isDefault = true;
   }
   // Many logs have a field `time` in an arbitrary format, so it is read only on request. A group `<time>` in a pattern
   // counts as a request.
   if (any_of(options.patterns, [](StringRef pattern) { return pattern.contains("<time>"); }) && options.merge)
-    usual[Time] = fieldOf("time", "time");
-  usual[Session] = fieldOf("", options.by);
-  parts = ofHistories = usual;
-  ofHistories[Who] = fieldOf("who", "process");
-  ofHistories[Action] = fieldOf("action", "type,f");
-  ofHistories[Values] = fieldOf("values", "value");
+    defaultFields[Time] = fieldOf("time", "time");
+  defaultFields[Session] = fieldOf("", options.sessionFields);
+  parts = historyFields = defaultFields;
+  historyFields[Who] = fieldOf("who", "process");
+  historyFields[Action] = fieldOf("action", "type,f");
+  historyFields[Values] = fieldOf("values", "value");
   for (const std::vector<std::string> *list : {&options.fieldsOfModel, &options.fields})
     for (StringRef text : *list) {
       auto [name, paths] = text.split('=');
@@ -113,14 +113,14 @@ Error Fields::configure(const FollowOptions &options, const std::set<std::string
       if (!text.contains('=') || !(isPart || parameters.contains(name.str()) || name.starts_with(VariablePrefix)))
         return problem("--field takes NAME=PATH, where NAME is one of " + join(ArrayRef(FieldNames), ", ") +
                        ", a parameter, or state.VARIABLE");
-      Field &field = isPart ? parts[part] : others[name.str()];
+      Field &field = isPart ? parts[part] : namedFields[name.str()];
       field = fieldOf(name, paths);
       field.isGiven = true;
-      field.isOfModel = list == &options.fieldsOfModel;
+      field.isFromModel = list == &options.fieldsOfModel;
       if (field.paths.size() > 1 && part > Values)
         return problem("--field takes several fields only for who, action and values");
-      if (!is_contained(given, &field))
-        given.push_back(&field);
+      if (!is_contained(givenFields, &field))
+        givenFields.push_back(&field);
     }
   if (Error error = findElements())
     return error;
@@ -130,8 +130,8 @@ Error Fields::configure(const FollowOptions &options, const std::set<std::string
 
 void Fields::beginLog() {
   partlyRead.clear();
-  for (Field *field : given) {
-    field->wasLacking = false;
+  for (Field *field : givenFields) {
+    field->wasMissing = false;
     for (Path &path : field->paths)
       path.isInLog = false;
   }
@@ -147,52 +147,53 @@ void Fields::begin(const json::Value &next, const Element &element) {
                    is_contained({"invoke", "ok", "fail", "info"}, object->getString("type").value_or(""));
   // Look up the given paths in every record, so that a field that only ignored events have is not reported as
   // misspelled.
-  for (Field *field : given)
+  for (Field *field : givenFields)
     for (Path &path : field->paths)
       if (!path.isInLog)
         read(path);
-  taken.clear();
-  entered.clear();
-  passed.clear();
-  actionsPassed.clear();
+  consumedValues.clear();
+  traversedValues.clear();
+  enclosingArrays.clear();
+  actionsSkipped.clear();
   if (hasHistoryForm)
-    taken.insert(object->get("process"));
-  for (const Path &array : ArrayRef(toArrays).take_front(elements.size() + isEmptyArray))
-    passed.push_back(lookUpFrom(array.stars == 0 ? next : *elements[array.stars - 1], array, array.behindStars));
+    consumedValues.insert(object->get("process"));
+  for (const Path &array : ArrayRef(arrayPaths).take_front(elements.size() + isEmptyArray))
+    enclosingArrays.push_back(
+        lookUpFrom(array.stars == 0 ? next : *elements[array.stars - 1], array, array.stepAfterStars));
 }
 
 bool Fields::lacksEvent() {
   const Field &action = parts[Action];
   return isEmptyArray && !action.paths.empty() &&
          all_of(action.paths, [&](const Path &path) { return path.stars > elements.size(); }) &&
-         !(action.isOfModel && lookUp(usual[Action].paths.front()));
+         !(action.isFromModel && lookUp(defaultFields[Action].paths.front()));
 }
 
-void Fields::readWhoAndWhen() {
+void Fields::markContextFieldsRead() {
   for (Name name : {Who, Clock, Time, Session})
     all(name);
 }
 
 void Fields::leaveUnread(const json::Value *value) {
-  taken.erase(value);
-  readWhoAndWhen();
+  consumedValues.erase(value);
+  markContextFieldsRead();
 }
 
 void Fields::notePartlyRead(const Path &path, size_t step, const json::Value &whole) {
-  bool hasAction = !isOff(Action) && &path == &parts[Action].paths.front() && step != 0;
+  bool hasAction = !isDisabled(Action) && &path == &parts[Action].paths.front() && step != 0;
   for (const json::Value &element : hasAction ? elementsOf(whole) : ArrayRef<json::Value>()) {
     const json::Value *action = &element == partOf(whole, path.steps[step]) ? nullptr : &element;
     for (StringRef name : drop_begin(path.steps, step + 1))
       action = action ? partOf(*action, name) : nullptr;
     if (action)
-      actionsPassed.push_back(action);
+      actionsSkipped.push_back(action);
   }
   std::string array = join(ArrayRef(path.steps).take_front(step), ".");
   if (any_of(partlyRead, [&](const PartlyReadArray &known) { return known.path == array; }))
     return;
   NameParts starred = path.steps;
   starred[step] = EachElement;
-  partlyRead.push_back({array, array + (step == 0 ? "" : ".") + std::to_string(path.firstUnnamed[step]),
+  partlyRead.push_back({array, array + (step == 0 ? "" : ".") + std::to_string(path.firstUnnamedIndex[step]),
                         hasAction ? join(starred, ".") : ""});
 }
 
@@ -200,9 +201,9 @@ const json::Value *Fields::lookUpFrom(const json::Value &start, const Path &path
   const json::Value *value = &start;
   for (size_t step = firstStep; value && step < path.steps.size(); ++step) {
     if (value != &start)
-      entered.push_back(value);
+      traversedValues.push_back(value);
     const json::Array *array = value->getAsArray();
-    if (array && array->size() > path.firstUnnamed[step] && isDigit(path.steps[step].front()))
+    if (array && array->size() > path.firstUnnamedIndex[step] && isDigit(path.steps[step].front()))
       notePartlyRead(path, step, *value);
     value = partOf(*value, path.steps[step]);
   }
@@ -217,9 +218,9 @@ const json::Value *Fields::lookUp(const Path &path) {
     if (const json::Value *flat = object->get(path.text))
       return flat;
   if (path.stars != 0)
-    return path.stars <= elements.size() ? lookUpFrom(*elements[path.stars - 1], path, path.behindStars) : nullptr;
+    return path.stars <= elements.size() ? lookUpFrom(*elements[path.stars - 1], path, path.stepAfterStars) : nullptr;
   const json::Value *inRecord = lookUpFrom(*record, path, 0);
-  if (inRecord && !path.isUsual)
+  if (inRecord && !path.isDefault)
     return inRecord;
   for (const json::Value *element : reverse(elements))
     if (const json::Value *inElement = lookUpFrom(*element, path, 0))
@@ -231,19 +232,19 @@ LoggedValue Fields::read(Path &path) {
   const json::Value *value = lookUp(path);
   if (value) {
     path.isInLog = path.isInSomeLog = true;
-    taken.insert(value);
+    consumedValues.insert(value);
   }
   return {value, path.isNumbered};
 }
 
 SmallVector<LoggedValue, 4> Fields::all(Name name) {
-  Field &field = hasHistoryForm && !isGiven(name) ? ofHistories[name] : parts[name];
+  Field &field = hasHistoryForm && !isGiven(name) ? historyFields[name] : parts[name];
   SmallVector<LoggedValue, 4> found;
   for (Path &path : field.paths)
     found.push_back(read(path));
   // If the record has none of the fields that the model's comments name, fall back to the default field.
-  if (field.isOfModel && !found.empty() && none_of(found, std::mem_fn(&LoggedValue::value)))
-    for (Path &path : usual[name].paths)
+  if (field.isFromModel && !found.empty() && none_of(found, std::mem_fn(&LoggedValue::value)))
+    for (Path &path : defaultFields[name].paths)
       if (LoggedValue instead = read(path); instead.value) {
         for (Path &replaced : field.paths)
           replaced.isInLog = true;
@@ -253,8 +254,8 @@ SmallVector<LoggedValue, 4> Fields::all(Name name) {
 }
 
 LoggedValue Fields::one(Name name) {
-  if (!hasHistoryForm && !parts[name].isOfModel)
-    return isOff(name) ? LoggedValue() : read(parts[name].paths.front());
+  if (!hasHistoryForm && !parts[name].isFromModel)
+    return isDisabled(name) ? LoggedValue() : read(parts[name].paths.front());
   SmallVector<LoggedValue, 4> found = all(name);
   return found.empty() ? LoggedValue() : found.front();
 }
@@ -268,8 +269,8 @@ std::optional<std::string> Fields::text(Name name) {
 }
 
 LoggedValue Fields::parameter(StringRef name) {
-  if (auto field = others.find(std::string_view(name)); field != others.end()) {
-    field->second.wasLacking = true;
+  if (auto field = namedFields.find(std::string_view(name)); field != namedFields.end()) {
+    field->second.wasMissing = true;
     return field->second.paths.empty() ? LoggedValue() : read(field->second.paths.front());
   }
   const json::Value *value = partOf(*record, name);
@@ -283,58 +284,59 @@ LoggedValue Fields::parameter(StringRef name) {
   if (!value || isRead(Action) || (isRead(Result) && !isGiven(Result)) || isRead(State) || isRead(Clock) ||
       (isRead(Who) && !isGiven(Who)))
     return {};
-  taken.insert(value);
+  consumedValues.insert(value);
   return {value, isNumbered(name) || isNumbered(FieldNames[Values])};
 }
 
 std::vector<std::pair<StringRef, LoggedValue>> Fields::variables() {
   std::vector<std::pair<StringRef, LoggedValue>> found;
-  for (auto &[key, field] : others)
+  for (auto &[key, field] : namedFields)
     if (StringRef name = key; name.consume_front(VariablePrefix) && !field.paths.empty()) {
-      field.wasLacking = true;
+      field.wasMissing = true;
       if (LoggedValue member = read(field.paths.front()); member.value)
         found.emplace_back(name, member);
     }
   return found;
 }
 
-void Fields::visitUnreadIn(const json::Value &outer, const std::string &prefix, bool isBehindIndex,
+void Fields::visitUnreadIn(const json::Value &outer, const std::string &prefix, bool isInIndexedElement,
                            function_ref<void(const UnreadField &)> visit) const {
   const json::Object *object = outer.getAsObject();
   if (!object) {
-    bool isUsed = &outer == record || outer.getAsNull() || is_contained(passed, &outer) || elementsOf(outer).empty();
+    bool isUsed =
+        &outer == record || outer.getAsNull() || is_contained(enclosingArrays, &outer) || elementsOf(outer).empty();
     for (auto [index, element] : enumerate(outer.getAsArray() ? elementsOf(outer) : ArrayRef<json::Value>())) {
-      bool isEntered = is_contained(entered, &element);
-      isUsed |= isEntered || taken.contains(&element);
-      if (isEntered && !taken.contains(&element))
-        visitUnreadIn(element, prefix + std::to_string(index) + ".", /*isBehindIndex=*/true, visit);
+      bool isEntered = is_contained(traversedValues, &element);
+      isUsed |= isEntered || consumedValues.contains(&element);
+      if (isEntered && !consumedValues.contains(&element))
+        visitUnreadIn(element, prefix + std::to_string(index) + ".", /*isInIndexedElement=*/true, visit);
     }
     if (!isUsed) // A path led into this value, but found no part with the name it asked for.
-      visit({StringRef(prefix).drop_back().str(), outer, isBehindIndex});
+      visit({StringRef(prefix).drop_back().str(), outer, isInIndexedElement});
     return;
   }
   // Skip the iteration if all fields were read. It is slow, since an object's hash table has at least 64 buckets.
-  if (entered.empty() && elements.empty() && taken.size() == object->size() && slot.getAsNull())
+  if (traversedValues.empty() && elements.empty() && consumedValues.size() == object->size() && slot.getAsNull())
     return;
   for (const auto &[name, value] : *object) {
-    if (taken.contains(&value) || is_contained(passed, &value))
+    if (consumedValues.contains(&value) || is_contained(enclosingArrays, &value))
       continue;
-    if (is_contained(entered, &value))
-      visitUnreadIn(value, prefix + name.str() + ".", isBehindIndex, visit);
+    if (is_contained(traversedValues, &value))
+      visitUnreadIn(value, prefix + name.str() + ".", isInIndexedElement, visit);
     else
-      visit({prefix + name.str(), value, isBehindIndex});
+      visit({prefix + name.str(), value, isInIndexedElement});
   }
 }
 
 void Fields::visitUnread(const EventKind *kind, function_ref<void(const UnreadField &)> visit) {
   auto isDue = [&](const json::Value *outer) {
-    return !kind || elements.empty() || outer == elements.back() || walked.insert({outer, kind}).second;
+    return !kind || elements.empty() || outer == elements.back() || visitedForKind.insert({outer, kind}).second;
   };
   if (isDue(record))
-    visitUnreadIn(*record, "", /*isBehindIndex=*/false, visit);
-  for (auto [array, element] : zip(toArrays, elements))
-    if (element != record && !taken.contains(element) && isDue(element))
-      visitUnreadIn(*element, array.text + (array.text.empty() ? "*." : ".*."), /*isBehindIndex=*/false, visit);
+    visitUnreadIn(*record, "", /*isInIndexedElement=*/false, visit);
+  for (auto [array, element] : zip(arrayPaths, elements))
+    if (element != record && !consumedValues.contains(element) && isDue(element))
+      visitUnreadIn(*element, array.text + (array.text.empty() ? "*." : ".*."), /*isInIndexedElement=*/false, visit);
 }
 
 static bool hasKey(const json::Value &value, StringRef key) {
@@ -345,10 +347,10 @@ static bool hasKey(const json::Value &value, StringRef key) {
 }
 
 bool Fields::mayHaveRead(StringRef key) {
-  auto isTakenField = [&](const json::Value *outer) { return taken.contains(partOf(*outer, key)); };
+  auto isTakenField = [&](const json::Value *outer) { return consumedValues.contains(partOf(*outer, key)); };
   return isTakenField(record) || any_of(elements, isTakenField) ||
          any_of(allPaths(), [&](const Path *path) { return is_contained(path->steps, key); }) ||
-         any_of(taken, [&](const json::Value *value) { return hasKey(*value, key); });
+         any_of(consumedValues, [&](const json::Value *value) { return hasKey(*value, key); });
 }
 
 std::vector<std::string> Fields::actionKeys() const {
@@ -369,11 +371,11 @@ CsvColumns Fields::columns() {
   // A cell may hold JSON, so the column may be named after the whole path or after its first step.
   for (const Path &path : parts[Action].paths)
     wanted.actions.insert(wanted.actions.end(), {{path.text}, {path.steps.front()}});
-  if (parts[Action].isOfModel)
+  if (parts[Action].isFromModel)
     wanted.actions.push_back({"action"});
   if (!isGiven(Action)) {
     wanted.actions.push_back({"process", "type", "f"});
-    wanted.ofHistories = {"process", "type", "f", "value"};
+    wanted.historyFields = {"process", "type", "f", "value"};
   }
   for (const Path &path : parts[Session].paths)
     wanted.keys.insert(path.text);
@@ -383,27 +385,27 @@ CsvColumns Fields::columns() {
 }
 
 bool Fields::readsArrays() const {
-  return !isOff(Action) && all_of(parts[Action].paths.front().steps.front(), isDigit);
+  return !isDisabled(Action) && all_of(parts[Action].paths.front().steps.front(), isDigit);
 }
 
 std::string Fields::pathsOf(Name name) const {
   return join(map_range(parts[name].paths, std::mem_fn(&Path::text)), ",");
 }
 
-std::vector<std::string> Fields::missedInLog() const {
+std::vector<std::string> Fields::pathsMissingInLog() const {
   std::vector<std::string> missed;
-  for (const Field *field : given)
+  for (const Field *field : givenFields)
     for (const Path &path : field->paths)
-      if (field->wasLacking && !path.isInLog)
+      if (field->wasMissing && !path.isInLog)
         missed.push_back(path.text);
   return missed;
 }
 
-std::vector<std::string> Fields::missedInAllLogs() const {
+std::vector<std::string> Fields::pathsMissingInAllLogs() const {
   std::vector<std::string> missed;
-  for (const Field *field : given)
+  for (const Field *field : givenFields)
     for (const Path &path : field->paths)
-      if (!field->isOfModel && !path.isInSomeLog)
+      if (!field->isFromModel && !path.isInSomeLog)
         missed.push_back(path.text);
   return missed;
 }

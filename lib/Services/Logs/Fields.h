@@ -33,14 +33,14 @@ private:
 struct UnreadField {
   std::string path;
   const llvm::json::Value &value;
-  bool isBehindIndex; ///< True if the field is in an array element that a path names by index.
+  bool isInIndexedElement; ///< True if the field is in an array element that a path names by index.
 };
 
 /// An array of which the paths name only some elements.
 struct PartlyReadArray {
-  std::string path;        ///< Empty if the record itself is the array.
-  std::string firstUnread; ///< The path of the first unread element, such as `spans.1`.
-  std::string wholePath;   ///< The path that would read the actions of all elements, if the array holds the action.
+  std::string path;         ///< Empty if the record itself is the array.
+  std::string firstUnread;  ///< The path of the first unread element, such as `spans.1`.
+  std::string wildcardPath; ///< The path that would read the actions of all elements, if the array holds the action.
 };
 
 /// Finds the parts of an event in a record, as `--field` says, and remembers which fields it has read.
@@ -56,17 +56,17 @@ public:
   llvm::Error configure(const FollowOptions &options, const std::set<std::string> &parameters);
   void beginLog();
   /// Returns the path steps up to the last star of any path. Empty if there are no stars.
-  const NameParts &pathToElements() const { return toElements; }
+  const NameParts &pathToElements() const { return elementPath; }
   /// Must be called before the elements of each record.
-  void beginRecord() { walked.clear(); }
+  void beginRecord() { visitedForKind.clear(); }
   /// Selects the record and the element that the calls below refer to.
   void begin(const llvm::json::Value &next, const Element &element);
 
   /// Returns true if the action would be in an element of an empty array, so that there is no event.
   bool lacksEvent();
   /// Marks the fields Who, Clock, Time and Session as read.
-  void readWhoAndWhen();
-  /// Marks a field as unread again, unless readWhoAndWhen() covers it.
+  void markContextFieldsRead();
+  /// Marks a field as unread again, unless markContextFieldsRead() covers it.
   void leaveUnread(const llvm::json::Value *value);
   /// Returns true if the record is an operation of a Jepsen history, whose fields have other names.
   bool isHistory() const { return hasHistoryForm; }
@@ -88,17 +88,17 @@ public:
   llvm::ArrayRef<PartlyReadArray> partlyReadArrays() const { return partlyRead; }
 
   /// Returns the actions in those array elements of this record that the action's path skips.
-  llvm::ArrayRef<const llvm::json::Value *> passedActions() const { return actionsPassed; }
+  llvm::ArrayRef<const llvm::json::Value *> skippedActions() const { return actionsSkipped; }
   /// Returns true if a field of this name, at any depth of the record, may have been read.
   bool mayHaveRead(llvm::StringRef key);
   /// Returns the keys that precede an action in the text of a record.
   std::vector<std::string> actionKeys() const;
 
   /// Returns true if `--field` names this parameter, or this variable as `state.NAME`.
-  bool isGiven(llvm::StringRef name) const { return others.contains(std::string_view(name)); }
+  bool isGiven(llvm::StringRef name) const { return namedFields.contains(std::string_view(name)); }
   bool isGiven(Name name) const { return parts[name].isGiven; }
-  bool isOff(Name name) const { return parts[name].paths.empty(); }
-  bool isNumbered(llvm::StringRef name) const { return llvm::is_contained(numbered, name); }
+  bool isDisabled(Name name) const { return parts[name].paths.empty(); }
+  bool isNumbered(llvm::StringRef name) const { return llvm::is_contained(numberedFields, name); }
   /// Returns the columns that these paths require of a CSV header.
   CsvColumns columns();
   /// Returns true if the path to the action begins with an index.
@@ -106,24 +106,24 @@ public:
   std::string pathsOf(Name name) const;
   const std::string &pathOf(Name name, size_t position) const { return parts[name].paths[position].text; }
   /// Records that an event lacked this part, although the model has it.
-  void noteLack(Name name) { parts[name].wasLacking = true; }
+  void noteMissing(Name name) { parts[name].wasMissing = true; }
   /// Returns the paths of `--field` that an event of this log needed, and that none of its lines has.
-  std::vector<std::string> missedInLog() const;
+  std::vector<std::string> pathsMissingInLog() const;
   /// Returns the paths of `--field`, other than those from the model, that no line of any log has had.
-  std::vector<std::string> missedInAllLogs() const;
+  std::vector<std::string> pathsMissingInAllLogs() const;
 
 private:
   struct Path {
     std::string text;
     NameParts steps;
-    bool isNumbered = false, isUsual = false, isInLog = false, isInSomeLog = false;
-    size_t stars = 0, behindStars = 0; ///< The number of stars, and the index of the step after the last one.
+    bool isNumbered = false, isDefault = false, isInLog = false, isInSomeLog = false;
+    size_t stars = 0, stepAfterStars = 0; ///< The number of stars, and the index of the step after the last one.
     /// The least array index that no path names, for each step. An array that has this index is only partly read.
-    std::vector<size_t> firstUnnamed = {};
+    std::vector<size_t> firstUnnamedIndex = {};
   };
   struct Field {
     std::vector<Path> paths;
-    bool isGiven = false, isOfModel = false, wasLacking = false;
+    bool isGiven = false, isFromModel = false, wasMissing = false;
   };
 
   static Path pathAlong(llvm::StringRef text, NameParts steps);
@@ -135,27 +135,27 @@ private:
   const llvm::json::Value *lookUpFrom(const llvm::json::Value &start, const Path &path, size_t firstStep);
   const llvm::json::Value *lookUp(const Path &path);
   LoggedValue read(Path &path);
-  void visitUnreadIn(const llvm::json::Value &outer, const std::string &prefix, bool isBehindIndex,
+  void visitUnreadIn(const llvm::json::Value &outer, const std::string &prefix, bool isInIndexedElement,
                      llvm::function_ref<void(const UnreadField &)> visit) const;
 
-  std::array<Field, NameCount> parts, usual, ofHistories;
-  std::map<std::string, Field, std::less<>> others; ///< The fields for parameters and variables.
-  std::vector<Field *> given;
-  std::vector<std::string> numbered;
-  NameParts toElements;
-  std::vector<Path> toArrays; ///< The path to the array of each star.
+  std::array<Field, NameCount> parts, defaultFields, historyFields;
+  std::map<std::string, Field, std::less<>> namedFields; ///< The fields for parameters and variables.
+  std::vector<Field *> givenFields;
+  std::vector<std::string> numberedFields;
+  NameParts elementPath;
+  std::vector<Path> arrayPaths; ///< The path to the array of each star.
   std::vector<PartlyReadArray> partlyRead;
 
   const llvm::json::Value *record = nullptr;
   llvm::ArrayRef<const llvm::json::Value *> elements; ///< See Element::values.
   /// What visitUnread() has visited in this record.
-  llvm::DenseSet<std::pair<const llvm::json::Value *, const EventKind *>> walked;
+  llvm::DenseSet<std::pair<const llvm::json::Value *, const EventKind *>> visitedForKind;
   bool hasHistoryForm = false, isEmptyArray = false;
   llvm::json::Value slot = nullptr;
-  llvm::SmallPtrSet<const llvm::json::Value *, 16> taken;
-  llvm::SmallVector<const llvm::json::Value *, 8> entered; ///< The values that a path has led through.
-  llvm::SmallVector<const llvm::json::Value *, 0> actionsPassed;
-  llvm::SmallVector<const llvm::json::Value *, 2> passed; ///< The arrays that contain `elements`.
+  llvm::SmallPtrSet<const llvm::json::Value *, 16> consumedValues;
+  llvm::SmallVector<const llvm::json::Value *, 8> traversedValues; ///< The values that a path has led through.
+  llvm::SmallVector<const llvm::json::Value *, 0> actionsSkipped;
+  llvm::SmallVector<const llvm::json::Value *, 2> enclosingArrays; ///< The arrays that contain `elements`.
 };
 
 } // namespace tenon::logs

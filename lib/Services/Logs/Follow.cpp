@@ -52,7 +52,7 @@ Follower::Follower(std::unique_ptr<Subject> made) : parts(std::move(made)) {}
 Follower::~Follower() = default;
 
 Expected<std::unique_ptr<Follower>> Follower::create(Lowering &lowering, FollowOptions options, bool isOpen) {
-  if (options.fromAnywhere && options.coverage)
+  if (options.startsInAnyState && options.coverage)
     return problem("--coverage does not go with --from-anywhere, because the steps before a log are only guessed");
   if (options.system.empty())
     options.system = defaultSystemOf(lowering.theModel());
@@ -83,33 +83,33 @@ static void noteUnwatched(const Subject &subject, LogResult &result) {
       result.notes.push_back(goal->property.text.str() + " was not watched");
 }
 
-static void noteUnread(const LogTally &tally, LogResult &result) {
-  result.values = {tally.compared, tally.nulls, tally.incomplete};
+static void noteUnread(const LogStatistics &tally, LogResult &result) {
+  result.values = {tally.compared, tally.nulls, tally.incompleteEvents};
   append_range(result.unread, tally.unread.names);
-  if (tally.incomplete != 0)
-    result.notes.push_back("values or results of the model are missing in " + countOf(tally.incomplete, "event") +
+  if (tally.incompleteEvents != 0)
+    result.notes.push_back("values or results of the model are missing in " + countOf(tally.incompleteEvents, "event") +
                            ", and were not compared");
   if (tally.nulls != 0)
     result.notes.push_back(countOf(tally.nulls, "null") + " matched any value; --null=VALUE says what null means");
   if (!tally.unread.names.empty())
     result.notes.push_back("fields that were not read: " + tally.unread.text());
-  if (tally.uncovered != 0)
-    result.notes.push_back("--pattern left text unread in " + countOf(tally.uncovered, "record") + ", such as '" +
-                           tally.firstUncovered + "'");
+  if (tally.unmatchedTexts != 0)
+    result.notes.push_back("--pattern left text unread in " + countOf(tally.unmatchedTexts, "record") + ", such as '" +
+                           tally.firstUnmatchedText + "'");
 }
 
 /// Adds notes on skipped actions and array elements. These accompany every answer, since skipping can also cause a
 /// rejection.
 static void noteSkipped(const EventParser &parser, LogResult &result) {
-  const LogTally &tally = parser.tally;
-  if (!tally.otherActions.names.empty())
-    result.notes.push_back("ignored actions that the model lacks: " + tally.otherActions.text());
+  const LogStatistics &tally = parser.tally;
+  if (!tally.unknownActions.names.empty())
+    result.notes.push_back("ignored actions that the model lacks: " + tally.unknownActions.text());
   for (const PartlyReadArray &array : parser.fields.partlyReadArrays()) {
     result.unread.push_back(array.firstUnread);
     result.notes.push_back((array.path.empty() ? "a record" : "'" + array.path + "'") +
                            " has elements that were not read, such as '" + array.firstUnread + "'");
-    if (!array.wholePath.empty())
-      result.notes.push_back("--field action=" + array.wholePath + " makes each element an event");
+    if (!array.wildcardPath.empty())
+      result.notes.push_back("--field action=" + array.wildcardPath + " makes each element an event");
   }
 }
 
@@ -137,18 +137,18 @@ static void refusePartialCheck(const Subject &subject, LogResult &result) {
   }
   if (result.events == 0)
     withdrawAcceptance(result, "the log has no events, so nothing was checked");
-  refuseMissedFields(subject.parser.fields.missedInLog(), result);
+  refuseMissedFields(subject.parser.fields.pathsMissingInLog(), result);
   if (std::string reason = whyUnchecked(subject); !reason.empty())
     withdrawAcceptance(result, std::move(reason));
 }
 
 /// Reads the whole log once without searching, so that `--number` assigns no number that appears literally later in the
 /// log.
-static void surveyLiterals(Subject &subject, LogReader &reader) {
-  subject.parser.numberingOf("").beginSurvey();
+static void scanLiterals(Subject &subject, LogReader &reader) {
+  subject.parser.numberingOf("").beginLiteralScan();
   while (!reader.isAtEnd())
     reader.next();
-  subject.parser.numberingOf("").endSurvey();
+  subject.parser.numberingOf("").endLiteralScan();
   reader.rewind();
 }
 
@@ -172,19 +172,20 @@ LogResult Follower::follow(ArrayRef<LogSource> sources) {
   parts->progress.beginLog();
   LogReader reader(sources, parts->parser, result, parts->isOpen ? nullptr : &parts->lowering.theBudget(),
                    parts->isOpen ? nullptr : &parts->progress);
-  if (!options().numbered.empty() && options().by.empty() && !reader.hasPipe())
-    surveyLiterals(*parts, reader);
-  bool hasSessions = !options().by.empty() || options().requiresEnd;
+  if (!options().numberedFields.empty() && options().sessionFields.empty() && !reader.hasPipe())
+    scanLiterals(*parts, reader);
+  bool hasSessions = !options().sessionFields.empty() || options().requiresEnd;
   for (bool isDone = false; !isDone;)
     isDone = (hasSessions ? followSessions : followAsOneRun)(*parts, reader, result);
   result.name = nameOfLog(sources);
   append_range(result.files, map_range(sources, std::mem_fn(&LogSource::name)));
   result.system = options().system;
-  const LogTally &tally = parts->parser.tally;
+  const LogStatistics &tally = parts->parser.tally;
   if (result.answer == LogResult::Answer::Run && !parts->isOpen) {
     noteUnwatched(*parts, result);
     noteUnread(tally, result);
-    if (parts->parser.fields.isGiven(Fields::Time) && !parts->parser.fields.isOff(Fields::Time) && !options().merge)
+    if (parts->parser.fields.isGiven(Fields::Time) && !parts->parser.fields.isDisabled(Fields::Time) &&
+        !options().merge)
       result.notes.emplace_back("times order only the logs that --merge joins");
     refusePartialCheck(*parts, result);
   }
@@ -216,7 +217,7 @@ std::vector<LogResult> Follower::followAll(ArrayRef<LogSource> sources,
       onResult(number, result);
   }
   for (LogResult &result : results)
-    refuseMissedFields(parts->parser.fields.missedInAllLogs(), result);
+    refuseMissedFields(parts->parser.fields.pathsMissingInAllLogs(), result);
   return results;
 }
 
@@ -228,7 +229,7 @@ std::optional<Coverage> Follower::coverage() const {
   std::optional<SystemModel> leaves = parts->options.coverage ? parts->leaves() : std::nullopt;
   if (!leaves)
     return std::nullopt;
-  return coverageOfRuns(*leaves, parts->lowering, parts->programs, parts->accepted);
+  return coverageOfRuns(*leaves, parts->lowering, parts->programs, parts->acceptedRuns);
 }
 
 } // namespace tenon::logs

@@ -9,13 +9,13 @@ using namespace llvm;
 namespace tenon::logs {
 
 void GoalMonitors::begin(Row &row) {
-  for (size_t i = 0; i < watchers.size() && !broken(row); ++i)
-    settle(i, {watchers[i].programs->monitor->program.initial}, row);
+  for (size_t i = 0; i < watchers.size() && !violatedWatcher(row); ++i)
+    applyConstraints(i, {watchers[i].programs->monitor->program.initial}, row);
 }
 
 /// Follows a watcher's enabled constraint transitions from `locations`, and stores the resulting set, or a violation,
 /// in the row. Constraints are urgent: the watcher cannot stay where one is enabled, except at its initial location.
-void GoalMonitors::settle(size_t watcher, Place locations, Row &row) {
+void GoalMonitors::applyConstraints(size_t watcher, Place locations, Row &row) {
   const ProgramSystem &system = *watchers[watcher].programs;
   const Program &monitor = system.monitor->program;
   auto holds = [&](Term condition) { return stepper.evaluator.holds(condition, stepper.valuesIn(row)); };
@@ -26,7 +26,7 @@ void GoalMonitors::settle(size_t watcher, Place locations, Row &row) {
       Place place(ValueRow{row}.take_front(system.components.size()));
       place.push_back(at);
       if (isViolation(system, place)) {
-        std::fill_n(&row[first], watchers.size(), ~static_cast<int64_t>(watcher));
+        std::fill_n(&row[firstSlot], watchers.size(), ~static_cast<int64_t>(watcher));
         return;
       }
     }
@@ -42,35 +42,35 @@ void GoalMonitors::settle(size_t watcher, Place locations, Row &row) {
     if (!leaves && !is_contained(staying, at))
       staying.insert(lower_bound(staying, at), at);
   }
-  auto [known, isNew] = numbers.try_emplace(staying, sets.size());
+  auto [known, isNew] = numbers.try_emplace(staying, locationSets.size());
   if (isNew)
-    sets.push_back(staying);
-  row[first + watcher] = known->second;
+    locationSets.push_back(staying);
+  row[firstSlot + watcher] = known->second;
 }
 
-bool GoalMonitors::isBreach(const Program &monitor, const Row &before, const Row &after) {
+bool GoalMonitors::violatesStepInvariant(const Program &monitor, const Row &before, const Row &after) {
   return any_of(monitor.from(monitor.initial), [&](const ProgramTransition &transition) {
     if (!transition.breach)
       return false;
-    if (!overSteps) {
-      twoRows = doubledVariables(stepper.rules.system.variables);
-      overSteps = std::make_unique<RowEvaluator>(twoRows);
+    if (!stepEvaluator) {
+      newAndOldVariables = doubledVariables(stepper.rules.system.variables);
+      stepEvaluator = std::make_unique<RowEvaluator>(newAndOldVariables);
     }
     size_t count = stepper.rules.slots.size() - stepper.rules.components.size();
     Row both = stepper.valuesIn(after).take_front(count);
     append_range(both, stepper.valuesIn(before).take_front(count));
-    return overSteps->holds(transition.breach, both);
+    return stepEvaluator->holds(transition.breach, both);
   });
 }
 
 void GoalMonitors::follow(const Row &before, const Move &move) {
   const StepRule &rule = stepper.rules.of(move.step);
-  for (size_t i = 0; i < watchers.size() && !broken(move.next); ++i) {
-    if (!rule.access.writes[first + i])
+  for (size_t i = 0; i < watchers.size() && !violatedWatcher(move.next); ++i) {
+    if (!rule.access.writes[firstSlot + i])
       continue;
     const Monitor &monitor = *watchers[i].programs->monitor;
     LabelId seen = stepper.rules.system.visible(rule.transition->action.label);
-    Place locations = sets[before[first + i]];
+    Place locations = locationSets[before[firstSlot + i]];
     if (rule.action && (binary_search(monitor.program.events, seen) || binary_search(monitor.program.channels, seen))) {
       std::vector<DataValue> message = valuesOf(move.step.original.message, move.message);
       stepper.evaluator.setInputs(message);
@@ -85,9 +85,9 @@ void GoalMonitors::follow(const Row &before, const Move &move) {
       }
       stepper.evaluator.setInputs({});
     }
-    if (isBreach(monitor.program, before, move.next))
+    if (violatesStepInvariant(monitor.program, before, move.next))
       locations.push_back(ErrorLocation);
-    settle(i, std::move(locations), move.next);
+    applyConstraints(i, std::move(locations), move.next);
   }
 }
 

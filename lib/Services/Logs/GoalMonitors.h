@@ -12,28 +12,30 @@ namespace tenon::logs {
 class GoalMonitors {
 public:
   GoalMonitors(Stepper &machine, llvm::ArrayRef<Watcher> all)
-      : stepper(machine), watchers(all), first(machine.rules.slots.size()) {}
+      : stepper(machine), watchers(all), firstSlot(machine.rules.slots.size()) {}
 
-  bool hasBegun(const Row &row) const { return watchers.empty() || row[first] != Unspecified; }
+  bool hasBegun(const Row &row) const { return watchers.empty() || row[firstSlot] != Unspecified; }
   /// Starts the watchers in this state. No watched slot may be `Unspecified`.
   void begin(Row &row);
   void follow(const Row &before, const Move &move);
   /// Returns the watcher that the path to this state has violated, or null.
-  const Watcher *broken(const Row &row) const {
-    return !watchers.empty() && row[first] < 0 && row[first] != Unspecified ? &watchers[~row[first]] : nullptr;
+  const Watcher *violatedWatcher(const Row &row) const {
+    return !watchers.empty() && row[firstSlot] < 0 && row[firstSlot] != Unspecified ? &watchers[~row[firstSlot]]
+                                                                                    : nullptr;
   }
 
 private:
-  bool isBreach(const Program &monitor, const Row &before, const Row &after);
-  void settle(size_t watcher, Place locations, Row &row);
+  bool violatesStepInvariant(const Program &monitor, const Row &before, const Row &after);
+  void applyConstraints(size_t watcher, Place locations, Row &row);
 
   Stepper &stepper;
   llvm::ArrayRef<Watcher> watchers;
-  unsigned first;
-  std::vector<Place> sets;
+  unsigned firstSlot;
+  std::vector<Place> locationSets;
   std::map<Place, int64_t> numbers;
-  std::vector<ProgramVariable> twoRows;
-  std::unique_ptr<RowEvaluator> overSteps; ///< Evaluates `twoRows`. Created for the first invariant with `old`.
+  std::vector<ProgramVariable> newAndOldVariables;
+  std::unique_ptr<RowEvaluator>
+      stepEvaluator; ///< Evaluates `newAndOldVariables`. Created for the first invariant with `old`.
 };
 
 } // namespace tenon::logs

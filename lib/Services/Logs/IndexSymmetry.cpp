@@ -31,7 +31,7 @@ static std::vector<GraphStep> allStepsOf(Subject &subject) {
   StringMap<StateId> numbers;
   StateKey key;
   auto numberOf = [&](const Row &row) {
-    if (subject.watch.broken(row))
+    if (subject.goalMonitors.violatedWatcher(row))
       return ErrorState;
     subject.keys.make(row, key);
     auto [entry, isNew] = numbers.try_emplace(key.bytes, rows.size());
@@ -39,11 +39,11 @@ static std::vector<GraphStep> allStepsOf(Subject &subject) {
       rows.push_back(row);
     return entry->second;
   };
-  subject.stepper.omission = nullptr;
+  subject.stepper.omissionReason = nullptr;
   for (Row &row : subject.stepper.initialRows()) {
-    if (Stepper::firstUnspecified(subject.rules.watched, row))
+    if (Stepper::firstUnspecified(subject.rules.watchedSlots, row))
       return {};
-    subject.watch.begin(row);
+    subject.goalMonitors.begin(row);
     steps.push_back({0, numberOf(row), nullptr, {}});
   }
   for (StateId from = 1; from < rows.size(); ++from)
@@ -52,11 +52,11 @@ static std::vector<GraphStep> allStepsOf(Subject &subject) {
         return {};
       subject.stepper.take(*rule, rows[from], {}, [&](const Move &move) {
         if (!move.step.fails)
-          subject.watch.follow(rows[from], move);
+          subject.goalMonitors.follow(rows[from], move);
         steps.push_back({from, move.step.fails ? ErrorState : numberOf(move.next), rule, move.message});
       });
     }
-  return subject.stepper.omission ? std::vector<GraphStep>() : steps;
+  return subject.stepper.omissionReason ? std::vector<GraphStep>() : steps;
 }
 
 bool isSymmetricIn(Subject &subject, const NumberRange &family) {

@@ -40,7 +40,7 @@ Inputs::Inputs(Subject &system, uint64_t seed)
   for (auto [number, program] : enumerate(subject.programs.components))
     for (const ProgramTransition &transition : program.transitions)
       if (written.contains(transition.range.Start.getPointer())) {
-        crashes.insert(transition.action.label);
+        crashLabels.insert(transition.action.label);
         if (!transition.isRestart)
           afterCrash[number] = transition.to;
       }
@@ -74,7 +74,7 @@ static size_t lengthOfName(ArrayRef<std::string> parts, const Model &model) {
 }
 
 /// Returns the JSON request for an input. Indices after the action's name become its first values.
-json::Object Inputs::lineOf(Input input) const {
+json::Object Inputs::requestOf(Input input) const {
   ArrayRef<std::string> parts = actionOf(input).parts;
   json::Array values;
   for (int64_t index = 0; parts.size() > 1 && to_integer(parts.back(), index, 10); parts = parts.drop_back())
@@ -89,25 +89,25 @@ json::Object Inputs::lineOf(Input input) const {
   return line;
 }
 
-void Inputs::Abilities::add(const Abilities &other) {
+void Inputs::EnabledSteps::add(const EnabledSteps &other) {
   append_range(inputs, other.inputs);
-  speaks |= other.speaks;
-  acts |= other.acts;
-  movesSilently |= other.movesSilently;
+  hasOutput |= other.hasOutput;
+  actsWithoutInput |= other.actsWithoutInput;
+  hasSilentStep |= other.hasSilentStep;
   hasCrashed |= other.hasCrashed;
 }
 
-Inputs::Abilities Inputs::abilitiesIn(const Row &row, std::string &output) {
-  Abilities own;
+Inputs::EnabledSteps Inputs::enabledStepsIn(const Row &row, std::string &output) {
+  EnabledSteps own;
   own.hasCrashed = any_of(afterCrash, [&](const auto &crashed) { return row[crashed.first] == crashed.second; });
   for (const StepRule *rule : rulesAt(subject.rules, row))
-    if ((rule->isUnlogged || !rule->isInput || isSent(*rule)) && !crashes.contains(rule->transition->action.label))
+    if ((rule->isUnlogged || !rule->isInput || isSent(*rule)) && !crashLabels.contains(rule->transition->action.label))
       stepper.take(*rule, row, {}, [&](const Move &move) {
         if (rule->isUnlogged) {
-          (rule->action || move.step.fails ? own.acts : own.movesSilently) = true;
+          (rule->action || move.step.fails ? own.actsWithoutInput : own.hasSilentStep) = true;
         } else if (!rule->isInput) {
-          own.acts = true;
-          if (!move.step.fails && !std::exchange(own.speaks, true))
+          own.actsWithoutInput = true;
+          if (!move.step.fails && !std::exchange(own.hasOutput, true))
             output = describeCall(*rule->action, move.message);
         } else if (!move.step.fails) {
           own.inputs.push_back(numberOf(*rule->action, move.message));
@@ -119,7 +119,7 @@ Inputs::Abilities Inputs::abilitiesIn(const Row &row, std::string &output) {
 /// Computes the inputs that are accepted wherever silent steps can end, which is in a stable state or on a terminal
 /// cycle. If none of these waits for input, any input that some state accepts may be sent. Crashed states without
 /// inputs are ignored, since an unobserved crash is always possible and would forbid every input.
-Inputs::Offers Inputs::findOffers(ArrayRef<NodeRef> states) {
+Inputs::AllowedInputs Inputs::findAllowedInputs(ArrayRef<NodeRef> states) {
   constexpr size_t MaxStates = 4096;
   std::optional<std::vector<Input>> common;
   auto restrictTo = [&](std::vector<Input> taken) {
@@ -133,11 +133,11 @@ Inputs::Offers Inputs::findOffers(ArrayRef<NodeRef> states) {
   std::set<Input> any;
   std::string due;
   bool mayBeSilent = false;
-  std::vector<Abilities> abilities;
+  std::vector<EnabledSteps> abilities;
   auto visit = [&](const NodeRef &, const Row &row, bool isStable) {
-    const Abilities &own = abilities.emplace_back(abilitiesIn(row, due));
-    mayBeSilent |= !own.inputs.empty() || (isStable && !own.speaks);
-    bool onlyWaits = !own.acts && !own.movesSilently && !own.hasCrashed;
+    const EnabledSteps &own = abilities.emplace_back(enabledStepsIn(row, due));
+    mayBeSilent |= !own.inputs.empty() || (isStable && !own.hasOutput);
+    bool onlyWaits = !own.actsWithoutInput && !own.hasSilentStep && !own.hasCrashed;
     if (own.inputs.empty() ? onlyWaits : isStable)
       restrictTo(own.inputs);
     else
@@ -146,28 +146,28 @@ Inputs::Offers Inputs::findOffers(ArrayRef<NodeRef> states) {
   SilentSteps silent;
   bool isComplete = visitUnloggedClosure(subject, states, MaxStates, visit, &silent);
   for (const std::vector<uint32_t> &cycle : terminalCycles(silent)) {
-    Abilities own;
+    EnabledSteps own;
     for (uint32_t state : cycle)
       own.add(abilities[state]);
     if (own.hasCrashed)
       continue;
-    mayBeSilent |= !own.speaks;
-    if (!own.inputs.empty() || !own.acts)
+    mayBeSilent |= !own.hasOutput;
+    if (!own.inputs.empty() || !own.actsWithoutInput)
       restrictTo(std::move(own.inputs));
   }
   return {common.value_or(std::vector<Input>(any.begin(), any.end())), mayBeSilent || !isComplete ? "" : due};
 }
 
-const Inputs::Offers &Inputs::offersIn(ArrayRef<NodeRef> states) {
+const Inputs::AllowedInputs &Inputs::allowedInputsIn(ArrayRef<NodeRef> states) {
   constexpr size_t MaxKnown = 1 << 15;
-  if (known.size() > MaxKnown)
-    known.clear();
+  if (cache.size() > MaxKnown)
+    cache.clear();
   std::string key;
   for (const NodeRef &node : states)
     key += node->key.bytes.str();
-  auto [entry, isNew] = known.try_emplace(key);
+  auto [entry, isNew] = cache.try_emplace(key);
   if (isNew)
-    entry->second = findOffers(states);
+    entry->second = findAllowedInputs(states);
   return entry->second;
 }
 

@@ -24,39 +24,39 @@ public:
   Input numberOf(const NamedAction &action, llvm::ArrayRef<int64_t> message);
   const NamedAction &actionOf(Input input) const { return *all[input].first; }
   const Numbers &argumentsOf(Input input) const { return all[input].second; }
-  llvm::json::Object lineOf(Input input) const;
+  llvm::json::Object requestOf(Input input) const;
 
-  struct Offers {
-    std::vector<Input> inputs; ///< The inputs that the model accepts in every one of the states, sorted.
-    std::string dueOutput;     ///< One possible output, if the model cannot stay silent.
+  struct AllowedInputs {
+    std::vector<Input> inputs;  ///< The inputs that the model accepts in every one of the states, sorted.
+    std::string requiredOutput; ///< One possible output, if the model cannot stay silent.
   };
   /// Returns what a test may send in these states. The result is valid until the next call.
-  const Offers &offersIn(llvm::ArrayRef<NodeRef> states);
+  const AllowedInputs &allowedInputsIn(llvm::ArrayRef<NodeRef> states);
 
   Stepper stepper; ///< Tries only a sample where there are many values.
 
 private:
   /// What can happen in a state, or somewhere on a cycle of silent steps. Crashes and restarts do not count.
-  struct Abilities {
+  struct EnabledSteps {
     std::vector<Input> inputs;
-    bool speaks = false;
+    bool hasOutput = false;
     /// True if the state has an output or an unlogged action, or a failing step other than an input.
-    bool acts = false;
-    bool movesSilently = false, hasCrashed = false;
+    bool actsWithoutInput = false;
+    bool hasSilentStep = false, hasCrashed = false;
 
-    void add(const Abilities &other);
+    void add(const EnabledSteps &other);
   };
 
-  Offers findOffers(llvm::ArrayRef<NodeRef> states);
+  AllowedInputs findAllowedInputs(llvm::ArrayRef<NodeRef> states);
   /// Returns what can happen in a state. If it has outputs, sets `output` to one of them.
-  Abilities abilitiesIn(const Row &row, std::string &output);
+  EnabledSteps enabledStepsIn(const Row &row, std::string &output);
 
   Subject &subject;
-  llvm::DenseSet<LabelId> crashes;         ///< The labels of crashes and restarts, which never have to happen.
+  llvm::DenseSet<LabelId> crashLabels;     ///< The labels of crashes and restarts, which never have to happen.
   std::map<uint32_t, Location> afterCrash; ///< The location of each component after a crash.
   std::vector<std::pair<const NamedAction *, Numbers>> all;
   std::map<std::pair<const NamedAction *, Numbers>, Input> numbers;
-  llvm::StringMap<Offers> known;
+  llvm::StringMap<AllowedInputs> cache;
 };
 
 } // namespace tenon::logs

@@ -82,7 +82,7 @@ std::optional<std::vector<const json::Value *>> elementsByKey(const json::Value 
   return elements.size() == map->size() ? std::optional(std::move(elements)) : std::nullopt;
 }
 
-std::string shortened(StringRef text) {
+std::string truncated(StringRef text) {
   constexpr size_t Room = 100, LongestCharacter = 4;
   if (text.size() <= Room)
     return text.str();
@@ -92,7 +92,7 @@ std::string shortened(StringRef text) {
   return text.take_front(end).str() + "...";
 }
 
-std::string looseName(StringRef name) {
+std::string normalizedName(StringRef name) {
   std::string loose = name.lower();
   llvm::erase_if(loose, [](char c) { return StringRef("_-.:/ ").contains(c); });
   return loose;
@@ -108,14 +108,14 @@ static std::optional<uint32_t> findLoosely(DataType enumeration, StringRef name)
   if (std::optional<uint32_t> exact = enumeration.find(name))
     return exact;
   ArrayRef<std::string> members = enumeration.members();
-  auto isAlike = [&](StringRef member) { return looseName(member) == looseName(name); };
+  auto isAlike = [&](StringRef member) { return normalizedName(member) == normalizedName(name); };
   if (name.empty() || !isAlpha(name.front()) || count_if(members, isAlike) != 1)
     return std::nullopt;
   return find_if(members, isAlike) - members.begin();
 }
 
 static Error noMember(DataType type, StringRef name) {
-  return problem("'" + shortened(name) + (type.isEnum() ? "' is no member of " : "' is no field of ") + type.name() +
+  return problem("'" + truncated(name) + (type.isEnum() ? "' is no member of " : "' is no field of ") + type.name() +
                  suggestion(name, SmallVector<StringRef>(type.members().begin(), type.members().end())));
 }
 
@@ -140,7 +140,7 @@ Error ValueReader::readScalar(DataType type, const json::Value &value, Numbers &
   } else if (isBool && number != 0 && number != 1) {
     std::string word = StringRef(plainText(value)).lower();
     if (word != "true" && word != "false")
-      return problem(shortened(jsonText(value)) + " is not a bool");
+      return problem(truncated(jsonText(value)) + " is not a bool");
     number = word == "true";
   } else if (!isBool && numbering && !isWithinNull) {
     Expected<std::optional<int64_t>> given = numbering->numberOf(value, NumberRange::of(type), isNumbered);
@@ -149,10 +149,10 @@ Error ValueReader::readScalar(DataType type, const json::Value &value, Numbers &
     number = *given ? *given : number;
   }
   if (number == Unspecified)
-    return problem(shortened(jsonText(value)) + " is too small: the least integer in a log is " +
+    return problem(truncated(jsonText(value)) + " is too small: the least integer in a log is " +
                    std::to_string(Unspecified + 1));
   if (!number)
-    return problem(shortened(jsonText(value)) + " is not an integer of 64 bits" +
+    return problem(truncated(jsonText(value)) + " is not an integer of 64 bits" +
                    (value.getAsString() && !isWithinNull ? adviceOnString(*value.getAsString()) : ""));
   numbers.push_back(*number);
   return Error::success();
@@ -190,10 +190,10 @@ Error ValueReader::readVariant(const DataType &type, const json::Value &value, N
   std::optional<uint32_t> tag =
       tagged && tagged->size() == 1 ? type.part(0).find(tagged->begin()->first) : std::nullopt;
   if (type.isSequence() && items && items->size() > type.size())
-    return problem(shortened(jsonText(value)) + " is no value of the type " + toString(type) + ", because it has " +
+    return problem(truncated(jsonText(value)) + " is no value of the type " + toString(type) + ", because it has " +
                    countOf(items->size(), "element"));
   if (type.isUnion() ? !tag : type.isSequence() && !items)
-    return problem(shortened(jsonText(value)) + " is no value of the type " + toString(type));
+    return problem(truncated(jsonText(value)) + " is no value of the type " + toString(type));
   if (type.isUnion()) {
     DataType record = type.alternatives()[all.front() = *tag];
     if (Error error = readValue(record, tagged->begin()->second, slots.emplace_back()))
@@ -225,9 +225,9 @@ Error ValueReader::readIndexMap(const DataType &array, const json::Object &map, 
     if (!errorToBool(readScalar(array.index(), entry->first.str(), index)))
       position = array.index().positionOf(Rational(DynamicAPInt(index.front())));
     if (!position)
-      return problem("the key '" + shortened(entry->first) + "' is no index of the type " + toString(array));
+      return problem("the key '" + truncated(entry->first) + "' is no index of the type " + toString(array));
     if (std::exchange(elements[static_cast<int64_t>(*position)], &entry->second))
-      return problem("the key '" + shortened(entry->first) + "' names the same element as another key");
+      return problem("the key '" + truncated(entry->first) + "' names the same element as another key");
   }
   for (const json::Value *element : elements)
     if (Error error = read(array.element(), {element, isNumbered}, numbers))
@@ -287,7 +287,7 @@ Error ValueReader::readValue(const DataType &type, const json::Value &value, Num
       parts[*position] = &member->second;
     }
   } else {
-    return problem(shortened(jsonText(value)) + " is no value of the type " + toString(type));
+    return problem(truncated(jsonText(value)) + " is no value of the type " + toString(type));
   }
   for (auto [partType, part] : zip(types, parts))
     if (Error error = read(partType, {part, isNumbered}, numbers))
@@ -310,13 +310,13 @@ static bool beginsWithSingleValue(ArrayRef<LoggedValue> values) {
 
 /// Consumes one value of the type from `values`. With `isSpread`, a record or an array is flattened, so that each of
 /// its parts is a separate entry.
-Error ValueReader::readSpread(const DataType &type, bool isSpread, ArrayRef<LoggedValue> &values, Numbers &numbers) {
+Error ValueReader::readFlattened(const DataType &type, bool isSpread, ArrayRef<LoggedValue> &values, Numbers &numbers) {
   if (values.empty())
     return read(type, {}, numbers);
   if (type.isScalar() || type.isSet() || type.hasVariants() || !isSpread)
     return read(type, std::exchange(values, values.drop_front()).front(), numbers);
   for (const DataType &part : type.parts())
-    if (Error error = readSpread(part, beginsWithSingleValue(values), values, numbers))
+    if (Error error = readFlattened(part, beginsWithSingleValue(values), values, numbers))
       return error;
   return Error::success();
 }
@@ -326,7 +326,7 @@ Error ValueReader::readMessage(const MessageType &type, ArrayRef<LoggedValue> va
   bool areMany = values.size() > type.parameters.size();
   for (const DataType &parameter : type.parameters) {
     bool isSpread = areMany || (beginsWithSingleValue(values) && values.front().isKnown());
-    if (Error error = readSpread(parameter, isSpread, values, numbers))
+    if (Error error = readFlattened(parameter, isSpread, values, numbers))
       return error;
   }
   if (!values.empty())
@@ -411,7 +411,7 @@ static std::string nameInTraces(const ProgramVariable &variable, const ProgramSy
 /// Returns true if the column belongs to a variable that contains a list, a sorted set, an option or a union. Such a
 /// variable is read as a whole, according to its type.
 static bool isReadWhole(const ProgramVariable &column) {
-  return column.written && column.written->type.isPadded();
+  return column.written && column.written->type.mayHaveUnusedSlots();
 }
 
 /// Returns a column as a log names it. Of a variable that is read as a whole, only the first column is visible, under
@@ -427,7 +427,7 @@ static ProgramVariable asLogged(ProgramVariable column) {
 }
 
 ArrayRef<VariableId> StateReader::find(const std::string &name) {
-  auto [known, isNew] = found.try_emplace(owner + " " + prefix + " " + name);
+  auto [known, isNew] = variablesByName.try_emplace(owner + " " + prefix + " " + name);
   if (!isNew)
     return known->second;
   std::vector<VariableId> own, exact, others;
@@ -501,7 +501,8 @@ static DataType itemTypeOf(const ProgramVariable &variable) {
   return variable.item.isScalar() ? variable.item : DataType();
 }
 
-Error StateReader::readWhole(const json::Value &value, const std::string &name, VariableId first, SlotValues &values) {
+Error StateReader::readWholeVariable(const json::Value &value, const std::string &name, VariableId first,
+                                     SlotValues &values) {
   const DeclaredVariable &variable = *declared.find(first);
   Numbers numbers;
   if (Error error = reader->read(variable.type, {&value, isNumbered}, numbers))
@@ -517,10 +518,10 @@ Error StateReader::readPart(const json::Value &value, const std::string &name, u
                             SlotValues &values) {
   if (ArrayRef<VariableId> whole = find(name);
       whole.size() == 1 && declared.find(whole.front()) && isReadWhole(rules.system.variables[whole.front()]))
-    return readWhole(value, name, whole.front(), values);
+    return readWholeVariable(value, name, whole.front(), values);
   if (const DeclaredVariable *variable = !name.empty() && count == 1 && hasObject(value) ? findDeclared(name) : nullptr;
       variable && hasIndexMap(variable->type, value))
-    return readWhole(value, name, variable->columns.front(), values);
+    return readWholeVariable(value, name, variable->columns.front(), values);
   if (const json::Object *object = value.getAsObject())
     for (const auto *member : json::sortedElements(*object))
       if (Error error =

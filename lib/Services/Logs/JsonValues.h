@@ -32,9 +32,9 @@ llvm::ArrayRef<llvm::json::Value> elementsOf(const llvm::json::Value &value);
 /// Returns the values of a map with the keys 0, 1, 2 and so on, in that order, or nullopt for anything else.
 std::optional<std::vector<const llvm::json::Value *>> elementsByKey(const llvm::json::Value &value);
 /// Truncates a text from a log to fit into a message.
-std::string shortened(llvm::StringRef text);
+std::string truncated(llvm::StringRef text);
 /// Returns a name in lower case and without separators, so that `LOCK_HELD`, `lock held` and `lockHeld` are equal.
-std::string looseName(llvm::StringRef name);
+std::string normalizedName(llvm::StringRef name);
 
 /// Text and EDN write null as a word, which may also be a name in the model. Returns that name, or an empty string if
 /// the model has none here. Fails if the model has both `nil` and `null`.
@@ -42,7 +42,7 @@ llvm::Expected<llvm::StringRef> nameForNull(llvm::function_ref<bool(llvm::String
 
 struct LoggedValue {
   const llvm::json::Value *value = nullptr; ///< Null if the log omits the value.
-  bool isNumbered = false; ///< True if `--number` names the value's field.
+  bool isNumbered = false;                  ///< True if `--number` names the value's field.
 
   bool isKnown() const { return value && !value->getAsNull(); }
 };
@@ -73,7 +73,7 @@ private:
   llvm::Error readIndexMap(const DataType &array, const llvm::json::Object &map, Numbers &numbers);
   llvm::Error readNull(const DataType &type, const llvm::json::Value &value, Numbers &numbers);
   llvm::Error readValue(const DataType &type, const llvm::json::Value &value, Numbers &numbers);
-  llvm::Error readSpread(const DataType &type, bool isSpread, llvm::ArrayRef<LoggedValue> &values, Numbers &numbers);
+  llvm::Error readFlattened(const DataType &type, bool isSpread, llvm::ArrayRef<LoggedValue> &values, Numbers &numbers);
 
   bool isNumbered = false, isWithinNull = false;
 };
@@ -97,7 +97,8 @@ private:
   /// Reads `value`, which is element `index` of `count` in the enclosing arrays.
   llvm::Error readPart(const llvm::json::Value &value, const std::string &name, uint64_t index, uint64_t count,
                        SlotValues &values);
-  llvm::Error readWhole(const llvm::json::Value &value, const std::string &name, VariableId first, SlotValues &values);
+  llvm::Error readWholeVariable(const llvm::json::Value &value, const std::string &name, VariableId first,
+                                SlotValues &values);
   llvm::ArrayRef<VariableId> find(const std::string &name);
   const DeclaredVariable *findDeclared(const std::string &name);
 
@@ -106,7 +107,7 @@ private:
   std::string owner, prefix;
   ValueReader *reader = nullptr;
   bool isNumbered = false;
-  llvm::StringMap<std::vector<VariableId>> found;
+  llvm::StringMap<std::vector<VariableId>> variablesByName;
 };
 
 } // namespace tenon::logs

@@ -22,24 +22,24 @@ static void blameLastEvent(const Node &end, ArrayRef<LogSource> sources, LogResu
   }
 }
 
-static void explainBreach(const Node &breach, Subject &subject, ArrayRef<LogSource> sources, LogResult &result) {
+static void explainBreach(const Node &violationNode, Subject &subject, ArrayRef<LogSource> sources, LogResult &result) {
   Row row;
-  breach.unpack(row);
-  result.reason =
-      "only a run that violates a goal explains the log; this one violates " + subject.watch.broken(row)->name;
-  blameLastEvent(breach, sources, result);
-  if (breach.line == 0 && result.line != 0)
+  violationNode.unpack(row);
+  result.reason = "only a run that violates a goal explains the log; this one violates " +
+                  subject.goalMonitors.violatedWatcher(row)->name;
+  blameLastEvent(violationNode, sources, result);
+  if (violationNode.line == 0 && result.line != 0)
     result.reason += " in the unseen steps after this event";
-  result.lastSteps = shownRunTo(breach, subject);
+  result.lastSteps = shownRunTo(violationNode, subject);
 }
 
 std::string whyUnchecked(const Subject &subject) {
   constexpr StringRef Parts[] = {"who", "values", "result", "state"};
-  if (!subject.unwatched.empty())
-    return subject.unwatched.front();
-  const LogTally &tally = subject.parser.tally;
+  if (!subject.unmonitoredGoals.empty())
+    return subject.unmonitoredGoals.front();
+  const LogStatistics &tally = subject.parser.tally;
   for (auto [number, part] : enumerate(Parts)) {
-    NameSample fields = tally.strays.fieldsResembling(static_cast<StrayFields::Part>(number));
+    NameSample fields = tally.strayFields.fieldsResembling(static_cast<StrayFields::Part>(number));
     if (fields.names.empty())
       continue;
     std::string path = number == StrayFields::State ? ".VARIABLE=PATH" : "=" + *fields.names.begin();
@@ -47,12 +47,12 @@ std::string whyUnchecked(const Subject &subject) {
         formatv("; --field {0}{1} reads such a field, and --field {0}= says that the log has none", part, path);
     return "the unread " + fields.text() + " would fit as '" + part.str() + "'" + (subject.isOpen ? "" : advice);
   }
-  if (tally.lackedOptions != 0 && tally.compared != 0)
-    return "a value that could be none is missing in " + countOf(tally.lackedOptions, "event") +
+  if (tally.missingOptionals != 0 && tally.compared != 0)
+    return "a value that could be none is missing in " + countOf(tally.missingOptionals, "event") +
            "; write null for none" + (subject.isOpen ? "" : ", or give --null=null to let it match any value");
-  for (const LinePattern &pattern : subject.parser.forms.patterns)
-    if (subject.parser.forms.columns.read.contains(pattern.repeated))
-      return "--pattern repeats the group '" + pattern.repeated + "', and reads only its last match";
+  for (const LinePattern &pattern : subject.parser.formats.patterns)
+    if (subject.parser.formats.columns.read.contains(pattern.repeatedGroup))
+      return "--pattern repeats the group '" + pattern.repeatedGroup + "', and reads only its last match";
   return "";
 }
 
@@ -72,18 +72,18 @@ void concludeFromError(LogResult &result) {
 static void conclude(Subject &subject, LogSearch &search, const LogSegment &stretch, ArrayRef<LogSource> sources,
                      LogResult &result) {
   using enum LogResult::Answer;
-  const char *doubt = search.needsSecondSearch ? NamedLate : subject.stepper.omission;
-  if (!search.end && search.doubtfulEnd && search.limit == Budget::Limit::None) {
-    if (!result.error && !checkPendingSteps(subject, search.furthest(), doubt, result))
-      return blameLastEvent(*search.doubtfulEnd, sources, result);
-    search.end = search.doubtfulEnd;
+  const char *doubt = search.needsSecondSearch ? VariableNamedLate : subject.stepper.omissionReason;
+  if (!search.end && search.unconfirmedEnd && search.limit == Budget::Limit::None) {
+    if (!result.error && !checkPendingSteps(subject, search.furthestStates(), doubt, result))
+      return blameLastEvent(*search.unconfirmedEnd, sources, result);
+    search.end = search.unconfirmedEnd;
   }
   bool isStopped = result.error && result.error->severity == PlacedDiagnostic::Undecided;
   if (search.best && !search.end && (!search.violatingEnd || isStopped))
     result.error.reset();
   if (result.error)
     return concludeFromError(result);
-  if (search.end && !(stretch.goesOn && search.limit != Budget::Limit::None)) {
+  if (search.end && !(stretch.hasMoreEvents && search.limit != Budget::Limit::None)) {
     result.answer = Run;
     return;
   }
@@ -92,12 +92,12 @@ static void conclude(Subject &subject, LogSearch &search, const LogSegment &stre
     return;
   }
   result.answer = doubt ? Unknown : search.violatingEnd ? Violating : NoRun;
-  if (search.hasLeftPipe)
+  if (search.hasAbandonedPipe)
     result.notes.emplace_back("the pipe was not read to its end, since no later event can fix this");
   if (!stretch.needsExplanation)
     return;
   if (search.violatingEnd)
-    explainBreach(*search.violatingEnd->breach, subject, sources, result);
+    explainBreach(*search.violatingEnd->violationNode, subject, sources, result);
   else if (search.best)
     explainRefusal(subject, search, sources, result);
   else
@@ -110,33 +110,33 @@ Judgement judge(Subject &subject, EventOrder &order, const LogSegment &stretch, 
                 LogResult &result) {
   using enum LogSearch::Aim;
   const FollowOptions &options = subject.options;
-  LogSearch search(subject, order, stretch.goesOn ? AllStates : options.needsWholeRun() ? WholeRun : LastSteps);
+  LogSearch search(subject, order, stretch.hasMoreEvents ? AllStates : options.needsWholeRun() ? WholeRun : LastSteps);
   search.mostStates = stretch.mostStates;
-  search.isLogOver = stretch.isLogOver && !stretch.goesOn;
-  subject.stepper.omission = stretch.doubt;
+  search.isLogOver = stretch.isLogOver && !stretch.hasMoreEvents;
+  subject.stepper.omissionReason = stretch.doubt;
   if (!stretch.from.empty())
     search.resume(stretch.from);
-  else if (options.fromAnywhere)
+  else if (options.startsInAnyState)
     search.runFromAnywhere();
   else if (std::vector<Row> starts = subject.stepper.initialRows(); !starts.empty())
     search.run(starts);
   if (search.best) {
     Row row;
     search.best->unpack(row);
-    result.events = search.explainedIn(row);
+    result.events = search.explainedEventCount(row);
   }
   result.states = search.states;
   Judgement judgement;
-  judgement.doubt = subject.stepper.omission;
+  judgement.doubt = subject.stepper.omissionReason;
   conclude(subject, search, stretch, sources, result);
   if (result.answer != LogResult::Answer::Run) {
-    judgement.isTooLarge = search.limit == Budget::Limit::States;
+    judgement.hitStateLimit = search.limit == Budget::Limit::States;
     judgement.needsSecondSearch = !search.end && search.needsSecondSearch && search.limit == Budget::Limit::None;
     return judgement;
   }
   judgement.end = search.end;
-  if (stretch.goesOn)
-    judgement.states = search.survivors();
+  if (stretch.hasMoreEvents)
+    judgement.states = search.finalStates();
   if (stretch.isTentative)
     return judgement;
   if (options.explain && stretch.mayShowRun)
@@ -144,7 +144,7 @@ Judgement judge(Subject &subject, EventOrder &order, const LogSegment &stretch, 
   if (options.certify)
     certifyRunTo(*search.end, order, subject, result);
   if (options.coverage)
-    subject.accepted.push_back(bareRunTo(*search.end, subject));
+    subject.acceptedRuns.push_back(rawRunTo(*search.end, subject));
   return judgement;
 }
 

@@ -11,12 +11,12 @@ namespace tenon::logs {
 /// The context of the segment of a log that is to be judged.
 struct LogSegment {
   llvm::ArrayRef<NodeRef> from = {}; ///< The states after the earlier events. Empty at the start of a log.
-  bool goesOn = false; ///< True if more events may follow, so that all states after the segment are needed.
+  bool hasMoreEvents = false; ///< True if more events may follow, so that all states after the segment are needed.
   uint64_t mostStates = UINT64_MAX;
   const char *doubt = nullptr; ///< The reason why `from` may lack some states, or null.
   bool needsExplanation = true;
   bool mayShowRun = true;
-  /// If true and not `goesOn`, the silent steps that must follow the segment are checked too (PendingSteps.h).
+  /// If true and not `hasMoreEvents`, the silent steps that must follow the segment are checked too (PendingSteps.h).
   bool isLogOver = true;
   /// If true, only a failure counts, because the events will be judged again with later ones.
   bool isTentative = false;
@@ -25,7 +25,7 @@ struct LogSegment {
 struct Judgement {
   std::vector<NodeRef> states; ///< The states after the events, if the log continues.
   NodeRef end;                 ///< The last state of one run that explains the events.
-  bool isTooLarge = false;     ///< True if there is no answer within LogSegment::mostStates.
+  bool hitStateLimit = false;  ///< True if there is no answer within LogSegment::mostStates.
   bool needsSecondSearch =
       false; ///< True if there is no answer, but a second search will find one (LogSearch::needsSecondSearch).
   const char *doubt = nullptr;
@@ -42,7 +42,7 @@ std::string whyUnchecked(const Subject &subject);
 /// Sets the result's answer according to LogResult::error.
 void concludeFromError(LogResult &result);
 
-constexpr const char *NamedLate = "the log names a variable late, and would have to be read again from a file";
+constexpr const char *VariableNamedLate = "the log names a variable late, and would have to be read again from a file";
 
 } // namespace tenon::logs
 

@@ -23,18 +23,18 @@ static inline char *packNumber(int64_t number, char *out) {
   return out + NumberBytes;
 }
 
-StateKeyBuilder::StateKeyBuilder(const Rules &table, const BitVector &kept, bool endsCount)
+StateKeyBuilder::StateKeyBuilder(const Rules &table, const BitVector &keptSlots, bool endsCount)
     : others(table.slots.size()) {
   for (auto [number, component] : enumerate(table.components)) {
-    bool isWatched =
-        kept[number] || kept.find_first_in(table.slots.slotOf(component.first), table.slots.slotOf(component.end)) >= 0;
-    bool mayRetire = !endsCount && !isWatched && any_of(component.at, std::mem_fn(&Rules::AtLocation::hasEnded));
-    std::vector<AtLocation> &locations = components.emplace_back();
-    for (const Rules::AtLocation &at : component.at) {
-      AtLocation &own = locations.emplace_back(AtLocation{{static_cast<unsigned>(number)}, false, at.hasEnded});
+    bool isWatched = keptSlots[number] || keptSlots.find_first_in(table.slots.slotOf(component.first),
+                                                                  table.slots.slotOf(component.end)) >= 0;
+    bool mayRetire = !endsCount && !isWatched && any_of(component.at, std::mem_fn(&Rules::LocationInfo::hasEnded));
+    std::vector<LocationInfo> &locations = components.emplace_back();
+    for (const Rules::LocationInfo &at : component.at) {
+      LocationInfo &own = locations.emplace_back(LocationInfo{{static_cast<unsigned>(number)}, false, at.hasEnded});
       for (VariableId id = component.first; id < component.end; ++id)
         for (unsigned slot = table.slots.slotOf(id); slot < table.slots.slotOf(id + 1); ++slot)
-          if (at.live[id - component.first] || kept[slot])
+          if (at.live[id - component.first] || keptSlots[slot])
             own.slots.push_back(slot);
       own.isRetired = mayRetire && at.isRetired && own.slots.size() * NumberBytes <= UINT16_MAX;
     }
@@ -44,13 +44,13 @@ StateKeyBuilder::StateKeyBuilder(const Rules &table, const BitVector &kept, bool
 /// Packs the active components first, and the retired ones after them. Each retired component is prefixed by its length
 /// in bytes, which is 0 if it has ended.
 void StateKeyBuilder::make(const Row &row, StateKey &key) {
-  head.resize(row.size() * NumberBytes);
+  activeBytes.resize(row.size() * NumberBytes);
   tail.resize(row.size() * (NumberBytes + sizeof(uint16_t)));
-  char *active = head.data(), *retired = tail.data();
+  char *active = activeBytes.data(), *retired = tail.data();
   const int64_t *values = row.data();
-  key.ended = 0;
+  key.endedMask = 0;
   for (size_t i = 0, count = components.size(); i < count; ++i) {
-    const AtLocation &at = components[i][values[i]];
+    const LocationInfo &at = components[i][values[i]];
     if (!at.isRetired) {
       for (unsigned slot : at.slots)
         active = packNumber(values[slot], active);
@@ -59,7 +59,7 @@ void StateKeyBuilder::make(const Row &row, StateKey &key) {
     active = packNumber(-1, active);
     char *start = retired += sizeof(uint16_t);
     if (at.hasEnded)
-      key.ended |= uint64_t(1) << i % 64;
+      key.endedMask |= uint64_t(1) << i % 64;
     else
       for (unsigned slot : at.slots)
         retired = packNumber(values[slot], retired);
@@ -67,8 +67,8 @@ void StateKeyBuilder::make(const Row &row, StateKey &key) {
   }
   for (size_t slot = others; slot < row.size(); ++slot)
     active = packNumber(values[slot], active);
-  key.bytes.assign(head.data(), active);
-  key.head = key.bytes.size();
+  key.bytes.assign(activeBytes.data(), active);
+  key.activeBytes = key.bytes.size();
   key.bytes.append(tail.data(), retired);
 }
 
@@ -85,7 +85,7 @@ Node::Node(const Row &row) : width(row.size()) {
       *out++ = static_cast<char>(last - std::exchange(next, last));
     }
     if (next == end || out > std::end(bytes) - NumberBytes)
-      packed.append(bytes, std::exchange(out, bytes));
+      packedRow.append(bytes, std::exchange(out, bytes));
   }
 }
 
@@ -99,7 +99,7 @@ void Node::unpack(Row &row) const {
   row.clear();
   row.resize(width);
   int64_t *number = row.data();
-  for (const char *in = packed.begin(), *end = packed.end(); in != end;)
+  for (const char *in = packedRow.begin(), *end = packedRow.end(); in != end;)
     if (*in == Zeros) {
       number += static_cast<uint8_t>(in[1]);
       in += 2;
@@ -121,12 +121,12 @@ static NodeRef copyOfPast(const Node &node, unsigned length) {
 
 void Node::noteViolation() {
   constexpr unsigned StepsBeforeBreach = 32;
-  if (!breach)
-    breach = parent && parent->breach ? parent->breach : copyOfPast(*this, StepsBeforeBreach);
+  if (!violationNode)
+    violationNode = parent && parent->violationNode ? parent->violationNode : copyOfPast(*this, StepsBeforeBreach);
 }
 
-static bool isCoveredBy(const StateKey &key, const StateKey &other) {
-  StringRef own = key.bytes.substr(key.head), theirs = other.bytes.substr(key.head);
+static bool isSubsumedBy(const StateKey &key, const StateKey &other) {
+  StringRef own = key.bytes.substr(key.activeBytes), theirs = other.bytes.substr(key.activeBytes);
   auto take = [](StringRef &bytes) {
     size_t size = sizeof(uint16_t) + support::endian::read16le(bytes.data());
     return std::exchange(bytes, bytes.substr(size)).slice(sizeof(uint16_t), size);
@@ -137,29 +137,31 @@ static bool isCoveredBy(const StateKey &key, const StateKey &other) {
   return true;
 }
 
-bool Layer::hasBetter(const StateKey &key) const {
+bool Layer::hasSubsumingState(const StateKey &key) const {
   constexpr size_t MaxRivals = 4096;
-  auto rivals = key.ended == 0 ? byHead.end() : byHead.find(CachedHashStringRef(key.bytes.substr(0, key.head)));
-  if (rivals == byHead.end())
+  auto rivals = key.endedMask == 0 ? byActivePart.end()
+                                   : byActivePart.find(CachedHashStringRef(key.bytes.substr(0, key.activeBytes)));
+  if (rivals == byActivePart.end())
     return false;
   return any_of(ArrayRef(rivals->second).take_front(MaxRivals), [&](const auto &rival) {
-    return (rival.first & ~key.ended) == 0 && rival.second != &key && isCoveredBy(key, *rival.second);
+    return (rival.first & ~key.endedMask) == 0 && rival.second != &key && isSubsumedBy(key, *rival.second);
   });
 }
 
 void Layer::add(NodeRef node) {
   const StateKey &key = node->key;
   keys.insert(CachedHashStringRef(key.bytes));
-  if (key.head < key.bytes.size())
-    byHead[CachedHashStringRef(key.bytes.substr(0, key.head))].emplace_back(key.ended, &key);
-  queue.emplace_back(node->delay, nodes.size());
+  if (key.activeBytes < key.bytes.size())
+    byActivePart[CachedHashStringRef(key.bytes.substr(0, key.activeBytes))].emplace_back(key.endedMask, &key);
+  queue.emplace_back(node->queueDelay, nodes.size());
   std::push_heap(queue.begin(), queue.end(), std::greater<>());
   nodes.push_back(std::move(node));
 }
 
-uint32_t Layer::countAlike(ArrayRef<int64_t> locations) {
+uint32_t Layer::countSameLocations(ArrayRef<int64_t> locations) {
   ArrayRef bytes(reinterpret_cast<const uint8_t *>(locations.data()), locations.size() * sizeof(int64_t));
-  return alike[xxh3_64bits(bytes) >> 1]++; // The shift avoids the two greatest keys, which DenseMap reserves.
+  return sameLocationCount[xxh3_64bits(bytes) >>
+                           1]++; // The shift avoids the two greatest keys, which DenseMap reserves.
 }
 
 Node &Layer::takeNext() {

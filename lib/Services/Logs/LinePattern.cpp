@@ -44,9 +44,9 @@ std::string LinePattern::withoutNames(StringRef text) {
     lines += atom == "\\n" || atom == "\n";
     if (atom == ")" && !namesBefore.empty()) {
       if (namesBefore.back() < names.size() && text.take_front().find_first_of("*+{") == 0)
-        repeated = names[namesBefore.back()];
+        repeatedGroup = names[namesBefore.back()];
       if (namesBefore.back() < names.size())
-        beginnings[names[namesBefore.back()]] =
+        prefixPatterns[names[namesBefore.back()]] =
             whole.drop_back(text.size()).str() + std::string(namesBefore.size() - 1, ')');
       namesBefore.pop_back();
     }
@@ -55,7 +55,7 @@ std::string LinePattern::withoutNames(StringRef text) {
     namesBefore.push_back(names.size());
     for (StringRef opener : {"?=", "?!", "?<=", "?<!"})
       if (text.starts_with(opener))
-        looksAround = "(" + opener.str();
+        lookaroundOpener = "(" + opener.str();
     StringRef rest = text;
     if (!text.starts_with("?")) {
       plain += "?:";
@@ -70,12 +70,12 @@ std::string LinePattern::withoutNames(StringRef text) {
 
 Expected<LinePattern> LinePattern::create(StringRef text) {
   LinePattern pattern;
-  pattern.expression = std::make_shared<const RE2>(pattern.withoutNames(inUtf8(text)), RE2::Quiet);
-  if (!pattern.looksAround.empty())
-    return problem("--pattern cannot look ahead or behind, as " + pattern.looksAround + "...) does");
+  pattern.expression = std::make_shared<const RE2>(pattern.withoutNames(toValidUtf8(text)), RE2::Quiet);
+  if (!pattern.lookaroundOpener.empty())
+    return problem("--pattern cannot look ahead or behind, as " + pattern.lookaroundOpener + "...) does");
   if (RE2::ErrorCode code = pattern.expression->error_code();
       code == RE2::ErrorBadPerlOp || code == RE2::ErrorBadNamedCapture)
-    return problem("--pattern has no group that begins with " + inUtf8(pattern.expression->error_arg()) +
+    return problem("--pattern has no group that begins with " + toValidUtf8(pattern.expression->error_arg()) +
                    "; a group is written (...), (?:...), (?<name>...) or with flags, as in (?i)");
   if (!pattern.expression->ok())
     return problem("--pattern is no regular expression: " + pattern.expression->error());
@@ -84,7 +84,7 @@ Expected<LinePattern> LinePattern::create(StringRef text) {
   return pattern;
 }
 
-std::optional<json::Value> PartReader::parse(StringRef text, bool isEdn) {
+std::optional<json::Value> CellParser::parse(StringRef text, bool isEdn) {
   size_t column = 0;
   std::optional<json::Value> value = expectedToOptional((isEdn ? parseEdn : parseLine)(text, column));
   if (value && text.contains('{'))
@@ -92,7 +92,7 @@ std::optional<json::Value> PartReader::parse(StringRef text, bool isEdn) {
   return value;
 }
 
-json::Value PartReader::valueOf(StringRef text, StringRef openers) {
+json::Value CellParser::valueOf(StringRef text, StringRef openers) {
   if (text.empty() || text == "null" || text == "nil")
     return nullptr;
   if (openers.contains(text.front()))
@@ -102,7 +102,7 @@ json::Value PartReader::valueOf(StringRef text, StringRef openers) {
   return text.str();
 }
 
-json::Value PartReader::valuesOfList(StringRef text) {
+json::Value CellParser::valuesOfList(StringRef text) {
   if (std::optional<json::Value> all = parse(("[" + text + "]").str(), /*isEdn=*/false))
     if (all->getAsArray()->size() > 1)
       return std::move(*all);
@@ -125,7 +125,7 @@ std::optional<LinePattern::Match> LinePattern::match(StringRef text) const {
       text.take_front(groups.front().data() - text.data()).contains('\n'))
     return std::nullopt;
   json::Object record;
-  PartReader parts;
+  CellParser parts;
   for (auto [name, group] : zip(names, drop_begin(groups))) {
     StringRef found(group.data(), group.size());
     bool isQuoted = !found.empty() && found.begin() != text.begin() && found.end() != text.end() &&

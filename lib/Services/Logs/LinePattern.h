@@ -31,24 +31,24 @@ public:
   /// Matches the pattern, which must begin in the first line. Groups with the same name give an array.
   std::optional<Match> match(llvm::StringRef text) const;
 
-  unsigned lines = 1;   ///< The most lines that a record can have: one more for each newline escape in the expression.
-  std::string repeated; ///< The name of a group that `*`, `+` or a count repeats. Only its last match is kept.
+  unsigned lines = 1; ///< The most lines that a record can have: one more for each newline escape in the expression.
+  std::string repeatedGroup; ///< The name of a group that `*`, `+` or a count repeats. Only its last match is kept.
   /// The prefix of the expression up to each named group, by the group's name.
-  std::map<std::string, std::string> beginnings;
+  std::map<std::string, std::string> prefixPatterns;
 
 private:
   std::string withoutNames(llvm::StringRef text);
 
   std::shared_ptr<const re2::RE2> expression;
   std::vector<std::string> names; ///< One name for each capturing group.
-  std::string looksAround;        ///< The opening of a lookahead or lookbehind group, which RE2 does not support.
+  std::string lookaroundOpener;   ///< The opening of a lookahead or lookbehind group, which RE2 does not support.
 };
 
 /// Returns true if the text has more than blanks and punctuation.
 bool hasWord(llvm::StringRef text);
 
 /// Reads the groups or the cells of one record.
-class PartReader {
+class CellParser {
 public:
   /// Converts a text to a value, parsing it as JSON or EDN if it begins with one of the `openers`. Numbers stay
   /// strings, which count as numbers wherever the model has one.

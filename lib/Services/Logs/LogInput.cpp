@@ -59,14 +59,14 @@ bool LogInput::isWithinBudget() {
   return !failure;
 }
 
-bool LogInput::readSaved() {
+bool LogInput::readRaw() {
   constexpr int MillisecondsBetweenPolls = 50;
   if (isAtEnd || failure)
     return false;
-  size_t kept = saved.size(), count = 0;
+  size_t kept = rawBytes.size(), count = 0;
   if (source.text) {
-    saved += source.text->substr(bytesRead, InputBlock);
-    count = saved.size() - kept;
+    rawBytes += source.text->substr(bytesRead, InputBlock);
+    count = rawBytes.size() - kept;
   } else {
     if (source.name == "-")
       file = sys::fs::getStdinHandle();
@@ -77,10 +77,10 @@ bool LogInput::readSaved() {
       isWithinBudget();
     if (failure)
       return false;
-    saved.resize(kept + InputBlock);
-    if (Error error = sys::fs::readNativeFile(file, {&saved[kept], InputBlock}).moveInto(count))
+    rawBytes.resize(kept + InputBlock);
+    if (Error error = sys::fs::readNativeFile(file, {&rawBytes[kept], InputBlock}).moveInto(count))
       fail(toString(std::move(error)));
-    saved.resize(kept + count);
+    rawBytes.resize(kept + count);
   }
   bytesRead += count;
   isAtEnd = count == 0;
@@ -89,7 +89,7 @@ bool LogInput::readSaved() {
   return !isAtEnd;
 }
 
-bool LogInput::recognizePacking() {
+bool LogInput::detectCompression() {
   struct Packing {
     StringRef mark, name, command;
   };
@@ -98,58 +98,58 @@ bool LogInput::recognizePacking() {
       {"\x04\x22\x4d\x18", "lz4", "lz4 -dc"},   {"\x1f\x9d", "compress", "gzip -dc"}, {"\x1f\x1e", "pack", "gzip -dc"},
       {"\x1f\xa0", "LZH", "gzip -dc"},          {"PK\x03\x04", "ZIP", "unzip -p"}};
   constexpr size_t LongestMark = 4;
-  while (saved.size() < LongestMark && !saved.ends_with('\n'))
-    if (!readSaved())
+  while (rawBytes.size() < LongestMark && !rawBytes.ends_with('\n'))
+    if (!readRaw())
       break;
-  if (beginsLikeGzip(saved))
+  if (beginsLikeGzip(rawBytes))
     gzip = std::make_unique<Gzip>();
   for (const Packing &other : Others)
-    if (StringRef(saved).starts_with(other.mark))
+    if (StringRef(rawBytes).starts_with(other.mark))
       fail("it is packed with " + other.name + "; unpack it, or pipe it from `" + other.command + "`");
   return !failure;
 }
 
 /// Consumes any padding after a gzip member, and returns true if another member begins.
-bool LogInput::beginMember() {
-  gzip->isPadded |= saved.front() == '\0';
-  if (gzip->isPadded && saved.find_first_not_of('\0') == std::string::npos) {
-    saved.clear();
+bool LogInput::beginGzipMember() {
+  gzip->isPadded |= rawBytes.front() == '\0';
+  if (gzip->isPadded && rawBytes.find_first_not_of('\0') == std::string::npos) {
+    rawBytes.clear();
     return false;
   }
-  if (saved.size() < GzipMark.size())
-    readSaved();
-  if (gzip->isPadded || !beginsLikeGzip(saved)) {
+  if (rawBytes.size() < GzipMark.size())
+    readRaw();
+  if (gzip->isPadded || !beginsLikeGzip(rawBytes)) {
     fail("it is packed with gzip, but other bytes follow its end");
     return false;
   }
-  saved.replace(0, GzipMark.size(), GzipMark);
+  rawBytes.replace(0, GzipMark.size(), GzipMark);
   inflateReset(&gzip->stream);
   return true;
 }
 
-void LogInput::readUnpacked() {
-  if (bytesRead == 0 && !recognizePacking())
+void LogInput::readDecompressed() {
+  if (bytesRead == 0 && !detectCompression())
     return;
-  if (saved.empty() && !(gzip && gzip->mayHaveMore) && !readSaved()) {
+  if (rawBytes.empty() && !(gzip && gzip->mayHaveMore) && !readRaw()) {
     if (gzip && !gzip->isBetweenMembers)
       fail("it is packed with gzip, and its end is missing");
     return;
   }
   if (!gzip) {
-    std::swap(unpacked, saved);
+    std::swap(decompressed, rawBytes);
     return;
   }
-  if (gzip->isBetweenMembers && !beginMember())
+  if (gzip->isBetweenMembers && !beginGzipMember())
     return;
   z_stream &stream = gzip->stream;
-  unpacked.resize(InputBlock);
-  stream.next_in = reinterpret_cast<Bytef *>(saved.data());
-  stream.avail_in = saved.size();
-  stream.next_out = reinterpret_cast<Bytef *>(unpacked.data());
+  decompressed.resize(InputBlock);
+  stream.next_in = reinterpret_cast<Bytef *>(rawBytes.data());
+  stream.avail_in = rawBytes.size();
+  stream.next_out = reinterpret_cast<Bytef *>(decompressed.data());
   stream.avail_out = InputBlock;
   int status = inflate(&stream, Z_NO_FLUSH);
-  saved.erase(0, saved.size() - stream.avail_in);
-  unpacked.resize(unpacked.size() - stream.avail_out);
+  rawBytes.erase(0, rawBytes.size() - stream.avail_in);
+  decompressed.resize(decompressed.size() - stream.avail_out);
   gzip->isBetweenMembers = status == Z_STREAM_END;
   gzip->mayHaveMore = stream.avail_out == 0 && !gzip->isBetweenMembers;
   if (status != Z_OK && status != Z_STREAM_END && status != Z_BUF_ERROR)
@@ -173,17 +173,17 @@ bool LogInput::readMore() {
     fail("what begins in line " + Twine(line) + " is longer than 64 MiB");
   if (failure || isAtEnd || !isWithinBudget())
     return false;
-  readUnpacked();
+  readDecompressed();
   if (failure)
     return false;
-  if (!isPipe || !hasBeginning || start > KeptOfPipe) {
+  if (!isPipe || !keepsWholeText || start > KeptOfPipe) {
     buffer.erase(0, std::exchange(start, 0));
-    hasBeginning = false;
+    keepsWholeText = false;
   }
   size_t old = buffer.size();
-  if (std::error_code error = decoder.decode(unpacked, isAtEnd, buffer))
+  if (std::error_code error = decoder.decode(decompressed, isAtEnd, buffer))
     fail(error.message());
-  unpacked.clear();
+  decompressed.clear();
   unifyLineEnds(old);
   return !failure && (!isAtEnd || buffer.size() != old);
 }
@@ -205,7 +205,7 @@ void LogInput::drop(size_t count) {
 
 bool LogInput::isReady() {
   while (isPipe && file != sys::fs::kInvalidFile && !text().ltrim(" \t\r\n,").contains('\n')) {
-    if (saved.empty() && !(gzip && gzip->mayHaveMore) && !waitForInput(file, 0))
+    if (rawBytes.empty() && !(gzip && gzip->mayHaveMore) && !waitForInput(file, 0))
       return false;
     if (!readMore())
       break;
@@ -220,7 +220,7 @@ void LogInput::rewind() {
     return;
   close();
   bytesRead = 0;
-  for (std::string *stage : {&saved, &unpacked, &buffer})
+  for (std::string *stage : {&rawBytes, &decompressed, &buffer})
     stage->clear();
   gzip.reset();
   decoder = TextDecoder(Decoding::Lenient);

@@ -35,7 +35,7 @@ public:
   /// Returns true if a whole non-blank line, or the end of the input, can be read without blocking.
   bool isReady();
   /// Returns true if rewind() is possible. A pipe allows it only during its first megabytes.
-  bool canRewind() const { return !isPipe || hasBeginning; }
+  bool canRewind() const { return !isPipe || keepsWholeText; }
   void rewind();
 
   const bool isPipe;
@@ -49,10 +49,10 @@ private:
   void fail(const llvm::Twine &reason);
   bool isWithinBudget();
   void close();
-  bool readSaved();
-  bool recognizePacking();
-  bool beginMember();
-  void readUnpacked();
+  bool readRaw();
+  bool detectCompression();
+  bool beginGzipMember();
+  void readDecompressed();
   void unifyLineEnds(size_t from);
   bool readMore();
 
@@ -60,12 +60,12 @@ private:
   const Budget *budget;
   llvm::sys::fs::file_t file = llvm::sys::fs::kInvalidFile;
   uint64_t bytesRead = 0;
-  std::string saved, unpacked, buffer; ///< The buffers for the raw, the decompressed and the decoded bytes.
+  std::string rawBytes, decompressed, buffer; ///< The buffers for the raw, the decompressed and the decoded bytes.
   size_t start = 0;
   std::unique_ptr<Gzip> gzip;
   TextDecoder decoder{Decoding::Lenient};
   char lineEnd = 0; ///< The line-end character, or 0 until a line has ended.
-  bool isAtEnd = false, hasBeginning = true;
+  bool isAtEnd = false, keepsWholeText = true;
 };
 
 } // namespace tenon::logs

@@ -13,26 +13,26 @@ namespace tenon::logs {
 
 void LogProgress::beginLog() {
   file = "";
-  line = states = untold = 0;
+  line = states = unreportedWork = 0;
 }
 
-void LogProgress::reach(StringRef name, uint64_t lineNumber) {
+void LogProgress::setPosition(StringRef name, uint64_t lineNumber) {
   file = name;
   line = lineNumber;
-  tell(1);
+  reportProgress(1);
 }
 
 void LogProgress::addStates(uint64_t count) {
   states += count;
-  tell(count);
+  reportProgress(count);
 }
 
-void LogProgress::tell(uint64_t work) {
+void LogProgress::reportProgress(uint64_t work) {
   constexpr uint64_t BetweenReports = 1000;
-  untold += work;
-  if (untold < BetweenReports || file.empty() || !budget.onProgress)
+  unreportedWork += work;
+  if (unreportedWork < BetweenReports || file.empty() || !budget.onProgress)
     return;
-  untold = 0;
+  unreportedWork = 0;
   budget.progress({.states = states,
                    .text = printable(sys::path::filename(file)) + " read to line " + std::to_string(line) + ", " +
                            countOf(states, "state")});

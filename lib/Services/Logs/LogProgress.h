@@ -17,15 +17,15 @@ public:
 
   void beginLog();
   /// Records the current position. `name` must stay valid until the next log begins.
-  void reach(llvm::StringRef name, uint64_t lineNumber);
+  void setPosition(llvm::StringRef name, uint64_t lineNumber);
   void addStates(uint64_t count);
 
 private:
-  void tell(uint64_t work);
+  void reportProgress(uint64_t work);
 
   const Budget &budget;
   llvm::StringRef file;
-  uint64_t line = 0, states = 0, untold = 0;
+  uint64_t line = 0, states = 0, unreportedWork = 0;
 };
 
 } // namespace tenon::logs

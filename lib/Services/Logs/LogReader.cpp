@@ -41,12 +41,12 @@ void LogReader::note(const Twine &text) {
 
 /// Counts the text that the pattern did not match, and raises a doubt if it holds an event. Such text is usually a
 /// timestamp or a log level, but concurrent threads can also write two events into one line.
-void LogReader::noteUncovered() {
-  if (!record.uncovered.empty() && parser.tally.uncovered++ == 0)
-    parser.tally.firstUncovered = shortened(record.uncovered.back());
-  for (StringRef text : record.uncovered)
+void LogReader::noteUnmatchedText() {
+  if (!record.unmatchedTexts.empty() && parser.tally.unmatchedTexts++ == 0)
+    parser.tally.firstUnmatchedText = truncated(record.unmatchedTexts.back());
+  for (StringRef text : record.unmatchedTexts)
     if (!parser.tally.doubt && parser.holdsEvent(text))
-      parser.tally.addDoubt("a second event in this record was not read: '" + shortened(text) + "'");
+      parser.tally.addDoubt("a second event in this record was not read: '" + truncated(text) + "'");
 }
 
 /// Notes duplicate keys in the record. Reports an error and returns false if the event just parsed may have read such a
@@ -54,7 +54,7 @@ void LogReader::noteUncovered() {
 bool LogReader::checkRepeatedKeys() {
   constexpr size_t FewKeys = 20;
   for (const std::string &key : record.repeatedKeys) {
-    auto text = [&] { return "an object has the key '" + shortened(key) + "' more than once"; };
+    auto text = [&] { return "an object has the key '" + truncated(key) + "' more than once"; };
     if (parser.fields.mayHaveRead(key)) {
       fail(text() + ", so one of its values would be lost");
       return false;
@@ -70,12 +70,12 @@ std::optional<Event> LogReader::eventOf(const Element &element) {
   if (element.line != 0)
     position = {element.line, element.column};
   if (progress)
-    progress->reach(sources[current].name, position.line);
+    progress->setPosition(sources[current].name, position.line);
   Event event;
   event.line = position.line;
   event.column = element.column;
   event.source = current;
-  if (record.isRest)
+  if (record.isTailOfMatch)
     return std::nullopt;
   if (record.isCutOff) {
     note("the last record is cut off, and is left out");
@@ -83,28 +83,28 @@ std::optional<Event> LogReader::eventOf(const Element &element) {
   } else if (record.isComment) {
     if (!std::exchange(noted.comment, true))
       note("text behind ; was skipped as a comment");
-    if (parser.holdsEvent(record.skipped))
+    if (parser.holdsEvent(record.skippedText))
       parser.tally.addDoubt("the text behind ; holds an event, and was skipped");
   } else if (record.isTitle) {
     ++result.ignored;
     if (!std::exchange(noted.title, true))
       note("the text above the header was skipped");
-  } else if (!record.mistake.empty() && parser.forms.skipsOthers && !record.isFatal) {
+  } else if (!record.syntaxError.empty() && parser.formats.skipsNonRecords && !record.isFatal) {
     ++result.ignored;
-    if (record.isBroken && !std::exchange(noted.brokenRecord, true))
-      note("the first broken record that was skipped; " + record.mistake);
-    if (!parser.tally.doubt && (record.isBroken || parser.holdsEvent(record.skipped)))
+    if (record.isMalformedRecord && !std::exchange(noted.brokenRecord, true))
+      note("the first broken record that was skipped; " + record.syntaxError);
+    if (!parser.tally.doubt && (record.isMalformedRecord || parser.holdsEvent(record.skippedText)))
       parser.tally.addDoubt("--ignore-others skipped this line, but it seems to hold an event; --pattern reads "
                             "events within other text");
-  } else if (!record.mistake.empty()) {
-    fail(record.mistake);
+  } else if (!record.syntaxError.empty()) {
+    fail(record.syntaxError);
   } else if (Error error = parser.parse(record.value, element, event)) {
     fail(toString(std::move(error)));
   } else if (!checkRepeatedKeys() || !event.kind) {
     return std::nullopt;
   } else if (event.kind->isIgnored) {
     ++result.ignored;
-    if (!record.skipped.empty() && parser.holdsEvent(record.skipped))
+    if (!record.skippedText.empty() && parser.holdsEvent(record.skippedText))
       parser.tally.addDoubt("this line was skipped, but holds an event between its colors");
   } else if (hasClocks && hasClocks != event.clock.has_value()) {
     fail("either all events have a clock, or none");
@@ -126,7 +126,7 @@ std::optional<Event> LogReader::eventOf(const Element &element) {
 bool LogReader::readRecord() {
   LogInput &input = inputs[current];
   if (!records) {
-    records.emplace(input, parser.forms);
+    records.emplace(input, parser.formats);
     lastTime.reset();
     sourceHasEvent = false;
     ignoredBeforeSource = result.ignored;
@@ -155,11 +155,11 @@ bool LogReader::readRecord() {
   if (const NameParts &path = parser.fields.pathToElements(); path.empty())
     elements.resize(1);
   else
-    elements = elementsAlong(path, record.value, record.outline);
+    elements = elementsAlong(path, record.value, record.positions);
   nextElement = 0;
   position = {record.line, record.column};
-  noteUncovered();
-  if (record.isShort && !std::exchange(noted.shortRow, true))
+  noteUnmatchedText();
+  if (record.hasTooFewCells && !std::exchange(noted.shortRow, true))
     note("this row has fewer cells than the header; the rest count as empty");
   if (record.hasOtherDecimals)
     parser.tally.addDoubt("this key has other decimals than an earlier one, so it is not clear whether 1, 1.0 and 1.00 "
@@ -175,7 +175,7 @@ std::optional<Event> LogReader::next(bool mayWait) {
     if (needsRecord && !readRecord())
       continue;
     std::optional<Event> event = eventOf(elements[nextElement++]);
-    if (std::optional<LogTally::Doubt> &doubt = parser.tally.doubt; doubt && !doubt->file) {
+    if (std::optional<LogStatistics::Doubt> &doubt = parser.tally.doubt; doubt && !doubt->file) {
       doubt->file = sources[current].name;
       doubt->line = position.line;
     }

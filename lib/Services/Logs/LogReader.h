@@ -36,7 +36,7 @@ public:
 
 private:
   void note(const llvm::Twine &text);
-  void noteUncovered();
+  void noteUnmatchedText();
   bool checkRepeatedKeys();
   bool readRecord();
   std::optional<Event> eventOf(const Element &element);

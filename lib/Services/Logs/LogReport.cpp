@@ -81,9 +81,9 @@ static void writeExplanation(const LogResult &result, const ReportOptions &optio
     say(placedReason(result));
   if (!result.refusal.empty())
     say(result.refusal);
-  if (!result.allowed.empty())
-    say("the model allows: " + join(ArrayRef(result.allowed).take_front(most), ", ") +
-        (result.allowed.size() > most ? ", ..." : ""));
+  if (!result.allowedEvents.empty())
+    say("the model allows: " + join(ArrayRef(result.allowedEvents).take_front(most), ", ") +
+        (result.allowedEvents.size() > most ? ", ..." : ""));
   for_each(result.notes, say);
   for (const LoggedRun &shown : result.runs) {
     os << "  a run that explains " << (shown.session ? "the session '" + printable(*shown.session) + "'" : "the log")
@@ -115,9 +115,9 @@ static std::string verdictLine(const LogResult &result, const ReportOptions &opt
   if (result.ignored != 0)
     os << "; " << result.ignored << " ignored";
   if (result.certified)
-    os << (!*result.certified          ? "; NOT CERTIFIED: the independent check disagrees"
-           : result.isAfterTranslation ? "; certified after translation"
-                                       : "; certified");
+    os << (!*result.certified         ? "; NOT CERTIFIED: the independent check disagrees"
+           : result.trustsTranslation ? "; certified after translation"
+                                      : "; certified");
   if (result.values && result.values->compared + result.values->nulls + result.values->incompleteEvents != 0)
     os << "; " << countOf(result.values->compared, "value") << " compared";
   if (options.verbose)
@@ -134,7 +134,7 @@ void writeResult(const DriveResult &result, const ReportOptions &options, raw_os
   os << result.system << "  " << TestAnswers[static_cast<size_t>(result.answer)] << "  "
      << countOf(result.tests, "test") << ", " << countOf(result.calls, "call");
   if (result.transitions != 0)
-    os << "; tests were aimed at " << result.tested << " of " << countOf(result.transitions, "transition");
+    os << "; tests were aimed at " << result.testedTransitions << " of " << countOf(result.transitions, "transition");
   os << '\n';
   if (!result.test.empty()) {
     os << "  the failing test:\n";
@@ -162,7 +162,7 @@ void writeLogText(const LogReport &report, const ReportOptions &options, raw_ost
   if (report.coverage)
     writeCoverage(*report.coverage, os);
   if (report.logs.size() > 1 && !options.quiet)
-    os << countOf(report.logs.size(), "log") << ": " << good << " accepted" << warningTally(options) << '\n';
+    os << countOf(report.logs.size(), "log") << ": " << good << " accepted" << warningSuffix(options) << '\n';
 }
 
 static void writeMembers(const LoggedRun &shown, ArrayRef<std::string> files, json::OStream &json) {
@@ -214,11 +214,11 @@ static void writeMembers(const LogResult &result, json::OStream &json) {
     if (sessions->first)
       json.attribute("session", utf8(*sessions->first));
   }
-  writeTexts(json, "allowed", result.allowed);
+  writeTexts(json, "allowed", result.allowedEvents);
   writeTexts(json, "notes", result.notes);
   if (result.certified) {
     json.attribute("certified", *result.certified);
-    json.attribute("after_translation", result.isAfterTranslation);
+    json.attribute("after_translation", result.trustsTranslation);
   }
   if (!result.runs.empty())
     writeObjects(json, "runs", result.runs, [&](const LoggedRun &shown) { writeMembers(shown, result.files, json); });
@@ -233,7 +233,7 @@ static void writeMembers(const DriveResult &result, json::OStream &json) {
   json.attribute("calls", result.calls);
   json.attribute("states", result.states);
   json.attribute("transitions", result.transitions);
-  json.attribute("tested_transitions", result.tested);
+  json.attribute("tested_transitions", result.testedTransitions);
   if (!result.reason.empty())
     json.attribute("reason", utf8(result.reason));
   if (!result.test.empty())

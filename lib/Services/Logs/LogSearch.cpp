@@ -13,11 +13,11 @@ namespace tenon::logs {
 
 /// A layer with more states than this is crowded, which makes the search guided.
 static constexpr size_t Crowd = 64;
-/// The delay of a state that is known to fail at some later event (Node::deadline).
+/// The delay of a state that is known to fail at some later event (Node::failingRank).
 static constexpr uint32_t Doomed = UINT32_MAX;
 
-uint64_t LogSearch::explainedIn(const Row &state) const {
-  return std::accumulate(state.begin() + steps.comparing + 1, state.end(), int64_t(0));
+uint64_t LogSearch::explainedEventCount(const Row &state) const {
+  return std::accumulate(state.begin() + steps.comparisonSlot + 1, state.end(), int64_t(0));
 }
 
 uint64_t LogSearch::rankOf(const Row &state) {
@@ -25,19 +25,20 @@ uint64_t LogSearch::rankOf(const Row &state) {
   return event ? event->rank : order.count;
 }
 
-void LogSearch::keepObserved() {
-  if (std::exchange(observedCount, order.observedCount) != order.observedCount && subject.keep(order.observed))
-    hasNamedLate |= states != 0;
+void LogSearch::keepObservedSlots() {
+  if (std::exchange(observedCount, order.observedCount) != order.observedCount &&
+      subject.keepSlots(order.observedSlots))
+    hasLateVariable |= states != 0;
 }
 
 NodeRef LogSearch::nodeIfNew(const Row &state, uint64_t rank) {
-  keepObserved();
+  keepObservedSlots();
   while (layers.size() <= rank - firstRank)
     layers.emplace_back();
   subject.keys.make(state, key);
-  if (layers[rank - firstRank].covers(key)) {
-    hasMerged = true;
-    subject.hasCovered = subject.hasCovered || layers[rank - firstRank].hasBetter(key);
+  if (layers[rank - firstRank].subsumes(key)) {
+    hasMergedStates = true;
+    subject.hasSubsumedStates = subject.hasSubsumedStates || layers[rank - firstRank].hasSubsumingState(key);
     return nullptr;
   }
   auto node = makeIntrusiveRefCnt<Node>(state);
@@ -50,52 +51,54 @@ NodeRef LogSearch::nodeIfNew(const Row &state, uint64_t rank) {
 /// the delay, and an unlogged step can only multiply it by a constant.
 uint32_t LogSearch::delayOf(const Node &node, const Row &state, Layer &layer) const {
   constexpr uint64_t Growth = 4;
-  if (node.deadline != NoRank)
+  if (node.failingRank != NoRank)
     return Doomed;
   if (!isGuided)
     return 0;
-  uint64_t alike = layer.countAlike(ArrayRef(state).take_front(subject.rules.components.size()));
-  uint64_t before = node.parent ? node.parent->delay : 0;
+  uint64_t alike = layer.countSameLocations(ArrayRef(state).take_front(subject.rules.components.size()));
+  uint64_t before = node.parent ? node.parent->queueDelay : 0;
   return std::min(alike, node.line != 0 ? before : Growth * (before + 1));
 }
 
 void LogSearch::insert(NodeRef node, const Row &state, uint64_t rank) {
   ++states;
-  if (subject.watch.broken(state))
+  if (subject.goalMonitors.violatedWatcher(state))
     node->noteViolation();
   else
-    soundRank = std::max(soundRank, rank);
-  if (std::pair progress(rank, explainedIn(state)); !best || progress > bestProgress) {
+    furthestSafeRank = std::max(furthestSafeRank, rank);
+  if (std::pair progress(rank, explainedEventCount(state)); !best || progress > bestProgress) {
     best = node;
     bestProgress = progress;
   }
   bool isAtEnd = rank == order.count;
-  bool isDoubtful = isAtEnd && isLogOver && !end && !node->breach && !endsWellRoundRobin(subject, state);
-  if (NodeRef &last = node->breach ? violatingEnd : isDoubtful ? doubtfulEnd : end; isAtEnd && !last)
+  bool isDoubtful = isAtEnd && isLogOver && !end && !node->violationNode && !endsWellRoundRobin(subject, state);
+  if (NodeRef &last = node->violationNode ? violatingEnd : isDoubtful ? unconfirmedEnd : end; isAtEnd && !last)
     last = node;
   Layer &layer = layers[rank - firstRank];
   if (!isAtEnd && layer.isDone())
-    busy.insert(busy.empty() || busy.back() < rank ? busy.end() : lower_bound(busy, rank), rank);
-  node->delay = delayOf(*node, state, layer);
+    pendingRanks.insert(pendingRanks.empty() || pendingRanks.back() < rank ? pendingRanks.end()
+                                                                           : lower_bound(pendingRanks, rank),
+                        rank);
+  node->queueDelay = delayOf(*node, state, layer);
   layer.add(std::move(node));
   if (!isGuided && layer.nodes.size() > Crowd && aim != Aim::AllStates) {
     isGuided = steps.takesPrivateStepsEagerly = true;
     if (order.chains.size() == 1)
-      foresight.emplace(subject, order).forgetBefore(firstRank);
+      lookahead.emplace(subject, order).discardBefore(firstRank);
   }
 }
 
 /// Adds a start state. If `origin` is given, the new node inherits its step and its predecessors.
 void LogSearch::addStart(Row state, const Node *origin) {
-  state.resize(steps.comparing);
-  state.resize(steps.comparing + 1 + order.chains.size());
+  state.resize(steps.comparisonSlot);
+  state.resize(steps.comparisonSlot + 1 + order.chains.size());
   uint64_t rank = rankOf(state);
   NodeRef node = nodeIfNew(state, rank);
   if (!node)
     return;
   if (origin) {
     node->parent = origin->parent;
-    node->breach = origin->breach;
+    node->violationNode = origin->violationNode;
     node->step = origin->step;
     node->message = origin->message;
     node->line = origin->line;
@@ -109,57 +112,58 @@ void LogSearch::addStart(Row state, const Node *origin) {
 /// Returns the rank of an event that cannot be explained after this step, or `NoRank`. Returns nullopt if the step can
 /// be pruned, because it dooms its leading component and affects no other, so that runs get as far without it. A few
 /// such steps are kept where the log may be rejected, since they help to explain why.
-std::optional<uint64_t> LogSearch::deadlineAfter(const NeededSteps::Successor &successor, uint64_t rank) {
-  if (!foresight || !successor.step || successor.event || row[steps.comparing] != 0)
+std::optional<uint64_t> LogSearch::failingRankAfter(const StubbornSuccessors::Successor &successor, uint64_t rank) {
+  if (!lookahead || !successor.step || successor.event || row[steps.comparisonSlot] != 0)
     return NoRank;
   const StepRule &rule = subject.rules.of(*successor.step);
-  Lookahead::LookaheadResult outlook = foresight->lookAhead(rule.leader(), successor.row, rank);
-  if (!outlook.isPrivate || (outlook.deadline == rank && layers[rank - firstRank].nodes.size() < Crowd))
-    return outlook.deadline;
-  const Rules::OfComponent &leader = subject.rules.components[rule.leader()];
-  if (leader.at[rule.transition->from].isPassage) // tryPassage() may have made this the state's only step.
-    return outlook.deadline;
+  Lookahead::LookaheadResult outlook = lookahead->lookAhead(rule.leader(), successor.row, rank);
+  if (!outlook.isPrivate || (outlook.failingRank == rank && layers[rank - firstRank].nodes.size() < Crowd))
+    return outlook.failingRank;
+  const Rules::ComponentInfo &leader = subject.rules.components[rule.leader()];
+  if (leader.at[rule.transition->from]
+          .hasOnlyPrivateSteps) // tryPrivateStep() may have made this the state's only step.
+    return outlook.failingRank;
   for (unsigned slot : rule.access.writes.set_bits())
-    if (successor.row[slot] != row[slot] && (!leader.owned[slot] || subject.kept[slot]))
-      return outlook.deadline;
+    if (successor.row[slot] != row[slot] && (!leader.ownedSlots[slot] || subject.keptSlots[slot]))
+      return outlook.failingRank;
   return std::nullopt;
 }
 
 /// Returns true if a violating state must be set aside until a pipe delivers more events. The search blocks on a pipe
 /// only for runs without a violation. Violating runs still consume the available events for a while, so that a log gets
 /// the same report through a pipe as from a file.
-bool LogSearch::mustPark(const Row &state) {
+bool LogSearch::mustAwaitPipe(const Row &state) {
   constexpr uint64_t LongLead = 1 << 16;
-  if (!order.isLive() || !subject.watch.broken(state) || explainedIn(state) < order.count)
+  if (!order.isLive() || !subject.goalMonitors.violatedWatcher(state) || explainedEventCount(state) < order.count)
     return false;
-  return order.count > soundRank + LongLead || (!order.peek(order.count) && order.isLive());
+  return order.count > furthestSafeRank + LongLead || (!order.peek(order.count) && order.isLive());
 }
 
-void LogSearch::releaseParked() {
-  if (parked.empty() || (order.isLive() && explainedIn(parked.front().first.row) == order.count))
+void LogSearch::resumeDeferredSteps() {
+  if (deferredSteps.empty() || (order.isLive() && explainedEventCount(deferredSteps.front().first.row) == order.count))
     return;
-  for (const auto &[successor, parent] : std::exchange(parked, {})) {
+  for (const auto &[successor, parent] : std::exchange(deferredSteps, {})) {
     parent->unpack(row);
     add(successor, *parent);
   }
 }
 
-void LogSearch::add(const NeededSteps::Successor &successor, Node &parent) {
-  if (mustPark(successor.row)) {
-    parked.emplace_back(successor, &parent);
+void LogSearch::add(const StubbornSuccessors::Successor &successor, Node &parent) {
+  if (mustAwaitPipe(successor.row)) {
+    deferredSteps.emplace_back(successor, &parent);
     return;
   }
   uint64_t rank = rankOf(successor.row);
-  std::optional<uint64_t> deadline = deadlineAfter(successor, rank);
-  hasDropped |= !deadline;
-  NodeRef node = deadline && *deadline >= bestProgress.first ? nodeIfNew(successor.row, rank) : nullptr;
+  std::optional<uint64_t> failingRank = failingRankAfter(successor, rank);
+  hasPrunedSteps |= !failingRank;
+  NodeRef node = failingRank && *failingRank >= bestProgress.first ? nodeIfNew(successor.row, rank) : nullptr;
   if (!node)
     return;
   node->parent = &parent;
   node->step = successor.step;
   node->message = successor.message;
-  node->deadline = std::min(parent.deadline, *deadline);
-  node->hasDeadlines = parent.hasDeadlines;
+  node->failingRank = std::min(parent.failingRank, *failingRank);
+  node->hasLookahead = parent.hasLookahead;
   if (successor.event) {
     node->line = successor.event->line;
     node->column = successor.event->column;
@@ -168,30 +172,30 @@ void LogSearch::add(const NeededSteps::Successor &successor, Node &parent) {
   insert(std::move(node), successor.row, rank);
 }
 
-/// Computes Node::deadline for a state that was found before the search became guided.
-void LogSearch::foresee(Node &node) {
-  if (row[steps.comparing] != 0 || std::exchange(node.hasDeadlines, true))
+/// Computes Node::failingRank for a state that was found before the search became guided.
+void LogSearch::applyLookahead(Node &node) {
+  if (row[steps.comparisonSlot] != 0 || std::exchange(node.hasLookahead, true))
     return;
   for (uint32_t component = 0; component < subject.rules.components.size(); ++component)
-    node.deadline = std::min(node.deadline, foresight->lookAhead(component, row, rankOf(row)).deadline);
+    node.failingRank = std::min(node.failingRank, lookahead->lookAhead(component, row, rankOf(row)).failingRank);
 }
 
 void LogSearch::expand(Node &node, bool mayPutOff) {
   node.unpack(row);
-  if (foresight)
-    foresee(node);
-  if (node.deadline < bestProgress.first)
+  if (lookahead)
+    applyLookahead(node);
+  if (node.failingRank < bestProgress.first)
     return;
-  node.isPutOff = steps.expand(row, mayPutOff);
+  node.skippedFirstEvent = steps.expand(row, mayPutOff);
   // Try first the steps of the component whose next event is earliest, since a call that returns earlier has probably
   // taken effect earlier.
   SmallVector<std::pair<uint64_t, size_t>, 16> byUrgency;
   for (auto [position, successor] : enumerate(steps.successors())) {
-    bool canWait = foresight && successor.step && !successor.event;
+    bool canWait = lookahead && successor.step && !successor.event;
     byUrgency.emplace_back(
-        canWait ? foresight->nextEventOf(subject.rules.of(*successor.step).leader(), rankOf(row)) : 0, position);
+        canWait ? lookahead->nextEventOf(subject.rules.of(*successor.step).leader(), rankOf(row)) : 0, position);
   }
-  if (foresight)
+  if (lookahead)
     llvm::sort(byUrgency);
   for (size_t position : make_second_range(byUrgency))
     add(steps.successors()[position], node);
@@ -199,27 +203,28 @@ void LogSearch::expand(Node &node, bool mayPutOff) {
 
 /// Expands the next state of the layer `busy[layer]`.
 void LogSearch::expandIn(size_t layer) {
-  Layer &queue = layers[busy[layer] - firstRank];
+  Layer &queue = layers[pendingRanks[layer] - firstRank];
   Node &node = queue.takeNext();
   if (queue.isDone())
-    busy.erase(busy.begin() + layer);
-  if (queue.hasBetter(node.key))
-    hasMerged = subject.hasCovered = true;
-  else if (!node.breach || !violatingEnd)
+    pendingRanks.erase(pendingRanks.begin() + layer);
+  if (queue.hasSubsumingState(node.key))
+    hasMergedStates = subject.hasSubsumedStates = true;
+  else if (!node.violationNode || !violatingEnd)
     expand(node, /*mayPutOff=*/true);
 }
 
-/// Returns the index in `busy` of the layer that minimizes its least delay times its squared distance from the furthest
-/// layer. Squaring keeps the total work in earlier layers within a constant factor of that in the furthest.
-size_t LogSearch::mostPromising() const {
+/// Returns the index in `pendingRanks` of the layer that minimizes its least delay times its squared distance from the
+/// furthest layer. Squaring keeps the total work in earlier layers within a constant factor of that in the furthest.
+size_t LogSearch::mostPromisingLayer() const {
   constexpr size_t MaxCandidates = 256;
-  size_t chosen = busy.size() - 1;
+  size_t chosen = pendingRanks.size() - 1;
   double least = std::numeric_limits<double>::infinity();
-  for (size_t layer = busy.size(); layer-- > 0 && busy.size() - layer <= MaxCandidates;) {
-    auto distance = static_cast<double>(bestProgress.first - busy[layer] + 1);
+  for (size_t layer = pendingRanks.size(); layer-- > 0 && pendingRanks.size() - layer <= MaxCandidates;) {
+    auto distance = static_cast<double>(bestProgress.first - pendingRanks[layer] + 1);
     if (distance * distance >= least)
       break;
-    if (double cost = distance * distance * (layers[busy[layer] - firstRank].leastDelay() + 1.0); cost < least) {
+    if (double cost = distance * distance * (layers[pendingRanks[layer] - firstRank].leastDelay() + 1.0);
+        cost < least) {
       least = cost;
       chosen = layer;
     }
@@ -230,42 +235,42 @@ size_t LogSearch::mostPromising() const {
 /// Expands one state, from either the first layer or the most promising one. The further the first layer lags behind,
 /// the more turns it gets, which bounds the lag unless its states explode. If many of its states differ only in data,
 /// they subsume no others, and the layer gets fewer turns.
-void LogSearch::takeTurn() {
+void LogSearch::expandNext() {
   constexpr int64_t LagForTurn = 256, MostTurns = 64, PriceOfCrowd = 8;
-  if (credit <= 0 && !busy.empty()) {
-    credit += 1 + std::min<int64_t>(std::ssize(layers) / LagForTurn, reachable ? 0 : MostTurns);
-    expandIn(mostPromising());
+  if (firstLayerCredit <= 0 && !pendingRanks.empty()) {
+    firstLayerCredit += 1 + std::min<int64_t>(std::ssize(layers) / LagForTurn, reachable ? 0 : MostTurns);
+    expandIn(mostPromisingLayer());
   } else if (reachable) {
-    credit = 0;
+    firstLayerCredit = 0;
     NodeRef start = reachable->next();
     start->unpack(row);
     addStart(row, start.get());
     if (reachable->isDone())
       reachable.reset();
   } else {
-    const Layer &first = layers[busy.front() - firstRank];
-    credit -= first.leastDelay() > Crowd && first.leastDelay() != Doomed ? PriceOfCrowd : 1;
+    const Layer &first = layers[pendingRanks.front() - firstRank];
+    firstLayerCredit -= first.leastDelay() > Crowd && first.leastDelay() != Doomed ? PriceOfCrowd : 1;
     expandIn(0);
   }
-  releaseParked();
-  if (busy.empty() && !reachable && !parked.empty()) {
-    hasLeftPipe = true;
+  resumeDeferredSteps();
+  if (pendingRanks.empty() && !reachable && !deferredSteps.empty()) {
+    hasAbandonedPipe = true;
     order.stopReading();
-    releaseParked();
+    resumeDeferredSteps();
   }
   if (!reachable)
-    forgetPast();
+    discardOldLayers();
 }
 
-void LogSearch::forgetPast() {
+void LogSearch::discardOldLayers() {
   for (; layers.size() > 1 && layers.front().isDone(); layers.pop_front())
-    if (++firstRank % Remembered == 0 && aim == Aim::LastSteps)
-      for (const NodeRef &node : std::exchange(oldest, std::move(layers.front().nodes)))
+    if (++firstRank % RememberedEvents == 0 && aim == Aim::LastSteps)
+      for (const NodeRef &node : std::exchange(oldestNodes, std::move(layers.front().nodes)))
         node->parent = nullptr;
-  if (foresight)
-    foresight->forgetBefore(firstRank);
+  if (lookahead)
+    lookahead->discardBefore(firstRank);
   if (aim == Aim::LastSteps)
-    order.forgetBefore(firstRank);
+    order.discardBefore(firstRank);
 }
 
 void LogSearch::search() {
@@ -274,9 +279,10 @@ void LogSearch::search() {
   const Budget &budget = subject.lowering.theBudget();
   uint64_t told = 0;
   for (uint64_t turns = 0, nextPoll = stride; limit == Budget::Limit::None && (!end || aim == Aim::AllStates);) {
-    if (!busy.empty() || reachable)
-      takeTurn();
-    else if (best && best->isPutOff) // No run exists, but try the first unexplained event to see if it is to blame.
+    if (!pendingRanks.empty() || reachable)
+      expandNext();
+    else if (best &&
+             best->skippedFirstEvent) // No run exists, but try the first unexplained event to see if it is to blame.
       expand(*best, /*mayPutOff=*/false);
     else
       break;
@@ -290,8 +296,8 @@ void LogSearch::search() {
       limit = budget.exceededWith(stored);
     }
   }
-  keepObserved();
-  needsSecondSearch = hasNamedLate && (hasMerged || isGuided);
+  keepObservedSlots();
+  needsSecondSearch = hasLateVariable && (hasMergedStates || isGuided);
 }
 
 void LogSearch::run(ArrayRef<Row> starts) {
@@ -309,22 +315,22 @@ void LogSearch::resume(ArrayRef<NodeRef> starts) {
 }
 
 void LogSearch::runFromAnywhere() {
-  keepObserved();
-  hasMerged = true;
+  keepObservedSlots();
+  hasMergedStates = true;
   if (!reachable.emplace(subject).isDone())
     search();
 }
 
-std::vector<NodeRef> LogSearch::survivors(size_t past) {
+std::vector<NodeRef> LogSearch::finalStates(size_t past) {
   if (!end && !violatingEnd)
     return {};
-  for (const NodeRef &state : furthest()) {
+  for (const NodeRef &state : furthestStates()) {
     Node *first = state.get();
     for (size_t length = 0; length < past && first->parent; ++length)
       first = first->parent.get();
     first->parent = nullptr;
   }
-  return furthest();
+  return furthestStates();
 }
 
 } // namespace tenon::logs

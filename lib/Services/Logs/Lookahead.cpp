@@ -6,11 +6,11 @@ using namespace llvm;
 
 namespace tenon::logs {
 
-void Lookahead::enter(const Event &event) {
-  for (const Event::ActionMatch &way : event.ways)
+void Lookahead::indexEvent(const Event &event) {
+  for (const Event::ActionMatch &way : event.matches)
     for (uint32_t rule : way.reading->rules)
       for (uint32_t partner : rules.all[rule].partners) {
-        std::deque<uint64_t> &ranks = upcoming[partner];
+        std::deque<uint64_t> &ranks = upcomingRanks[partner];
         while (!ranks.empty() && ranks.front() < firstRank)
           ranks.pop_front();
         if (ranks.empty() || ranks.back() != event.rank)
@@ -20,21 +20,21 @@ void Lookahead::enter(const Event &event) {
 
 uint64_t Lookahead::nextEventOf(uint32_t component, uint64_t rank) {
   constexpr uint64_t Horizon = 4096;
-  const std::deque<uint64_t> &ranks = upcoming[component];
-  for (entered = std::max(entered, firstRank); ranks.empty() || ranks.back() < rank; ++entered) {
-    const Event *event = entered < rank + Horizon ? order.peek(entered) : nullptr;
+  const std::deque<uint64_t> &ranks = upcomingRanks[component];
+  for (indexedEnd = std::max(indexedEnd, firstRank); ranks.empty() || ranks.back() < rank; ++indexedEnd) {
+    const Event *event = indexedEnd < rank + Horizon ? order.peek(indexedEnd) : nullptr;
     if (!event)
       return NoRank;
-    enter(*event);
+    indexEvent(*event);
   }
   return *lower_bound(ranks, rank);
 }
 
 bool Lookahead::isPredictable(const StepRule &rule, const Row &state) const {
-  return rule.readsOnlyOwn && !Stepper::firstUnspecified(rule.access.reads, state);
+  return rule.readsOnlyOwnSlots && !Stepper::firstUnspecified(rule.access.reads, state);
 }
 
-bool Lookahead::mayGive(const StepRule &rule, const Event::ActionMatch &way, const Row &state) {
+bool Lookahead::mayProduceEvent(const StepRule &rule, const Event::ActionMatch &way, const Row &state) {
   if (!isPredictable(rule, state))
     return true;
   bool isPossible = false;
@@ -44,13 +44,13 @@ bool Lookahead::mayGive(const StepRule &rule, const Event::ActionMatch &way, con
 
 /// Returns true if the component may reach its next event by taking this rule first. A step that depends on other
 /// components is assumed to be enabled, and the slots that it writes become `Unspecified`.
-bool Lookahead::mayArriveBy(const StepRule &rule, Walk &walk, const Row &state) {
+bool Lookahead::mayReachEventBy(const StepRule &rule, LocalSearch &walk, const Row &state) {
   Location target = rule.transition->to;
-  if (target == ErrorLocation || !walk.event.kind->approaches[target]) {
+  if (target == ErrorLocation || !walk.event.kind->reachesSource[target]) {
     walk.isPrivate &= target == ErrorLocation;
     return false;
   }
-  walk.isPrivate &= rule.isPrivate && !rule.access.writes.anyCommon(subject.kept);
+  walk.isPrivate &= rule.isPrivate && !rule.access.writes.anyCommon(subject.keptSlots);
   SmallVector<Row, 1> targets;
   if (isPredictable(rule, state)) {
     subject.stepper.take(rule, state, {}, [&](const Move &move) {
@@ -64,20 +64,20 @@ bool Lookahead::mayArriveBy(const StepRule &rule, Walk &walk, const Row &state) 
         next[slot] = Unspecified;
     next[walk.component] = target;
   }
-  return any_of(targets, [&](const Row &next) { return mayArrive(walk, next); });
+  return any_of(targets, [&](const Row &next) { return mayReachEvent(walk, next); });
 }
 
-bool Lookahead::mayArrive(Walk &walk, const Row &state) {
-  const Rules::AtLocation &at = rules.components[walk.component].at[state[walk.component]];
-  if (walk.stepsLeft == 0 || at.mayBeLed)
+bool Lookahead::mayReachEvent(LocalSearch &walk, const Row &state) {
+  const Rules::LocationInfo &at = rules.components[walk.component].at[state[walk.component]];
+  if (walk.stepsLeft == 0 || at.mayJoinUnloggedStep)
     return true;
   --walk.stepsLeft;
-  for (uint32_t number : at.led) {
+  for (uint32_t number : at.ledRules) {
     const StepRule &rule = rules.all[number];
-    for (const Event::ActionMatch &way : walk.event.ways)
-      if (binary_search(way.reading->rules, number) && mayGive(rule, way, state))
+    for (const Event::ActionMatch &way : walk.event.matches)
+      if (binary_search(way.reading->rules, number) && mayProduceEvent(rule, way, state))
         return true;
-    if (rule.isUnlogged && mayArriveBy(rule, walk, state))
+    if (rule.isUnlogged && mayReachEventBy(rule, walk, state))
       return true;
   }
   return false;
@@ -87,17 +87,17 @@ Lookahead::LookaheadResult Lookahead::lookAhead(uint32_t component, const Row &s
   constexpr unsigned MaxSteps = 16;
   if (rules.components[component].at[state[component]].isRetired)
     return {};
-  uint64_t deadline = nextEventOf(component, rank);
-  const Event *event = deadline == NoRank ? nullptr : order.at(0, deadline);
-  if (!event || event->kind->leaders.size() != 1 || event->kind->leaders.front() != component)
+  uint64_t failingRank = nextEventOf(component, rank);
+  const Event *event = failingRank == NoRank ? nullptr : order.at(0, failingRank);
+  if (!event || event->kind->leadingComponents.size() != 1 || event->kind->leadingComponents.front() != component)
     return {};
-  Walk walk{component, *event, MaxSteps};
-  // A step that the stepper omits here invalidates only this lookahead, so restore the search's own `omission`
+  LocalSearch walk{component, *event, MaxSteps};
+  // A step that the stepper omits here invalidates only this lookahead, so restore the search's own `omissionReason`
   // afterwards.
-  const char *earlier = std::exchange(subject.stepper.omission, nullptr);
-  bool isPossible = mayArrive(walk, state) || subject.stepper.omission;
-  subject.stepper.omission = earlier;
-  return isPossible ? LookaheadResult() : LookaheadResult{deadline, walk.isPrivate};
+  const char *earlier = std::exchange(subject.stepper.omissionReason, nullptr);
+  bool isPossible = mayReachEvent(walk, state) || subject.stepper.omissionReason;
+  subject.stepper.omissionReason = earlier;
+  return isPossible ? LookaheadResult() : LookaheadResult{failingRank, walk.isPrivate};
 }
 
 } // namespace tenon::logs

@@ -16,41 +16,41 @@ namespace tenon::logs {
 class Lookahead {
 public:
   Lookahead(Subject &system, EventOrder &events)
-      : subject(system), rules(system.rules), order(events), upcoming(rules.components.size()) {}
+      : subject(system), rules(system.rules), order(events), upcomingRanks(rules.components.size()) {}
 
   /// Returns the rank of the first event from `rank` on in which the component may take part, or `NoRank` if none is
   /// near.
   uint64_t nextEventOf(uint32_t component, uint64_t rank);
 
   struct LookaheadResult {
-    uint64_t deadline = NoRank; ///< The rank of an event that no run from the state explains.
-    bool isPrivate = false;     ///< True if the component can do nothing before then that affects another.
+    uint64_t failingRank = NoRank; ///< The rank of an event that no run from the state explains.
+    bool isPrivate = false;        ///< True if the component can do nothing before then that affects another.
   };
   /// Looks ahead for a bounded number of steps. `rank` is that of the first event whose step has not been taken.
   LookaheadResult lookAhead(uint32_t component, const Row &state, uint64_t rank);
   /// Discards the data on earlier ranks, which must not be requested again.
-  void forgetBefore(uint64_t rank) { firstRank = rank; }
+  void discardBefore(uint64_t rank) { firstRank = rank; }
 
 private:
   /// The search of one call of lookAhead().
-  struct Walk {
+  struct LocalSearch {
     uint32_t component;
     const Event &event;
     unsigned stepsLeft;
     bool isPrivate = true;
   };
 
-  void enter(const Event &event);
+  void indexEvent(const Event &event);
   bool isPredictable(const StepRule &rule, const Row &state) const;
-  bool mayArrive(Walk &walk, const Row &state);
-  bool mayArriveBy(const StepRule &rule, Walk &walk, const Row &state);
-  bool mayGive(const StepRule &rule, const Event::ActionMatch &way, const Row &state);
+  bool mayReachEvent(LocalSearch &walk, const Row &state);
+  bool mayReachEventBy(const StepRule &rule, LocalSearch &walk, const Row &state);
+  bool mayProduceEvent(const StepRule &rule, const Event::ActionMatch &way, const Row &state);
 
   Subject &subject;
   const Rules &rules;
   EventOrder &order;
-  std::vector<std::deque<uint64_t>> upcoming; ///< The ranks of each component's events before `entered`.
-  uint64_t firstRank = 0, entered = 0;
+  std::vector<std::deque<uint64_t>> upcomingRanks; ///< The ranks of each component's events before `indexedEnd`.
+  uint64_t firstRank = 0, indexedEnd = 0;
 };
 
 } // namespace tenon::logs

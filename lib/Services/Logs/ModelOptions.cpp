@@ -34,8 +34,8 @@ static Expected<std::vector<std::string>> wordsOfComment(StringRef text) {
 
 void FollowOptions::addSessionFields(StringRef names) {
   for (StringRef name : split(names, ','))
-    if (!name.empty() && !is_contained(split(by, ','), name))
-      by += (by.empty() ? "" : ",") + name.str();
+    if (!name.empty() && !is_contained(split(sessionFields, ','), name))
+      sessionFields += (sessionFields.empty() ? "" : ",") + name.str();
 }
 
 Error FollowOptions::addField(StringRef field) {
@@ -48,14 +48,14 @@ Error FollowOptions::addField(StringRef field) {
 
 static Error readComment(StringRef text, FollowOptions &options) {
   const std::map<StringRef, std::variant<bool *, std::string *, std::vector<std::string> *>> targets{
-      {"--by", &options.by},
+      {"--by", &options.sessionFields},
       {"--field", &options.fields},
-      {"--from-anywhere", &options.fromAnywhere},
+      {"--from-anywhere", &options.startsInAnyState},
       {"--ignore", &options.ignored},
       {"--ignore-others", &options.ignoresOthers},
       {"--merge", &options.merge},
       {"--null", &options.null},
-      {"--number", &options.numbered},
+      {"--number", &options.numberedFields},
       {"--pattern", &options.patterns},
       {"--require-end", &options.requiresEnd},
       {"--skew", &options.skew},
@@ -112,13 +112,13 @@ Error addOptionsOfModel(Frontend &frontend, FollowOptions &options) {
         return problem(sources.getMemoryBuffer(file.bufferId)->getBufferIdentifier() + ":" +
                        Twine(sources.FindLineNumber(comment.range.Start)) + ": " + toString(std::move(error)));
     }
-  for (auto text : {&FollowOptions::system, &FollowOptions::by, &FollowOptions::null, &FollowOptions::skew})
+  for (auto text : {&FollowOptions::system, &FollowOptions::sessionFields, &FollowOptions::null, &FollowOptions::skew})
     if ((options.*text).empty())
       options.*text = own.*text;
-  for (auto flag : {&FollowOptions::merge, &FollowOptions::ignoresOthers, &FollowOptions::fromAnywhere,
+  for (auto flag : {&FollowOptions::merge, &FollowOptions::ignoresOthers, &FollowOptions::startsInAnyState,
                     &FollowOptions::requiresEnd})
     options.*flag |= own.*flag;
-  for (auto names : {&FollowOptions::unlogged, &FollowOptions::numbered})
+  for (auto names : {&FollowOptions::unlogged, &FollowOptions::numberedFields})
     for (const std::string &list : own.*names)
       for (StringRef name : split(list, ','))
         (options.*names).push_back(name.str());

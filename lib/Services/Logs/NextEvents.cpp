@@ -11,8 +11,8 @@ namespace tenon::logs {
 static constexpr size_t FewProspects = 64;
 
 NextEvents::NextEvents(Subject &system) : subject(system) {
-  if (!subject.options.fromAnywhere)
-    atStart = readyStatesFrom(subject.stepper.initialRows());
+  if (!subject.options.startsInAnyState)
+    initialReadyStates = readyStatesFrom(subject.stepper.initialRows());
 }
 
 std::string NextEvents::keyOf(const Row &row) {
@@ -23,14 +23,14 @@ std::string NextEvents::keyOf(const Row &row) {
 
 std::optional<NextEvents::Keys> NextEvents::readyStatesFrom(std::vector<Row> rows) {
   Keys seen, ready;
-  subject.stepper.omission = nullptr;
+  subject.stepper.omissionReason = nullptr;
   while (!rows.empty()) {
     Row row = std::move(rows.back());
     rows.pop_back();
-    if (!subject.watch.hasBegun(row)) {
-      if (Stepper::firstUnspecified(subject.rules.watched, row))
+    if (!subject.goalMonitors.hasBegun(row)) {
+      if (Stepper::firstUnspecified(subject.rules.watchedSlots, row))
         return std::nullopt;
-      subject.watch.begin(row);
+      subject.goalMonitors.begin(row);
     }
     auto [key, isNew] = seen.insert(keyOf(row));
     if (!isNew)
@@ -45,12 +45,12 @@ std::optional<NextEvents::Keys> NextEvents::readyStatesFrom(std::vector<Row> row
       subject.stepper.take(*rule, row, {}, [&](const Move &move) {
         if (move.step.fails)
           return;
-        subject.watch.follow(row, move);
+        subject.goalMonitors.follow(row, move);
         rows.push_back(move.next);
       });
     }
   }
-  return subject.stepper.omission ? std::nullopt : std::optional(std::move(ready));
+  return subject.stepper.omissionReason ? std::nullopt : std::optional(std::move(ready));
 }
 
 NextEvents::Kind NextEvents::of(ArrayRef<NodeRef> states) {
@@ -64,11 +64,11 @@ NextEvents::Kind NextEvents::of(ArrayRef<NodeRef> states) {
     rows.back().resize(subject.rules.width);
     keys.insert(keyOf(rows.back()));
   }
-  if (known.size() == MostKnown)
-    known.clear();
-  auto [entry, isNew] = known.try_emplace(std::move(keys), Unknown);
+  if (cache.size() == MostKnown)
+    cache.clear();
+  auto [entry, isNew] = cache.try_emplace(std::move(keys), Unknown);
   if (std::optional<Keys> ready = isNew ? readyStatesFrom(std::move(rows)) : std::nullopt)
-    entry->second = ready->empty() ? Ended : ready == atStart ? AsAtStart : Unknown;
+    entry->second = ready->empty() ? Ended : ready == initialReadyStates ? SameAsInitial : Unknown;
   return entry->second;
 }
 

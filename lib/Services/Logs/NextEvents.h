@@ -10,13 +10,13 @@
 namespace tenon::logs {
 
 /// Detects the sets of states that need not be stored, because the events that can follow them are known anyway.
-/// `Endings` decides whether a session is finished.
+/// `EndingClassifier` decides whether a session is finished.
 class NextEvents {
 public:
   enum Kind {
     Unknown,
-    AsAtStart, ///< The same logs can follow as in the initial states.
-    Ended      ///< No event can follow, after either termination or deadlock.
+    SameAsInitial, ///< The same logs can follow as in the initial states.
+    Ended          ///< No event can follow, after either termination or deadlock.
   };
   explicit NextEvents(Subject &system);
 
@@ -34,8 +34,8 @@ private:
   std::optional<Keys> readyStatesFrom(std::vector<Row> rows);
 
   Subject &subject;
-  std::optional<Keys> atStart;
-  std::map<Keys, Kind> known;
+  std::optional<Keys> initialReadyStates;
+  std::map<Keys, Kind> cache;
 };
 
 } // namespace tenon::logs

@@ -71,7 +71,7 @@ void SpecialValueFinder::addOutcomes(Term value, const NumberRange &range) {
 /// in their unused slots mean nothing.
 void SpecialValueFinder::addStored(Term value, const ProgramVariable &variable) {
   if (!variable.isScratch && !variable.item.isEnum() && !programAt(system, variable.component).isBuffer &&
-      !(variable.written && variable.written->type.isPadded()))
+      !(variable.written && variable.written->type.mayHaveUnusedSlots()))
     addOutcomes(value, NumberRange::of(variable));
 }
 
@@ -127,8 +127,8 @@ ValuesByRange specialValuesOf(const ProgramSystem &system) {
 }
 
 bool Numbering::isSpecial(int64_t value, const NumberRange &range) const {
-  auto own = special->find(range);
-  return own != special->end() && own->second.contains(value);
+  auto own = specialValues->find(range);
+  return own != specialValues->end() && own->second.contains(value);
 }
 
 NumberRange Numbering::withoutSpecialEnds(const NumberRange &range) const {
@@ -156,15 +156,16 @@ std::optional<int64_t> Numbering::freeValue(StringRef name, const NumberRange &r
              other.second.has(value);
     };
     return any_of(tables, usesIt) ||
-           (inAnyRange && any_of(*special, [&](const auto &other) { return other.second.contains(value); }));
+           (inAnyRange && any_of(*specialValues, [&](const auto &other) { return other.second.contains(value); }));
   };
   int64_t first = std::clamp<int64_t>(0, inner.low, inner.high);
   uint64_t above = inner.high - first, below = first - inner.low;
-  for (unsigned degree = range.family.empty() ? 0 : 1; degree < std::size(own.tried); ++degree) {
-    bool isLastResort = degree + 1 == std::size(own.tried);
-    for (uint64_t &tried = own.tried[degree]; tried <= above + (isLastResort ? below : 0); ++tried) {
-      int64_t value =
-          tried <= above ? first + static_cast<int64_t>(tried) : first - static_cast<int64_t>(tried - above);
+  for (unsigned degree = range.family.empty() ? 0 : 1; degree < std::size(own.triedPerPass); ++degree) {
+    bool isLastResort = degree + 1 == std::size(own.triedPerPass);
+    for (uint64_t &triedPerPass = own.triedPerPass[degree]; triedPerPass <= above + (isLastResort ? below : 0);
+         ++triedPerPass) {
+      int64_t value = triedPerPass <= above ? first + static_cast<int64_t>(triedPerPass)
+                                            : first - static_cast<int64_t>(triedPerPass - above);
       if (isFree(value) && (isLastResort || !isUsedElsewhere(value, degree == 0)))
         return value;
     }
@@ -173,7 +174,7 @@ std::optional<int64_t> Numbering::freeValue(StringRef name, const NumberRange &r
 }
 
 static std::string originalText(int64_t number, StringRef name) {
-  return std::to_string(number) + " is \"" + shortened(name) + "\"";
+  return std::to_string(number) + " is \"" + truncated(name) + "\"";
 }
 
 static std::string rangeText(const NumberRange &range) {
@@ -195,7 +196,7 @@ Expected<std::optional<int64_t>> Numbering::numberOf(const json::Value &value, c
       table.literals.insert(*integer);
     return integer;
   }
-  if (isSurveying)
+  if (isScanningLiterals)
     return range.high;
   if (Error error = isWanted ? checkDigits(value) : Error::success())
     return error;
@@ -207,15 +208,15 @@ Expected<std::optional<int64_t>> Numbering::numberOf(const json::Value &value, c
       return std::nullopt;
     std::optional<int64_t> number = freeValue(name, range);
     if (!number)
-      return problem("--number has no value of " + rangeText(range) + " left for \"" + shortened(name) +
+      return problem("--number has no value of " + rangeText(range) + " left for \"" + truncated(name) +
                      "\"; make that range larger");
     known = table.numbers.try_emplace(name, *number).first;
     table.names[*number] = known->first();
     table.lengths.insert(name.size());
   }
-  if (originals.size() < FewOriginals)
-    if (std::string text = originalText(known->second, name); !is_contained(originals, text))
-      originals.push_back(std::move(text));
+  if (numberLegend.size() < FewOriginals)
+    if (std::string text = originalText(known->second, name); !is_contained(numberLegend, text))
+      numberLegend.push_back(std::move(text));
   return known->second;
 }
 
@@ -234,7 +235,7 @@ Expected<json::Array> Numbering::split(StringRef text, const NumberRange &range)
       }
   size_t end = cuts.rbegin()->first;
   if (end == text.size() && cuts[end].isAmbiguous)
-    return problem("\"" + shortened(text) + "\" can be put together from earlier strings in several ways");
+    return problem("\"" + truncated(text) + "\" can be put together from earlier strings in several ways");
   json::Array pieces;
   if (end != text.size())
     pieces.push_back(text.substr(end).str());
@@ -244,8 +245,8 @@ Expected<json::Array> Numbering::split(StringRef text, const NumberRange &range)
   return pieces;
 }
 
-std::string Numbering::takeOriginals() {
-  return join(std::exchange(originals, {}), ", ");
+std::string Numbering::takeLegend() {
+  return join(std::exchange(numberLegend, {}), ", ");
 }
 
 std::vector<NumberRange> Numbering::rangesInUse() const {

@@ -38,7 +38,7 @@ ValuesByRange specialValuesOf(const ProgramSystem &system);
 /// numbering. In other ranges, a name gets the same number if that is free.
 class Numbering {
 public:
-  explicit Numbering(const ValuesByRange &constants) : special(&constants) {}
+  explicit Numbering(const ValuesByRange &constants) : specialValues(&constants) {}
 
   /// Returns the number for a logged value, or nullopt if the value must be read literally. An integer in the range
   /// stands for itself unless a name has taken it. With `isWanted`, any other value gets a free number. Otherwise only
@@ -49,10 +49,10 @@ public:
   /// the split is ambiguous.
   llvm::Expected<llvm::json::Array> split(llvm::StringRef text, const NumberRange &range);
   /// Starts a first pass, which only records the integers that stand for themselves, so that no name gets one of them.
-  void beginSurvey() { isSurveying = true; }
-  void endSurvey() { isSurveying = false; }
+  void beginLiteralScan() { isScanningLiterals = true; }
+  void endLiteralScan() { isScanningLiterals = false; }
   /// Returns what the numbers used since the last call stand for, as in `2 is "Task-9"`.
-  std::string takeOriginals();
+  std::string takeLegend();
   /// Returns what the numbers of the first few names of each range stand for.
   std::vector<std::string> legend() const;
   /// Returns the ranges in which a new name would get another number than at the start of a log.
@@ -63,8 +63,8 @@ private:
     llvm::StringMap<int64_t> numbers;
     std::map<int64_t, llvm::StringRef> names;
     std::set<int64_t> literals;
-    std::set<size_t> lengths; ///< The lengths of the names.
-    uint64_t tried[3] = {};   ///< The number of values known to be unusable, for each pass of freeValue().
+    std::set<size_t> lengths;      ///< The lengths of the names.
+    uint64_t triedPerPass[3] = {}; ///< The number of values known to be unusable, for each pass of freeValue().
 
     bool has(int64_t value) const { return names.contains(value) || literals.contains(value); }
   };
@@ -73,10 +73,10 @@ private:
   NumberRange withoutSpecialEnds(const NumberRange &range) const;
   std::optional<int64_t> freeValue(llvm::StringRef name, const NumberRange &range);
 
-  const ValuesByRange *special;
+  const ValuesByRange *specialValues;
   std::map<NumberRange, Table> tables;
-  std::vector<std::string> originals;
-  bool isSurveying = false;
+  std::vector<std::string> numberLegend;
+  bool isScanningLiterals = false;
 };
 
 } // namespace tenon::logs

@@ -59,13 +59,13 @@ static void fillOpenSlots(Subject &subject, Row &row) {
   for (const StepRule *rule : rulesAt(subject.rules, row))
     while (std::optional<unsigned> slot =
                rule->action ? std::nullopt : Stepper::firstUnspecified(rule->access.reads, row)) {
-      Numbers values = subject.stepper.choicesAt(*slot);
+      Numbers values = subject.stepper.domainOf(*slot);
       row[*slot] = values.empty() ? 0 : values.front();
     }
 }
 
 bool endsWellRoundRobin(Subject &subject, Row row) {
-  SaveAndRestore omission(subject.stepper.omission);
+  SaveAndRestore omissionReason(subject.stepper.omissionReason);
   StringSet<> seen;
   StateKey key;
   for (size_t steps = 0, turn = 0; steps < MostPendingStates; ++steps) {
@@ -84,9 +84,9 @@ bool endsWellRoundRobin(Subject &subject, Row row) {
         subject.stepper.take(*rule, row, {}, [&](const Move &move) {
           if (next || move.step.fails)
             return;
-          if (subject.watch.hasBegun(row))
-            subject.watch.follow(row, move);
-          if (!subject.watch.broken(move.next))
+          if (subject.goalMonitors.hasBegun(row))
+            subject.goalMonitors.follow(row, move);
+          if (!subject.goalMonitors.violatedWatcher(move.next))
             next = move.next;
         });
     if (!next)
@@ -106,23 +106,23 @@ static bool hasCycle(const SilentSteps &silent) {
 
 bool checkPendingSteps(Subject &subject, ArrayRef<NodeRef> states, const char *doubt, LogResult &result) {
   std::vector<NodeRef> starts;
-  copy_if(states, std::back_inserter(starts), [](const NodeRef &node) { return !node->breach; });
+  copy_if(states, std::back_inserter(starts), [](const NodeRef &node) { return !node->violationNode; });
   Row first;
   starts.front()->unpack(first);
   if (endsWellRoundRobin(subject, first))
     return true;
-  SaveAndRestore<const char *> omission(subject.stepper.omission, nullptr);
+  SaveAndRestore<const char *> omissionReason(subject.stepper.omissionReason, nullptr);
   bool endsWell = false;
   NodeRef failing;
   LogResult failure;
   auto visit = [&](const NodeRef &node, const Row &row, bool isStable) {
-    const Watcher *broken = subject.watch.broken(row);
-    bool isSettled = !broken && dueRules(subject, row).empty();
+    const Watcher *violatedWatcher = subject.goalMonitors.violatedWatcher(row);
+    bool isSettled = !violatedWatcher && dueRules(subject, row).empty();
     endsWell |= isSettled && !isForbiddenDeadlock(subject, row);
     if (endsWell || failing)
       return;
-    if (broken || isSettled)
-      failure.refusal = broken ? "this one violates " + broken->name : "this one ends in a deadlock";
+    if (violatedWatcher || isSettled)
+      failure.refusal = violatedWatcher ? "this one violates " + violatedWatcher->name : "this one ends in a deadlock";
     else if (isStable)
       explainFailure(subject, node, row, failure);
     failing = failure.refusal.empty() ? nullptr : node;
@@ -131,7 +131,8 @@ bool checkPendingSteps(Subject &subject, ArrayRef<NodeRef> states, const char *d
   bool isComplete = visitUnloggedClosure(subject, starts, MostPendingStates, visit, &silent, /*followsWatchers=*/true);
   if (endsWell)
     return true;
-  bool isCertain = isComplete && !doubt && !subject.stepper.omission && !subject.hasCovered && !hasCycle(silent);
+  bool isCertain =
+      isComplete && !doubt && !subject.stepper.omissionReason && !subject.hasSubsumedStates && !hasCycle(silent);
   result.answer = isCertain ? LogResult::Answer::Violating : LogResult::Answer::Unknown;
   result.reason = std::string(isCertain ? "every run that explains the log" : "every run that was tried") +
                   " fails in the unseen steps that must follow this event";

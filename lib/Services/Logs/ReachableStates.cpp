@@ -24,7 +24,7 @@ void ReachableStates::add(const Row &state, Node *parent, const Move *move) {
     node.step = &move->step;
     node.message = move->message;
   }
-  if (subject.watch.broken(state))
+  if (subject.goalMonitors.violatedWatcher(state))
     node.noteViolation();
 }
 
@@ -32,25 +32,25 @@ void ReachableStates::expand(Node &node) {
   Row row;
   node.unpack(row);
   std::vector<const StepRule *> rules = rulesAt(subject.rules, row);
-  BitVector needed = subject.rules.watched;
+  BitVector needed = subject.rules.watchedSlots;
   for (const StepRule *rule : rules)
     needed |= rule->access.reads;
   if (std::optional<unsigned> slot = Stepper::firstUnspecified(needed, row)) {
-    for (int64_t value : subject.stepper.choicesAt(*slot)) {
+    for (int64_t value : subject.stepper.domainOf(*slot)) {
       row[*slot] = value;
       add(row, &node);
     }
     return;
   }
-  if (!subject.watch.hasBegun(row)) {
-    subject.watch.begin(row);
+  if (!subject.goalMonitors.hasBegun(row)) {
+    subject.goalMonitors.begin(row);
     return add(row, &node);
   }
   for (const StepRule *rule : rules)
     subject.stepper.take(*rule, row, {}, [&](const Move &move) {
       if (move.step.fails)
         return;
-      subject.watch.follow(row, move);
+      subject.goalMonitors.follow(row, move);
       add(move.next, &node, &move);
     });
 }

@@ -28,7 +28,7 @@ void RecordPositions::findRepeatedKeys(std::vector<std::string> &keys) const {
 namespace {
 
 /// Finds the positions of the values in a JSON or EDN text, which is known to be well-formed.
-struct OutlineScanner {
+struct PositionScanner {
   StringRef take(size_t count);
   StringRef takeToken();
   void skipBlanks();
@@ -42,7 +42,7 @@ struct OutlineScanner {
 
 } // namespace
 
-StringRef OutlineScanner::take(size_t count) {
+StringRef PositionScanner::take(size_t count) {
   StringRef taken = rest.take_front(count);
   rest = rest.substr(count);
   size_t breaks = taken.count('\n');
@@ -52,7 +52,7 @@ StringRef OutlineScanner::take(size_t count) {
 }
 
 /// Consumes a string or a word.
-StringRef OutlineScanner::takeToken() {
+StringRef PositionScanner::takeToken() {
   if (!rest.starts_with("\""))
     return take(rest.find_first_of(" \t\r\n,;\"()[]{}", rest.starts_with("\\") ? 2 : 1));
   size_t end = 1;
@@ -62,7 +62,7 @@ StringRef OutlineScanner::takeToken() {
 }
 
 /// Skips white space and separators, and also the comments, tags and discarded values of EDN.
-void OutlineScanner::skipBlanks() {
+void PositionScanner::skipBlanks() {
   while (true) {
     take(rest.find_first_not_of(isEdn ? " \t\r\n," : " \t\r\n,:"));
     if (rest.starts_with(";")) {
@@ -78,7 +78,7 @@ void OutlineScanner::skipBlanks() {
   }
 }
 
-std::string OutlineScanner::key() {
+std::string PositionScanner::key() {
   StringRef text = rest;
   value();
   text = text.drop_back(rest.size());
@@ -89,26 +89,26 @@ std::string OutlineScanner::key() {
   return (text.starts_with(":") ? text.drop_front() : text.trim('"')).str();
 }
 
-RecordPositions OutlineScanner::value() {
+RecordPositions PositionScanner::value() {
   skipBlanks();
-  RecordPositions outline{line, column};
+  RecordPositions positions{line, column};
   bool isObject = rest.starts_with("{"), isSet = rest.starts_with("#{");
   if (!isObject && !isSet && !rest.starts_with("[") && !rest.starts_with("(")) {
     takeToken();
-    return outline;
+    return positions;
   }
   take(isSet ? 2 : 1);
   for (skipBlanks(); !rest.empty() && !StringRef("}])").contains(rest.front()); skipBlanks()) {
     std::string name = isObject ? key() : "";
-    outline.parts.push_back(value());
-    outline.parts.back().key = std::move(name);
+    positions.parts.push_back(value());
+    positions.parts.back().key = std::move(name);
   }
   take(1);
-  return outline;
+  return positions;
 }
 
 RecordPositions recordPositionsOf(StringRef text, bool isEdn, uint64_t line, uint64_t column) {
-  return OutlineScanner{text, isEdn, line, column}.value();
+  return PositionScanner{text, isEdn, line, column}.value();
 }
 
 /// Counts the fields of all objects within a value, but may stop once it has found `enough`.

@@ -28,7 +28,7 @@ size_t RecordReader::skipTag(size_t position) {
 }
 
 std::optional<LinePattern::Match> RecordReader::matchAt(size_t position) {
-  for (const LinePattern &pattern : forms.patterns) {
+  for (const LinePattern &pattern : formats.patterns) {
     std::string text;
     size_t end = position;
     for (unsigned line = 0; line < pattern.lines; ++line) {
@@ -47,12 +47,12 @@ bool RecordReader::matchPattern(Record &record) {
   if (!match)
     return false;
   record.value = std::move(match->record);
-  record.uncovered = std::move(match->unread);
+  record.unmatchedTexts = std::move(match->unread);
   record.repeatedKeys = std::move(match->repeatedKeys);
   size_t length = input.endOfLine(0);
   if (StringRef line = input.text().take_front(length);
       line.contains('\x1b')) // A group may have captured part of a color code.
-    record.skipped = line;
+    record.skippedText = line;
   lastReachedLine = input.line + match->reachedLines - 1;
   for (unsigned line = 0; line < match->lines; ++line)
     input.drop(input.endOfLine(0));
@@ -68,9 +68,9 @@ bool RecordReader::skipRestOfMatch(Record &record) {
   StringRef line = input.text().take_front(length).trim();
   if (beginsLikeObject(line))
     return false;
-  record.isRest = true;
+  record.isTailOfMatch = true;
   if (hasWord(line))
-    record.uncovered.push_back(line.str());
+    record.unmatchedTexts.push_back(line.str());
   input.drop(length);
   return true;
 }
@@ -84,7 +84,7 @@ bool RecordReader::skipSeparator() {
     input.drop(input.endOfLine(0));
     return true;
   }
-  if (!isInArray && !forms.areArrays && (first == '[' || first == '(') &&
+  if (!isInArray && !formats.recordsAreArrays && (first == '[' || first == '(') &&
       StringRef("{]);\0", 5).contains(at(skipTag(skipBlanks(1)))))
     isInArray = true;
   else if (isInArray && (first == ']' || first == ')'))
@@ -141,14 +141,14 @@ void RecordReader::readObject(Record &record) {
   Error error = (isEdn ? parseEdn : parseLine)(text.rtrim(), column).moveInto(record.value);
   if (!error) {
     hasJson = !isEdn;
-    if (forms.needPositions)
-      record.outline = recordPositionsOf(text, isEdn, record.line, record.column);
+    if (formats.needPositions)
+      record.positions = recordPositionsOf(text, isEdn, record.line, record.column);
     findRepeatedKeys(record.value, text, isEdn, colons, record.repeatedKeys);
     return input.drop(end);
   }
-  record.mistake = toString(std::move(error));
-  record.isBroken = beginsLikeObject(text);
-  record.skipped = text.split('\n').first;
+  record.syntaxError = toString(std::move(error));
+  record.isMalformedRecord = beginsLikeObject(text);
+  record.skippedText = text.split('\n').first;
   record.isCutOff = isOpen && !text.ends_with("\n") && text.substr(column).find_first_of(",:]}") == StringRef::npos;
   if (record.isCutOff)
     return input.drop(end);
@@ -162,10 +162,10 @@ void RecordReader::readObject(Record &record) {
   input.drop(isInArray && first.size() == end ? end : input.endOfLine(0));
 }
 
-bool RecordReader::beginsTable() {
-  if (forms.areArrays || !forms.mayBeTable || at(skipBlanks(0)) == '{')
+bool RecordReader::detectCsv() {
+  if (formats.recordsAreArrays || !formats.mayBeCsv || at(skipBlanks(0)) == '{')
     return false;
-  if (std::optional<CsvReader> found = CsvReader::recognize(input, forms.columns, forms.skipsOthers);
+  if (std::optional<CsvReader> found = CsvReader::recognize(input, formats.columns, formats.skipsNonRecords);
       found && !matchAt(found->firstRow))
     table.emplace(std::move(*found));
   return table.has_value();
@@ -174,15 +174,15 @@ bool RecordReader::beginsTable() {
 std::string RecordReader::whyNoRecord(bool isFirst) {
   if (at(0) == '\0')
     return "this line begins with a zero byte, so it is no text in UTF-8 or UTF-16";
-  if (!forms.patterns.empty())
+  if (!formats.patterns.empty())
     return "--pattern does not match this line; --ignore-others skips such lines";
   std::string advice = "--pattern reads lines of text, and --ignore-others skips them";
-  if (!isFirst || forms.areArrays || forms.columns.actions.empty())
+  if (!isFirst || formats.recordsAreArrays || formats.columns.actions.empty())
     return "this line is not JSON: an event is an object; " + advice;
   size_t length = input.endOfLine(0);
   std::vector<std::string> cells = likelyCells(input.text().take_front(length));
-  return "this line is not JSON, nor is it a CSV header with the column '" + forms.columns.actions.front().front() +
-         "' (it has " + (cells.size() == 1 ? "only '" : "'") + shortened(join(cells, "', '")) +
+  return "this line is not JSON, nor is it a CSV header with the column '" + formats.columns.actions.front().front() +
+         "' (it has " + (cells.size() == 1 ? "only '" : "'") + truncated(join(cells, "', '")) +
          "'); --field action=NAME names another column, " + advice;
 }
 
@@ -197,29 +197,29 @@ std::optional<Record> RecordReader::next() {
     bool isFirst = at(0) != '\n' && at(0) != '\r' && !std::exchange(hasBegun, true);
     if (input.column == 1 && (matchPattern(record) || skipRestOfMatch(record)))
       return record;
-    if (isFirst && beginsTable())
+    if (isFirst && detectCsv())
       continue;
     if (at(0) == ';') {
       size_t length = input.endOfLine(0);
       StringRef comment = input.text().take_front(length);
-      bool mayBeEdn = !hasJson && forms.patterns.empty();
+      bool mayBeEdn = !hasJson && formats.patterns.empty();
       record.isComment = mayBeEdn ? comment.contains('{') : hasWord(comment);
-      record.skipped = mayBeEdn ? "" : comment;
+      record.skippedText = mayBeEdn ? "" : comment;
     }
     if (skipSeparator()) {
       if (record.isComment)
         return record;
       continue;
     }
-    if (at(skipTag(0)) == '{' || (forms.areArrays && at(0) == '[')) {
+    if (at(skipTag(0)) == '{' || (formats.recordsAreArrays && at(0) == '[')) {
       readObject(record);
       return record;
     }
-    record.mistake = whyNoRecord(isFirst);
+    record.syntaxError = whyNoRecord(isFirst);
     size_t length = input.endOfLine(0);
     StringRef line = input.text().take_front(length);
-    record.skipped = isInArray ? line.split('{').first : line;
-    input.drop(record.skipped.size());
+    record.skippedText = isInArray ? line.split('{').first : line;
+    input.drop(record.skippedText.size());
     return record;
   }
   return std::nullopt;

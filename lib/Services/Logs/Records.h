@@ -9,12 +9,12 @@
 namespace tenon::logs {
 
 /// The record formats that the options allow.
-struct RecordForms {
+struct RecordFormats {
   std::vector<LinePattern> patterns;
-  bool areArrays = false; ///< If true, each array is a record by itself.
+  bool recordsAreArrays = false; ///< If true, each array is a record by itself.
   bool needPositions = false;
-  bool skipsOthers = false; ///< If true, lines that are not records are skipped without an error.
-  bool mayBeTable = true;   ///< True if the log may be CSV. A pattern that matches the first row still wins.
+  bool skipsNonRecords = false; ///< If true, lines that are not records are skipped without an error.
+  bool mayBeCsv = true;         ///< True if the log may be CSV. A pattern that matches the first row still wins.
   CsvColumns columns;
 };
 
@@ -23,7 +23,7 @@ struct RecordForms {
 /// a time.
 class RecordReader {
 public:
-  RecordReader(LogInput &text, const RecordForms &expected) : input(text), forms(expected) {}
+  RecordReader(LogInput &text, const RecordFormats &expected) : input(text), formats(expected) {}
 
   std::optional<Record> next();
   /// Returns true if an array of records has begun and not ended.
@@ -36,14 +36,14 @@ private:
   std::optional<LinePattern::Match> matchAt(size_t position);
   bool matchPattern(Record &record);
   bool skipRestOfMatch(Record &record);
-  bool beginsTable();
+  bool detectCsv();
   bool skipSeparator();
   size_t endOfObject(bool isEdn, bool &isOpen, size_t &colons);
   void readObject(Record &record);
   std::string whyNoRecord(bool isFirst);
 
   LogInput &input;
-  const RecordForms &forms;
+  const RecordFormats &formats;
   std::optional<CsvReader> table;
   uint64_t lastReachedLine = 0; ///< The line where the last match of a pattern ended.
   bool isInArray = false, hasBegun = false;

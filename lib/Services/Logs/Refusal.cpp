@@ -48,7 +48,7 @@ public:
       : ObstacleFinder(system, outcome), event(refused) {}
 
   void visit(const NodeRef &state, const Row &values);
-  std::vector<std::string> allowed() const;
+  std::vector<std::string> allowedEvents() const;
 
 private:
   void compareState();
@@ -125,7 +125,7 @@ std::string ObstacleFinder::valuesRead(const StepRule &rule) const {
         rule.access.reads.find_first_in(slots.slotOf(id), slots.slotOf(id + 1)) < 0)
       continue;
     const DeclaredVariable *whole = declared.find(id);
-    std::string text = whole && whole->type.isPadded()
+    std::string text = whole && whole->type.mayHaveUnusedSlots()
                            ? whole->owner + whole->root + " = " + namedTextOf(whole->type, whole->valueIn(state.values))
                            : variable.name + " = " + printValue(state.values[id], variable.item);
     if (!is_contained(texts, text))
@@ -165,7 +165,7 @@ static const StepRule &lastRuleFor(unsigned slot, const Node &state, const Rules
 void RefusalFinder::compareState() {
   for (const auto &given : event.state)
     if (int64_t own = (*row)[given.first];
-        own != given.second && (own != Unspecified || !subject.stepper.admits(given.first, given.second))) {
+        own != given.second && (own != Unspecified || !subject.stepper.isInDomain(given.first, given.second))) {
       const StepRule &rule = lastRuleFor(given.first, *node, subject.rules);
       nearness = Nearness::None; // Prefer a later state, which has taken more of the steps after the event.
       return note(Nearness::OtherState, rule.leader(), rule.transition->range, [&] {
@@ -217,17 +217,18 @@ void RefusalFinder::visit(const NodeRef &state, const Row &values) {
   constexpr size_t ManyMessages = 1024;
   node = state;
   row = &values;
-  ArrayRef<uint32_t> leaders = event.kind->leaders;
+  ArrayRef<uint32_t> leadingComponents = event.kind->leadingComponents;
   if (values[subject.rules.width] != 0) {
-    if (nearness < Nearness::OtherState ||
-        (state->parent == nearest && state->step && is_contained(leaders, subject.rules.of(*state->step).leader())))
+    if (nearness < Nearness::OtherState || (state->parent == nearest && state->step &&
+                                            is_contained(leadingComponents, subject.rules.of(*state->step).leader())))
       compareState();
     return;
   }
   for (const StepRule *rule : rulesAt(subject.rules, values)) {
-    if (!leaders.empty() && none_of(rule->partners, [&](uint32_t partner) { return is_contained(leaders, partner); }))
+    if (!leadingComponents.empty() &&
+        none_of(rule->partners, [&](uint32_t partner) { return is_contained(leadingComponents, partner); }))
       continue;
-    for (const Event::ActionMatch &way : event.ways)
+    for (const Event::ActionMatch &way : event.matches)
       if (binary_search(way.reading->rules, rule - subject.rules.all.data()))
         tryRule(*rule, way);
     auto offer = find_if(offers, [&](const auto &one) { return one.first == rule->action; });
@@ -244,23 +245,23 @@ void RefusalFinder::visit(const NodeRef &state, const Row &values) {
         offer->second.insert(move.message);
     });
     const ProgramTransition &transition = *rule->transition;
-    if (!is_contained(leaders, rule->leader()))
+    if (!is_contained(leadingComponents, rule->leader()))
       continue;
     if (!rule->isUnlogged)
       note(Nearness::Elsewhere, rule->leader(), transition.range,
            [&] { return transition.range.isValid() ? "is where it stands instead" : "does not offer it"; });
-    else if (!isPossible && leaders.size() == 1 && transition.to != ErrorLocation &&
-             event.kind->approaches[transition.to])
+    else if (!isPossible && leadingComponents.size() == 1 && transition.to != ErrorLocation &&
+             event.kind->reachesSource[transition.to])
       note(Nearness::Waits, rule->leader(), transition.range, [&] { return "bars the way to it" + valuesRead(*rule); });
   }
-  for (uint32_t leader : leaders)
+  for (uint32_t leader : leadingComponents)
     if (subject.rules.components[leader].at[values[leader]].hasEnded)
       note(Nearness::Elsewhere, leader, {}, [] { return "has ended"; });
 }
 
 /// Returns the calls that the model allows instead of the event. An action with many messages is listed once, without
 /// values.
-std::vector<std::string> RefusalFinder::allowed() const {
+std::vector<std::string> RefusalFinder::allowedEvents() const {
   constexpr size_t Few = 6;
   if (nearness == Nearness::OtherState) // The action is allowed, and only the state differs.
     return {};
@@ -276,11 +277,11 @@ std::vector<std::string> RefusalFinder::allowed() const {
 
 /// Returns true if the event is an operation that has no steps, because no component of the composition calls it.
 static bool lacksCaller(const EventKind &kind, Subject &subject) {
-  if (subject.isOpen || !kind.leaders.empty())
+  if (subject.isOpen || !kind.leadingComponents.empty())
     return false;
   auto offersIt = [&](const Participant::Part &part) {
     return part.role == Participant::Part::Role::Offer && !subject.programs.labels->isTagged(part.label) &&
-           partsOfPath(subject.programs.labels->path(part.label)) == kind.readings.front().action->parts;
+           partsOfPath(subject.programs.labels->path(part.label)) == kind.candidates.front().action->parts;
   };
   return any_of(participantsOf(subject.options.system, subject.lowering),
                 [&](const Participant &who) { return any_of(who.parts, offersIt); });
@@ -288,7 +289,7 @@ static bool lacksCaller(const EventKind &kind, Subject &subject) {
 
 void explainRefusal(Subject &subject, LogSearch &search, ArrayRef<LogSource> sources, LogResult &result) {
   constexpr size_t MaxStates = 256;
-  NeededSteps &steps = search.steps;
+  StubbornSuccessors &steps = search.steps;
   Row best, other;
   search.best->unpack(best);
   size_t chain = steps.firstChain(best);
@@ -298,23 +299,23 @@ void explainRefusal(Subject &subject, LogSearch &search, ArrayRef<LogSource> sou
   result.column = event.column;
   result.reason = "no run explains " + event.text();
   std::vector<NodeRef> starts;
-  for (const NodeRef &node : search.furthest()) {
+  for (const NodeRef &node : search.furthestStates()) {
     node->unpack(other);
-    if (search.explainedIn(other) == search.explainedIn(best) &&
-        (other[steps.comparing] == 0 || std::cmp_equal(other[steps.comparing], chain + 1)))
+    if (search.explainedEventCount(other) == search.explainedEventCount(best) &&
+        (other[steps.comparisonSlot] == 0 || std::cmp_equal(other[steps.comparisonSlot], chain + 1)))
       starts.push_back(node);
   }
   RefusalFinder finder(subject, event, result);
   bool isComplete = visitUnloggedClosure(subject, starts, MaxStates,
                                          [&](const NodeRef &node, const Row &row, bool) { finder.visit(node, row); });
-  result.allowed = finder.allowed();
+  result.allowedEvents = finder.allowedEvents();
   if (lacksCaller(*event.kind, subject))
     result.notes.push_back("no component calls '" + event.kind->action +
                            "', and an operation of a composition happens only if one does");
-  if (!isComplete || search.hasDropped)
+  if (!isComplete || search.hasPrunedSteps)
     result.notes.emplace_back("many states fit the log so far, and others of them may allow more");
-  for (size_t rival = 0; steps.comparing + 1 + rival < best.size(); ++rival)
-    if (const Event *next = steps.nextOf(best, rival); next && rival != chain && !steps.awaited(best, *next))
+  for (size_t rival = 0; steps.comparisonSlot + 1 + rival < best.size(); ++rival)
+    if (const Event *next = steps.nextOf(best, rival); next && rival != chain && !steps.blockingChain(best, *next))
       result.notes.push_back("the order leaves open whether " + sources[next->source].name + ":" +
                              std::to_string(next->line) + " comes first, with " + next->text());
   result.lastSteps = shownRunTo(finder.nearest ? *finder.nearest : *search.best, subject);
@@ -328,11 +329,11 @@ void explainDeadEnd(Subject &subject, ArrayRef<NodeRef> states, LogResult &resul
   constexpr size_t MaxStates = 20'000;
   LogResult failure;
   ObstacleFinder finder(subject, failure);
-  const Watcher *broken = nullptr;
+  const Watcher *violatedWatcher = nullptr;
   bool goesOn = false;
   auto visit = [&](const NodeRef &node, const Row &row, bool) {
-    if (const Watcher *watcher = subject.watch.broken(row))
-      broken = watcher;
+    if (const Watcher *watcher = subject.goalMonitors.violatedWatcher(row))
+      violatedWatcher = watcher;
     else if (goesOn = goesOn || mayEventHappen(subject, row); !goesOn)
       finder.visitFailures(node, row);
   };
@@ -341,8 +342,8 @@ void explainDeadEnd(Subject &subject, ArrayRef<NodeRef> states, LogResult &resul
   result.statement = failure.statement;
   if (finder.nearest)
     result.refusal = "no event can follow, and " + failure.refusal;
-  else if (broken)
-    result.refusal = "no event can follow in a run that does not violate " + broken->name;
+  else if (violatedWatcher)
+    result.refusal = "no event can follow in a run that does not violate " + violatedWatcher->name;
   else
     result.refusal = "it is stuck: no event can follow, but not every component has ended or is idle";
 }

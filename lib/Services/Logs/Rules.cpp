@@ -45,20 +45,20 @@ void addAccess(StepAccess &sum, const StepAccess &part) {
 
 Rules::Rules(const ProgramSystem &programs, ArrayRef<Watcher> watchers, ArrayRef<std::string> unlogged)
     : system(programs), source(programs), slots(programs), width(slots.size() + watchers.size()),
-      components(programs.components.size()), watched(width) {
+      components(programs.components.size()), watchedSlots(width) {
   for (auto [number, program] : enumerate(system.components)) {
     components[number].at.resize(program.locations.size());
-    components[number].alwaysAccepts = all_of(program.locations, std::mem_fn(&ProgramLocation::accepting));
+    components[number].isAlwaysAccepting = all_of(program.locations, std::mem_fn(&ProgramLocation::accepting));
   }
   for (const SystemRule &rule : source.all())
     addRule(rule);
   for (auto [number, watcher] : enumerate(watchers))
     addWatcher(watcher.programs->monitor->program, slots.size() + number);
-  DenseSet<LabelId> led, unseen;
+  DenseSet<LabelId> ledRules, unseen;
   for (StepRule &rule : all) {
     rule.isUnlogged =
         !rule.action || any_of(unlogged, [&](StringRef name) { return mentions(rule.action->parts, partsOf(name)); });
-    led.insert(rule.transition->action.label);
+    ledRules.insert(rule.transition->action.label);
     if (rule.isUnlogged)
       unseen.insert(rule.transition->action.label);
   }
@@ -67,10 +67,10 @@ Rules::Rules(const ProgramSystem &programs, ArrayRef<Watcher> watchers, ArrayRef
     for (LabelId label : concat<const LabelId>(program.channels, program.events))
       labels.insert(label);
   for (LabelId label : labels) // Register the actions without steps too, since a log may name them.
-    if (!led.contains(label))
+    if (!ledRules.contains(label))
       actionOf(label, {});
   for (auto [id, variable] : enumerate(system.variables)) {
-    OfComponent &owner = components[variable.component];
+    ComponentInfo &owner = components[variable.component];
     owner.first = owner.end == 0 ? id : owner.first;
     owner.end = id + 1;
   }
@@ -115,7 +115,7 @@ void Rules::addRule(const SystemRule &given) {
     action->rules.push_back(all.size());
     rule.action = action;
   }
-  components[given.component].at[transition.from].led.push_back(all.size());
+  components[given.component].at[transition.from].ledRules.push_back(all.size());
   all.push_back(std::move(rule));
 }
 
@@ -132,8 +132,8 @@ void Rules::addWatcher(const Program &monitor, unsigned slot) {
       seesAll = true;
     }
   for (auto [number, component] : enumerate(components))
-    read[number] = !component.alwaysAccepts;
-  watched |= read;
+    read[number] = !component.isAlwaysAccepting;
+  watchedSlots |= read;
   for (StepRule &rule : all) {
     LabelId seen = system.visible(rule.transition->action.label);
     if (seesAll || rule.access.writes.anyCommon(read) || is_contained(monitor.events, seen) ||
@@ -144,14 +144,14 @@ void Rules::addWatcher(const Program &monitor, unsigned slot) {
 
 void Rules::describeLocations(uint32_t component, const DenseSet<LabelId> &unseen) {
   const Program &program = system.components[component];
-  OfComponent &own = components[component];
+  ComponentInfo &own = components[component];
   BitVector speaks(own.at.size());
   for (const ProgramTransition &transition : program.transitions)
     if (!unseen.contains(transition.action.label))
       speaks.set(transition.from);
     else if (transition.to != ErrorLocation && transition.to != transition.from)
       own.at[transition.to].unloggedPredecessors.push_back(transition.from);
-  speaks = leadingTo(component, std::move(speaks));
+  speaks = locationsReaching(component, std::move(speaks));
   std::vector<BitVector> live = liveVariables(system, component);
   std::vector<Location> changed;
   for (auto [location, at] : enumerate(own.at)) {
@@ -159,18 +159,19 @@ void Rules::describeLocations(uint32_t component, const DenseSet<LabelId> &unsee
     at.hasEnded = !program.isShared && program.from(location).empty();
     for (VariableId id = own.first; id < own.end; ++id)
       at.live.push_back(live[location][id]);
-    for (uint32_t rule : at.led)
+    for (uint32_t rule : at.ledRules)
       if (all[rule].isUnlogged)
-        addAccess(at.quiet, all[rule].access);
+        addAccess(at.unloggedAccess, all[rule].access);
     changed.push_back(location);
   }
   while (!changed.empty()) {
-    const AtLocation &later = own.at[changed.back()];
+    const LocationInfo &later = own.at[changed.back()];
     changed.pop_back();
     for (Location from : later.unloggedPredecessors)
-      if (StepAccess &quiet = own.at[from].quiet;
-          later.quiet.reads.test(quiet.reads) || later.quiet.writes.test(quiet.writes)) {
-        addAccess(quiet, later.quiet);
+      if (StepAccess &unloggedAccess = own.at[from].unloggedAccess;
+          later.unloggedAccess.reads.test(unloggedAccess.reads) ||
+          later.unloggedAccess.writes.test(unloggedAccess.writes)) {
+        addAccess(unloggedAccess, later.unloggedAccess);
         changed.push_back(from);
       }
   }
@@ -178,8 +179,8 @@ void Rules::describeLocations(uint32_t component, const DenseSet<LabelId> &unsee
 
 void Rules::findPrivateSteps() {
   for (auto [number, component] : enumerate(components)) {
-    component.owned.resize(width);
-    component.owned.set(number).set(slots.slotOf(component.first), slots.slotOf(component.end));
+    component.ownedSlots.resize(width);
+    component.ownedSlots.set(number).set(slots.slotOf(component.first), slots.slotOf(component.end));
   }
   BitVector common(width), foreign;
   DenseSet<std::pair<uint32_t, LabelId>> followed;
@@ -187,18 +188,18 @@ void Rules::findPrivateSteps() {
     foreign = rule.access.reads;
     foreign |= rule.access.writes;
     for (uint32_t partner : rule.partners) {
-      foreign.reset(components[partner].owned);
+      foreign.reset(components[partner].ownedSlots);
       if (rule.isUnlogged && partner != rule.leader())
         followed.insert({partner, rule.transition->action.label});
     }
     common |= foreign;
   }
-  for (OfComponent &component : components)
-    component.owned.reset(common);
+  for (ComponentInfo &component : components)
+    component.ownedSlots.reset(common);
   for (StepRule &rule : all) {
-    const BitVector &owned = components[rule.leader()].owned;
-    rule.readsOnlyOwn = rule.partners.size() == 1 && !rule.access.reads.test(owned);
-    rule.isPrivate = rule.readsOnlyOwn && !rule.access.writes.test(owned);
+    const BitVector &ownedSlots = components[rule.leader()].ownedSlots;
+    rule.readsOnlyOwnSlots = rule.partners.size() == 1 && !rule.access.reads.test(ownedSlots);
+    rule.isPrivate = rule.readsOnlyOwnSlots && !rule.access.writes.test(ownedSlots);
   }
   auto passesOn = [&](uint32_t number) {
     const StepRule &rule = all[number];
@@ -207,12 +208,13 @@ void Rules::findPrivateSteps() {
   for (auto [number, program] : enumerate(system.components))
     for (auto [location, at] : enumerate(components[number].at)) {
       for (const ProgramTransition &transition : program.from(location))
-        at.mayBeLed |= followed.contains({number, transition.action.label});
-      at.isPassage = !at.hasEnded && at.led.size() == program.from(location).size() && all_of(at.led, passesOn);
+        at.mayJoinUnloggedStep |= followed.contains({number, transition.action.label});
+      at.hasOnlyPrivateSteps =
+          !at.hasEnded && at.ledRules.size() == program.from(location).size() && all_of(at.ledRules, passesOn);
     }
 }
 
-BitVector Rules::leadingTo(uint32_t component, BitVector marked) const {
+BitVector Rules::locationsReaching(uint32_t component, BitVector marked) const {
   SmallVector<Location> pending(marked.set_bits());
   while (!pending.empty())
     for (Location from : components[component].at[pending.pop_back_val()].unloggedPredecessors)

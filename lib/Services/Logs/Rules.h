@@ -33,8 +33,8 @@ struct StepRule {
   bool isUnlogged = true;              ///< True if the step is not logged, so it may happen between events.
   bool isInput = false;                ///< True if the environment calls or sends.
   StepAccess access;
-  bool readsOnlyOwn = false; ///< True if the step has no partner, and reads only slots that its leader owns.
-  bool isPrivate = false;    ///< True if, in addition, the step writes only such slots.
+  bool readsOnlyOwnSlots = false; ///< True if the step has no partner, and reads only slots that its leader owns.
+  bool isPrivate = false;         ///< True if, in addition, the step writes only such slots.
 
   uint32_t leader() const { return partners.front(); }
 };
@@ -48,28 +48,30 @@ class Rules {
 public:
   Rules(const ProgramSystem &programs, llvm::ArrayRef<Watcher> watchers, llvm::ArrayRef<std::string> unlogged);
 
-  struct AtLocation {
-    std::vector<uint32_t> led;                           ///< The rules that the component leads from here.
+  struct LocationInfo {
+    std::vector<uint32_t> ledRules;                      ///< The rules that the component leads from here.
     llvm::SmallVector<Location, 2> unloggedPredecessors; ///< The locations from which unlogged steps lead here.
-    StepAccess quiet;      ///< The accesses of the steps that the component can lead before it takes part in an event.
-    llvm::BitVector live;  ///< The component's live variables, indexed from OfComponent::first.
+    StepAccess
+        unloggedAccess;    ///< The accesses of the steps that the component can lead before it takes part in an event.
+    llvm::BitVector live;  ///< The component's live variables, indexed from ComponentInfo::first.
     bool isRetired = true; ///< True if the component will take part in no more events.
     bool hasEnded = false; ///< True if the location has no transitions.
-    bool mayBeLed = false; ///< True if the component may take part in an unlogged step that another one leads.
+    bool mayJoinUnloggedStep =
+        false; ///< True if the component may take part in an unlogged step that another one leads.
     /// True if all transitions from here are silent and private, and go to higher-numbered locations, which rules out
     /// cycles.
-    bool isPassage = false;
+    bool hasOnlyPrivateSteps = false;
   };
-  struct OfComponent {
-    std::vector<AtLocation> at;
+  struct ComponentInfo {
+    std::vector<LocationInfo> at;
     VariableId first = 0, end = 0; ///< The range of the component's variables.
-    bool alwaysAccepts = true;
-    llvm::BitVector owned; ///< The component's slots that no step accesses without it.
+    bool isAlwaysAccepting = true;
+    llvm::BitVector ownedSlots; ///< The component's slots that no step accesses without it.
   };
 
   StepAccess noAccess() const { return {llvm::BitVector(width), llvm::BitVector(width)}; }
   /// Returns the locations from which unlogged steps can take a component to a `marked` one.
-  llvm::BitVector leadingTo(uint32_t component, llvm::BitVector marked) const;
+  llvm::BitVector locationsReaching(uint32_t component, llvm::BitVector marked) const;
 
   const StepRule &of(const FlatStep &step) const { return all[step.rule]; }
 
@@ -79,8 +81,8 @@ public:
   const unsigned width;
   std::map<std::string, NamedAction> actions;
   std::vector<StepRule> all;
-  std::vector<OfComponent> components;
-  llvm::BitVector watched; ///< The slots that watchers read.
+  std::vector<ComponentInfo> components;
+  llvm::BitVector watchedSlots; ///< The slots that watchers read.
 
 private:
   NamedAction *actionOf(LabelId label, const ProgramAction &action);

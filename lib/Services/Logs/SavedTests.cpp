@@ -20,13 +20,13 @@ static Expected<SavedTest> testOfLog(const std::string &path, StringRef text, Su
   LogResult read;
   LogReader reader(source, subject.parser, read);
   while (std::optional<Event> event = reader.next()) {
-    const auto *way = find_if(event->ways, [&](const Event::ActionMatch &one) {
+    const auto *way = find_if(event->matches, [&](const Event::ActionMatch &one) {
       return inputs.isSent(subject.rules.all[one.reading->rules.front()]);
     });
-    if (way == event->ways.end())
+    if (way == event->matches.end())
       continue;
     Input input = inputs.numberOf(*way->reading->action, way->message);
-    if (event->ways.size() > 1 || is_contained(inputs.argumentsOf(input), Unspecified))
+    if (event->matches.size() > 1 || is_contained(inputs.argumentsOf(input), Unspecified))
       reader.fail("an input that is to be sent needs all its values");
     test.calls.push_back({input, path + ":" + std::to_string(event->line)});
   }

@@ -78,7 +78,7 @@ private:
   std::optional<Event> nextEvent();
   Judgement search(Session &session, LogSegment stretch, LogResult &own);
   void settle(Entry &entry, LogResult own);
-  Endings &endings();
+  EndingClassifier &endings();
   void noteEnding(const Entry &entry, ArrayRef<NodeRef> states, const char *doubt);
   void noteEndingOfRun(Entry &entry, const NodeRef &end, uint64_t searched);
   void searchWaiting();
@@ -99,7 +99,7 @@ private:
   LogResult::Sessions counts;
   std::vector<Failure> refused;
   std::optional<Failure> undecided;
-  std::optional<Endings> knownEndings;
+  std::optional<EndingClassifier> knownEndings;
   /// The first few unfinished sessions. Those that no event can follow come first, and ties go by number and name.
   std::map<std::tuple<bool, uint64_t, std::string>, Session> unfinished;
   uint64_t deadEnds = 0; ///< The number of sessions that were found stuck and unfinished while the log was being read.
@@ -122,7 +122,7 @@ bool SessionFollower::keepVariablesOf(const Event &event) {
   BitVector named(subject.rules.width);
   for (auto [slot, value] : event.state)
     named.set(slot);
-  if (!subject.keep(named))
+  if (!subject.keepSlots(named))
     return true;
   if (result.states != 0 && reader.rewind())
     return false;
@@ -130,7 +130,7 @@ bool SessionFollower::keepVariablesOf(const Event &event) {
   hasDroppedVariables = hasDroppedAtStart;
   for (Entry &entry : open)
     if (!entry.second.states.empty())
-      entry.second.doubt = NamedLate;
+      entry.second.doubt = VariableNamedLate;
   return true;
 }
 
@@ -150,9 +150,9 @@ void SessionFollower::settle(Entry &entry, LogResult own) {
   result.events += own.events;
   if (own.certified)
     result.certified = result.certified.value_or(true) && *own.certified;
-  result.isAfterTranslation |= own.isAfterTranslation;
+  result.trustsTranslation |= own.trustsTranslation;
   for (LoggedRun &shown : own.runs) {
-    if (!subject.options.by.empty())
+    if (!subject.options.sessionFields.empty())
       shown.session = entry.first().str();
     append_range(shown.legend, subject.parser.numberingOf(entry.first()).legend());
     result.runs.push_back(std::move(shown));
@@ -172,8 +172,8 @@ void SessionFollower::settle(Entry &entry, LogResult own) {
 void SessionFollower::advance(Entry &entry) {
   Session &session = entry.second;
   LogResult own;
-  Judgement judgement = search(session, {.goesOn = true, .mostStates = StatesForEvent}, own);
-  if (judgement.isTooLarge)
+  Judgement judgement = search(session, {.hasMoreEvents = true, .mostStates = StatesForEvent}, own);
+  if (judgement.hitStateLimit)
     return postpone(entry);
   if (own.answer != LogResult::Answer::Run)
     return settle(entry, std::move(own));
@@ -181,19 +181,19 @@ void SessionFollower::advance(Entry &entry) {
   session.waiting = std::vector<Event>();
   session.states = std::move(judgement.states);
   session.doubt = judgement.doubt;
-  if (!session.doubt && !subject.options.by.empty())
+  if (!session.doubt && !subject.options.sessionFields.empty())
     dropIfKnown(entry);
 }
 
 /// Returns true if a session that is back at its start can discard the numbers of `--number`. That requires the model
 /// to be symmetric in them.
 bool SessionFollower::mayForgetNumbers(StringRef session) {
-  return subject.options.numbered.empty() ||
+  return subject.options.numberedFields.empty() ||
          all_of(subject.parser.numberingOf(session).rangesInUse(), [&](const NumberRange &range) {
            auto [known, isNew] = areIndicesAlike.try_emplace(range);
            if (isNew)
              known->second = !range.family.empty() && isSymmetricIn(subject, range);
-           return known->second && !subject.kept.test(subject.rules.watched);
+           return known->second && !subject.keptSlots.test(subject.rules.watchedSlots);
          });
 }
 
@@ -204,7 +204,7 @@ void SessionFollower::dropIfKnown(Entry &entry) {
   if (prospect == NextEvents::Unknown)
     return;
   Ending ending = endings().of(entry.second.states);
-  if (prospect == NextEvents::AsAtStart && (ending != Ending::Finished || !mayForgetNumbers(entry.first())))
+  if (prospect == NextEvents::SameAsInitial && (ending != Ending::Finished || !mayForgetNumbers(entry.first())))
     return;
   if (ending == Ending::Unknown || (ending == Ending::Unfinished && deadEnds < KeptDeadEnds)) {
     deadEnds += ending == Ending::Unfinished;
@@ -212,9 +212,9 @@ void SessionFollower::dropIfKnown(Entry &entry) {
   }
   if (ending == Ending::Unfinished)
     checkLastSteps(entry);
-  if (entry.second.isOver || !subject.parser.forget(entry.first()))
+  if (entry.second.isOver || !subject.parser.forgetSession(entry.first()))
     return;
-  hasDroppedAtStart |= prospect == NextEvents::AsAtStart;
+  hasDroppedAtStart |= prospect == NextEvents::SameAsInitial;
   deadEnds += ending == Ending::Unfinished;
   closed.add(entry.first(), prospect == NextEvents::Ended);
   open.erase(entry.first());
@@ -237,7 +237,7 @@ bool SessionFollower::lacksDroppedValues(const Event &event) {
   if (!hasDroppedVariables || !(mayHaveReturned || closed.contains(event.session, /*hasEnded=*/false)))
     return false;
   ++counts.undecided;
-  undecided = {event.session, resultAt(event, LogResult::Answer::Unknown, NamedLate)};
+  undecided = {event.session, resultAt(event, LogResult::Answer::Unknown, VariableNamedLate)};
   return true;
 }
 
@@ -307,7 +307,7 @@ std::optional<Event> SessionFollower::nextEvent() {
   return reader.next();
 }
 
-Endings &SessionFollower::endings() {
+EndingClassifier &SessionFollower::endings() {
   return knownEndings ? *knownEndings : knownEndings.emplace(subject);
 }
 
@@ -336,7 +336,7 @@ void SessionFollower::noteEndingOfRun(Entry &entry, const NodeRef &end, uint64_t
     return;
   LogResult own;
   uint64_t most = subject.options.requiresEnd ? UINT64_MAX : 2 * searched + StatesForEvent;
-  Judgement all = search(entry.second, {.goesOn = true, .mostStates = most, .isTentative = true}, own);
+  Judgement all = search(entry.second, {.hasMoreEvents = true, .mostStates = most, .isTentative = true}, own);
   noteEnding(entry, all.states, all.doubt);
 }
 
@@ -393,7 +393,7 @@ void SessionFollower::searchWaiting() {
         own.reason = budget.describe(limit);
       else
         judgement = search(entry->second, {.mostStates = left.size() == 1 ? UINT64_MAX : most}, own);
-      if (judgement.isTooLarge)
+      if (judgement.hitStateLimit)
         continue;
       if (judgement.end)
         noteEndingOfRun(*entry, judgement.end, own.states);
@@ -410,13 +410,15 @@ LogResult SessionFollower::resultAtLastEvent(const Session &session) const {
   own.file = reader.sources[session.source].name;
   own.line = session.line;
   own.column = session.column;
-  own.reason = subject.options.by.empty() ? "the run is unfinished after this event"
-                                          : "the session is unfinished after this event";
+  own.reason = subject.options.sessionFields.empty() ? "the run is unfinished after this event"
+                                                     : "the session is unfinished after this event";
   return own;
 }
 
 std::string SessionFollower::nameOf(StringRef session) const {
-  return subject.options.by.empty() ? "" : "for " + subject.options.by + " '" + shortened(session) + "', ";
+  return subject.options.sessionFields.empty()
+             ? ""
+             : "for " + subject.options.sessionFields + " '" + truncated(session) + "', ";
 }
 
 void SessionFollower::concludeUnfinished() {
@@ -443,8 +445,9 @@ void SessionFollower::concludeUnfinished() {
       return;
     }
     if (refused.empty()) {
-      own.allowed = prospects->nextActions(session.states);
-      own.lastSteps = shownRunTo(**find_if(session.states, [](const NodeRef &node) { return !node->breach; }), subject);
+      own.allowedEvents = prospects->nextActions(session.states);
+      own.lastSteps =
+          shownRunTo(**find_if(session.states, [](const NodeRef &node) { return !node->violationNode; }), subject);
       append_range(own.notes, subject.parser.numberingOf(name).legend());
     }
     if (refused.size() < FewFailures)
@@ -454,7 +457,7 @@ void SessionFollower::concludeUnfinished() {
 
 void SessionFollower::conclude() {
   concludeUnfinished();
-  if (!subject.options.by.empty())
+  if (!subject.options.sessionFields.empty())
     result.sessions = counts;
   if (refused.empty() && result.error) {
     result.runs.clear();

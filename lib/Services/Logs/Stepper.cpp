@@ -8,8 +8,9 @@ using namespace llvm;
 
 namespace tenon::logs {
 
-Stepper::Stepper(const Rules &table, ArrayRef<Rational> numbers, uint64_t maxWhole)
-    : rules(table), steps(table.source, /*keepsAll=*/false), terms(*table.system.terms), sampler(numbers, maxWhole) {}
+Stepper::Stepper(const Rules &table, ArrayRef<Rational> numbers, uint64_t maxExhaustive)
+    : rules(table), steps(table.source, /*keepsAll=*/false), terms(*table.system.terms),
+      sampler(numbers, maxExhaustive) {}
 
 static Sort scalarSortOf(const Sort &sort) {
   return sort.kind == SortKind::Array ? sort.elementSort() : sort;
@@ -52,7 +53,7 @@ Row Stepper::rowOfInitializers() {
       continue;
     DataValue value = evaluator.evaluate(variable.initial, valuesIn(row));
     if (!all_of(value.elements, fitsWord)) {
-      omission = TooLong;
+      omissionReason = TooLong;
       return {};
     }
     for (auto [element, number] : enumerate(value.elements))
@@ -98,14 +99,14 @@ StepInput Stepper::typeAt(unsigned slot) const {
   return {terms.variable(FirstInput, scalarSortOf(variable.sort)), variable.low, variable.high};
 }
 
-bool Stepper::admits(unsigned slot, int64_t value) const {
+bool Stepper::isInDomain(unsigned slot, int64_t value) const {
   return isWithin(typeAt(slot), value);
 }
 
-Numbers Stepper::choicesAt(unsigned slot) {
+Numbers Stepper::domainOf(unsigned slot) {
   ValueSampler::Choices choices = sampler.choicesFor(typeAt(slot), terms);
   if (choices.isSampled)
-    omission = "a variable without an initializer has too many values to try them all";
+    omissionReason = "a variable without an initializer has too many values to try them all";
   Numbers numbers;
   for (const ValueSampler::Row &row : choices.rows)
     if (fitsWord(row.front().scalar()))
@@ -121,7 +122,7 @@ void Stepper::tryInputs(const FlatStep &step, const Row &row, ArrayRef<int64_t> 
   for (size_t i = 0; i < message.size(); ++i) {
     std::optional<int64_t> number = steps.numberOf(step.message[i]);
     if (!number)
-      omission = TooLong;
+      omissionReason = TooLong;
     if (!number || (i < wanted.size() && wanted[i] != Unspecified && wanted[i] != number))
       return;
     message[i] = *number;
@@ -129,7 +130,7 @@ void Stepper::tryInputs(const FlatStep &step, const Row &row, ArrayRef<int64_t> 
   if (steps.follow(step, next))
     visit({step, message, next});
   else
-    omission = TooLong;
+    omissionReason = TooLong;
 }
 
 void Stepper::take(const StepRule &rule, const Row &row, ArrayRef<int64_t> wanted,
@@ -158,7 +159,7 @@ void Stepper::take(const StepRule &rule, const Row &row, ArrayRef<int64_t> wante
           sampler.choicesFor(to_vector<1>(map_range(open, [&](int64_t i) { return step.inputs[i]; })), terms);
     bool isWatched = rule.access.writes.find_last() >= static_cast<int>(rules.slots.size());
     if (known->second.isSampled && (step.usesInputs || isWatched))
-      omission = "a value that the log leaves out has too many possibilities to try them all";
+      omissionReason = "a value that the log leaves out has too many possibilities to try them all";
     for (const ValueSampler::Row &values : known->second.rows) {
       for (size_t i = 0; i < open.size(); ++i)
         inputs[open[i]].elements.edit().front() = values[i].scalar();

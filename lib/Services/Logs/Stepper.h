@@ -27,8 +27,8 @@ struct Move {
 /// Executes the steps of a rule with the values that a log gives, and enumerates the values that it omits.
 class Stepper {
 public:
-  /// If an input has more than `maxWhole` possible messages, only values near the `numbers` are tried.
-  Stepper(const Rules &table, llvm::ArrayRef<Rational> numbers, uint64_t maxWhole);
+  /// If an input has more than `maxExhaustive` possible messages, only values near the `numbers` are tried.
+  Stepper(const Rules &table, llvm::ArrayRef<Rational> numbers, uint64_t maxExhaustive);
 
   /// Returns the initial states. There are several only if the system has `initially`, and none if it begins in ERROR
   /// or with a number that exceeds 64 bits.
@@ -38,8 +38,8 @@ public:
   void take(const StepRule &rule, const Row &row, llvm::ArrayRef<int64_t> wanted,
             llvm::function_ref<void(const Move &)> visit);
   /// Returns the values that an `Unspecified` slot can have.
-  Numbers choicesAt(unsigned slot);
-  bool admits(unsigned slot, int64_t value) const;
+  Numbers domainOf(unsigned slot);
+  bool isInDomain(unsigned slot, int64_t value) const;
   /// Returns the first of these slots that is `Unspecified`.
   static std::optional<unsigned> firstUnspecified(const llvm::BitVector &slots, const Row &row);
   VariableId variableAt(unsigned slot) const;
@@ -51,7 +51,7 @@ public:
   ExactSteps steps;
   RowEvaluator &evaluator = steps.evaluator;
   /// The reason why a step was skipped, or null if none was.
-  const char *omission = nullptr;
+  const char *omissionReason = nullptr;
 
 private:
   Row rowOfInitializers();

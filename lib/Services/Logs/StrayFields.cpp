@@ -20,7 +20,7 @@ bool isValueOrMemberOf(const DataType &type, const json::Value &value) {
   return type.holds(scalars) && any_of(numbers, [](int64_t number) { return number != Unspecified; });
 }
 
-bool StrayFields::note(const UnreadField &field, const Lacks &lacks, function_ref<Fit(Part)> fitAs) {
+bool StrayFields::note(const UnreadField &field, const MissingParts &lacks, function_ref<Fit(Part)> fitAs) {
   constexpr size_t MaxFields = 256;
   constexpr int MaxSamples = 64;
   if (byPath.size() == MaxFields && !byPath.contains(field.path))
@@ -28,17 +28,17 @@ bool StrayFields::note(const UnreadField &field, const Lacks &lacks, function_re
   auto [entry, isNew] = byPath.try_emplace(field.path);
   // Ignore a null, unless it fits as a missing value or result.
   auto isValueOf = [&](Part part) { return lacks[part] && fitAs(part) != Fit::No; };
-  if (field.isBehindIndex || (field.value.getAsNull() && !isValueOf(Values) && !isValueOf(Result)))
+  if (field.isInIndexedElement || (field.value.getAsNull() && !isValueOf(Values) && !isValueOf(Result)))
     return isNew;
-  Evidence &own = entry->second[field.value.kind() <= json::Value::Boolean ||
-                                (field.value.getAsString() && !integerIn(field.value))];
-  own.isBesideAllValues |= !lacks[Values] && !lacks[Result];
+  FieldStatistics &own = entry->second[field.value.kind() <= json::Value::Boolean ||
+                                       (field.value.getAsString() && !integerIn(field.value))];
+  own.occursInCompleteEvent |= !lacks[Values] && !lacks[Result];
   for (Part part : {Who, Values, Result, State})
-    if (lacks[part] && own.samples[part] < MaxSamples) {
+    if (lacks[part] && own.sampleCounts[part] < MaxSamples) {
       Fit fit = fitAs(part);
-      ++own.samples[part];
-      own.fits[part] += fit != Fit::No;
-      own.isNamed[part] |= fit == Fit::ByName;
+      ++own.sampleCounts[part];
+      own.fitCounts[part] += fit != Fit::No;
+      own.fitsByName[part] |= fit == Fit::ByName;
     }
   return isNew;
 }
@@ -46,9 +46,9 @@ bool StrayFields::note(const UnreadField &field, const Lacks &lacks, function_re
 NameSample StrayFields::fieldsResembling(Part part) const {
   NameSample names;
   for (const auto &[path, kinds] : byPath)
-    for (const Evidence &own : kinds)
-      if (own.isNamed[part] ||
-          (2 * own.fits[part] > own.samples[part] && !(own.isBesideAllValues && (part == Values || part == Result))))
+    for (const FieldStatistics &own : kinds)
+      if (own.fitsByName[part] || (2 * own.fitCounts[part] > own.sampleCounts[part] &&
+                                   !(own.occursInCompleteEvent && (part == Values || part == Result))))
         names.add(path);
   return names;
 }

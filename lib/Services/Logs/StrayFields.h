@@ -15,21 +15,21 @@ namespace tenon::logs {
 class StrayFields {
 public:
   enum Part { Who, Values, Result, State, PartCount };
-  using Lacks = std::array<bool, PartCount>;
+  using MissingParts = std::array<bool, PartCount>;
   enum class Fit { No, ByValue, ByName };
 
   /// Records an unread field of an event that `lacks` some parts. Returns false if the field has been recorded before.
-  bool note(const UnreadField &field, const Lacks &lacks, llvm::function_ref<Fit(Part)> fitAs);
+  bool note(const UnreadField &field, const MissingParts &lacks, llvm::function_ref<Fit(Part)> fitAs);
   NameSample fieldsResembling(Part part) const;
 
 private:
-  struct Evidence {
-    std::array<int, PartCount> samples = {}, fits = {};
-    std::array<bool, PartCount> isNamed = {};
-    bool isBesideAllValues = false;
+  struct FieldStatistics {
+    std::array<int, PartCount> sampleCounts = {}, fitCounts = {};
+    std::array<bool, PartCount> fitsByName = {};
+    bool occursInCompleteEvent = false;
   };
   /// Words are counted apart from other values, since a result field may have "ok" where there is no number to return.
-  llvm::StringMap<std::array<Evidence, 2>> byPath;
+  llvm::StringMap<std::array<FieldStatistics, 2>> byPath;
 };
 
 /// Returns true if the value has this type, or the type of one of its members if it is a record.

@@ -125,23 +125,25 @@ static void watchGoals(StringRef system, Lowering &lowering, Translation &result
   const Model &model = lowering.theModel();
   std::vector<StringRef> leftOut;
   result.watchers = watchersOf(system, lowering, ConstraintReading::Urgent, &leftOut);
-  result.unwatched = noteStrayInvariants(system, lowering);
+  result.unmonitoredGoals = noteStrayInvariants(system, lowering);
   for (StringRef name : leftOut)
     if (const AssertionModel *formula = model.findAssertion(name); !formula)
-      result.unwatched.push_back(name.str() + " was not watched; `tenon check` tells what is wrong with it");
+      result.unmonitoredGoals.push_back(name.str() + " was not watched; `tenon check` tells what is wrong with it");
     else if (!lowering.theDiagnostics().allows(Warning::UnusedProperty, formula->name.range))
-      result.unwatched.push_back(name.str() +
-                                 " was not watched, because it depends on steps that it does not name, or tests "
-                                 "variables and is no invariant; write it as a property or an invariant, or mark it "
-                                 "with `// tenon: allow unused-property`");
+      result.unmonitoredGoals.push_back(
+          name.str() + " was not watched, because it depends on steps that it does not name, or tests "
+                       "variables and is no invariant; write it as a property or an invariant, or mark it "
+                       "with `// tenon: allow unused-property`");
   for (const Watcher &watcher : result.watchers)
     if (std::string wrong = describeWrongNames(watcher.name, system, lowering); !wrong.empty())
-      result.unwatched.push_back(wrong + "; correct the names, or mark the goal with `// tenon: allow absent-action`");
+      result.unmonitoredGoals.push_back(wrong +
+                                        "; correct the names, or mark the goal with `// tenon: allow absent-action`");
   for (const Goal &goal : model.goals)
     if (std::optional<std::string> name = goalWithoutWatcher(goal, system);
         name && !lowering.theDiagnostics().allows(Warning::UnusedProperty, goal.range))
-      result.unwatched.push_back(*name + " was not watched; write it as a property or an invariant, or mark the goal "
-                                         "with `// tenon: allow unused-property`");
+      result.unmonitoredGoals.push_back(*name +
+                                        " was not watched; write it as a property or an invariant, or mark the goal "
+                                        "with `// tenon: allow unused-property`");
   const SystemModel *data = model.findSystem(system);
   result.watchesDeadlock = !(data && data->hasBound()) && any_of(model.goalsAbout(system), [](const Goal *goal) {
     return goal->kind == Goal::Kind::DeadlockFree && goal->expectation != Goal::Expectation::Violated;
@@ -185,11 +187,11 @@ std::optional<SystemModel> Subject::leaves() const {
   return system;
 }
 
-bool Subject::keep(const BitVector &slots) {
-  if (!slots.test(kept))
+bool Subject::keepSlots(const BitVector &slots) {
+  if (!slots.test(keptSlots))
     return false;
-  kept |= slots;
-  keys = StateKeyBuilder(rules, kept, options.requiresEnd);
+  keptSlots |= slots;
+  keys = StateKeyBuilder(rules, keptSlots, options.requiresEnd);
   return true;
 }
 

@@ -17,9 +17,9 @@ struct Translation {
   ProgramSystem programs;
   std::shared_ptr<const Network> network;
   std::vector<Watcher> watchers;
-  std::vector<Rational> numbers;      ///< The numbers that the system computes with.
-  std::vector<std::string> unwatched; ///< A sentence on each goal that a log could violate unnoticed.
-  bool watchesDeadlock = false;       ///< True if a goal forbids deadlocks, and no bound can cause one.
+  std::vector<Rational> numbers;             ///< The numbers that the system computes with.
+  std::vector<std::string> unmonitoredGoals; ///< A sentence on each goal that a log could violate unnoticed.
+  bool watchesDeadlock = false;              ///< True if a goal forbids deadlocks, and no bound can cause one.
 };
 llvm::Expected<Translation> translate(llvm::StringRef system, Lowering &lowering, bool isOpen);
 
@@ -30,7 +30,7 @@ struct Follower::Subject : Translation {
   /// Returns the system in the form that the reference interpreter needs.
   std::optional<SystemModel> leaves() const;
   /// Includes these slots in the state keys from now on. Returns true if any of them is new.
-  bool keep(const llvm::BitVector &slots);
+  bool keepSlots(const llvm::BitVector &slots);
 
   static constexpr uint64_t MaxUnspecifiedValues = 1 << 16;
 
@@ -39,13 +39,14 @@ struct Follower::Subject : Translation {
   const bool isOpen;
   Rules rules{programs, watchers, options.unlogged};
   Stepper stepper{rules, numbers, MaxUnspecifiedValues};
-  GoalMonitors watch{stepper, watchers};
+  GoalMonitors goalMonitors{stepper, watchers};
   EventParser parser{rules, lowering.theModel()};
-  llvm::BitVector kept = rules.watched;
-  StateKeyBuilder keys{rules, kept, options.requiresEnd};
+  llvm::BitVector keptSlots = rules.watchedSlots;
+  StateKeyBuilder keys{rules, keptSlots, options.requiresEnd};
   LogProgress progress{lowering.theBudget()};
-  bool hasCovered = false; ///< True if a search may have dropped a state because another one in its Layer subsumed it.
-  std::vector<RawRun> accepted; ///< The runs of the accepted logs, kept for coverage.
+  bool hasSubsumedStates =
+      false; ///< True if a search may have dropped a state because another one in its Layer subsumed it.
+  std::vector<RawRun> acceptedRuns; ///< The runs of the accepted logs, kept for coverage.
 };
 using Subject = Follower::Subject;
 

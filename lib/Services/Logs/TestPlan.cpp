@@ -12,13 +12,13 @@ TestPlan::TestPlan(Subject &system, Inputs &table, size_t maxTransitions) : subj
   Row row = inputs.stepper.initialRows().front();
   for (unsigned slot = 0; slot < subject.rules.slots.size(); ++slot)
     if (row[slot] == Unspecified) {
-      Numbers values = inputs.stepper.choicesAt(slot);
+      Numbers values = inputs.stepper.domainOf(slot);
       if (values.empty())
         return;
       row[slot] = values.front();
     }
   std::string greeting;
-  settle(row, greeting);
+  runUntilInput(row, greeting);
   for (uint32_t from = 0; from < states.size(); ++from) {
     states[from].node->unpack(row);
     std::vector<std::pair<Edge, Row>> found;
@@ -31,7 +31,7 @@ TestPlan::TestPlan(Subject &system, Inputs &table, size_t maxTransitions) : subj
                 move.next);
         });
     for (auto &[edge, next] : found) {
-      edge.to = settle(std::move(next), edge.output);
+      edge.to = runUntilInput(std::move(next), edge.output);
       states[from].edges.try_emplace(edge.input, edges.size());
       edges.push_back(std::move(edge));
     }
@@ -44,7 +44,7 @@ TestPlan::TestPlan(Subject &system, Inputs &table, size_t maxTransitions) : subj
 
 /// Takes steps that need no input for as long as possible, appends their outputs to `output`, and returns the index of
 /// the resulting state.
-uint32_t TestPlan::settle(Row row, std::string &output) {
+uint32_t TestPlan::runUntilInput(Row row, std::string &output) {
   constexpr size_t MaxSteps = 256;
   StateKey key;
   StringSet<> seen;
@@ -73,8 +73,8 @@ uint32_t TestPlan::settle(Row row, std::string &output) {
 
 Test TestPlan::pathThrough(const Edge &edge) const {
   Test test{edge.input};
-  for (uint32_t state = edge.from; state != 0; state = edges[states[state].arrival].from)
-    test.push_back(edges[states[state].arrival].input);
+  for (uint32_t state = edge.from; state != 0; state = edges[states[state].incomingEdge].from)
+    test.push_back(edges[states[state].incomingEdge].input);
   std::reverse(test.begin(), test.end());
   return test;
 }
@@ -85,7 +85,7 @@ const TestPlan::Edge *TestPlan::edgeOf(uint32_t state, Input input) const {
 }
 
 /// Returns a shortest input sequence that both states accept with different outputs, or an empty one if none was found.
-Test TestPlan::separator(uint32_t first, uint32_t second) const {
+Test TestPlan::distinguishingSuffix(uint32_t first, uint32_t second) const {
   constexpr size_t MaxPairs = 256;
   std::vector<std::tuple<uint32_t, uint32_t, Test>> pairs{{first, second, {}}};
   DenseSet<std::pair<uint32_t, uint32_t>> seen{{first, second}};
@@ -104,7 +104,7 @@ Test TestPlan::separator(uint32_t first, uint32_t second) const {
   return {};
 }
 
-bool TestPlan::separates(const Test &test, uint32_t first, uint32_t second) const {
+bool TestPlan::distinguishes(const Test &test, uint32_t first, uint32_t second) const {
   for (Input input : test) {
     const Edge *own = edgeOf(first, input), *its = edgeOf(second, input);
     if (!its || own->output != its->output)
@@ -115,16 +115,16 @@ bool TestPlan::separates(const Test &test, uint32_t first, uint32_t second) cons
   return false;
 }
 
-ArrayRef<Test> TestPlan::identifiers(uint32_t state) {
+ArrayRef<Test> TestPlan::identifyingSuffixes(uint32_t state) {
   constexpr size_t MaxSearches = 32;
-  if (states[state].identifiers)
-    return *states[state].identifiers;
-  std::vector<Test> &tests = states[state].identifiers.emplace();
+  if (states[state].identifyingSuffixes)
+    return *states[state].identifyingSuffixes;
+  std::vector<Test> &tests = states[state].identifyingSuffixes.emplace();
   for (uint32_t other = 0, searches = 0; other < states.size() && searches < MaxSearches; ++other) {
-    if (other == state || any_of(tests, [&](const Test &test) { return separates(test, state, other); }))
+    if (other == state || any_of(tests, [&](const Test &test) { return distinguishes(test, state, other); }))
       continue;
     ++searches;
-    if (Test found = separator(state, other); !found.empty()) {
+    if (Test found = distinguishingSuffix(state, other); !found.empty()) {
       llvm::erase_if(tests, [&](const Test &test) { return ArrayRef(found).take_front(test.size()).equals(test); });
       tests.push_back(std::move(found));
     }

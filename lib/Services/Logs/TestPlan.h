@@ -23,7 +23,7 @@ public:
   Test pathThrough(const Edge &edge) const;
   /// Returns short input sequences whose outputs together distinguish a state from all others, as far as a bounded
   /// search can find them.
-  llvm::ArrayRef<Test> identifiers(uint32_t state);
+  llvm::ArrayRef<Test> identifyingSuffixes(uint32_t state);
   size_t stateCount() const { return states.size(); }
 
   std::vector<Edge> edges; ///< In breadth-first order.
@@ -31,15 +31,15 @@ public:
 private:
   struct State {
     NodeRef node;
-    size_t arrival; ///< The edge by which the state was found.
+    size_t incomingEdge; ///< The edge by which the state was found.
     std::map<Input, size_t> edges = {};
-    std::optional<std::vector<Test>> identifiers = {};
+    std::optional<std::vector<Test>> identifyingSuffixes = {};
   };
 
-  uint32_t settle(Row row, std::string &output);
+  uint32_t runUntilInput(Row row, std::string &output);
   const Edge *edgeOf(uint32_t state, Input input) const;
-  Test separator(uint32_t first, uint32_t second) const;
-  bool separates(const Test &test, uint32_t first, uint32_t second) const;
+  Test distinguishingSuffix(uint32_t first, uint32_t second) const;
+  bool distinguishes(const Test &test, uint32_t first, uint32_t second) const;
 
   Subject &subject;
   Inputs &inputs;

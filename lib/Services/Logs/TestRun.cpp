@@ -22,11 +22,11 @@ TestRun::TestRun(Subject &system, Inputs &table, Adapter &program)
   exchange(json::Object{{"reset", true}}, nullptr);
 }
 
-ArrayRef<Input> TestRun::offers() {
-  return passes() ? ArrayRef(inputs->offersIn(states).inputs) : ArrayRef<Input>();
+ArrayRef<Input> TestRun::allowedInputs() {
+  return passes() ? ArrayRef(inputs->allowedInputsIn(states).inputs) : ArrayRef<Input>();
 }
 
-bool TestRun::takes(Input input, bool mayFail) {
+bool TestRun::acceptsInput(Input input, bool mayFail) {
   constexpr size_t MaxStates = 4096;
   bool isTaken = false;
   visitUnloggedClosure(*subject, states, MaxStates, [&](const NodeRef &, const Row &row, bool) {
@@ -39,13 +39,13 @@ bool TestRun::takes(Input input, bool mayFail) {
 }
 
 void TestRun::send(Input input) {
-  sent.push_back(input);
-  exchange(inputs->lineOf(input), &inputs->actionOf(input));
+  sentInputs.push_back(input);
+  exchange(inputs->requestOf(input), &inputs->actionOf(input));
 }
 
 void TestRun::sendAll(ArrayRef<Input> test) {
   for (Input input : test)
-    if (binary_search(offers(), input))
+    if (binary_search(allowedInputs(), input))
       send(input);
 }
 
@@ -54,7 +54,7 @@ void TestRun::checkLastSteps() {
     answer = DriveResult::Answer::Differs;
 }
 
-void TestRun::takeBlameFor(const TestRun &next) {
+void TestRun::adoptResetFailureOf(const TestRun &next) {
   endsInReset = true;
   log += ResetLine.str() + "\n";
   answer = next.answer;
@@ -66,7 +66,7 @@ void TestRun::takeBlameFor(const TestRun &next) {
 
 void TestRun::reset() {
   if (passes())
-    takeBlameFor(TestRun(*subject, *inputs, *adapter));
+    adoptResetFailureOf(TestRun(*subject, *inputs, *adapter));
 }
 
 bool TestRun::awaitExit() {
@@ -114,7 +114,7 @@ Error TestRun::readReply(StringRef reply, json::Object line, const NamedAction *
   std::vector<std::string> repeated;
   findRepeatedKeys(*value, reply, /*isEdn=*/false, reply.count(':'), repeated);
   if (!repeated.empty())
-    return problem("it has the key '" + shortened(repeated.front()) + "' more than once");
+    return problem("it has the key '" + truncated(repeated.front()) + "' more than once");
   auto complaint = [&] {
     answer = DriveResult::Answer::Differs;
     return problem("reports an error");
@@ -162,10 +162,10 @@ void TestRun::exchange(json::Object line, const NamedAction *action) {
   std::vector<Event> events;
   if (Error silence = adapter->exchange(request).moveInto(reply)) {
     failWith(std::move(silence), ", after it was sent " + request);
-  } else if (Error nonsense = readReply(inUtf8(reply), std::move(line), action, events)) {
+  } else if (Error nonsense = readReply(toValidUtf8(reply), std::move(line), action, events)) {
     bool isNonsense = passes();
     if (isNonsense)
-      answer = DriveResult::Answer::Nonsense;
+      answer = DriveResult::Answer::MalformedReply;
     reply.resize(std::min(reply.size(), LongReply));
     std::replace_if(reply.begin(), reply.end(), std::not_fn(isPrint), '?');
     reason = "the reply `" + reply + "` to " + request + (isNonsense ? " makes no sense: " : " ") +
@@ -180,7 +180,7 @@ void TestRun::exchange(json::Object line, const NamedAction *action) {
 /// Returns true if the `given` slots determine the state: each component has one location, and all its live variables
 /// are given.
 static bool areAllLive(const BitVector &given, const Rules &rules) {
-  return all_of(rules.components, [&](const Rules::OfComponent &component) {
+  return all_of(rules.components, [&](const Rules::ComponentInfo &component) {
     return component.at.size() == 1 && all_of(component.at.front().live.set_bits(), [&](unsigned variable) {
              unsigned first = rules.slots.slotOf(component.first + variable),
                       end = rules.slots.slotOf(component.first + variable + 1);
@@ -196,15 +196,16 @@ void TestRun::advance(std::vector<Event> events) {
   EventOrder order(std::move(events));
   LogSearch search(*subject, order, LogSearch::Aim::AllStates);
   search.run(rows);
-  showsState = areAllLive(order.observed, subject->rules);
+  replyShowsFullState = areAllLive(order.observedSlots, subject->rules);
   if (search.limit != Budget::Limit::None) {
     answer = DriveResult::Answer::Unknown;
     reason = subject->lowering.theBudget().describe(search.limit);
     return;
   }
   if (search.end) {
-    copy_if(search.furthest(), std::back_inserter(states), [](const NodeRef &node) { return !node->breach; });
-    if (const std::string &due = inputs->offersIn(states).dueOutput; !due.empty())
+    copy_if(search.furthestStates(), std::back_inserter(states),
+            [](const NodeRef &node) { return !node->violationNode; });
+    if (const std::string &due = inputs->allowedInputsIn(states).requiredOutput; !due.empty())
       reason = "the last reply lacks an output that is due, such as " + due;
   }
   if (!search.end || !reason.empty())

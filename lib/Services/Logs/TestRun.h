@@ -16,17 +16,17 @@ public:
   TestRun(Subject &system, Inputs &table, Adapter &program);
 
   /// Returns the inputs that may be sent now. Empty after a failure.
-  llvm::ArrayRef<Input> offers();
-  /// Returns true if the model accepts this input now, even if it is not among the sampled offers(). With `mayFail`, a
-  /// step to ERROR counts.
-  bool takes(Input input, bool mayFail);
+  llvm::ArrayRef<Input> allowedInputs();
+  /// Returns true if the model accepts this input now, even if it is not among the sampled allowedInputs(). With
+  /// `mayFail`, a step to ERROR counts.
+  bool acceptsInput(Input input, bool mayFail);
   void send(Input input);
   /// Sends those inputs that are offered when their turn comes.
   void sendAll(llvm::ArrayRef<Input> test);
   /// Fails a test that has passed so far if the model is bound to fail after its last reply.
   void checkLastSteps();
   /// Makes this test fail because the reset at the start of the `next` one has failed.
-  void takeBlameFor(const TestRun &next);
+  void adoptResetFailureOf(const TestRun &next);
   /// Ends a test that has passed so far with a reset.
   void reset();
   /// Ends a test that has passed so far by closing the program's input. Returns false if the program does not exit.
@@ -35,9 +35,10 @@ public:
 
   DriveResult::Answer answer = DriveResult::Answer::Passed;
   std::string reason; ///< Empty if the failure is that `log` is not a run of the model.
-  Test sent;
+  Test sentInputs;
   std::string log;
-  bool showsState = false; ///< True if the last reply has given all values that distinguish the model's states.
+  bool replyShowsFullState =
+      false; ///< True if the last reply has given all values that distinguish the model's states.
   bool endsInReset = false, endsInExit = false;
 
 private:

@@ -14,7 +14,7 @@ namespace tenon::logs {
 std::vector<const StepRule *> rulesAt(const Rules &rules, const Row &row) {
   std::vector<const StepRule *> found;
   for (auto [number, component] : enumerate(rules.components))
-    for (uint32_t rule : component.at[row[number]].led)
+    for (uint32_t rule : component.at[row[number]].ledRules)
       found.push_back(&rules.all[rule]);
   return found;
 }
@@ -64,11 +64,11 @@ bool visitUnloggedClosure(Subject &subject, ArrayRef<NodeRef> starts, size_t mos
     };
     node->unpack(row);
     std::vector<const StepRule *> rules = rulesAt(subject.rules, row);
-    if (followsWatchers && subject.watch.broken(row))
+    if (followsWatchers && subject.goalMonitors.violatedWatcher(row))
       rules.clear();
     for (const StepRule *rule : rules)
       while (std::optional<unsigned> slot = Stepper::firstUnspecified(rule->access.reads, row)) {
-        Numbers values = subject.stepper.choicesAt(*slot);
+        Numbers values = subject.stepper.domainOf(*slot);
         if (values.empty())
           return false;
         for (int64_t value : drop_begin(values)) {
@@ -84,8 +84,8 @@ bool visitUnloggedClosure(Subject &subject, ArrayRef<NodeRef> starts, size_t mos
         subject.stepper.take(*rule, row, {}, [&](const Move &move) {
           if (move.step.fails)
             return;
-          if (followsWatchers && subject.watch.hasBegun(row))
-            subject.watch.follow(row, move);
+          if (followsWatchers && subject.goalMonitors.hasBegun(row))
+            subject.goalMonitors.follow(row, move);
           if (add(move.next)) {
             nodes.back()->step = &move.step;
             nodes.back()->message = move.message;

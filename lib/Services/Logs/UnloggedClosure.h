@@ -13,8 +13,8 @@ using SilentSteps = std::vector<llvm::SmallVector<uint32_t, 2>>;
 
 /// Visits the states that unlogged steps lead to, breadth first and without reduction. Each visited state has a value
 /// for every slot that its steps read, and `isStable` means that it has no silent step. Returns false if there are more
-/// than `most` states. With `followsWatchers`, a state that violates a goal is marked for GoalMonitors::broken(), and
-/// is not expanded.
+/// than `most` states. With `followsWatchers`, a state that violates a goal is marked for
+/// GoalMonitors::violatedWatcher(), and is not expanded.
 bool visitUnloggedClosure(Subject &subject, llvm::ArrayRef<NodeRef> starts, size_t most,
                           llvm::function_ref<void(const NodeRef &, const Row &, bool isStable)> visit,
                           SilentSteps *silent = nullptr, bool followsWatchers = false);

@@ -38,7 +38,7 @@ static ConcreteMove moveTo(const Node &node, const ProgramSystem &system) {
                 valuesOf(names, ArrayRef(node.message).drop_front(names.empty() ? 0 : node.step->firstInput)));
 }
 
-RawRun bareRunTo(const Node &end, const Subject &subject) {
+RawRun rawRunTo(const Node &end, const Subject &subject) {
   std::vector<const Node *> path = pathTo(end);
   RawRun run{startOf(path, subject).values, {}};
   for (const Node *node : path)
@@ -111,7 +111,7 @@ static bool isStepOf(const Event &event, const Node &node, const ConcreteMove &m
   auto valueOf = [&](VariableId id) { return id < FirstInput ? before.values[id] : move.inputs[id - FirstInput]; };
   for (Term part : node.step->original.message)
     append_range(message, evaluate(part, valueOf).elements);
-  return any_of(event.ways, [&](const Event::ActionMatch &way) {
+  return any_of(event.matches, [&](const Event::ActionMatch &way) {
     return way.reading->action == rules.of(*node.step).action && way.message.size() <= message.size() &&
            std::equal(way.message.begin(), way.message.end(), message.begin(),
                       [](int64_t logged, const Rational &value) {
@@ -138,7 +138,8 @@ static bool explainsLog(const Node &end, const RawRun &run, const EventOrder &or
       const Event *event = done[chain] < order.chains[chain].size() ? &order.chains[chain][done[chain]] : nullptr;
       isAllowed = event && event->line == node->line && event->source == node->source &&
                   isStepOf(*event, *node, *move, now, subject.rules) &&
-                  std::equal(event->needs.begin(), event->needs.end(), done.begin(), std::less_equal<>());
+                  std::equal(event->predecessorCounts.begin(), event->predecessorCounts.end(), done.begin(),
+                             std::less_equal<>());
       if (isAllowed) {
         ++done[chain];
         ++explained;
@@ -154,13 +155,13 @@ static bool explainsLog(const Node &end, const RawRun &run, const EventOrder &or
 }
 
 void certifyRunTo(const Node &end, const EventOrder &order, const Subject &subject, LogResult &result) {
-  RawRun run = bareRunTo(end, subject);
+  RawRun run = rawRunTo(end, subject);
   result.certified = explainsLog(end, run, order, subject);
   if (!*result.certified || subject.network)
     return;
   std::optional<reference::Replay> replayed =
       replayInSource(*subject.leaves(), subject.lowering, subject.programs, run);
-  result.isAfterTranslation = !replayed;
+  result.trustsTranslation = !replayed;
   result.certified = !replayed || replayed->outcome == reference::Replay::Outcome::Followed;
 }
 

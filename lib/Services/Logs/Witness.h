@@ -11,7 +11,7 @@ namespace tenon::logs {
 /// Returns at most `most` of the last steps to a state, in their user-visible form.
 LoggedRun shownRunTo(const Node &end, Subject &subject, size_t most = 100);
 /// Returns all steps to a state, whose past must not have been discarded.
-RawRun bareRunTo(const Node &end, const Subject &subject);
+RawRun rawRunTo(const Node &end, const Subject &subject);
 /// Replays the run to a state without the compiled steps, compares it with the log, and then replays it in the source.
 void certifyRunTo(const Node &end, const EventOrder &order, const Subject &subject, LogResult &result);
 

@@ -102,7 +102,7 @@ json::Value analyzeTask(const Snapshot &snapshot, bool lower) {
   Budget budget;
   if (std::unique_ptr<Workspace> workspace = snapshot.open(budget);
       workspace && lower && !workspace->lowering().language().ltsa) {
-    budget.setTimeout(snapshot.options.lookSeconds);
+    budget.setTimeout(snapshot.options.backgroundSeconds);
     budget.setMaxMemory(snapshot.options.maxMemory);
     workspace->diagnose();
   }

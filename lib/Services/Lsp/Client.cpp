@@ -101,7 +101,7 @@ static void fitKind(json::Object &item, int64_t substitute) {
     item["kind"] = substitute;
 }
 
-json::Value Client::fitHover(json::Value hover) const {
+json::Value Client::adaptHover(json::Value hover) const {
   if (json::Object *object = hover.getAsObject(); object && !takesMarkdownInHovers) {
     json::Value &contents = (*object)["contents"];
     contents = json::Object{{"kind", "plaintext"}, {"value", plainTextOf(contents)}};
@@ -109,7 +109,7 @@ json::Value Client::fitHover(json::Value hover) const {
   return hover;
 }
 
-json::Value Client::fitCompletions(json::Value list) const {
+json::Value Client::adaptCompletions(json::Value list) const {
   constexpr int64_t Value = 12;
   for (json::Value &entry : *list.getAsObject()->getArray("items")) {
     json::Object &item = *entry.getAsObject();
@@ -121,7 +121,7 @@ json::Value Client::fitCompletions(json::Value list) const {
   return list;
 }
 
-json::Value Client::fitOutline(json::Value symbols, StringRef uri) const {
+json::Value Client::adaptOutline(json::Value symbols, StringRef uri) const {
   constexpr int64_t Constant = 14;
   json::Array flat;
   auto visit = [&](this auto &self, json::Array &siblings, std::optional<StringRef> container) -> void {

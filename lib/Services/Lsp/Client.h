@@ -17,9 +17,9 @@ public:
 
   /// Returns the capabilities with which the server answers `initialize`.
   llvm::json::Object serverCapabilities() const;
-  llvm::json::Value fitHover(llvm::json::Value hover) const;
-  llvm::json::Value fitCompletions(llvm::json::Value list) const;
-  llvm::json::Value fitOutline(llvm::json::Value symbols, llvm::StringRef uri) const;
+  llvm::json::Value adaptHover(llvm::json::Value hover) const;
+  llvm::json::Value adaptCompletions(llvm::json::Value list) const;
+  llvm::json::Value adaptOutline(llvm::json::Value symbols, llvm::StringRef uri) const;
 
   PositionEncoding encoding = PositionEncoding::Utf16;
   bool canShowProgress = false, canRefreshLenses = false, canApplyEdits = false, canResolveEdits = false;

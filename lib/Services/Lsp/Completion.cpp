@@ -75,7 +75,7 @@ private:
       if (is_contained(kinds, builtin.kind))
         add(entryOf(builtin), '7');
   }
-  void addDeclared(std::initializer_list<Declared::Kind> kinds, char rank) {
+  void addDeclared(std::initializer_list<ScannedDeclaration::Kind> kinds, char rank) {
     add(vocabulary->visibleAt(position, kinds), rank);
   }
   void addWords(std::initializer_list<StringRef> words) {
@@ -134,7 +134,7 @@ private:
 void Completer::add(const VocabularyEntry &term, char rank) {
   const Words &words = vocabulary->words();
   const char *text = document.text().data(), *path = text + cursor;
-  if (!term.rewritten.empty())
+  if (!term.replacementText.empty())
     path = words.text(vocabulary->beginOfPath(position - 2)).begin();
   Position start = document.lines().positionOf(path - text), end = document.lines().positionOf(cursor);
   if (start.line != end.line) // The protocol lets an item replace only a part of one line.
@@ -146,11 +146,11 @@ void Completer::add(const VocabularyEntry &term, char rank) {
   json::Object &item = *items.back().getAsObject();
   if (!term.meaning.empty())
     item["documentation"] = json::Object{{"kind", "markdown"}, {"value", utf8(term.meaning)}};
-  if (term.rewritten.empty())
+  if (term.replacementText.empty())
     return;
   item["filterText"] = utf8(std::string(path, words.text(position - 1).end()) + term.filter);
   item["textEdit"] = json::Object{{"range", json::Object{{"start", toJson(start)}, {"end", toJson(end)}}},
-                                  {"newText", utf8(term.rewritten)}};
+                                  {"newText", utf8(term.replacementText)}};
 }
 
 void Completer::completeC() {
@@ -417,20 +417,22 @@ void Completer::offerGoal() {
 void Completer::offerCode() {
   using enum BuiltinWord::Kind;
   if (word(0) == "spawn") {
-    addDeclared({Declared::Kind::Component}, '2');
+    addDeclared({ScannedDeclaration::Kind::Component}, '2');
     return addKinds({SymbolKind::Component});
   }
   // The dot of a label leads to an action, an operation or a function.
   if (word(0) != ".") {
-    addDeclared({Declared::Kind::Variable, Declared::Kind::Index}, '1');
+    addDeclared({ScannedDeclaration::Kind::Variable, ScannedDeclaration::Kind::Index}, '1');
     addKinds({SymbolKind::SharedVariable, SymbolKind::Parameter}, '1');
-    addDeclared({Declared::Kind::Tag, Declared::Kind::Enumerator}, '3');
-    addDeclared({Declared::Kind::Record, Declared::Kind::Enumeration, Declared::Kind::Alias}, '4');
+    addDeclared({ScannedDeclaration::Kind::Tag, ScannedDeclaration::Kind::Enumerator}, '3');
+    addDeclared(
+        {ScannedDeclaration::Kind::Record, ScannedDeclaration::Kind::Enumeration, ScannedDeclaration::Kind::Alias},
+        '4');
     addKinds({SymbolKind::Constant, SymbolKind::Range, SymbolKind::Set}, '4');
   }
-  addDeclared({Declared::Kind::Function}, '2');
+  addDeclared({ScannedDeclaration::Kind::Function}, '2');
   addKinds({SymbolKind::Function}, '2');
-  addDeclared({Declared::Kind::Channel}, '2');
+  addDeclared({ScannedDeclaration::Kind::Channel}, '2');
   if (word(0) != ".") {
     addBuiltins({Effect, Function, Quantifier, Value, Statement, Type});
     addWords(
@@ -448,10 +450,12 @@ void Completer::offerCondition() {
         add(name.name, protocolKindsOf(name.kind).completion, name.parent + "  " + name.detail, '1');
     return;
   }
-  addDeclared({Declared::Kind::Variable, Declared::Kind::Index, Declared::Kind::Component}, '1');
+  addDeclared(
+      {ScannedDeclaration::Kind::Variable, ScannedDeclaration::Kind::Index, ScannedDeclaration::Kind::Component}, '1');
   addKinds({SymbolKind::SharedVariable, SymbolKind::Variable, SymbolKind::Component}, '1');
   addKinds({SymbolKind::Constant, SymbolKind::Range, SymbolKind::Set}, '2');
-  addDeclared({Declared::Kind::Function, Declared::Kind::Tag, Declared::Kind::Enumerator}, '3');
+  addDeclared({ScannedDeclaration::Kind::Function, ScannedDeclaration::Kind::Tag, ScannedDeclaration::Kind::Enumerator},
+              '3');
   addBuiltins({Function, Quantifier, Value});
   addKinds({SymbolKind::Action, SymbolKind::Channel}, '4');
 }
@@ -492,15 +496,17 @@ void Completer::offer(Place place) {
   case Place::Condition:
     return offerCondition();
   case Place::Type:
-    addDeclared({Declared::Kind::Record, Declared::Kind::Enumeration, Declared::Kind::Alias}, '2');
+    addDeclared(
+        {ScannedDeclaration::Kind::Record, ScannedDeclaration::Kind::Enumeration, ScannedDeclaration::Kind::Alias},
+        '2');
     addKinds({SymbolKind::Range, SymbolKind::Set, SymbolKind::Record, SymbolKind::Constant});
     return addBuiltins({BuiltinWord::Kind::Type});
   case Place::Values:
     addKinds({SymbolKind::Variable, SymbolKind::Parameter, SymbolKind::DataVariable, SymbolKind::SharedVariable}, '1');
     addKinds({SymbolKind::Constant, SymbolKind::Range, SymbolKind::Set}, '2');
-    addDeclared({Declared::Kind::Enumerator}, '3');
+    addDeclared({ScannedDeclaration::Kind::Enumerator}, '3');
     if (before.front().text == "shared")
-      addDeclared({Declared::Kind::Tag, Declared::Kind::Function}, '3');
+      addDeclared({ScannedDeclaration::Kind::Tag, ScannedDeclaration::Kind::Function}, '3');
     return addKinds({SymbolKind::Component}, '4');
   case Place::Labels:
     if (before.front().text == "channel") {
@@ -524,7 +530,7 @@ bool Completer::offerWhatMustFollow(Place place) {
   if (std::optional<std::vector<VocabularyEntry>> members =
           isOverData ? vocabulary->membersAt(position) : std::nullopt) {
     for (const VocabularyEntry &member : *members)
-      add(member, member.rewritten.empty() ? '0' : '1');
+      add(member, member.replacementText.empty() ? '0' : '1');
     return true;
   }
   if (last != "is" && last != "case")

@@ -19,11 +19,11 @@ class DeclarationReader {
 public:
   explicit DeclarationReader(const Words &words) : words(words) {}
 
-  std::vector<Declared> run() {
+  std::vector<ScannedDeclaration> run() {
     for (size_t at = 0; at < words.size(); ++at)
       readDefinitionHead(at);
     for (size_t at = 0; at < words.size(); ++at) {
-      if (text(at) == "channel" && !words[at].block)
+      if (text(at) == "channel" && !words[at].enclosingBrace)
         readChannels(at);
       else if (text(at) == "[")
         readIndex(at);
@@ -36,7 +36,7 @@ public:
   }
 
 private:
-  using Kind = Declared::Kind;
+  using Kind = ScannedDeclaration::Kind;
   using TypeKind = ApproximateType::Kind;
 
   /// Limits that keep the time linear and the stack small for any text. Realistic code stays far below them.
@@ -49,25 +49,25 @@ private:
   };
 
   StringRef text(size_t at) const { return words.text(at); }
-  size_t behind(size_t at) const { return words.behind(at); }
+  size_t indexAfter(size_t at) const { return words.indexAfter(at); }
   /// Returns the index of the first `wanted` token from `at` on, skipping nested brackets.
   size_t findOutside(size_t at, std::initializer_list<StringRef> wanted) const {
     for (size_t steps = 0; steps < MostWordsOfPart && at < words.size() && !is_contained(wanted, text(at)); ++steps)
-      at = behind(at);
+      at = indexAfter(at);
     return at;
   }
-  Declared &add(Kind kind, size_t name, std::string written) {
-    return found.emplace_back(Declared{kind, text(name), name, std::move(written)});
+  ScannedDeclaration &add(Kind kind, size_t name, std::string written) {
+    return found.emplace_back(ScannedDeclaration{kind, text(name), name, std::move(written)});
   }
 
   //===--- Types and components -------------------------------------------===//
 
   void readDefinitionHead(size_t at) {
     StringRef word = text(at);
-    if (words[at].block)
+    if (words[at].enclosingBrace)
       return;
     if (word == "component" && words.isName(at + 1)) {
-      size_t open = text(at + 2) == "(" ? behind(at + 2) : at + 2;
+      size_t open = text(at + 2) == "(" ? indexAfter(at + 2) : at + 2;
       add(Kind::Component, at + 1, words.spelling(at, open)).type = {TypeKind::Component, text(at + 1)};
       components.insert(text(at + 1));
       bodies[open] = {Kind::Component, text(at + 1)};
@@ -87,25 +87,25 @@ private:
       return;
     bool isRecord = text(at) == "struct" || text(at) == "union";
     // The name of `typedef struct { … } Name;` follows its body.
-    size_t name = open == at + 1 && text(at - 1) == "typedef" ? behind(open) : at + 1;
+    size_t name = open == at + 1 && text(at - 1) == "typedef" ? indexAfter(open) : at + 1;
     StringRef owner = words.isName(name) ? text(name) : "";
     if (!owner.empty()) {
-      add(isRecord ? Kind::Record : Kind::Enumeration, name, words.spelling(at, behind(open)));
+      add(isRecord ? Kind::Record : Kind::Enumeration, name, words.spelling(at, indexAfter(open)));
       types.insert(owner);
     }
     if (isRecord)
       bodies[open] = {Kind::Record, owner};
     if (text(at) == "struct")
       return;
-    for (size_t item = open + 1; item < *words[open].partner; item = behind(item)) {
+    for (size_t item = open + 1; item < *words[open].matchingBracket; item = indexAfter(item)) {
       if (!words.isName(item) || !is_contained({"{", "}", ",", ";"}, text(item - 1)))
         continue;
       if (isRecord && text(item + 1) == "{")
         bodies[item + 1] = {Kind::Record, owner, text(item)};
       if (text(at) == "set" && !is_contained({",", "}"}, text(item + 1)))
         continue;
-      size_t end = isRecord && text(item + 1) == "{" ? behind(item + 1) : findOutside(item, {",", ";", "}"});
-      Declared &tag = add(isRecord ? Kind::Tag : Kind::Enumerator, item, words.spelling(item, end));
+      size_t end = isRecord && text(item + 1) == "{" ? indexAfter(item + 1) : findOutside(item, {",", ";", "}"});
+      ScannedDeclaration &tag = add(isRecord ? Kind::Tag : Kind::Enumerator, item, words.spelling(item, end));
       tag.owner = owner;
       tag.type = {TypeKind::Named, owner, {}, isRecord ? text(item) : ""};
     }
@@ -116,7 +116,7 @@ private:
     std::optional<ApproximateType> type;
     if (text(at + 2) == "{" && words.isName(at + 1)) {
       type = {TypeKind::Named, text(at + 1)};
-      at = behind(at + 2);
+      at = indexAfter(at + 2);
     } else {
       type = readType(at);
     }
@@ -131,8 +131,9 @@ private:
   //===--- The spelling of a type -----------------------------------------===//
 
   ApproximateType withSizes(ApproximateType type, size_t &at) const {
-    for (size_t sizes = 0; text(at) == "[" && words[at].partner && sizes < MostNestedTypes; ++sizes, at = behind(at))
-      type = type.within(TypeKind::Array);
+    for (size_t sizes = 0; text(at) == "[" && words[at].matchingBracket && sizes < MostNestedTypes;
+         ++sizes, at = indexAfter(at))
+      type = type.wrappedIn(TypeKind::Array);
     return type;
   }
 
@@ -140,7 +141,7 @@ private:
   bool skipRange(size_t &at) const {
     bool hasDots = false, needsOperand = true;
     size_t next = at;
-    for (; next < at + MostWordsOfPart; next = behind(next)) {
+    for (; next < at + MostWordsOfPart; next = indexAfter(next)) {
       bool isOperand = words.isName(next) || words[next].kind == TextToken::Kind::Number || text(next) == "(";
       if (isOperand ? !needsOperand : !is_contained({"..", "+", "-", "*", "**", "/", "%", "<<", "#"}, text(next)))
         break;
@@ -162,10 +163,10 @@ private:
     if ((word == "list" || word == "set") && text(at) == "<" && depth < MostNestedTypes) {
       std::optional<ApproximateType> member = readType(++at, depth + 1);
       at = findOutside(at, {">", ";"}) + 1;
-      return member.value_or(ApproximateType()).within(word == "list" ? TypeKind::List : TypeKind::Set);
+      return member.value_or(ApproximateType()).wrappedIn(word == "list" ? TypeKind::List : TypeKind::Set);
     }
     if (word == "bits" && text(at) == "[")
-      at = behind(at);
+      at = indexAfter(at);
     if (word == ast::MutexWord || word == ast::CondWord || word == ast::ThreadWord)
       return ApproximateType{word == ast::MutexWord  ? TypeKind::Mutex
                              : word == ast::CondWord ? TypeKind::Cond
@@ -177,7 +178,7 @@ private:
   std::optional<ApproximateType> readType(size_t &at, size_t depth = 0) const {
     std::optional<ApproximateType> type = readPlainType(at, depth);
     if (type && text(at) == "?") {
-      type = type->within(TypeKind::Option);
+      type = type->wrappedIn(TypeKind::Option);
       ++at;
     }
     return type ? std::optional(withSizes(*type, at)) : std::nullopt;
@@ -187,7 +188,7 @@ private:
 
   bool mayBeginDeclaration(size_t at) const {
     if (text(at - 1) == ":") // Accept the colon of a `case`, but not that of a channel declaration.
-      return words[at].block.has_value();
+      return words[at].enclosingBrace.has_value();
     return words[at].beginsLine ||
            is_contained({";", "{", "}", "(", ",", "or", "shared", "const", "durable", "operation", "idle"},
                         text(at - 1));
@@ -202,12 +203,12 @@ private:
       if (text(end) == "do") {
         ++openLoops;
       } else if (text(end) == ";" || !is_contained({"=", "==", "!=", "in"}, text(end - 1))) {
-        if (StringRef next = text(behind(end)); next == "while" && openLoops > 0)
+        if (StringRef next = text(indexAfter(end)); next == "while" && openLoops > 0)
           --openLoops;
         else if (next != "else")
-          return behind(end) - 1;
+          return indexAfter(end) - 1;
       }
-      end = nextEnd(behind(end));
+      end = nextEnd(indexAfter(end));
     }
     return std::min(end, words.endOfBlock(at));
   }
@@ -215,22 +216,22 @@ private:
   /// Returns the end of the scope of a component's variables. In an automaton, the scope includes the states after the
   /// braces.
   size_t endOfComponent(size_t open) const {
-    size_t end = *words[open].partner;
+    size_t end = *words[open].matchingBracket;
     if (text(end + 1) == "=")
       while (end < words.size() && !words.beginsDefinition(end) && !words.isBetweenFiles(end))
         ++end;
     return end;
   }
 
-  void placeVariable(Declared &variable, size_t start, bool isParameter) {
+  void placeVariable(ScannedDeclaration &variable, size_t start, bool isParameter) {
     variable.scopeBegin = variable.position;
     variable.scopeEnd = words.endOfBlock(start);
-    std::optional<size_t> home = words[start].block;
+    std::optional<size_t> home = words[start].enclosingBrace;
     if (isParameter) {
       home = findOutside(variable.position, {"{", ";"});
-      variable.scopeEnd = behind(*home) - 1;
+      variable.scopeEnd = indexAfter(*home) - 1;
     } else if (text(start - 1) == "(") { // The variable is declared in a `for` header.
-      variable.scopeEnd = words[start - 1].partner ? endOfStatement(behind(start - 1)) : variable.scopeEnd;
+      variable.scopeEnd = words[start - 1].matchingBracket ? endOfStatement(indexAfter(start - 1)) : variable.scopeEnd;
       return;
     } else if (!home) {
       variable.scopeBegin = 0;
@@ -250,14 +251,14 @@ private:
 
   void readFunction(size_t start, size_t name, const ApproximateType &result) {
     bool isOperation = text(start - 1) == "operation";
-    Declared &function = add(Kind::Function, name, words.spelling(start - isOperation, behind(name + 1)));
+    ScannedDeclaration &function = add(Kind::Function, name, words.spelling(start - isOperation, indexAfter(name + 1)));
     function.type = result;
-    if (text(behind(name + 1) - 1) == ")" && text(name + 2) != ")") {
+    if (text(indexAfter(name + 1) - 1) == ")" && text(name + 2) != ")") {
       size_t first = name + 2 + (text(name + 2) == "const");
       function.owner = words[name].isInLibrary && text(first + 1) == "&" ? text(first) : "";
     }
-    if (std::optional<size_t> block = words[name].block; block && !isOperation) {
-      function.scopeBegin = *block;
+    if (std::optional<size_t> enclosingBrace = words[name].enclosingBrace; enclosingBrace && !isOperation) {
+      function.scopeBegin = *enclosingBrace;
       function.scopeEnd = words.endOfBlock(name);
     }
   }
@@ -277,7 +278,7 @@ private:
       if (text(at) == "(")
         return readFunction(start, name, *type);
       ApproximateType whole = withSizes(*type, at);
-      Declared &variable =
+      ScannedDeclaration &variable =
           add(Kind::Variable, name, written + (written.back() == '&' ? "" : " ") + words.spelling(name, at));
       variable.type = whole;
       placeVariable(variable, start, isParameter);
@@ -294,8 +295,8 @@ private:
     if (text(colon) != ":")
       return;
     ApproximateType message = readType(at).value_or(ApproximateType());
-    ApproximateType channel = message.within(text(at) == "buffer" ? TypeKind::Buffer : TypeKind::Channel);
-    for (size_t name = start + 1; name < colon; name = behind(name))
+    ApproximateType channel = message.wrappedIn(text(at) == "buffer" ? TypeKind::Buffer : TypeKind::Channel);
+    for (size_t name = start + 1; name < colon; name = indexAfter(name))
       if (words.isName(name)) {
         size_t end = name + 1;
         add(Kind::Channel, name, words.spelling(start, findOutside(at, {";"}))).type = withSizes(channel, end);
@@ -308,8 +309,8 @@ private:
 
   /// Returns the quantifier that binds the index in the bracket at `open`, or an empty string.
   StringRef quantifierOf(size_t open) const {
-    for (size_t steps = 0; steps < MostWordsOfPart && text(open - 1) == "]" && words[open - 1].partner; ++steps)
-      open = *words[open - 1].partner;
+    for (size_t steps = 0; steps < MostWordsOfPart && text(open - 1) == "]" && words[open - 1].matchingBracket; ++steps)
+      open = *words[open - 1].matchingBracket;
     return isQuantifier(text(open - 1)) && words[open - 1].kind == TextToken::Kind::Keyword ? text(open - 1) : "";
   }
 
@@ -319,14 +320,14 @@ private:
     size_t limit = at + MostWordsOfPart;
     auto skipWhile = [&](auto isSkipped) {
       while (at < limit && isSkipped(text(at)))
-        at = behind(at);
+        at = indexAfter(at);
     };
     skipWhile([](StringRef word) { return word == "["; });
     if (quantifier == "first")
-      return words[at - 1].partner ? std::optional(at - 1) : std::nullopt;
+      return words[at - 1].matchingBracket ? std::optional(at - 1) : std::nullopt;
     skipWhile([](StringRef word) { return is_contained({"[", "!", "-", "#"}, word) || isQuantifier(word); });
     if (text(at) == "(")
-      return words[at].partner;
+      return words[at].matchingBracket;
     if (words[at].kind != TextToken::Kind::LowerName)
       return std::nullopt;
     ++at;
@@ -339,13 +340,13 @@ private:
   /// Returns the end of an index variable's scope: the nearest end of its quantifier, its enclosing brackets, or its
   /// statement or definition. `last` is the token after its domain.
   size_t endOfIndex(size_t open, size_t last) const {
-    size_t end = words[open].block ? endOfStatement(last) : words[open].nextDefinition;
-    if (!words[open].partner)
+    size_t end = words[open].enclosingBrace ? endOfStatement(last) : words[open].nextDefinition;
+    if (!words[open].matchingBracket)
       return end;
-    if (size_t closer = findOutside(behind(open), {")", "]", ";"}); text(closer) == ")" || text(closer) == "]")
+    if (size_t closer = findOutside(indexAfter(open), {")", "]", ";"}); text(closer) == ")" || text(closer) == "]")
       end = std::min(end, closer);
     StringRef quantifier = quantifierOf(open);
-    return quantifier.empty() ? end : std::min(end, endOfQuantifier(quantifier, behind(open)).value_or(end));
+    return quantifier.empty() ? end : std::min(end, endOfQuantifier(quantifier, indexAfter(open)).value_or(end));
   }
 
   /// Reads an index declaration such as `[m:net]` or `[get m:net if c]`.
@@ -354,7 +355,7 @@ private:
     if (text(name + 1) != ":" || !words.isName(open + 1) || !words.isName(name))
       return;
     size_t end = findOutside(name + 2, {"]", "if", ";"});
-    Declared &index = add(Kind::Index, name, words.spelling(open, end) + "]");
+    ScannedDeclaration &index = add(Kind::Index, name, words.spelling(open, end) + "]");
     index.tag = name == open + 1 ? "" : text(open + 1);
     index.domain = end - 1;
     index.scopeBegin = end;
@@ -364,23 +365,23 @@ private:
   /// Reads the prefixes of a component in a composition, such as `n[i:Id]:Node` or `{left, right}:Node`.
   void readPrefixes(size_t colon) {
     size_t last = colon - 1;
-    while (text(last) == "]" && words[last].partner)
-      last = *words[last].partner - 1;
-    size_t first = text(last) == "}" ? words[last].partner.value_or(last) : last;
+    while (text(last) == "]" && words[last].matchingBracket)
+      last = *words[last].matchingBracket - 1;
+    size_t first = text(last) == "}" ? words[last].matchingBracket.value_or(last) : last;
     for (size_t name = first; name <= last && name < colon; ++name)
       if (words[name].kind == TextToken::Kind::LowerName && text(name - 1) != "[")
         add(Kind::Prefix, name, words.spelling(first, colon + 2)).type = {TypeKind::Component, text(colon + 1)};
   }
 
   const Words &words;
-  std::vector<Declared> found;
+  std::vector<ScannedDeclaration> found;
   StringSet<> types, components;
   std::map<size_t, Body> bodies; ///< Indexed by the position of the opening brace.
 };
 
 } // namespace
 
-std::vector<Declared> declarationsIn(const Words &words) {
+std::vector<ScannedDeclaration> declarationsIn(const Words &words) {
   return DeclarationReader(words).run();
 }
 

@@ -22,11 +22,11 @@ struct ApproximateType {
   std::shared_ptr<const ApproximateType> inner = {}; ///< The type of the elements or messages.
   llvm::StringRef tag = {};                          ///< The tag that a union is known to have.
 
-  ApproximateType within(Kind outer) const { return {outer, {}, std::make_shared<ApproximateType>(*this)}; }
+  ApproximateType wrappedIn(Kind outer) const { return {outer, {}, std::make_shared<ApproximateType>(*this)}; }
   ApproximateType element() const { return inner ? *inner : ApproximateType(); }
 };
 
-struct Declared {
+struct ScannedDeclaration {
   enum class Kind {
     Variable,
     Index, ///< An index variable, whose type is that of the members of `domain`.
@@ -56,7 +56,7 @@ struct Declared {
 };
 
 /// Returns the declarations of types and components, and then all others, each group in source order.
-std::vector<Declared> declarationsIn(const Words &words);
+std::vector<ScannedDeclaration> declarationsIn(const Words &words);
 
 } // namespace tenon::lsp
 

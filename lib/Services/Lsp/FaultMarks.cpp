@@ -18,7 +18,7 @@ namespace tenon::lsp {
 
 json::Value toJSON(const Mark &mark) {
   return json::Object{{"uri", utf8(mark.uri)},
-                      {"fault", json::Array(map_range(mark.fault, [](StringRef key) { return utf8(key); }))},
+                      {"fault", json::Array(map_range(mark.faultKeys, [](StringRef key) { return utf8(key); }))},
                       {"diagnostic", json::Object(mark.diagnostic)},
                       {"report", utf8(mark.report)}};
 }
@@ -27,7 +27,7 @@ Mark markFrom(const json::Value &value) {
   const json::Object &object = *value.getAsObject();
   Mark mark{object.getString("uri")->str(), {}, *object.getObject("diagnostic"), object.getString("report")->str()};
   for (const json::Value &key : *object.getArray("fault"))
-    mark.fault.push_back(key.getAsString()->str());
+    mark.faultKeys.push_back(key.getAsString()->str());
   return mark;
 }
 
@@ -140,7 +140,7 @@ static Mark markLeadingTo(const Snapshot &snapshot, const Answer &result, const 
   // Give the mark keys so that duplicates merge, since one goal can find a fault both as a deadlock and as a stuck
   // thread.
   for (const std::string &key : keysOf(snapshot, result, alert))
-    mark.fault.push_back(formatv("{0} {1} leads to {2}", mark.uri, mark.diagnostic["range"], key));
+    mark.faultKeys.push_back(formatv("{0} {1} leads to {2}", mark.uri, mark.diagnostic["range"], key));
   return mark;
 }
 
@@ -197,8 +197,9 @@ bool isMarkOfGoal(const json::Value &diagnostic, std::optional<GoalNumber> goal)
 
 /// Returns true if one mark's keys include the other's, as for a deadlock and a thread that is stuck in it.
 static bool isSameFault(const Mark &one, const Mark &other) {
-  return !one.fault.empty() && !other.fault.empty() &&
-         (std::ranges::includes(one.fault, other.fault) || std::ranges::includes(other.fault, one.fault));
+  return !one.faultKeys.empty() && !other.faultKeys.empty() &&
+         (std::ranges::includes(one.faultKeys, other.faultKeys) ||
+          std::ranges::includes(other.faultKeys, one.faultKeys));
 }
 
 static void addRelatedPlaces(Mark &mark, const Mark &other) {
@@ -227,7 +228,7 @@ std::vector<Mark> mergeByFault(std::vector<Mark> marks) {
   for (Mark &mark : marks) {
     auto same = find_if(groups, [&](const std::vector<Mark> &group) { return isSameFault(group.front(), mark); });
     std::vector<Mark> &group = same == groups.end() ? groups.emplace_back() : *same;
-    bool leads = !group.empty() && mark.fault.size() > group.front().fault.size();
+    bool leads = !group.empty() && mark.faultKeys.size() > group.front().faultKeys.size();
     group.insert(leads ? group.begin() : group.end(), std::move(mark));
   }
   std::vector<Mark> merged;

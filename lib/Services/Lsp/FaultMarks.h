@@ -21,7 +21,7 @@ struct Mark {
   std::string uri;
   /// Sorted keys that identify the fault and its system, whichever goal has found it. A mark without keys is never
   /// merged.
-  std::vector<std::string> fault;
+  std::vector<std::string> faultKeys;
   llvm::json::Object diagnostic;
   std::string report = {}; ///< The part of the message that another goal would give differently.
 };

@@ -3,7 +3,7 @@
 // docs/formats.md has the commands and their arguments. Clients rely on these fields of the answers:
 // - `tenon.check` has `results` and `diagnostics`, and `"holes": true` for a model with holes. Each result has `goal`,
 //   `range`, `kind`, `system`, `property`, `verdict`, `wanted`, `title` and `text`, and may have `trace` and
-//   `diagnostic`. With `namesCulprit`, its `property` only says who has reached ERROR.
+//   `diagnostic`. With `propertyIsCulprit`, its `property` only says who has reached ERROR.
 // - `tenon.view` checks the whole file, and adds the text `page`. The notification `tenon/result` has `result`, `uri`
 //   and `version`. Hints at what never runs have the source `tenon coverage`.
 // - `tenon.repair` has `title`, `text`, `verdict` and `fixes`. Each fix has `title`, `edits`, `diff` and `costs`, and

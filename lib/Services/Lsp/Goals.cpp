@@ -118,7 +118,7 @@ static json::Object resultJson(const Snapshot &snapshot, const Answer &result, c
       trace.push_back(utf8(step.shown()));
     entry["trace"] = std::move(trace);
   }
-  if (snapshot.parsed.model && namesCulprit(result, *snapshot.parsed.model->model()))
+  if (snapshot.parsed.model && propertyIsCulprit(result, *snapshot.parsed.model->model()))
     entry["namesCulprit"] = true;
   if (result.vacuous)
     entry["vacuous"] = true;
@@ -159,7 +159,7 @@ static json::Value pageOf(const Snapshot &snapshot, Workspace &workspace, ArrayR
   ModelPageOptions options;
   // The page is rebuilt after each edit, so it omits the expensive parts. Repairs have their own editor command.
   options.maxDrawnStates = 200;
-  options.maxPartTransitions = 100'000;
+  options.maxComponentTransitions = 100'000;
   options.withRepairs = false;
   std::optional<Page> page = modelPage(workspace, snapshot.document.path, answers, options);
   if (!page)
@@ -197,7 +197,7 @@ static json::Object checkModel(const Snapshot &snapshot, std::optional<GoalNumbe
     }
   };
   if (wanted && isa<ast::GoalDefinition>(snapshot.parsed.definitions()[*wanted])) {
-    for (const Goal &goal : workspace->refusesGoals() ? ArrayRef<Goal>() : ArrayRef(workspace->model().goals))
+    for (const Goal &goal : workspace->rejectsGoals() ? ArrayRef<Goal>() : ArrayRef(workspace->model().goals))
       if (definitionAt(snapshot.parsed, goal.range) == wanted)
         hear(workspace->question(goal), workspace->ask(workspace->question(goal)));
     return json::Object{{"results", std::move(results)}};

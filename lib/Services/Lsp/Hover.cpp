@@ -45,7 +45,7 @@ static std::string whyNot(const LoweringFailure &failure, double seconds) {
 /// States, transitions and alphabet, as far as the budget goes.
 static std::string sizesOf(const Snapshot &snapshot, const Model &model, const DefinitionRef &definition) {
   Budget budget;
-  budget.setTimeout(snapshot.options.lookSeconds);
+  budget.setTimeout(snapshot.options.backgroundSeconds);
   budget.setMaxMemory(snapshot.options.maxMemory);
   DiagnosticEngine ignored(snapshot.parsed.sources());
   Lowering lowering(model, ignored, budget, snapshot.options.workspace.sema.language);
@@ -63,7 +63,7 @@ static std::string sizesOf(const Snapshot &snapshot, const Model &model, const D
   if (ignored.hasErrors())
     return "No transition system: " + ignored.all().front().message;
   std::string reason =
-      "Too large to be composed by the way: " + whyNot(lts.failure(), snapshot.options.lookSeconds) + ".";
+      "Too large to be composed by the way: " + whyNot(lts.failure(), snapshot.options.backgroundSeconds) + ".";
   if (!network)
     return reason;
   std::vector<LabelId> labels = network->alphabet().labels();

@@ -16,20 +16,20 @@ using namespace llvm;
 namespace tenon::lsp {
 
 NameSearch::NameSearch(const Document &asked, size_t offset, const EditorContext &around)
-    : document(asked), surroundings(around) {
+    : document(asked), editorContext(around) {
   addRoot(document.path);
-  for (const Document *other : surroundings.documents)
+  for (const Document *other : editorContext.documents)
     if (other->isC == document.isC)
       addRoot(other->path);
-  for (const std::string &folder : surroundings.folders)
+  for (const std::string &folder : editorContext.folders)
     addFolder(folder, /*withSubfolders=*/true);
   // Also search the document's own folder, since an editor that was started on one file has no workspace folders.
   addFolder(sys::path::parent_path(document.path), /*withSubfolders=*/false);
-  start(offset);
-  for (bool hasGrown = wanted != nullptr; hasGrown;) {
+  resolveInitialName(offset);
+  for (bool hasGrown = targetSymbol != nullptr; hasGrown;) {
     hasGrown = false;
     for (Root &root : allRoots)
-      hasGrown |= spread(root);
+      hasGrown |= propagateUses(root);
   }
 }
 
@@ -61,8 +61,8 @@ size_t NameSearch::fileAt(StringRef path) {
   if (isNew) {
     File &file = allFiles.emplace_back();
     file.path = path.str();
-    auto open = find_if(surroundings.documents, [&](const Document *other) { return other->identity == identity; });
-    file.open = identity == document.identity ? &document : open != surroundings.documents.end() ? *open : nullptr;
+    auto open = find_if(editorContext.documents, [&](const Document *other) { return other->identity == identity; });
+    file.open = identity == document.identity ? &document : open != editorContext.documents.end() ? *open : nullptr;
     file.text = file.open ? file.open->text() : savedText(path);
     if (file.text)
       file.includes = includesIn(*file.text);
@@ -121,7 +121,7 @@ std::unique_ptr<ParsedText> NameSearch::parse(const Root &root, const std::map<s
   };
   auto parsed =
       std::make_unique<ParsedText>(overlay(root.path).value_or(""), root.path, document.isC, document.macros, overlay);
-  parsed->checkNames(surroundings.sema);
+  parsed->checkNames(editorContext.sema);
   return parsed;
 }
 
@@ -142,7 +142,7 @@ std::optional<NameSearch::FileOffset> NameSearch::fileOffsetOf(const ParsedText 
 
 /// Resolves the name at the offset, and records its uses. If the document alone does not define the name, tries the
 /// models that include it.
-void NameSearch::start(size_t offset) {
+void NameSearch::resolveInitialName(size_t offset) {
   for (Root &root : allRoots) {
     if (!is_contained(root.files, 0U))
       continue;
@@ -153,18 +153,18 @@ void NameSearch::start(size_t offset) {
       if (fileAt(buffer.getBufferIdentifier()) != 0)
         continue;
       if (const Occurrence *use = root.parsed->symbols.find(SMLoc::getFromPointer(buffer.getBufferStart() + offset))) {
-        wanted = &root.parsed->symbols[use->symbol];
-        return take(root, use->symbol);
+        targetSymbol = &root.parsed->symbols[use->symbol];
+        return addUsesOf(root, use->symbol);
       }
     }
   }
 }
 
-void NameSearch::take(Root &root, SymbolId symbol) {
+void NameSearch::addUsesOf(Root &root, SymbolId symbol) {
   root.symbols.insert(symbol);
   for (const Occurrence &use : root.parsed->symbols.occurrencesOf(symbol))
     if (std::optional<FileOffset> spot = fileOffsetOf(*root.parsed, use.range)) {
-      Use &entry = found[*spot];
+      Use &entry = foundUses[*spot];
       entry.length = static_cast<size_t>(use.range.End.getPointer() - use.range.Start.getPointer());
       entry.isDefinition |= use.isDefinition;
     }
@@ -172,14 +172,14 @@ void NameSearch::take(Root &root, SymbolId symbol) {
 
 bool NameSearch::reachesName(const Root &root) const {
   return any_of(root.files, [&](size_t file) {
-    auto first = found.lower_bound({file, 0});
-    return first != found.end() && first->first.file == file;
+    auto first = foundUses.lower_bound({file, 0});
+    return first != foundUses.end() && first->first.file == file;
   });
 }
 
 /// Adds all uses of the symbols to which this root resolves the uses found so far. Returns true if there was a new
 /// symbol.
-bool NameSearch::spread(Root &root) {
+bool NameSearch::propagateUses(Root &root) {
   if (!reachesName(root))
     return false;
   if (!root.parsed)
@@ -187,9 +187,9 @@ bool NameSearch::spread(Root &root) {
   size_t known = root.symbols.size();
   const SymbolTable &table = root.parsed->symbols;
   for (const Occurrence &use : table.occurrences())
-    if (table[use.symbol].name == wanted->name && !root.symbols.contains(use.symbol))
-      if (std::optional<FileOffset> spot = fileOffsetOf(*root.parsed, use.range); spot && found.contains(*spot))
-        take(root, use.symbol);
+    if (table[use.symbol].name == targetSymbol->name && !root.symbols.contains(use.symbol))
+      if (std::optional<FileOffset> spot = fileOffsetOf(*root.parsed, use.range); spot && foundUses.contains(*spot))
+        addUsesOf(root, use.symbol);
   return root.symbols.size() > known;
 }
 
@@ -198,9 +198,10 @@ std::string NameSearch::uriOf(size_t file) const {
 }
 
 json::Object NameSearch::rangeOf(FileOffset spot) {
-  const LineIndex &index = lines.try_emplace(spot.file, *allFiles[spot.file].text, surroundings.encoding).first->second;
+  const LineIndex &index =
+      lines.try_emplace(spot.file, *allFiles[spot.file].text, editorContext.encoding).first->second;
   return json::Object{{"start", toJson(index.positionOf(spot.offset))},
-                      {"end", toJson(index.positionOf(spot.offset + found.at(spot).length))}};
+                      {"end", toJson(index.positionOf(spot.offset + foundUses.at(spot).length))}};
 }
 
 } // namespace tenon::lsp

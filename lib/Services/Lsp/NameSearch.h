@@ -55,12 +55,12 @@ public:
 
   /// Finds the name at this offset of the document, which becomes file 0. It reads each model in the folders once, and
   /// parses only those that reach a file with the name.
-  NameSearch(const Document &document, size_t offset, const EditorContext &surroundings);
+  NameSearch(const Document &document, size_t offset, const EditorContext &editorContext);
 
   /// Returns the symbol at the offset, or null if there is no name.
-  const Symbol *symbol() const { return wanted; }
+  const Symbol *symbol() const { return targetSymbol; }
   /// Returns the name's uses, except in the built-in library and in text that is translated from another format.
-  const std::map<FileOffset, Use> &uses() const { return found; }
+  const std::map<FileOffset, Use> &uses() const { return foundUses; }
   llvm::ArrayRef<Root> roots() const { return allRoots; }
   const std::deque<File> &files() const { return allFiles; }
 
@@ -78,20 +78,20 @@ private:
   void addFolder(llvm::StringRef folder, bool withSubfolders);
   void addFiles(Root &root, llvm::StringRef path);
   bool reachesName(const Root &root) const;
-  void start(size_t offset);
-  void take(Root &root, SymbolId symbol);
-  bool spread(Root &root);
+  void resolveInitialName(size_t offset);
+  void addUsesOf(Root &root, SymbolId symbol);
+  bool propagateUses(Root &root);
 
   const Document &document;
-  const EditorContext &surroundings;
+  const EditorContext &editorContext;
   std::deque<File> allFiles;
   std::map<std::string, size_t> byPath, byIdentity;
   std::map<size_t, LineIndex> lines;
   std::vector<Root> allRoots;
   std::set<std::pair<size_t, std::string>> rootKeys;
   std::set<std::string> searchedFolders;
-  const Symbol *wanted = nullptr;
-  std::map<FileOffset, Use> found;
+  const Symbol *targetSymbol = nullptr;
+  std::map<FileOffset, Use> foundUses;
 };
 
 } // namespace tenon::lsp

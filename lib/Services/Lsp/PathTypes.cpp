@@ -11,9 +11,9 @@ namespace tenon::lsp {
 /// Bounds the length of paths and alias chains, since a `typedef` in a text with errors can refer to itself.
 static constexpr size_t DeepestPath = 64;
 
-const Declared *Vocabulary::find(StringRef name, size_t at, ArrayRef<Declared::Kind> kinds) const {
-  const Declared *innermost = nullptr;
-  for (const Declared &one : declarations)
+const ScannedDeclaration *Vocabulary::find(StringRef name, size_t at, ArrayRef<ScannedDeclaration::Kind> kinds) const {
+  const ScannedDeclaration *innermost = nullptr;
+  for (const ScannedDeclaration &one : declarations)
     if (one.name == name && is_contained(kinds, one.kind) && one.isVisibleAt(at) &&
         (!innermost || one.scopeBegin >= innermost->scopeBegin))
       innermost = &one;
@@ -22,7 +22,7 @@ const Declared *Vocabulary::find(StringRef name, size_t at, ArrayRef<Declared::K
 
 ApproximateType Vocabulary::withoutAliases(ApproximateType type) const {
   for (size_t steps = 0; steps < DeepestPath && type.kind == ApproximateType::Kind::Named; ++steps) {
-    const Declared *alias = find(type.name, 0, Declared::Kind::Alias);
+    const ScannedDeclaration *alias = find(type.name, 0, ScannedDeclaration::Kind::Alias);
     if (!alias)
       break;
     StringRef tag = type.tag;
@@ -34,24 +34,25 @@ ApproximateType Vocabulary::withoutAliases(ApproximateType type) const {
 
 /// Returns true if `member` can be accessed on a value of the type `whole`. The members of the library's records are
 /// private.
-bool Vocabulary::isMemberOf(const Declared &member, const ApproximateType &whole) const {
+bool Vocabulary::isMemberOf(const ScannedDeclaration &member, const ApproximateType &whole) const {
   if (whole.name.empty() || member.owner != whole.name)
     return false;
   if (whole.kind == ApproximateType::Kind::Component)
-    return member.kind == Declared::Kind::Variable;
-  return member.kind == Declared::Kind::Member && !all[member.position].isInLibrary &&
+    return member.kind == ScannedDeclaration::Kind::Variable;
+  return member.kind == ScannedDeclaration::Kind::Member && !all[member.position].isInLibrary &&
          (whole.tag.empty() || member.tag == whole.tag);
 }
 
-const Declared *Vocabulary::findMember(const ApproximateType &whole, StringRef name) const {
-  auto member = find_if(declarations, [&](const Declared &one) { return one.name == name && isMemberOf(one, whole); });
+const ScannedDeclaration *Vocabulary::findMember(const ApproximateType &whole, StringRef name) const {
+  auto member =
+      find_if(declarations, [&](const ScannedDeclaration &one) { return one.name == name && isMemberOf(one, whole); });
   return member == declarations.end() ? nullptr : &*member;
 }
 
 size_t Vocabulary::beginOfPath(size_t last) const {
   while (true) {
-    if (is_contained({"]", ")"}, all.text(last)) && all[last].partner) {
-      size_t open = *all[last].partner;
+    if (is_contained({"]", ")"}, all.text(last)) && all[last].matchingBracket) {
+      size_t open = *all[last].matchingBracket;
       if (all.text(open) == "[" ? !all.endsPath(open - 1) : all[open - 1].kind != TextToken::Kind::LowerName)
         return open;
       last = open - 1;
@@ -64,7 +65,7 @@ size_t Vocabulary::beginOfPath(size_t last) const {
 }
 
 ApproximateType Vocabulary::typeOfName(size_t at, size_t depth) const {
-  using enum Declared::Kind;
+  using enum ScannedDeclaration::Kind;
   StringRef name = all.text(at);
   if (all.text(at - 1) == "." && !all[at].beginsLine) {
     ApproximateType whole = typeAt(at - 2, depth + 1);
@@ -73,21 +74,21 @@ ApproximateType Vocabulary::typeOfName(size_t at, size_t depth) const {
     if (whole.kind == ApproximateType::Kind::List && name == "last")
       return whole.element();
     if (whole.kind == ApproximateType::Kind::Buffer && name == "item")
-      return whole.element().within(ApproximateType::Kind::Array);
-    if (const Declared *member = findMember(whole, name))
+      return whole.element().wrappedIn(ApproximateType::Kind::Array);
+    if (const ScannedDeclaration *member = findMember(whole, name))
       return member->type;
     // The name after the dot may be a prefix, a component or a channel, since a composition can put prefixes before
     // these.
-    const Declared *named = find(name, at, {Prefix, Component, Channel});
+    const ScannedDeclaration *named = find(name, at, {Prefix, Component, Channel});
     return named ? named->type : ApproximateType();
   }
-  const Declared *named = find(name, at, {Variable, Index, Channel, Component});
+  const ScannedDeclaration *named = find(name, at, {Variable, Index, Channel, Component});
   if (!named)
     named = find(name, at, {Prefix, Record, Enumeration, Alias});
   if (!named)
     return {};
   if (named->isType()) // Used as a value, a type denotes the set of its values.
-    return ApproximateType{ApproximateType::Kind::Named, name}.within(ApproximateType::Kind::Set);
+    return ApproximateType{ApproximateType::Kind::Named, name}.wrappedIn(ApproximateType::Kind::Set);
   if (named->kind != Index)
     return named->type;
   ApproximateType member = typeAt(named->domain, depth + 1).element();
@@ -97,16 +98,16 @@ ApproximateType Vocabulary::typeOfName(size_t at, size_t depth) const {
 
 /// Returns the type of the call, or of the parenthesized expression, that ends at the token `close`.
 ApproximateType Vocabulary::typeOfCall(size_t close, size_t depth) const {
-  size_t callee = *all[close].partner - 1;
-  if (const Declared *function = find(all.text(callee), callee, Declared::Kind::Function))
+  size_t callee = *all[close].matchingBracket - 1;
+  if (const ScannedDeclaration *function = find(all.text(callee), callee, ScannedDeclaration::Kind::Function))
     return function->type;
   ApproximateType last = typeAt(close - 1, depth + 1);
   if (all.text(callee) == "any")
     return last.element();
   if (all.text(callee) == "subsets")
-    return last.within(ApproximateType::Kind::Set);
+    return last.wrappedIn(ApproximateType::Kind::Set);
   if (all.text(callee) == "permutations")
-    return last.element().within(ApproximateType::Kind::List).within(ApproximateType::Kind::Set);
+    return last.element().wrappedIn(ApproximateType::Kind::List).wrappedIn(ApproximateType::Kind::Set);
   return last; // The type of the last argument, as in `old(x)`, `min(a, b)` and `max [b:ballots] (b)`.
 }
 
@@ -115,7 +116,7 @@ ApproximateType Vocabulary::typeAt(size_t last, size_t depth) const {
     return {};
   if (all.isName(last))
     return withoutAliases(typeOfName(last, depth));
-  std::optional<size_t> open = all[last].partner;
+  std::optional<size_t> open = all[last].matchingBracket;
   if (open && all.text(last) == ")")
     return withoutAliases(typeOfCall(last, depth));
   if (!open || all.text(last) != "]")
@@ -124,7 +125,7 @@ ApproximateType Vocabulary::typeAt(size_t last, size_t depth) const {
   if (whole.kind == ApproximateType::Kind::Option)
     whole = withoutAliases(whole.element());
   bool isSlice = false;
-  for (size_t at = *open + 1; at < last; at = all.behind(at))
+  for (size_t at = *open + 1; at < last; at = all.indexAfter(at))
     isSlice |= all.text(at) == ".." && whole.kind == ApproximateType::Kind::List;
   return isSlice || whole.kind == ApproximateType::Kind::Component ? whole : withoutAliases(whole.element());
 }

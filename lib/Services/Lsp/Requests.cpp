@@ -52,7 +52,7 @@ void Session::completion(OpenDocument &open, const Params &params, const Request
   const json::Object *context = params.getObject("context");
   bool isUnasked = context && context->getInteger("triggerKind") == TriggerCharacter;
   size_t offset = offsetIn(open, params).value_or(0);
-  reply(request, client.fitCompletions(completionsAt(*open.document, text, offset, open.known, isUnasked)));
+  reply(request, client.adaptCompletions(completionsAt(*open.document, text, offset, open.known, isUnasked)));
 }
 
 void Session::hover(OpenDocument &open, const Params &params, const Request &request) {
@@ -61,7 +61,7 @@ void Session::hover(OpenDocument &open, const Params &params, const Request &req
   size_t offset = offsetIn(open, params).value_or(0);
   Job job = jobAbout(open, JobKind::Look, [offset](const Snapshot &snapshot) { return hoverTask(snapshot, offset); });
   job.request = request;
-  job.done = [this, request](json::Value answer) { reply(request, client.fitHover(std::move(answer))); };
+  job.done = [this, request](json::Value answer) { reply(request, client.adaptHover(std::move(answer))); };
   start(std::move(job));
 }
 
@@ -98,7 +98,7 @@ void Session::highlight(OpenDocument &open, const Params &params, const Request 
 }
 
 void Session::outline(OpenDocument &open, const Params &, const Request &request) {
-  reply(request, client.fitOutline(with(open, outlineOf), open.document->uri));
+  reply(request, client.adaptOutline(with(open, outlineOf), open.document->uri));
 }
 
 /// A text with errors, and a C program, stay as they are.

@@ -334,11 +334,11 @@ void Session::startWaiting() {
     auto current = job++;
     if (current->worker || (current->isHeavy() && count_if(jobs, runsHeavily) >= MaxHeavy))
       continue;
-    double seconds = current->isHeavy() ? options.checkSeconds : options.lookSeconds + 5;
+    double seconds = current->isHeavy() ? options.checkSeconds : options.backgroundSeconds + 5;
     if (current->readsFolders())
       seconds = std::max(seconds, options.checkSeconds);
     current->deadline = Clock::now() + std::chrono::milliseconds(static_cast<int64_t>((seconds * 1.2 + 3) * 1000));
-    noteShortage(Shortage::Unknown);
+    recordShortage(Shortage::Unknown);
     current->worker = Worker::start([&] {
       limitMemory(options.maxMemory);
       failAlone();

@@ -23,8 +23,8 @@ enum ItemKind : int64_t {
   OperatorItem = 24,
 };
 
-static constexpr Declared::Kind TypeKinds[] = {Declared::Kind::Record, Declared::Kind::Enumeration,
-                                               Declared::Kind::Alias};
+static constexpr ScannedDeclaration::Kind TypeKinds[] = {
+    ScannedDeclaration::Kind::Record, ScannedDeclaration::Kind::Enumeration, ScannedDeclaration::Kind::Alias};
 
 Vocabulary::Vocabulary(const Document &document, const ParsedText &parsed, ArrayRef<TextToken> tokens) {
   for (const ast::SourceFile &file : drop_end(parsed.model->files())) {
@@ -68,48 +68,48 @@ static std::pair<StringRef, ItemKind> kindsOf(const BuiltinWord &word) {
 VocabularyEntry entryOf(const BuiltinWord &word) {
   auto [kind, item] = kindsOf(word);
   VocabularyEntry term{word.name.str(), kind.str(), item, word.usage.str(), word.meaning.str()};
-  term.isEffect = item == MethodItem || word.name == "clear";
+  term.hasSideEffect = item == MethodItem || word.name == "clear";
   return term;
 }
 
-static std::pair<StringRef, ItemKind> kindsOf(const Declared &declared) {
+static std::pair<StringRef, ItemKind> kindsOf(const ScannedDeclaration &declared) {
   switch (declared.kind) {
-  case Declared::Kind::Variable:
+  case ScannedDeclaration::Kind::Variable:
     return {"variable", VariableItem};
-  case Declared::Kind::Index:
+  case ScannedDeclaration::Kind::Index:
     return {"index", VariableItem};
-  case Declared::Kind::Function:
+  case ScannedDeclaration::Kind::Function:
     return {"function", FunctionItem};
-  case Declared::Kind::Channel:
+  case ScannedDeclaration::Kind::Channel:
     return {"channel", EventItem};
-  case Declared::Kind::Component:
-  case Declared::Kind::Prefix:
+  case ScannedDeclaration::Kind::Component:
+  case ScannedDeclaration::Kind::Prefix:
     return {"component", ClassItem};
-  case Declared::Kind::Record:
-  case Declared::Kind::Enumeration:
-  case Declared::Kind::Alias:
+  case ScannedDeclaration::Kind::Record:
+  case ScannedDeclaration::Kind::Enumeration:
+  case ScannedDeclaration::Kind::Alias:
     return {"type", StructItem};
-  case Declared::Kind::Member:
+  case ScannedDeclaration::Kind::Member:
     return {"member", FieldItem};
-  case Declared::Kind::Tag:
+  case ScannedDeclaration::Kind::Tag:
     return {"tag", EnumMemberItem};
-  case Declared::Kind::Enumerator:
+  case ScannedDeclaration::Kind::Enumerator:
     return {"value", EnumMemberItem};
   }
   llvm_unreachable("all kinds are covered");
 }
 
-VocabularyEntry Vocabulary::entryOf(const Declared &declared) const {
+VocabularyEntry Vocabulary::entryOf(const ScannedDeclaration &declared) const {
   auto [kind, item] = kindsOf(declared);
   VocabularyEntry term{declared.name.str(), kind.str(), item, declared.text, all.commentAt(declared.position).str()};
   if (!declared.owner.empty())
     term.kind += " of " + declared.owner.str();
-  if (declared.kind == Declared::Kind::Record && all[declared.position].isInLibrary)
+  if (declared.kind == ScannedDeclaration::Kind::Record && all[declared.position].isInLibrary)
     term.usage = "shared " + term.name + " x;";
-  if (declared.kind != Declared::Kind::Member || declared.tag.empty())
+  if (declared.kind != ScannedDeclaration::Kind::Member || declared.tag.empty())
     return term;
   std::vector<std::string> tags;
-  for (const Declared &other : declarations)
+  for (const ScannedDeclaration &other : declarations)
     if (other.kind == declared.kind && other.owner == declared.owner && other.name == declared.name)
       tags.push_back("`" + other.tag.str() + "`");
   term.meaning += (term.meaning.empty() ? "" : "\n\n") + ("It exists with the tag " + join(tags, " or ") + ".");
@@ -154,7 +154,7 @@ static std::vector<VocabularyEntry> operatorsOf(ApproximateType::Kind type, cons
       auto [before, behind] = one.written.split('@');
       std::string written = (before + path + behind).str(), usage = written + one.operand.str();
       terms.push_back({usage, "operator", OperatorItem, usage, one.meaning.str(), written, one.callName.str()});
-      terms.back().isEffect = !one.operand.empty();
+      terms.back().hasSideEffect = !one.operand.empty();
     }
   return terms;
 }
@@ -189,20 +189,22 @@ std::vector<VocabularyEntry> Vocabulary::membersOf(size_t last) const {
     if (word.kind == builtinMembersOf(whole.kind))
       terms.push_back(lsp::entryOf(word));
   // Check that the type is the library's, since the model may define its own with the same name.
-  const Declared *type =
-      find(whole.name, last, {Declared::Kind::Record, Declared::Kind::Enumeration, Declared::Kind::Component});
+  const ScannedDeclaration *type = find(
+      whole.name, last,
+      {ScannedDeclaration::Kind::Record, ScannedDeclaration::Kind::Enumeration, ScannedDeclaration::Kind::Component});
   bool isPrimitive = type && all[type->position].isInLibrary;
-  for (const Declared &one : declarations) {
+  for (const ScannedDeclaration &one : declarations) {
     if (one.name.empty() || whole.name.empty() || one.owner != whole.name)
       continue;
     if (isMemberOf(one, whole) && findMember(whole, one.name) == &one) {
       terms.push_back(entryOf(one));
-    } else if (isPrimitive && one.kind == Declared::Kind::Function && find(one.name, last, one.kind) == &one) {
+    } else if (isPrimitive && one.kind == ScannedDeclaration::Kind::Function &&
+               find(one.name, last, one.kind) == &one) {
       // Offer the library's functions on this primitive as if they were methods, rewriting `x.f` to `f(x)`.
       VocabularyEntry &call = terms.emplace_back(entryOf(one));
-      call.rewritten = call.name + "(" + path + (StringRef(one.text).contains(',') ? ", " : ")");
+      call.replacementText = call.name + "(" + path + (StringRef(one.text).contains(',') ? ", " : ")");
       call.filter = call.name;
-      call.isEffect = true;
+      call.hasSideEffect = true;
     }
   }
   append_range(terms, operators);
@@ -217,9 +219,9 @@ std::optional<std::vector<VocabularyEntry>> Vocabulary::membersAt(size_t at) con
   if (isInCode(at - 1) && typeAt(at - 2).kind == ApproximateType::Kind::Component)
     return std::nullopt;
   if (!isInCode(at - 1))
-    llvm::erase_if(members, std::mem_fn(&VocabularyEntry::isEffect));
+    llvm::erase_if(members, std::mem_fn(&VocabularyEntry::hasSideEffect));
   size_t first = beginOfPath(at - 2);
-  bool isData = find(all.text(first), first, Declared::Kind::Variable) != nullptr;
+  bool isData = find(all.text(first), first, ScannedDeclaration::Kind::Variable) != nullptr;
   return members.empty() && !isData ? std::nullopt : std::optional(std::move(members));
 }
 
@@ -236,7 +238,7 @@ std::string Vocabulary::describeMembers(size_t at) const {
 
 /// Returns the closing parenthesis of the `switch` whose braces enclose the token.
 std::optional<size_t> Vocabulary::subjectOfSwitch(size_t at) const {
-  std::optional<size_t> brace = all[at].block;
+  std::optional<size_t> brace = all[at].enclosingBrace;
   return brace && all.text(*brace - 1) == ")" ? std::optional(*brace - 1) : std::nullopt;
 }
 
@@ -253,16 +255,16 @@ std::vector<VocabularyEntry> Vocabulary::expectedTagsAt(size_t at) const {
   if (type.inner)
     type = withoutAliases(type.element());
   std::vector<VocabularyEntry> tags;
-  for (const Declared &one : declarations)
-    if (is_contained({Declared::Kind::Tag, Declared::Kind::Enumerator}, one.kind) && !type.name.empty() &&
-        one.owner == type.name)
+  for (const ScannedDeclaration &one : declarations)
+    if (is_contained({ScannedDeclaration::Kind::Tag, ScannedDeclaration::Kind::Enumerator}, one.kind) &&
+        !type.name.empty() && one.owner == type.name)
       tags.push_back(entryOf(one));
   return tags;
 }
 
-std::vector<VocabularyEntry> Vocabulary::visibleAt(size_t at, ArrayRef<Declared::Kind> kinds) const {
+std::vector<VocabularyEntry> Vocabulary::visibleAt(size_t at, ArrayRef<ScannedDeclaration::Kind> kinds) const {
   std::vector<VocabularyEntry> terms;
-  for (const Declared &one : reverse(declarations))
+  for (const ScannedDeclaration &one : reverse(declarations))
     if (is_contained(kinds, one.kind) && one.isVisibleAt(at) && one.position != at)
       terms.push_back(entryOf(one));
   return terms;
@@ -270,20 +272,20 @@ std::vector<VocabularyEntry> Vocabulary::visibleAt(size_t at, ArrayRef<Declared:
 
 std::vector<StringRef> Vocabulary::internalNames() const {
   std::vector<StringRef> names;
-  for (const Declared &one : declarations)
-    if ((one.kind == Declared::Kind::Record || one.kind == Declared::Kind::Channel) && all[one.position].isInLibrary &&
-        all.commentAt(one.position).empty())
+  for (const ScannedDeclaration &one : declarations)
+    if ((one.kind == ScannedDeclaration::Kind::Record || one.kind == ScannedDeclaration::Kind::Channel) &&
+        all[one.position].isInLibrary && all.commentAt(one.position).empty())
       names.push_back(one.name);
-  for (const Declared &one : declarations)
+  for (const ScannedDeclaration &one : declarations)
     if (!all[one.position].isInLibrary)
       llvm::erase(names, one.name);
   return names;
 }
 
 bool Vocabulary::isInCode(size_t at) const {
-  std::optional<size_t> brace = all[at].block;
-  while (brace && all[*brace].block)
-    brace = all[*brace].block;
+  std::optional<size_t> brace = all[at].enclosingBrace;
+  while (brace && all[*brace].enclosingBrace)
+    brace = all[*brace].enclosingBrace;
   return brace && (all.text(*brace - 1) == ")" || all.text(*brace - 2) == "component");
 }
 
@@ -309,11 +311,12 @@ const BuiltinWord *Vocabulary::builtinAt(size_t at) const {
 }
 
 std::optional<VocabularyEntry> Vocabulary::explain(size_t at, bool isInLabel) const {
-  using enum Declared::Kind;
+  using enum ScannedDeclaration::Kind;
   if (!all.isName(at) || all.text(at + 1) == "->")
     return std::nullopt;
   StringRef name = all.text(at);
-  auto here = find_if(declarations, [&](const Declared &one) { return one.position == at && one.kind != Prefix; });
+  auto here =
+      find_if(declarations, [&](const ScannedDeclaration &one) { return one.position == at && one.kind != Prefix; });
   if (here != declarations.end())
     return entryOf(*here);
   bool isCall = all.text(at + 1) == "(";
@@ -321,7 +324,7 @@ std::optional<VocabularyEntry> Vocabulary::explain(size_t at, bool isInLabel) co
     for (VocabularyEntry &member : membersOf(at - 2))
       if (member.name == name)
         return std::move(member);
-    const Declared *called = isCall ? find(name, at, Function) : nullptr;
+    const ScannedDeclaration *called = isCall ? find(name, at, Function) : nullptr;
     return called ? std::optional(entryOf(*called)) : std::nullopt;
   }
   for (VocabularyEntry &tag : expectedTagsAt(at))
@@ -331,7 +334,7 @@ std::optional<VocabularyEntry> Vocabulary::explain(size_t at, bool isInLabel) co
   if (builtin && all[at].kind == TextToken::Kind::Keyword)
     return lsp::entryOf(*builtin);
   bool isTag = all.text(at + 1) == "{" || all.text(at - 1) == "is" || all.text(at + 2) == ":";
-  const Declared *declared = isTag && !isInLabel ? find(name, at, Tag) : nullptr;
+  const ScannedDeclaration *declared = isTag && !isInLabel ? find(name, at, Tag) : nullptr;
   if (!declared)
     declared = isCall ? find(name, at, {Function, Component}) : find(name, at, {Variable, Index});
   if (!declared && !isCall)

@@ -21,9 +21,9 @@ struct VocabularyEntry {
   int64_t completionKind = 0;
   std::string usage, meaning;
   /// The text that replaces the whole path, for a function that other languages write as a method: `f(x)` for `x.f`.
-  std::string rewritten = {};
-  std::string filter = {}; ///< The word that the user may type to get `rewritten`.
-  bool isEffect = false;   ///< True for a member or an operator with side effects, which no condition can use.
+  std::string replacementText = {};
+  std::string filter = {};    ///< The word that the user may type to get `replacementText`.
+  bool hasSideEffect = false; ///< True for a member or an operator with side effects, which no condition can use.
 };
 
 VocabularyEntry entryOf(const BuiltinWord &word);
@@ -46,7 +46,7 @@ public:
   /// Returns the tags that fit after `is`, `case`, a comparison, an assignment or a send, as far as the type is known.
   std::vector<VocabularyEntry> expectedTagsAt(size_t at) const;
   /// Returns the declarations of these kinds that are in scope, the innermost first.
-  std::vector<VocabularyEntry> visibleAt(size_t at, llvm::ArrayRef<Declared::Kind> kinds) const;
+  std::vector<VocabularyEntry> visibleAt(size_t at, llvm::ArrayRef<ScannedDeclaration::Kind> kinds) const;
   /// Returns the library's internal types and channels, which are those without a comment.
   std::vector<llvm::StringRef> internalNames() const;
   /// Describes the token at `at`, if it names data or is built in. With `isInLabel`, it is not taken for a tag or
@@ -56,9 +56,9 @@ public:
   std::string describeMembers(size_t at) const;
 
 private:
-  const Declared *find(llvm::StringRef name, size_t at, llvm::ArrayRef<Declared::Kind> kinds) const;
-  const Declared *findMember(const ApproximateType &whole, llvm::StringRef name) const;
-  bool isMemberOf(const Declared &member, const ApproximateType &whole) const;
+  const ScannedDeclaration *find(llvm::StringRef name, size_t at, llvm::ArrayRef<ScannedDeclaration::Kind> kinds) const;
+  const ScannedDeclaration *findMember(const ApproximateType &whole, llvm::StringRef name) const;
+  bool isMemberOf(const ScannedDeclaration &member, const ApproximateType &whole) const;
   ApproximateType withoutAliases(ApproximateType type) const;
   /// Returns the type of the path that ends at the token `last`.
   ApproximateType typeAt(size_t last, size_t depth = 0) const;
@@ -67,10 +67,10 @@ private:
   std::vector<VocabularyEntry> membersOf(size_t last) const;
   std::optional<size_t> subjectOfSwitch(size_t at) const;
   const BuiltinWord *builtinAt(size_t at) const;
-  VocabularyEntry entryOf(const Declared &declared) const;
+  VocabularyEntry entryOf(const ScannedDeclaration &declared) const;
 
   Words all;
-  std::vector<Declared> declarations;
+  std::vector<ScannedDeclaration> declarations;
 };
 
 } // namespace tenon::lsp

@@ -20,8 +20,8 @@ static void appendComment(std::string &comment, StringRef token) {
 void Words::append(StringRef text, ArrayRef<TextToken> tokens, bool isLibrary) {
   if (!words.empty())
     words.push_back({{TextToken::Kind::Operator, Separator}, /*beginsLine=*/true});
-  lastFile = words.size();
-  size_t firstOfLine = lastFile;
+  lastFileStart = words.size();
+  size_t firstOfLine = lastFileStart;
   const char *previous = text.begin();
   std::string above;
   for (const TextToken &token : tokens) {
@@ -38,8 +38,8 @@ void Words::append(StringRef text, ArrayRef<TextToken> tokens, bool isLibrary) {
     }
     if (beginsLine)
       firstOfLine = words.size();
-    bool isAtMargin = token.text.begin() == text.begin() || token.text.begin()[-1] == '\n';
-    words.push_back({token, beginsLine, isAtMargin, isLibrary});
+    bool isInFirstColumn = token.text.begin() == text.begin() || token.text.begin()[-1] == '\n';
+    words.push_back({token, beginsLine, isInFirstColumn, isLibrary});
     words.back().comment = std::exchange(above, "");
     // Split `>>` into two tokens, since it may close two types, as in `list<set<Key>>`.
     if (token.text == ">>") {
@@ -54,7 +54,7 @@ void Words::append(StringRef text, ArrayRef<TextToken> tokens, bool isLibrary) {
 void Words::findDefinitions(StringRef text, ArrayRef<TextToken> tokens) {
   std::vector<size_t> starts = definitionStartsIn(text, tokens);
   size_t next = words.size();
-  for (size_t at = words.size(); at > lastFile; --at) {
+  for (size_t at = words.size(); at > lastFileStart; --at) {
     Word &word = words[at - 1];
     // A definition may start at a comment. The start then moves to the token after the comment.
     for (;
@@ -71,21 +71,21 @@ void Words::pairBrackets() {
   std::vector<size_t> braces, others;
   auto closeAll = [&](size_t at) {
     for (size_t brace : braces)
-      words[brace].partner = at;
+      words[brace].matchingBracket = at;
     braces.clear();
     others.clear();
   };
   auto pair = [&](std::vector<size_t> &open, size_t at) {
-    words[at].partner = open.back();
-    words[open.back()].partner = at;
+    words[at].matchingBracket = open.back();
+    words[open.back()].matchingBracket = at;
     open.pop_back();
   };
-  for (size_t at = lastFile; at < words.size(); ++at) {
+  for (size_t at = lastFileStart; at < words.size(); ++at) {
     StringRef word = text(at);
     if (beginsDefinition(at))
       closeAll(at);
     if (!braces.empty())
-      words[at].block = braces.back();
+      words[at].enclosingBrace = braces.back();
     if (word == "{")
       braces.push_back(at);
     else if (word == "(" || word == "[")
@@ -109,7 +109,7 @@ bool Words::isName(size_t at) const {
 }
 
 size_t Words::positionOf(const char *place) const {
-  size_t at = std::partition_point(words.begin() + static_cast<ptrdiff_t>(lastFile), words.end(),
+  size_t at = std::partition_point(words.begin() + static_cast<ptrdiff_t>(lastFileStart), words.end(),
                                    [&](const Word &word) { return word.text.end() < place; }) -
               words.begin();
   return text(at).end() == place && !isName(at) ? at + 1 : at;
@@ -133,8 +133,8 @@ StringRef Words::commentAt(size_t at) const {
 }
 
 size_t Words::endOfBlock(size_t at) const {
-  std::optional<size_t> brace = (*this)[at].block;
-  return brace ? *words[*brace].partner : size();
+  std::optional<size_t> brace = (*this)[at].enclosingBrace;
+  return brace ? *words[*brace].matchingBracket : size();
 }
 
 bool Words::isBetweenFiles(size_t at) const {
@@ -142,7 +142,7 @@ bool Words::isBetweenFiles(size_t at) const {
 }
 
 bool Words::beginsDefinition(size_t at) const {
-  return (*this)[at].isAtMargin && isName(at + 1) &&
+  return (*this)[at].isInFirstColumn && isName(at + 1) &&
          is_contained({"component", "given", "shared", "channel", "struct", "union", "invariant", "check"}, text(at));
 }
 

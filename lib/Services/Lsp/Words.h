@@ -21,11 +21,11 @@ std::vector<size_t> definitionStartsIn(llvm::StringRef text, llvm::ArrayRef<Text
 class Words {
 public:
   struct Word : TextToken {
-    bool beginsLine = false, isAtMargin = false, isInLibrary = false;
+    bool beginsLine = false, isInFirstColumn = false, isInLibrary = false;
     /// The matching bracket. A brace that is never closed extends to the next definition.
-    std::optional<size_t> partner = {};
-    std::optional<size_t> block = {}; ///< The innermost open brace.
-    size_t nextDefinition = 0;        ///< The first word of the next definition, or the end of the file.
+    std::optional<size_t> matchingBracket = {};
+    std::optional<size_t> enclosingBrace = {}; ///< The innermost open brace.
+    size_t nextDefinition = 0;                 ///< The first word of the next definition, or the end of the file.
     std::string comment = {}; ///< The comment directly above the line that this word begins, or at that line's end.
   };
 
@@ -36,7 +36,7 @@ public:
   const Word &operator[](size_t at) const;
   llvm::StringRef text(size_t at) const { return (*this)[at].text; }
   /// Returns the index after a word, or after its closing bracket if it opens one.
-  size_t behind(size_t at) const { return std::max(at, (*this)[at].partner.value_or(at)) + 1; }
+  size_t indexAfter(size_t at) const { return std::max(at, (*this)[at].matchingBracket.value_or(at)) + 1; }
   /// Returns true for a name or a keyword.
   bool isName(size_t at) const;
   /// Returns true for a name or a closing bracket, which a dot or an index can continue.
@@ -59,7 +59,7 @@ private:
   void findDefinitions(llvm::StringRef text, llvm::ArrayRef<TextToken> tokens);
 
   std::vector<Word> words;
-  size_t lastFile = 0;
+  size_t lastFileStart = 0;
 };
 
 } // namespace tenon::lsp

@@ -16,16 +16,16 @@ using namespace llvm;
 
 namespace tenon {
 
-void carryMembers(Parcel &parcel, Alert::Place &place) {
-  parcel.carry(place.file, place.line, place.column, place.endLine, place.endColumn, place.message, place.blame);
+void serializeMembers(Parcel &parcel, Alert::Place &place) {
+  parcel.serialize(place.file, place.line, place.column, place.endLine, place.endColumn, place.message, place.blame);
 }
 
-void carryMembers(Parcel &parcel, Alert::Step &step) {
-  parcel.carry(step.thread, step.place, step.isRepeated);
+void serializeMembers(Parcel &parcel, Alert::Step &step) {
+  parcel.serialize(step.thread, step.place, step.isInCycle);
 }
 
-void carryMembers(Parcel &parcel, Alert &alert) {
-  parcel.carry(alert.rule, alert.level, alert.message, alert.place, alert.related, alert.steps, alert.endsCheck);
+void serializeMembers(Parcel &parcel, Alert &alert) {
+  parcel.serialize(alert.rule, alert.level, alert.message, alert.place, alert.related, alert.steps, alert.abortsCheck);
 }
 
 /// Returns true if the name is a real file, unlike standard input or a built-in library such as `<mutex>`.
@@ -53,14 +53,14 @@ static void addPlace(Alert &alert, Alert::Place place) {
 // Runs
 //===----------------------------------------------------------------------===//
 
-static Alert::Step alertStepOf(const Run::Step &step, const Run &run, bool isRepeated) {
+static Alert::Step alertStepOf(const Run::Step &step, const Run &run, bool isInCycle) {
   std::string text = step.code                                         ? step.code->text
                      : step.hiddenAction.empty() || !step.text.empty() ? step.shown()
                                                                        : step.action + " (" + step.hiddenAction + ")";
-  if (std::vector<std::string> values = describeValues(step.values, /*withInner=*/false); !values.empty())
+  if (std::vector<std::string> values = describeValues(step.values, /*withInternal=*/false); !values.empty())
     text += "; " + join(values, ", ");
   auto movers = map_range(step.movers, [&](const std::string &name) { return run.shown(name); });
-  std::string thread = step.movers.empty() || run.areMoversFunctions ? "" : run.shown(step.movers.front());
+  std::string thread = step.movers.empty() || run.moversAreFunctions ? "" : run.shown(step.movers.front());
   if (!step.movers.empty())
     text = join(movers, ", ") + ": " + text;
 
@@ -69,13 +69,13 @@ static Alert::Step alertStepOf(const Run::Step &step, const Run &run, bool isRep
     source = {.file = step.code->path, .line = step.code->line};
   // If several components take the step together, use the first statement that is in the user's code.
   auto own = find_if(step.statements, [](const Run::Statement &statement) {
-    return !statement.isInner && statement.source.line != 0 && canBeOpened(statement.source.file);
+    return !statement.isInternal && statement.source.line != 0 && canBeOpened(statement.source.file);
   });
   if (own != step.statements.end()) {
     source = own->source;
     thread = run.shown(own->component);
   }
-  return {std::move(thread), alertPlaceOf(source, std::move(text)), isRepeated};
+  return {std::move(thread), alertPlaceOf(source, std::move(text)), isInCycle};
 }
 
 static std::vector<Alert::Step> alertStepsOf(const Run &run) {
@@ -83,7 +83,7 @@ static std::vector<Alert::Step> alertStepsOf(const Run &run) {
   for (const Run::Step &step : run.trace)
     if (!step.isInitialChoice)
       all.emplace_back(&step, false);
-  for (const Run::Step &step : ArrayRef(run.cycle).drop_front(run.rests()))
+  for (const Run::Step &step : ArrayRef(run.cycle).drop_front(run.isIdleForever()))
     all.emplace_back(&step, true);
   // Drop the middle of a long run, since GitHub shows only a thousand steps and rejects a log with far more.
   constexpr size_t KeptAtEachEnd = 499;
@@ -94,8 +94,8 @@ static std::vector<Alert::Step> alertStepsOf(const Run &run) {
     all.erase(all.begin() + KeptAtEachEnd + 1, all.end() - KeptAtEachEnd);
   }
   std::vector<Alert::Step> steps;
-  for (auto [step, isRepeated] : all)
-    steps.push_back(alertStepOf(*step, run, isRepeated));
+  for (auto [step, isInCycle] : all)
+    steps.push_back(alertStepOf(*step, run, isInCycle));
   if (leftOut != 0)
     steps[KeptAtEachEnd].place.message = "(" + countOf(leftOut, "step") + " are left out)";
   return steps;
@@ -174,7 +174,7 @@ static void addStuckLeaves(Alert &alert, const Run &run) {
 static Alert::Place placeOfLastStep(const Run &run, StringRef consequence) {
   if (run.trace.empty() || run.trace.back().isInitialChoice)
     return {};
-  Alert::Place place = alertStepOf(run.trace.back(), run, /*isRepeated=*/false).place;
+  Alert::Place place = alertStepOf(run.trace.back(), run, /*isInCycle=*/false).place;
   place.message = ("this step " + consequence + ": " + place.message).str();
   return place;
 }
@@ -185,7 +185,7 @@ static void addEnding(Alert &alert, const Run &run, const Answer &result) {
     return addRace(alert, run.race, run);
   // A run that violates a formula may also happen to be stuck, which is then irrelevant.
   bool isAboutEnd =
-      is_contained({CheckKind::Deadlock, CheckKind::Stuck, CheckKind::Progress}, result.kind) || run.rests();
+      is_contained({CheckKind::Deadlock, CheckKind::Stuck, CheckKind::Progress}, result.kind) || run.isIdleForever();
   std::vector<std::string> ending;
   if (isAboutEnd || run.failure || run.condition)
     ending = run.describeEnding(/*complete=*/false);
@@ -231,8 +231,8 @@ static Alert alertOfGoal(const Answer &result) {
               headlineOf(result),
               {}};
   if (const std::optional<Run> &run = result.counterexample) {
-    if (std::string inputs = join(describeValues(run->initialValues, /*withInner=*/false), ", ");
-        run->areInputs && !inputs.empty())
+    if (std::string inputs = join(describeValues(run->initialValues, /*withInternal=*/false), ", ");
+        run->initialValuesAreInputs && !inputs.empty())
       alert.message += "\ninputs: " + inputs;
     addEnding(alert, *run, result);
     alert.steps = alertStepsOf(*run);
@@ -262,7 +262,7 @@ std::vector<Alert> faultsOf(const Answer &result) {
 
 static void addGoal(Alert &alert, const Answer &result, const Alert::Place &goal) {
   // The goals of a C program are implicit, so its entry function is used only if the alert has no other place.
-  bool isProgram = result.counterexample && result.counterexample->areInputs;
+  bool isProgram = result.counterexample && result.counterexample->initialValuesAreInputs;
   if (alert.place.file.empty())
     alert.place = goal;
   else if (!isProgram && goal.line != 0 && (goal.line != alert.place.line || goal.file != alert.place.file))
@@ -290,7 +290,7 @@ static Alert alertOfDiagnostic(const PlacedDiagnostic &diagnostic) {
   bool isUndecided = diagnostic.severity == PlacedDiagnostic::Undecided;
   std::string rule = !diagnostic.name.empty() ? diagnostic.name : (isUndecided ? UndecidedRule : InputErrorRule).str();
   Alert alert{std::move(rule), Levels[diagnostic.severity], diagnostic.message, alertPlaceOf(diagnostic)};
-  alert.endsCheck = isUndecided || diagnostic.severity == PlacedDiagnostic::Error;
+  alert.abortsCheck = isUndecided || diagnostic.severity == PlacedDiagnostic::Error;
   for (const PlacedDiagnostic &note : diagnostic.notes)
     if (canBeOpened(note.file))
       addPlace(alert, alertPlaceOf(note, note.message));

@@ -46,7 +46,7 @@ static void writePosition(json::OStream &json, ArrayRef<size_t> offered, const A
     json.attribute("property", utf8(breach.property));
     json.attribute("step", breach.steps);
   });
-  if (animation.ending() == Run::Ending::Open)
+  if (animation.ending() == Run::Ending::Unfinished)
     return;
   Run run = animation.run();
   locate(&run, lowering);
@@ -65,7 +65,7 @@ void writeJson(const AnimationReply &reply, const Animation &animation, Lowering
     writeObjects(json, "steps", reply.steps, [&](size_t index) {
       Run::Step step = animation.trace()[index];
       locate(step, lowering);
-      writeEvent(json, index, step, step.text + step.asides);
+      writeEvent(json, index, step, step.text + step.traceNotes);
       writeValues(json, step.values);
       json.attribute("sources", sourcesOf(step));
     });

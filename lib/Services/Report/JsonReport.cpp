@@ -160,7 +160,7 @@ static void writeWrittenForms(json::OStream &json, const Run &run) {
     json.attribute("shown_names", std::move(names));
   if (run.programs && !run.initialValues.empty())
     writeColumn(json, "changes", {run.trace, run.cycle}, [&](const Run::Step &step) {
-      json.value(json::Array(describeValues(step.values, /*withInner=*/false)));
+      json.value(json::Array(describeValues(step.values, /*withInternal=*/false)));
     });
 }
 
@@ -168,7 +168,7 @@ void writeEnding(json::OStream &json, const Run &run) {
   static constexpr const char *Endings[] = {"open", "error", "deadlock", "ended"};
   static constexpr const char *Standings[] = {"waits", "stopped", "ended", "idle", "spins"};
   static constexpr const char *Failures[] = {"assertion", "range", "undefined"};
-  if (run.ending != Run::Ending::Open)
+  if (run.ending != Run::Ending::Unfinished)
     json.attribute("ending", Endings[static_cast<size_t>(run.ending)]);
   if (const std::optional<Run::Failure> &failure = run.failure)
     json.attribute(
@@ -388,16 +388,16 @@ static void writeRepair(json::OStream &json, const RepairReport &report) {
   });
 }
 
-static void writeGap(json::OStream &json, const ContractReport::Gap &gap) {
+static void writeGap(json::OStream &json, const ContractReport::UnmetAssumption &unmetAssumption) {
   json.attributeObject("gap", [&] {
-    if (!gap.mover.empty())
-      json.attribute("mover", utf8(gap.mover));
-    writeTexts(json, "guarantees", gap.guarantees);
-    if (!gap.relier.empty())
-      json.attribute("assumed_by", utf8(gap.relier));
-    json.attribute("clause", utf8(gap.clause));
-    writeTexts(json, "before", gap.before);
-    writeTexts(json, "after", gap.after);
+    if (!unmetAssumption.mover.empty())
+      json.attribute("mover", utf8(unmetAssumption.mover));
+    writeTexts(json, "guarantees", unmetAssumption.guarantees);
+    if (!unmetAssumption.assumingPart.empty())
+      json.attribute("assumed_by", utf8(unmetAssumption.assumingPart));
+    json.attribute("clause", utf8(unmetAssumption.clause));
+    writeTexts(json, "before", unmetAssumption.before);
+    writeTexts(json, "after", unmetAssumption.after);
   });
 }
 
@@ -416,21 +416,21 @@ static void writeContracts(json::OStream &json, const ContractReport &report) {
       if (premise.verdict != Verdict::Unknown)
         writeCount(json, "states", premise.statistics.manyStates, premise.statistics.states);
     });
-    writeObjects(json, "reliances", report.reliances, [&](const ContractReport::Reliance &reliance) {
+    writeObjects(json, "reliances", report.dependencies, [&](const ContractReport::Dependency &reliance) {
       json.attribute("part", utf8(reliance.part));
       json.attribute("assumes", utf8(reliance.assumption));
       json.attribute("on", utf8(reliance.on));
     });
-    if (report.gap)
-      writeGap(json, *report.gap);
+    if (report.unmetAssumption)
+      writeGap(json, *report.unmetAssumption);
     if (!report.run)
       return;
     json.attributeArray("run", [&] {
       for (const Run::Step &step : report.run->trace)
         json.value(utf8(step.hiddenAction.empty() ? step.action : step.hiddenAction));
     });
-    json.attribute("real", report.isReal);
-    writeTexts(json, "refused_by", report.refusing);
+    json.attribute("real", report.isRealRun);
+    writeTexts(json, "refused_by", report.blockingParts);
   });
 }
 
@@ -448,8 +448,8 @@ static void writeSizes(json::OStream &json, const SizeReport &report) {
     if (report.asked.to)
       json.attribute("to", *report.asked.to);
     json.attribute("proved", report.isProved);
-    if (report.upTo)
-      json.attribute("up_to", *report.upTo);
+    if (report.checkedUpTo)
+      json.attribute("up_to", *report.checkedUpTo);
     if (report.at)
       json.attribute("at", *report.at);
     if (report.members == 0)
@@ -523,7 +523,7 @@ static void writeResult(json::OStream &json, const Answer &result, StringRef fil
       json.attribute("sat_clauses", static_cast<int64_t>(*result.satClauses));
     if (result.certified)
       json.attribute("certified", *result.certified);
-    if (result.certified == true && result.isAfterTranslation)
+    if (result.certified == true && result.trustsTranslation)
       json.attribute("afterTranslation", true);
   });
 }

@@ -43,7 +43,7 @@ static void writeTitle(size_t number, const MutationReport &report, raw_ostream 
   else if (report.tests)
     os << ", passes all tests\n";
   else
-    os << ", " << repair.sameRuns << " of " << countOf(repair.runs, "passing run") << " as before"
+    os << ", " << repair.keptRunCount << " of " << countOf(repair.runs, "passing run") << " as before"
        << (repair.cut.empty() ? "" : "; " + repair.cut) << '\n';
   for (const std::string &change : repair.changes)
     os << "  " << change << '\n';
@@ -79,7 +79,7 @@ void writeText(const MutationReport &report, const ReportOptions &options, raw_o
     os << repair.diff;
   }
   if (!options.quiet || report.repairs.empty())
-    os << summary(report) << warningTally(options) << '\n';
+    os << summary(report) << warningSuffix(options) << '\n';
   if (options.verbose)
     writeStatistics(report, os);
 }
@@ -90,7 +90,7 @@ void writeTextOfFirst(const MutationReport &report, const ReportOptions &options
   if (!options.quiet && !repairs.empty())
     writeTitle(1, report, os);
   if (!options.quiet || repairs.empty())
-    os << summary(report, /*isFirst=*/true) << warningTally(options) << '\n';
+    os << summary(report, /*isFirst=*/true) << warningSuffix(options) << '\n';
   if (options.verbose)
     writeStatistics(report, os);
 }
@@ -118,10 +118,10 @@ static void writeResult(json::OStream &json, const MutationReport &report) {
   if (!report.references.empty())
     writeTexts(json, "references", report.references);
   json.attribute("complete", report.isComplete);
-  json.attribute("finished_size", static_cast<int64_t>(report.finishedSize));
+  json.attribute("finished_size", static_cast<int64_t>(report.exhaustedSize));
   writeObjects(json, "repairs", report.repairs, [&](const MutationReport::Repair &repair) {
     json.attribute("size", static_cast<int64_t>(repair.size));
-    json.attribute("same_runs", static_cast<int64_t>(repair.sameRuns));
+    json.attribute("same_runs", static_cast<int64_t>(repair.keptRunCount));
     json.attribute("runs", static_cast<int64_t>(repair.runs));
     if (!repair.cut.empty())
       json.attribute("cut", utf8(repair.cut));

@@ -22,13 +22,14 @@ namespace tenon {
 /// Returns a key that is equal for runs that would print the same, or an empty string for a run that is always shown.
 /// The key includes the system's name, except for deadlocks, which a composition often shares with its parts.
 static std::string keyOfRun(const Run &run, const Answer &result) {
-  bool rests = run.rests();
-  bool ends = result.kind == CheckKind::Deadlock || rests || (!result.terminalSets().empty() && run.cycle.empty());
+  bool isIdleForever = run.isIdleForever();
+  bool ends =
+      result.kind == CheckKind::Deadlock || isIdleForever || (!result.terminalSets().empty() && run.cycle.empty());
   if (ends ? run.trace.empty() : result.terminalSets().empty())
     return {};
-  auto textOf = [](ArrayRef<Valuation> values) { return join(describeValues(values, /*withInner=*/true), ", "); };
+  auto textOf = [](ArrayRef<Valuation> values) { return join(describeValues(values, /*withInternal=*/true), ", "); };
   std::string key = ends && run.trace.size() > 1 ? "" : result.system;
-  for (ArrayRef<Run::Step> steps : {ArrayRef(run.trace), ArrayRef(run.cycle).drop_front(rests)}) {
+  for (ArrayRef<Run::Step> steps : {ArrayRef(run.trace), ArrayRef(run.cycle).drop_front(isIdleForever)}) {
     key += '\n';
     for (const Run::Step &step : steps)
       key += join_items(' ', step.shown(), step.hiddenAction, join(step.movers, ","), textOf(step.values), step.lines(),
@@ -38,7 +39,7 @@ static std::string keyOfRun(const Run &run, const Answer &result) {
 }
 
 /// Returns the earlier result that has shown the same fault. Otherwise records the fault as shown, and returns null.
-const Answer *RunWriter::findEarlier(const Run &run, const Answer &result, bool isAboutEnd) {
+const Answer *RunWriter::findEarlierResult(const Run &run, const Answer &result, bool isAboutEnd) {
   if (std::string key = keyOfRun(run, result); !key.empty())
     if (const Answer *owner = runs.try_emplace(key, &result).first->second; owner != &result)
       return owner;
@@ -112,22 +113,23 @@ void RunWriter::writeTrace(const Run &run, StringRef title) {
   auto writeTitle = [&](StringRef words, ArrayRef<TraceRow> shown, ArrayRef<Run::Step> steps) {
     const size_t all = lengthOf(steps);
     bool isWhole =
-        options.verbose || (shown.size() == steps.size() && none_of(shown, std::mem_fn(&TraceRow::continuesLine)));
+        options.verbose || (shown.size() == steps.size() && none_of(shown, std::mem_fn(&TraceRow::mayJoinPrevious)));
     // The length is unknown if a very long C run has a placeholder step, without code, in place of its middle.
-    bool isCounted = !run.areInputs || all_of(run.trace, [](const Run::Step &step) { return step.code != nullptr; });
+    bool isCounted =
+        !run.initialValuesAreInputs || all_of(run.trace, [](const Run::Step &step) { return step.code != nullptr; });
     std::string length =
         isWhole || !isCounted ? "" : " " + countOf(all, "step") + optionAdvice(" (--verbose shows all)");
     writeSentences(words.str() + ":" + (all == 0 ? " the initial state" : length));
   };
   writeTitle(title, rows, trace);
   std::vector<std::string> initial =
-      options.verbose ? describeValues(run.initialValues, /*withInner=*/true) : neededInitialValues(run);
+      options.verbose ? describeValues(run.initialValues, /*withInternal=*/true) : neededInitialValues(run);
   if (!initial.empty()) {
-    StringRef start = run.areInputs ? "    inputs     " : "    initially  ";
+    StringRef start = run.initialValuesAreInputs ? "    inputs     " : "    initially  ";
     writeWrapped(join(initial, ", "), start.size(), start.size(), widthOfTrace(options), os << start);
   }
   writeBody(trace, rows);
-  if (run.rests()) {
+  if (run.isIdleForever()) {
     ArrayRef<std::string> fluents = run.cycle.front().fluents;
     writeSentences("then nothing happens for ever" + (fluents.empty() ? "" : ", with " + join(fluents, " && ")));
   } else if (!run.cycle.empty()) {
@@ -150,13 +152,13 @@ static bool allowsOtherOrder(CheckKind kind) {
                       kind);
 }
 
-void RunWriter::writeOnce(const Run &run, const Answer &result, StringRef title, bool isAboutEnd) {
+void RunWriter::writeUnlessShown(const Run &run, const Answer &result, StringRef title, bool isAboutEnd) {
   if (!run.starving.empty())
     writeSentences("starving: " + compactSet(run.starving));
-  if (const Answer *earlier = findEarlier(run, result, isAboutEnd); earlier && !options.verbose) {
+  if (const Answer *earlier = findEarlierResult(run, result, isAboutEnd); earlier && !options.verbose) {
     writeSentences(title.str() + ": see `" + earlier->system + " " + describeQuestion(*earlier) + "` above");
   } else if (result.terminalSets().empty()) {
-    writeRun(allowsOtherOrder(result.kind) ? regrouped(run) : run, title, isAboutEnd);
+    writeRun(allowsOtherOrder(result.kind) ? withFewerSwitches(run) : run, title, isAboutEnd);
   } else { // The title comes first here, since it identifies the terminal set and says what is wrong.
     writeTrace(run, title);
     writeFault(run, isAboutEnd);
@@ -178,7 +180,7 @@ void RunWriter::writeTerminalSets(const Answer &result) {
       title += ", " + countOf(set.states, "state") + " with actions " + compactSet(set.actions);
     if (!set.missing.empty())
       title += ", without " + compactSet(set.missing);
-    writeOnce(set.run, result, title, /*isAboutEnd=*/true);
+    writeUnlessShown(set.run, result, title, /*isAboutEnd=*/true);
     // Show only the first few sets, since the others are usually similar and harder to read.
     if (!options.verbose && number + 1 == ListedSets && count > ListedSets) {
       writeSentences(countOf(count - ListedSets, "more terminal set") +
@@ -218,7 +220,8 @@ void RunWriter::writeCounterexample(const Answer &result) {
   std::string title = titleOfTrace(result.kind, run);
   if (!run.culprit.empty())
     title += (result.kind == CheckKind::Reachability ? ", and to ERROR in " : " in ") + namesOfCulprits(run);
-  writeOnce(run, result, title, result.kind == CheckKind::Deadlock || result.kind == CheckKind::Stuck || run.rests());
+  writeUnlessShown(run, result, title,
+                   result.kind == CheckKind::Deadlock || result.kind == CheckKind::Stuck || run.isIdleForever());
 }
 
 } // namespace tenon

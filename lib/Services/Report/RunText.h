@@ -28,8 +28,8 @@ private:
   };
 
   void writeTerminalSets(const Answer &result);
-  void writeOnce(const Run &run, const Answer &result, llvm::StringRef title, bool isAboutEnd);
-  const Answer *findEarlier(const Run &run, const Answer &result, bool isAboutEnd);
+  void writeUnlessShown(const Run &run, const Answer &result, llvm::StringRef title, bool isAboutEnd);
+  const Answer *findEarlierResult(const Run &run, const Answer &result, bool isAboutEnd);
   void writeRun(const Run &run, llvm::StringRef title, bool isAboutEnd);
   void writeTrace(const Run &run, llvm::StringRef title);
   void writeFault(const Run &run, bool isAboutEnd);

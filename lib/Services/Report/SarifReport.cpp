@@ -196,7 +196,7 @@ void SarifWriter::writeCodeFlow(const Alert &alert) {
       const Alert::Step &step = alert.steps[number];
       // A step of an FSP process has no line, so it is shown at the alert's location.
       Alert::Place place = step.place.file.empty() ? alert.place : step.place;
-      place.message = (step.isRepeated ? "for ever: " : "") + step.place.message;
+      place.message = (step.isInCycle ? "for ever: " : "") + step.place.message;
       json.attribute("executionOrder", number + 1);
       json.attributeObject("location", [&] { writePlace(place); });
     });
@@ -239,7 +239,7 @@ void SarifWriter::writeTool() {
 /// Writes whether Tenon ran successfully. Finding a violation counts as success. If checks could not be completed,
 /// notifications say why.
 void SarifWriter::writeInvocation(ArrayRef<Alert> alerts) {
-  auto obstacles = make_filter_range(alerts, [](const Alert &alert) { return alert.endsCheck; });
+  auto obstacles = make_filter_range(alerts, [](const Alert &alert) { return alert.abortsCheck; });
   json.attribute("executionSuccessful", obstacles.empty());
   if (obstacles.empty())
     return;

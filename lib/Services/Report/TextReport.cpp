@@ -75,7 +75,7 @@ static std::string summary(ArrayRef<AssumptionReport> assumptions) {
 /// Returns the text that follows a verdict, such as sizes, reason and method. With `isBrief`, omits the number of
 /// transitions.
 static std::string remark(const Answer &result, const ReportOptions &options, bool isBrief) {
-  std::string certified = result.isAfterTranslation ? "certified after translation" : "certified";
+  std::string certified = result.trustsTranslation ? "certified after translation" : "certified";
   if (result.repair() && !options.verbose && result.certified != false)
     return result.reason + (result.certified ? "; " + certified : "");
   std::vector<std::string> parts;
@@ -216,31 +216,33 @@ static std::string statementOf(const ContractReport::Premise &premise, const Rep
          clausesBehind("guarantees", premise.guarantees, premise.guaranteedConditions, options);
 }
 
-static void writeGap(const ContractReport::Gap &gap, raw_ostream &os) {
+static void writeGap(const ContractReport::UnmetAssumption &unmetAssumption, raw_ostream &os) {
   auto writeState = [&](StringRef title, ArrayRef<std::string> values) {
     if (!values.empty())
       os << "    " << title << join(values, ", ") << '\n';
   };
-  os << "  " << (gap.relier.empty() ? "the goal is " : gap.relier + " assumes ") << gap.clause << '\n';
-  if (gap.mover.empty()) {
+  os << "  " << (unmetAssumption.assumingPart.empty() ? "the goal is " : unmetAssumption.assumingPart + " assumes ")
+     << unmetAssumption.clause << '\n';
+  if (unmetAssumption.mover.empty()) {
     os << "  that is false at the start\n";
-    writeState("", gap.after.empty() ? gap.before : gap.after);
+    writeState("", unmetAssumption.after.empty() ? unmetAssumption.before : unmetAssumption.after);
     return;
   }
-  for (const std::string &guarantee : gap.guarantees)
-    os << "  " << gap.mover << " guarantees " << guarantee << '\n';
-  os << "  this step of " << gap.mover << (gap.guarantees.empty() ? "" : " keeps its guarantees, and") << " breaks the "
-     << (gap.relier.empty() ? "goal" : "assumption") << ":\n";
-  writeState("before: ", gap.before);
-  writeState("after:  ", gap.after);
+  for (const std::string &guarantee : unmetAssumption.guarantees)
+    os << "  " << unmetAssumption.mover << " guarantees " << guarantee << '\n';
+  os << "  this step of " << unmetAssumption.mover
+     << (unmetAssumption.guarantees.empty() ? "" : " keeps its guarantees, and") << " breaks the "
+     << (unmetAssumption.assumingPart.empty() ? "goal" : "assumption") << ":\n";
+  writeState("before: ", unmetAssumption.before);
+  writeState("after:  ", unmetAssumption.after);
 }
 
 /// Writes the premises of a proof by contracts, or the step that violates one.
 static void writeContracts(const Answer &result, const ReportOptions &options, raw_ostream &os) {
   constexpr size_t ListedPremises = 3; // The limit applies per contract.
   const ContractReport &report = *result.contracts();
-  if (report.gap)
-    writeGap(*report.gap, os);
+  if (report.unmetAssumption)
+    writeGap(*report.unmetAssumption, os);
   if (result.verdict != Verdict::Holds || result.vacuous)
     return;
   std::map<uint32_t, size_t> listed;
@@ -400,7 +402,7 @@ static void writeTree(const Answer &result, raw_ostream &os) {
 
 static void writeFile(const FileReport &report, const ReportOptions &options, raw_ostream &os) {
   size_t systemWidth = 0, questionWidth = 0;
-  for (const Answer &result : report.outline.empty() ? report.results : report.outline) {
+  for (const Answer &result : report.layoutAnswers.empty() ? report.results : report.layoutAnswers) {
     systemWidth = std::max(systemWidth, result.system.size());
     questionWidth = std::max(questionWidth, describeQuestion(result).size());
   }
@@ -421,7 +423,7 @@ static void writeFile(const FileReport &report, const ReportOptions &options, ra
   }
 }
 
-std::string warningTally(const ReportOptions &options) {
+std::string warningSuffix(const ReportOptions &options) {
   return options.warnings == 0 ? "" : "; " + countOf(options.warnings, "warning");
 }
 
@@ -487,14 +489,14 @@ std::string summaryLine(ArrayRef<FileReport> reports, const ReportOptions &optio
     os << "; " << blind << " checked nothing";
   if ((violated || vacuous) && !unwanted)
     os << ", all as wanted";
-  return line + warningTally(options);
+  return line + warningSuffix(options);
 }
 
 void writeText(ArrayRef<FileReport> reports, const ReportOptions &options, double seconds, raw_ostream &os) {
   if (options.asSource)
     return writeAsSource(reports, options, seconds, os);
   for (const FileReport &report : reports) {
-    if (reports.size() > 1 || options.namesFiles)
+    if (reports.size() > 1 || options.showsFileNames)
       os << report.file << ":\n";
     writeFile(report, options, os);
     if (report.coverage)

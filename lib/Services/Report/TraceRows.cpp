@@ -16,7 +16,7 @@ namespace tenon {
 
 bool hasStatements(const Run &run) {
   return any_of(concat<const Run::Step>(run.trace, run.cycle), [](const Run::Step &step) {
-    return step.code || !all_of(step.statements, std::mem_fn(&Run::Statement::isInner));
+    return step.code || !all_of(step.statements, std::mem_fn(&Run::Statement::isInternal));
   });
 }
 
@@ -63,7 +63,7 @@ static std::string effectsOfStatement(const Run &run, const Run::Step &step, Str
     if (mover == leader || isBufferIn(run, step, mover))
       continue;
     std::string &partner = partners.emplace_back("with " + run.shown(mover));
-    if (const Run::Statement *own = statementOf(mover, step); own && !own->isInner && own->source.line != 0)
+    if (const Run::Statement *own = statementOf(mover, step); own && !own->isInternal && own->source.line != 0)
       partner += " (" + own->source.text() + ")";
     if (std::vector<std::string> got = takeValuesOf(run.shown(mover), others); !got.empty())
       partner += ": " + join(got, ", ");
@@ -137,8 +137,8 @@ std::vector<TraceRow> rowsOfSteps(const Run &run, ArrayRef<Run::Step> steps, boo
 /// Returns true if a step only reads or computes for the next one, which continues the same statement.
 static bool leadsInto(const Run::Step &step, const Run::Step &next) {
   if (step.omitted || next.omitted || step.name != LabelTable::Tau || step.fluents != next.fluents ||
-      !step.asides.empty() || step.movers != std::vector{threadOf(next)} ||
-      !describeValues(step.values, /*withInner=*/false).empty())
+      !step.traceNotes.empty() || step.movers != std::vector{threadOf(next)} ||
+      !describeValues(step.values, /*withInternal=*/false).empty())
     return false;
   if (step.code) // In C, a continuation extends the text. An identical text may be a second statement.
     return next.code && step.code->line == next.code->line &&
@@ -177,7 +177,7 @@ private:
 void FoldedCounters::pass(const Run::Step &step) {
   std::map<std::string, std::string> &own = counters[threadOf(step)];
   for (const Valuation &value : step.values) {
-    std::vector<std::string> texts = describeValues(value, /*withInner=*/false);
+    std::vector<std::string> texts = describeValues(value, /*withInternal=*/false);
     std::vector<std::string> plain = takeValuesOf(run.shown(threadOf(step)), texts);
     append_range(plain, texts);
     if (!plain.empty())
@@ -260,10 +260,10 @@ std::vector<TraceRow> foldedRows(const Run &run, ArrayRef<Run::Step> steps) {
     // To save width, only the first row of each file shows its folder.
     if (step.code && std::exchange(pathOfFile[step.code->file], step.code->path) == step.code->path)
       row.place = placeOfCode(*step.code, /*withFolders=*/false);
-    row.continuesLine = counter.empty() && !rows.empty() && rows.back().effects.empty() && !row.place.empty() &&
-                        rows.back().thread == row.thread && rows.back().place == row.place &&
-                        standsBehind(step, steps[rows.back().step]) && !step.isAlone &&
-                        !takesAwaited(run, kept[i].position);
+    row.mayJoinPrevious = counter.empty() && !rows.empty() && rows.back().effects.empty() && !row.place.empty() &&
+                          rows.back().thread == row.thread && rows.back().place == row.place &&
+                          standsBehind(step, steps[rows.back().step]) && !step.isAlone &&
+                          !takesAwaited(run, kept[i].position);
     rows.push_back(std::move(row));
   }
   return rows;
@@ -272,7 +272,7 @@ std::vector<TraceRow> foldedRows(const Run &run, ArrayRef<Run::Step> steps) {
 std::vector<std::string> neededInitialValues(const Run &run) {
   std::vector<std::vector<Run::Use>> uses = run.programs ? usesOfSteps(run) : std::vector<std::vector<Run::Use>>();
   if (uses.empty() || !run.cycle.empty())
-    return describeValues(run.initialValues, /*withInner=*/false);
+    return describeValues(run.initialValues, /*withInternal=*/false);
   // A record or list is split into several program variables but shown as one, so the first use of any of them counts
   // for all.
   const DeclaredVariables declared(*run.programs);
@@ -304,7 +304,7 @@ std::vector<std::string> neededInitialValues(const Run &run) {
   for (const Valuation &value : run.initialValues)
     if (isNeeded.lookup(firstColumns.lookup(value.variable)))
       values.push_back(value);
-  return describeValues(values, /*withInner=*/false);
+  return describeValues(values, /*withInternal=*/false);
 }
 
 } // namespace tenon

@@ -20,7 +20,7 @@ struct TraceRow {
   std::string actionText; ///< The statement with what it reads, or the action.
   std::string effects;    ///< The fluents that hold afterwards, the new values, and the partners of a statement.
   std::optional<Brief> brief = {}; ///< Set for a folded row with new values, and used if the row is too long.
-  bool continuesLine = false;      ///< True if the row is folded, and may be joined to the preceding one.
+  bool mayJoinPrevious = false;    ///< True if the row is folded, and may be joined to the preceding one.
   size_t omittedSteps = 0; ///< The number of omitted steps that the row summarizes. Such a row has nothing else.
 };
 

@@ -20,7 +20,7 @@ public:
   TraceTable(std::vector<TraceRow> all, size_t marginWidth, size_t width, raw_ostream &os)
       : rows(std::move(all)), marginWidth(marginWidth), width(width), os(os),
         threadWidth(widthOf(&TraceRow::thread, width / 4)), placeWidth(widthOf(&TraceRow::place, width / 4)),
-        deedWidth(widthOf(&TraceRow::actionText, width / 2)), moversWidth(widthOf(&TraceRow::thread, width / 2)),
+        actionWidth(widthOf(&TraceRow::actionText, width / 2)), moversWidth(widthOf(&TraceRow::thread, width / 2)),
         effectsWidth(widthOf(&TraceRow::effects, width / 2)) {
     fitRows();
     effectsColumn = columnOfEffects();
@@ -48,7 +48,7 @@ private:
   std::vector<TraceRow> rows;
   const size_t marginWidth, width;
   raw_ostream &os;
-  const size_t threadWidth, placeWidth, deedWidth, moversWidth, effectsWidth;
+  const size_t threadWidth, placeWidth, actionWidth, moversWidth, effectsWidth;
   size_t effectsColumn = 0;
 };
 
@@ -88,7 +88,7 @@ void TraceTable::fitRows() {
       row.actionText = row.brief->actionText;
       row.effects = row.brief->effects;
     }
-    if (row.continuesLine) {
+    if (row.mayJoinPrevious) {
       TraceRow joined = row;
       joined.step = rows.back().step;
       joined.actionText = rows.back().actionText + "; " + row.actionText;
@@ -152,10 +152,10 @@ void TraceTable::writeStatement(StringRef margin, const TraceRow &row, bool name
 
 void TraceTable::writeAction(StringRef margin, const TraceRow &row) const {
   const std::string start = startOfRow(margin);
-  std::string aligned = padded(row.actionText, deedWidth) + padded(row.thread, moversWidth) +
+  std::string aligned = padded(row.actionText, actionWidth) + padded(row.thread, moversWidth) +
                         padded(row.effects, effectsWidth) + row.place;
   if (columnsOf(start) + columnsOf(StringRef(aligned).rtrim()) > width)
-    aligned = padded(row.actionText, deedWidth) + padded(row.thread, 0) + padded(row.effects, 0) + row.place;
+    aligned = padded(row.actionText, actionWidth) + padded(row.thread, 0) + padded(row.effects, 0) + row.place;
   writeWrapped(StringRef(aligned).rtrim(), columnsOf(start), columnsOf(start) + Gap, width, os << start);
 }
 

@@ -245,7 +245,7 @@ std::optional<size_t> Automata::add(const ComposedStates &composed, const Networ
 static std::vector<SMRange> rangesOf(const Program &program, ArrayRef<SourceState> written, const LabelTable &labels) {
   std::vector<SMRange> ranges;
   for (const ProgramTransition &transition : program.transitions)
-    if (!transition.isBystander)
+    if (!transition.onlyPassesValue)
       ranges.push_back(written.empty()
                            ? transition.range
                            : rangeOfAction(written[transition.from], labels.path(transition.action.label), labels));
@@ -273,8 +273,9 @@ static std::string labelOfTransition(const ProgramTransition &transition, Term g
   ProgramAction action = transition.action;
   action.label = labels.plain(action.label);
   bool picksValue = action.kind == ActionKind::Event && action.guardAfter;
-  std::string text = picksValue ? transition.text
-                                : asWritten(transition, describeAction(action, transition.shownText(), labels, nameOf));
+  std::string text = picksValue
+                         ? transition.text
+                         : transitionText(transition, describeAction(action, transition.shownText(), labels, nameOf));
   return guard && action.label != LabelTable::Tau ? "when (" + printTerm(guard, nameOf) + ") " + text : text;
 }
 
@@ -307,7 +308,7 @@ std::optional<size_t> Automata::add(const Program &program, const ProgramSystem 
     ArrayRef<ProgramTransition> transitions = program.from(location);
     rows.counts.push_back(0);
     for (const ProgramTransition &transition : transitions) {
-      if (transition.isBystander)
+      if (transition.onlyPassesValue)
         continue;
       ++rows.counts.back();
       std::string text = labelOfTransition(transition, transition.action.guard, *system.labels, nameOf);

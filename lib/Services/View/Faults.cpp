@@ -78,7 +78,7 @@ void writeRejections(ArrayRef<RejectedEvent> rejections, json::OStream &json) {
     json.attribute("reason", utf8(event.reason));
     json.attribute("first_line", event.firstLine);
     writeTexts(json, "lines", event.lines);
-    writeTexts(json, "allowed", event.allowed);
+    writeTexts(json, "allowed", event.allowedEvents);
     if (!event.refusal.empty())
       json.attribute("refusal", markOf(event.statement.file, event.statement.line, event.refusal, /*isRelated=*/true));
   });

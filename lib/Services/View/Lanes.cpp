@@ -82,13 +82,13 @@ static void addTitles(const ProgramSystem &system, size_t number, json::Object &
     if (variable.component != number || variable.isScratch || !variable.written)
       continue;
     DataType type = variable.written->type;
-    if (variable.written->isChosen || type.isPadded() || holdsPrimitive(type))
+    if (variable.written->isChosen || type.mayHaveUnusedSlots() || holdsPrimitive(type))
       pieces.push_back(utf8(variable.name));
     if (std::string title = shownColumn(system, id); title != variable.name)
       titles[utf8(variable.name)] = utf8(title);
     Valuation valuation = valuationOf(system, id, leastValue(variable));
     size_t count = valuation.value.elements.size();
-    if (count > MaxElements || variable.written->isMutex || type.isPadded() ||
+    if (count > MaxElements || variable.written->isMutex || type.mayHaveUnusedSlots() ||
         type.innermost().is(DataType::Kind::Queue))
       continue;
     // A set is stored as one flag per member, and all flags have the set's name, so drop repeated names.

@@ -3,10 +3,10 @@
 #include "tenon/Services/View/ModelPage.h"
 
 #include "Faults.h"
-#include "NeverRun.h"
 #include "PageData.h"
 #include "Runs.h"
 #include "SourceLines.h"
+#include "UnreachableCode.h"
 
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Services/Report/MutationOutput.h"
@@ -137,7 +137,7 @@ void ModelPageWriter::writeRepairs(json::OStream &json) const {
 // The page
 //===----------------------------------------------------------------------===//
 
-bool namesCulprit(const Answer &result, const Model &model) {
+bool propertyIsCulprit(const Answer &result, const Model &model) {
   if (result.kind != CheckKind::Safety || !result.counterexample || result.isDefaultProperty ||
       !model.goalsAbout(result.system, result.property).empty())
     return false;
@@ -179,7 +179,7 @@ std::string ModelPageWriter::data(ArrayRef<Answer> results, ArrayRef<SMRange> ne
         writeJson(result, json);
     });
     writeNumbersOf(results, "naming_culprits", json,
-                   [&](const Answer &one) { return namesCulprit(one, lowering.theModel()); });
+                   [&](const Answer &one) { return propertyIsCulprit(one, lowering.theModel()); });
     writeNumbersOf(results, "foreign_counts", json, std::mem_fn(&Answer::hasCountsOfOtherGoal));
     json.attribute("never_run", spansOf(neverRun, frontend.sourceManager()));
     json.attributeArray("runs", [&] {
@@ -199,7 +199,7 @@ std::optional<Page> modelPage(Workspace &workspace, StringRef file, ArrayRef<Ans
                               const ModelPageOptions &options) {
   if (workspace.diagnostics().hasErrors())
     return std::nullopt;
-  std::vector<SMRange> neverRun = findNeverRun(results, workspace.lowering());
+  std::vector<SMRange> neverRun = findUnreachableCode(results, workspace.lowering());
   std::string data = ModelPageWriter(workspace, file, options).data(results, neverRun);
   if (workspace.diagnostics().hasErrors())
     return std::nullopt;

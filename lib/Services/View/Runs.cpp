@@ -32,7 +32,7 @@ static void writeChanged(const Run::Step &step, json::OStream &json) {
     if (value.named)
       named[utf8(value.variable)] = json::Array(map_range(*value.named, utf8));
     else if (!value.isScratch && (value.changed || value.queues))
-      changed[utf8(value.variable)] = json::Array(map_range(describeValues(value, /*withInner=*/true), utf8));
+      changed[utf8(value.variable)] = json::Array(map_range(describeValues(value, /*withInternal=*/true), utf8));
   }
   if (!named.empty())
     json.attribute("named_changes", std::move(named));
@@ -43,10 +43,10 @@ static void writeChanged(const Run::Step &step, json::OStream &json) {
 static void writeShownValues(const Run &run, json::OStream &json) {
   json::Object shown;
   for (const Valuation &value : run.initialValues)
-    noteShownValue(value, shown);
+    recordShownValue(value, shown);
   for (const Run::Step &step : concat<const Run::Step>(run.trace, run.cycle))
     for (const Valuation &value : step.values)
-      noteShownValue(value, shown);
+      recordShownValue(value, shown);
   json.attribute("shown_values", std::move(shown));
 }
 
@@ -83,7 +83,7 @@ static void writeSteps(const Run &run, json::OStream &json) {
       json.attribute("lines", utf8(lines));
     if (step.values.empty())
       return;
-    json.attribute("changes", utf8(join(describeValues(step.values, /*withInner=*/false), ", ")));
+    json.attribute("changes", utf8(join(describeValues(step.values, /*withInternal=*/false), ", ")));
     writeChanged(step, json);
     json.attributeBegin("values");
     writeJson(step.values, json);
@@ -109,7 +109,7 @@ static void writeSteps(const Run &run, json::OStream &json) {
       for (const auto &[name, shown] : run.shortNames)
         json.attribute(utf8(name), utf8(shown));
     });
-  if (run.areInputs)
+  if (run.initialValuesAreInputs)
     json.attribute("inputs", true);
   if (run.initialValues.empty())
     return;
@@ -299,7 +299,7 @@ void Runs::writeOnPrograms(const Answer &result, const Run &run, json::OStream &
   append_range(receipts, threadTransfersOf(run));
   std::ranges::stable_sort(receipts, {}, &MessageTransfer::received);
   writeReceipts(receipts, json);
-  if (!run.excerpted)
+  if (!run.unexpandedSystem)
     systems.writeStepping(result.system, system, system.reading, json);
 }
 
@@ -327,7 +327,7 @@ void Runs::writeOne(const Answer &result, const Run &run, ArrayRef<std::string> 
   bool isContract = result.kind == CheckKind::Contract;
   if (run.programs && data &&
       (!isContract || (data->isAlone && data->leaves.size() == run.programs->components.size())))
-    writeOnPrograms(result, withAllCopies(run, systems.theLowering().theBudget()).value_or(run), json);
+    writeOnPrograms(result, withChoicesExpanded(run, systems.theLowering().theBudget()).value_or(run), json);
   else if (isContract && run.network)
     writeOnNetwork(run, *run.network, json);
   else if (std::optional<Network> system = run.network ? systems.network(result.system) : std::nullopt)
@@ -373,7 +373,7 @@ void Runs::writePlain(const Run &run, size_t number, json::OStream &json) {
   json.object([&] {
     json.attribute("result", static_cast<int64_t>(number));
     writeSteps(run, json);
-    if (run.areInputs && !run.leaves.empty())
+    if (run.initialValuesAreInputs && !run.leaves.empty())
       writeWaitingThreads(run, json);
   });
 }

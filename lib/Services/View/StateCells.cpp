@@ -86,7 +86,7 @@ json::Array stateCellsOf(const Run &run, const DeclaredVariables &declared) {
   }
   std::map<const DeclaredVariable *, CellHistories> histories;
   for (const DeclaredVariable &variable : declared.all())
-    if (!run.initialValues[variable.columns.front()].isInner)
+    if (!run.initialValues[variable.columns.front()].isInternal)
       histories.try_emplace(&variable, variable, *run.programs, state);
   size_t position = 0;
   for (const Run::Step &step : concat<const Run::Step>(run.trace, run.cycle)) {

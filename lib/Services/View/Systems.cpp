@@ -44,7 +44,7 @@ bool Systems::hasLargeParts(const SystemModel &data) {
   // By itself, a memory takes all values that any order of accesses gives it. For a wide one, these are rarely few.
   if (options.maxStates <= ModelPageOptions::DefaultStates && any_of(data.leaves, isWideMemory))
     return !lowering.hasQuickParts(data, ShortTry);
-  return !lowering.hasSmallParts(data, options.maxPartTransitions);
+  return !lowering.hasSmallParts(data, options.maxComponentTransitions);
 }
 
 Lowered<Network> Systems::network(StringRef name) {

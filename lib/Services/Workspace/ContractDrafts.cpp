@@ -143,7 +143,7 @@ Expected<ContractDraft> draftAndProveContracts(Workspace &workspace, ArrayRef<Qu
       draftContracts(first, answer, *workspace.options().check.engines, workspace.lowering(), proves);
   if (found) {
     if (found->hasProtocols)
-      if (std::string general = withConstants(found->source, workspace, first); general != found->source)
+      if (std::string general = withSymbolicConstants(found->source, workspace, first); general != found->source)
         proves(general);
     return draft;
   }

@@ -112,14 +112,14 @@ private:
   const Question &question;
   const ModelSource &source;
   Budget budget;
-  StringSet<> derived; ///< The constants that depend on an earlier one, whose terms already cover them.
+  StringSet<> derived;            ///< The constants that depend on an earlier one, whose terms already cover them.
   std::vector<std::string> terms; ///< Each number equals its `terms`, such as `+2*N`, plus its entry in `rests`.
   std::vector<int64_t> rests;
 };
 
 } // namespace
 
-std::string withConstants(StringRef draft, Workspace &workspace, const Question &question) {
+std::string withSymbolicConstants(StringRef draft, Workspace &workspace, const Question &question) {
   return ConstantFinder(draft, workspace, question).run();
 }
 

@@ -10,7 +10,7 @@ namespace tenon {
 /// Rewrites the numbers in a result of draftProtocols() in terms of the model's constants. It drafts again with two
 /// other values of each constant, within a fixed amount of work, and sees which numbers change along with it. With the
 /// current values, the text keeps its meaning.
-std::string withConstants(llvm::StringRef draft, Workspace &workspace, const Question &question);
+std::string withSymbolicConstants(llvm::StringRef draft, Workspace &workspace, const Question &question);
 
 } // namespace tenon
 

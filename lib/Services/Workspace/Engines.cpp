@@ -33,7 +33,7 @@ std::shared_ptr<const EngineTable> standardEngines(const EngineOptions &options)
   table->saturateThreads = saturateThreads;
   table->allowsPartialOrder = options.search.reductions.partialOrder;
   table->allowsSymmetry = options.search.reductions.symmetry;
-  table->isOnCluster = static_cast<bool>(options.search.sharedSearch);
+  table->isOnCluster = static_cast<bool>(options.search.distributedSearch);
   table->add(directEngine(options.search));
   table->add(saturationEngine(), Turn());
   table->add(walkEngine(options.seed), Turn{.onlyRefutes = true});

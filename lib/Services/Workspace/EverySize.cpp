@@ -10,7 +10,7 @@
 #include "tenon/Services/Workspace/EverySize.h"
 
 #include "SizeAnswers.h"
-#include "SizeRounds.h"
+#include "SizeScheduler.h"
 
 #include "tenon/Front/Syntax/AstComponent.h"
 #include "tenon/Support/NameSuggestion.h"
@@ -91,7 +91,7 @@ void noteSingleSize(Answer &answer, const Question &question, const Model &model
 /// Answers questions that all have the same sizes, and passes the answers to `hear`.
 static void answerTogether(Workspace &workspace, const std::vector<SizeSeries *> &questions, SizeEffort aim,
                            function_ref<void(const Question &, ArrayRef<Answer>)> hear) {
-  SizeRounds rounds(workspace, questions);
+  SizeScheduler rounds(workspace, questions);
   rounds.run(aim);
   Budget::Limit limit = workspace.lowering().theBudget().exceeded();
   for (const SizeSeries *series : questions)

@@ -224,7 +224,7 @@ Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const Repair
                    "'tenon lts FILE --emit fsp' writes it as source");
   if (Error wrong = checkNames(model, scope))
     return wrong;
-  if (scope.property.empty() && scope.system.empty() && workspace.refusesGoals())
+  if (scope.property.empty() && scope.system.empty() && workspace.rejectsGoals())
     return problem("the goals of the file leave something out");
   std::vector<RepairTask> tasks = goalsFor(model, scope);
   bool hasRepairGoals = !tasks.empty(), isNamed = !scope.system.empty() || !scope.property.empty();
@@ -265,7 +265,7 @@ Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const Repair
     if (isExpectedToFail(model, task.question) || (checks.size() == 1 && !hasRepairGoals))
       return !hasRepairGoals;
     if (std::optional<SizeRepair> sized = SizeRepair::of(workspace, task.question, workspace.text()))
-      return sized->isNeeded();
+      return sized->needsRepair();
     std::optional<Answer> answer = quickAnswerOf(task.question, lowering, settings);
     // A contract may be undecided only because another one is broken.
     if (answer && answer->verdict == Verdict::Unknown &&
@@ -292,7 +292,7 @@ Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const Repair
   return checks;
 }
 
-Expected<bool> asksForMutations(ArrayRef<RepairTask> tasks) {
+Expected<bool> usesMutation(ArrayRef<RepairTask> tasks) {
   auto isMutation = [](const RepairTask &task) { return task.method == RepairMethod::Mutation; };
   if (any_of(tasks, isMutation) && !all_of(tasks, isMutation))
     return problem("some goals ask for mutation and others do not" +

@@ -55,21 +55,21 @@ std::unique_ptr<Animation> SavedRunLoader::animateProduct() {
 
 /// Animates the system with each nested composition of processes as one component, as in the format versions 96de849
 /// and ec144fd.
-std::unique_ptr<Animation> SavedRunLoader::animateComposedFirst() {
+std::unique_ptr<Animation> SavedRunLoader::animatePrecomposed() {
   const Model &model = workspace.model();
-  if (!composedFirst)
-    composedFirst
+  if (!precomposedLowering)
+    precomposedLowering
         .emplace(model, workspace.diagnostics(), workspace.lowering().theBudget(), workspace.options().sema.language)
         .composeLikeLtsa();
   if (!model.findSystem(system)) {
-    std::optional<Network> network = composedFirst->networkNamed(system);
-    return network ? animate(std::move(*network), &*composedFirst) : nullptr;
+    std::optional<Network> network = precomposedLowering->networkNamed(system);
+    return network ? animate(std::move(*network), &*precomposedLowering) : nullptr;
   }
   const CompositeModel *composite = model.findComposite(system);
   auto isPlain = [&](const CompositeModel &inner) { return !model.findSystem(inner.name.text); };
   std::optional<SystemModel> leaves =
-      composite ? flatten(composite, {}, model, composedFirst->theEvaluator(), {isPlain}) : std::nullopt;
-  std::optional<ProgramSystem> programs = leaves ? lowerSystem(*leaves, *composedFirst) : std::nullopt;
+      composite ? flatten(composite, {}, model, precomposedLowering->theEvaluator(), {isPlain}) : std::nullopt;
+  std::optional<ProgramSystem> programs = leaves ? lowerSystem(*leaves, *precomposedLowering) : std::nullopt;
   return programs ? animateWithSolver(std::move(*programs)) : nullptr;
 }
 
@@ -90,7 +90,8 @@ static bool repeatSteps(const Animation &original, Animation &other) {
   });
 }
 
-std::unique_ptr<Animation> SavedRunLoader::findForm(const Animation &current, size_t move, StringRef wanted) {
+std::unique_ptr<Animation> SavedRunLoader::findMatchingAnimation(const Animation &current, size_t move,
+                                                                 StringRef wanted) {
   std::unique_ptr<Animation> found;
   auto fits = [&](std::unique_ptr<Animation> form) {
     if (form && repeatSteps(current, *form) && offersMove(*form, move, wanted))
@@ -98,7 +99,7 @@ std::unique_ptr<Animation> SavedRunLoader::findForm(const Animation &current, si
     return found != nullptr;
   };
   bool isFound = fits(workspace.animate(system)) || fits(animatePrograms()) ||
-                 (wanted.ends_with(" by " + system) && fits(animateProduct())) || fits(animateComposedFirst());
+                 (wanted.ends_with(" by " + system) && fits(animateProduct())) || fits(animatePrecomposed());
   return isFound ? std::move(found) : nullptr;
 }
 

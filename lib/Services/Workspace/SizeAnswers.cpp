@@ -23,7 +23,7 @@ std::string describeSizes(const SizeReport &report) {
     return "for every " + sizes.constant + " from " + std::to_string(sizes.from) + " to " + std::to_string(*sizes.to);
   if (report.isProved)
     return "for every " + sizes.constant + (start.empty() ? "" : " " + start + "on");
-  return report.upTo ? start + "up to " + nameOfSize(sizes, *report.upTo) : "";
+  return report.checkedUpTo ? start + "up to " + nameOfSize(sizes, *report.checkedUpTo) : "";
 }
 
 //===----------------------------------------------------------------------===//
@@ -35,7 +35,7 @@ static SizeReport reportOfTrack(const SizeTrack &track, const Sizes &sizes) {
   SizeReport report{sizes, isSearched || (track.isProved() && !track.answer.vacuous)};
   report.store = track.sized;
   if (track.next > sizes.from)
-    report.upTo = static_cast<int32_t>(track.next - 1);
+    report.checkedUpTo = static_cast<int32_t>(track.next - 1);
   report.at = track.failsAt;
   if (report.isProved && !isSearched)
     track.proof->describe(report);
@@ -52,7 +52,7 @@ static Answer answerOfFailure(const SizeTrack &track, const SizeSeries &series) 
                            nameOfSize(series.sizes, track.next) + " on are undecided");
   // A violation at N <= 1 may only mean that a single thread has no partner or no effect, so suggest starting higher.
   if (!track.proof && answer.verdict == Verdict::Violated && !answer.meetsExpectation() && *track.failsAt <= 1)
-    answer.notes.push_back("if the goal needs more, " + sizesAbove(series.question, series.sizes, track.next) +
+    answer.notes.push_back("if the goal needs more, " + everyClauseAbove(series.question, series.sizes, track.next) +
                            " begins above that size");
   if (track.proof && track.proof->isFound() && track.proof->leastSize() <= *track.failsAt)
     answer.notes.emplace_back("internal error: the proof by views has missed this run, which is a fault in Tenon");
@@ -93,13 +93,13 @@ static Answer answerOfOpenTrack(const SizeTrack &track, const SizeSeries &series
   Answer answer = withoutSearch(track.answer);
   const SizeReport &report = answer.every.emplace(reportOfTrack(track, sizes));
   answer.reason = interruption.empty() ? whyNotSettled(track, sizes) : interruption;
-  prependReason(answer, report.upTo ? "searched " + describeSizes(report) : "");
+  prependReason(answer, report.checkedUpTo ? "searched " + describeSizes(report) : "");
   if (!interruption.empty() || sizes.to || (track.proof && track.proof->isFound()))
     return answer;
-  if (track.whyUndecided || !report.upTo)
+  if (track.whyUndecided || !report.checkedUpTo)
     answer.notes.push_back(whyNextIsOpen(track, sizes));
-  if (!track.proof && report.upTo)
-    answer.notes.push_back(wordsForSizes(series.question, {sizes.constant, sizes.from, report.upTo}) +
+  if (!track.proof && report.checkedUpTo)
+    answer.notes.push_back(everyClauseFor(series.question, {sizes.constant, sizes.from, report.checkedUpTo}) +
                            " asks only about the sizes that were searched");
   return answer;
 }
@@ -108,7 +108,8 @@ static Answer answerOfOpenTrack(const SizeTrack &track, const SizeSeries &series
 /// searched sizes already show that fault.
 static Answer answerWithoutFailure(const SizeTrack &track, const SizeSeries &series, const std::string &interruption) {
   SizeReport report = reportOfTrack(track, series.sizes);
-  bool failsAsVacuous = report.upTo && interruption.empty() && track.answer.vacuous && !track.answer.meetsExpectation();
+  bool failsAsVacuous =
+      report.checkedUpTo && interruption.empty() && track.answer.vacuous && !track.answer.meetsExpectation();
   if (!report.isProved && !failsAsVacuous)
     return answerOfOpenTrack(track, series, interruption);
 
@@ -160,7 +161,7 @@ const Answer *SizeCertifier::certifiedAt(int64_t size, const SizeTrack &track) {
     outcomes[size] = SizedChecker(workspace, series.sizes, static_cast<int32_t>(size), /*certifies=*/true)
                          .ask(series.question, Patience);
   for (const Answer &answer : outcomes[size].answers)
-    if (track.isContinuedBy(answer) && answer.verdict != Verdict::Unknown)
+    if (track.matchesAnswer(answer) && answer.verdict != Verdict::Unknown)
       return &answer;
   return nullptr;
 }
@@ -179,7 +180,7 @@ void SizeCertifier::certifySearches(Answer &answer, const SizeTrack &track) {
     }
     if (!again || (!again->certified && !again->vacuous))
       break;
-    answer.isAfterTranslation |= again->isAfterTranslation;
+    answer.trustsTranslation |= again->trustsTranslation;
   }
   if (size >= end)
     answer.certified = true;
@@ -213,13 +214,13 @@ std::vector<Answer> answersOfSeries(const SizeSeries &series, Workspace &workspa
   SizeCertifier certifier(series, workspace);
   std::vector<Answer> answers;
   for (const SizeTrack &track : series.tracks) {
-    if (series.isInvalid && !track.failsAt)
+    if (series.hasModelErrors && !track.failsAt)
       continue;
     Answer answer = track.failsAt ? answerOfFailure(track, series) : answerWithoutFailure(track, series, interruption);
     if (workspace.options().check.certify)
       certifier.certify(answer, track);
     answer.seconds = answers.empty() ? series.seconds : 0;
-    answer.work = answers.empty() ? series.spent : 0;
+    answer.work = answers.empty() ? series.workSpent : 0;
     answers.push_back(std::move(answer));
   }
   return answers;

@@ -9,14 +9,14 @@ using namespace llvm;
 
 namespace tenon {
 
-bool SizeProof::canGoOn(Work allowance) const {
+bool SizeProof::canAttempt(Work allowance) const {
   constexpr unsigned MostMembers = 4;
-  return !isFound() && !hasGivenUp && members <= MostMembers && spent < allowance;
+  return !isFound() && !hasGivenUp && members <= MostMembers && workSpent < allowance;
 }
 
 void SizeProof::giveUp(std::string clause) {
   hasGivenUp = true;
-  why = std::move(clause);
+  failureReason = std::move(clause);
 }
 
 std::string SizeProof::withPlace(const SizeObstacle &cause) const {
@@ -26,7 +26,7 @@ std::string SizeProof::withPlace(const SizeObstacle &cause) const {
   return place.line == 0 ? cause.clause : cause.clause + " (" + place.text() + ")";
 }
 
-void SizeProof::goOn(int64_t nextSize, Work allowance) {
+void SizeProof::attemptNext(int64_t nextSize, Work allowance) {
   const SourceMgr &sources = workspace.frontend().sourceManager();
   const Budget &outer = workspace.lowering().theBudget();
   Activity activity("proving for every size", &sources);
@@ -40,35 +40,36 @@ void SizeProof::goOn(int64_t nextSize, Work allowance) {
   Budget share;
   share.inherit(outer);
   share.onProgress = outer.onProgress;
-  share.onWork = [&](Work work) { return (spent += work) <= allowance; };
+  share.onWork = [&](Work work) { return (workSpent += work) <= allowance; };
   // Keep the proof's least size small, since certifying the sizes below it would otherwise need very many states.
-  last = prover->attempt(members, std::min(nextSize, int64_t(sizes.from) + members), share);
-  if (last.outcome == SizeAttempt::Outcome::Alarm) {
-    why = withPlace(last.doubt);
+  lastAttempt = prover->attempt(members, std::min(nextSize, int64_t(sizes.from) + members), share);
+  if (lastAttempt.outcome == SizeAttempt::Outcome::Alarm) {
+    failureReason = withPlace(lastAttempt.alarmCause);
     ++members;
-  } else if (last.outcome == SizeAttempt::Outcome::Stopped && spent <= allowance) {
+  } else if (lastAttempt.outcome == SizeAttempt::Outcome::Stopped && workSpent <= allowance) {
     giveUp(outer.describe(outer.causeOfFailure()));
   }
 }
 
 std::string SizeProof::whyNotFound() const {
-  if (hasGivenUp || last.outcome == SizeAttempt::Outcome::Alarm)
-    return why;
-  return (why.empty() ? "" : why + ", and ") + "there are too many views of " + countOf(members, "thread");
+  if (hasGivenUp || lastAttempt.outcome == SizeAttempt::Outcome::Alarm)
+    return failureReason;
+  return (failureReason.empty() ? "" : failureReason + ", and ") + "there are too many views of " +
+         countOf(members, "thread");
 }
 
 void SizeProof::describe(SizeReport &report) {
   if (grounds.empty() && workspace.options().check.showsInvariants)
-    grounds = prover->explain(*last.proof);
+    grounds = prover->explain(*lastAttempt.proof);
   report.members = members;
-  report.views = last.views;
+  report.views = lastAttempt.views;
   report.grounds = grounds;
 }
 
 std::optional<bool> SizeProof::certify() {
   Activity activity("certifying");
   if (!certified)
-    certified = prover->certify(*last.proof, workspace.lowering().theBudget());
+    certified = prover->certify(*lastAttempt.proof, workspace.lowering().theBudget());
   return certified;
 }
 

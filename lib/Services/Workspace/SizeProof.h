@@ -16,19 +16,19 @@ public:
       : workspace(workspace), sizes(std::move(sizes)), system(std::move(system)), property(std::move(property)) {}
 
   /// Returns true if another attempt is possible within this total work for all attempts.
-  bool canGoOn(Work allowance) const;
+  bool canAttempt(Work allowance) const;
   /// Makes the next attempt, which covers at least the sizes from `nextSize` on.
-  void goOn(int64_t nextSize, Work allowance);
+  void attemptNext(int64_t nextSize, Work allowance);
   /// Ends the attempts. `clause` gives the reason.
   void giveUp(std::string clause);
 
   /// Returns true if a proof was found for some size and all larger ones.
-  bool isFound() const { return last.outcome == SizeAttempt::Outcome::Proved; }
+  bool isFound() const { return lastAttempt.outcome == SizeAttempt::Outcome::Proved; }
   /// Returns a clause that says why no proof was found.
   std::string whyNotFound() const;
 
   /// These three functions require isFound().
-  int64_t leastSize() const { return last.leastSize; }
+  int64_t leastSize() const { return lastAttempt.leastSize; }
   void describe(SizeReport &report);
   std::optional<bool> certify();
 
@@ -40,10 +40,10 @@ private:
   std::string system, property;
   std::optional<SizeProver> prover;
   unsigned members = 1; ///< The number of threads in each view of the proof, or else of the next attempt.
-  SizeAttempt last;
-  Work spent = 0;
+  SizeAttempt lastAttempt;
+  Work workSpent = 0;
   bool hasGivenUp = false;
-  std::string why;
+  std::string failureReason;
   std::vector<std::string> grounds;
   std::optional<bool> certified;
 };

@@ -56,13 +56,13 @@ static Question checkFor(const RepairQuestion &wanted, const Workspace &workspac
 /// Returns the worst of several answers, preferring one that fails to an undecided one, and that to a proved one.
 static Answer weakestOf(ArrayRef<Answer> answers) {
   Answer weakest = *std::ranges::min_element(answers, {}, [](const Answer &answer) {
-    return std::tuple(!answer.every->at, answer.meetsExpectation(), answer.every->isProved, answer.every->upTo);
+    return std::tuple(!answer.every->at, answer.meetsExpectation(), answer.every->isProved, answer.every->checkedUpTo);
   });
   weakest.every->store = nullptr; // The stored model must not outlive the text that was checked.
   return weakest;
 }
 
-Expected<Answer> SizeRepair::answerIn(StringRef version, SizeEffort aim) const {
+Expected<Answer> SizeRepair::answerInVersion(StringRef version, SizeEffort aim) const {
   Workspace own(workspace.options(), budget);
   std::vector<Answer> answers;
   if (own.frontend().parseText(version, file) && own.analyze()) {
@@ -77,20 +77,20 @@ Expected<Answer> SizeRepair::answerIn(StringRef version, SizeEffort aim) const {
   return weakestOf(answers);
 }
 
-bool SizeRepair::isNeeded() const {
-  std::optional<Answer> answer = expectedToStdOptional(answerIn(text));
+bool SizeRepair::needsRepair() const {
+  std::optional<Answer> answer = expectedToStdOptional(answerInVersion(text));
   return !answer || answer->verdict != Verdict::Holds;
 }
 
 bool SizeRepair::failsAlready() const {
-  std::optional<Answer> answer = expectedToStdOptional(answerIn(text));
+  std::optional<Answer> answer = expectedToStdOptional(answerInVersion(text));
   return !answer || answer->every->at;
 }
 
 /// Answers the question in the changed text. If the change breaks another goal or loses its proof, returns that goal's
 /// answer instead, whose reason names the goal.
-Expected<Answer> SizeRepair::answerAfter(StringRef changed) const {
-  Expected<Answer> own = answerIn(changed);
+Expected<Answer> SizeRepair::answerAfterChange(StringRef changed) const {
+  Expected<Answer> own = answerInVersion(changed);
   if (!own)
     return own;
   if (own->every->at) {
@@ -102,14 +102,14 @@ Expected<Answer> SizeRepair::answerAfter(StringRef changed) const {
     if (!sized || other.system != question.system || other.hasSameGoal(question) ||
         isExpectedToFail(workspace.model(), other))
       continue;
-    std::optional<Answer> after = expectedToStdOptional(sized->answerIn(changed, SizeEffort::Glance));
+    std::optional<Answer> after = expectedToStdOptional(sized->answerInVersion(changed, SizeEffort::Quick));
     if (after && after->every->at && !sized->failsAlready()) {
       after->reason = "it then fails " + describeSizes(*after->every) + " that " + other.statement();
       return std::move(*after);
     }
     if (!after || after->verdict != Verdict::Unknown || own->verdict == Verdict::Unknown)
       continue;
-    std::optional<Answer> before = expectedToStdOptional(sized->answerIn(text, SizeEffort::Glance));
+    std::optional<Answer> before = expectedToStdOptional(sized->answerInVersion(text, SizeEffort::Quick));
     if (before && before->every->isProved) {
       after->reason += "; the change loses the proof that " + other.statement();
       *own = std::move(*after);
@@ -127,8 +127,9 @@ Expected<Answer> SizeRepair::answerAfter(StringRef changed) const {
 static void extendToAllSizes(Answer &result, Answer after, const Budget &budget, StringRef refusal = "not repaired") {
   result.every = after.every;
   result.certified = after.certified;
-  result.isAfterTranslation = after.isAfterTranslation;
-  bool isChecked = after.verdict != Verdict::Unknown || (after.every->upTo && budget.exceeded() == Budget::Limit::None);
+  result.trustsTranslation = after.trustsTranslation;
+  bool isChecked =
+      after.verdict != Verdict::Unknown || (after.every->checkedUpTo && budget.exceeded() == Budget::Limit::None);
   auto &report = std::get<RepairReport>(result.evidence);
   if (!after.every->at && isChecked) {
     prependReason(result, describeSizes(*after.every));
@@ -187,7 +188,7 @@ RepairSettings SizeRepair::atSize(RepairSettings settings, std::optional<int32_t
 
 Expected<Answer> SizeRepair::repair(const RepairSettings &settings) const {
   constexpr unsigned MostSizes = 3;
-  Expected<Answer> before = answerIn(text);
+  Expected<Answer> before = answerInVersion(text);
   if (!before)
     return before;
   if (!before->every->at)
@@ -210,7 +211,7 @@ Expected<Answer> SizeRepair::repair(const RepairSettings &settings) const {
       }
       return refuted.value_or(std::move(*result));
     }
-    Expected<Answer> after = answerAfter(result->repair()->source);
+    Expected<Answer> after = answerAfterChange(result->repair()->source);
     if (!after)
       return after;
     extendToAllSizes(*result, std::move(*after), budget);
@@ -222,8 +223,8 @@ Expected<Answer> SizeRepair::repair(const RepairSettings &settings) const {
   }
 }
 
-Expected<Answer> SizeRepair::judge(const TriedText &tried, const RepairSettings &settings) const {
-  Expected<Answer> before = answerIn(text);
+Expected<Answer> SizeRepair::judgeFix(const TriedText &tried, const RepairSettings &settings) const {
+  Expected<Answer> before = answerInVersion(text);
   if (!before)
     return before;
   std::optional<int32_t> size = before->every->at;
@@ -234,7 +235,7 @@ Expected<Answer> SizeRepair::judge(const TriedText &tried, const RepairSettings 
     keepToOneSize(*result, *before);
     return result;
   }
-  Expected<Answer> after = answerAfter(tried.text);
+  Expected<Answer> after = answerAfterChange(tried.text);
   if (!after)
     return after;
   extendToAllSizes(*result, std::move(*after), budget, "rejected");
@@ -244,7 +245,7 @@ Expected<Answer> SizeRepair::judge(const TriedText &tried, const RepairSettings 
 }
 
 Expected<MutationReport> SizeRepair::mutate(const RepairSettings &settings, const MutationSearchOptions &search) const {
-  Expected<Answer> before = answerIn(text);
+  Expected<Answer> before = answerInVersion(text);
   if (!before)
     return before.takeError();
   int32_t size = before->every->at.value_or(sizes.from);
@@ -262,7 +263,7 @@ Expected<MutationReport> SizeRepair::mutate(const RepairSettings &settings, cons
   std::vector<MutationReport::Repair> found = std::exchange(report->repairs, {});
   bool isAnyProved = false;
   for (MutationReport::Repair &repair : found) {
-    std::optional<Answer> after = expectedToStdOptional(answerAfter(repair.source));
+    std::optional<Answer> after = expectedToStdOptional(answerAfterChange(repair.source));
     if (!after || after->every->at || budget.exceeded() != Budget::Limit::None)
       continue;
     repair.grounds.push_back(after->verdict == Verdict::Holds ? "it holds " + after->reason : after->reason);

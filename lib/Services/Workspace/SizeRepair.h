@@ -18,18 +18,18 @@ public:
   static std::optional<SizeRepair> of(Workspace &workspace, const RepairQuestion &question, llvm::StringRef text);
 
   /// Returns true if some size fails, has errors or is undecided.
-  bool isNeeded() const;
+  bool needsRepair() const;
   /// These three functions do the work of repairSource(), tryRepair() and reportMutations() for all sizes.
   llvm::Expected<Answer> repair(const RepairSettings &settings) const;
-  llvm::Expected<Answer> judge(const TriedText &tried, const RepairSettings &settings) const;
+  llvm::Expected<Answer> judgeFix(const TriedText &tried, const RepairSettings &settings) const;
   llvm::Expected<MutationReport> mutate(const RepairSettings &settings, const MutationSearchOptions &search) const;
 
 private:
   SizeRepair(Workspace &workspace, RepairQuestion question, Sizes sizes, llvm::StringRef text);
 
   bool failsAlready() const;
-  llvm::Expected<Answer> answerIn(llvm::StringRef version, SizeEffort aim = SizeEffort::Verdict) const;
-  llvm::Expected<Answer> answerAfter(llvm::StringRef changed) const;
+  llvm::Expected<Answer> answerInVersion(llvm::StringRef version, SizeEffort aim = SizeEffort::Verdict) const;
+  llvm::Expected<Answer> answerAfterChange(llvm::StringRef changed) const;
   RepairSettings atSize(RepairSettings settings, std::optional<int32_t> size) const;
   Answer withoutRepair(Answer checked, const RepairSettings &settings) const;
 

@@ -6,7 +6,7 @@ using namespace llvm;
 
 namespace tenon {
 
-bool SizeTrack::isContinuedBy(const Answer &other) const {
+bool SizeTrack::matchesAnswer(const Answer &other) const {
   bool hasSeveral = is_contained({CheckKind::Invariant, CheckKind::Progress, CheckKind::Ltl}, answer.kind) ||
                     answer.isDefaultProperty;
   return answer.kind == other.kind && answer.without.empty() == other.without.empty() &&
@@ -42,28 +42,28 @@ static void extendTrack(SizeTrack &track, Answer answer, const std::shared_ptr<c
 }
 
 /// Keeps only the failing tracks of `check S expect violated;`, which is satisfied once any one of its parts fails.
-void SizeSeries::dropUnfailedTracks() {
+void SizeSeries::keepOnlyFailingTracks() {
   if (question.goal && question.goal->isPart && question.expectation == Expectation::Violated && hasFailed())
     llvm::erase_if(tracks, [](const SizeTrack &track) { return !track.failsAt; });
 }
 
 void SizeSeries::add(SizedChecker::Outcome outcome) {
-  spent += outcome.work;
+  workSpent += outcome.work;
   lastWork = outcome.work;
   // A family of goals may gain a member at each size. New members get tracks only until one has failed.
-  bool takesNew = tracks.empty() || (!hasFailed() && !outcome.isCut);
+  bool takesNew = tracks.empty() || (!hasFailed() && !outcome.ranOutOfWork);
   for (Answer &answer : outcome.answers) {
-    auto track = find_if(tracks, [&](const SizeTrack &known) { return known.isContinuedBy(answer); });
+    auto track = find_if(tracks, [&](const SizeTrack &known) { return known.matchesAnswer(answer); });
     if (track == tracks.end() && takesNew)
       track = tracks.insert(track, {answer, outcome.sized, next});
     if (track == tracks.end())
       continue;
     // A verdict found before the work ran out is valid, but the review that detects vacuity may have been cut short.
-    if (!outcome.isCut || isFailure(answer) || (answer.verdict != Verdict::Unknown && !track->answer.vacuous))
+    if (!outcome.ranOutOfWork || isFailure(answer) || (answer.verdict != Verdict::Unknown && !track->answer.vacuous))
       extendTrack(*track, std::move(answer), outcome.sized);
   }
-  dropUnfailedTracks();
-  if (outcome.isCut)
+  keepOnlyFailingTracks();
+  if (outcome.ranOutOfWork)
     return;
   warnings.clear();
   for (Diagnostic &warning : outcome.warnings)
@@ -72,9 +72,9 @@ void SizeSeries::add(SizedChecker::Outcome outcome) {
 }
 
 void SizeSeries::addFailures(SizedChecker::Outcome outcome) {
-  spent += outcome.work;
+  workSpent += outcome.work;
   for (Answer &answer : make_filter_range(outcome.answers, isFailure)) {
-    auto track = find_if(tracks, [&](const SizeTrack &known) { return known.isContinuedBy(answer); });
+    auto track = find_if(tracks, [&](const SizeTrack &known) { return known.matchesAnswer(answer); });
     if (track == tracks.end())
       track = tracks.insert(track, {answer, outcome.sized, next});
     if (track->failsAt)
@@ -83,7 +83,7 @@ void SizeSeries::addFailures(SizedChecker::Outcome outcome) {
     track->answer = answer;
     track->sized = outcome.sized;
   }
-  dropUnfailedTracks();
+  keepOnlyFailingTracks();
 }
 
 void SizeSeries::stop(const std::string &why) {

@@ -12,14 +12,14 @@ namespace tenon {
 /// several results.
 struct SizeTrack {
   /// Returns true if an answer at another size belongs to this track.
-  bool isContinuedBy(const Answer &other) const;
+  bool matchesAnswer(const Answer &other) const;
   /// Returns true if a proof covers this size and all larger ones.
   bool isProvedFrom(int64_t size) const { return !failsAt && proof && proof->isFound() && proof->leastSize() <= size; }
   bool isProved() const { return isProvedFrom(next); }
 
   Answer answer;                           ///< The answer at the size that is reported.
   std::shared_ptr<const SizedModel> sized; ///< The model at that size.
-  int64_t next = 0; ///< The least size that is not known to pass.
+  int64_t next = 0;                        ///< The least size that is not known to pass.
   /// A size that fails. It is above `next` if the search has skipped to the model's own size.
   std::optional<int32_t> failsAt = {};
   /// The reason why the next size is undecided, if more work would not help.
@@ -48,14 +48,14 @@ struct SizeSeries {
   Sizes sizes;
   int64_t next;
   std::vector<SizeTrack> tracks;
-  Work spent = 0, lastWork = 0;
+  Work workSpent = 0, lastWork = 0;
   double seconds = 0;
-  bool isInvalid = false; ///< True if the model has errors at the next size.
+  bool hasModelErrors = false; ///< True if the model has errors at the next size.
   /// The warnings of the last size that was searched. What is odd only at smaller sizes is not a mistake in the model.
   std::vector<Diagnostic> warnings;
 
 private:
-  void dropUnfailedTracks();
+  void keepOnlyFailingTracks();
 };
 
 } // namespace tenon

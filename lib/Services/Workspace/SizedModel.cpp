@@ -13,15 +13,15 @@ std::string nameOfSize(const Sizes &sizes, int64_t size) {
   return sizes.constant + " = " + std::to_string(size);
 }
 
-std::string wordsForSizes(const Question &question, const Sizes &sizes) {
+std::string everyClauseFor(const Question &question, const Sizes &sizes) {
   std::string words =
       "every " + sizes.constant + "=" + std::to_string(sizes.from) + ".." + (sizes.to ? std::to_string(*sizes.to) : "");
   return question.goal && question.goal->every ? "`" + words + "`" : "--" + words;
 }
 
-std::string sizesAbove(const Question &question, const Sizes &sizes, int64_t size) {
+std::string everyClauseAbove(const Question &question, const Sizes &sizes, int64_t size) {
   auto next = static_cast<int32_t>(size + 1);
-  return wordsForSizes(question, {sizes.constant, next, sizes.contains(next) ? sizes.to : std::nullopt});
+  return everyClauseFor(question, {sizes.constant, next, sizes.contains(next) ? sizes.to : std::nullopt});
 }
 
 SizedModel::SizedModel(const Workspace &workspace, const Sizes &sizes, int32_t value)
@@ -33,14 +33,14 @@ SizedModel::SizedModel(const Workspace &workspace, const Sizes &sizes, int32_t v
 
 /// The lowering and the checker for one size. They are recreated after the work has run out, because they may have
 /// cached that failure.
-struct SizedChecker::Tools {
-  explicit Tools(const SizedChecker &owner)
+struct SizedChecker::CheckerState {
+  explicit CheckerState(const SizedChecker &owner)
       : diagnostics(owner.workspace.frontend().sourceManager()),
         lowering(*owner.sized->model, diagnostics, budget, owner.workspace.options().sema.language),
         checker(lowering, owner.options) {
     const Budget &outer = owner.workspace.lowering().theBudget();
     budget.inherit(outer);
-    budget.onWork = [this](Work work) { return (spent += work) <= allowance; };
+    budget.onWork = [this](Work work) { return (workSpent += work) <= allowance; };
     budget.onProgress = [&outer, &owner](SearchProgress progress) {
       progress.text = owner.title + ": " + (progress.text.empty() ? countOf(progress.states, "state") : progress.text);
       outer.progress(progress);
@@ -52,7 +52,7 @@ struct SizedChecker::Tools {
   DiagnosticEngine diagnostics;
   Lowering lowering;
   Checker checker;
-  std::atomic<Work> spent = 0;
+  std::atomic<Work> workSpent = 0;
   Work allowance = 0;
 };
 
@@ -86,11 +86,12 @@ std::vector<Answer> SizedChecker::answer(Question question) {
              (!goal.isPart || goal.property.text == written->property.text);
     });
     if (same == model.goals.end()) {
-      tools->diagnostics.error(written->range, "'" + question.property + "' does not fit '" + question.system + "'");
+      checkerState->diagnostics.error(written->range,
+                                      "'" + question.property + "' does not fit '" + question.system + "'");
       return {};
     }
     if (const Goal *added = addedPartOf(*written, workspace.model(), model)) {
-      tools->diagnostics
+      checkerState->diagnostics
           .error(written->range, "'" + added->property.text + "' fits '" + question.system + "' only at some sizes")
           .note("give the constant a value at which it fits, and begin there");
       return {};
@@ -104,8 +105,8 @@ std::vector<Answer> SizedChecker::answer(Question question) {
   auto keep = [&](const Question &, ArrayRef<Answer> heard) { append_range(answers, heard); };
   auto isSame = [&](const Question &other) { return other.system == question.system; };
   if (!question.aim && model.goals.empty() && !options.each)
-    tools->checker.run("", {keep, {}, {}, isSame});
-  return answers.empty() ? tools->checker.ask(question) : answers;
+    checkerState->checker.run("", {keep, {}, {}, isSame});
+  return answers.empty() ? checkerState->checker.ask(question) : answers;
 }
 
 /// Estimates the work of analysis, lowering and review, which count little of it themselves. It grows with the number
@@ -125,17 +126,17 @@ SizedChecker::Outcome SizedChecker::ask(const Question &question, Work allowance
   }
   // Use one job if the work is limited, since the point at which it runs out would otherwise depend on scheduling.
   unsigned jobs = allowance == Unlimited ? workspace.options().check.jobs : 1;
-  if (std::exchange(options.jobs, jobs) != jobs || !tools)
-    tools = std::make_unique<Tools>(*this);
-  tools->spent = 0;
-  tools->allowance = allowance;
+  if (std::exchange(options.jobs, jobs) != jobs || !checkerState)
+    checkerState = std::make_unique<CheckerState>(*this);
+  checkerState->workSpent = 0;
+  checkerState->allowance = allowance;
   outcome.answers = answer(question);
-  outcome.work = tools->spent + uncountedWork(*sized->model, question.system);
-  outcome.isCut = tools->spent > allowance;
-  for (Diagnostic &diagnostic : tools->diagnostics.takeSince(0))
+  outcome.work = checkerState->workSpent + uncountedWork(*sized->model, question.system);
+  outcome.ranOutOfWork = checkerState->workSpent > allowance;
+  for (Diagnostic &diagnostic : checkerState->diagnostics.takeSince(0))
     (isError(diagnostic) ? outcome.errors : outcome.warnings).push_back(std::move(diagnostic));
-  if (outcome.isCut || !outcome.errors.empty())
-    tools.reset();
+  if (outcome.ranOutOfWork || !outcome.errors.empty())
+    checkerState.reset();
   return outcome;
 }
 

@@ -11,10 +11,10 @@ namespace tenon {
 std::string nameOfSize(const Sizes &sizes, int64_t size);
 
 /// Returns how the user would ask the question for these sizes, such as `--every N=1..8`.
-std::string wordsForSizes(const Question &question, const Sizes &sizes);
+std::string everyClauseFor(const Question &question, const Sizes &sizes);
 
 /// Returns how the user would ask the question for the sizes above `size`, such as `--every N=2..`.
-std::string sizesAbove(const Question &question, const Sizes &sizes, int64_t size);
+std::string everyClauseAbove(const Question &question, const Sizes &sizes, int64_t size);
 
 /// The files of a workspace, analyzed with another value of a constant. SizeReport::store points to one.
 struct SizedModel {
@@ -34,7 +34,7 @@ public:
     std::vector<Diagnostic> errors = {}, warnings = {};
     Work work = 0;
     /// True if the work has run out, so even an answer with a verdict may lack its run or its review.
-    bool isCut = false;
+    bool ranOutOfWork = false;
   };
 
   /// With this allowance, only the budget of the workspace ends a search.
@@ -47,7 +47,7 @@ public:
   Outcome ask(const Question &question, Work allowance);
 
 private:
-  struct Tools;
+  struct CheckerState;
 
   std::vector<Answer> answer(Question question);
 
@@ -55,7 +55,7 @@ private:
   CheckOptions options;
   std::string title;
   std::shared_ptr<const SizedModel> sized;
-  std::unique_ptr<Tools> tools;
+  std::unique_ptr<CheckerState> checkerState;
 };
 
 } // namespace tenon

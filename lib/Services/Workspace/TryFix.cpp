@@ -43,7 +43,7 @@ Expected<RepairedModel> tryFix(Workspace &workspace, const TriedText &tried, con
   for (RepairTask &task : *tasks) {
     task.question.component.clear(); // A user's fix may edit any component.
     task.method = RepairMethod::Best;
-    listener.begins(task);
+    listener.onTaskBegin(task);
     Stopwatch watch;
     std::optional<SizeRepair> sized = SizeRepair::of(workspace, task.question, workspace.text());
     auto earlier = find_if(model.results, [&](const Answer &one) {
@@ -52,7 +52,7 @@ Expected<RepairedModel> tryFix(Workspace &workspace, const TriedText &tried, con
              task.question.kind != Goal::Kind::Contract;
     });
     Expected<Answer> result =
-        sized ? sized->judge(tried, settings)
+        sized ? sized->judgeFix(tried, settings)
               : tryRepair(workspace.text(), file, tried, task.question, settings, workspace.lowering().theBudget(),
                           earlier == model.results.end() ? nullptr : &*earlier);
     if (!result)
@@ -61,7 +61,7 @@ Expected<RepairedModel> tryFix(Workspace &workspace, const TriedText &tried, con
     result->seconds = watch.seconds();
     if (!result->repair()->source.empty())
       model.text = result->repair()->source;
-    listener.ends(model.results.emplace_back(std::move(*result)));
+    listener.onTaskEnd(model.results.emplace_back(std::move(*result)));
   }
   if (any_of(model.results, [](const Answer &result) { return result.verdict != Verdict::Holds; }))
     model.text = workspace.text();

@@ -249,7 +249,7 @@ void Workspace::review(const RepairQuestion &about, Answer &result, bool isAsWri
   StringRef property = about.property;
   bool wantsVacuous = result.verdict == Verdict::Holds && expectsVacuous(model(), result.system, property);
   if (!isAsWritten || (aim != Goal::Kind::Satisfies && !wantsVacuous))
-    return checker->reviewer().warnAbout(result.system);
+    return checker->reviewer().warnAboutSystem(result.system);
   Question asked = question(result.system, aim, property);
   for (const Goal *goal : model().goalsAbout(result.system, property))
     if (goal->fairness == about.fairness)

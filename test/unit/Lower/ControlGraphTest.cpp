@@ -45,7 +45,7 @@ TEST(ControlGraph, VerifierFindsEachKindOfFault) {
   EXPECT_EQ(faultAfter([](Graph, Branch at) { at.edges.pop_back(); }), "a branch lacks its other outcome");
   EXPECT_EQ(faultAfter([](Graph graph, Branch at) { graph.points[*graph.end].edges = at.edges; }),
             "the end has an edge");
-  EXPECT_EQ(faultAfter([](Graph, Branch at) { at.confinement.emplace(98, 99); }), "it lies outside of its confinement");
+  EXPECT_EQ(faultAfter([](Graph, Branch at) { at.stepRegion.emplace(98, 99); }), "it lies outside of its confinement");
   EXPECT_EQ(faultAfter([](Graph, Branch at) { at.retest.emplace(); }), "its retest does no work");
 }
 

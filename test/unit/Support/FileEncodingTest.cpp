@@ -23,7 +23,7 @@ static std::string decodedInPieces(llvm::StringRef saved, Decoding decoding) {
 
 TEST(FileEncodingTest, EncodingIsUndoneByDecoding) {
   for (FileEncoding encoding :
-       {FileEncoding::Bytes, FileEncoding::MarkedUtf8, FileEncoding::Utf16Little, FileEncoding::Utf16Big})
+       {FileEncoding::Bytes, FileEncoding::Utf8WithBom, FileEncoding::Utf16Little, FileEncoding::Utf16Big})
     for (const char *text : {"", "a", "é", "Zoë 𝄞\r\n€"}) {
       std::string saved = encodedText(text, encoding);
       EXPECT_EQ(decodedText(saved)->encoding, encoding);

@@ -22,8 +22,8 @@ struct Tree {
   bool operator==(const Tree &) const = default;
 };
 
-void carryMembers(Parcel &parcel, Tree &tree) {
-  parcel.carry(tree.color, tree.isLeaf, tree.number, tree.share, tree.text, tree.lines, tree.children);
+void serializeMembers(Parcel &parcel, Tree &tree) {
+  parcel.serialize(tree.color, tree.isLeaf, tree.number, tree.share, tree.text, tree.lines, tree.children);
 }
 
 Tree someTree() {

@@ -27,7 +27,7 @@ struct RecordedBudget {
 TEST(WorkMeter, SpendsPortionsAndThenTheRest) {
   RecordedBudget recorded;
   {
-    WorkMeter meter(recorded.budget, {.unit = 3, .portion = 10, .firstBatch = 1});
+    WorkMeter meter(recorded.budget, {.unit = 3, .batchSize = 10, .firstBatch = 1});
     for (int i = 0; i < 8; ++i)
       EXPECT_TRUE(meter.spend(4));
     EXPECT_EQ(meter.spent(), 32U);
@@ -38,7 +38,7 @@ TEST(WorkMeter, SpendsPortionsAndThenTheRest) {
 TEST(WorkMeter, CountsWithoutAskingAndSpendsNothingTwice) {
   RecordedBudget recorded;
   {
-    WorkMeter meter(recorded.budget, {.portion = 10, .chargesRemainder = false});
+    WorkMeter meter(recorded.budget, {.batchSize = 10, .chargesRemainder = false});
     meter.count(15);
     EXPECT_TRUE(recorded.portions.empty());
     EXPECT_TRUE(meter.spend(0));
@@ -59,7 +59,7 @@ TEST(WorkMeter, KeepsItsFirstLimitAndLeavesAnEndedBudgetAlone) {
     EXPECT_TRUE(recorded.portions.empty());
     return true;
   };
-  WorkMeter meter(inner, {.portion = 10});
+  WorkMeter meter(inner, {.batchSize = 10});
   meter.stop(Budget::Limit::None);
   EXPECT_FALSE(meter.isStopped());
   EXPECT_FALSE(meter.spend(10));

@@ -67,9 +67,9 @@ struct ClangRequest {
   std::function<void(llvm::StringRef path, llvm::StringRef name)> onOmission = {};
 };
 
-/// Reads a program and sets its `translated`. Returns null after errors, or if the budget runs out. Clang's errors are
-/// reported verbatim. The program's own files are added to `sources`, which `diagnostics` must refer to. Clang takes
-/// most of the time, and compiles a program twice if it defines NDEBUG.
+/// Reads a program and sets its `clangBytecode`. Returns null after errors, or if the budget runs out. Clang's errors
+/// are reported verbatim. The program's own files are added to `sources`, which `diagnostics` must refer to. Clang
+/// takes most of the time, and compiles a program twice if it defines NDEBUG.
 std::unique_ptr<Program> readWithClang(const ClangInstallation &clang, const ClangRequest &request,
                                        llvm::SourceMgr &sources, DiagnosticEngine &diagnostics, const Budget &budget);
 

@@ -26,8 +26,8 @@ struct TranslationUnit {
   std::vector<std::string> flags = {};
   /// Flags of the user's build that Clang does not get, but that may matter.
   std::vector<std::string> droppedFlags = {};
-  std::string compiler = {};    ///< The compiler, as the compilation database names it.
-  std::string foreignTool = {}; ///< A compiler or target that suggests cross-compilation, if any.
+  std::string compiler = {};      ///< The compiler, as the compilation database names it.
+  std::string crossCompiler = {}; ///< A compiler or target that suggests cross-compilation, if any.
   /// Where the language standard comes from: Given by the user, the Default of the user's compiler (then added as the
   /// first flag), or only Guessed.
   enum class Standard : uint8_t { Given, Default, Guessed } origin = Standard::Given;

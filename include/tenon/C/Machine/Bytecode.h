@@ -19,8 +19,8 @@ using Address = uint32_t; ///< The position of an instruction.
 /// The opcodes. The comments call the operands a, b, c and d. All sizes and offsets are in bytes.
 enum class Code : uint8_t {
   Constant,
-  FunctionAddress, ///< Returns the address of the function `constant`.
-  Open,            ///< Returns a platform-dependent value. `constant` is the Gap::Kind.
+  FunctionAddress,   ///< Returns the address of the function `constant`.
+  PlatformDependent, ///< Returns a platform-dependent value. `constant` is the Gap::Kind.
   Move,
   Read,    ///< Reads the variable `constant` from its register a, which may be uninitialized.
   Write,   ///< A Move to the register of the variable `constant`.
@@ -30,7 +30,7 @@ enum class Code : uint8_t {
   Compute, ///< Applies `op` to operands of `operandType`.
   Jump,
   Branch,             ///< Jumps if a is false.
-  Round,              ///< Jumps back to start the next iteration of a loop.
+  BackJump,           ///< Jumps back to start the next iteration of a loop.
   Count,              ///< Counts an entry into the body of the loop `statement`. a is the count so far.
   GlobalAddress,      ///< Returns a pointer to the global variable `constant`.
   ThreadLocalAddress, ///< Returns a pointer to the running thread's copy of a thread-local variable.
@@ -79,7 +79,7 @@ struct Instruction {
   Code code = Code::Move;
   Op op = Op::Constant;
   bool isChecked = false;       ///< Offset, Member: the result must stay within its object.
-  bool isWritten = false;       ///< Offset: the source uses `+` or `-` instead of a subscript.
+  bool usesPlusOrMinus = false; ///< Offset: the source uses `+` or `-` instead of a subscript.
   bool isFlexibleArray = false; ///< Member: a flexible array member, which extends to the end of its heap block.
   bool wraps = false;           ///< Compute: overflow is defined, as it is for atomics.
   bool isCopied = false;        ///< Read, Load, Compute: the bits are only copied, so they may be uninitialized.
@@ -123,9 +123,10 @@ struct Bytecode {
   std::vector<Routine> routines; ///< Indexed by function.
   std::vector<Storage> storage;  ///< Indexed by variable.
   std::vector<std::vector<ScalarType>> signatures;
-  std::vector<std::string> lacking; ///< Descriptions of unsupported features, each as the subject of a sentence.
-  Address start = 0;                ///< The program begins here, with the registers of the entry function.
-  std::vector<Address> statements;  ///< Where each statement begins, or None if it has no instruction.
+  std::vector<std::string>
+      unsupportedFeature;          ///< Descriptions of unsupported features, each as the subject of a sentence.
+  Address start = 0;               ///< The program begins here, with the registers of the entry function.
+  std::vector<Address> statements; ///< Where each statement begins, or None if it has no instruction.
 };
 
 /// What the bytecode is compiled for. A single Run counts loop iterations, and may use the input and output of a test.

@@ -24,17 +24,17 @@ struct Gap {
     Races, ///< One instruction accesses several values that threads race for.
     Section,
     Width,
-    Result,  ///< A function returned nothing, or a different type than its caller expects.
-    Size,    ///< A block is too large for Tenon, but perhaps not for the platform.
-    Lacking, ///< A function or a construct is not modelled.
-    Foreign, ///< No file of the program defines a variable.
+    Result,    ///< A function returned nothing, or a different type than its caller expects.
+    Size,      ///< A block is too large for Tenon, but perhaps not for the platform.
+    Unmodeled, ///< A function or a construct is not modelled.
+    Foreign,   ///< No file of the program defines a variable.
     Stack,
     LiveLockBytes,   ///< The private bytes of a live lock or similar object are needed.
     CopiedLockBytes, ///< The private bytes of a copy of such an object are needed.
   };
   Kind kind = Kind::Threads;
   llvm::SMRange range;
-  std::string lacking = {}; ///< What is not modelled, as the subject of a sentence.
+  std::string unsupportedFeature = {}; ///< What is not modelled, as the subject of a sentence.
 };
 
 /// Returns a clause that describes the gap. `at` is empty, or like " at prog.c:3:10".

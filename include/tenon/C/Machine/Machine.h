@@ -27,11 +27,11 @@ constexpr int64_t MallocAlignment = 16;
 
 /// Markers in the last `int` of a lock, condition variable, barrier or semaphore. LiveLockBytes is there from
 /// initialization until destruction, and a copy of the object has CopiedLockBytes.
-constexpr Value LiveLockBytes{static_cast<int64_t>(Gap::Kind::LiveLockBytes), Value::Kind::Open},
-    CopiedLockBytes{static_cast<int64_t>(Gap::Kind::CopiedLockBytes), Value::Kind::Open};
+constexpr Value LiveLockBytes{static_cast<int64_t>(Gap::Kind::LiveLockBytes), Value::Kind::PlatformDependent},
+    CopiedLockBytes{static_cast<int64_t>(Gap::Kind::CopiedLockBytes), Value::Kind::PlatformDependent};
 
 /// How a heap block was allocated, which decides how it must be freed. Aligned may be combined with the others.
-enum Form : uint8_t { Malloc, New, NewArray, Aligned = 4 };
+enum AllocationForm : uint8_t { Malloc, New, NewArray, Aligned = 4 };
 
 /// The size, type and origin of the object that a pointer points to.
 struct ObjectFacts {
@@ -39,7 +39,7 @@ struct ObjectFacts {
   VarId variable = None;               ///< The object's variable, or None on the heap.
   TypeId layout = None;                ///< The type of an aggregate or a heap block.
   int64_t alignment = MallocAlignment; ///< The alignment of a heap block.
-  int64_t form = Malloc;               ///< How a live heap block was allocated.
+  int64_t allocationForm = Malloc;     ///< How a live heap block was allocated.
   bool lives() const { return bytes >= 0; }
 };
 
@@ -95,7 +95,7 @@ protected:
   /// Returns the name that messages use for an object, or for its cell at `offset`.
   std::string nameOf(ObjectFacts facts, std::optional<int64_t> offset = std::nullopt) const;
   /// Returns true if the bytes at `pointer` may be accessed. Otherwise reports a fault, if that check is enabled.
-  bool reach(Value pointer, int64_t size, bool isWrite);
+  bool checkAccess(Value pointer, int64_t size, bool isWrite);
   /// Fills each cell of a variable with a value of an input. Pointers become NULL.
   void fillWithInputs(Value pointer, VarId variable, InputId id);
   Value valueOf(const llvm::DynamicAPInt &integer);
@@ -120,10 +120,10 @@ protected:
   virtual bool copy(Value to, Value from, int64_t count) = 0;
   virtual Value threadLocalAddress(VarId variable) { return Value::pointer(variable + 1); }
   virtual Value declare(const Instruction &now, int64_t bytes) = 0;
-  virtual Value allocate(TypeId element, int64_t bytes, bool hasZeros, int64_t alignment, int64_t form) = 0;
+  virtual Value allocate(TypeId element, int64_t bytes, bool hasZeros, int64_t alignment, int64_t allocationForm) = 0;
   virtual void destroy(Value pointer) = 0;
   /// Destroys the local objects of all frames beyond the first `calls`. Only a search runs programs that unwind.
-  virtual void destroyAbove(size_t /*calls*/) {}
+  virtual void destroyLocalsAbove(size_t /*calls*/) {}
   /// Notes that the program uses the pointer as a pointer to this type.
   virtual void noteType(Value /*pointer*/, TypeId) {}
   /// Returns a value for an uninitialized read, which has already been reported if that check is enabled. `pointer` is
@@ -132,9 +132,9 @@ protected:
 
   // Platform-dependent behavior.
   /// Decides whether two addresses are equal, one of which belongs to a freed block.
-  virtual bool isReused(Value a, Value b) = 0;
+  virtual bool isAddressReused(Value a, Value b) = 0;
   /// Decides whether the first of two live objects has the lower address.
-  virtual bool isBelow(ObjectId a, ObjectId b) = 0;
+  virtual bool hasLowerAddress(ObjectId a, ObjectId b) = 0;
   /// Notes that the run continues along only one of several possible paths.
   virtual void noteGap(Gap::Kind kind) = 0;
 
@@ -145,7 +145,7 @@ protected:
   /// Returns true if the call may begin. The new frame already holds its arguments.
   virtual bool enter(FunctionId callee, const Frame &frame) = 0;
   virtual void repeat() {}
-  /// Returns true if the instruction should run. Called before each instruction while `isWatched` is set.
+  /// Returns true if the instruction should run. Called before each instruction while `callsWatchHook` is set.
   virtual bool watch(const Instruction &now) = 0;
   virtual void report(Fault fault, const char *what, const llvm::Twine &detail) = 0;
   virtual void stop(Stop why) = 0;
@@ -156,13 +156,13 @@ protected:
   /// Returns the result of an operator, if it can be computed without making the operands concrete.
   virtual std::optional<Value> computeLazily(const Instruction & /*now*/) { return std::nullopt; }
   /// Adapts a loaded value to the type that it is read as.
-  virtual Value retype(Value value, ScalarType /*type*/) { return value; }
+  virtual Value adaptLoadedValue(Value value, ScalarType /*type*/) { return value; }
   virtual bool isTrue() { return number(0) != 0; }
-  virtual Value willStore(Value value) { return value; }
+  virtual Value prepareForStore(Value value) { return value; }
 
   bool checksUndefined = true, checksBounds = true;
-  bool isOver = false, isWatched = false;
-  bool isLazy = false; ///< If true, computeLazily() and willStore() are also called for concrete numbers.
+  bool isOver = false, callsWatchHook = false;
+  bool computesLazily = false; ///< If true, computeLazily() and prepareForStore() are also called for concrete numbers.
   std::vector<Frame> frames;
   std::vector<Value> registers;
   /// The current instruction. It and the registers `own` belong to the innermost frame.
@@ -174,11 +174,11 @@ private:
   // Control (Machine.cpp).
   uint64_t runWithinCall(uint64_t most);
   void call(const Instruction &now);
-  Value passThrough(size_t position, ScalarType from, ScalarType to);
+  Value convertIndirectArgument(size_t position, ScalarType from, ScalarType to);
   void leave(Value result);
   Value handledType(int64_t position);
   void unwind();
-  void claim(const Instruction &now);
+  void executeAssertOrAssume(const Instruction &now);
   Value readVariable(const Instruction &now);
   Gap::Kind gapOfNonNumber(Value value) const;
   int64_t asNumber(size_t position);
@@ -187,7 +187,7 @@ private:
   Value pointerAt(size_t position) {
     return operand(position).kind == Kind::Pointer ? operand(position) : decide(operand(position));
   }
-  void miss(Value pointer, int64_t size, const char *what);
+  void reportBadAccess(Value pointer, int64_t size, const char *what);
   Value move(const Instruction &now, int64_t bytes);
   Value offset(const Instruction &now);
   Value member(const Instruction &now);
@@ -195,8 +195,8 @@ private:
   void expectObject(const Instruction &now);
   void expectFunction(const Instruction &now);
   Value distance(const Instruction &now);
-  bool lacksValue(Value value) const;
-  Value typed(Value value, const Instruction &as);
+  bool isUninitialized(Value value) const;
+  Value toRegisterValue(Value value, const Instruction &as);
   void store(const Instruction &now);
   bool fillOrCopy(const Instruction &now);
   void fillWithString(const Instruction &now);
@@ -205,10 +205,10 @@ private:
 
   // Operators (Operators.cpp).
   Value compute(const Instruction &now);
-  Value computeOnOthers(const Instruction &now);
+  Value computeOnNonNumbers(const Instruction &now);
   Value computeFloating(const Operation &operation, ScalarType from, int64_t a, int64_t b);
   Value computeExactly(const Instruction &now, const llvm::DynamicAPInt &a, const llvm::DynamicAPInt &b);
-  Value open(const Instruction &now, Gap::Kind why);
+  Value computePlatformDependent(const Instruction &now, Gap::Kind why);
 
   // Partially initialized values (BitFields.cpp).
   struct Bits {
@@ -232,7 +232,7 @@ private:
   std::pair<int64_t, double> readReal(Value from, int64_t most, bool isFloat);
 
   std::map<llvm::DynamicAPInt, int64_t> bigNumbers;
-  std::vector<const llvm::DynamicAPInt *> bigs;
+  std::vector<const llvm::DynamicAPInt *> bigNumberList;
 };
 
 } // namespace tenon::seq::bytecode

@@ -23,10 +23,10 @@ struct Value {
     Unset,
     /// A partially initialized byte. `bits` holds the known bits, and above them a mask of the uninitialized ones.
     Partial,
-    Pieces,   ///< Bytes of several values, or a part of one value. `bits` is an index into a PieceTable.
-    Big,      ///< A mathematical integer beyond 64 bits. `bits` is an index into a table of the machine.
-    Extended, ///< A `long double` in memory has the bits of a `double`, unless it needs more (LongDouble.h).
-    Open,     ///< A platform-dependent number, which can be copied. `bits` holds the Gap::Kind that says why.
+    Pieces,            ///< Bytes of several values, or a part of one value. `bits` is an index into a PieceTable.
+    Big,               ///< A mathematical integer beyond 64 bits. `bits` is an index into a table of the machine.
+    Extended,          ///< A `long double` in memory has the bits of a `double`, unless it needs more (LongDouble.h).
+    PlatformDependent, ///< A platform-dependent number, which can be copied. `bits` holds the Gap::Kind that says why.
     // The remaining kinds occur only in a search.
     Arbitrary, ///< An input that is known only up to an interval. `bits` is the index of the interval.
     Ignored,   ///< A number that the search has abstracted away. `bits` is its origin.
@@ -95,7 +95,7 @@ public:
   /// Joins bytes into a value. Equal pieces give equal values.
   Value join(llvm::ArrayRef<Piece> pieces);
   Value slice(Value value, unsigned size, unsigned first, unsigned count) {
-    return count == size ? value : takePart(value, size, first, count);
+    return count == size ? value : extractBytes(value, size, first, count);
   }
   /// Returns the pieces of a value of Kind::Pieces.
   const Pieces &of(Value value) const { return *all[value.bits]; }
@@ -104,7 +104,7 @@ public:
   void clear();
 
 private:
-  Value takePart(Value value, unsigned size, unsigned first, unsigned count);
+  Value extractBytes(Value value, unsigned size, unsigned first, unsigned count);
 
   std::map<Pieces, int64_t> numbers;
   std::vector<const Pieces *> all;

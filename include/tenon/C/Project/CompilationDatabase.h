@@ -44,7 +44,7 @@ public:
   llvm::StringMap<std::vector<std::string>> doubts;
 
 private:
-  void findParts();
+  void findIncludedSources();
   std::vector<TranslationUnit> unitsWithSource(llvm::function_ref<bool(llvm::StringRef)> isWanted) const;
 
   /// The units, with symbolic links resolved only in their folders: a linked file finds its headers next to the link.

@@ -46,10 +46,10 @@ public:
   /// Returns the built-in front end, or null if Clang was chosen.
   CFrontend *builtIn() { return byClang ? nullptr : &frontend; }
   /// Returns the built-in front end if it accepted the files, even if Clang was chosen. Otherwise returns null.
-  CFrontend *trees() { return hasTrees ? &frontend : nullptr; }
+  CFrontend *trees() { return hasSyntaxTrees ? &frontend : nullptr; }
   bool hasTriedBuiltIn() const { return !frontend.files().empty(); }
   /// Returns a sentence for reports that names Clang and says why it was chosen. Empty for the built-in reader.
-  const std::string &note() const { return choice; }
+  const std::string &note() const { return readerNote; }
   /// Returns true if Clang was chosen only as the default, and not because the built-in reader lacks something.
   bool isClangByDefault() const { return byClang && program().secondReading; }
   /// Returns true if isClangByDefault() holds and both readers saw the same code. May run Clang's preprocessor.
@@ -68,21 +68,21 @@ private:
 
   std::optional<std::string> reasonForClang(llvm::ArrayRef<std::string> files) const;
   void addDefaultStandard(TranslationUnit &unit);
-  TranslationUnit withOwnFlags(TranslationUnit unit);
+  TranslationUnit addUserFlags(TranslationUnit unit);
   const Program *readBuiltIn(llvm::ArrayRef<std::string> files);
   Program *readByClang(const ClangInstallation &clang, llvm::ArrayRef<std::string> files, llvm::StringRef reason,
                        const Budget &budget);
-  llvm::Expected<const MacroName *> findDecisiveMacro(llvm::ArrayRef<std::string> files, const Budget &budget);
+  llvm::Expected<const MacroName *> findDivergentMacro(llvm::ArrayRef<std::string> files, const Budget &budget);
   std::optional<Doubt> findReaderMismatch(llvm::ArrayRef<std::string> files, const Budget &budget);
-  Program *handOver(llvm::ArrayRef<std::string> files, const Budget &budget);
+  Program *rereadWithClang(llvm::ArrayRef<std::string> files, const Budget &budget);
   const Program *chooseReading(llvm::ArrayRef<std::string> files, const Budget &budget);
-  const Program *retry(llvm::ArrayRef<std::string> files, const Budget &budget);
+  const Program *retryWithClang(llvm::ArrayRef<std::string> files, const Budget &budget);
 
   CFrontend frontend;
   std::unique_ptr<ClangResult> byClang;
   std::unique_ptr<ClangResult> secondaryClang; ///< Clang's result, if it serves only as the second reading.
-  std::string choice;
-  bool hasTrees = false;
+  std::string readerNote;
+  bool hasSyntaxTrees = false;
   std::map<std::pair<std::string, bool>, std::optional<std::string>> defaultStandards; ///< By compiler and language.
 };
 

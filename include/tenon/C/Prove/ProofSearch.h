@@ -28,12 +28,12 @@ private:
   struct Version {
     TranslatedSystem translated;
     bool isOver = false; ///< True if more work would not help the engines.
-    bool mayGuess = true;
+    bool mayGuessInvariant = true;
   };
 
-  std::optional<Answer> attempt(Version &version, Work work);
-  std::optional<Answer> guess(Version &version, Work work);
-  Answer proofBy(const ProgramSystem &system, const ProgramAnswer &found) const;
+  std::optional<Answer> runProvers(Version &version, Work work);
+  std::optional<Answer> guessInvariant(Version &version, Work work);
+  Answer answerFromProof(const ProgramSystem &system, const ProgramAnswer &found) const;
 
   const Program &program;
   const llvm::SourceMgr &sources;

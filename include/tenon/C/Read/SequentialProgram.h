@@ -197,7 +197,7 @@ enum class Op : uint8_t {
   Load,      ///< The cell that operand 0 points to.
   Store,     ///< As Assign, to the cell that operand 1 points to.
   Primitive, ///< Calls the Primitive `constant`.
-  Math, ///< Calls the math.h function at index `constant` of mathFunctions().
+  Math,      ///< Calls the math.h function at index `constant` of mathFunctions().
   // The bounded model checker cannot express the remaining operators.
   CallThrough, ///< Operand 0 points to a function, and the others are converted to the types of its parameters.
   Statements,  ///< Runs the statement `constant`, and returns 0.
@@ -261,9 +261,9 @@ enum class StmtKind : uint8_t {
 
 struct Stmt {
   StmtKind kind = StmtKind::Block;
-  bool isDoWhile = false;   ///< The body comes before the first test.
-  bool isUnbounded = false; ///< Loop: exempt from the unwinding bound, since it is in the library and terminates.
-  bool leadsBack = false;   ///< Goto: its label comes before it.
+  bool isDoWhile = false;      ///< The body comes before the first test.
+  bool isUnbounded = false;    ///< Loop: exempt from the unwinding bound, since it is in the library and terminates.
+  bool isBackwardGoto = false; ///< Goto: its label comes before it.
   ExprId expr = None;
   StmtId first = None, second = None;
   StmtId label = None;
@@ -301,7 +301,7 @@ struct Function {
   std::string name;
   std::vector<VarId> parameters;    ///< In order.
   std::optional<ScalarType> result; ///< The result type, or nothing for `void`.
-  VarId resultVariable = None; ///< The variable that holds the return value.
+  VarId resultVariable = None;      ///< The variable that holds the return value.
   StmtId body = None;
   bool isAtomic = false;  ///< True if no other thread runs during a call of it.
   bool isLibrary = false; ///< True if Tenon provides it. It is never mutated, and its loops have no unwinding bound.
@@ -309,7 +309,7 @@ struct Function {
   /// True for a C++ library function that takes a memory order or reveals a reference count.
   bool forwardsMemoryOrder = false;
   /// True for a C++ library function whose own weak memory orders need not concern the user.
-  bool isSynchronized = false;
+  bool ignoresWeakOrders = false;
   bool managesLifetime = false;                 ///< True for a C++ constructor or destructor.
   int64_t typeHash = 0;                         ///< Clang's hash of the function's type, or 0 if there is none.
   llvm::SMRange range;                          ///< The location of its name.
@@ -355,7 +355,7 @@ struct Doubt {
 
 struct Program {
   bool isSvCompTask = false;  ///< True if it follows the conventions of SV-COMP (ProgramEnds.h). It need not terminate.
-  bool isMath = false; ///< True under `--int=math`, where integers are unbounded.
+  bool isMath = false;        ///< True under `--int=math`, where integers are unbounded.
   bool hasThreads = false;    ///< True if it mentions threads or atomics, so races and deadlocks are among its goals.
   bool startsThreads = false; ///< True if it mentions a function that starts a thread.
   bool takesArguments = false; ///< True if `main` receives the arguments that the user gave.
@@ -366,7 +366,7 @@ struct Program {
   /// The number of pointer conversions that lack a cast that C requires. Compilers only warn about them.
   unsigned missingCasts = 0;
   /// The functions whose address is taken. The constant `pointerTo(-1 - i)` points to the one at index i.
-  std::vector<FunctionId> pointedFunctions;
+  std::vector<FunctionId> addressTakenFunctions;
   std::vector<Expr> exprs;
   std::vector<Stmt> stmts;
   std::vector<Variable> variables;
@@ -382,7 +382,7 @@ struct Program {
   llvm::SMRange weakOrder;          ///< The first weak memory order in the source that no comment allows.
   /// The bytecode, if Clang has read the program (C/Clang/ClangReader.h). Only library functions then have syntax
   /// trees, and the user's statements are mere source ranges, so only the explicit-state search can check the program.
-  std::shared_ptr<const bytecode::Bytecode> translated;
+  std::shared_ptr<const bytecode::Bytecode> clangBytecode;
   /// If the user's build defines NDEBUG, this is the program without its assertions. It has the same source texts.
   std::shared_ptr<const Program> release;
   /// The other reader's version of the program, if both accepted it. Each version shows some faults that the other

@@ -39,7 +39,7 @@ enum class ThreadPrimitive : uint8_t {
   /// (is taken) returns true if an attempt to take a lock or a semaphore fails. The result is the operand, except in a
   /// search with ThreadOptions::attemptsMayFail.
   AttemptFails,
-  AnyUpTo, ///< (n, [least]) returns any number from `least` (default 0) to n.
+  ArbitraryUpTo, ///< (n, [least]) returns any number from `least` (default 0) to n.
   /// (first, step, most) reads a clock with values from 0 to `most`. A plausible clock starts at `first` and advances
   /// by `step`. A step of 0 means the fraction of a second. With a deadline as the fourth operand, returns true if that
   /// is sure to have passed.
@@ -73,10 +73,10 @@ inline constexpr const char *ThreadPrimitiveNames[] = {
 enum class WakeKind : uint8_t { Self, One, All, Chosen, Destroys };
 enum class Rest : uint8_t { Awake, Asleep, Chosen };
 /// An operation on a lock or a semaphore. Semaphores have their own values, since they may or may not serve as locks.
-enum class Holding : uint8_t { Released, Taken, Posted, CountedDown };
+enum class LockOperation : uint8_t { Released, Taken, Posted, CountedDown };
 
 /// What a thread waits for.
-enum class Obstacle : uint8_t { Lock, Thread, Signal, Semaphore, Barrier };
+enum class WaitReason : uint8_t { Lock, Thread, Signal, Semaphore, Barrier };
 
 } // namespace tenon::seq
 

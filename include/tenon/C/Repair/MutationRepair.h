@@ -46,9 +46,9 @@ struct ProgramRepair {
   /// By number of Op::Unknown; what the patch does not use is 0. Each is as near to the original constant as is
   /// possible, the first before the others.
   std::vector<Number> constants;
-  /// Of `runs` error-free runs of the original, `sameRuns` make the same decisions and assign and return the same
+  /// Of `runs` error-free runs of the original, `keptRunCount` make the same decisions and assign and return the same
   /// values after the repair.
-  size_t sameRuns = 0, runs = 0;
+  size_t keptRunCount = 0, runs = 0;
   WrittenRepair written = {}; ///< If `write` gave it.
   bool mayBeCut = false;      ///< The search has not shown that its executions end within the bound.
 };
@@ -80,10 +80,10 @@ struct MutationRepairResult {
   Verdict verdict = Verdict::Unknown;
   std::vector<Mutation> mutations;
   std::vector<ProgramRepair>
-      repairs; ///< Sorted by size, then with those whose loops can go on last, then by sameRuns, then by kind.
+      repairs; ///< Sorted by size, then with those whose loops can go on last, then by keptRunCount, then by kind.
   std::vector<Refutation> refutations; ///< With `explain`.
   /// All minimal repairs up to this size are there.
-  size_t finishedSize = 0;
+  size_t exhaustedSize = 0;
   bool isComplete = false;   ///< There are no minimal repairs of any other size.
   bool hasCuts = false;      ///< Some executions may go on after the bound.
   bool lacksFormula = false; ///< Nothing was searched, because a run does what the formula cannot express.

@@ -39,7 +39,7 @@ struct ProgramGraph {
 };
 
 /// How the runs of a program have to end in order to pass.
-constexpr PassingCriteria EndOfPassingProgram{.mayDeadlock = false, .needsAllThreads = true};
+constexpr PassingCriteria EndOfPassingProgram{.mayDeadlock = false, .allThreadsMustProgress = true};
 
 /// Explores all interleavings of a program from either reader. Time and memory are linear in the number of states,
 /// which is exponential in the number of threads. Returns nothing if the budget runs out, a run is cut off, or the

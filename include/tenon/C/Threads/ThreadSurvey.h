@@ -30,7 +30,7 @@ struct Symptom {
 struct AbandonedThread {
   std::string routine;              ///< The thread's start routine.
   std::vector<llvm::SMRange> calls; ///< The call stack, as in a Symptom.
-  Obstacle obstacle;
+  WaitReason obstacle;
 };
 
 /// A location where holding a lock is risky: a call through a pointer, a polling loop, or a wait for anything but a
@@ -58,7 +58,7 @@ struct ThreadSurvey {
   std::vector<Symptom> stuck;
   std::vector<AbandonedThread> abandoned; ///< Only a complete search finds these.
   /// The start routines of threads that hang while another thread waits to join them.
-  std::set<std::string> hungWhileJoined;
+  std::set<std::string> routinesHungInJoin;
   std::vector<LockRisk> lockRisks;
   std::set<CheckKind> proved; ///< The goals that hold.
   std::string fault;          ///< Why `safety` is violated, if it is.
@@ -68,13 +68,13 @@ struct ThreadSurvey {
   bool mayPoll = false; ///< True if a thread may be merely polling in such runs, although it is not known to be stuck.
   llvm::BitVector reached; ///< The statements that some run reaches, by ID.
   std::vector<ProgramStatement> statements;
-  std::set<VarId> varying; ///< The globals whose final value differs between runs.
-  struct Reach {
+  std::set<VarId> varyingGlobals; ///< The globals whose final value differs between runs.
+  struct ReachableCode {
     llvm::BitVector reached;
     bool canEnd;
   };
   /// An over-approximation of what the runs reach, if a more abstract search has proved `safety`.
-  std::optional<Reach> widest;
+  std::optional<ReachableCode> abstractReach;
 
   bool provesAll() const { return proved.size() == 3; }
   bool violates(CheckKind goal) const {

@@ -25,7 +25,7 @@ struct StateDiagram {
   };
   std::vector<Level> levels;
   /// A state of a terminal set, if one is known. It only makes the check of progress faster.
-  std::vector<StateId> recurring = {};
+  std::vector<StateId> terminalSetState = {};
 };
 
 /// Checks that the set contains the initial state, is closed under all steps, and has none of the `faults` (Deadlock or

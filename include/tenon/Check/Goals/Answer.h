@@ -183,7 +183,7 @@ struct InvariantReport {
 };
 
 /// A bounded check of a C program is undecided because some executions go beyond the bound.
-struct CutReport {
+struct BoundExceededReport {
   std::string places; ///< Where executions exceed the bound, such as `loop at sum.c:4`.
 };
 
@@ -204,33 +204,33 @@ struct ContractReport {
     std::vector<std::string> assumedConditions = {}, guaranteedConditions = {}; ///< The texts of bracketed conditions.
   };
   /// A step that one part may take, and that a clause of another part or the goal forbids.
-  struct Gap {
+  struct UnmetAssumption {
     std::string mover;                   ///< The part that takes the step. Empty if the clause is false initially.
     std::vector<std::string> guarantees; ///< The guarantees that allow the step. Empty if the part has no contract.
-    std::string relier;                  ///< The part that assumes the clause. Empty if the clause is the goal.
+    std::string assumingPart;            ///< The part that assumes the clause. Empty if the clause is the goal.
     std::string clause;
     std::vector<std::string> before, after; ///< Values, as in `x = 1`.
   };
   /// A dependency: `part` makes an assumption about actions in which the part `on` participates.
-  struct Reliance {
+  struct Dependency {
     std::string part, assumption, on;
   };
   std::vector<Premise> premises;
-  std::vector<Reliance> reliances;
-  std::optional<Gap> gap;
-  std::optional<Run> run;            ///< A run that violates the last of the premises.
-  std::optional<bool> isReal; ///< Whether the whole system can perform `run`. Unset if that is undecided.
-  std::vector<std::string> refusing; ///< The components that cannot take part in `run`.
-  std::string whyVacuous;            ///< Set if a contract, checked by itself, holds vacuously.
+  std::vector<Dependency> dependencies;
+  std::optional<UnmetAssumption> unmetAssumption;
+  std::optional<Run> run;                 ///< A run that violates the last of the premises.
+  std::optional<bool> isRealRun;          ///< Whether the whole system can perform `run`. Unset if that is undecided.
+  std::vector<std::string> blockingParts; ///< The components that cannot take part in `run`.
+  std::string whyVacuous;                 ///< Set if a contract, checked by itself, holds vacuously.
 };
 
 /// The sizes that a verdict covers, if the goal was asked for all values of a constant (--every).
 struct SizeReport {
   Sizes asked;
-  bool isProved = false;            ///< True if the goal holds at all sizes in `asked`.
-  std::optional<int32_t> upTo = {}; ///< The goal was checked, and holds, at each size up to this one.
-  std::optional<int32_t> at = {};   ///< The smallest size at which the goal is violated.
-  unsigned members = 0;             ///< The number of identical threads in each view of the proof.
+  bool isProved = false;                   ///< True if the goal holds at all sizes in `asked`.
+  std::optional<int32_t> checkedUpTo = {}; ///< The goal was checked, and holds, at each size up to this one.
+  std::optional<int32_t> at = {};          ///< The smallest size at which the goal is violated.
+  unsigned members = 0;                    ///< The number of identical threads in each view of the proof.
   uint64_t views = 0;
   std::vector<std::string> grounds = {};  ///< Sentences on what the proof relies on.
   std::shared_ptr<const void> store = {}; ///< Owns the data that a counterexample at another size refers to.
@@ -245,18 +245,18 @@ struct Attempt {
 /// A verdict that was found, but counts as Unknown because its certificate or its run is missing.
 struct Unconfirmed {
   Verdict verdict = Verdict::Holds;
-  std::string lack; ///< What is missing, as a clause that can follow "but".
+  std::string missingEvidence; ///< What is missing, as a clause that can follow "but".
 
   /// Returns the reason for Unknown, with the given words for the two verdicts.
   std::string reason(const char *holds = "it holds", const char *violated = "it is violated") const {
-    return (verdict == Verdict::Holds ? holds : violated) + (", but " + lack);
+    return (verdict == Verdict::Holds ? holds : violated) + (", but " + missingEvidence);
   }
 };
 
 /// Downgrades an answer or an engine's claim to Unknown, and records the verdict `found` and what it lacks.
-template <typename Result> void markUnconfirmed(Result &result, Verdict found, std::string lack) {
+template <typename Result> void markUnconfirmed(Result &result, Verdict found, std::string missingEvidence) {
   result.verdict = Verdict::Unknown;
-  result.unconfirmed = Unconfirmed{found, std::move(lack)};
+  result.unconfirmed = Unconfirmed{found, std::move(missingEvidence)};
   result.reason = result.unconfirmed->reason();
 }
 
@@ -282,30 +282,30 @@ struct Answer {
   std::optional<std::vector<ActionTree>> tree;
   /// The evidence that is specific to one kind of answer.
   std::variant<std::monostate, TerminalSets, InvariantReport, InterfaceReport, RepairReport, ControlReport,
-               ContractReport, CutReport>
+               ContractReport, BoundExceededReport>
       evidence;
   /// The assumptions of an assume-guarantee proof. The one about the most sides comes first.
   std::vector<AssumptionReport> assumptions;
   std::vector<std::string> components; ///< The components that the proof used, if it did not need all of them.
-  std::vector<Attempt> attempts;              ///< How far each engine got, if the verdict is Unknown.
-  std::optional<uint64_t> iterations; ///< The number of assumptions that an assume-guarantee rule has conjectured.
+  std::vector<Attempt> attempts;       ///< How far each engine got, if the verdict is Unknown.
+  std::optional<uint64_t> iterations;  ///< The number of assumptions that an assume-guarantee rule has conjectured.
   std::optional<uint64_t> membershipQueries;  ///< Set by learning methods.
   std::optional<uint64_t> equivalenceQueries; ///< Set by learning methods.
   std::optional<uint64_t> satVariables;       ///< Set by rules that use SAT.
   std::optional<uint64_t> satClauses;         ///< Set by rules that use SAT.
   std::vector<std::string> notes; ///< User-visible: which techniques the method used, or why it did not apply.
   SearchStatistics statistics;
-  bool searched = false; ///< True if `statistics` is meaningful.
+  bool searched = false;             ///< True if `statistics` is meaningful.
   bool hasCountsOfOtherGoal = false; ///< True if `statistics` come from another goal's search, so reports hide them.
   /// Whether the system's `bound` cuts off a step. Unset if the search cannot tell.
-  std::optional<bool> meetsBound = {};
+  std::optional<bool> hitsBound = {};
   /// The qualified names of variables that the search has seen change. It need not list all.
   std::vector<std::string> changedVariables = {};
   std::optional<bool> certified; ///< With --certify: whether the independent check agreed.
   /// True if certification started from the translation of components or C, and not from the source.
-  bool isAfterTranslation = false;
+  bool trustsTranslation = false;
   double seconds = 0;
-  Work work = 0;                    ///< The work that the engines spent on this answer.
+  Work work = 0;        ///< The work that the engines spent on this answer.
   bool vacuous = false; ///< True if the property observed nothing, so that the verdict says nothing about the system.
   std::vector<std::string> without; ///< For a deadlock check, the properties removed from the system.
 
@@ -341,7 +341,7 @@ struct Answer {
 };
 
 /// The remark on a system that is free of deadlock and can reach ERROR.
-constexpr const char *EndsInError = "but some runs end in ERROR";
+constexpr const char *EndsInErrorRemark = "but some runs end in ERROR";
 
 /// Returns the remark for a verdict whose run is missing. `limit` is a sentence that names the exhausted resource.
 std::string remarkOnMissingRun(llvm::StringRef limit);

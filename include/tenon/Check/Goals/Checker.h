@@ -53,7 +53,7 @@ public:
   std::vector<Answer> run(llvm::StringRef system = "") { return run(system, {}); }
   /// Returns true, and reports errors, if run() would reject the model because its checks would ignore a requirement or
   /// a restriction. Does no search.
-  bool refusesGoals(llvm::StringRef system = "");
+  bool rejectsGoals(llvm::StringRef system = "");
   /// Reports the errors and warnings of run() without answering the goals.
   void diagnose();
   Reviewer &reviewer() { return *review; }
@@ -61,7 +61,8 @@ public:
 private:
   friend class Agenda;
 
-  static constexpr const char *SettledByError = "not searched, because the system can reach ERROR; see its safety";
+  static constexpr const char *SkippedForErrorReason =
+      "not searched, because the system can reach ERROR; see its safety";
   /// The state limit of the default checks for a system that can reach ERROR. A race that corrupts data leads to very
   /// many states, which all disappear once it is fixed.
   static constexpr uint64_t MaxStatesIfErrorReached = 20'000;
@@ -72,7 +73,7 @@ private:
   std::vector<Answer> checkControllers(bool wantsAll, llvm::StringRef wanted);
 
   /// Returns a placeholder: an Unknown answer of the question's kind.
-  Answer outlineOf(const Question &question) const;
+  Answer placeholderFor(const Question &question) const;
   /// Calls answer() for each part of a combined goal, and for each property of the default checks.
   std::vector<Answer> answerAllParts(const Question &question, std::optional<DefinitionRef> definition);
   /// Answers one question. `definition` identifies its system, since a name alone can be ambiguous.
@@ -90,7 +91,7 @@ private:
 
   /// Returns the network to explore, with the definition's `property` modifier applied.
   Lowered<Network> networkOf(std::optional<DefinitionRef> definition);
-  Lowered<Network> watchedNetwork(const Question &question, std::optional<DefinitionRef> definition);
+  Lowered<Network> networkWithProperty(const Question &question, std::optional<DefinitionRef> definition);
   Task taskFor(const Question &question, decltype(Task::aim) aim, const Network *network = nullptr) const;
   /// Calls tenon::decide(), but does not repeat a search that has already exhausted the memory (FullSearches.cpp).
   Finding decide(const Task &task, const Engine *method) const;
@@ -99,7 +100,7 @@ private:
   /// Builds and certifies the answer about deadlock (if `isDeadlock`) or about ERROR from a finding.
   Answer safetyResult(const Task &task, const Finding &finding, bool isDeadlock) const;
   /// Records in `result` the deciding engine and its cost, or else how far each engine got.
-  void credit(Answer &result, const Finding &finding) const;
+  void recordEngine(Answer &result, const Finding &finding) const;
   /// Explains why a search ended without an answer, and what to try.
   std::string limitReason(const Task &task, const Finding &finding) const;
 
@@ -127,7 +128,7 @@ private:
   // RefinementGoals.cpp
   void checkRefines(const Question &question);
   /// Decides `refines` without composing the one side that is large. There is no result if both have to be composed.
-  std::optional<Answer> refinesOnDemand(const Question &question);
+  std::optional<Answer> refinesOnTheFly(const Question &question);
   /// Decides `refines` with the schedule of engines, by treating the specification as a safety property.
   std::optional<Answer> refinesAsSafety(const Question &question);
 
@@ -145,7 +146,7 @@ private:
 
   // StateGoals.cpp
   /// Calls dispatch(), with the pre- and postprocessing that invariants, reachability targets and `errorfree` need.
-  void translate(const Question &question, std::optional<DefinitionRef> definition);
+  void checkQuestion(const Question &question, std::optional<DefinitionRef> definition);
   /// Answers a question about an invariant or a target, and removes the monitor from its run. Returns null after an
   /// error.
   Answer *askWithMonitor(const Question &question, std::optional<DefinitionRef> definition);
@@ -157,7 +158,7 @@ private:
   void recheckIgnoringErrors(const Question &question, std::optional<DefinitionRef> definition, uint64_t maxStates);
   void checkDefaultInvariants(const Question &question, std::optional<DefinitionRef> definition);
   void checkReaches(const Question &question, std::optional<DefinitionRef> definition);
-  void requireInvariantsToFit(llvm::ArrayRef<std::optional<DefinitionRef>> systems);
+  void reportUnusedInvariants(llvm::ArrayRef<std::optional<DefinitionRef>> systems);
 
   // InitialStates.cpp
   /// Enumerates the initial states of programs whose lowering has deferred that, taking turns with the engines that
@@ -181,30 +182,30 @@ private:
   /// Returns the later goals that can be checked on the states of this task, with at most `most` monitors.
   LaterGoals laterGoals(const Task &task, const SystemProofs &proofs, size_t most = SIZE_MAX);
   /// Searches for the task and all `later` goals at once. When a later goal is violated, drops it and restarts.
-  std::optional<Finding> searchWith(const Task &task, LaterGoals &later, SystemProofs &proofs);
+  std::optional<Finding> searchJointly(const Task &task, LaterGoals &later, SystemProofs &proofs);
 
   // LivenessChecks.cpp
   void checkLivenessGoal(const Question &question, std::optional<DefinitionRef> definition);
   /// Runs the default liveness checks. `known` is the result of the search for deadlock and ERROR. If there is no
   /// system, `obstacle` says why.
-  void checkLiveness(const Question &question, const std::optional<LiveSystem> &system, const Finding &known,
+  void checkLiveness(const Question &question, const std::optional<LivenessSystem> &system, const Finding &known,
                      const std::string &obstacle);
   /// Runs the default liveness checks of a system with data, whose deadlock and safety results come first in `results`.
   /// `known` is given if those were searched on its network.
   void checkDataLiveness(const Question &question, std::optional<DefinitionRef> definition,
                          const Finding *known = nullptr);
   /// Checks all `tests` in one search. If there are none, it checks the default test.
-  void checkProgress(const Question &question, const LiveSystem &system, llvm::ArrayRef<const ProgressTest *> tests,
+  void checkProgress(const Question &question, const LivenessSystem &system, llvm::ArrayRef<const ProgressTest *> tests,
                      const Finding *known = nullptr);
   /// Checks a temporal formula. `parts` builds the network of the components, and is not called if a state graph is
   /// needed or better.
   void checkFormula(const Question &question, const AssertionModel &assertion,
                     llvm::function_ref<Lowered<Network>()> parts);
-  void explain(Answer &result, const LiveSystem &system, const FormulaQuestion &question, Lasso run) const;
-  Finding decideOn(const LiveSystem &system, const Question &question, decltype(Task::aim) aim) const;
-  Finding decideProgress(const LiveSystem &system, const Task &task, const Engine *method) const;
-  Answer progressResult(const LiveSystem &system, const ProgressRequirement &requirement, const ProgressSearch &search,
-                        size_t number) const;
+  void explainViolation(Answer &result, const LivenessSystem &system, const FormulaQuestion &question, Lasso run) const;
+  Finding decideOn(const LivenessSystem &system, const Question &question, decltype(Task::aim) aim) const;
+  Finding decideProgress(const LivenessSystem &system, const Task &task, const Engine *method) const;
+  Answer progressResult(const LivenessSystem &system, const ProgressRequirement &requirement,
+                        const ProgressSearch &search, size_t number) const;
 
   // RaceChecks.cpp
   void checkRaces(const Question &question, std::optional<DefinitionRef> definition);
@@ -218,12 +219,12 @@ private:
   Lowering &lowering;
   const CheckOptions options;
   std::unique_ptr<Reviewer> review;
-  std::optional<bool> compiles; ///< The cached result of compileEverything().
-  bool isOnlyTarget = false;    ///< True if the file's default checks cover just one system.
-  std::vector<Answer> results;  ///< The results of the current question.
-  Agenda *agenda = nullptr;     ///< Non-null during run().
+  std::optional<bool> compilesCleanly; ///< The cached result of compileEverything().
+  bool isOnlyTarget = false;           ///< True if the file's default checks cover just one system.
+  std::vector<Answer> results;         ///< The results of the current question.
+  Agenda *agenda = nullptr;            ///< Non-null during run().
   /// Measures the time since the previous result.
-  Stopwatch watch;
+  Stopwatch stopwatch;
   /// How much of each run is stored. Set from the listener of run().
   Run::Detail detail = Run::Detail::Whole;
   /// The listener's onViolation, bound to the current question. May be empty.

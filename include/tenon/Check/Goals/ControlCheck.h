@@ -20,7 +20,7 @@ std::optional<Answer> checkControl(const CompositeModel &composite, Lowering &lo
 /// no ERROR, no deadlock and no blocked uncontrollable action. Every infinite run must satisfy the goal, or a marked
 /// state must always be reachable. Returns the flaw or the limit that was reached, or an empty string if the controller
 /// is correct.
-std::string flawOfController(const ControlTask &task, const Lts &controller, unsigned jobs, const Budget &budget);
+std::string findControllerFlaw(const ControlTask &task, const Lts &controller, unsigned jobs, const Budget &budget);
 
 } // namespace tenon
 

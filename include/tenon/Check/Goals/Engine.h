@@ -76,11 +76,11 @@ struct Task {
   /// returns true, the run may be missing when the budget ends.
   std::function<bool(const ProgramSystem &)> onViolation = {};
   /// True if an earlier search has shown that the programs are too large for the quick first phase of their search.
-  bool isKnownNotTiny = false;
+  bool skipsQuickSearch = false;
   /// If set, the primary engine calls this with the number of states that it expects symmetry to merge into one.
   std::function<void(double states)> onSymmetry = {};
-  /// True if the engine should set Finding::meetsBound.
-  bool notesBound = false;
+  /// True if the engine should set Finding::hitsBound.
+  bool reportsBoundHit = false;
   /// True if ProgramEvidence::invariant is wanted, even if that takes a second search of a small system.
   bool showsInvariant = false;
   /// Lowers the question of `programs` to a network, if that takes no more than about the given work. The engines that
@@ -89,12 +89,12 @@ struct Task {
   /// True if other engines take turns with this one, and one of them searches the whole system. This engine then need
   /// not do so itself, and may run indefinitely, since their answer stops it. If false, no other engine starts until
   /// this one gives up.
-  bool hasRivals = false;
+  bool runsBesideOthers = false;
   /// True if the engine should count the states and transitions of the unreduced system, even at extra cost.
   bool wantsCounts = false;
   /// True if the search of programs must use its reduction passes from the start, even for a small system or a
   /// certificate.
-  bool wantsPasses = false;
+  bool forcesReductions = false;
   /// If set, the work after a fault is found, such as shortening its run, is charged to this budget and not to a turn.
   const Budget *shorteningBudget = nullptr;
   /// Starts a worker process. The schedule sets it for an engine that needsProcess(), if the host has workers. See
@@ -104,7 +104,7 @@ struct Task {
   std::any handover = {};
   /// If set, the task's system cannot reach ERROR if the question's original system cannot, and satisfies the
   /// properties with these names. Reset this when you give a copy of the task another system.
-  std::optional<std::vector<std::string>> followsFrom = {};
+  std::optional<std::vector<std::string>> impliedByProperties = {};
 };
 
 /// The result of an engine, which the checker turns into an Answer. A search of a network gives the result type that
@@ -134,12 +134,12 @@ struct Finding {
   uint64_t statesInMemory = 0;
   /// Set if ERROR and deadlock were decided by two searches, and then the finding of the first. That search decided
   /// deadlock if `isDeadlockEarlier`, and otherwise ERROR. Its trace is also copied into `found`.
-  std::shared_ptr<const Finding> earlier = {};
+  std::shared_ptr<const Finding> earlierFinding = {};
   bool isDeadlockEarlier = false;
   /// True if the programs without their monitor were also proved to reach neither ERROR nor a deadlock.
-  bool isFaultless = false;
+  bool isErrorAndDeadlockFree = false;
   /// Whether the programs' `bound` cuts off a step. Set once the search has seen such a step, or all steps.
-  std::optional<bool> meetsBound = {};
+  std::optional<bool> hitsBound = {};
   /// True if the state counts include the states of another goal's monitor.
   bool hasCountsOfOtherGoal = false;
   /// The engine's actual input, if the schedule derived it from the task's programs.
@@ -149,7 +149,9 @@ struct Finding {
   std::any handover = {};
 
   /// Returns the finding that has the engine, counts and certificate for deadlock (if `isDeadlock`) or for ERROR.
-  const Finding &about(bool isDeadlock) const { return earlier && isDeadlock == isDeadlockEarlier ? *earlier : *this; }
+  const Finding &about(bool isDeadlock) const {
+    return earlierFinding && isDeadlock == isDeadlockEarlier ? *earlierFinding : *this;
+  }
 
   /// Returns the part that all kinds of evidence share, or null for the search of a network.
   const Claim *claim() const;
@@ -198,23 +200,23 @@ public:
   virtual FeatureSet features(const Task &) const { return {}; }
   /// Returns obstacle() or obstacleInSchedule(), or else a clause about unsupported features. The engine takes the task
   /// only if the result is empty.
-  std::string objection(const Task &task, bool isInSchedule = false) const;
-  /// Answers a task for which objection() is empty. Fails with an obstacle that shows only during the run, or with an
-  /// InternalError.
+  std::string whyUnsupported(const Task &task, bool isInSchedule = false) const;
+  /// Answers a task for which whyUnsupported() is empty. Fails with an obstacle that shows only during the run, or with
+  /// an InternalError.
   virtual llvm::Expected<Finding> run(const Task &task, const Budget &budget) const = 0;
-  /// Calls run(), but fails if objection() is not empty.
+  /// Calls run(), but fails if whyUnsupported() is not empty.
   llvm::Expected<Finding> attempt(const Task &task, const Budget &budget) const;
   /// Whether an engine for networks also reads programs, where the default would lower a system to them.
   virtual bool alsoReadsPrograms() const { return false; }
   /// Whether choosing this engine turns on the reduction passes when programs are searched or turned into a graph.
-  virtual bool usesPasses() const { return false; }
+  virtual bool usesReductions() const { return false; }
   /// Whether the engine is useful only if each component has its own LTS.
   virtual bool needsComponentLts() const { return false; }
   /// Whether the engine has work that cannot be paused or may crash. It does that work through runInWorker().
   virtual bool needsProcess() const { return false; }
   /// Whether the engine searches systems that may have infinitely many states. If it runs first, only engines for
   /// programs take turns with it. Each gets as much work as it does, and they continue if it gives up.
-  virtual bool isOpenEnded() const { return false; }
+  virtual bool handlesInfiniteStates() const { return false; }
   /// Returns the name that reports use for the engine.
   virtual llvm::StringRef title() const { return name; }
   /// Turns an obstacle into a user-visible sentence.
@@ -232,7 +234,7 @@ public:
 FeatureSet featuresOf(const Task &task, Engine::Input input);
 
 /// Whether a run of programs was replayed without a problem and, unless `isDeadlock`, ends in a violation.
-bool replays(const ProgramRun &run, bool isDeadlock);
+bool isConfirmedByReplay(const ProgramRun &run, bool isDeadlock);
 
 /// How the method `auto` schedules an engine beside the direct search. All engines get the same share of a scheduling
 /// round, except that the one that has covered the most states gets twice as much.
@@ -240,10 +242,10 @@ struct Turn {
   /// True if the engine cannot prove anything and finds most bugs early, so that its share shrinks with each round.
   bool onlyRefutes = false;
   /// If set, this tells whether the engine suits a task. If it does not, the engine is a last resort, and waits until
-  /// the direct search is known to need Schedule::hopelessWork.
-  bool (*suits)(const Task &) = nullptr;
+  /// the direct search is known to need Schedule::lastResortWork.
+  bool (*suitsTask)(const Task &) = nullptr;
   /// If set, the engine only proves, and benefits from the Finding::handover of this other engine. It waits for that up
-  /// to Schedule::patience, and restarts when it arrives. It drops out if the other engine meets an obstacle.
+  /// to Schedule::handoverWaitWork, and restarts when it arrives. It drops out if the other engine meets an obstacle.
   const Engine *follows = nullptr;
   const Engine *engine = nullptr;
 };
@@ -253,9 +255,9 @@ struct Turn {
 /// the two is settled, and once when the system turns out to be large.
 struct Schedule {
   /// The direct search alone answers a system with at most this many states.
-  uint64_t openingStates = uint64_t(1) << 17;
-  /// The first round starts once `openingStates` is exceeded, or after this much work.
-  Work openingWork = 150 * WorkPerMillisecond;
+  uint64_t smallSystemStates = uint64_t(1) << 17;
+  /// The first round starts once `smallSystemStates` is exceeded, or after this much work.
+  Work headStartWork = 150 * WorkPerMillisecond;
   Work firstRound = 10 * WorkPerMillisecond;
   /// If the direct search is known to need this much work, the other engines together get the same amount. Their work
   /// grows with the power 3/4 of that need, so their relative cost falls: a half at 5 seconds, a quarter at 80.
@@ -263,14 +265,14 @@ struct Schedule {
   /// The upper bound on the work of the other engines, as a multiple of the direct search's work.
   unsigned maxWorkRatio = 12;
   /// The search of programs looks hopeless when it is known to need this much work.
-  Work hopelessWork = 3000 * WorkPerMillisecond;
+  Work lastResortWork = 3000 * WorkPerMillisecond;
   /// The other engines' initial share of the work of a search of programs, which its reductions make hard to beat. The
   /// share grows with the needed work, up to a half when the search looks hopeless.
   double initialShare = 0.1;
   /// The factor by which the reductions may shrink the number of states that other engines have found.
   double reductionFactor = 1000;
   /// How much work an engine waits for the engine that it depends on (Turn::follows).
-  Work patience = 1000 * WorkPerMillisecond;
+  Work handoverWaitWork = 1000 * WorkPerMillisecond;
   std::vector<Turn> turns = {}; ///< The engines that take turns. If two decide in the same round, the earlier one wins.
 };
 
@@ -281,11 +283,11 @@ public:
   void add(std::unique_ptr<const Engine> engine, std::optional<Turn> turn = std::nullopt);
 
   /// Returns all engines, in the order in which they were added.
-  auto engines() const { return llvm::make_pointee_range(rows); }
+  auto engines() const { return llvm::make_pointee_range(allEngines); }
   /// Returns the explicit-state search of programs, which is the first engine for programs, or null.
-  const Engine *searchOfPrograms() const;
+  const Engine *explicitStateEngine() const;
   /// Returns the first engine, which takes every task on a network and finds shortest runs.
-  const Engine &direct() const { return *rows.front(); }
+  const Engine &direct() const { return *allEngines.front(); }
   const Schedule &schedule() const { return plan; }
   /// Returns the Answer::method for an answer of this engine.
   llvm::StringRef labelOf(const Engine &engine) const { return &engine == &direct() ? "" : engine.name; }
@@ -311,7 +313,7 @@ public:
   bool isOnCluster = false;
 
 private:
-  std::vector<std::unique_ptr<const Engine>> rows;
+  std::vector<std::unique_ptr<const Engine>> allEngines;
   Schedule plan;
 };
 

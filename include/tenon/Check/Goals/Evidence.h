@@ -37,7 +37,7 @@ struct ProgramEvidence : Claim {
 
 /// The outcome of an assume-guarantee rule.
 struct RuleEvidence : Claim {
-  llvm::StringRef rule;      ///< The rule's name, or `assumption` if given assumptions about data were checked.
+  llvm::StringRef rule; ///< The rule's name, or `assumption` if given assumptions about data were checked.
   /// True if the claim is that the property simulates the system. A violation then has a `tree`.
   bool isSimulation = false;
   std::optional<std::vector<ActionTree>> tree;

@@ -42,12 +42,12 @@ public:
   std::optional<Reducible> reducibleViolations(Choice choice);
 
   /// Whether the automata have only the combinations of fluents that the network reaches.
-  bool isRestricted() const { return possible != nullptr; }
+  bool isRestricted() const { return reachableValuations != nullptr; }
 
 private:
-  void race(llvm::function_ref<void(const Budget &)> translate);
+  void raceWithValuationSearch(llvm::function_ref<void(const Budget &)> translate);
   std::optional<BuchiAutomaton> automaton(bool negate, bool acceptsStrays);
-  std::optional<BuchiAutomaton> forChoice(std::optional<BuchiAutomaton> bad, Choice choice) const;
+  std::optional<BuchiAutomaton> adaptToFairness(std::optional<BuchiAutomaton> bad, Choice choice) const;
 
   const Network &network;
   const Model &model;
@@ -56,7 +56,7 @@ private:
   Work headStart;
   Alphabet occurring;
   /// The reachable valuations of the fluents, or null if they are not known.
-  std::unique_ptr<FluentValuations> possible;
+  std::unique_ptr<FluentValuations> reachableValuations;
 };
 
 } // namespace tenon

@@ -40,7 +40,7 @@ LoweredLts behaviorOfSide(const ComparedSystem &side);
 
 /// Returns a shortest trace that only one side has, if exactly one side is large and partReachedBy() reveals such a
 /// trace. The trace refutes every equivalence. Nullopt proves nothing.
-std::optional<ComparisonResult> differenceOnDemand(const ComparedSystem &left, const ComparedSystem &right);
+std::optional<ComparisonResult> findDifferenceOnTheFly(const ComparedSystem &left, const ComparedSystem &right);
 
 } // namespace tenon
 

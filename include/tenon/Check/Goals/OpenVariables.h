@@ -31,7 +31,7 @@ bool areChangedByOthers(const ComparedSystem &left, const ComparedSystem &right)
 /// The role of the right side of a comparison.
 enum class ComparisonKind : uint8_t {
   Specification, ///< The right side ignores actions outside its alphabet, and its plain `c` matches all values of `c`.
-  Preorder, ///< The right side must match all actions of the left side.
+  Preorder,      ///< The right side must match all actions of the left side.
   Equivalence,   ///< Each side must match all actions of the other.
 };
 

@@ -14,7 +14,7 @@ class Engine;
 class EngineTable;
 
 /// The options that affect the semantics of a question.
-struct Meaning {
+struct SemanticOptions {
   /// The runs for which temporal formulas must hold: almost all runs, if every enabled transition has positive
   /// probability (Fair); all infinite runs (Arbitrary); or those that are weakly fair to each thread (Weak). If unset,
   /// Question::fairnessIn() chooses by the system.
@@ -28,17 +28,17 @@ struct Method {
   const Engine *engine = nullptr;
   /// True if `auto` was requested by `verify` or by name. The schedule is the same, but reports then name the method if
   /// a system of processes can be divided, and show the runs of small components by their labels.
-  bool mayDivide = false;
+  bool isExplicitAuto = false;
   /// True if the question itself names the engine. A rule must then give its own proof, and no other engine may answer
   /// instead.
-  bool isBinding = false;
+  bool isRequired = false;
 };
 
 /// The options that apply to all questions of a Checker.
 struct CheckOptions {
   std::shared_ptr<const EngineTable> engines;
   Method method = {}; ///< The default for questions that name no method.
-  Meaning meaning = {};
+  SemanticOptions meaning = {};
   unsigned jobs = 1;
   /// True if the independent interpreter re-checks every verdict.
   bool certify = false;
@@ -82,9 +82,9 @@ struct Question {
 
   std::string system;
   std::optional<Goal::Kind> aim; ///< If unset, the question asks for the default checks.
-  std::string property; ///< The name of what the system satisfies, refines or simulates.
+  std::string property;          ///< The name of what the system satisfies, refines or simulates.
   Method method;
-  Meaning meaning;
+  SemanticOptions meaning;
   Expectation expectation = Expectation::None;
   LtsRef assumption = nullptr; ///< A user-supplied assumption, which a rule uses instead of searching for one.
   const Goal *goal = nullptr;  ///< The goal in the source that asks this, or null.

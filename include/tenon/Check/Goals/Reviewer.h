@@ -13,13 +13,13 @@
 namespace tenon {
 
 class FormulaOverValues;
-struct LiveSystem;
+struct LivenessSystem;
 
 /// A temporal formula, in the forms that it takes while it is checked.
 struct CheckedFormula {
   const Question &asked;
   const AssertionModel &assertion;
-  const LiveSystem &system;
+  const LivenessSystem &system;
   const FormulaQuestion &question; ///< The formula over the labels of `system`.
   const FormulaOverValues *over;   ///< Null if the system uses the assertion's own labels.
   /// The visible labels of the system.
@@ -36,9 +36,9 @@ public:
 
   /// Called with all questions before any is answered. Reports an error for each requirement or restriction of the file
   /// that they would ignore, and returns whether there is one. A requirement may go unused unless `isWholeFile`.
-  virtual bool refusesQuestions(llvm::ArrayRef<Question> /*questions*/, bool /*isWholeFile*/) { return false; }
+  virtual bool rejectsQuestions(llvm::ArrayRef<Question> /*questions*/, bool /*isWholeFile*/) { return false; }
   /// Called before any search of a system.
-  virtual void warnAbout(llvm::StringRef /*system*/) {}
+  virtual void warnAboutSystem(llvm::StringRef /*system*/) {}
   /// Called instead of run() for a question that will not be answered.
   virtual void warnWithoutAnswer(const Question & /*question*/) {}
   /// Reviews all results of a question, and may change them or add more.

@@ -19,7 +19,7 @@ struct SearchOptions {
   Reductions reductions;
   bool compress = true; ///< Whether stored states are compressed (SafetyOptions::compress).
   /// If set, replaces searchSafety() with a search that is distributed over several processes.
-  std::function<SafetySearch(const Network &, const SafetyOptions &, const Budget &)> sharedSearch = {};
+  std::function<SafetySearch(const Network &, const SafetyOptions &, const Budget &)> distributedSearch = {};
   /// The distributed search of compiled steps. If set, the direct engine leaves programs to their explicit-state
   /// search.
   DistributedSearch sharedSteps = {};

@@ -18,8 +18,8 @@ namespace tenon {
 
 /// Creates the reference interpreter for the definition from which `system` was built. It does not use the leaves of
 /// `system`.
-llvm::Expected<std::unique_ptr<reference::System>> interpret(const SystemModel &system, Lowering &lowering,
-                                                             reference::SystemOptions options = {});
+llvm::Expected<std::unique_ptr<reference::System>> createInterpreter(const SystemModel &system, Lowering &lowering,
+                                                                     reference::SystemOptions options = {});
 
 /// Returns the definition or goal for SystemOptions::property, or null. `goal`, if not null, is the goal about the
 /// property.

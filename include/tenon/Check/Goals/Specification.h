@@ -13,7 +13,7 @@
 namespace tenon {
 
 /// Returns the LTS with `labels` added to its alphabet, so that it blocks them. Takes linear time.
-Lts blocking(const Lts &lts, llvm::ArrayRef<LabelId> labels);
+Lts withBlockedLabels(const Lts &lts, llvm::ArrayRef<LabelId> labels);
 
 /// Whether the transition system of a component or composition is just the product of its network.
 bool isPlainProduct(llvm::StringRef name, const Model &model);
@@ -21,10 +21,10 @@ bool isPlainProduct(llvm::StringRef name, const Model &model);
 /// Returns the alphabet of a specification, independently of how it is lowered: its visible actions, and the labels in
 /// `occurring` that are messages or calls on its visible channels, including failing ones. Visits no state of a plain
 /// product.
-Lowered<Alphabet> watchedLabels(llvm::StringRef specification, const Alphabet &occurring, Lowering &lowering);
+Lowered<Alphabet> specificationAlphabet(llvm::StringRef specification, const Alphabet &occurring, Lowering &lowering);
 
 /// Adapts the `behavior` of a specification to a system with these channels and labels. The result has all of
-/// watchedLabels() in its alphabet, and a plain `c` is replaced by the values of `c`. Takes linear time.
+/// specificationAlphabet() in its alphabet, and a plain `c` is replaced by the values of `c`. Takes linear time.
 LoweredLts asSpecification(const Lts &behavior, llvm::StringRef specification, const ChannelNames &channels,
                            const Alphabet &occurring, Lowering &lowering);
 

@@ -31,7 +31,7 @@ struct Type {
   std::optional<std::pair<Integer, Integer>> bounds = {};
   uint32_t size = 0;                         ///< The width of Bits, or the length of an Array.
   std::vector<llvm::StringRef> members = {}; ///< The names in an Enum or a Record.
-  std::vector<const Type *> parts = {}; ///< The types of a Record's members, or the element type of an Array.
+  std::vector<const Type *> parts = {};      ///< The types of a Record's members, or the element type of an Array.
   /// For a `set<T>`, the type T. The set is an Array with one bool for each value of T, in ascending order.
   const Type *setOf = nullptr;
 

@@ -23,7 +23,7 @@ ExploreResult explore(System &system, size_t maxStates, const Budget &budget,
 struct SeenStep {
   llvm::SmallVector<uint32_t, 2> leaves; ///< The participating instances, in ascending order (Step::leaves).
   std::string label;                     ///< The text of Step::label, or empty for a hidden step.
-  std::vector<Rational> inputs; ///< The scalars that the environment sends in this step.
+  std::vector<Rational> inputs;          ///< The scalars that the environment sends in this step.
   bool fails = false; ///< True if the step goes to ERROR. Its leaves and label are then not compared.
   /// Whether a variable has this value afterwards.
   std::function<bool(const Slot &, const Rational &)> hasValue;
@@ -32,10 +32,10 @@ struct SeenStep {
 struct Replay {
   enum class Outcome { Followed, Refused, GivenUp };
   Outcome outcome = Outcome::Followed;
-  size_t steps = 0;             ///< The number of steps that could be followed.
-  std::vector<Expansion> ends;  ///< The states that the run can end in. There are none if it ends in ERROR.
+  size_t steps = 0;            ///< The number of steps that could be followed.
+  std::vector<Expansion> ends; ///< The states that the run can end in. There are none if it ends in ERROR.
   /// True if the run ends in ERROR, and its last step also makes the property's monitor fail.
-  bool breaksWatcher = false;
+  bool violatesMonitor = false;
   bool breaksInvariant = false; ///< True if the last step violates the invariant (Step::breaksInvariant).
 };
 

@@ -74,7 +74,7 @@ struct Source {
   llvm::StringSet<> spelledSteps;               ///< The names of the steps whose labels include their arguments.
   llvm::StringSet<> library;                    ///< The names of the definitions that come from the built-in library.
   bool hasIdle = false;           ///< True if any definition has an idle state. The interpreter verifies this.
-  bool isLikeLtsa = false; ///< True if expressions are evaluated as with `--compat=ltsa`.
+  bool isLikeLtsa = false;        ///< True if expressions are evaluated as with `--compat=ltsa`.
   bool ignoresProperties = false; ///< True if each `property` is replaced by a process without actions.
   const Budget *budget = nullptr; ///< Limits the work of assembling a system.
 

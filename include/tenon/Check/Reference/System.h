@@ -42,8 +42,8 @@ struct SystemOptions {
   std::function<std::vector<Rational>(const Slot &)> initialValues = {};
   /// If true, all variables that conditions could read get their initial values before the first step, not at their
   /// first read.
-  bool choosesAtOnce = false;
-  bool notesStatements = false; ///< If true, each step records the statements that it ran (Step::ran).
+  bool choosesValuesEagerly = false;
+  bool recordsStatements = false; ///< If true, each step records the statements that it ran (Step::executedRanges).
   /// The restrictions whose variables the system has.
   std::vector<const ast::RestrictionDefinition *> restrictions = {};
   bool findsRaces = false; ///< If true, Expansion::hasRace is computed.
@@ -64,7 +64,7 @@ struct Step {
   bool isHidden = false;
   State target = 0;
   /// True if the step goes to ErrorState, and its action completed and made the property's monitor fail too.
-  bool breaksWatcher = false;
+  bool violatesMonitor = false;
   /// True if the semantics leave it unspecified whether this step fails here or waits (docs/semantics.md, Failures).
   bool isDoubtful = false;
   /// The participating leaves, in ascending order. Empty if only the watcher moves.
@@ -72,11 +72,11 @@ struct Step {
   /// The threads that take this step, and those of them that do more than compute and read (docs/goals.md).
   llvm::SmallVector<uint32_t, 2> movers, actors;
   bool isCrash = false;
-  llvm::SmallVector<uint32_t, 2> unfair; ///< The leaves for which the step belongs to an `unfair` statement.
-  std::vector<llvm::SMRange> ran;        ///< With `notesStatements`, the statements and actions that have run.
+  llvm::SmallVector<uint32_t, 2> unfair;     ///< The leaves for which the step belongs to an `unfair` statement.
+  std::vector<llvm::SMRange> executedRanges; ///< With `recordsStatements`, the statements and actions that have run.
   /// The leaves whose only fairness is that of their `weak` and `strong` statements, and the fairness constraints that
   /// the step satisfies. It satisfies none unless `changesState` is set.
-  llvm::SmallVector<uint32_t, 2> explicitlyFair;
+  llvm::SmallVector<uint32_t, 2> explicitlyFairLeaves;
   std::vector<FairnessConstraint> duties;
   bool changesState = true;
   /// True if the property is an invariant with `old` that this step violates. For a cut step, also true if its target
@@ -102,9 +102,9 @@ struct Expansion {
   bool hasRace = false; ///< Computed only with `findsRaces`.
   /// True if every leaf is in an accepting state.
   bool allAccept = true;
-  bool watcherFails = false;  ///< True if the watcher is in ERROR or rejects.
+  bool monitorFails = false;  ///< True if the watcher is in ERROR or rejects.
   llvm::BitVector conditions; ///< The conditions that hold. An undefined condition counts as false.
-  llvm::BitVector resting; ///< The leaves that have ended or are idle, and those that are not threads.
+  llvm::BitVector resting;    ///< The leaves that have ended or are idle, and those that are not threads.
 };
 
 class System {
@@ -118,9 +118,9 @@ public:
 
   /// Returns ErrorState if a component starts in ERROR, and otherwise 0.
   virtual State initial() const = 0;
-  /// With `notesStatements`, returns the code that ran to reach the initial state and to evaluate the constants needed
-  /// so far.
-  virtual std::vector<llvm::SMRange> codeRunOutsideSteps() const = 0;
+  /// With `recordsStatements`, returns the code that ran to reach the initial state and to evaluate the constants
+  /// needed so far.
+  virtual std::vector<llvm::SMRange> initializationCode() const = 0;
   /// Returns the visible channel or operation of which the label is a message, or else the label itself.
   virtual Words channelOf(WordsRef label) const = 0;
   virtual size_t leafCount() const = 0;
@@ -135,15 +135,15 @@ public:
   /// have not been chosen yet.
   virtual void forEachValue(State state, llvm::function_ref<void(const Slot &, const Rational &)> visit) = 0;
   /// Evaluates the left sides of a refinement mapping or, if `like` is given, its right sides in the types of `like`. A
-  /// failed evaluation gives Undefined. Requires `choosesAtOnce`.
+  /// failed evaluation gives Undefined. Requires `choosesValuesEagerly`.
   virtual std::vector<Datum> mappedValues(State state, const ast::GoalDefinition &goal,
                                           llvm::ArrayRef<Datum> like = {}) = 0;
 };
 
 /// Returns the `waiting` leaves that act or become idle on some run from `state` that may exceed the bound, and has no
 /// crash or spurious wakeup. Such runs may be unbounded, so only the nearest `maxStates` states are visited.
-llvm::BitVector freedBeyondBound(System &system, State state, const llvm::BitVector &waiting, size_t maxStates,
-                                 const Budget &budget);
+llvm::BitVector unblockedBeyondBound(System &system, State state, const llvm::BitVector &waiting, size_t maxStates,
+                                     const Budget &budget);
 
 } // namespace tenon::reference
 

@@ -22,9 +22,9 @@ public:
   Review(Lowering &lowering, const CheckOptions &options);
   ~Review() override;
 
-  bool refusesQuestions(llvm::ArrayRef<Question> questions, bool isWholeFile) override;
+  bool rejectsQuestions(llvm::ArrayRef<Question> questions, bool isWholeFile) override;
   /// Warns of the mistakes that a system's alphabets reveal. Takes at most a short search.
-  void warnAbout(llvm::StringRef system) override { subjectOf(system); }
+  void warnAboutSystem(llvm::StringRef system) override { reviewedSystemOf(system); }
   /// Warns of trivial goals, and of faults that a priority masks. The latter takes a bounded search, once for each
   /// system.
   void warnWithoutAnswer(const Question &question) override;
@@ -50,32 +50,32 @@ public:
   void reviewProgress(Answer &result, llvm::ArrayRef<LabelId> watched, const Alphabet &occurring) override;
 
 private:
-  struct Subject;
-  struct Watcher;
-  Subject &subjectOf(llvm::StringRef system);
+  struct ReviewedSystem;
+  struct PropertyAlphabet;
+  ReviewedSystem &reviewedSystemOf(llvm::StringRef system);
   /// Warns of faults that action priority masks. `result` is the first answer to the question, or null.
   void warnOfPriorityMasking(const Question &question, const Answer *result);
-  void addUncheckedError(std::vector<Answer> &results, const Question &question, Subject &subject);
+  void addUncheckedError(std::vector<Answer> &results, const Question &question, ReviewedSystem &subject);
   /// Returns true if a complete search of the system finds none of these actions. It usually finds one within a few
   /// steps. The search is kept short, unless the search for `result` was long too, or its goal expects to be vacuous.
   bool neverDoes(llvm::StringRef name, llvm::ArrayRef<LabelId> labels, const Answer *result);
-  std::optional<Watcher> watcherOf(const Question &question);
-  void warnOfAbsentActions(const Watcher &watcher, const SystemActions &actions);
-  void markIfVacuous(Answer &result, const Watcher &watcher, const SystemActions &actions);
+  std::optional<PropertyAlphabet> propertyAlphabetOf(const Question &question);
+  void warnOfAbsentActions(const PropertyAlphabet &watcher, const SystemActions &actions);
+  void markIfVacuous(Answer &result, const PropertyAlphabet &watcher, const SystemActions &actions);
   void markIfNothingCompared(Answer &result, const std::string &specification, const SystemActions &actions);
-  void reviewNamesOf(Answer &result, const Watcher &watcher, const SystemActions &actions);
-  std::optional<Answer> hiddenDeadlock(const Subject &subject, bool mayReachError, double seconds);
-  void annotate(Answer &result, Subject &subject);
+  void reviewNamesOf(Answer &result, const PropertyAlphabet &watcher, const SystemActions &actions);
+  std::optional<Answer> findHiddenDeadlock(const ReviewedSystem &subject, bool mayReachError, double seconds);
+  void annotateRuns(Answer &result, ReviewedSystem &subject);
   /// Marks the result as vacuous if none of the `watched` labels occurs. `formula` is null for progress tests.
-  void markIfUnseen(Answer &result, llvm::ArrayRef<LabelId> watched, const Alphabet &occurring,
-                    const FormulaQuestion *formula);
+  void markVacuousIfAbsent(Answer &result, llvm::ArrayRef<LabelId> watched, const Alphabet &occurring,
+                           const FormulaQuestion *formula);
   /// Returns why a formula holds vacuously, or an empty string if it does not.
   std::string whyFormulaIsVacuous(const CheckedFormula &checked, const Finding &finding);
 
   Lowering &lowering;
   const CheckOptions &options;
-  std::map<std::string, std::unique_ptr<Subject>> subjects;
-  llvm::StringSet<> warned; ///< The assertions and progress tests already warned about for absent labels.
+  std::map<std::string, std::unique_ptr<ReviewedSystem>> reviewedSystems;
+  llvm::StringSet<> warnedRequirements; ///< The assertions and progress tests already warned about for absent labels.
 };
 
 /// Describes how a property, formula or target overlooks actions of a system: it names absent actions that resemble

@@ -72,7 +72,7 @@ private:
   StateId first;
   std::vector<ConcreteMove> known;
   std::vector<std::vector<llvm::BitVector>> live; ///< The live variables, by component and location.
-  llvm::BitVector watched;                        ///< The variables that the monitor reads.
+  llvm::BitVector monitoredVariables;             ///< The variables that the monitor reads.
   std::map<const FlatStep *, ValueSampler::Choices> inputs;
   StateNumbers numbers;
   std::deque<ConcreteState> states;

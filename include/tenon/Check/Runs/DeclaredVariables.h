@@ -62,7 +62,7 @@ private:
 /// equal members, the first ones count as removed and the last ones as added.
 struct MemberChanges {
   MemberChanges(const ContainerMembers &before, const ContainerMembers &after);
-  std::vector<size_t> gone, come;
+  std::vector<size_t> removedAt, addedAt;
 };
 
 } // namespace tenon

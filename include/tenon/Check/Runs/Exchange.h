@@ -26,15 +26,15 @@ struct Exchange {
     Crash
   };
   Kind kind = Kind::Local;
-  std::string text; ///< The row's caption: `up!{publish, 0}`, `swap(0, 3)`, or the action or statement.
+  std::string text;   ///< The row's caption: `up!{publish, 0}`, `swap(0, 3)`, or the action or statement.
   std::string result; ///< The return value of a call, or the shared values that are read, as in `turn = 1`.
   /// The sender and the receiver. If a message or a call lacks one, it is the environment.
   std::optional<uint32_t> from, to;
-  std::vector<uint32_t> lanes;      ///< The components that take part.
+  std::vector<uint32_t> lanes; ///< The components that take part.
   /// The transition that each lane takes. A monitor that goes to ERROR is the last lane, and has no transition.
   std::vector<uint32_t> transitions;
-  std::string fate;      ///< For a message into a buffer, `lost` or `duplicated` if that happens to it.
-  uint32_t position = 0; ///< For a message out of a buffer, the number of older messages that it overtakes.
+  std::string deliveryFault; ///< For a message into a buffer, `lost` or `duplicated` if that happens to it.
+  uint32_t position = 0;     ///< For a message out of a buffer, the number of older messages that it overtakes.
   bool isHidden = false;
 
   friend bool operator==(const Exchange &, const Exchange &) = default;

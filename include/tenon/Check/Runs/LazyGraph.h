@@ -38,14 +38,14 @@ public:
   LazyGraph(const LazyGraph &) = delete;
   LazyGraph &operator=(const LazyGraph &) = delete;
   virtual ~LazyGraph() {
-    for (const Known &state : known)
+    for (const CachedState &state : known)
       std::destroy_n(state.edges, state.count);
   }
 
   /// Returns the edges that leave a state, in constant time from the second call on. They stay valid as long as the
   /// graph lives. While `work` exceeds `maxWork`, a state that has not been expanded yet has no edges and Extent::Cut.
   llvm::ArrayRef<Edge> edges(StateId state) {
-    const Known &own = lookUp(state);
+    const CachedState &own = lookUp(state);
     return {own.edges, own.count};
   }
   Extent extent(StateId state) { return lookUp(state).extent; }
@@ -93,22 +93,22 @@ private:
   /// Answers mayRest() for a state that has been expanded and is not cut.
   virtual bool isAtRest(StateId state) = 0;
 
-  struct Known {
+  struct CachedState {
     Edge *edges = nullptr;
     uint32_t count = 0;
     Extent extent = Extent::Cut;
     bool isExpanded = false;
   };
 
-  const Known &lookUp(StateId state) {
+  const CachedState &lookUp(StateId state) {
     assert(state != ErrorState);
     return state < known.size() && known[state].isExpanded ? known[state] : add(state);
   }
 
-  const Known &add(StateId state) {
+  const CachedState &add(StateId state) {
     if (state >= known.size())
       known.resize(state + size_t(1));
-    Known &own = known[state];
+    CachedState &own = known[state];
     if (work <= maxWork) {
       scratch.clear();
       own.extent = expand(state, scratch);
@@ -122,7 +122,7 @@ private:
     return own;
   }
 
-  std::vector<Known> known;
+  std::vector<CachedState> known;
   std::vector<Edge> scratch;
   llvm::BumpPtrAllocator arena;
   bool hasSampled = false, hasCut = false;

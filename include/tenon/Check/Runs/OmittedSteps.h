@@ -41,9 +41,9 @@ InternedVector<ConcreteMove> movesOf(llvm::ArrayRef<Run::Step> steps);
 
 /// Calls `mark` for each step with its position. For the omitted steps that happens whenever they are described, so
 /// `mark` must own its data. A summary step has the position of its last step.
-void markSteps(llvm::MutableArrayRef<Run::Step> steps, const std::function<void(Run::Step &, size_t)> &mark);
+void annotateSteps(llvm::MutableArrayRef<Run::Step> steps, const std::function<void(Run::Step &, size_t)> &mark);
 /// Appends `mark` to Run::Omission::marks of each summary step.
-void markPieces(Run &run, const std::function<void(Run &piece)> &mark);
+void annotateOmittedPieces(Run &run, const std::function<void(Run &piece)> &mark);
 
 } // namespace tenon
 

@@ -16,7 +16,7 @@ namespace tenon {
 /// The intermediate states change, so do not use this on a run that violates a temporal formula. The result is only for
 /// display, and has no network. The time is quadratic in the number of steps, and runs of over 1,000 steps are not
 /// reordered.
-Run regrouped(Run run);
+Run withFewerSwitches(Run run);
 
 } // namespace tenon
 

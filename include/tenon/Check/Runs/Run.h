@@ -25,8 +25,8 @@ class Lowering;
 struct Valuation {
   std::string variable; ///< The name of the program variable, such as `Client.pw`.
   DataValue value;
-  DataType item = {}; ///< The type of the value's elements, which are scalars or sets.
-  bool isInner = false; ///< True if the variable is internal to the library, so that reports hide it by default.
+  DataType item = {};      ///< The type of the value's elements, which are scalars or sets.
+  bool isInternal = false; ///< True if the variable is internal to the library, so that reports hide it by default.
   std::optional<size_t> filled = {}; ///< For a buffer, the number of elements that are in use.
   bool isScratch = false;            ///< True if lowering has added the variable, so that only a replay needs it.
   /// For a variable of a shared channel, the texts that are shown in its place, one for each relevant queue.
@@ -59,8 +59,8 @@ struct Valuation {
 Valuation valuationOf(const ProgramSystem &system, VariableId id, DataValue value);
 
 /// Returns a text such as `x = 1` for each value that reports show. It omits empty buffers, the unused slots of
-/// buffers, and the variables of the library unless `withInner` is set.
-std::vector<std::string> describeValues(llvm::ArrayRef<Valuation> values, bool withInner);
+/// buffers, and the variables of the library unless `withInternal` is set.
+std::vector<std::string> describeValues(llvm::ArrayRef<Valuation> values, bool withInternal);
 
 /// A location in the source. It has only its range until locate() fills in the other members, which stay valid after
 /// the source is gone.
@@ -85,7 +85,7 @@ struct Run {
   struct Statement {
     std::string component;
     SourcePlace source;
-    bool isInner = false; ///< True if the component is a buffer, a monitor or part of the library.
+    bool isInternal = false; ///< True if the component is a buffer, a monitor or part of the library.
   };
 
   /// An access of a step to a variable. Two steps commute unless one changes what the other accesses.
@@ -117,10 +117,10 @@ struct Run {
   struct Step {
     std::string action;               ///< The label of the step, which is `tau` if it is hidden.
     std::string hiddenAction;         ///< The original label of a hidden step. It is empty for any other step.
-    std::vector<std::string> movers; ///< The components that take part. Empty if the system stays idle for ever.
+    std::vector<std::string> movers;  ///< The components that take part. Empty if the system stays idle for ever.
     std::vector<std::string> fluents; ///< The fluents of the temporal formula that are true after the step.
     std::vector<Valuation> values;    ///< The variables that the step assigns, with their new values.
-    bool isAlone = false; ///< True if a warning says that this action has no partner to synchronize with.
+    bool isAlone = false;             ///< True if a warning says that this action has no partner to synchronize with.
     std::string text = {}; ///< The text that reports show if it says more than `action`: `swap(0, 3) = true`.
     std::vector<Statement> statements = {}; ///< The statements that the movers execute. Processes of FSP have none.
 
@@ -136,7 +136,7 @@ struct Run {
     /// The shared variables that the step reads, as in `x = 1, y = 0`. Such a step always has a `text`.
     std::string reads = {};
     std::shared_ptr<const Code> code = {}; ///< The source line of a step of a C program. It is null for other steps.
-    std::string asides = {};               ///< The remarks that follow `text`, such as ` (lost)`.
+    std::string traceNotes = {};           ///< The remarks that follow `text`, such as ` (lost)`.
     std::vector<std::pair<VariableId, size_t>> readElements =
         {}; ///< The variables and elements that `reads` describes.
     Bookkeeping bookkeeping = Bookkeeping::None;
@@ -157,10 +157,10 @@ struct Run {
   };
 
   enum class Ending {
-    Open, ///< The system could take further steps.
-    Error,    ///< The culprit is in ERROR.
-    Deadlock, ///< Nothing can happen, and `leaves` says why.
-    Ended     ///< Nothing can happen, because all leaves have ended or are idle.
+    Unfinished, ///< The system could take further steps.
+    Error,      ///< The culprit is in ERROR.
+    Deadlock,   ///< Nothing can happen, and `leaves` says why.
+    Ended       ///< Nothing can happen, because all leaves have ended or are idle.
   };
 
   /// The status of a leaf in a deadlock, or of a leaf that is stuck on its own. A leaf that waits at several
@@ -169,7 +169,7 @@ struct Run {
     enum class Standing { Waits, Stopped, Ended, Idle, Spins };
     std::string name;
     Standing standing = Standing::Stopped;
-    std::string state = {}; ///< The leaf's location, or the local process that it is in.
+    std::string state = {};                 ///< The leaf's location, or the local process that it is in.
     std::string statement = {};             ///< The statement at which a component waits.
     std::string obstacle = {};              ///< What the component waits for: `y`, `room in c, which is full`.
     bool waitsForCondition = false;         ///< True if the obstacle is the condition of its own statement.
@@ -212,11 +212,11 @@ struct Run {
     SourcePlace source;
     std::string part = {}; ///< The subexpression that decides the outcome, which may be the whole condition.
     SourcePlace partSource = {};
-    bool isPartOpposite = false;         ///< True if `part` is negated in the condition.
-    std::string indices = {}; ///< The values of the quantified variables around `part`: `i = 2, j = 0`.
+    bool isPartNegated = false;          ///< True if `part` is negated in the condition.
+    std::string indices = {};            ///< The values of the quantified variables around `part`: `i = 2, j = 0`.
     std::vector<std::string> reads = {}; ///< The values that decide the outcome, such as `x[2] = 1`.
-    std::string failure = {}; ///< Why the condition is undefined, unless a divisor or an index is the cause.
-    bool readsMutex = false; ///< True if one of `reads` is a phrase about a mutex, as in `m is free`.
+    std::string failure = {};            ///< Why the condition is undefined, unless a divisor or an index is the cause.
+    bool readsMutex = false;             ///< True if one of `reads` is a phrase about a mutex, as in `m is free`.
     std::vector<std::pair<VariableId, size_t>> readElements =
         {}; ///< The variables and elements that `reads` describes.
 
@@ -237,9 +237,9 @@ struct Run {
   std::vector<Step> trace;
   std::vector<Step> cycle; ///< The steps that repeat for ever after the trace, if the run violates liveness.
   std::vector<Valuation> initialValues; ///< For a system with data, the initial values of all variables.
-  bool areInputs = false; ///< True for C programs, where `initialValues` are the program's inputs.
-  bool areMoversFunctions = false; ///< True if the movers are function names, as in a C program without threads.
-  Ending ending = Ending::Open;
+  bool initialValuesAreInputs = false;  ///< True for C programs, where `initialValues` are the program's inputs.
+  bool moversAreFunctions = false;      ///< True if the movers are function names, as in a C program without threads.
+  Ending ending = Ending::Unfinished;
   std::string culprit;                         ///< The first component in ERROR, if the run violates safety.
   std::vector<std::string> otherCulprits = {}; ///< The other components that go to ERROR in the same step.
   std::optional<Failure> failure;
@@ -249,8 +249,8 @@ struct Run {
   /// The two accesses of each further race that a C program has, in other runs.
   std::vector<std::vector<Access>> otherRaces = {};
   std::vector<Leaf> leaves;
-  ConcreteState stateOfLeaves = {}; ///< The state after the trace. It is set if the run has `leaves` and `programs`.
-  std::vector<Wait> waits = {};     ///< The resources that the leaves wait for, which locate() finds.
+  ConcreteState stateAfterTrace = {}; ///< The state after the trace. It is set if the run has `leaves` and `programs`.
+  std::vector<Wait> waits = {};       ///< The resources that the leaves wait for, which locate() finds.
   /// A cycle in the wait-for graph, as positions in `waits`. The thread of each entry holds the resource of the entry
   /// before, and the first holds that of the last.
   std::vector<size_t> waitCycle = {};
@@ -266,15 +266,15 @@ struct Run {
   std::shared_ptr<const Network> network;
   std::shared_ptr<const ProgramSystem> programs;
   /// The original system, if its transitions have choices. `programs` then hold only an excerpt of the expanded copies
-  /// of these transitions (Program/ChosenMoves.h). Use withAllCopies() to take other steps than those of the run.
-  std::shared_ptr<const ProgramSystem> excerpted = {};
+  /// of these transitions (Program/ChosenMoves.h). Use withChoicesExpanded() to take other steps than those of the run.
+  std::shared_ptr<const ProgramSystem> unexpandedSystem = {};
 
   const std::string &shown(const std::string &name) const {
     auto found = shortNames.find(name);
     return found == shortNames.end() ? name : found->second;
   }
   /// Whether the cycle is only a placeholder for a system that stays idle for ever.
-  bool rests() const { return cycle.size() == 1 && cycle.front().movers.empty(); }
+  bool isIdleForever() const { return cycle.size() == 1 && cycle.front().movers.empty(); }
   /// Returns the components of `network` that make up `system`, without its observers. If the system was composed
   /// before the search, that is one component.
   llvm::ArrayRef<Component> partOf(const Network &system) const;
@@ -305,15 +305,15 @@ Run stuckRunOf(const Network &network, const Lasso &lasso, llvm::ArrayRef<std::s
 Run runOf(const ProgramSystem &system, const ProgramRun &run, Run::Detail detail = Run::Detail::Whole);
 
 /// Returns the run with all choices of its programs expanded, or nothing if that exceeds the budget.
-std::optional<Run> withAllCopies(Run run, const Budget &budget);
+std::optional<Run> withChoicesExpanded(Run run, const Budget &budget);
 
 /// Converts a run that was found with the monitor of an invariant or a target into a run of `system`, which lacks the
 /// monitor. The result ends where the monitor has tested its condition, which becomes Run::condition. It has omissions
 /// if `run` has.
-Run unwatchedRun(const Run &run, std::shared_ptr<const ProgramSystem> system);
+Run runWithoutMonitor(const Run &run, std::shared_ptr<const ProgramSystem> system);
 /// Converts a run of a network whose first component is a property into a run of `system`, which has the other
 /// components.
-Run unwatchedRun(const Run &run, Network system);
+Run runWithoutMonitor(const Run &run, Network system);
 
 /// Completes these runs with information from the source: line numbers, the names of the local processes in which
 /// leaves are stuck, and the holders of the resources that they wait for. To find the names, it expands each process

@@ -77,7 +77,7 @@ public:
   std::vector<std::string> processes;         ///< The names of the processes of a system without data.
   std::vector<std::string> providers;         ///< The first 64 components that provide operations or shared variables.
   /// A bit mask of the threads that never end and have no action. Their calls count as their progress.
-  uint64_t quietThreads = 0;
+  uint64_t actionlessThreads = 0;
   llvm::DenseSet<LabelId> blocked; ///< Actions for which a process has no step, or which the observer never allows.
 };
 

@@ -19,7 +19,7 @@ std::string utf8(llvm::StringRef text);
 std::string packed(llvm::ArrayRef<uint32_t> numbers);
 
 /// Stores the user-visible form of a value in `shownValues[variable][text]`, if it differs from the value's text().
-void noteShownValue(const Valuation &value, llvm::json::Object &shownValues);
+void recordShownValue(const Valuation &value, llvm::json::Object &shownValues);
 
 /// Returns the JSON for stepping through a network. The HTML page composes the automata itself, so it also gets the
 /// `hidden` labels, those of `low` priority, and `ltsa_end`.
@@ -30,7 +30,7 @@ llvm::json::Value steppingJson(const Network &network);
 ///   table      an automaton whose `labels` are steps, and whose first `beginnings` states are initial
 ///   open       the states whose steps are not listed
 ///   columns    for each component and then each of the `variables`, a number in `texts` for each state, packed
-///   shown_values  see noteShownValue()
+///   shown_values  see recordShownValue()
 ///   broken     for each watcher, its `name` and the `states` in which it is violated
 ///
 /// A system with watchers has no monitor.

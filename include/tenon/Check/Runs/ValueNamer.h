@@ -15,14 +15,14 @@ public:
   explicit ValueNamer(const Run &run);
 
   /// Sets the texts for the values of all variables in one state.
-  void nameState(llvm::MutableArrayRef<Valuation> values) const;
+  void describeState(llvm::MutableArrayRef<Valuation> values) const;
   /// Sets the texts for the values that the next step reads and changes, and advances past that step.
-  void nameStep(Run::Step &step);
+  void describeNextStep(Run::Step &step);
   /// Sets the texts for the values that a condition reads in the current state.
-  void nameCondition(Run::Condition &condition) const;
+  void describeConditionReads(Run::Condition &condition) const;
 
 private:
-  void nameBuffers(llvm::MutableArrayRef<Valuation> values, llvm::ArrayRef<DataValue> state, bool withEmpty) const;
+  void describeBuffers(llvm::MutableArrayRef<Valuation> values, llvm::ArrayRef<DataValue> state, bool withEmpty) const;
   std::vector<std::string> describeCells(llvm::ArrayRef<VariableElement> elements) const;
 
   std::shared_ptr<const ProgramSystem> programs;
@@ -32,7 +32,7 @@ private:
 };
 
 /// Applies a ValueNamer to all states, steps and conditions of a run that has programs.
-void nameValues(Run &run);
+void addMemberNames(Run &run);
 
 } // namespace tenon
 

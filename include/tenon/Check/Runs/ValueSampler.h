@@ -12,8 +12,8 @@ namespace tenon {
 class ValueSampler {
 public:
   /// The samples are 0, 1, the `numbers`, their absolute values, and the neighbors of both. If the inputs have at most
-  /// `maxWhole` combinations of values, all are tried instead.
-  ValueSampler(llvm::ArrayRef<Rational> numbers, uint64_t maxWhole);
+  /// `maxExhaustive` combinations of values, all are tried instead.
+  ValueSampler(llvm::ArrayRef<Rational> numbers, uint64_t maxExhaustive);
 
   /// A value for each input.
   using Row = std::vector<DataValue>;
@@ -31,7 +31,7 @@ private:
   std::vector<DataValue> samplesFor(const StepInput &input, TermContext &terms) const;
 
   std::vector<Rational> samples;
-  uint64_t maxWhole;
+  uint64_t maxExhaustive;
 };
 
 } // namespace tenon

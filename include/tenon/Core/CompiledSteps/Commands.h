@@ -31,11 +31,12 @@ struct Command {
   Term guard = nullptr;
   CellWrites writes = {};
   /// For each array access with a computed index, the term of the element and the term of the index.
-  std::vector<std::pair<Term, Term>> lookups = {};
+  std::vector<std::pair<Term, Term>> indexedReads = {};
   bool fails = false; ///< True if the command leads to ERROR. It then has no writes.
   uint32_t origin = 0;
   std::vector<DataValue> inputs = {};
-  Term changesReader = nullptr; ///< With StepPasses::keepsRoles, the condition for NamedStep::changesReader.
+  Term changesSharedOrReader =
+      nullptr; ///< With StepPasses::keepsRoles, the condition for NamedStep::changesSharedOrReader.
 };
 
 /// A system as guarded commands. Its states and steps are those of CompiledSteps with the same plan, but without the
@@ -71,18 +72,18 @@ public:
   Term violation = nullptr;
   Term rest = nullptr; ///< The condition under which a state without steps is not a deadlock.
   /// True if a cell has too many initial values to list, so that `cells` does not describe the system.
-  bool isOpen = false;
+  bool hasUnlistedStarts = false;
 
 private:
   class Builder;
   /// A SystemStep without its target, and the source and target location of each component in it.
   struct Origin {
-    struct Hop {
+    struct LocationChange {
       uint32_t component;
       Location from, to;
     };
     SystemStep step;
-    llvm::SmallVector<Hop, 2> hops;
+    llvm::SmallVector<LocationChange, 2> locationChanges;
   };
 
   const ProgramSystem &system;

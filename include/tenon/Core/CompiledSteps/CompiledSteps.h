@@ -25,17 +25,17 @@ struct StepReducers;
 struct NamedStep {
   const SystemStep *step = nullptr; ///< The step. It has no movers if it leads to an initial state.
   std::vector<DataValue> message;
-  bool isEager = false;       ///< True if the reduction has left out the steps of the other components.
-  bool changesReader = false; ///< True if it changes a shared variable or a variable of its second mover.
-  bool overwrites = false;    ///< True if SystemStep::overwrites holds.
-  bool changesState = false;  ///< True if the step changes the state. Only set for a step with fairness duties.
+  bool isEager = false;               ///< True if the reduction has left out the steps of the other components.
+  bool changesSharedOrReader = false; ///< True if it changes a shared variable or a variable of its second mover.
+  bool overwrites = false;            ///< True if SystemStep::overwrites holds.
+  bool changesState = false;          ///< True if the step changes the state. Only set for a step with fairness duties.
   std::vector<std::string> dutyValues = {}; ///< For each fairness duty of the step, a key for its values.
   /// If symmetries were applied after the step, the component that has taken the place of each component.
   std::vector<uint32_t> images = {};
 };
 
-/// Returns true if a change of the variable by this step counts for NamedStep::changesReader. A change of a lock does
-/// not count if the thread may poll.
+/// Returns true if a change of the variable by this step counts for NamedStep::changesSharedOrReader. A change of a
+/// lock does not count if the thread may poll.
 inline bool isReaderVariable(const ProgramVariable &variable, const SystemStep &step, const ProgramSystem &system) {
   if (variable.isLock && llvm::any_of(step.movers, [&](auto mover) { return programAt(system, mover.first).mayPoll; }))
     return false;
@@ -101,14 +101,14 @@ public:
   std::function<void(const uint64_t *, llvm::SmallVectorImpl<char> &)> keyOf(llvm::ArrayRef<Term> scalars) const;
 
 private:
-  std::optional<ProgramRun> runOn(const StatePath &path, bool keepsStates, const Budget &budget) const;
+  std::optional<ProgramRun> reconstructRun(const StatePath &path, bool keepsStates, const Budget &budget) const;
 
-  const ProgramSystem &written;
+  const ProgramSystem &sourceSystem;
   /// The compiled steps, with choices and binders expanded if the plan has StepPlan::copies.
   std::unique_ptr<StepTable> table;
   /// The steps without that expansion. If set, the search runs on these, and `table` only serves to continue a run
   /// after a symmetry was applied.
-  std::unique_ptr<StepTable> loops;
+  std::unique_ptr<StepTable> unexpandedTable;
   std::unique_ptr<StepReducers> reducers;
 };
 

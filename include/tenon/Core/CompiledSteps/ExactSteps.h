@@ -96,9 +96,9 @@ private:
   /// The steps by rule, and then by SystemRule::locationsIn().
   std::vector<std::map<Place, std::vector<FlatStep>>> compiled;
   std::unordered_map<Rational, int64_t, HashOfNumber> codes;
-  std::vector<const Rational *> coded;
-  llvm::ArrayRef<int64_t> present;
-  bool isPresentCoded = false;
+  std::vector<const Rational *> codedNumbers;
+  llvm::ArrayRef<int64_t> currentRow;
+  bool currentRowHasCodes = false;
   llvm::ArrayRef<DataValue> inputs;
   std::vector<DataValue> scalars; ///< The flattened inputs, if some were arrays.
 };

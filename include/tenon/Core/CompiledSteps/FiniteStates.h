@@ -57,7 +57,7 @@ public:
     const ProgramAction &action;      ///< The action of the first mover.
     uint32_t position;                ///< The index of the step in stepsFrom().
     llvm::ArrayRef<DataValue> inputs; ///< The values of SystemStep::inputs.
-    llvm::ArrayRef<Term> message; ///< The terms of SystemStep::message, which evaluator() can evaluate.
+    llvm::ArrayRef<Term> message;     ///< The terms of SystemStep::message, which evaluator() can evaluate.
     Delivery delivery;
     uint32_t state;
     const SystemStep &step; ///< The step. Its target is valid only for its movers.
@@ -75,13 +75,13 @@ public:
   /// offer for each combination of their values.
   struct Offer {
     const ProgramAction *action;
-    uint64_t name;                                        ///< Identifies the step across states.
-    uint32_t position;                                    ///< The index of the step in stepsFrom().
-    llvm::ArrayRef<StepInput> inputs;                     ///< The inputs, without the choices.
+    uint64_t name;                    ///< Identifies the step across states.
+    uint32_t position;                ///< The index of the step in stepsFrom().
+    llvm::ArrayRef<StepInput> inputs; ///< The inputs, without the choices.
     /// The components that move, each with the index of its transition.
     llvm::ArrayRef<std::pair<uint32_t, uint32_t>> movers;
-    bool isFiltered;                                      ///< True if the guard may reject some inputs.
-    bool fails;                                           ///< True if the step takes a component to ERROR.
+    bool mayRejectInputs; ///< True if the guard may reject some inputs.
+    bool fails;           ///< True if the step takes a component to ERROR.
     const PackedStep *step;
     const SystemStep *source; ///< The step. Its target is valid only for its movers.
     llvm::SmallVector<int64_t, 2> chosen = {};
@@ -119,8 +119,8 @@ private:
   /// The number of each state, keyed by the bytes of its words.
   llvm::StringMap<uint32_t, llvm::BumpPtrAllocator> numbers;
   std::vector<llvm::StringRef> states;
-  Words present, next;
-  std::vector<Offer> offered;
+  Words currentWords, next;
+  std::vector<Offer> offerBuffer;
   std::vector<int64_t> sent;
 };
 

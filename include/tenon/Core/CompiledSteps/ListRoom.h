@@ -23,9 +23,9 @@ public:
   /// With a `first` of 0, states have room for the whole capacity.
   explicit ListRoom(unsigned first = 8) : room{first, first} {}
 
-  StateRoom ofStates() const { return room; }
+  StateRoom stateRoom() const { return room; }
   /// Returns the greatest list length that a symmetry proof must cover, or 0 for the full capacity.
-  unsigned lengthInProofs() const { return proved; }
+  unsigned lengthInProofs() const { return provedLength; }
 
   /// Returns true if guessLengths() has not been called yet, and could save much.
   bool needsLengthGuess(const ProgramSystem &system) const;
@@ -41,7 +41,7 @@ public:
 
 private:
   StateRoom room;
-  unsigned proved = 0;
+  unsigned provedLength = 0;
 };
 
 } // namespace tenon

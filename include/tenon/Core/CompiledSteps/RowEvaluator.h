@@ -32,12 +32,12 @@ public:
   bool holds(Term condition, ValueRow row);
 
 private:
-  struct Machinery;
+  struct EvaluatorState;
 
   std::optional<int64_t> evaluateFast(Term term, ValueRow row);
   DataValue evaluateExactly(Term term, ValueRow row) const;
 
-  std::unique_ptr<Machinery> machinery;
+  std::unique_ptr<EvaluatorState> evaluatorState;
   llvm::ArrayRef<DataValue> inputs;
   llvm::SmallVector<int64_t, 4> inputNumbers;
   bool areInputsSmall = true; ///< True if `inputNumbers` holds the inputs.

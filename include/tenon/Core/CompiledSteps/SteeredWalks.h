@@ -30,15 +30,15 @@ public:
   /// Takes one short walk, adds it to `counts`, and returns its work.
   Work advance(WalkCounts &counts);
   /// Returns true if a walk has met a fault, too many successors or an overflow. Do not call advance() after that.
-  bool haveEnded() const;
+  bool isFinished() const;
   /// Returns the path to the fault, if one was found.
   const std::optional<StatePath> &fault() const;
   /// Returns the compiled steps that the path of fault() refers to. They apply no reduction.
   const CompiledSteps &steps() const;
 
 private:
-  class Course;
-  std::unique_ptr<Course> course;
+  class WalkState;
+  std::unique_ptr<WalkState> walkState;
 };
 
 } // namespace tenon

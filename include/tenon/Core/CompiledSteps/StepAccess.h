@@ -89,7 +89,7 @@ private:
   };
 
   void findBounds(VariableId variable);
-  void narrow(llvm::ArrayRef<StaticStep::Bounds> bounds, bool isOn);
+  void applyBounds(llvm::ArrayRef<StaticStep::Bounds> bounds, bool isOn);
   void addSteps(const SystemRules &rules, const SystemRule &rule, llvm::ArrayRef<Choice> choices,
                 std::vector<StaticStep> &list);
 
@@ -97,9 +97,9 @@ private:
   Work work = 0; ///< The work done by accessOf().
   RowLayout rows;
   size_t locationCount;
-  std::vector<ProgramVariable> narrowed;
+  std::vector<ProgramVariable> narrowedVariables;
   /// The bounds of variables, indexed by component and location.
-  std::vector<std::vector<llvm::SmallVector<StaticStep::Bounds, 2>>> known;
+  std::vector<std::vector<llvm::SmallVector<StaticStep::Bounds, 2>>> boundsByLocation;
 };
 
 } // namespace tenon

@@ -73,7 +73,7 @@ struct StepPlan {
   };
   std::vector<std::vector<AtLocation>> components;
   /// For each buffer, the components that it can make eager.
-  std::vector<llvm::SmallVector<uint32_t, 2>> ends;
+  std::vector<llvm::SmallVector<uint32_t, 2>> bufferUsers;
   /// The domain of each slot (StepAccess.h) after narrowFields. Empty if all slots have the domains of their types.
   std::vector<SmallDomain> domains;
   /// The results of persistentSets and symmetry, or null.
@@ -125,7 +125,7 @@ StepPlan planWithExpansion(const ProgramSystem &system, StepPasses passes, const
 /// Estimates the work of compiling all steps, which a search does on demand without counting it.
 Work workOfCompiling(const ProgramSystem &system);
 /// Returns true if planWithExpansion() would expand anything.
-bool needsCopies(const ProgramSystem &system, StepPasses passes);
+bool needsPlanExpansion(const ProgramSystem &system, StepPasses passes);
 /// Returns true if `plan` may leave fewer states than `other`, which planSteps() has made without symmetry.
 bool leavesFewerStates(const StepPlan &plan, const StepPlan &other);
 /// Returns log2 of the number of permutations of the instances of each component. No symmetry saves more bits.

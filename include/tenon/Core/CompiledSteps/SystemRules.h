@@ -29,7 +29,7 @@ struct SystemRule {
   const ProgramTransition *transition;
   std::optional<uint32_t> reader;
   llvm::SmallVector<const Partner *, 1> partners; ///< The other components that take part, with the reader first.
-  bool isWatched;                                 ///< True if the location of the monitor matters.
+  bool dependsOnMonitor;                          ///< True if the location of the monitor matters.
 
   bool isReadyAt(const Place &place) const;
   /// Returns the locations that the rule's steps depend on, other than the leader's.
@@ -46,7 +46,9 @@ public:
   /// Returns the rules in the order of stepsFrom(): by leader, then in source order, then by reader.
   llvm::ArrayRef<SystemRule> all() const { return rules; }
   /// Returns the indices of the rules that a component leads from a location, which must not be ERROR.
-  llvm::ArrayRef<uint32_t> ledFrom(uint32_t component, Location location) const { return led[component][location]; }
+  llvm::ArrayRef<uint32_t> rulesLedFrom(uint32_t component, Location location) const {
+    return rulesByLocation[component][location];
+  }
   /// Returns the steps of a rule whose leader is at the source of its transition. They apply at every place with the
   /// same locationsIn(), but their targets are valid only for the leader, the partners, and the monitor if it watches.
   std::vector<SystemStep> stepsOf(const SystemRule &rule, const Place &place) const;
@@ -59,8 +61,8 @@ public:
 
 private:
   struct Users {
-    std::vector<SystemRule::Partner> readers, followers;
-    unsigned ofChannel = 0;
+    std::vector<SystemRule::Partner> readers, eventPartners;
+    unsigned channelUserCount = 0;
   };
 
   void findUsers();
@@ -69,7 +71,7 @@ private:
 
   std::map<LabelId, Users> users;
   std::vector<SystemRule> rules;
-  std::vector<std::vector<std::vector<uint32_t>>> led;
+  std::vector<std::vector<std::vector<uint32_t>>> rulesByLocation;
 };
 
 } // namespace tenon

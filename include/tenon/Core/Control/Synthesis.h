@@ -44,7 +44,7 @@ struct ControlProblem {
   llvm::DenseSet<LabelId> disturbances;
 
   /// True to allow only one controllable action at a time, even if a most permissive controller exists.
-  bool wantsDirector = false;
+  bool wantsSingleAction = false;
 };
 
 /// Builds the network on which the game is played. It has the plant's components, then those of `safety`, then one for
@@ -84,7 +84,7 @@ struct Synthesis {
   /// The indices of the goals in `liveness` that become unreachable after some run. From there the controller wins only
   /// because an assumption fails.
   std::vector<size_t> abandoned;
-  std::vector<size_t> neverTrue; ///< The goals that hold in no state, if the whole game was explored.
+  std::vector<size_t> neverTrueGoals; ///< The goals that hold in no state, if the whole game was explored.
 
   std::optional<CounterStrategy> play;       ///< Shows how the environment wins if there is no controller.
   Budget::Limit limit = Budget::Limit::None; ///< Says why there is neither a controller nor a play.

@@ -23,7 +23,7 @@ public:
 
 private:
   std::vector<llvm::BitVector> all;
-  llvm::DenseMap<llvm::BitVector, llvm::DenseSet<llvm::BitVector>> bySupport;
+  llvm::DenseMap<llvm::BitVector, llvm::DenseSet<llvm::BitVector>> projectionsBySupport;
 };
 
 } // namespace tenon

@@ -33,8 +33,8 @@ public:
   /// Returns the edges for a step after which the fluents have these values, or nullopt if the budget runs out.
   std::optional<std::vector<Edge>> edges(StateId state, Letter letter, const llvm::BitVector &values);
   /// Returns an edge to the state that accepts everything.
-  Edge edgeAcceptingAll() { return {number({}, pool.alphabet().initialValues()), numberPending({})}; }
-  const std::vector<LtlClause> &pendingSets() const { return untils; }
+  Edge edgeAcceptingAll() { return {number({}, pool.alphabet().initialValues()), internPending({})}; }
+  const std::vector<LtlClause> &pendingSets() const { return pendingUntils; }
 
 private:
   struct State {
@@ -46,7 +46,7 @@ private:
     LtlClause pending;
   };
   StateId number(LtlClause clause, llvm::BitVector values);
-  PendingId numberPending(const LtlClause &pending);
+  PendingId internPending(const LtlClause &pending);
   std::vector<Move> moves(const LtlClause &clause);
   bool isFulfilled(LtlId until, const LtlClause &next);
 
@@ -56,7 +56,7 @@ private:
   std::map<std::vector<uintptr_t>, StateId> numbers;
   std::vector<State> states;
   std::map<LtlClause, PendingId> pendingNumbers;
-  std::vector<LtlClause> untils;
+  std::vector<LtlClause> pendingUntils;
 };
 
 } // namespace tenon

@@ -45,8 +45,8 @@ public:
 
 private:
   /// A summary of a name that quickly rules out most pairs of names.
-  struct Traits {
-    explicit Traits(llvm::StringRef name);
+  struct NameSummary {
+    explicit NameSummary(llvm::StringRef name);
     uint64_t letters = 0; ///< A bit for each character of the name, ignoring case.
     /// The name without digits and single-letter words, so that `door1` and `doorB` have the same stem.
     std::string stem;
@@ -54,9 +54,9 @@ private:
   static Likeness likenessOf(llvm::StringRef shorter, llvm::StringRef longer, bool haveOneStem);
 
   llvm::StringSet<> prefixes;
-  llvm::StringMap<Traits> names;
-  mutable size_t resembling = 0; ///< The number of label parts so far that resembled some name.
-  mutable llvm::StringMap<std::vector<std::pair<Likeness, llvm::StringRef>>> namesLike;
+  llvm::StringMap<NameSummary> names;
+  mutable size_t similarPartCount = 0; ///< The number of label parts so far that resembled some name.
+  mutable llvm::StringMap<std::vector<std::pair<Likeness, llvm::StringRef>>> similarNames;
 };
 
 /// A likely typo: a label of `written` that matches nothing, but resembles one that `written` lacks. Matching nothing
@@ -65,7 +65,7 @@ struct LabelTypo {
   size_t index; ///< The index of the label in `written`.
   std::string meant;
 };
-std::vector<LabelTypo> labelSlips(llvm::ArrayRef<LabelId> written, const Alphabet &alphabet);
+std::vector<LabelTypo> findLabelTypos(llvm::ArrayRef<LabelId> written, const Alphabet &alphabet);
 
 } // namespace tenon
 

@@ -22,7 +22,7 @@ struct RestProfile {
   bool hasEnd = false;
   bool hasIdle = false;
   /// True if the leaf uses a buffer or an operation, so that it may not rest just because others have ended.
-  bool needsMark = false;
+  bool needsIdleState = false;
   bool endCounts = true;        ///< False for LTSA's reading of a process that is nothing but END.
   std::vector<LabelId> labels;  ///< Once the leaf is at END, other leaves may rest while they wait for these labels.
   std::vector<LabelId> awaited; ///< The labels that the leaf may wait for.
@@ -30,7 +30,7 @@ struct RestProfile {
   /// whose processes have neither END nor idle states.
   std::vector<LabelId> inner;
   /// For each state of a leaf in a server, true if the leaf offers an action to the outside there.
-  std::vector<bool> serves;
+  std::vector<bool> offersOutside;
 };
 
 /// Returns the profile of a process that is not part of a server.
@@ -47,7 +47,10 @@ public:
   explicit RestRule(llvm::ArrayRef<RestProfile> leaves);
 
   Standing standing(size_t leaf, StateId state, bool isEnd, bool isIdle) const {
-    return isEnd ? AtEnd : isIdle ? Idle : state < serves[leaf].size() && serves[leaf][state] ? Serving : Busy;
+    return isEnd                                                              ? AtEnd
+           : isIdle                                                           ? Idle
+           : state < offersOutside[leaf].size() && offersOutside[leaf][state] ? Serving
+                                                                              : Busy;
   }
   Standing standing(size_t leaf, const Lts &lts, StateId state) const {
     return standing(leaf, state, lts.end() == state, lts.isIdle(state));
@@ -58,10 +61,10 @@ public:
   /// Returns true if a state without steps is the END of the whole system, and not merely idle.
   bool isEnd(llvm::function_ref<Standing(size_t leaf)> standingOf) const;
 
-  bool isPossible() const { return possible; }
-  bool canEnd() const { return possible && !ending.empty() && endsCoverIdle; }
+  bool isPossible() const { return canRestAtAll; }
+  bool canEnd() const { return canRestAtAll && !endingLeaves.empty() && idleLeavesCanEnd; }
   /// Returns true if some leaf has an idle state.
-  bool hasIdle() const { return someIdle; }
+  bool hasIdle() const { return hasIdleLeaf; }
   /// Returns the statuses in which a leaf may rest, as a bit set.
   unsigned allowed(size_t leaf) const { return allowedStandings[leaf]; }
   bool constrains(size_t leaf) const { return (allowed(leaf) & Busy) == 0; }
@@ -71,12 +74,12 @@ public:
 private:
   void require(const Cover &cover);
 
-  bool possible;
-  bool someIdle = false;
-  bool endsCoverIdle = true;
-  Cover ending;
+  bool canRestAtAll;
+  bool hasIdleLeaf = false;
+  bool idleLeavesCanEnd = true;
+  Cover endingLeaves;
   std::vector<uint8_t> allowedStandings;
-  std::vector<std::vector<bool>> serves;
+  std::vector<std::vector<bool>> offersOutside;
   std::set<Cover> remainingCovers;
 };
 

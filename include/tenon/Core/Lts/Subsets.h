@@ -37,7 +37,7 @@ public:
   };
 
   /// What a closure has visited, for callers that count their work.
-  struct Effort {
+  struct ClosureCost {
     llvm::ArrayRef<StateId> states; ///< Empty if ERROR absorbed the set before any silent step.
     size_t silentSteps = 0;         ///< The number of silent steps, without those to ERROR.
   };
@@ -67,7 +67,7 @@ public:
   /// Returns true if `set` is ErrorState or contains it.
   bool hasError(Id set) const { return set == ErrorState || (!sets[set].empty() && sets[set].back() == ErrorState); }
   /// Returns what the last call of close(), initial() or after() has visited. It is valid until the next such call.
-  const Effort &lastEffort() const { return effort; }
+  const ClosureCost &lastClosureCost() const { return effort; }
 
 private:
   enum class Status : uint8_t { Outside, Member, LeftOut, Error };
@@ -76,7 +76,7 @@ private:
   llvm::ArrayRef<StateId> statesOf(Id set) const { return sets[set].drop_back(hasError(set)); }
   void beginSet();
   void add(StateId state);
-  bool isAbsorbed() const { return meetsError && onError == OnError::Absorb; }
+  bool isAbsorbed() const { return reachesError && onError == OnError::Absorb; }
   void followSilentSteps();
   Id endSet();
 
@@ -87,8 +87,8 @@ private:
   SetStore<StateId> sets;
 
   std::vector<StateId> members; ///< The members of the set under construction.
-  bool meetsError = false;
-  Effort effort;
+  bool reachesError = false;
+  ClosureCost effort;
 
   std::vector<uint64_t> steps; ///< Packed steps, with the action in the upper 32 bits and the target in the lower.
   std::vector<StateId> targets;

@@ -32,7 +32,7 @@ struct ProgramVariable {
   Sort sort;
   std::optional<Rational> low, high; ///< The bounds of a range, or of an array's elements. Both are set or neither.
   Term initial = nullptr;            ///< The initial value, or null for any value within the sort and the range.
-  llvm::SMRange range; ///< The source range of the declaration.
+  llvm::SMRange range;               ///< The source range of the declaration.
   uint32_t component = 0;            ///< The index of the component that owns it within a system.
   DataType item = {};                ///< The type of the scalars or the sets that it holds.
   /// True if declared `shared`. A single component lists these after its own variables, and in a system a memory
@@ -115,11 +115,11 @@ struct StepChoice {
 };
 
 /// A fairness obligation (a *duty*): what one `weak` or `strong` statement requires for one combination of values.
-struct StepDuty {
+struct FairnessDuty {
   llvm::SMLoc site;
   bool isStrong = false;
   std::vector<Term> values = {};
-  friend bool operator==(const StepDuty &, const StepDuty &) = default;
+  friend bool operator==(const FairnessDuty &, const FairnessDuty &) = default;
 };
 
 /// A read or write of shared data, as written in the source. Only the search for data races uses these.
@@ -143,7 +143,7 @@ struct SharedAccess {
 struct ProgramAction {
   ActionKind kind = ActionKind::Event;
   LabelId label = LabelTable::Tau; ///< The channel or operation of a Read or Write, or the label of an Event.
-  Term guard = nullptr; ///< The condition for the step to begin. It is never null for a Constraint.
+  Term guard = nullptr;            ///< The condition for the step to begin. It is never null for a Constraint.
   /// The condition that divisors are not zero, indices are in bounds, and sent values are within the channel's range.
   Term defined = nullptr;
   std::vector<Term> sent; ///< The value or arguments of a Write, or the result of an operation for a Read.
@@ -162,14 +162,14 @@ struct ProgramAction {
   /// True if the action is more than a single read, write, assignment, constraint or event of the paper. Its conditions
   /// then check the ranges of the variables. Otherwise a store outside a range goes to ERROR implicitly.
   bool isCompound = false;
-  bool takesUndefined = true; ///< True if an Event also synchronizes with a message that cannot be computed.
+  bool acceptsUndefined = true; ///< True if an Event also synchronizes with a message that cannot be computed.
   bool blocksOutOfRange =
       false; ///< True if a Read blocks on a value outside the bounds of its inputs, instead of failing.
   /// The type of the message. It is null for a channel of numbers, whose value is a single term.
   std::shared_ptr<const MessageType> message;
   FailureCauses causes = {};
   /// For a read of numbers, the input with only the bounds of the receiving variable, and not those of the channel.
-  std::optional<StepInput> storable = {};
+  std::optional<StepInput> receiverBounds = {};
   /// The action stands for one copy for each combination of values of these indices, which are free in its terms.
   std::vector<StepChoice> choices = {};
   /// The step split at its communication or event, so that partners can access shared variables in between. The members
@@ -183,7 +183,7 @@ struct ProgramAction {
   /// labels.
   std::shared_ptr<const MessageType> signature = {};
   std::vector<Term> arguments = {};
-  std::vector<StepDuty> duties = {};
+  std::vector<FairnessDuty> duties = {};
   /// In a system with a `bound`, the condition that no value leaves its range. Where one does, the conditions above let
   /// the step run to its end, and it goes to ERROR unless the bound cuts it.
   Term fits = nullptr;
@@ -236,17 +236,17 @@ struct ProgramTransition {
   /// The source text after `ch?` or `ch!`, within `[ ]`, or of an assignment, in the component's own names. It is empty
   /// if only the terms are known.
   std::string text;
-  llvm::StringRef remark = {}; ///< A note that a trace shows beside the step, such as `lost`.
-  bool isBystander = false;    ///< True if it only lets a value pass that does not concern its process.
-  bool isUnfair = false;       ///< True if it belongs to an `unfair` statement.
-  bool isRestart = false;      ///< True if it is the step of `or restart`.
+  llvm::StringRef remark = {};  ///< A note that a trace shows beside the step, such as `lost`.
+  bool onlyPassesValue = false; ///< True if it only lets a value pass that does not concern its process.
+  bool isUnfair = false;        ///< True if it belongs to an `unfair` statement.
+  bool isRestart = false;       ///< True if it is the step of `or restart`.
   /// After choices have been expanded (Expansion.h), the index of the original transition.
   std::optional<uint32_t> origin = {};
   std::vector<int64_t> chosen = {}; ///< The values of the choices that this copy stands for.
   /// Within a system, the components that own the shared variables that it uses, sorted.
   llvm::SmallVector<uint32_t, 1> memories = {};
   /// Notes that are shown in parentheses after the statement, such as `with i = 2`. The remark comes last.
-  std::vector<std::string> asides = {};
+  std::vector<std::string> traceNotes = {};
   /// True if its component has `weak` or `strong`, so only the duties of its action count.
   bool hasOwnFairness = false;
   /// A violation condition on steps. A monitor takes this transition together with any step that satisfies it, and
@@ -256,18 +256,19 @@ struct ProgramTransition {
   /// True if this is the test of an invariant or a target. The monitor also takes it together with a step that the
   /// bound cuts, if it would be enabled after that step (testAfterCut() in StepConditions.h).
   bool testsCutSteps = false;
-  std::vector<std::string> namedAsides = {}; ///< Like `asides`, but by namedTextOf(). Empty unless that says more.
-  bool isSpurious = false;                   ///< True for a spurious wakeup, which ends a wait without a signal.
+  std::vector<std::string> namedTraceNotes =
+      {};                  ///< Like `traceNotes`, but by namedTextOf(). Empty unless that says more.
+  bool isSpurious = false; ///< True for a spurious wakeup, which ends a wait without a signal.
   /// True for an incomplete step, which only gets as far as the synchronization with its partners, or a read after
   /// that. Only the search for data races uses these.
-  bool isAttempt = false;
+  bool isPartialStep = false;
   /// True for a named step or a call of a lock, in a program that may poll. Its label alone does not keep the thread
   /// from counting as stuck.
   bool isQuiet = false;
 
-  /// Returns `statement` followed by the `asides`.
-  std::string withAsides(std::string statement) const;
-  std::string shownText() const { return withAsides(text); }
+  /// Returns `statement` followed by the `traceNotes`.
+  std::string withTraceNotes(std::string statement) const;
+  std::string shownText() const { return withTraceNotes(text); }
   /// Returns true if it uses shared variables, and has no communication or event.
   bool isAccess() const { return action.label == LabelTable::Tau && !memories.empty(); }
 };
@@ -303,7 +304,7 @@ struct JointStep {
   std::vector<VariableId> named = {}, stored = {};
   /// The variables that may temporarily leave their ranges within the step. The passes drop code that the ranges make
   /// redundant, so a partner may depend on these although its step no longer mentions them.
-  std::vector<VariableId> returning = {};
+  std::vector<VariableId> brieflyOutOfRange = {};
 };
 
 /// An automaton. Transitions are sorted by `from`, and as written within it.
@@ -312,9 +313,9 @@ struct Program {
   std::vector<ProgramVariable> variables;
   std::vector<ProgramLocation> locations;
   std::vector<ProgramTransition> transitions;
-  Location initial = 0; ///< The initial location, which may be ErrorLocation.
+  Location initial = 0;          ///< The initial location, which may be ErrorLocation.
   std::vector<LabelId> channels; ///< The channels, sorted, including those that no transition uses.
-  std::vector<LabelId> events; ///< The alphabet of plain labels, sorted, including those that no transition uses.
+  std::vector<LabelId> events;   ///< The alphabet of plain labels, sorted, including those that no transition uses.
   bool isLibrary = false;        ///< True for a component of the built-in library.
   bool isBuffer = false;         ///< True for the buffer of a channel. Its first variable counts the messages.
   std::string process = {};      ///< The name of the LTS that the program was made from, if any.

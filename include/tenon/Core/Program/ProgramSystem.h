@@ -92,10 +92,10 @@ struct SystemStep {
   llvm::SmallVector<Update, 2> updates;
   Place target;
   llvm::SmallVector<std::pair<uint32_t, uint32_t>, 2>
-      movers;                   ///< (component, position in its transitions); the monitor counts as the last component.
-  std::vector<StepDuty> duties; ///< Those of each mover in turn.
-  Term overwrites = nullptr;    ///< That of its first mover, as in ProgramAction. A step that fails has none.
-  bool isCut = false;           ///< It stands for a step that would pass the bound.
+      movers; ///< (component, position in its transitions); the monitor counts as the last component.
+  std::vector<FairnessDuty> duties; ///< Those of each mover in turn.
+  Term overwrites = nullptr;        ///< That of its first mover, as in ProgramAction. A step that fails has none.
+  bool isCut = false;               ///< It stands for a step that would pass the bound.
 };
 
 /// Whether an execution that is at `place` violates: a component is in ERROR; or all components accept and the monitor

@@ -13,7 +13,7 @@
 namespace tenon {
 
 /// Returns true if the monitor has a ProgramTransition::breach.
-bool watchesSteps(const ProgramSystem &system);
+bool hasStepInvariant(const ProgramSystem &system);
 /// Returns true if the system has a bound, and its monitor has a ProgramTransition::testsCutSteps.
 bool watchesCutSteps(const ProgramSystem &system);
 /// Returns the condition under which the monitor takes this transition together with a step that the bound cuts, or

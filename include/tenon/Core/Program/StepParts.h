@@ -13,7 +13,7 @@ namespace tenon {
 
 /// Returns the condition under which the monitor has no urgent constraint to take at this location, so that components
 /// may move.
-Term monitorWaits(const ProgramSystem &system, Location location);
+Term monitorAllowsMoves(const ProgramSystem &system, Location location);
 
 /// Returns true if this action *leads* steps, that is, steps are attributed to it. Otherwise it only joins the steps
 /// that other actions lead.

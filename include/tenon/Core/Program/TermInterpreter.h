@@ -18,7 +18,7 @@ class TermInterpreter {
 public:
   /// All binders together may run `maxRounds` iterations. `valueOf` must outlive the interpreter.
   explicit TermInterpreter(llvm::function_ref<DataValue(VariableId)> valueOf, uint64_t maxRounds = UINT64_MAX)
-      : valueOfVariable(valueOf), roundsLeft(maxRounds) {}
+      : valueOfVariable(valueOf), iterationsLeft(maxRounds) {}
 
   DataValue valueOf(Term term);
   /// Returns the value of a term that is not an array.
@@ -29,7 +29,7 @@ public:
   void forEach(Term index, Integer low, Integer high, llvm::function_ref<bool()> visit);
 
   /// Returns true if the iterations have run out, or a number was not isComputable(). All values are then meaningless.
-  bool hasGivenUp() const { return isLost; }
+  bool hasGivenUp() const { return gaveUp; }
 
 private:
   struct Scope {
@@ -49,8 +49,8 @@ private:
   llvm::function_ref<DataValue(VariableId)> valueOfVariable;
   std::vector<Scope> scopes{Scope()};
   std::unordered_map<Term, DataValue> arrays; ///< The values of the arrays that need no interpreter.
-  uint64_t roundsLeft;
-  bool isLost = false;
+  uint64_t iterationsLeft;
+  bool gaveUp = false;
 };
 
 /// Returns the number of distinct subterms of these terms together.

@@ -10,8 +10,8 @@ namespace tenon {
 struct ContainerMembers {
   struct Member {
     std::vector<Rational> value;
-    uint64_t offset = 0;    ///< Where its flag or its value begins among the scalars of the container.
-    bool isDoubled = false; ///< True for a message that will be read twice.
+    uint64_t offset = 0;       ///< Where its flag or its value begins among the scalars of the container.
+    bool isDuplicated = false; ///< True for a message that will be read twice.
   };
   bool isOrdered = false;
   std::vector<Member> all = {};

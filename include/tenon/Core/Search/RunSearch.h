@@ -51,7 +51,7 @@ struct RunSearch {
   /// If a run was found, the subgraph of the zero vector and the run's states.
   StateGraph part;
   bool reachesError = false;
-  bool hasSeenAll = false; ///< True if the automaton has let the search expand every state of the system.
+  bool exploredAllStates = false; ///< True if the automaton has let the search expand every state of the system.
   Budget::Limit limit = Budget::Limit::None;
   SearchStatistics statistics; ///< Counts pairs of a system state and an automaton state.
 };

@@ -38,13 +38,14 @@ struct ThreadRoles {
   /// If a bound cuts some step, the network has one component, with a sink state that stands for everything beyond the
   /// bound. This is the visible label of the steps into that state, and of its only step, a self-loop.
   std::optional<LabelId> beyond;
-  struct Freed {
-    llvm::BitVector surely;  ///< The threads for which a run has been found.
-    llvm::BitVector perhaps; ///< The threads for which there is neither a run nor a proof that none exists.
+  struct FreedThreads {
+    llvm::BitVector certainlyFreed; ///< The threads for which a run has been found.
+    llvm::BitVector possiblyFreed;  ///< The threads for which there is neither a run nor a proof that none exists.
   };
   /// Returns which of the `waiting` threads could act or come to rest after a state in which a step is cut, if no step
   /// were cut and no range checked. Crashes and spurious wakeups do not count. Returns nullopt if the budget runs out.
-  std::function<std::optional<Freed>(StateId state, const llvm::BitVector &waiting, const Budget &budget)> freedBeyond;
+  std::function<std::optional<FreedThreads>(StateId state, const llvm::BitVector &waiting, const Budget &budget)>
+      freedBeyond;
 
   bool hasSpuriousSteps() const;
   /// Returns true if runs under fair choice can end in other sets than the network's terminal sets.

@@ -90,7 +90,7 @@ protected:
   void set(uint32_t cell, uint32_t value);
   void fail() { failed = true; }
   /// The cells that have changed since the subclass last cleared this list. There may be duplicates.
-  std::vector<uint32_t> stale;
+  std::vector<uint32_t> changedCells;
 
 private:
   void write(uint32_t cell, uint32_t value);
@@ -118,15 +118,15 @@ public:
   /// Takes one walk of at most `length` steps from the current state. Returns true if it ends at a fault.
   bool walk(size_t length);
   /// Returns the path to the fault: from the initial state after run(), and from the walk's start after walk().
-  const Walkable::Path &path() const { return taken; }
-  const WalkCounts &counts() const { return counted; }
+  const Walkable::Path &path() const { return currentPath; }
+  const WalkCounts &counts() const { return walkCounts; }
 
 private:
   /// What makes a rule preferred: nothing, chance, its parts, the words of its label, having been taken seldom, or
   /// having led to rarer values when it was last taken.
   enum class Bias { None, Rules, Parts, Words, Seldom, Novel };
   struct RuleInfo {
-    uint64_t stretch = 0; ///< The stretch in which `score` was drawn.
+    uint64_t stretchSeed = 0; ///< The stretch in which `score` was drawn.
     int64_t score = 0, uses = 0, novelty = 0;
   };
   /// A state to restart from, in which a cell has a rare value. That value is counted in `visits[slot]`.
@@ -136,7 +136,7 @@ private:
   };
 
   uint64_t random() { return splitMix64(generator += 0x9E3779B97F4A7C15); }
-  size_t below(size_t bound) { return (random() >> 32) * bound >> 32; }
+  size_t randomBelow(size_t bound) { return (random() >> 32) * bound >> 32; }
   RuleInfo &infoOf(uint32_t rule) {
     if (rule >= infos.size())
       infos.resize(rule + 1);
@@ -148,24 +148,24 @@ private:
   uint32_t choose(llvm::ArrayRef<uint32_t> rules);
   void noteRareValues(uint32_t rule);
   void updateRestartPoint(bool beganThere);
-  bool isTired() const;
+  bool hasStalled() const;
 
   Walkable &system;
   uint64_t generator;
-  WalkCounts counted;
-  Walkable::Path taken;
+  WalkCounts walkCounts;
+  Walkable::Path currentPath;
 
   Bias bias = Bias::None;
-  unsigned strength = 1; ///< Each step takes the best of this many enabled rules.
-  uint64_t stretch = 0;  ///< A random seed for the weights of the current stretch.
+  unsigned tournamentSize = 1; ///< Each step takes the best of this many enabled rules.
+  uint64_t stretchSeed = 0;    ///< A random seed for the weights of the current stretch.
   std::vector<RuleInfo> infos;
 
-  std::vector<uint32_t> visits; ///< How often each cell has got each value, indexed by a hash of both.
-  RestartPoint outpost, rarest; ///< The rarest state of all walks, and that of the current walk.
+  std::vector<uint32_t> visits;           ///< How often each cell has got each value, indexed by a hash of both.
+  RestartPoint restartPoint, rarestPoint; ///< The rarest state of all walks, and that of the current walk.
   uint32_t rarestVisits = 0;
   Walkable::Path pathToRestart;
 
-  bool watchesStates = false;
+  bool tracksSeenStates = false;
   llvm::DenseSet<uint64_t> seen; ///< The hashes of the first states.
   uint64_t lastNewStateStep = 0; ///< The step that found the latest state in `seen`.
 };

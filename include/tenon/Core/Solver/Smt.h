@@ -28,7 +28,7 @@ inline std::string needsSolver(const std::string &what = "the question") {
   return what + " needs the solver Z3; the installed program tenon has it and can answer";
 }
 
-class Watch;
+class BudgetWatchdog;
 class Z3Bridge;
 
 /// A context lets solvers share the terms that were already translated for Z3. Making one costs some milliseconds. The
@@ -57,7 +57,7 @@ public:
   ~SmtWatch();
 
 private:
-  std::unique_ptr<Watch> watch;
+  std::unique_ptr<BudgetWatchdog> watch;
 };
 
 enum class SmtAnswer { Satisfiable, Unsatisfiable, Unknown };

@@ -24,9 +24,9 @@ public:
 
   /// Returns a copy of the options in which the given assumptions use rules instead of names, and messages print rules
   /// by their names. The result refers to this object.
-  VerifyOptions withRules(VerifyOptions options) const;
+  VerifyOptions translateToRules(VerifyOptions options) const;
   /// Returns true if a given assumption in the options uses one of these names rather than only numbered labels.
-  bool areUsedBy(const VerifyOptions &options) const;
+  bool usesNames(const VerifyOptions &options) const;
   /// Writes the source text of each assumption in `result`, which was found with these options.
   void writeSources(RuleEvidence &result, const VerifyOptions &options) const;
   /// Returns a copy of the network with these names as its labels, for export.
@@ -35,10 +35,10 @@ public:
 private:
   struct Name {
     std::string text;
-    size_t explanation = 0;
+    size_t explanationIndex = 0;
   };
 
-  LtsRef withRules(const Lts &assumption) const;
+  LtsRef translateToRules(const Lts &assumption) const;
   std::string sourceOf(const Lts &assumption, const std::string &name, bool isProperty) const;
 
   const Network &network;

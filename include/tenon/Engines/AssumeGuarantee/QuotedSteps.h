@@ -20,7 +20,7 @@ public:
 
   /// Replaces the unprintable steps of `assumption` by their actions, and returns comments that explain them. The part
   /// must belong to `system`.
-  std::string quoteIn(Program &assumption, const ProgramSystem &system) const;
+  std::string quoteUnprintableSteps(Program &assumption, const ProgramSystem &system) const;
   /// Returns the step that an action stands for, or null. The mapping depends only on the part, so a saved assumption
   /// keeps its meaning when the rest of the system changes.
   const ProgramTransition *stepOf(LabelId action) const { return steps.lookup(action); }

@@ -23,7 +23,7 @@ struct RankStatistics {
 
 template <typename Search> struct ClusterSearch {
   Search search;
-  std::vector<RankStatistics> shares; ///< The statistics of each rank.
+  std::vector<RankStatistics> rankStatistics; ///< The statistics of each rank.
 };
 
 /// Searches a network on all ranks; call it on rank 0. The findings and counts equal those of searchSafety(). Each rank

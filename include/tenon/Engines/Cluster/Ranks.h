@@ -29,7 +29,7 @@ public:
   /// Returns the concatenated `words` of all ranks on this machine.
   static std::vector<uint64_t> gatherOnThisMachine(llvm::ArrayRef<uint64_t> words);
   /// Replaces `bits` by their bitwise OR over all ranks.
-  void unite(llvm::MutableArrayRef<uint64_t> bits);
+  void reduceBitwiseOr(llvm::MutableArrayRef<uint64_t> bits);
   /// Starts filling `all` with the value of each rank. Both arguments stay in use until wait() returns.
   template <typename T> void startGathering(const T &value, std::vector<T> &all) {
     static_assert(std::is_trivially_copyable_v<T>);

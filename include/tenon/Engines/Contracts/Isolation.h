@@ -20,7 +20,7 @@ llvm::Expected<IsolatedContract> isolateContract(const ContractModel &contract, 
                                                  llvm::StringSet<> &taken, Lowering &lowering);
 
 /// Returns the distinct argument lists with which a system instantiates a definition. Lowers nothing.
-std::vector<std::vector<Value>> argumentsIn(llvm::StringRef system, llvm::StringRef definition, Lowering &lowering);
+std::vector<std::vector<Value>> argumentListsIn(llvm::StringRef system, llvm::StringRef definition, Lowering &lowering);
 
 } // namespace tenon
 

@@ -18,11 +18,11 @@ namespace tenon {
 struct CountingResult {
   enum class Outcome {
     Proved,
-    Solvable, ///< A solution has a fault, and no trap excludes it. It may be unreachable.
-    TooLarge, ///< The leaves have too many states that no counter summarizes.
-    GivenUp,  ///< The budget ran out, or the solver answered unknown.
+    HasFaultySolution, ///< A solution has a fault, and no trap excludes it. It may be unreachable.
+    TooLarge,          ///< The leaves have too many states that no counter summarizes.
+    Inconclusive,      ///< The budget ran out, or the solver answered unknown.
   };
-  Outcome outcome = Outcome::GivenUp;
+  Outcome outcome = Outcome::Inconclusive;
   CountingProof proof = {}; ///< Set only if the outcome is Proved.
 };
 

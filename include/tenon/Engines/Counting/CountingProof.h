@@ -22,7 +22,7 @@ struct CountingProof {
     /// The value of each counter in each state. All transitions with the same action change a counter by the same
     /// amount.
     std::vector<std::vector<int32_t>> counters;
-    bool hasFlow = false; ///< True if the proof also counts how often each zone is entered and left.
+    bool hasFlowEquations = false; ///< True if the proof also counts how often each zone is entered and left.
   };
   /// A set of (leaf, zone) pairs, at least one of which is occupied initially and after every step.
   using Trap = std::vector<std::pair<uint32_t, uint32_t>>;

@@ -17,7 +17,7 @@ struct SpawnedThreads {
   const SystemModel *system = nullptr;
   /// The threads, as indices into the system's leaves. All have the same definition.
   std::vector<uint32_t> leaves = {};
-  bool isChosen = false; ///< True if the user has named a single thread, or the system.
+  bool isNamedByUser = false; ///< True if the user has named a single thread, or the system.
 
   const SystemLeaf &first() const { return system->leaves[leaves.front()]; }
 };
@@ -54,7 +54,7 @@ std::vector<ThreadInterface> interfacesOfThreads(const SpawnedThreads &threads, 
 /// Merges the interfaces of the threads into the single answer that a goal or a JSON report needs. The result is the
 /// evidence of the first thread with the worst verdict, plus a note and the interface's source for each thread. `all`
 /// must not be empty.
-InterfaceEvidence asOneAnswer(llvm::ArrayRef<ThreadInterface> all);
+InterfaceEvidence mergeThreadInterfaces(llvm::ArrayRef<ThreadInterface> all);
 
 } // namespace tenon
 

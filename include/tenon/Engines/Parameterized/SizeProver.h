@@ -21,13 +21,13 @@ struct ViewProof;
 struct SizeAttempt {
   enum class Outcome {
     Proved,
-    Alarm, ///< A possibly unreachable failing state is covered by the views.
+    Alarm,   ///< A possibly unreachable failing state is covered by the views.
     Stopped, ///< The budget ran out.
   };
   Outcome outcome = Outcome::Stopped;
   int64_t leastSize = 0; ///< The proof holds from this N on. Smaller sizes must be searched separately.
   uint64_t views = 0, steps = 0;
-  SizeObstacle doubt = {}; ///< After an Alarm, what may fail, and which variable or line is the likely cause.
+  SizeObstacle alarmCause = {}; ///< After an Alarm, what may fail, and which variable or line is the likely cause.
   std::shared_ptr<const ViewProof> proof = {}; ///< Set only if the outcome is Proved.
 };
 

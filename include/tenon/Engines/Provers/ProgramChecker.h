@@ -61,12 +61,12 @@ struct ProgramAnswer {
   std::optional<ProgramInvariant> invariant; ///< The proof, if the verdict is Holds.
   std::string reason;                        ///< Why the verdict is Unknown.
   std::vector<std::string> notes;            ///< If the verdict is Unknown, how far each engine got.
-  uint64_t states = 0; ///< The number of states, or sets of states, that the search has seen.
+  uint64_t states = 0;                       ///< The number of states, or sets of states, that the search has seen.
   uint64_t depth = 0;                        ///< The depth that the search has reached.
   bool reachesError = false;                 ///< True if the search for a deadlock met ERROR, where runs end.
   std::optional<SearchStatistics> searched;  ///< The statistics of States, if it answered on finite data.
   /// True if States has also shown that the system without its monitor reaches neither ERROR nor a deadlock.
-  bool isFaultless = false;
+  bool isErrorAndDeadlockFree = false;
   bool hasFewStates = false; ///< True if States proved Holds on a system small enough for an invariant.
   std::optional<Unconfirmed> unconfirmed = {}; ///< If set, the verdict that was found but not confirmed.
   /// If the verdict is Unknown, what kept the solver from accepting the system.

@@ -49,17 +49,18 @@ struct ThreadSteps {
 
 struct ThreadSurvey {
   Verdict verdict = Verdict::Unknown;
-  uint32_t depth = 0; ///< The number of the thread's own steps up to the violation of its contract.
-  std::string fault; ///< The statement that violates the contract.
+  uint32_t depth = 0;               ///< The number of the thread's own steps up to the violation of its contract.
+  std::string fault;                ///< The statement that violates the contract.
   std::vector<std::string> mutexes; ///< The mutexes, other than array elements, that the thread's clauses read.
 
   // The remaining members describe the runs that satisfy the contract.
   ThreadSteps written;           ///< All steps in the code, reachable or not.
   ThreadSteps taken;             ///< The steps that some run takes.
   std::set<std::string> failing; ///< The statements that can violate the contract after such a run.
-  std::set<std::string> stalls;  ///< The statements at which the thread can block forever under its assumptions.
-  bool canIdle = false;          ///< True if it can reach a state from which no run leads to an effect or a fault.
-  bool canKeepMutex = false;     ///< True if it can end while holding a mutex.
+  std::set<std::string>
+      blockingStatements;    ///< The statements at which the thread can block forever under its assumptions.
+  bool canIdle = false;      ///< True if it can reach a state from which no run leads to an effect or a fault.
+  bool canKeepMutex = false; ///< True if it can end while holding a mutex.
   /// The number of distinct (before, after) pairs of shared values in steps that change them, as a decimal string.
   std::string sharedSteps;
 };

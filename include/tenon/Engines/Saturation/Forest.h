@@ -22,7 +22,7 @@ namespace tenon::diagram {
 
 using Node = uint32_t;
 constexpr Node Empty = 0; ///< The empty set, at any level.
-constexpr Node Unit = 1; ///< The set of the empty vector, which is the only other node of level 0.
+constexpr Node Unit = 1;  ///< The set of the empty vector, which is the only other node of level 0.
 
 struct Edge {
   uint32_t value;
@@ -65,8 +65,8 @@ class Forest {
 public:
   static constexpr size_t DefaultCollectionBytes = size_t(128) << 20;
 
-  /// `firstCollection` is the size in bytes that triggers the first garbage collection.
-  explicit Forest(Meter &meter, size_t firstCollection = DefaultCollectionBytes);
+  /// `firstCollectionBytes` is the size in bytes that triggers the first garbage collection.
+  explicit Forest(Meter &meter, size_t firstCollectionBytes = DefaultCollectionBytes);
 
   /// Returns the edges of a node, sorted by value. They stay valid until the next collection.
   llvm::ArrayRef<Edge> edges(Node node) const { return {records[node].edges, records[node].size}; }
@@ -74,17 +74,17 @@ public:
   /// Returns the size of the set, rounded, and capped at the greatest double.
   double size(Node node) const { return sizes[node]; }
   /// Returns the greatest size() of any node so far.
-  double greatestSize() const { return greatest; }
+  double greatestSize() const { return greatestSetSize; }
   bool contains(Node node, llvm::ArrayRef<uint32_t> point) const;
   /// Returns the nodes of a nonempty set for each level, starting at level 0.
   std::vector<std::vector<Node>> layers(Node root);
 
   /// Starts a node. Push its edges in the order of their values, then call finish(). Other nodes may be built in
   /// between.
-  size_t begin() const { return pending.size(); }
+  size_t begin() const { return pendingEdges.size(); }
   void push(uint32_t value, Node child) {
     if (child != Empty)
-      pending.push_back({value, child});
+      pendingEdges.push_back({value, child});
   }
   Node finish(size_t start);
 
@@ -94,22 +94,22 @@ public:
   }
   Node subtract(Node a, Node b);
 
-  /// The first tag that callers may use in the lossy cache for cheap operations (lookUpRecent() and remember()).
+  /// The first tag that callers may use in the lossy cache for cheap operations (lookUpRecent() and storeRecent()).
   static constexpr uint32_t FirstFreeTag = 2;
   bool lookUpRecent(CacheEntry &key) const {
-    const CacheEntry &entry = recent[key.hash() & (recent.size() - 1)];
+    const CacheEntry &entry = lossyCache[key.hash() & (lossyCache.size() - 1)];
     key.result = entry.result;
     return entry.hasKey(key);
   }
-  Node remember(CacheEntry key, Node result);
+  Node storeRecent(CacheEntry key, Node result);
   /// Looks up an expensive operation, and sets `key.result`. This cache drops only entries about collected nodes.
-  bool lookUp(ImageEntry &key) const;
-  Node store(ImageEntry key, Node result);
+  bool lookUpImage(ImageEntry &key) const;
+  Node storeImage(ImageEntry key, Node result);
 
   /// Charges the work of this many table accesses, which cost more in a large forest.
   bool spend(size_t accesses) { return meter.spend(accesses * accessCost); }
   size_t bytes() const;
-  size_t nodeCount() const { return records.size() - unused.size(); }
+  size_t nodeCount() const { return records.size() - freeNodes.size(); }
 
   bool isCollectionDue() const { return bytesInUse() > nextCollection; }
   /// Frees the nodes that the roots do not reach. The others keep their numbers. No node may be under construction.
@@ -129,24 +129,24 @@ private:
   size_t bytesInUse() const { return edgeCount * sizeof(Edge) + nodeCount() * 40 + storedCount * 48; }
   Node merge(Node a, Node b);
   Node intern(llvm::ArrayRef<Edge> edges);
-  const Edge *place(llvm::ArrayRef<Edge> edges);
+  const Edge *allocateEdges(llvm::ArrayRef<Edge> edges);
   bool mayGrow(size_t more);
-  void fillUnique(size_t slots);
-  void fillStored(size_t slots);
+  void rehashUniqueTable(size_t slots);
+  void rehashImageCache(size_t slots);
   void mark(Node root, std::vector<bool> &isAlive) const;
 
   Meter &meter;
   std::vector<LargeTable<Edge>> arena; ///< The edge storage. No chunk grows beyond its initial capacity.
   LargeTable<Record> records;
   LargeTable<double> sizes;
-  std::vector<Node> unused;
-  LargeTable<Slot> unique;
-  LargeTable<CacheEntry> recent;
-  LargeTable<ImageEntry> stored;
-  std::vector<Edge> pending;
+  std::vector<Node> freeNodes;
+  LargeTable<Slot> uniqueTable;
+  LargeTable<CacheEntry> lossyCache;
+  LargeTable<ImageEntry> imageCache;
+  std::vector<Edge> pendingEdges;
   size_t edgeCount = 0, recentCount = 0, storedCount = 0, nextCollection;
   Work accessCost = 0;
-  double greatest = 1;
+  double greatestSetSize = 1;
 };
 
 } // namespace tenon::diagram

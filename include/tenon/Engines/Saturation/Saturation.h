@@ -37,9 +37,9 @@ struct SaturationOptions {
   /// If no extra work is allowed, the counts cover the states found so far.
   Work countingWork = 0;
   /// The size in bytes that triggers the first garbage collection.
-  size_t firstCollection = diagram::Forest::DefaultCollectionBytes;
-  unsigned firstOrder = 0;                 ///< The index of the first variable order to try; the list is cyclic.
-  Work firstTurn = 8 * WorkPerMillisecond; ///< The work that the first order gets before others join; at least 8.
+  size_t firstCollectionBytes = diagram::Forest::DefaultCollectionBytes;
+  unsigned firstOrder = 0;                     ///< The index of the first variable order to try; the list is cyclic.
+  Work firstTurnWork = 8 * WorkPerMillisecond; ///< The work that the first order gets before others join; at least 8.
 };
 
 /// Searches for ERROR and deadlocks. The counts equal those of an exhaustive searchSafety(). If only ERROR or the first

@@ -22,7 +22,7 @@ struct ViewGraph {
   enum class Outcome {
     /// The system cannot reach ERROR, and the views cover all its states, ignoring the waiters of condition variables.
     Closed,
-    Fails, ///< A view has a possibly spurious step to ERROR.
+    Fails,         ///< A view has a possibly spurious step to ERROR.
     TooManyValues, ///< The initial state or an input has too many values, or a number exceeds 64 bits.
     OutOfBudget,
   };
@@ -45,7 +45,7 @@ struct ViewGraph {
   Outcome outcome = Outcome::Closed;
   std::vector<uint32_t> threads; ///< The component index of each thread.
   std::vector<View> views;
-  size_t initialViews = 0; ///< The number of leading `views` that belong to initial states.
+  size_t initialViewCount = 0; ///< The number of leading `views` that belong to initial states.
   std::vector<Event> events;
   std::vector<Edge> edges;
 

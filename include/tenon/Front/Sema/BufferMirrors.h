@@ -16,7 +16,7 @@
 namespace tenon {
 
 /// Returns true if the column of a shared variable belongs to a mirror.
-bool isView(const VariableModel &column);
+bool isMirror(const VariableModel &column);
 
 bool peeksIntoBuffers(const SystemModel &system);
 

@@ -27,7 +27,7 @@ void addVariablesOf(const ContractModel &contract, SystemModel &system);
 bool namesPeers(const ContractModel::Condition &condition);
 
 /// Returns true if a path in the condition starts like the name of the leaf.
-bool mayName(const ContractModel::Condition &condition, const SystemLeaf &leaf);
+bool mayReferToLeaf(const ContractModel::Condition &condition, const SystemLeaf &leaf);
 
 /// Returns the peers of a leaf that the conditions may name, with their names and variables but no code.
 std::vector<SystemLeaf> peersOf(const SystemLeaf &own, const SystemModel &host,
@@ -35,10 +35,10 @@ std::vector<SystemLeaf> peersOf(const SystemLeaf &own, const SystemModel &host,
 
 /// Returns the isolated system `alone`, with its first leaf renamed so that the paths to the leaf `own` in the full
 /// system denote it.
-SystemModel inPlaceOf(const SystemLeaf &own, SystemModel alone);
+SystemModel renamedAsLeaf(const SystemLeaf &own, SystemModel alone);
 
 /// Resolves a condition against an isolated definition with these arguments, or else the contract's defaults. If the
-/// condition names peers, `alone` must include them and come from inPlaceOf(). Returns null after an error.
+/// condition names peers, `alone` must include them and come from renamedAsLeaf(). Returns null after an error.
 ir::ExprRef bindClause(const ContractModel::Condition &condition, llvm::ArrayRef<Value> arguments,
                        const SystemModel &alone, DiagnosticEngine &diagnostics);
 

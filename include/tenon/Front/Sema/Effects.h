@@ -19,13 +19,13 @@ constexpr llvm::StringLiteral MutexLock = "lock", MutexUnlock = "unlock";
 
 /// A call of an operation, or a use of a `shared mutex` or of a primitive of the library.
 struct OperationCall {
-  std::string prefix; ///< The prefix that selects the provider, such as `cond[i].`, without white space.
-  llvm::StringRef name;                               ///< The name of the operation.
+  std::string prefix;   ///< The prefix that selects the provider, such as `cond[i].`, without white space.
+  llvm::StringRef name; ///< The name of the operation.
   /// The called operation. Null for a mutex, or if the system has no provider.
   const ast::FunctionStatement *operation = nullptr;
   const ast::ComponentDefinition *provider = nullptr; ///< The component that has the operation. Null if `operation` is.
-  bool isOfMutex = false;
-  bool isOfCond = false; ///< True if it waits on or signals a condition variable, perhaps that of a mutex.
+  bool isMutexCall = false;
+  bool isCondCall = false; ///< True if it waits on or signals a condition variable, perhaps that of a mutex.
   /// For a primitive, the name of its type. `prefix` is then the first argument, and `operation` is null.
   llvm::StringRef primitive = {};
 };
@@ -34,15 +34,15 @@ struct OperationCall {
 struct Effects {
   /// The names that the code reads and writes, including constants, parameters, buffers and declared variables.
   std::set<llvm::StringRef> reads, writes;
-  std::set<llvm::StringRef> shared;        ///< The shared variables among these, plus those of the called operations.
+  std::set<llvm::StringRef> shared; ///< The shared variables among these, plus those of the called operations.
   std::vector<const ast::SimpleStatement *> stores; ///< The assignments, with `++` and `--`.
-  std::vector<OperationCall> calls; ///< The calls of operations, in source order.
+  std::vector<OperationCall> calls;                 ///< The calls of operations, in source order.
   bool readsShared = false, writesShared = false;
   bool acts = false;         ///< True if the code does a plain action.
   bool communicates = false; ///< True if the code sends or receives.
   bool waits = false; ///< True if the code may wait for a message, a partner or a shared variable. Calls do not count.
   bool asserts = false;
-  bool jumps = false; ///< True if a `return`, `break` or `continue` may leave the code.
+  bool mayJumpOut = false; ///< True if a `return`, `break` or `continue` may leave the code.
   bool callsFunction = false;
   bool isEndless = false; ///< True if the code has a loop without an exit.
   size_t statements = 0;  ///< The number of statements in the code.

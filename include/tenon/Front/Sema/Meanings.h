@@ -131,7 +131,7 @@ private:
   llvm::DenseMap<const ast::Definition *, std::vector<SymbolId>> variables;
   llvm::DenseMap<const char *, Occurrence> uses;
   std::vector<std::pair<SymbolId, SymbolId>> namesakes; ///< Pairs of symbols that one path denotes.
-  llvm::DenseMap<const void *, DataType> types; ///< The types, keyed by syntax node or symbol.
+  llvm::DenseMap<const void *, DataType> types;         ///< The types, keyed by syntax node or symbol.
   llvm::DenseMap<const char *, const ast::ChannelDefinition *> channels;
   std::vector<HoleSite> sites;
 };

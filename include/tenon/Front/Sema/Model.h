@@ -511,7 +511,7 @@ public:
   /// See SemaOptions::writesOutDecisions.
   bool writesOutDecisions = false;
   /// What depends on SemaOptions::parametricConstant. It is null without one.
-  std::shared_ptr<ParametricConstant> open;
+  std::shared_ptr<ParametricConstant> parametric;
   /// Analyzes the same files once more, with a table of labels of its own and the options as `change` leaves them. It
   /// gives null after an error. Only the model of a Frontend has it, and that must still be alive.
   std::function<std::unique_ptr<Model>(llvm::function_ref<void(SemaOptions &)> change, DiagnosticEngine &)>

@@ -54,13 +54,13 @@ struct ParametricConstant {
   /// The invariant, after the layout pass. Its variables in the second row of leaves are arrays over all members.
   ir::ExprRef invariant;
   llvm::StringMap<MemberIndex> memberIndices;
-  std::map<LabelId, llvm::SMRange> writtenLabels; ///< All labels that a ParametricEvaluator has expanded.
+  std::map<LabelId, llvm::SMRange> expandedLabels; ///< All labels that a ParametricEvaluator has expanded.
   /// Placeholder labels for symbolic values, since a Value cannot be symbolic.
   llvm::DenseMap<LabelId, ir::ExprRef> symbolicValues;
 
-  PathPart partFor(MemberIndex index);
+  PathPart pathPartOf(MemberIndex index);
   /// Returns the first member index in a path.
-  std::optional<MemberIndex> memberIn(LabelPath path) const;
+  std::optional<MemberIndex> memberIndexIn(LabelPath path) const;
   Value packed(const ParametricValue &value, LabelTable &labels);
   ParametricValue unpacked(Value value) const;
   /// Runs the passes on an expression. Returns null after an error.

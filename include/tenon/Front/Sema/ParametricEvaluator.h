@@ -20,8 +20,8 @@ struct GuardedLabel {
 /// Errors go to the diagnostics, and the results are meaningless after one.
 class ParametricEvaluator {
 public:
-  ParametricEvaluator(ParametricConstant &open, LabelTable &labels, Evaluator &plain)
-      : open(open), labels(labels), plain(plain) {}
+  ParametricEvaluator(ParametricConstant &parametric, LabelTable &labels, Evaluator &plain)
+      : parametric(parametric), labels(labels), plain(plain) {}
 
   ParametricValue evaluate(const Expression &e, const ParametricEnvironment &env);
   ir::ExprRef number(const Expression &e, const ParametricEnvironment &env);
@@ -39,7 +39,7 @@ public:
   std::vector<std::pair<LabelId, LabelId>> pairsOf(llvm::ArrayRef<const RelabelPattern *> clauses,
                                                    const ParametricEnvironment &env);
   /// If a value is the number of a family's representative, as a single process sees it, returns that representative.
-  static std::optional<MemberIndex> partnerOf(const ParametricValue &value);
+  static std::optional<MemberIndex> representativeOf(const ParametricValue &value);
   static ParametricValue numberOf(MemberIndex partner);
 
   bool hasFailed() const { return plain.diagnosticEngine().hasErrors(); }
@@ -49,13 +49,13 @@ public:
 
 private:
   ParametricValue apply(const Expression &e, const ParametricEnvironment &env);
-  ParametricValue ofLabels(const Expression &e, const ParametricEnvironment &env);
+  ParametricValue evaluateOnLabels(const Expression &e, const ParametricEnvironment &env);
   std::vector<GuardedLabel> expand(const SetPattern &set, const ParametricEnvironment &env);
   std::vector<GuardedLabel> expand(const LabelPattern::Part &part, const ParametricEnvironment &env);
-  std::vector<GuardedLabel> asIndex(const ParametricValue &value, llvm::SMRange range,
-                                    const ParametricEnvironment &env);
+  std::vector<GuardedLabel> expandAsIndex(const ParametricValue &value, llvm::SMRange range,
+                                          const ParametricEnvironment &env);
 
-  ParametricConstant &open;
+  ParametricConstant &parametric;
   LabelTable &labels;
   Evaluator &plain;
 };

@@ -45,12 +45,13 @@ using RuleLabels = llvm::DenseMap<LabelId, llvm::SmallVector<LabelId, 1>>;
 
 struct SyncRules {
   /// The maximum number of rules for one name. Their number multiplies when composites that merge labels synchronize.
-  static constexpr size_t MaxWays = 4096;
+  static constexpr size_t MaxRulesPerName = 4096;
 
   std::vector<SyncRule> all;
   /// The composites in which two labels were renamed to the same name.
   llvm::DenseSet<const CompositeModel *> merged;
-  std::optional<LabelId> nameWithTooManyRules; ///< A name that exceeded MaxWays, so that its rules are incomplete.
+  std::optional<LabelId>
+      nameWithTooManyRules; ///< A name that exceeded MaxRulesPerName, so that its rules are incomplete.
 
   std::vector<RuleLabels> byLeaf(size_t leaves) const;
 };

@@ -32,7 +32,7 @@ enum class DefinitionKind;
 struct LabelOperation {
   enum class Kind {
     Enclose, ///< The boundary of a nested composite. Labels that differ here stay distinct even if later renamed alike.
-    Prefix, ///< `labels[0]:P`. A set of prefixes creates one leaf for each.
+    Prefix,  ///< `labels[0]:P`. A set of prefixes creates one leaf for each.
     Share,   ///< `{labels}::P`: each label is offered under every prefix.
     Relabel, ///< `/{new/old}`, in `oldToNew`.
     Hide,    ///< `\ {labels}`
@@ -48,7 +48,7 @@ struct LabelOperation {
   /// For Hide and Expose, the channels whose messages are all listed. Unlike `labels`, they match no other action.
   std::vector<ChannelModel> wholeChannels = {};
   /// For Prefix and Share, recognizes shared channels and their messages, which get no prefix. Null if there are none.
-  std::function<bool(LabelId)> takesNoPrefix = {};
+  std::function<bool(LabelId)> isExemptFromPrefix = {};
 
   // Where the operation is written, for names and warnings.
   const CompositeModel *composite = nullptr;
@@ -69,18 +69,18 @@ struct SystemLeaf {
   const ComponentModel *component = nullptr; ///< Null for the other kinds, which have no variables.
   DefinitionKind kind{};
   bool isProperty = false;
-  std::string definition;                         ///< The name of the process, import, constraint or composite.
+  std::string definition;       ///< The name of the process, import, constraint or composite.
   std::vector<Value> arguments; ///< The arguments of the instance. Empty if the defaults apply.
-  llvm::SMRange range; ///< The place where the composite names the leaf.
+  llvm::SMRange range;          ///< The place where the composite names the leaf.
   /// The operations on the leaf's labels, innermost first. Several leaves may share one.
   std::vector<const LabelOperation *> operations;
-  std::shared_ptr<const void> store;              ///< Keeps `operations` alive.
+  std::shared_ptr<const void> store; ///< Keeps `operations` alive.
   uint32_t operand = 0; ///< The index of the operand of the system's outermost `( … || … )` that contains the leaf.
 
   std::optional<uint32_t> parent = {}; ///< For a thread, the leaf that spawns it. Its prefix then ends with its name.
 
   /// Returns the name that LTSA would give the leaf, such as `x:S.P(2)`.
-  std::string machineName(const LabelTable &labels) const;
+  std::string ltsaName(const LabelTable &labels) const;
   /// Returns the name of the operand that contains the leaf after its first `levels` operations, such as `x:S`.
   std::string operandName(const LabelTable &labels, size_t levels = SIZE_MAX) const;
 };
@@ -97,7 +97,7 @@ struct Restriction {
 
 struct SystemModel {
   std::string name;
-  llvm::SMRange range = {};            ///< The range of its name in the definition.
+  llvm::SMRange range = {}; ///< The range of its name in the definition.
   /// The leaves in source order. `forall` and prefixes are expanded in the order of their values.
   std::vector<SystemLeaf> leaves = {};
 
@@ -105,9 +105,9 @@ struct SystemModel {
   bool isPart = false;    ///< True if its environment stands for other components, as in a contract.
   bool isPending = false; ///< True if it has not been flattened yet; see Model::systems.
   /// True if the system has operations, buffers or shared variables. Always true for isolatedLeaf().
-  bool isFlat = false;
-  uint32_t scopes = 0;    ///< The number of uses of composites that hide something.
-  uint32_t ownScope = 0;  ///< The scope of the system's own hiding, or 0 if it has none.
+  bool hasProvidersOrBuffers = false;
+  uint32_t scopes = 0;                        ///< The number of uses of composites that hide something.
+  uint32_t ownScope = 0;                      ///< The scope of the system's own hiding, or 0 if it has none.
   std::vector<Restriction> restrictions = {}; ///< The file's restrictions whose variables the system has.
 
   bool hasBound() const { return llvm::any_of(restrictions, std::mem_fn(&Restriction::isBound)); }
@@ -131,12 +131,12 @@ struct FlatteningOptions {
   std::function<bool(const CompositeModel &)> staysWhole = isComposedFirst;
   /// Called before each leaf with the count so far, and returns false to stop. If unset, over 10,000 leaves are an
   /// error.
-  std::function<bool(size_t)> goesOn = {};
+  std::function<bool(size_t)> shouldContinue = {};
 };
 
 /// Flattens a composite with these arguments, or DEFAULT if it is null. The composite's own priority and modifiers are
 /// ignored. The time is O(leaves × depth). Returns nothing after an error, which goes to the evaluator's diagnostics,
-/// or if `goesOn` returns false.
+/// or if `shouldContinue` returns false.
 std::optional<SystemModel> flatten(const CompositeModel *composite, llvm::ArrayRef<Value> arguments, const Model &model,
                                    Evaluator &evaluator, const FlatteningOptions &options);
 
@@ -153,7 +153,7 @@ std::optional<SystemModel> flattenIsolated(llvm::StringRef name, llvm::ArrayRef<
                                            Evaluator &evaluator, const FlatteningOptions &options);
 
 /// Returns true if the leaves both write to and read from the buffer, under one of its names in their system.
-bool haveBothEnds(llvm::ArrayRef<SystemLeaf> leaves, const SystemLeaf &buffer, const Model &model);
+bool readAndWriteBuffer(llvm::ArrayRef<SystemLeaf> leaves, const SystemLeaf &buffer, const Model &model);
 
 /// Returns the labels that a leaf's `label` becomes in the system. A hidden one has the name under which it was hidden,
 /// in the scope LabelOperation::scope.
@@ -161,8 +161,8 @@ std::vector<LabelId> labelsInSystem(LabelId label, const SystemLeaf &leaf, Label
 
 /// Traces a leaf's label to each of its labelsInSystem(). `way[i]` is its name before the leaf's operation i, and the
 /// last entry is its name in the system. `hiddenAt` is the operation that hides it, or else the number of operations.
-void followLabel(LabelId label, const SystemLeaf &leaf, LabelTable &labels,
-                 llvm::function_ref<void(llvm::ArrayRef<LabelId> way, size_t hiddenAt)> visit);
+void traceLabelRenaming(LabelId label, const SystemLeaf &leaf, LabelTable &labels,
+                        llvm::function_ref<void(llvm::ArrayRef<LabelId> way, size_t hiddenAt)> visit);
 
 /// Returns true if an action of a component is `c.clear` for a buffered channel `c`.
 bool isDeclaredClearing(LabelId action, const Model &model);

@@ -23,7 +23,7 @@ namespace tenon {
 /// are mapped to one character.
 class ByteStream final : public antlr4::CharStream {
 public:
-  static constexpr unsigned char BeyondAscii = 0x7f;
+  static constexpr unsigned char NonAsciiByte = 0x7f;
   /// A byte that the lexer skips, even within a token. Source files never contain it.
   static constexpr char Hidden = '\0';
 
@@ -38,7 +38,7 @@ public:
   }
   size_t LA(ssize_t k) override {
     size_t at = position + static_cast<size_t>(k) - (k > 0 ? 1 : 0);
-    return at < bytes.size() ? std::min(static_cast<unsigned char>(bytes[at]), BeyondAscii) : EOF;
+    return at < bytes.size() ? std::min(static_cast<unsigned char>(bytes[at]), NonAsciiByte) : EOF;
   }
   ssize_t mark() override { return 0; }
   void release(ssize_t) override {}

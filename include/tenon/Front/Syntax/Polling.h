@@ -21,13 +21,13 @@ namespace tenon::ast {
 bool isLockOperation(llvm::StringRef name, llvm::function_ref<bool(llvm::StringRef)> isCalled);
 
 /// The name of a variable that a library function can declare to learn whether it must not block. The variable is true
-/// if pollsOf() lists the call.
+/// if nonblockingCallsOf() lists the call.
 constexpr llvm::StringLiteral PollFlag = "isPoll";
 
 /// Returns the callees of the sends and receives that begin the branches of a `select` with a Go-style `default`, and
 /// so never wait. A `default` is a branch whose guard only says that some of these calls would wait, as `!canSend(c)`
 /// does. The time is linear in the first statements of the branches, times their number.
-std::vector<const LabelElement *> pollsOf(const SelectStatement &select);
+std::vector<const LabelElement *> nonblockingCallsOf(const SelectStatement &select);
 
 } // namespace tenon::ast
 

@@ -63,7 +63,7 @@ llvm::SmallVector<const Expr *, 4> subexpressionsOf(const Expr &e);
 
 /// Returns true if an expression or one of its subexpressions, at any depth, satisfies `isSought`. Searches in
 /// preorder, and stops at the first match.
-bool anyPart(const Expr &e, llvm::function_ref<bool(const Expr &)> isSought);
+bool anySubexpression(const Expr &e, llvm::function_ref<bool(const Expr &)> isSought);
 
 } // namespace tenon::ast
 

@@ -41,7 +41,7 @@ ExprRef binary(Op op, const ExprRef &a, const ExprRef &b, llvm::SMRange range = 
 ExprRef let(const VariableRef &variable, const ExprRef &value, const ExprRef &body);
 ExprRef failure(DataType type, llvm::StringRef why = {});
 /// Returns the expression with another source range.
-ExprRef placed(const ExprRef &e, llvm::SMRange range);
+ExprRef withSourceRange(const ExprRef &e, llvm::SMRange range);
 ExprRef withOperands(const ExprRef &e, std::vector<ExprRef> operands);
 /// Converts a scalar other than a real to an int.
 ExprRef ordinalOf(const ExprRef &scalar);
@@ -57,7 +57,7 @@ ExprRef negation(const ExprRef &condition);
 ExprRef folded(const ExprRef &e);
 ExprRef bothOf(const ExprRef &a, const ExprRef &b);
 ExprRef eitherOf(const ExprRef &a, const ExprRef &b);
-ExprRef choiceOf(const ExprRef &condition, const ExprRef &a, const ExprRef &b);
+ExprRef conditionalOf(const ExprRef &condition, const ExprRef &a, const ExprRef &b);
 /// Returns `value`, made to fail if evaluating `earlier` does.
 ExprRef after(const ExprRef &earlier, const ExprRef &value);
 /// Returns the condition that an int lies within a range.
@@ -66,9 +66,9 @@ ExprRef isWithin(const ExprRef &value, DataType range);
 /// Combines one or more parts into a balanced tree.
 ExprRef joinAll(llvm::ArrayRef<ExprRef> parts, llvm::function_ref<ExprRef(const ExprRef &, const ExprRef &)> join);
 /// Returns the value of a binder over an empty domain, such as true for Forall.
-ExprRef neutralOf(Op binder, DataType type = {});
+ExprRef neutralValueOf(Op binder, DataType type = {});
 /// Returns true if an instance of a binder short-circuits the later ones, as false does for Forall.
-bool decides(Op binder, const Expr &instance);
+bool shortCircuits(Op binder, const Expr &instance);
 /// Returns the value of a binder with these instances.
 ExprRef joinInstances(Op binder, llvm::ArrayRef<ExprRef> instances, llvm::SMRange range, DataType type = {});
 
@@ -81,7 +81,7 @@ StmtRef assign(const ExprRef &target, const ExprRef &value, llvm::SMRange range)
 StmtRef assume(const ExprRef &condition);
 StmtRef ifElse(llvm::SMRange range, const ExprRef &condition, const StmtRef &whenTrue, const StmtRef &whenFalse);
 /// Returns `body` with all of `head` merged into its first step. The last step of `body` does not extend beyond it.
-StmtRef withHead(llvm::SMRange range, const StmtRef &head, const StmtRef &body, bool isWithinStep);
+StmtRef withHeadInFirstStep(llvm::SMRange range, const StmtRef &head, const StmtRef &body, bool isWithinStep);
 StmtRef withChildren(const StmtRef &s, std::vector<StmtRef> children);
 
 } // namespace tenon::ir

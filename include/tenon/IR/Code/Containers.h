@@ -27,7 +27,7 @@ std::optional<DataType> commonType(DataType a, DataType b);
 ExprRef convertedContainer(const ExprRef &e, DataType type);
 
 /// Returns the same value, marked as unable to fail.
-ExprRef surely(const ExprRef &e);
+ExprRef withoutFailure(const ExprRef &e);
 /// Returns the value of a Min, Max or First whose domain is known to give it one.
 ExprRef valueIfPresent(const ExprRef &extreme);
 ExprRef sizeOf(const ExprRef &container);
@@ -39,16 +39,16 @@ ExprRef unwrapped(const ExprRef &e);
 /// Returns the condition that a value with variants (see DataType) has this variant.
 ExprRef hasVariant(const ExprRef &whole, uint32_t variant);
 /// Returns the value of a union with this tag and these members.
-ExprRef tagged(DataType type, uint32_t tag, llvm::ArrayRef<ExprRef> members, llvm::SMRange range);
+ExprRef unionValueOf(DataType type, uint32_t tag, llvm::ArrayRef<ExprRef> members, llvm::SMRange range);
 /// Applies `use` to a value such that the value is evaluated only once. Returns null if `use` does.
-ExprRef withValue(const ExprRef &value, llvm::function_ref<ExprRef(const ExprRef &)> use);
+ExprRef evaluateOnce(const ExprRef &value, llvm::function_ref<ExprRef(const ExprRef &)> use);
 /// Returns the union of two sets with the same member type. A sorted result has the capacity for both.
 ExprRef unionOf(const ExprRef &a, const ExprRef &b);
 
 /// The equivalent of a node, in simpler nodes over the same operands.
 struct Expansion {
-  ExprRef value;            ///< The result. Failures inside this expression are ignored.
-  ExprRef requirement = {}; ///< The precondition: the node fails where this is false. Null if there is none.
+  ExprRef value;             ///< The result. Failures inside this expression are ignored.
+  ExprRef precondition = {}; ///< The precondition: the node fails where this is false. Null if there is none.
   /// The error message for a violated precondition.
   llvm::StringRef problem = {};
 };
@@ -60,9 +60,10 @@ Expansion expansionOf(const Expr &e, const ExprRef &sorts = truth(true));
 /// Returns the equality of two compound values. Sequences are compared only up to their lengths.
 ExprRef areEqualByParts(const ExprRef &a, const ExprRef &b);
 /// Returns the lexicographic `a < b` over the scalars of any type. Sequences are compared by loops.
-ExprRef isBefore(const ExprRef &a, const ExprRef &b);
+ExprRef lexicographicLess(const ExprRef &a, const ExprRef &b);
 /// Returns a list or sorted set after `+=` or `-=`. Adding to a full one puts its length out of range.
-ExprRef withMember(const ExprRef &sequence, const ExprRef &member, bool adds, const ExprRef &sorts = truth(true));
+ExprRef withMemberChanged(const ExprRef &sequence, const ExprRef &member, bool adds,
+                          const ExprRef &sorts = truth(true));
 /// Returns the condition that the scalars of a value encode a valid value of its type.
 ExprRef isWellFormed(const ExprRef &value);
 /// Returns the condition that a value contains no number that its `enum` lacks (see gapsOf()).

@@ -27,7 +27,7 @@ struct Values {
 };
 
 /// Returns the body of a binder, restricted to the values that pass a filter. The filter may be null.
-ExprRef filtered(Op binder, const ExprRef &filter, const ExprRef &body);
+ExprRef filteredBody(Op binder, const ExprRef &filter, const ExprRef &body);
 /// Returns a binder whose body uses the Bound `variable`. The values are evaluated once.
 ExprRef bindOver(Op binder, const Values &values, const VariableRef &variable, const ExprRef &body,
                  llvm::SMRange range = {});
@@ -35,9 +35,10 @@ ExprRef bindOver(Op binder, const Values &values, const VariableRef &variable, c
 ExprRef overPositions(const ExprRef &binder);
 /// Finds the first value that passes the filter. `finish` builds the result from the condition that such a value
 /// exists, and from that value.
-ExprRef firstOf(const Values &values, const VariableRef &variable, const ExprRef &filter,
-                llvm::function_ref<ExprRef(const ExprRef &exists, const ExprRef &value)> finish);
-/// Finds the least member of a set for Min, or the greatest for Max, in its type's order. `finish` is as in firstOf().
+ExprRef firstMatchOf(const Values &values, const VariableRef &variable, const ExprRef &filter,
+                     llvm::function_ref<ExprRef(const ExprRef &exists, const ExprRef &value)> finish);
+/// Finds the least member of a set for Min, or the greatest for Max, in its type's order. `finish` is as in
+/// firstMatchOf().
 ExprRef extremeMemberOf(Op binder, const ExprRef &set,
                         llvm::function_ref<ExprRef(const ExprRef &exists, const ExprRef &value)> finish);
 
@@ -49,7 +50,7 @@ struct Loop {
 };
 /// Returns true if a `choose` can bind its variable to these values directly. Otherwise it chooses a position, and its
 /// first step stores the value at that position.
-bool choosesDirectly(const Values &values);
+bool canBindDirectly(const Values &values);
 StmtRef chooseAmong(const Loop &index, const StmtRef &body, llvm::SMRange range, bool isWithinStep);
 struct LoopTraits {
   bool hasBreak = false, isWithinStep = false;

@@ -41,14 +41,14 @@ struct Variable {
   bool isPassedByReference = false; ///< True if it is passed by reference, so a call can change it.
   bool isDurable = false, isMutex = false, isCond = false;
   /// True if it holds the current position of a `for` over an index, or a copy of that loop's domain.
-  bool isCursor = false;
+  bool isLoopCursor = false;
   /// True for an index that visits all positions of a container, in an order that does not matter.
-  bool isAnyPosition = false;
+  bool isOrderIndependent = false;
   bool isChosen = false; ///< True if it holds the value that a `choose` has selected.
   /// True for a parameter without an argument. Its initial value is arbitrary, including its variant (see DataType).
   bool isOpen = false;
-  bool linksThreads = false; ///< True if the `threads` pass created it to start or join threads.
-  VariableRef waiters = {};   ///< The built-in condition variable of a mutex.
+  bool linksThreads = false;             ///< True if the `threads` pass created it to start or join threads.
+  VariableRef builtinCond = {};          ///< The built-in condition variable of a mutex.
   std::vector<DataType> indexTypes = {}; ///< The declared index types of a shared channel.
   /// `number` is the ID of the variable's first column (VariableModel.h), and is set if it is Observed or laid out.
   /// `leaf` is the component that owns an Observed variable.
@@ -58,8 +58,8 @@ struct Variable {
 /// What code may do, including everything that it calls. Unreachable parts count too.
 struct Effects {
   enum Kind : uint16_t {
-    Acts = 1 << 0, ///< Communicates, has marks such as `idle`, or assigns an own or shared variable.
-    HasSteps = 1 << 1, ///< Has statements other than initialized declarations, assignments, `if` and `return`.
+    HasSideEffects = 1 << 0, ///< Communicates, has marks such as `idle`, or assigns an own or shared variable.
+    HasSteps = 1 << 1,       ///< Has statements other than initialized declarations, assignments, `if` and `return`.
     ReadsShared = 1 << 2,
     ChecksRanges = 1 << 3, ///< Declares a variable whose type is a range or is not scalar.
     ReadsOwn = 1 << 4,
@@ -68,8 +68,8 @@ struct Effects {
     MayVary = 1 << 6,
     Waits = 1 << 7, ///< May wait or choose.
     Loops = 1 << 8,
-    Calls = 1 << 9,  ///< Has an expression that contains a call or statements.
-    Binds = 1 << 10, ///< Has a quantifier or an aggregate.
+    Calls = 1 << 9,       ///< Has an expression that contains a call or statements.
+    HasBinders = 1 << 10, ///< Has a quantifier or an aggregate.
   };
   uint16_t kinds = 0;
   /// The number of reads of shared variables and calls with steps in an expression, saturating at 2.
@@ -77,7 +77,7 @@ struct Effects {
 
   bool has(unsigned some) const { return (kinds & some) != 0; }
   /// Returns true if the code may be part of a condition.
-  bool isPure() const { return !has(Acts | Waits); }
+  bool isPure() const { return !has(HasSideEffects | Waits); }
   void add(Effects more) {
     kinds |= more.kinds;
     accesses = std::min(accesses + more.accesses, 2);
@@ -205,10 +205,10 @@ struct Expr {
   llvm::StringRef text = {};
   /// True for an Or, And or Conditional in a quantifier, where an operand that a constant rules out is ignored.
   bool isLazy = false;
-  bool mayBeAbsent = false; ///< True for a Member that fails unless the variant of a has that field.
-  bool isFromEnd = false;   ///< True for an Element that is the last one of a list.
+  bool requiresVariant = false; ///< True for a Member that fails unless the variant of a has that field.
+  bool isLastElement = false;   ///< True for an Element that is the last one of a list.
   /// True for a file-level Constant that is treated as an int where its own type does not fit.
-  bool mayBeNumber = false;
+  bool mayFallBackToInt = false;
   /// The access site of a Variable or a Touch, set by Passes/AccessSites.h. A node with a site counts as one that may
   /// fail, so that the passes evaluate it exactly where the source does.
   std::shared_ptr<const AccessSite> site = {};
@@ -261,7 +261,7 @@ bool staysWithin(const Expr &e, DataType type);
 std::optional<llvm::DynamicAPInt> capacityOf(const Expr &domain);
 
 /// Returns true if a domain always has all its possible values: it is Every, or an unfiltered Span of constants.
-bool isFixed(const Expr &domain);
+bool hasFixedValues(const Expr &domain);
 
 /// Returns true if an expression may have no value, like the minimum of an empty domain.
 bool mayLackValue(const Expr &e);

@@ -23,7 +23,7 @@ bool isSymbol(const Variable &variable);
 
 /// Returns true for an array or a set over a parametric range.
 inline bool isParametricContainer(DataType type) {
-  return type.isOpen() && (type.isSet() || (type.isArray() && type.index().isOpen()));
+  return type.isParametric() && (type.isSet() || (type.isArray() && type.index().isParametric()));
 }
 /// Returns true if a node's result or one of its operands is an array or a set over a parametric range.
 bool touchesParametricContainer(const Expr &e);
@@ -33,7 +33,7 @@ int64_t sizeOffsetOf(DataType type);
 DataType parametricPositionsOf(DataType type);
 
 /// Returns `e + offset`, folding constants.
-ExprRef shifted(const ExprRef &e, int64_t offset);
+ExprRef plusConstant(const ExprRef &e, int64_t offset);
 /// Return the upper bound of a range, and the Span of its values. The range may be ordinary or parametric.
 ExprRef lastValueOf(DataType range);
 ExprRef spanOf(DataType range);

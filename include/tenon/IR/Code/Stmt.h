@@ -65,7 +65,7 @@ struct Stmt {
     Any,
     Not,
 
-    // Only passes create the following, except that withHead() and forEach() create a Confined or a Prelude.
+    // Only passes create the following, except that withHeadInFirstStep() and forEach() create a Confined or a Prelude.
     Await,     ///< Waits for the test x. Wherever it waits, it can also take the optional step y.
     Retest,    ///< An Atomic that drops the paths on which a loop has too many iterations.
     Rounds,    ///< A retry loop: runs y and the test x. If x is false after its first step, runs z and starts over.
@@ -106,13 +106,13 @@ struct Stmt {
   bool endsIdle = false;
   bool isSpurious = false;     ///< Atomic: true if it ends a wait without a signal. Fairness never forces such a step.
   bool isPlain = false;        ///< Atomic: true if it has one access, which is not atomic in the source.
-  bool notesReads = false; ///< Rounds: true if the loop retries only after a value that it read has changed.
+  bool waitsForChange = false; ///< Rounds: true if the loop retries only after a value that it read has changed.
   bool isInExpression = false; ///< Call, Invoke: true if its last step continues with the enclosing expression.
   bool onlyComputes = false;   ///< Call, Body: true if its statements are part of the enclosing Prelude.
   /// Declare, Block: true if it only stores a constant, and so can join a step that has already branched.
-  bool joinsBranch = false;
+  bool isConstantInit = false;
   /// Evaluate, Call, Body: true if an `idle` before the statement covers the whole called function.
-  bool takesIdle = false;
+  bool inheritsIdle = false;
 
   Effects effects = {}; ///< Computed from the other members.
 
@@ -160,17 +160,18 @@ struct Function {
   StmtRef body = {};
   bool mayReturn = true;  ///< True if control can return from the function.
   bool isLibrary = false; ///< True for a library function, whose steps are shown at the call.
-  bool isSimple = false;  ///< True for a built-in function that counts as part of the simple statement that calls it.
-  Effects effects = {};   ///< Computed from the other members.
+  bool isPartOfStatement =
+      false;            ///< True for a built-in function that counts as part of the simple statement that calls it.
+  Effects effects = {}; ///< Computed from the other members.
 
   Form form() const {
-    return effects.has(Effects::Acts | Effects::HasSteps) ? Form::Steps
-           : effects.has(Effects::ReadsShared)            ? Form::Reads
-           : effects.has(Effects::ChecksRanges)           ? Form::Computes
-                                                          : Form::Formula;
+    return effects.has(Effects::HasSideEffects | Effects::HasSteps) ? Form::Steps
+           : effects.has(Effects::ReadsShared)                      ? Form::Reads
+           : effects.has(Effects::ChecksRanges)                     ? Form::Computes
+                                                                    : Form::Formula;
   }
   /// Returns true if other threads can move during a call inside an expression, unless it is within an atomic step.
-  bool hasOwnSteps() const { return !isSimple && form() >= Form::Reads; }
+  bool hasOwnSteps() const { return !isPartOfStatement && form() >= Form::Reads; }
 };
 
 } // namespace tenon::ir

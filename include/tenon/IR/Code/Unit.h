@@ -47,7 +47,7 @@ struct Columns {
 
 /// The shared variables through which a thread and its parent communicate.
 struct ThreadLinks {
-  VariableRef runs = {}; ///< The flag that the `spawn` sets. If `isJoined`, the thread clears the flag when it ends.
+  VariableRef runs = {};  ///< The flag that the `spawn` sets. If `isJoined`, the thread clears the flag when it ends.
   VariableRef ended = {}; ///< For `joinAll()`, the number of the parent's threads that have ended.
   std::vector<VariableRef> arguments = {}; ///< One per parameter, or null if the argument is constant.
   bool isJoined = false;

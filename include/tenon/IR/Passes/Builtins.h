@@ -15,7 +15,7 @@ namespace tenon::ir {
 /// The maximum number of threads that a component can start, directly or indirectly.
 constexpr size_t MaxThreads = 255;
 /// The effects assumed for a function with a reference parameter, since it may change a variable of its caller.
-constexpr Effects ReferenceCallEffects{Effects::Acts | Effects::HasSteps | Effects::MayVary};
+constexpr Effects ReferenceCallEffects{Effects::HasSideEffects | Effects::HasSteps | Effects::MayVary};
 
 /// Returns the type of a thread handle. Its least value means no thread.
 DataType threadType();
@@ -27,7 +27,7 @@ VariableRef newMutexOrCond(Variable variable, uint32_t sleepers);
 ExprRef condOf(const ExprRef &mutex);
 
 /// Returns a place as seen by a callee that takes it by reference. Its indices become arguments, so are evaluated once.
-ExprRef passPlace(const ExprRef &place, std::vector<ExprRef> &arguments, std::vector<VariableRef> &parameters);
+ExprRef passByReference(const ExprRef &place, std::vector<ExprRef> &arguments, std::vector<VariableRef> &parameters);
 
 ExprRef compareAndSet(const ExprRef &place, const ExprRef &expected, const ExprRef &value, llvm::SMRange range);
 /// Stores the value or, with `op`, the old value combined with it. The call returns the old value.
@@ -38,19 +38,19 @@ ExprRef storeAtomically(const ExprRef &place, const ExprRef &value, llvm::SMRang
 /// Implements `y = e` inside another assignment: a plain store that yields the stored value without reading it again.
 ExprRef storeAndYield(const ExprRef &place, const ExprRef &value, llvm::SMRange range);
 /// Implements `x++` and `++x`, or `--` with Subtract. A shared x is read in one step, and written in another.
-ExprRef countOne(const ExprRef &place, Op op, bool givesOld, llvm::SMRange range);
+ExprRef incrementOrDecrement(const ExprRef &place, Op op, bool givesOld, llvm::SMRange range);
 /// Chooses any value of a Span or of Every, outside the gaps of `type`.
-ExprRef anyOf(const ExprRef &domain, DataType type, llvm::SMRange range);
+ExprRef arbitraryValueOf(const ExprRef &domain, DataType type, llvm::SMRange range);
 
 /// Waits on a condition variable. If `cond` is null, uses that of the mutex.
 ExprRef waitOn(const ExprRef &cond, const ExprRef &mutex, llvm::SMRange range);
-ExprRef wake(const ExprRef &cond, bool wakesAll, llvm::SMRange range);
+ExprRef signalCond(const ExprRef &cond, bool wakesAll, llvm::SMRange range);
 
 /// Starts a thread. `parameters` becomes the target of the Spawn.
-ExprRef spawnOf(llvm::StringRef component, const ExprRef &parameters, llvm::ArrayRef<ExprRef> arguments,
-                llvm::SMRange range);
+ExprRef spawnCall(llvm::StringRef component, const ExprRef &parameters, llvm::ArrayRef<ExprRef> arguments,
+                  llvm::SMRange range);
 /// Waits for a thread or, if `handle` is null, for all threads that the caller has started.
-ExprRef joinOf(const ExprRef &handle, llvm::SMRange range);
+ExprRef joinThreadCall(const ExprRef &handle, llvm::SMRange range);
 /// Adds the first and last step of a thread to a checked unit. `parameters` has a variable for each argument that is
 /// passed at run time.
 void linkToParent(Unit &unit, const ThreadLinks &links, llvm::ArrayRef<VariableRef> parameters, llvm::SMRange range);

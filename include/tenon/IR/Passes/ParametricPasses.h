@@ -28,7 +28,7 @@ struct SpawnSite {
   /// The variables that link the threads to their parent. They are arrays if `positions` is set.
   ThreadLinks links = {};
   /// True if the model has exactly these threads, in this order, for every N. Otherwise it may lack some.
-  bool isCertain = false;
+  bool isExactForEveryN = false;
 };
 
 /// The channels of a declaration like `channel reply[0..N-1]`: its index range, and the label of each of the two
@@ -52,20 +52,20 @@ struct ParametricContext {
   llvm::SMRange overflowProneRange = {};
 
   /// Raises `leastSize` until a parametric range contains its value nearest to zero, and at least `count` values.
-  DataType admit(DataType range, int64_t count = 1);
+  DataType raiseLeastSizeFor(DataType range, int64_t count = 1);
 };
 
 /// The inputs and results of the parametric passes for one unit.
 struct ParametricUnit {
   /// For a member of a family, returns the label part that represents its position plus an offset.
-  std::function<LabelId(int64_t offset)> ownNumber = {};
+  std::function<LabelId(int64_t offset)> memberIndexLabel = {};
   /// The variables that may be constants for a concrete N, although they are not constant for a symbolic one.
-  std::vector<const Variable *> doubtful = {};
+  std::vector<const Variable *> possibleConstants = {};
 
   // The passes fill the rest.
   std::vector<SpawnSite> sites = {};
   std::map<const char *, DataType> indexRanges = {}; ///< The parametric ranges of `for` and `choose`, by variable.
-  bool varies = false; ///< True if something in the code may depend on N or on the position.
+  bool mayDependOnSymbols = false; ///< True if something in the code may depend on N or on the position.
 };
 
 /// Like runPasses(), but declines each use of a symbol or a parametric type that the passes would get wrong.
@@ -78,8 +78,8 @@ void linkToSite(Unit &unit, const SpawnSite &site, const ExprRef &position, llvm
 /// Like forEach(), but an index over the threads serves as its own loop counter.
 StmtRef parametricForEach(llvm::ArrayRef<Loop> indices, const StmtRef &body, llvm::SMRange range, LoopTraits traits);
 
-/// The parametric forms of waitOn() and wake() in Builtins.h. Every wakeup is spurious, so a signal only evaluates the
-/// indices of its `object`, which is a mutex or a condition variable.
+/// The parametric forms of waitOn() and signalCond() in Builtins.h. Every wakeup is spurious, so a signal only
+/// evaluates the indices of its `object`, which is a mutex or a condition variable.
 ExprRef parametricWait(const ExprRef &cond, const ExprRef &mutex, llvm::SMRange range);
 ExprRef parametricWake(const ExprRef &object, llvm::SMRange range);
 

@@ -26,7 +26,7 @@ public:
   /// Returns the channel end that a Send or a Receive uses, if the channel is declared.
   virtual std::optional<Channel> channel(LabelId label, const Stmt &use) = 0;
   /// Returns true if an action would clear a buffer, except that one of its indices is outside the declaration.
-  virtual bool clearsUndeclared(LabelId label, const Name &name) = 0;
+  virtual bool clearsUndeclaredBuffer(LabelId label, const Name &name) = 0;
   /// Returns the range of numbers that declared channels, or their `clear` actions, have at one part of a name.
   virtual std::optional<Interval> declaredIndices(const Name &name, size_t part) const = 0;
   /// Returns the channel of a called operation, or nothing after an error.
@@ -70,8 +70,8 @@ constexpr int64_t MaxLabelCases = 65536;
 /// Returns a case for each combination of index values that the bounds allow. If there are too many, returns none and
 /// sets `widest` to the index that exceeded the limit. If `channels` is given, an int with too many values takes only
 /// those of the declared channels, and a final case without labels covers the rest.
-std::vector<LabelCase> casesOf(const Name &name, LabelTable &labels, ExprRef *widest = nullptr,
-                               const Ports *channels = nullptr);
+std::vector<LabelCase> labelCasesOf(const Name &name, LabelTable &labels, ExprRef *widest = nullptr,
+                                    const Ports *channels = nullptr);
 
 } // namespace tenon::ir
 

@@ -20,7 +20,7 @@ public:
 
   bool action(LabelId label, const Name &name) override;
   std::optional<Channel> channel(LabelId label, const Stmt &use) override;
-  bool clearsUndeclared(LabelId label, const Name &name) override;
+  bool clearsUndeclaredBuffer(LabelId label, const Name &name) override;
   std::optional<Interval> declaredIndices(const Name &name, size_t part) const override;
   std::optional<uint32_t> operation(LabelId label, const Name &name) override;
   bool changesState(llvm::StringRef operation) const override;
@@ -32,10 +32,10 @@ private:
 
   Ports *source;
   std::map<std::tuple<LabelId, Stmt::Kind, NameKey>, std::optional<Channel>> channels;
-  std::map<std::pair<LabelId, NameKey>, bool> undeclaredClearings;
+  std::map<std::pair<LabelId, NameKey>, bool> undeclaredClears;
   mutable std::map<std::pair<NameKey, size_t>, std::optional<Interval>> indices;
   std::map<LabelId, std::optional<uint32_t>> operations;
-  mutable llvm::StringMap<bool> changing;
+  mutable llvm::StringMap<bool> changesStateByName;
 };
 
 } // namespace tenon::ir

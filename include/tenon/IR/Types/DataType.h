@@ -46,7 +46,7 @@ public:
   static DataType range(const llvm::DynamicAPInt &low, const llvm::DynamicAPInt &high);
   /// Returns the range from the least to the greatest number of an `enum`. Numbers in between that are not members are
   /// its *gaps*. As in C, a variable can hold them, but an arbitrary value or an index never does.
-  static DataType numbered(std::vector<llvm::DynamicAPInt> numbers);
+  static DataType rangeWithGaps(std::vector<llvm::DynamicAPInt> numbers);
   /// Returns the *parametric range* from `low` to N + `offset`, for a symbolic N (Lower/Parametric/ParametricSystem.h).
   /// Its kind is Int, so nothing relies on its bounds. The size() of an array or a set over it is meaningless.
   static DataType parametricRange(int64_t low, int64_t offset);
@@ -83,7 +83,7 @@ public:
   bool hasVariants() const { return kind() >= Kind::List; }
   bool hasFields() const { return is(Kind::Record) || kind() >= Kind::Queue; }
   /// Returns true if the type or one of its parts has variants, and so may have unused slots.
-  bool isPadded() const;
+  bool mayHaveUnusedSlots() const;
   /// Returns true if the type is or contains a range with gaps.
   bool hasGaps() const;
   /// Returns the greatest capacity of a sorted set within the type, or 0.
@@ -93,11 +93,11 @@ public:
   /// Returns true for a flat type that is not based on an enumeration.
   bool isNumeric() const { return isFlat() && !innermost().isEnum(); }
   /// Returns true if the type, its index or one of its parts is a parametricRange().
-  bool isOpen() const;
+  bool isParametric() const;
   /// Returns the offset of a parametricRange(), or nothing for other types. low() is also valid for such a range.
   std::optional<int64_t> parametricOffset() const;
   /// Returns true for a range or an enumeration, which has fewer values than the integer sort that represents it.
-  bool hasBounds() const { return is(Kind::Range) || isEnum(); }
+  bool isRangeOrEnum() const { return is(Kind::Range) || isEnum(); }
 
   /// Returns the type as written in the source: `int`, `bits[8]`, `0..3`, `int[4]`, `Packet`.
   const std::string &name() const;

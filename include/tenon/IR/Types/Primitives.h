@@ -23,7 +23,7 @@ bool holdsPrimitive(DataType type);
 constexpr llvm::StringLiteral ShownMember = "value";
 
 /// The member of a primitive whose reads are not atomic, so that a misuse can be a data race.
-constexpr llvm::StringLiteral RacingMember = "order";
+constexpr llvm::StringLiteral NonAtomicMember = "order";
 
 /// Returns true if a column belongs to a mutex, a condition variable, a read-write lock, or a semaphore that starts
 /// with permits.

@@ -40,7 +40,7 @@ public:
     std::optional<NamedMessage> message; ///< Empty if the parts do not fit the type, as in `c.close`.
 
     bool isWhole() const { return message && message->delivery == Delivery::Whole; }
-    bool isFailure() const { return message && message->delivery != Delivery::Whole; }
+    bool isFailedMessage() const { return message && message->delivery != Delivery::Whole; }
   };
   /// Splits a label at the longest channel of which it is a message, or else at the longest channel that is a prefix of
   /// it. Returns nothing if the label is itself a channel.
@@ -48,7 +48,7 @@ public:
   /// Returns the channel of which the label is a message, or else the label itself.
   LabelId channelOf(LabelId label) const;
   /// Returns the labels that are messages, grouped by channel and in their given order.
-  ChannelValues valuesAmong(llvm::ArrayRef<LabelId> among) const;
+  ChannelValues messagesAmong(llvm::ArrayRef<LabelId> among) const;
 
   /// Replaces each channel name by its messages in `occurring`. Other labels are kept, as is a channel name that has no
   /// such message or is itself in `occurring`. The time is about linear in the result.
@@ -58,7 +58,7 @@ public:
   Lts expandChannels(const Lts &lts, const Alphabet &occurring) const;
 
   /// Returns the channel without data that is used when a message is renamed to a plain name, as in `/{yes/c[1]}`.
-  static const ChannelModel &signal();
+  static const ChannelModel &datalessChannel();
 
 private:
   void addRenamedValues(const SystemLeaf &leaf, const ChannelModel &channel);

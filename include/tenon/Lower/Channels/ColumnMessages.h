@@ -19,8 +19,8 @@ bool prepareParts(const SystemModel &system, Lowering &lowering);
 /// Lowers a component with columns, only to report the errors that Lowering::program() would report.
 void reportErrorsOf(const ComponentModel &component, Lowering &lowering);
 
-/// Applies followValues() to the monitor of a system whose messages may pass in columns.
-void followValuesInMonitor(ProgramSystem &programs, const SystemModel &system, const Model &model);
+/// Applies matchMessageEvents() to the monitor of a system whose messages may pass in columns.
+void matchMessagesInMonitor(ProgramSystem &programs, const SystemModel &system, const Model &model);
 
 } // namespace tenon
 

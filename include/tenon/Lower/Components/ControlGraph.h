@@ -25,7 +25,7 @@ inline bool onlyStores(const ir::Stmt &s) {
 }
 
 /// Returns true if a statement can be the action of a Work edge.
-inline bool isWork(const ir::Stmt &s) {
+inline bool isWorkStatement(const ir::Stmt &s) {
   return onlyStores(s) || s.isSynchronization() || s.isAtomic() || s.kind == ir::Stmt::Kind::Assume;
 }
 
@@ -48,19 +48,19 @@ struct ControlEdge {
 
   // The remaining members describe Work edges.
   const ir::Stmt *action = nullptr;
-  const ir::Stmt *test = nullptr; ///< A Test or an Assert, which is set instead of `action`.
-  std::string chosen = {};        ///< The values of the enclosing unrolled `choose` statements, as in `i = 1`.
+  const ir::Stmt *test = nullptr;    ///< A Test or an Assert, which is set instead of `action`.
+  std::string chosenValuesText = {}; ///< The values of the enclosing unrolled `choose` statements, as in `i = 1`.
   bool isNegated = false;
   bool isBranch = false; ///< True if another edge takes the opposite outcome of the test.
   /// Set if this outcome falsifies the `assume` that begins at the given point. A step that has passed that point
   /// blocks instead.
-  std::optional<Point> failsAssume = {};
+  std::optional<Point> falsifiedAssume = {};
   /// The targets of the jumps that can leave an `atomic` block.
   Point breakTo = 0, continueTo = 0, returnTo = 0;
   bool endsStep = true, returnEndsStep = true;
-  bool joinsBranch = false; ///< True for a declaration with a constant, which does not end a step that has branched.
-  bool isIdle = false;      ///< True if waiting here forever is no deadlock. Also used by Entry and Pass.
-  uint32_t order = 0;       ///< The position of this edge among those of its kind, in source order.
+  bool isConstantInit = false; ///< True for a declaration with a constant, which does not end a step that has branched.
+  bool isIdle = false;         ///< True if waiting here forever is no deadlock. Also used by Entry and Pass.
+  uint32_t order = 0;          ///< The position of this edge among those of its kind, in source order.
 
   bool isUnfair = false; ///< True if the edge enters or is inside an `unfair` statement. Also used by Gate and Choice.
 
@@ -78,7 +78,7 @@ struct ControlPoint {
   std::vector<ControlEdge> edges = {};
   std::string name = {}; ///< The name given to a location whose first step passes this point.
   /// The first and last point of the innermost enclosing `choose` or `unfair`. A step ends when it leaves that range.
-  std::optional<std::pair<Point, Point>> confinement = {};
+  std::optional<std::pair<Point, Point>> stepRegion = {};
   bool endsUnfair = false; ///< True if the point follows an outermost `unfair` statement.
   llvm::SMRange range = {};
   bool isAccepting = false;
@@ -105,7 +105,8 @@ std::string print(const ControlGraph &graph, const ir::PrintNames &names = {});
 /// are:
 ///
 /// - Each point that the graph or an edge names exists. Only an edge that ends a step leads to ErrorPoint.
-/// - A Work edge has either an action for which isWork() holds, or a Test or an Assert. No other edge has one of them.
+/// - A Work edge has either an action for which isWorkStatement() holds, or a Test or an Assert. No other edge has one
+/// of them.
 /// - Only Choice and Work edges share their point with other edges, and the end has no edges.
 /// - A test that is a branch has its other outcome beside it.
 /// - A point lies within its own confinement.

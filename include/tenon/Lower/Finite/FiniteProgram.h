@@ -35,7 +35,7 @@ const ProgramVariable *findInfiniteVariable(llvm::ArrayRef<ProgramVariable> vari
 struct StateMeaning {
   Place locations; ///< The location of each program. Empty for a whole system's END. One `end` location stands for all.
   std::vector<std::optional<DataValue>> values = {}; ///< The value of each variable, or nothing if it is dead here.
-  bool isChoosing = false; ///< True for the extra start state, which only chooses the initial values.
+  bool choosesInitialValues = false; ///< True for the extra start state, which only chooses the initial values.
 };
 using StateMeanings = std::function<StateMeaning(StateId)>;
 

@@ -13,19 +13,19 @@ namespace tenon {
 LabelId ruleWithValues(const ProgramSystem &system, const NamedStep &named);
 
 /// The externally visible label of a step, and its channel. The two are equal unless the step has a message.
-struct SeenStep {
+struct VisibleStepLabel {
   LabelId label, channel;
 };
-SeenStep seenAs(const ProgramSystem &system, const NamedStep &named);
+VisibleStepLabel seenAs(const ProgramSystem &system, const NamedStep &named);
 /// An overload for a caller that has already computed ruleWithValues().
-SeenStep seenAs(const ProgramSystem &system, const NamedStep &named, LabelId rule);
+VisibleStepLabel seenAs(const ProgramSystem &system, const NamedStep &named, LabelId rule);
 
 /// Returns the set of components that are buffers, properties or providers of shared variables.
 llvm::BitVector passiveComponents(const ProgramSystem &system, llvm::ArrayRef<SystemLeaf> leaves, const Model &model);
 
-/// Returns which threads move and act in a step, ignoring fairness. `passive` comes from passiveComponents().
+/// Returns which threads move and act in a step, ignoring fairness. `isPassive` comes from passiveComponents().
 ThreadRoles::Role plainRoleOf(const NamedStep &named, const ProgramSystem &system, llvm::ArrayRef<SystemLeaf> leaves,
-                              const llvm::BitVector &passive);
+                              const llvm::BitVector &isPassive);
 
 /// Adds to ProgramSystem::observed the shared variables that no step reads, where only a change in their values
 /// distinguishes a write from spinning. Skips a variable that has too many initial values.
@@ -46,26 +46,26 @@ public:
 
   const ProgramSystem &system;
   std::shared_ptr<const CompiledSteps> compiled; ///< The compiled steps, with their names.
-  llvm::BitVector passive;                       ///< The result of passiveComponents().
+  llvm::BitVector isPassive;                     ///< The result of passiveComponents().
   bool isSymmetric = false;
   std::vector<llvm::BitVector> valuations;
   /// The bits for strong fairness: one per leaf, then one per fairness obligation (duty) that roleOf() has seen.
   mutable llvm::BitVector strong;
 
 private:
-  bool isAwaited(uint32_t component) const;
+  bool canBlockOthers(uint32_t component) const;
   StepPlan plan(const GraphOptions &view, const Budget *proofs);
   void addDuties(const NamedStep &named, ThreadRoles::Role &role) const;
 
   llvm::ArrayRef<SystemLeaf> leaves;
   bool isFair;
-  std::optional<ProgramSystem> planned; ///< The system that the symmetries refer to.
+  std::optional<ProgramSystem> plannedSystem; ///< The system that the symmetries refer to.
   mutable std::map<std::tuple<uint32_t, const char *, std::string>, unsigned> dutyNumbers;
   std::vector<Term> conditions;
-  std::vector<std::function<bool(const uint64_t *)>> tests;
+  std::vector<std::function<bool(const uint64_t *)>> conditionTests;
   /// A binary decision tree with one level per condition, stored as two entries per node. An entry on the last level is
   /// an index into `valuations`. Any other entry is the index of a node.
-  std::vector<std::optional<uint32_t>> tree;
+  std::vector<std::optional<uint32_t>> valuationTree;
 };
 
 } // namespace tenon

@@ -34,11 +34,12 @@ struct GraphOptions {
   StepPasses passes = {}; ///< The requested reductions. Those that would change an observation are skipped.
   uint64_t maxStates = UINT64_MAX;
   unsigned jobs = 1;
-  /// From this number of states on, `isEnough` is called on growing subgraphs. The first that it accepts is the result.
-  uint64_t firstPart = UINT64_MAX;
-  std::function<bool(const SystemGraph &)> isEnough = {};
+  /// From this number of states on, `acceptsSubgraph` is called on growing subgraphs. The first that it accepts is the
+  /// result.
+  uint64_t firstSubgraphSize = UINT64_MAX;
+  std::function<bool(const SystemGraph &)> acceptsSubgraph = {};
   /// If set, replaces the default exploration, and returns the states that the graph is to have.
-  std::function<StateGraph(LivenessSteps &)> choosePart = {};
+  std::function<StateGraph(LivenessSteps &)> exploreSubgraph = {};
   /// True if crashes and restarts count as spurious steps, which are never forced. A state with no other steps then
   /// gets a silent loop. Threads::Fair does not need this, because a crash is not a move of a thread.
   bool crashesAreSpurious = false;
@@ -67,8 +68,8 @@ struct SystemGraph {
   };
   std::vector<Change> changes;
   std::optional<LabelId> rest;               ///< The rule of the added silent loops, which are not steps of the system.
-  Budget::Limit limit = Budget::Limit::None; ///< If a limit was reached, only `expanded` is valid.
-  uint64_t expanded = 0;                     ///< The number of states whose successors were computed.
+  Budget::Limit limit = Budget::Limit::None; ///< If a limit was reached, only `expandedStates` is valid.
+  uint64_t expandedStates = 0;               ///< The number of states whose successors were computed.
 };
 
 /// Builds the state graph from the compiled steps of `programs`, which is lowerSystem() of `system`. Takes about twice

@@ -15,7 +15,7 @@ class Lowering;
 std::vector<LabelId> visibleEvents(const ProgramSystem &system);
 
 /// Returns true if a component begins with a silent step that chooses values for its uninitialized variables.
-bool choosesValues(const Component &component);
+bool hasInitialChoice(const Component &component);
 
 /// Returns a network in which one silent step chooses all initial values before anything else happens, as in the
 /// programs. Normally each component chooses its values in a silent step of its own, possibly after others have moved.
@@ -23,7 +23,7 @@ bool choosesValues(const Component &component);
 ///
 /// The states keep their numbers, and the time is linear in the components that choose. Propagates a failure of
 /// `network`, and fails with Budget::Limit::States if there are many millions of initial states.
-Lowered<Network> withChoiceAtStart(Lowered<Network> network, const Budget &budget);
+Lowered<Network> withInitialChoiceFirst(Lowered<Network> network, const Budget &budget);
 
 /// Returns `composed`, the lowered form of the system `name`, unless lowering failed because one part was too large in
 /// isolation. In that case, explores the compiled steps of the whole system, up to the budget's state limit or

@@ -40,7 +40,7 @@ struct RaceSystem {
   bool hasClaims = false; ///< False if the code alone shows that there is no race.
 
   /// Restricts a Probe to accesses that touch one of the `count` scalars starting at `first`.
-  void narrow(ProgramAction &probe, const Origin &origin, int64_t first, int64_t count) const;
+  void restrictProbe(ProgramAction &probe, const Origin &origin, int64_t first, int64_t count) const;
 };
 
 /// Transforms a result of lowerWithAccesses(). The time is at most quadratic in the accesses of one variable.

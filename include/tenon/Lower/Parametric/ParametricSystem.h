@@ -26,22 +26,22 @@ class Model;
 /// An overapproximation of the model for every N >= `leastSize`. It reaches all values of the declared variables that
 /// the model reaches, and reaches ERROR if the model does. It says nothing about deadlocks.
 struct ParametricSystem {
-  /// A family of N + `surplus` members, whose positions count from 0.
+  /// A family of N + `sizeOffset` members, whose positions count from 0.
   struct Family {
     std::string name;        ///< `Worker`, or `w` for `w[1..N]:Worker`.
     int64_t firstNumber = 0; ///< The source calls the member at position p `name[firstNumber + p]`.
-    int64_t surplus = 0;
+    int64_t sizeOffset = 0;
     /// The components of each representative. Both have the same ones, with the same variables, in the same order.
     std::array<std::vector<uint32_t>, 2> components = {};
     /// The variables of these components that hold their member's position. No step changes them.
     std::vector<VariableId> positions = {};
   };
-  /// A variable with (N + `surplus`) * `width` elements, regardless of its sort. It belongs to no member, and the steps
-  /// check their indices. In terms it occurs only as the array of a Select, Store or Copy, in an IfThenElse, or as an
-  /// update. It may also be assigned a Fill or a Tabulate, which then covers all its elements.
+  /// A variable with (N + `sizeOffset`) * `width` elements, regardless of its sort. It belongs to no member, and the
+  /// steps check their indices. In terms it occurs only as the array of a Select, Store or Copy, in an IfThenElse, or
+  /// as an update. It may also be assigned a Fill or a Tabulate, which then covers all its elements.
   struct Array {
     VariableId variable = 0;
-    int64_t surplus = 0;
+    int64_t sizeOffset = 0;
     uint32_t width = 1;
   };
   /// An array through which `violation` reads a variable of any member. If the variable has w elements, those of the
@@ -62,7 +62,7 @@ struct ParametricSystem {
   std::vector<Selector> selectors = {};
   /// For each component, an extra guard on all its steps, or null. The guards block other components while an atomic
   /// loop over the members runs as several steps. Empty if there is no such loop.
-  std::vector<Term> mayMove = {};
+  std::vector<Term> extraGuards = {};
   /// The condition that a state violates the invariant, or null if no invariant is checked.
   Term violation = nullptr;
   llvm::SMRange violationRange = {};

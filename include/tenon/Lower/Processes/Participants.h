@@ -16,7 +16,7 @@ struct Participant {
     LabelId label = 0;
     /// True if the participant has a transition with this action, not counting a property's transitions to ERROR.
     /// Otherwise the participant blocks or forbids the action.
-    bool isDone = false;
+    bool hasTransition = false;
     bool isChannel = false;
     /// An Offer (an operation, or `c.clear`) happens only when another participant calls it.
     enum class Role { Plain, Call, Offer } role = Role::Plain;

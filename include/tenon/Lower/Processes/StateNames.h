@@ -31,11 +31,11 @@ struct SourceState {
 std::vector<SourceState> sourceStatesOf(llvm::StringRef instance, size_t count, Lowering &lowering);
 
 /// Returns the statement at a source range on one line, with the middle elided if it is long.
-std::string quoteOf(llvm::SMRange range);
+std::string shortSourceText(llvm::SMRange range);
 
 /// Returns the user-visible text of a transition. An assignment, `assert` or `assume` is quoted from the source. Any
 /// other transition keeps the text `described`, which comes from describeAction().
-std::string asWritten(const ProgramTransition &transition, const std::string &described);
+std::string transitionText(const ProgramTransition &transition, const std::string &described);
 
 /// Names the states of a process that `lowering` has made, even if it was relabelled. A state's name is its local
 /// process (`INSIDE[2]`), STOP, END, or its number if it lies within a sequence of actions. The result is empty for an

@@ -23,7 +23,7 @@ std::vector<LabelId> actionsOfRequirement(llvm::StringRef requirement, llvm::Str
 bool requirementAppliesTo(llvm::StringRef requirement, llvm::StringRef system, Lowering &lowering);
 
 /// Returns false only for a goal of `check S;` whose requirement is meant for another system. Such a goal is skipped.
-bool isAsked(const Goal &goal, Lowering &lowering);
+bool goalApplies(const Goal &goal, Lowering &lowering);
 
 /// Returns the standalone properties and observers that the default checks of a system include. As in LTSA, a model
 /// without components has none.

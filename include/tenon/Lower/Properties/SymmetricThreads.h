@@ -18,7 +18,7 @@ namespace tenon {
 
 struct NoStuckThreadProof {
   SearchStatistics statistics;
-  bool meetsBound = false, reachesError = false;
+  bool hitsBound = false, reachesError = false;
 };
 
 /// Proves that from every state of a system with finite data, each thread can still act or come to rest, as

@@ -18,7 +18,7 @@ namespace tenon {
 struct GuessedRange {
   SmallDomain range;
   /// If not empty, the only values in `range` that a shared variable or buffer takes, as with an account balance.
-  std::vector<int64_t> sparse = {};
+  std::vector<int64_t> sparseValues = {};
 };
 /// Maps the qualified names of variables to their guessed ranges.
 using GuessedRanges = llvm::StringMap<GuessedRange>;

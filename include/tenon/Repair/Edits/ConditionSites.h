@@ -19,7 +19,7 @@ struct ConditionTerm {
   Role role = Role::Variable;
   bool isTruth = false;                  ///< True if the term is a condition by itself.
   std::vector<std::string> members = {}; ///< The members of the term's enumeration, whose values are their positions.
-  std::string opposite = {};             ///< The negation, if a leading `!` would not give it, as for `x in s`.
+  std::string negatedText = {};          ///< The negation, if a leading `!` would not give it, as for `x in s`.
 };
 
 /// An existing condition, or a place where a guard or an `if` could be added.
@@ -29,12 +29,12 @@ struct ConditionSite {
   llvm::StringRef definition, function;
   /// The source text of the condition, of the step that a new guard would precede, or of a new `if`'s body.
   llvm::StringRef text;
-  llvm::StringRef name;         ///< The name of the guarded step or operation, for descriptions.
+  llvm::StringRef name; ///< The name of the guarded step or operation, for descriptions.
   /// True if another branch runs when the condition is false, and false if the step blocks then.
   bool hasElseBranch = false;
-  bool isRun = false;           ///< NewIf: true if the text is a sequence of several statements.
-  bool lacksBraces = false;     ///< NewIf: true if an `else` may follow the text.
-  bool transfersValues = false; ///< NewIf: true if the text stores, sends or receives.
+  bool hasSeveralStatements = false; ///< NewIf: true if the text is a sequence of several statements.
+  bool lacksBraces = false;          ///< NewIf: true if an `else` may follow the text.
+  bool transfersValues = false;      ///< NewIf: true if the text stores, sends or receives.
   std::vector<ConditionTerm> terms;
 
   /// Alternative instrumentations, each of which makes the condition a nondeterministic choice and exposes the values
@@ -55,7 +55,7 @@ struct ConditionSite {
 /// Returns the sites in the editable definitions that have at least one term. They are sorted by form, then with the
 /// shorter of two new `if`s first, then in source order. An `assert` and a branch that leads straight to ERROR are
 /// tests, and have no site. No new `if` spans two statements with calls. Takes time linear in the text for each site.
-std::vector<ConditionSite> conditionSitesOf(const EditContext &words);
+std::vector<ConditionSite> conditionSitesOf(const EditContext &editContext);
 
 } // namespace tenon
 

@@ -24,7 +24,7 @@ public:
   struct Text {
     std::string text;
     bool skipsCode = false; ///< True if the text is a jump, which may meet a goal by skipping code.
-    bool isIdle = false; ///< True for a constant condition or the empty statement, which is never chosen.
+    bool isTrivial = false; ///< True for a constant condition or the empty statement, which is never chosen.
   };
 
   explicit Fillings(Hole hole);
@@ -37,29 +37,30 @@ public:
 private:
   struct Expression {
     std::string text;
-    FillingPrecedence tightness;
+    FillingPrecedence precedence;
     HoleTerm::Role role; ///< The role of the least constant term in the expression, such as Variable for `x + 1`.
     /// One value per sampled valuation. Empty if the expression is too large to be an operand.
     std::vector<double> values;
 
-    std::string within(FillingPrecedence outer) const { return tightness < outer ? "(" + text + ")" : text; }
+    std::string parenthesizedFor(FillingPrecedence outer) const { return precedence < outer ? "(" + text + ")" : text; }
   };
   struct Operator;
 
-  std::vector<double> sample(const HoleTerm &sampled, unsigned seed) const;
+  std::vector<double> sampleValuesOf(const HoleTerm &sampled, unsigned seed) const;
   const std::vector<Expression> &expressions(DataType sort, unsigned size);
-  void keep(DataType sort, unsigned size, Expression expression);
+  void addIfDistinct(DataType sort, unsigned size, Expression expression);
   void addTerms(DataType sort, unsigned size);
-  void combine(const Operator &op, DataType operands, DataType sort, unsigned size);
+  void addBinaryExpressions(const Operator &op, DataType operands, DataType sort, unsigned size);
   void addValues(unsigned size);
   void addAssignments(unsigned size);
   void addCalls(const std::string &head, llvm::ArrayRef<DataType> operands, unsigned rest, unsigned size);
   void addSteps(unsigned size);
 
   std::vector<DataType> sorts; ///< The sorts of the terms, except for Booleans.
-  std::map<std::pair<llvm::StringRef, unsigned>, std::vector<Expression>> built; ///< Keyed by sort name and size.
+  std::map<std::pair<llvm::StringRef, unsigned>, std::vector<Expression>>
+      expressionCache; ///< Keyed by sort name and size.
   /// The sort name and a hash of the values of each expression so far.
-  std::set<std::pair<llvm::StringRef, uint64_t>> seen;
+  std::set<std::pair<llvm::StringRef, uint64_t>> seenValueHashes;
   std::map<unsigned, std::vector<Text>> texts;
 };
 

@@ -40,14 +40,15 @@ struct HoleStep {
 enum class FillingPrecedence { Or, And, Comparison, Sum, Product, Negation, Word };
 
 struct Hole : HoleSite {
-  FillingPrecedence tightness = FillingPrecedence::Or; ///< A filling of lower precedence needs parentheses here.
-  std::vector<HoleTerm> terms = {};                    ///< The available operands, the most likely ones first.
+  FillingPrecedence precedence = FillingPrecedence::Or; ///< A filling of lower precedence needs parentheses here.
+  std::vector<HoleTerm> terms = {};                     ///< The available operands, the most likely ones first.
   std::vector<HoleStep> steps = {};
 };
 
 /// Returns the hole at `site` with the terms and statements that it can use. `text` is the main file's. Takes time
 /// linear in the text.
-Hole withWords(const HoleSite &site, const Meanings &meanings, const NamedValues &values, llvm::StringRef text);
+Hole holeWithVocabulary(const HoleSite &site, const Meanings &meanings, const NamedValues &values,
+                        llvm::StringRef text);
 
 } // namespace tenon
 

@@ -19,7 +19,7 @@ class LockBalance {
 public:
   LockBalance() = default;
   /// Takes time linear in the code for each lock.
-  explicit LockBalance(const EditContext &words);
+  explicit LockBalance(const EditContext &editContext);
 
   /// Returns true if the edited definition unbalances a lock, or holds a lock more times at once than before.
   bool isUnbalancedBy(const ast::Definition &edited) const;
@@ -31,7 +31,7 @@ public:
 
 private:
   /// The balanced locks of each definition, each with its maximum nesting depth.
-  llvm::StringMap<std::vector<std::pair<Lock, int>>> balanced;
+  llvm::StringMap<std::vector<std::pair<Lock, int>>> balancedLocks;
 };
 
 } // namespace tenon

@@ -46,7 +46,7 @@ enum class EditKind {
   Bracket, ///< Steps are wrapped in two calls of one provider, such as `lock()` and `unlock()`.
   Mirror,  ///< One of several copies of a thread swaps two steps, which breaks the symmetry.
 
-  Relabel, ///< A relabeling is reversed, or one of its action names is replaced.
+  Relabel,  ///< A relabeling is reversed, or one of its action names is replaced.
   Move,     ///< A statement moves past more than one other.
   Enclose,  ///< Steps are wrapped in any other pair of steps, or such a pair is deleted.
   Copy,     ///< A copy of one of the model's compound statements is inserted.
@@ -75,7 +75,7 @@ inline unsigned weightOf(EditKind kind) {
 constexpr unsigned SmallWeight = 3;
 
 /// Returns true if edits of this kind only remove behavior.
-inline bool restricts(EditKind kind) {
+inline bool onlyRemovesBehavior(EditKind kind) {
   return kind == EditKind::Guard || kind == EditKind::LeaveOut || kind == EditKind::Narrow || kind == EditKind::Turns;
 }
 
@@ -93,17 +93,17 @@ struct ModelEdit {
   std::vector<SourceEdit> probes;
   /// The number of steps that end up in an unusual order. See Preferences::misplacedSteps.
   unsigned misplacedSteps = 0;
-  size_t extent = 0;           ///< The number of statements that come under a lock, or that a moved statement passes.
-  bool addsLock = false;       ///< True if the edit holds a lock where none was held.
-  bool changesValues = false;  ///< True if the edit changes a value that is stored or sent.
+  size_t statementSpan = 0;   ///< The number of statements that come under a lock, or that a moved statement passes.
+  bool addsLock = false;      ///< True if the edit holds a lock where none was held.
+  bool changesValues = false; ///< True if the edit changes a value that is stored or sent.
   bool changesCheckedValues = false; ///< True if the edit alters values that goals check. See Preferences.
   bool isAbduced = false;            ///< True if abduction found the condition, as the weakest that prevents an error.
   /// The condition that the edit adds, or the new text of one that it changes. Empty for other edits.
   std::string condition = {};
 
   /// The name of a plain action, if the edit only changes where that action happens and no choice depends on it.
-  std::string onlyAction = {};
-  bool isComputed = false; ///< True if the condition was found by solving a game (ConditionGame.h).
+  std::string soleAffectedAction = {};
+  bool hasComputedCondition = false; ///< True if the condition was found by solving a game (ConditionGame.h).
 
   /// The names, without prefixes, of the inserted action or call, of the two swapped ones, or of the old and the new
   /// spelling. The name is empty for a step that is neither an action nor a call.
@@ -123,7 +123,8 @@ struct EditContext {
   /// The system's definitions, including properties, constants, ranges and sets.
   std::vector<const ast::Definition *> system;
   std::vector<const ast::Definition *> editable;
-  llvm::StringSet<> fixed; ///< The properties and `given` definitions. An edited composition has to keep them, too.
+  llvm::StringSet<>
+      fixedDefinitions; ///< The properties and `given` definitions. An edited composition has to keep them, too.
 
   llvm::StringMap<std::vector<LabelPath>> labels; ///< Actions of the system, as each definition would name them.
   /// The conditions that abduction has found, for each definition.
@@ -145,14 +146,15 @@ struct EditContext {
 /// Returns all edits, sorted by weight, kind, number of tokens and source position. Layout and comments have no
 /// influence, and names affect only Respell. Some edits give a text that does not compile. Tests are never edited: an
 /// `assert`, a condition around nothing but assertions, and an alternative that leads straight to ERROR.
-std::vector<ModelEdit> editsOf(const EditContext &words);
+std::vector<ModelEdit> editsOf(const EditContext &editContext);
 /// Returns only the edits that can change synchronization: swaps, atomic steps, and edits of compositions and buffers.
 /// Much faster than editsOf().
-std::vector<ModelEdit> orderingEditsOf(const EditContext &words);
+std::vector<ModelEdit> orderingEditsOf(const EditContext &editContext);
 
 /// Removes the edits that would disable a test in a component. `if (freed) crash;` is a test like an `assert`, if
 /// `crash` is among the `forbidden` words. A test may be moved, but its action and condition must not change.
-void dropEditsOfTests(std::vector<ModelEdit> &edits, const EditContext &words, const llvm::StringSet<> &forbidden);
+void dropEditsOfTests(std::vector<ModelEdit> &edits, const EditContext &editContext,
+                      const llvm::StringSet<> &forbidden);
 
 /// Returns the name of a definition, or of the first channel or shared variable that it declares.
 llvm::StringRef nameOf(const ast::Definition &definition);

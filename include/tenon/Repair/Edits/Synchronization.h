@@ -17,15 +17,15 @@ namespace tenon {
 /// change a wakeup, or insert a missing lock call or wakeup. Most have the claim RepairKind::Synchronization. Each
 /// replaces any existing edit that gives the same text. Their number is at most quadratic in the statements of each
 /// block.
-void addSynchronizations(std::vector<ModelEdit> &edits, const EditContext &words);
+void addSynchronizations(std::vector<ModelEdit> &edits, const EditContext &editContext);
 
 /// The names of the operations with which the threads of a system synchronize.
 struct LockOperations {
-  llvm::StringSet<> takes, releases; ///< The operations that acquire a lock, and those that release one.
-  llvm::StringSet<> waits;           ///< The operations that wait for something other than a lock.
-  llvm::StringSet<> all;             ///< All operations that acquire or release a lock, wait or wake.
+  llvm::StringSet<> acquires, releases; ///< The operations that acquire a lock, and those that release one.
+  llvm::StringSet<> waits;              ///< The operations that wait for something other than a lock.
+  llvm::StringSet<> all;                ///< All operations that acquire or release a lock, wait or wake.
 };
-LockOperations lockOperationsOf(const EditContext &words);
+LockOperations lockOperationsOf(const EditContext &editContext);
 
 } // namespace tenon
 

@@ -28,10 +28,10 @@ struct Difference {
     LostWork,            ///< A thread no longer stores to a variable, checks an assertion or uses some lock.
     LostSynchronization, ///< A thread no longer acquires a lock or waits, and no new synchronization replaces that.
     LostRead,
-    LostCase, ///< A case that only failing runs had is no longer reached, or new code never runs.
-    NewSignal, ///< A thread signals at more places. How many signals suffice may depend on the number of threads.
+    LostCase,    ///< A case that only failing runs had is no longer reached, or new code never runs.
+    NewSignal,   ///< A thread signals at more places. How many signals suffice may depend on the number of threads.
     NewRace,     ///< A variable that had no data race now has one.
-    NewOverlap, ///< Two pieces of work that used to exclude each other can now overlap.
+    NewOverlap,  ///< Two pieces of work that used to exclude each other can now overlap.
     LostRun,     ///< A passing run without preemption is lost.
     LostOutcome, ///< One thread's part of a passing run is lost, or a final value.
     NewRun,

@@ -28,7 +28,7 @@ struct EventGraph {
     bool spawns = false;     ///< True if the step starts a thread.
     bool isOptional = false; ///< True if the thread need not take the step, as for a crash or a spurious wakeup.
     /// True if the edge stands for the same step as another edge of its state, so it is no separate choice.
-    bool isVariant = false;
+    bool isDuplicateChoice = false;
     /// True if the step ends with an access that has a data race. If another thread runs between this step and the same
     /// thread's next one, it may cause damage that no goal detects.
     bool isRacy = false;
@@ -63,7 +63,8 @@ struct EventGraph {
 /// The conditions on how a passing run ends, besides having no violation.
 struct PassingCriteria {
   bool mayDeadlock = false;
-  bool needsAllThreads = false; ///< True if each thread must work or rest on a cycle, even one that is never enabled.
+  bool allThreadsMustProgress =
+      false; ///< True if each thread must work or rest on a cycle, even one that is never enabled.
 };
 
 /// Returns the states from which a run can terminate properly, or continue forever without starving a thread. The runs

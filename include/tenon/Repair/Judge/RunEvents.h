@@ -26,7 +26,7 @@ struct RunEvent {
     Store,     ///< A store, or a call of an operation that changes data.
     Assertion, ///< An assertion holds.
     End,       ///< A thread ends.
-    Silence, ///< A marker that no further work follows. FixJudge adds it to the runs.
+    Silence,   ///< A marker that no further work follows. FixJudge adds it to the runs.
     // The remaining kinds are compared only by whether they occur.
     Read,
     Synchronization, ///< An event that only affects who waits, such as a lock operation or a join.
@@ -37,9 +37,9 @@ struct RunEvent {
   std::string topic = {}; ///< The action, variable, assertion or lock, without values and in the user's words.
   std::string place = {}; ///< The element or member of the variable that a store writes.
 
-  std::string text = {}; ///< The text that a printed run shows. Empty if an adjacent event already covers this one.
+  std::string text = {};   ///< The text that a printed run shows. Empty if an adjacent event already covers this one.
   std::string target = {}; ///< The target of a `reaches` goal for this event, if such a goal can be written.
-  std::string word = {}; ///< The action's name without prefixes and indices, if the event is an action of a model.
+  std::string word = {};   ///< The action's name without prefixes and indices, if the event is an action of a model.
   bool isOrdered = true;   ///< True if the event's order relative to other threads' events matters.
   bool isAtomic = false;   ///< True if the variable is meant for concurrent use, as a channel is.
   bool isLocal = false;    ///< True if the variable is thread-local.
@@ -58,7 +58,7 @@ public:
 
   /// Returns the bit of the thread with this key. All threads from the 64th on share one bit.
   ThreadSet bitOf(llvm::StringRef key, llvm::StringRef shownName);
-  bool tellsThreadsApart() const { return threadNames.size() <= 64; }
+  bool hasBitForEachThread() const { return threadNames.size() <= 64; }
   /// Lists some threads, as in `Client[0] and Server`.
   std::string nameOf(ThreadSet threads) const;
 

@@ -13,9 +13,9 @@ namespace tenon {
 
 /// A summary of what a system can do, without the steps into ERROR.
 struct Behavior {
-  /// How often each action was seen: `possible` counts it anywhere, `recurring` on a cycle or repeatedly within a run,
-  /// and `lasting` in every terminal set of states.
-  std::map<LabelId, uint64_t> possible, recurring, lasting;
+  /// How often each action was seen: `possibleActions` counts it anywhere, `recurringActions` on a cycle or repeatedly
+  /// within a run, and `persistentActions` in every terminal set of states.
+  std::map<LabelId, uint64_t> possibleActions, recurringActions, persistentActions;
   /// The number of processes that take part in each action.
   llvm::DenseMap<LabelId, unsigned> partners;
   std::optional<BadRun> deadlock;
@@ -24,10 +24,10 @@ struct Behavior {
   bool isSampled = false;
 
   using Names = std::set<std::string>;
-  Names spinning; ///< The threads that can loop forever on their own, with only calls and computation.
-  // `stuck` and `varying` are computed only if `isComplete`.
+  Names spinningThreads; ///< The threads that can loop forever on their own, with only calls and computation.
+  // `stuckThreads` and `varying` are computed only if `isComplete`.
   /// The threads that can reach a point after which they make no progress and are not idle, while others continue.
-  Names stuck;
+  Names stuckThreads;
   Names varying; ///< The variables that take more than one value.
 
   size_t unvisited = 0; ///< The number of thread locations that were not reached.
@@ -58,7 +58,7 @@ RunCounts compareRuns(StateSpace &before, StateSpace &after, unsigned length = R
 
 /// A run that one of two systems has and the other has not.
 struct RunDifference {
-  bool isOfFirst = false;
+  bool isOnlyInFirst = false;
   std::vector<LabelId> steps;
 };
 
@@ -68,16 +68,16 @@ std::optional<RunDifference> shortestDifference(StateSpace &first, StateSpace &s
 
 /// Lists the ways in which a change has made a system worse. Each action is in the first list that applies.
 struct BehaviorChange {
-  std::vector<LabelId> impossible; ///< The actions that can no longer happen.
-  std::vector<LabelId> ceasing;    ///< The actions that can no longer happen repeatedly.
-  std::vector<LabelId> abandoned;  ///< The actions in which fewer processes take part.
+  std::vector<LabelId> noLongerPossible;  ///< The actions that can no longer happen.
+  std::vector<LabelId> noLongerRecurring; ///< The actions that can no longer happen repeatedly.
+  std::vector<LabelId> withFewerPartners; ///< The actions in which fewer processes take part.
   /// The actions that always remained reachable before, and that some runs now lose forever.
-  std::vector<LabelId> endangered;
+  std::vector<LabelId> noLongerPersistent;
   std::optional<BadRun> deadlock; ///< A deadlock, if the system had none before.
   bool reachesError = false;      ///< True if the system can now reach ERROR, and could not before.
-  bool isCertain = true;          ///< True if all states and values were compared.
+  bool isExhaustive = true;       ///< True if all states and values were compared.
 
-  /// Returns a sentence for each finding except `isCertain`, such as `this can no longer happen: enter`.
+  /// Returns a sentence for each finding except `isExhaustive`, such as `this can no longer happen: enter`.
   std::vector<std::string> describe(const LabelTable &labels) const;
 };
 

@@ -32,12 +32,12 @@ struct FoundRepair {
   RepairKind kind = RepairKind::Guess;
   std::vector<std::string> grounds; ///< The justification for `kind`. Empty while the repair's claim is unproved.
   std::vector<std::string> costs;   ///< What the repair makes worse, in whole sentences.
-  std::string difference; ///< How the repair behaves differently from the best one.
+  std::string difference;           ///< How the repair behaves differently from the best one.
   RunCounts runs;
-  bool counts = true;     ///< True if the repair is acceptable, because nothing has become worse.
-  bool isCompared = true; ///< True if the costs cover all states and values.
+  bool counts = true;          ///< True if the repair is acceptable, because nothing has become worse.
+  bool isFullyCompared = true; ///< True if the costs cover all states and values.
   std::optional<bool> certified;
-  bool isAfterTranslation = false; ///< See Answer::isAfterTranslation.
+  bool trustsTranslation = false; ///< See Answer::trustsTranslation.
 };
 
 /// A judge's findings about an edited text.
@@ -50,12 +50,12 @@ struct Assessment {
     Proved,
   };
   Outcome outcome = Outcome::Fails;
-  bool loses = false;           ///< True if the system can no longer do something that it could do.
-  bool harms = false;           ///< True if the edit introduces a new fault.
-  bool changesQuestion = false; ///< True if the goals hold only because the edit weakens them (QuestionChanges.h).
-  uint32_t depth = 0;           ///< The number of actions before the failure, if the outcome is FailsLater.
-  uint32_t stillViolated = 0;   ///< The number of other goals that are still violated.
-  Preferences against = {};
+  bool losesBehavior = false;     ///< True if the system can no longer do something that it could do.
+  bool addsFault = false;         ///< True if the edit introduces a new fault.
+  bool changesQuestion = false;   ///< True if the goals hold only because the edit weakens them (QuestionChanges.h).
+  uint32_t depth = 0;             ///< The number of actions before the failure, if the outcome is FailsLater.
+  uint32_t violatedGoalCount = 0; ///< The number of other goals that are still violated.
+  Preferences penalties = {};
   /// Why the text fails, or which other goals it violates. Filled only while repair logging is on.
   std::vector<std::string> notes = {};
 };
@@ -73,11 +73,11 @@ struct Revision : Assessment {
   FoundRepair repair;
   llvm::StringSet<> changed; ///< The definitions that are edited, or built from an edited one.
   unsigned weight = 0;
-  std::optional<RunDistance> departure; ///< Measured only for a guess that could be among the best.
+  std::optional<RunDistance> runDistance; ///< Measured only for a guess that could be among the best.
   bool addsLock = false;
-  size_t extent = 0;
-  std::vector<std::string> exempt; ///< The names of the actions that a slip (a small, evident mistake) concerns.
-  std::string evidence;            ///< See ModelEdit::evidence.
+  size_t statementSpan = 0;
+  std::vector<std::string> slipActions; ///< The names of the actions that a slip (a small, evident mistake) concerns.
+  std::string evidence;                 ///< See ModelEdit::evidence.
   llvm::SmallVector<EditKind, 3> kinds;
   /// `hasFoundCondition` is true if the last edit's condition comes from a game or from abduction.
   bool changesValues = false, hasFoundCondition = false;
@@ -86,16 +86,19 @@ struct Revision : Assessment {
     return llvm::any_of(kinds, [&](EditKind kind) { return llvm::is_contained(some, kind); });
   }
   bool isGuess() const { return repair.kind == RepairKind::Guess; }
-  bool counts() const { return !loses && !harms && !changesQuestion; }
+  bool counts() const { return !losesBehavior && !addsFault && !changesQuestion; }
   /// Returns the remaining faults: the number of violated goals, and the sum of the other defects.
-  auto faults() const { return std::pair(stillViolated, against.missingActions + against.failures + against.lostWork); }
+  auto faults() const {
+    return std::pair(violatedGoalCount, penalties.missingActions + penalties.failures + penalties.lostWork);
+  }
   bool isFlawless() const { return faults() == std::pair(0U, 0U); }
   auto size() const {
-    return std::tuple(weight, against.suppliesNoMissingStep, extent + against.misplacedSteps, against.changedRuns);
+    return std::tuple(weight, penalties.suppliesNoMissingStep, statementSpan + penalties.misplacedSteps,
+                      penalties.changedRuns);
   }
   /// Returns the sort key of repairs, where less is better. Unknown parts count in the repair's favor. Ties go to the
   /// more common kind of edit.
-  auto rank() const { return std::tuple(faults(), isGuess(), departure.value_or(RunDistance()), size()); }
+  auto rank() const { return std::tuple(faults(), isGuess(), runDistance.value_or(RunDistance()), size()); }
 };
 
 /// Supplies the search with edits, and evaluates them.
@@ -115,11 +118,11 @@ public:
   /// Returns true if the edit could affect the failure at all.
   virtual bool canHelp(const ModelEdit &) { return true; }
   /// Checks a version quickly. May run in a worker process, from which only the result comes back.
-  virtual Assessment look(Lowering &version, const Revision &revision) = 0;
-  /// Discards what look() has learned, so that later calls do not depend on which process ran the earlier ones.
-  virtual void forget() = 0;
+  virtual Assessment quickCheck(Lowering &version, const Revision &revision) = 0;
+  /// Discards what quickCheck() has learned, so that later calls do not depend on which process ran the earlier ones.
+  virtual void clearLearnedRuns() = 0;
   /// Records which behavior a FailsLater revision loses, and which runs it changes. May run in a worker process.
-  virtual void weigh(Revision &) {}
+  virtual void assessLosses(Revision &) {}
   /// Proves the claim of a passing revision and sets its grounds, or demotes the revision to a guess.
   virtual void proveClaim(Revision &revision) { revision.repair.kind = RepairKind::Guess; }
   /// Returns true if proveClaim() can still succeed. If not, the claims of edits are ignored.
@@ -139,9 +142,9 @@ public:
 
   LockBalance locks; ///< The lock balance of the text whose edits are being tried.
   uint64_t work = 0; ///< Each call adds its work, in the units of StateSpace::work.
-  /// True once an acceptable repair is known, so look() need not analyze unacceptable edits further.
+  /// True once an acceptable repair is known, so quickCheck() need not analyze unacceptable edits further.
   bool hasRepair = false;
-  uint64_t maxStates = 0; ///< The state limit of each search or composition in look().
+  uint64_t maxStates = 0; ///< The state limit of each search or composition in quickCheck().
 };
 
 struct EditSearchOptions {
@@ -149,8 +152,8 @@ struct EditSearchOptions {
   unsigned guesses = 1;      ///< See RepairSettings::guesses.
   unsigned maxEdits = 3;
   uint64_t maxWork = 0; ///< The work limit. The search ends earlier if no other edit can beat the best repair so far.
-  bool allowsTrivial = true; ///< If true and no repair is acceptable, the best unacceptable one is proved.
-  bool listsAll = false;     ///< If true, a guess is returned even beside a clearly better repair.
+  bool allowsTrivial = true;    ///< If true and no repair is acceptable, the best unacceptable one is proved.
+  bool listsAllGuesses = false; ///< If true, a guess is returned even beside a clearly better repair.
   /// After this much work, a repair that fixes all goals and loses no work is compared only with lighter edits.
   uint64_t workForRivals = UINT64_MAX;
 };
@@ -159,9 +162,9 @@ struct EditSearchResult {
   /// The repairs, best first. If none is acceptable, this holds at most the best unacceptable one.
   std::vector<FoundRepair> repairs;
   uint64_t candidates = 0, refuted = 0, proved = 0, trivial = 0;
-  uint64_t undecided = 0; ///< The number of candidates whose proof reached a limit.
-  bool triedAll = false;       ///< True if every single edit was tried.
-  std::set<unsigned> suspects; ///< The lines of the single edits that get past the counterexample.
+  uint64_t undecided = 0;          ///< The number of candidates whose proof reached a limit.
+  bool triedAll = false;           ///< True if every single edit was tried.
+  std::set<unsigned> suspectLines; ///< The lines of the single edits that get past the counterexample.
 };
 
 /// Runs the search with as many parallel jobs as the settings allow, and reports progress to the budget. The result

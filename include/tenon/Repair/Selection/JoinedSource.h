@@ -31,7 +31,7 @@ public:
   /// Translates the result of repairing the version `before` back to the separate files: its sources become the main
   /// file's, its diffs cover all files, and its line numbers refer to the files. Its messages are already right if
   /// RepairSettings::joined was set.
-  void separate(Answer &result, llvm::StringRef before) const;
+  void splitResultIntoFiles(Answer &result, llvm::StringRef before) const;
 
 private:
   struct File {

@@ -11,7 +11,7 @@ namespace tenon {
 /// The result of repairing a C program or a component by mutation.
 struct MutationReport {
   struct Repair {
-    size_t size = 0, sameRuns = 0, runs = 0;
+    size_t size = 0, keptRunCount = 0, runs = 0;
     std::string cut;
     std::string source; ///< The repaired text of the first file.
     std::string diff;   ///< The diff of all files.
@@ -34,7 +34,7 @@ struct MutationReport {
   /// True if the program has threads, so that statements were edited and no runs compared.
   bool isSynchronization = false;
   size_t tests = 0, failingTests = 0; ///< Set if tests are the specification.
-  size_t finishedSize = 0;
+  size_t exhaustedSize = 0;
   MutationStatistics statistics;
   std::string system;
   std::string property, component; ///< Empty for a program.

@@ -18,7 +18,7 @@ struct MutationOptions {
 
 struct MutationSearchOptions {
   MutationOptions mutations;
-  size_t maxSize = 2; ///< The maximum number of changes in a repair, or 0 for no limit.
+  size_t maxSize = 2;    ///< The maximum number of changes in a repair, or 0 for no limit.
   size_t maxRepairs = 0; ///< The search ends after this many repairs; 0: no limit.
   bool explain = false;  ///< If true, each refuted candidate records the places of which a repair must change one.
 };
@@ -27,14 +27,14 @@ struct MutationStatistics {
   size_t units = 0; ///< The number of units of code that can be mutated.
   size_t mutations = 0;
   size_t definitions = 0;
-  size_t candidates = 0; ///< The candidates that the SAT solver has chosen.
-  size_t refutedByRuns = 0; ///< Candidates that an earlier counterexample refuted.
-  size_t solverCalls = 0;   ///< Calls of Z3 that check candidates.
-  size_t constantCalls = 0; ///< Calls of Z3 that look for constants.
-  size_t undecided = 0;     ///< Candidates that Z3 could not decide.
-  size_t unwritten = 0;     ///< Repairs that cannot be expressed in the source.
-  size_t artefacts = 0;     ///< Candidates that are correct up to the bound, but fail or diverge beyond it.
-  size_t evasions = 0;      ///< Candidates that make some assertion unreachable.
+  size_t candidates = 0;           ///< The candidates that the SAT solver has chosen.
+  size_t refutedByRuns = 0;        ///< Candidates that an earlier counterexample refuted.
+  size_t solverCalls = 0;          ///< Calls of Z3 that check candidates.
+  size_t constantCalls = 0;        ///< Calls of Z3 that look for constants.
+  size_t undecided = 0;            ///< Candidates that Z3 could not decide.
+  size_t inexpressibleRepairs = 0; ///< Repairs that cannot be expressed in the source.
+  size_t boundArtifacts = 0;       ///< Candidates that are correct up to the bound, but fail or diverge beyond it.
+  size_t assertionEvasions = 0;    ///< Candidates that make some assertion unreachable.
   double secondsToFirst = 0, seconds = 0;
 };
 

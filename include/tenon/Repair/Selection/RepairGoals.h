@@ -64,7 +64,7 @@ struct RepairSettings {
   bool needsAssumption = false;
   bool showsAssumption = true; ///< If false, no assumption is learned unless `needsAssumption` is set.
   /// True if a search has just failed for another goal of this system. This search then gets less work.
-  bool hasFailed = false;
+  bool hasFailedBefore = false;
   LearnerKind learner = LearnerKind::ObservationTable;
   SemaOptions sema;
   CheckOptions check;                   ///< How each version of the model is checked.

@@ -18,19 +18,20 @@ namespace tenon {
 constexpr llvm::StringLiteral DefaultProgress = "progress";
 
 struct RepairSearchOptions {
-  bool editsOtherSide = false;       ///< If true, B is edited in `A simulates B`.
-  const Answer *asWritten = nullptr; ///< The answer to the question, if the caller has it already.
-  unsigned alternatives = 1;         ///< How many repairs are wanted. One that behaves like a better one is left out.
-  unsigned guesses = 1;              ///< See RepairSettings::guesses.
+  bool editsOtherSide = false;            ///< If true, B is edited in `A simulates B`.
+  const Answer *originalAnswer = nullptr; ///< The answer to the question, if the caller has it already.
+  unsigned alternatives = 1; ///< How many repairs are wanted. One that behaves like a better one is left out.
+  unsigned guesses = 1;      ///< See RepairSettings::guesses.
   unsigned maxEdits = 3;
-  bool listsAll = false; ///< See EditSearchOptions::listsAll. Also certifies every repair, not only the first.
+  bool listsAllGuesses =
+      false; ///< See EditSearchOptions::listsAllGuesses. Also certifies every repair, not only the first.
   std::function<bool(const ModelEdit &)> allows; ///< Selects the edits to try. If unset, all are tried.
 };
 
 struct RepairSearchResult : EditSearchResult {
-  Answer asWritten;                  ///< The result for the unchanged model. The search runs only if it is violated.
-  std::vector<std::string> why;      ///< Sentences about the violation.
-  std::vector<std::string> editable; ///< The definitions that were tried.
+  Answer originalAnswer; ///< The result for the unchanged model. The search runs only if it is violated.
+  std::vector<std::string> violationNotes; ///< Sentences about the violation.
+  std::vector<std::string> editable;       ///< The definitions that were tried.
 };
 
 /// Searches for repairs of the question. Fails if the text or the question is invalid. The limits count work, so the

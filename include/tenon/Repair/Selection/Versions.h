@@ -18,10 +18,11 @@ public:
   explicit DefinitionGraph(const LoadedModel &loaded);
 
   /// Returns `name` and its transitive dependencies, without descending into those that `isLeftOut` selects.
-  llvm::StringSet<> partsOf(llvm::StringRef name, llvm::function_ref<bool(llvm::StringRef)> isLeftOut = {}) const;
+  llvm::StringSet<> dependenciesOf(llvm::StringRef name,
+                                   llvm::function_ref<bool(llvm::StringRef)> isLeftOut = {}) const;
   /// Returns `name` and all definitions that transitively depend on it. Any definition may use a channel.
-  const llvm::StringSet<> &usersOf(llvm::StringRef name);
-  /// Returns usersOf() all definitions that contain one of the changes.
+  const llvm::StringSet<> &dependentsOf(llvm::StringRef name);
+  /// Returns dependentsOf() all definitions that contain one of the changes.
   llvm::StringSet<> changedBy(LoadedModel &loaded, llvm::ArrayRef<SourceEdit> changes);
 
   size_t countTokens(const ast::Definition &definition) const { return tokenCounts.lookup(&definition); }
@@ -31,7 +32,7 @@ public:
 private:
   llvm::DenseMap<const ast::Definition *, size_t> tokenCounts;
   llvm::StringMap<size_t> positions;
-  llvm::StringMap<llvm::StringSet<>> mentioned, users;
+  llvm::StringMap<llvm::StringSet<>> directDependencies, dependentsCache;
 };
 
 /// A model with some changes. Only the definitions that contain changes are parsed again, and only those built from
@@ -48,7 +49,7 @@ public:
   Lowering *lowering() { return lowerer && !diagnostics.hasErrors() ? &*lowerer : nullptr; }
   /// Returns true if a component now uses shared variables in a step that also communicates, calls or locks. The
   /// language allows that, but a real thread has such an atomic step only if its author says so.
-  bool sharesInJointStep(const Model &base) const;
+  bool usesSharedInJointStep(const Model &base) const;
   /// Returns the message of the first error, or an empty string.
   std::string firstError() const;
 

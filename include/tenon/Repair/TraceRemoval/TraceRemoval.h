@@ -35,7 +35,8 @@ struct RemovalQuestion {
 /// The parts of a system that the repair loop can work on.
 struct RemovalScope {
   std::vector<std::string> editable; ///< The definitions of components that the text may change.
-  bool isAsInPaper = true; ///< True if the system has neither priority nor constructs beyond the paper's programs.
+  bool usesOnlyBasicFeatures =
+      true; ///< True if the system has neither priority nor constructs beyond the paper's programs.
 };
 
 /// Lowers the system. Fails if that fails, or if the question's component is unknown or may not be edited.
@@ -75,7 +76,7 @@ struct RemovalResult {
   std::vector<std::string> details;    ///< A sentence for each step.
   std::vector<std::string> cycle;      ///< The steps that the error traces repeat, if there are infinitely many.
   std::optional<RepairedText> written; ///< The repair, if there is one. The caller has to prove and certify it.
-  std::string unwritable;              ///< Why the repair cannot be expressed in the definition, if it cannot.
+  std::string whyUnwritable;           ///< Why the repair cannot be expressed in the definition, if it cannot.
 };
 
 /// Removes error traces from the question's component, and writes the result into its definition. If the definition has

@@ -24,7 +24,7 @@ struct GradeOptions {
   GradeModes modes;
   HintLevel hints = HintLevel::Run;
   double seconds = 10;                  ///< The processor time for each submission, and as much again for its hint.
-  double memory = 1; ///< The memory limit for each submission, in GiB.
+  double memory = 1;                    ///< The memory limit for each submission, in GiB.
   uint64_t maxStates = 0;               ///< The state limit for a component with data.
   std::optional<uint64_t> searchStates; ///< The state limit for a system.
   unsigned jobs = 1;
@@ -51,7 +51,7 @@ struct Mark {
 
   bool holds() const { return verdict == Verdict::Holds; }
   /// Gives the mark a reason that describes the state after its run.
-  void endWith(std::string state) {
+  void setFinalStateReason(std::string state) {
     reason = std::move(state);
     isAboutState = true;
   }
@@ -79,12 +79,12 @@ struct Submission {
   std::vector<GradeHint> hints;
   std::string diff;
   std::vector<PlacedDiagnostic> diagnostics;
-  std::vector<std::string> assumed; ///< The assumptions that lenient grading has made.
-  std::vector<std::string> remarks; ///< Notes on partial credit, and on anything else that the grade depends on.
+  std::vector<std::string> assumptions; ///< The assumptions that lenient grading has made.
+  std::vector<std::string> remarks;     ///< Notes on partial credit, and on anything else that the grade depends on.
 
   std::string text;                              ///< The source, in UTF-8.
   std::map<std::string, std::vector<int>> lines; ///< The lines on which the text names each action of the runs.
-  std::string likeness;                          ///< The key by which submissions are grouped.
+  std::string groupingKey;                       ///< The key by which submissions are grouped.
   std::vector<std::string> includes;             ///< The included files, as real paths or paths within an archive.
   std::vector<std::string> inputs;               ///< All files that the grading process has read.
   bool lacksSystem = false;

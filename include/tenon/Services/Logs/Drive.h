@@ -28,7 +28,7 @@ struct DriveOptions {
 };
 
 struct DriveResult {
-  enum class Answer { Passed, Differs, Hangs, Dies, Nonsense, Unknown };
+  enum class Answer { Passed, Differs, Hangs, Dies, MalformedReply, Unknown };
 
   std::string system;
   Answer answer = Answer::Passed;
@@ -36,7 +36,7 @@ struct DriveResult {
   uint64_t tests = 0, calls = 0; ///< The total numbers of tests and calls, except those made to shrink a failing test.
   /// The model's numbers of states and transitions, seen as a Mealy machine (0 if it is too large), and the number of
   /// transitions that got their own test.
-  uint64_t states = 0, transitions = 0, tested = 0;
+  uint64_t states = 0, transitions = 0, testedTransitions = 0;
   std::string test; ///< The failing test as a log. If it needs a reset at its end, that is its last line.
   std::vector<std::string> notes;
   /// The result of Follower::follow() for the failing test, if the answer is Differs.

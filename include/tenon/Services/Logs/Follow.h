@@ -23,10 +23,10 @@ struct FollowOptions {
   std::vector<std::string> unlogged, ignored; ///< Action names.
   std::vector<std::string> fields;            ///< Field mappings, such as `action=event.name`.
   bool certify = false, coverage = false;
-  bool merge = false, ignoresOthers = false, fromAnywhere = false, explain = false;
-  std::vector<std::string> patterns = {}, numbered = {};
-  std::string by = {}, null = {}, skew = {};
-  /// If true, a log with an unfinished session is rejected. Without `by`, a log is one session.
+  bool merge = false, ignoresOthers = false, startsInAnyState = false, explain = false;
+  std::vector<std::string> patterns = {}, numberedFields = {};
+  std::string sessionFields = {}, null = {}, skew = {};
+  /// If true, a log with an unfinished session is rejected. Without `sessionFields`, a log is one session.
   bool requiresEnd = false;
   /// Field mappings from the model's comments. A log may lack these fields, unless an event is then incomplete.
   std::vector<std::string> fieldsOfModel = {};
@@ -72,16 +72,16 @@ struct LogResult {
            states = 0; ///< The numbers of explained events, ignored events and searched states.
   std::string file;    ///< With `line`, the location of the event that the reason is about, if any.
   uint64_t line = 0;
-  uint64_t column = 0;              ///< 0 unless the event is an element of a nested array.
-  std::vector<std::string> allowed; ///< What the model could do instead.
-  std::string refusal;              ///< What prevents the event from happening.
-  SourcePlace statement;            ///< The source position of the statement that prevents it.
+  uint64_t column = 0;                    ///< 0 unless the event is an element of a nested array.
+  std::vector<std::string> allowedEvents; ///< What the model could do instead.
+  std::string refusal;                    ///< What prevents the event from happening.
+  SourcePlace statement;                  ///< The source position of the statement that prevents it.
   std::vector<std::string> notes;
   std::optional<LoggedRun> lastSteps; ///< The last steps of a run that explains the log up to that event.
   /// The run that explains an accepted log, or one for each session. Needs FollowOptions::explain.
   std::vector<LoggedRun> runs;
   std::optional<bool> certified;
-  bool isAfterTranslation = false;
+  bool trustsTranslation = false;
   std::optional<PlacedDiagnostic> error; ///< The cause, if the answer is Unreadable.
   double seconds = 0;
 
@@ -97,7 +97,7 @@ struct LogResult {
     uint64_t unfinished = 0; ///< The sessions still open at the end of the log. Counted only if all of it was read.
     std::optional<std::string> first; ///< The session that the reason is about.
   };
-  std::optional<Sessions> sessions; ///< Set if FollowOptions::by is given.
+  std::optional<Sessions> sessions; ///< Set if FollowOptions::sessionFields is given.
 
   ExitCode exitCode() const;
   /// Returns the event's location, such as `server.log:12`, or an empty string if the reason is about no event.

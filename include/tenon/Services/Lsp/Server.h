@@ -28,9 +28,9 @@ namespace tenon::lsp {
 
 struct ServerOptions {
   WorkspaceOptions workspace;
-  double checkSeconds = 60; ///< The time limit for a check or a repair that the user asked for.
-  double lookSeconds = 2;   ///< The time limit for automatic information: sizes, and the warnings of lowering.
-  double maxMemory = 4;     ///< The memory limit of one worker, in GiB.
+  double checkSeconds = 60;     ///< The time limit for a check or a repair that the user asked for.
+  double backgroundSeconds = 2; ///< The time limit for automatic information: sizes, and the warnings of lowering.
+  double maxMemory = 4;         ///< The memory limit of one worker, in GiB.
   std::optional<uint64_t> searchStates; ///< The state limit for each search of a check.
 };
 

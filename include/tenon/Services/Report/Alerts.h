@@ -38,7 +38,7 @@ struct Alert {
   struct Step {
     std::string thread;
     Place place;
-    bool isRepeated = false; ///< True if the step is in the cycle that repeats forever after the trace.
+    bool isInCycle = false; ///< True if the step is in the cycle that repeats forever after the trace.
   };
 
   std::string rule; ///< The checkKindName() of a goal, the name of a warning or remark, or one of the two above.
@@ -47,7 +47,7 @@ struct Alert {
   Place place;
   std::vector<Place> related = {};
   std::vector<Step> steps = {}; ///< The steps of the run. Beyond a thousand, only the first and last ones are kept.
-  bool endsCheck = false; ///< True if an error or a limit has kept Tenon from completing the check.
+  bool abortsCheck = false;     ///< True if an error or a limit has kept Tenon from completing the check.
 };
 
 /// Returns the alert of a goal that is unknown or has an unexpected verdict, followed by one for each further race.
@@ -65,9 +65,9 @@ std::vector<Alert> faultsOf(const Answer &result);
 std::vector<Alert> alertsOf(llvm::ArrayRef<FileReport> reports, llvm::ArrayRef<PlacedDiagnostic> diagnostics,
                             llvm::function_ref<std::string(llvm::StringRef input)> fileOf);
 
-void carryMembers(Parcel &parcel, Alert::Place &place);
-void carryMembers(Parcel &parcel, Alert::Step &step);
-void carryMembers(Parcel &parcel, Alert &alert);
+void serializeMembers(Parcel &parcel, Alert::Place &place);
+void serializeMembers(Parcel &parcel, Alert::Step &step);
+void serializeMembers(Parcel &parcel, Alert &alert);
 
 } // namespace tenon
 

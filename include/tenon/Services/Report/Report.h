@@ -24,13 +24,13 @@ struct FileReport {
   std::vector<Answer> results;
   std::optional<Coverage> coverage = {};
   /// The answers that the text columns are sized for, if text is written before all results are known.
-  std::vector<Answer> outline = {};
+  std::vector<Answer> layoutAnswers = {};
 };
 
 /// One row of `tenon lts --stats`.
 struct DefinitionStatistics {
   std::string name;
-  std::string kind; ///< One of "process", "import", "constraint" and "composite".
+  std::string kind;   ///< One of "process", "import", "constraint" and "composite".
   bool known = false; ///< False if the budget ran out before the LTS was built.
   std::string reason;
   size_t alphabet = 0;
@@ -44,15 +44,15 @@ struct ReportOptions {
   /// Write the report as a comment followed by the interfaces, so that the output is valid FSP. With `quiet`, only the
   /// interfaces are written.
   bool asSource = false;
-  size_t warnings = 0;     ///< The number of warnings, for the summary line.
-  bool hasSummary = true;  ///< Write the summary line at the end.
-  bool namesFiles = false; ///< Begin even a single report with the name of its file.
+  size_t warnings = 0;         ///< The number of warnings, for the summary line.
+  bool hasSummary = true;      ///< Write the summary line at the end.
+  bool showsFileNames = false; ///< Begin even a single report with the name of its file.
   /// The width of the terminal. With 0, sentences are not wrapped, and traces are laid out for 80 columns.
   size_t width = 0;
 };
 
 /// Returns the end of a summary line, such as `; 2 warnings`, or an empty string if there were no warnings.
-std::string warningTally(const ReportOptions &options);
+std::string warningSuffix(const ReportOptions &options);
 
 /// Writes one line for each goal, with its system, kind, verdict and sizes. What went wrong follows, and then the trace
 /// that leads there. A summary line comes last. The output is the same on every run, unless it is verbose.

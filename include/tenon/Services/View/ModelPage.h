@@ -18,9 +18,9 @@ struct RejectedEvent {
   std::string file;
   uint64_t line = 0;
   std::string reason;
-  std::vector<std::string> allowed; ///< What the model could do instead.
-  std::string refusal;              ///< What keeps the event from happening.
-  SourcePlace statement;            ///< The source of `refusal`.
+  std::vector<std::string> allowedEvents; ///< What the model could do instead.
+  std::string refusal;                    ///< What keeps the event from happening.
+  SourcePlace statement;                  ///< The source of `refusal`.
   /// The lines of the log around the event, starting at `firstLine`. May be empty.
   std::vector<std::string> lines = {};
   uint64_t firstLine = 0;
@@ -33,7 +33,7 @@ struct ModelPageOptions {
   /// demand.
   uint64_t maxDrawnStates = 400;
   /// The transition limit for each component. A system with data that exceeds it gets no state graph.
-  uint64_t maxPartTransitions = 2'000'000;
+  uint64_t maxComponentTransitions = 2'000'000;
   /// Limits the total transitions in the page. Systems that do not fit are left out, the later ones first.
   uint64_t maxTransitions = 2'000'000;
   std::string system;      ///< If set, the results are the default checks of this definition.
@@ -57,7 +57,7 @@ std::optional<Page> modelPage(Workspace &workspace, llvm::StringRef file, llvm::
                               const ModelPageOptions &options);
 
 /// Returns true if the `property` of an answer only names the component that has reached ERROR, and was not asked for.
-bool namesCulprit(const Answer &result, const Model &model);
+bool propertyIsCulprit(const Answer &result, const Model &model);
 
 struct ProgramPageOptions {
   seq::ProgramOptions check;

@@ -30,8 +30,8 @@ bool checkSizeOption(const Workspace &workspace);
 std::vector<Answer> checkAtEverySize(Workspace &workspace, Checker &checker, llvm::StringRef system,
                                      Checker::Listener listener);
 
-/// How much work a question gets. `Glance` stops after the first brief attempt, even if the goal is still unknown.
-enum class SizeEffort { Verdict, Glance };
+/// How much work a question gets. `Quick` stops after the first brief attempt, even if the goal is still unknown.
+enum class SizeEffort { Verdict, Quick };
 
 /// Answers one question of the workspace's model at these sizes.
 std::vector<Answer> askAtEverySize(Workspace &workspace, const Question &question, const Sizes &sizes,

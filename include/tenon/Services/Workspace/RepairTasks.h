@@ -17,9 +17,9 @@ struct RepairScope {
 llvm::Expected<std::vector<RepairTask>> repairTasks(Workspace &workspace, const RepairScope &scope,
                                                     RepairMethod method = RepairMethod::Best);
 
-/// Returns true if the tasks are for Workspace::mutate(), false if they are for repairInTurn(), and an error if they
-/// are mixed.
-llvm::Expected<bool> asksForMutations(llvm::ArrayRef<RepairTask> tasks);
+/// Returns true if the tasks are for Workspace::mutate(), false if they are for repairInSequence(), and an error if
+/// they are mixed.
+llvm::Expected<bool> usesMutation(llvm::ArrayRef<RepairTask> tasks);
 
 } // namespace tenon
 

@@ -31,18 +31,18 @@ public:
 
   /// Returns an animation that has taken the same steps as `current`, and whose move at index `move` has the
   /// savedTextOf() `wanted`. Returns null if no form fits. Each form costs one lowering and one replay.
-  std::unique_ptr<Animation> findForm(const Animation &current, size_t move, llvm::StringRef wanted);
+  std::unique_ptr<Animation> findMatchingAnimation(const Animation &current, size_t move, llvm::StringRef wanted);
 
   /// Returns the animation of the system as programs with variables, or null if the system has no data.
   std::unique_ptr<Animation> animatePrograms();
 
 private:
   std::unique_ptr<Animation> animateProduct();
-  std::unique_ptr<Animation> animateComposedFirst();
+  std::unique_ptr<Animation> animatePrecomposed();
 
   Workspace &workspace;
   std::string system;
-  std::optional<Lowering> composedFirst; ///< The lowering that makes one component of each nested composition.
+  std::optional<Lowering> precomposedLowering; ///< The lowering that makes one component of each nested composition.
 };
 
 } // namespace tenon

@@ -4,7 +4,7 @@
 #define TENON_SERVICES_WORKSPACE_TRYFIX_H
 
 #include "tenon/Repair/Selection/TriedRepair.h"
-#include "tenon/Services/Workspace/RepairInTurn.h"
+#include "tenon/Services/Workspace/RepairInSequence.h"
 #include "tenon/Services/Workspace/RepairTasks.h"
 
 namespace tenon {

@@ -65,7 +65,7 @@ public:
   /// These four functions forward to Checker. Questions about all values of a constant are answered as in EverySize.h.
   std::vector<Answer> ask(const Question &question);
   std::vector<Answer> check(llvm::StringRef system = "", Checker::Listener listener = {});
-  bool refusesGoals(llvm::StringRef system = "") { return checker->refusesGoals(system); }
+  bool rejectsGoals(llvm::StringRef system = "") { return checker->rejectsGoals(system); }
   void diagnose() { checker->diagnose(); }
 
   /// Answers a question with assumptions that are components of the model, as verifyWithData() does.

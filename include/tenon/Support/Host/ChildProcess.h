@@ -44,10 +44,10 @@ public:
   /// Sends SIGTERM to the group.
   void terminate() const;
   /// Lets the group shut down as if Tenon had exited. The destructor then neither kills it nor waits.
-  void abandon() { keeper.release(); }
+  void abandon() { cleanupProcess.release(); }
 
   /// Waits at most this long for the end of the program, and returns whether it has ended.
-  bool endsWithin(double seconds);
+  bool waitForExit(double seconds);
   /// Returns the exit code of the ended program, or nullopt if a signal killed it.
   std::optional<int> exitCode() const;
   /// Describes how the program ended, as in "has exited with the code 3".
@@ -57,7 +57,7 @@ private:
   explicit ChildProcess(unsigned graceSeconds);
   std::error_code spawn(llvm::ArrayRef<std::string> words, unsigned outputs);
 
-  CleanupProcess keeper;
+  CleanupProcess cleanupProcess;
   std::vector<int> pipes;
   int process = 0; ///< The process ID, or 0 once the program has ended.
   int status = 0;

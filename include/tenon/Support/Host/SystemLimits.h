@@ -25,7 +25,7 @@ struct SystemLimits {
   size_t container = None;    ///< The limit on resident memory, beyond which the kernel kills the process.
 
   /// Returns the limit on reserved memory, whether it is used or not.
-  size_t reservable() const { return std::min(addressSpace, data); }
+  size_t reservationLimit() const { return std::min(addressSpace, data); }
 };
 
 /// Returns the limits of this process, cached at the first call.
@@ -42,7 +42,7 @@ enum class Shortage { Unknown, Budget, States, Container, Allocation, Threads };
 
 /// Records the latest refusal. Workers (Worker.h) that are started after the first call share the record with their
 /// parent.
-void noteShortage(Shortage shortage);
+void recordShortage(Shortage shortage);
 Shortage lastShortage();
 
 /// Returns a user-visible sentence about a refusal by the system.

@@ -28,7 +28,7 @@ private:
   void remove() const;
 
   const std::string folder;
-  CleanupProcess keeper;
+  CleanupProcess cleanupProcess;
 };
 
 } // namespace tenon

@@ -30,14 +30,14 @@ Thread threadWithLargeStack(const std::function<void()> &work);
 
 /// Runs `work`, and returns false if it throws. The solvers and the standard library throw when the system refuses
 /// memory or a thread. Only a host that must not end the process catches the exception.
-bool runGuarded(llvm::function_ref<void()> work);
+bool runCatchingExceptions(llvm::function_ref<void()> work);
 
 /// A watchdog thread that interrupts a solver when the budget runs out. Solvers have no callback for polling, and
 /// running one in time slices would restart its search each time.
-class Watch {
+class BudgetWatchdog {
 public:
   /// `interrupt` is called in another thread, several times if need be.
-  Watch(const std::function<void()> &interrupt, const Budget &budget);
+  BudgetWatchdog(const std::function<void()> &interrupt, const Budget &budget);
   /// Returns false on a host without threads, where the work must poll the budget itself.
   bool isActive() const { return thread != nullptr; }
   /// Stops watching, and returns the limit that caused an interrupt, if any.

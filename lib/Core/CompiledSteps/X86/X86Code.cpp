@@ -76,8 +76,8 @@ private:
   llvm::ArrayRef<uint32_t> starts;
   const PackedLayout &layout;
   bool recordsAccesses;
-  llvm::BitVector beginsBlock; ///< The instructions that start a basic block.
-  std::vector<asmjit::Label> labels; ///< For each instruction, a label if it starts a block or follows a slow path.
+  llvm::BitVector beginsBlock;           ///< The instructions that start a basic block.
+  std::vector<asmjit::Label> labels;     ///< For each instruction, a label if it starts a block or follows a slow path.
   std::vector<asmjit::Label> refreshers; ///< For each demanded routine, the label of its writeRefresher() code.
   std::vector<std::pair<size_t, asmjit::Label>> slowWays; ///< The slow paths, with their instructions' positions.
   size_t position = 0;
@@ -114,7 +114,7 @@ void X86Writer::writeEntry() {
   out.mov(Registers, member(offsetof(MachineFrame, registers)));
   out.mov(Before, member(offsetof(MachineFrame, state)));
   out.mov(After, member(offsetof(MachineFrame, successor)));
-  out.mov(Noted, member(offsetof(MachineFrame, noted)));
+  out.mov(Noted, member(offsetof(MachineFrame, accessedBits)));
   out.xor_(Count, Count);
   out.call(rsi);
   out.add(member(offsetof(MachineFrame, work)), Count);
@@ -191,7 +191,7 @@ void X86Writer::advance(const Instruction &i) {
   if (i.x == 0) {
     out.cmp(x86::byte_ptr(FramePointer, offsetof(MachineFrame, isExact)), 0);
     out.je(isHard);
-    out.cmp(member(offsetof(MachineFrame, roundsLeft)), 0);
+    out.cmp(member(offsetof(MachineFrame, iterationsLeft)), 0);
     out.jl(isHard);
     for (auto [number, own] : {std::pair(i.a, rax), std::pair(i.b, rdx)}) {
       out.movsxd(own, x86::dword_ptr(Registers, static_cast<int32_t>(8 * number)));
@@ -200,7 +200,7 @@ void X86Writer::advance(const Instruction &i) {
     }
     out.cmp(rax, rdx);
     out.jg(labelAt(i.no));
-    out.sub(member(offsetof(MachineFrame, roundsLeft)), i.y);
+    out.sub(member(offsetof(MachineFrame, iterationsLeft)), i.y);
     out.mov(valueOf(i.to), rax);
     out.inc(rax);
     out.mov(valueOf(i.a), rax);

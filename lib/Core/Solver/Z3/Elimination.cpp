@@ -27,7 +27,7 @@ static bool hasVariables(Term term, ArrayRef<Term> variables) {
 
 /// The result of a tactic on a formula, as one term; null if it is none.
 static Term apply(Z3Bridge &bridge, const char *name, const z3::expr &formula, const Budget &budget) {
-  Watch watch([&] { bridge.interrupt(); }, budget);
+  BudgetWatchdog watch([&] { bridge.interrupt(); }, budget);
   try {
     z3::goal goal(bridge.context);
     goal.add(formula);

@@ -213,7 +213,7 @@ HornAnswer HornSolver::solve(const Budget &budget) {
   query.push_back(failure);
   if (options.effort != 0)
     bridge.context.set("rlimit", static_cast<int>(std::min<uint64_t>(options.effort, INT32_MAX)));
-  Watch watch([this] { bridge.interrupt(); }, budget);
+  BudgetWatchdog watch([this] { bridge.interrupt(); }, budget);
   z3::check_result result = z3::unknown;
   try {
     result = bridge.reason([&] { return engine.query(query); });

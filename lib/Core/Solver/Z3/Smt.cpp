@@ -29,7 +29,7 @@ Z3Bridge &SmtContext::z3() const {
 }
 
 SmtWatch::SmtWatch(SmtContext &context, const Budget &budget)
-    : watch(std::make_unique<Watch>([&bridge = context.z3()] { bridge.interrupt(); }, budget)) {}
+    : watch(std::make_unique<BudgetWatchdog>([&bridge = context.z3()] { bridge.interrupt(); }, budget)) {}
 SmtWatch::~SmtWatch() {
   watch->stop();
 }
@@ -55,7 +55,7 @@ SmtAnswer SmtSolver::Engine::take(z3::solver &from, z3::check_result answer) {
 
 /// Interrupted when the budget ends.
 SmtAnswer SmtSolver::Engine::checkWatched(z3::solver &with, const z3::expr_vector &assumed, const Budget &budget) {
-  Watch watch([this] { bridge.interrupt(); }, budget);
+  BudgetWatchdog watch([this] { bridge.interrupt(); }, budget);
   z3::check_result answer = z3::unknown;
   try {
     answer = bridge.reason([&] { return with.check(assumed); });

@@ -67,7 +67,7 @@ std::optional<size_t> stackSize() {
 
 bool startWithLargeStack(const std::function<void()> &work) {
   pthread_t thread;
-  return createWithLargeStack(thread, PTHREAD_CREATE_DETACHED, systemLimits().reservable(), work);
+  return createWithLargeStack(thread, PTHREAD_CREATE_DETACHED, systemLimits().reservationLimit(), work);
 }
 
 Thread threadWithLargeStack(const std::function<void()> &work) {
@@ -88,7 +88,7 @@ Thread threadWithLargeStack(const std::function<void()> &work) {
   return joined->isStarted ? joined : nullptr;
 }
 
-Watch::Watch(const std::function<void()> &interrupt, const Budget &budget) {
+BudgetWatchdog::BudgetWatchdog(const std::function<void()> &interrupt, const Budget &budget) {
   thread = std::make_shared<std::jthread>([this, interrupt, &budget](const std::stop_token &end) {
     std::mutex mutex;
     std::condition_variable_any wake;

@@ -66,7 +66,7 @@ size_t peakMemoryUse() { return peakPageBytes; }
 size_t physicalMemory() { return SystemLimits::None; }
 void limitData(size_t) {}
 std::shared_ptr<std::atomic<size_t>> makeSharedCounter() { return std::make_shared<std::atomic<size_t>>(0); }
-void noteShortage(Shortage shortage) { latestShortage = shortage; }
+void recordShortage(Shortage shortage) { latestShortage = shortage; }
 Shortage lastShortage() { return latestShortage; }
 
 unsigned processorCount() { return 1; }
@@ -74,8 +74,8 @@ std::vector<Thread> startThreads(size_t, const std::function<void(unsigned)> &) 
 std::optional<size_t> stackSize() { return std::nullopt; }
 bool startWithLargeStack(const std::function<void()> &) { return false; }
 Thread threadWithLargeStack(const std::function<void()> &) { return nullptr; }
-bool runGuarded(llvm::function_ref<void()> work) { work(); return true; }
-Watch::Watch(const std::function<void()> &, const Budget &) {}
+bool runCatchingExceptions(llvm::function_ref<void()> work) { work(); return true; }
+BudgetWatchdog::BudgetWatchdog(const std::function<void()> &, const Budget &) {}
 
 bool waitForInput(llvm::ArrayRef<int>, int) { return true; }
 void installFailureHandlers() {}

@@ -24,7 +24,7 @@ using namespace llvm;
 namespace tenon {
 
 ChildProcess::ChildProcess(unsigned graceSeconds)
-    : keeper([graceSeconds] {
+    : cleanupProcess([graceSeconds] {
         for (int request : {SIGTERM, SIGKILL}) {
           sleep(graceSeconds);
           kill(-getpid(), request);
@@ -56,7 +56,7 @@ std::error_code ChildProcess::spawn(ArrayRef<std::string> words, unsigned output
   posix_spawnattr_setsigmask(&attributes, &signals);
   sigfillset(&signals);
   posix_spawnattr_setsigdefault(&attributes, &signals);
-  posix_spawnattr_setpgroup(&attributes, keeper.group());
+  posix_spawnattr_setpgroup(&attributes, cleanupProcess.group());
   posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGMASK | POSIX_SPAWN_SETSIGDEF);
   std::vector<char *> arguments(words.size() + 1);
   transform(words, arguments.begin(), [](const std::string &word) { return const_cast<char *>(word.c_str()); });
@@ -84,9 +84,9 @@ Expected<std::unique_ptr<ChildProcess>> ChildProcess::start(ArrayRef<std::string
 
 ChildProcess::~ChildProcess() {
   for_each(pipes, close);
-  if (keeper.isReleased())
+  if (cleanupProcess.isReleased())
     return;
-  kill(-keeper.group(), SIGKILL);
+  kill(-cleanupProcess.group(), SIGKILL);
   if (process > 0) {
     kill(process, SIGKILL); // The program may have left the process group.
     sys::RetryAfterSignal(-1, waitpid, process, nullptr, 0);
@@ -98,10 +98,10 @@ void ChildProcess::closeInput() {
 }
 
 void ChildProcess::terminate() const {
-  kill(-keeper.group(), SIGTERM);
+  kill(-cleanupProcess.group(), SIGTERM);
 }
 
-bool ChildProcess::endsWithin(double seconds) {
+bool ChildProcess::waitForExit(double seconds) {
   for (Stopwatch watch; process > 0 && waitpid(process, &status, WNOHANG) == 0; poll(nullptr, 0, 1))
     if (watch.seconds() >= seconds)
       return false;
@@ -147,7 +147,7 @@ Expected<ProgramOutput> runProgram(ArrayRef<std::string> words, const ChildOptio
       return createStringError(std::make_error_code(std::errc::operation_canceled), budget.describe(limit));
     // Wait for the program to end, not for its pipes to close. A process that it leaves behind may keep them open.
     bool isOpen = any_of(pipes, [](const pollfd &pipe) { return pipe.fd >= 0; });
-    bool hasEnded = child->endsWithin(isOpen ? 0 : PollMilliseconds / 1000.0);
+    bool hasEnded = child->waitForExit(isOpen ? 0 : PollMilliseconds / 1000.0);
     int ready = poll(pipes.data(), pipes.size(), isOpen && !hasEnded ? PollMilliseconds : 0);
     if (ready > 0)
       readReadyPipes(pipes, texts);

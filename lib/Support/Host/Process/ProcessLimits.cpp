@@ -20,7 +20,7 @@ static std::atomic_ref<Shortage> sharedShortage() {
   return std::atomic_ref(page == MAP_FAILED ? own : *static_cast<Shortage *>(page));
 }
 
-void noteShortage(Shortage shortage) {
+void recordShortage(Shortage shortage) {
   sharedShortage() = shortage;
 }
 

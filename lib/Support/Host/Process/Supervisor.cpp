@@ -88,11 +88,11 @@ void installFailureHandlers() {
 }
 
 [[noreturn]] static void runOutOfMemory() {
-  noteShortage(Shortage::Allocation);
+  recordShortage(Shortage::Allocation);
   if (getpid() != supervised.process) // A worker just exits, since its parent may get the answer from another one.
     _exit(static_cast<int>(ExitCode::Undecided));
   if (thread_local bool isReporting = false; std::exchange(isReporting, true)) {
-    bool hasFailed = supervised.knowsFailure && supervised.knowsFailure();
+    bool hasFailed = supervised.hasFailedGoal && supervised.hasFailedGoal();
     llvm::errs() << (hasFailed ? "tenon: a goal has failed, but the report could not be shown in full: "
                                : "tenon: undecided: ")
                  << "the system gives this process no more memory\n";
@@ -115,7 +115,7 @@ static void onUncaughtException() {
     // A thread could not start, and the error does not say why. Under a memory limit, assume that its stack did not
     // fit.
     if (error.code() == std::errc::resource_unavailable_try_again) {
-      if (systemLimits().reservable() != SystemLimits::None)
+      if (systemLimits().reservationLimit() != SystemLimits::None)
         runOutOfMemory();
       reportSystemFailure("cannot start a thread", error.code());
     }
@@ -135,12 +135,12 @@ static void onInvalidAccess(int signal) {
 }
 
 static void prepareForShortage() {
-  noteShortage(Shortage::Unknown);
+  recordShortage(Shortage::Unknown);
   supervised.reserve = mmap(nullptr, ReserveBytes, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
   llvm::install_bad_alloc_error_handler([](void *, const char *, bool) { runOutOfMemory(); });
   std::set_new_handler(runOutOfMemory);
   supervised.terminate = std::set_terminate(onUncaughtException);
-  if (systemLimits().reservable() == SystemLimits::None)
+  if (systemLimits().reservationLimit() == SystemLimits::None)
     return;
   std::signal(SIGSEGV, onInvalidAccess);
 #ifdef M_ARENA_MAX
@@ -212,7 +212,7 @@ static double secondsToEnd() {
 }
 
 /// This host catches nothing here. Exceptions end up in onUncaughtException().
-bool runGuarded(llvm::function_ref<void()> work) {
+bool runCatchingExceptions(llvm::function_ref<void()> work) {
   work();
   return true;
 }

@@ -25,7 +25,7 @@ static std::string newTemporaryPath() {
   return path.str().str();
 }
 
-TemporaryFolder::TemporaryFolder() : folder(newTemporaryPath()), keeper([this] { remove(); }) {
+TemporaryFolder::TemporaryFolder() : folder(newTemporaryPath()), cleanupProcess([this] { remove(); }) {
   if (std::error_code error = sys::fs::create_directory(folder, /*IgnoreExisting=*/false, sys::fs::owner_all))
     reportSystemFailure("cannot make a temporary folder in '" + sys::path::parent_path(folder) + "'", error);
 }

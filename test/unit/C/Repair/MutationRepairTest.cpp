@@ -312,7 +312,7 @@ TEST(MutationRepair, AgreesWithAllPatchesOneByOneWithAndWithoutLocalization) {
     std::set<Patch> expected = BruteForce(program, result.mutations, options.bound).minimalRepairs(options.maxSize);
     // What is right only up to the bound is counted instead of listed.
     ASSERT_EQ(std::erase_if(expected, [found = patchesOf(result)](const Patch &patch) { return !found.count(patch); }),
-              result.statistics.artefacts)
+              result.statistics.boundArtifacts)
         << "seed " << seed;
     ASSERT_EQ(patchesOf(result), expected) << "seed " << seed;
     repaired += !expected.empty();
@@ -344,7 +344,7 @@ TEST(MutationRepair, AgreesWithAllPatchesOneByOneAtLevel3) {
     options.bound = 3;
     Program program = fault.program;
     MutationRepairResult result = repairByMutation(program, options, Budget());
-    if (result.verdict == MutationRepairResult::Verdict::Correct || result.statistics.artefacts)
+    if (result.verdict == MutationRepairResult::Verdict::Correct || result.statistics.boundArtifacts)
       continue;
     ++programs;
     ASSERT_EQ(result.statistics.undecided, 0U) << "seed " << seed;

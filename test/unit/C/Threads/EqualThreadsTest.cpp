@@ -95,7 +95,7 @@ static void compareWithExactSearch(const std::string &text, const seq::ThreadOpt
     search.wantsDeadlock = !exact.deadlock || random() % 2;
     for (bool keepsDoubts : {false, true}) {
       if (keepsDoubts) {
-        machine.keepDoubts();
+        machine.refinePossibleFaults();
         search.reopen();
       }
       search.advance(Patience);

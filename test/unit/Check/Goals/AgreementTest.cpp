@@ -104,7 +104,7 @@ private:
     llvm::Expected<std::vector<size_t>> taken = animation.follow(run);
     ASSERT_EQ(llvm::toString(taken.takeError()), "");
     EXPECT_TRUE(run.ending != Run::Ending::Deadlock || animation.ending() == Run::Ending::Deadlock);
-    if (run.cycle.empty() || run.rests() || run.programs)
+    if (run.cycle.empty() || run.isIdleForever() || run.programs)
       return;
     auto end = animation.states();
     animation.goBack(llvm::count_if(*taken, [&](size_t step) { return step < run.trace.size(); }));
@@ -113,7 +113,7 @@ private:
 
   /// What a user reaches by hand, the search has found, too.
   void walk(Animation &animation, const Lts &whole) {
-    for (unsigned steps = 0; steps < 20 && animation.ending() == Run::Ending::Open; ++steps) {
+    for (unsigned steps = 0; steps < 20 && animation.ending() == Run::Ending::Unfinished; ++steps) {
       std::vector<Animation::Move> moves = animation.moves();
       size_t move = random.below(moves.size());
       llvm::consumeError(animation.take(move, moves[move].takesValue ? std::to_string(random.below(2)) : ""));

@@ -26,7 +26,7 @@ static const TextGrammar Families = {
 };
 
 static bool failsInReference(Lowering &lowering, const SystemModel &source) {
-  auto system = llvm::cantFail(interpret(source, lowering));
+  auto system = llvm::cantFail(createInterpreter(source, lowering));
   for (reference::State state = 0; state < system->size(); ++state)
     if (llvm::any_of(system->expand(state).steps,
                      [](const reference::Step &step) { return step.target == ErrorState; }))

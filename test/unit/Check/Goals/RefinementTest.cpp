@@ -67,7 +67,7 @@ LtsRef smallSystemOf(LoweredText &text) {
 
 /// Asks with a lowering of its own, because one that has the parts already would not call them large.
 Answer refinement(LoweredText &text, llvm::StringRef system, llvm::StringRef specification, uint64_t few) {
-  auto table = std::make_shared<EngineTable>(Schedule{.openingStates = few});
+  auto table = std::make_shared<EngineTable>(Schedule{.smallSystemStates = few});
   table->add(directEngine());
   table->add(statesEngine({}));
   addEnginesForData(*table);
@@ -125,7 +125,7 @@ TEST(Refinement, ThePartsAndTheStepsOfASideAreBisimilar) {
     ComparisonResult comparison = llvm::cantFail(compareLts(*parts, steps, Equivalence::Strong, text.budget));
     EXPECT_TRUE(comparison.equivalent) << "only the parts satisfy " << comparison.formula;
     for (const Alphabet &own : {parts->alphabet(), steps.alphabet()}) {
-      Alphabet watched = *watchedLabels("S", own, *text.lowering);
+      Alphabet watched = *specificationAlphabet("S", own, *text.lowering);
       for (Action action : own.actions())
         EXPECT_TRUE(watched.contains(own.label(action))) << own.text(action).str();
     }

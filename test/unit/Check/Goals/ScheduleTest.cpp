@@ -25,8 +25,8 @@ bool isAlone(uint64_t seed) {
 
 /// A schedule for which little systems are large. The seed decides how much the other engines get.
 Schedule eagerSchedule(uint64_t seed = 2) {
-  return {.openingStates = 1,
-          .openingWork = 0,
+  return {.smallSystemStates = 1,
+          .headStartWork = 0,
           .firstRound = Work(2000) << (seed % 3 * 4),
           .breakEvenWork = Work(1) << (isAlone(seed) ? 62 : 50),
           .maxWorkRatio = 1U << (isAlone(seed) ? 16 : seed % 5 * 4),
@@ -90,7 +90,7 @@ CheckOptions eagerTurns(uint64_t seed) {
     turns = {standard->schedule().turns[seed / 7 % turns.size()]};
   for (const Turn &turn : turns)
     table->add(std::make_unique<Borrowed>(*turn.engine), turn);
-  table->add(std::make_unique<Borrowed>(*standard->searchOfPrograms(), /*isLagging=*/true));
+  table->add(std::make_unique<Borrowed>(*standard->explicitStateEngine(), /*isLagging=*/true));
   addEnginesForData(*table);
   return {.engines = table, .review = false};
 }

@@ -139,7 +139,7 @@ TEST(SteeredWalk, AgreesWithTheSearchOnRandomPrograms) {
     ProgramAnswer expected = checkProgram(
         example.system, {.goal = isDeadlock ? ReachabilityGoal::Deadlock : ReachabilityGoal::Violation}, budget);
     SteeredWalks walks(example.system, isDeadlock, seed);
-    for (WalkCounts counts; counts.walks < 500 && !walks.haveEnded();)
+    for (WalkCounts counts; counts.walks < 500 && !walks.isFinished();)
       walks.advance(counts);
     const std::optional<StatePath> &fault = walks.fault();
     missed += !fault && expected.run;
@@ -148,7 +148,7 @@ TEST(SteeredWalk, AgreesWithTheSearchOnRandomPrograms) {
     ++found;
     EXPECT_EQ(expected.verdict, Verdict::Violated);
     std::optional<ProgramRun> run = walks.steps().runAlong(*fault, budget);
-    EXPECT_TRUE(run && replays(*run, isDeadlock));
+    EXPECT_TRUE(run && isConfirmedByReplay(*run, isDeadlock));
   }
   EXPECT_GT(found, casesToSee(75));
   EXPECT_GT(found, 20 * missed);

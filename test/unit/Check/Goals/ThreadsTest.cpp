@@ -210,7 +210,7 @@ progress Serving = {served}
 
 /// With so small an opening, the default searches on the fly or looks at parts of the graph.
 CheckOptions optionsWithOpening(uint64_t states) {
-  auto table = std::make_shared<EngineTable>(Schedule{.openingStates = states});
+  auto table = std::make_shared<EngineTable>(Schedule{.smallSystemStates = states});
   table->add(directEngine({}));
   CheckOptions options{table};
   options.review = false;
@@ -241,7 +241,7 @@ TEST(Threads, SearchesThatEndEarlyAgreeWithTheReference) {
       Answer certified = ask(optionsWithOpening(2 + seed % 9), /*certifies=*/true);
       EXPECT_EQ(verdictName(found.verdict).str(), verdictName(certified.verdict).str()) << certified.reason;
       EXPECT_EQ(certified.certified, true);
-      tally[verdictName(found.verdict).str()] += !certified.isAfterTranslation;
+      tally[verdictName(found.verdict).str()] += !certified.trustsTranslation;
     };
     for (Choice choice : {Choice::Weak, Choice::Arbitrary, Choice::Fair})
       compare("Any", choice);

@@ -98,7 +98,7 @@ private:
     });
     addFlags(
         sight, system, [&](uint32_t leaf) { return expansion.resting[leaf]; }, expansion.allAccept,
-        expansion.watcherFails || !expansion.conditions.all());
+        expansion.monitorFails || !expansion.conditions.all());
     for (const reference::Step &step : expansion.steps)
       if (step.target == ErrorState)
         sight.error = std::max(sight.error, step.isDoubtful ? Happens::Maybe : Happens::Yes);
@@ -373,7 +373,7 @@ BehaviorComparison compareBehavior(const SystemModel &system, StringRef property
   std::optional<ProgramSystem> programs = lowerSystem(system, lowering);
   if (!programs)
     return {.isComplete = false};
-  reference::SystemOptions options{.choosesAtOnce = true};
+  reference::SystemOptions options{.choosesValuesEagerly = true};
   std::optional<Program> invariant;
   std::shared_ptr<const BoundObserver> bound;
   if (const ObserverModel *observer = model.findObserver(property)) {
@@ -386,7 +386,7 @@ BehaviorComparison compareBehavior(const SystemModel &system, StringRef property
   if (!property.empty() && !invariant && !addMonitor(*programs, system, property, bound, lowering))
     return {.isComplete = false};
   std::unique_ptr<reference::System> source;
-  if (Error obstacle = interpret(system, lowering, options).moveInto(source))
+  if (Error obstacle = createInterpreter(system, lowering, options).moveInto(source))
     return {.difference = "the interpreter declines: " + toString(std::move(obstacle)), .isDeclined = true};
 
   Place place = initialPlace(*programs);

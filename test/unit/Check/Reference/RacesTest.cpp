@@ -20,7 +20,8 @@ namespace {
 std::optional<Verdict> verdictOfInterpreter(LoweredText &text) {
   constexpr size_t MaxStates = 500;
   std::unique_ptr<reference::System> source;
-  if (errorToBool(interpret(*text.model().findSystem("S"), *text.lowering, {.findsRaces = true}).moveInto(source)))
+  if (errorToBool(
+          createInterpreter(*text.model().findSystem("S"), *text.lowering, {.findsRaces = true}).moveInto(source)))
     return std::nullopt;
   auto goesOn = [](reference::State, const reference::Expansion &state) { return !state.hasRace; };
   reference::ExploreResult explored = reference::explore(*source, MaxStates, Budget(), goesOn);

@@ -110,7 +110,7 @@ TEST(Translation, HasCertifiedVerdictsOnSpawnedThreads) {
     LoweredText text(source);
     for (const Answer &answer : text.ok() ? Checker(*text.lowering, options).run() : std::vector<Answer>()) {
       EXPECT_NE(answer.certified, false) << checkKindName(answer.kind).str() << " of seed " << seed << ":\n" << source;
-      fromSource += answer.certified == true && !answer.isAfterTranslation;
+      fromSource += answer.certified == true && !answer.trustsTranslation;
     }
   }
   EXPECT_GT(fromSource, wanted);
@@ -131,7 +131,7 @@ TEST(Translation, HasCertifiedVerdictsOnNamedSteps) {
     LoweredText text(source);
     for (const Answer &answer : text.ok() ? Checker(*text.lowering, options).run() : std::vector<Answer>()) {
       EXPECT_NE(answer.certified, false) << checkKindName(answer.kind).str() << " of seed " << seed << ":\n" << source;
-      fromSource += answer.certified == true && !answer.isAfterTranslation;
+      fromSource += answer.certified == true && !answer.trustsTranslation;
     }
   }
   EXPECT_GT(fromSource, 2 * wanted);
@@ -158,7 +158,7 @@ TEST(Translation, HasCertifiedLivenessOfProtocols) {
     LoweredText text(source);
     for (const Answer &answer : text.ok() ? Checker(*text.lowering, options).run() : std::vector<Answer>()) {
       EXPECT_NE(answer.certified, false) << answer.property << " of seed " << seed << ":\n" << source;
-      fromSource += answer.certified == true && !answer.isAfterTranslation;
+      fromSource += answer.certified == true && !answer.trustsTranslation;
     }
   }
   EXPECT_GT(fromSource, wanted);
@@ -183,7 +183,7 @@ TEST(Translation, HasVerdictsThatTheInterpreterCertifies) {
     for (const Answer &answer : all) {
       EXPECT_NE(answer.certified, false) << checkKindName(answer.kind).str() << " " << answer.property;
       answers += answer.verdict != Verdict::Unknown;
-      fromSource += answer.certified == true && !answer.isAfterTranslation;
+      fromSource += answer.certified == true && !answer.trustsTranslation;
     }
   }
   EXPECT_GT(10 * fromSource, 9 * answers);

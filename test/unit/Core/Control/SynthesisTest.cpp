@@ -38,7 +38,7 @@ ControlProblem randomProblem(RandomSystems &random, bool isDeterministic) {
         {{random.pick(labels)}, {random.pick(labels)}, !isInstant && random.chance(0.3), isInstant});
     return {"F" + std::to_string(index), [index](auto value) { return value(index); }};
   };
-  problem.wantsDirector = random.chance(0.5);
+  problem.wantsSingleAction = random.chance(0.5);
   if (random.chance(0.3) && isDeterministic) {
     problem.marking = condition(true);
     problem.mayEndMarked = random.chance(0.3);

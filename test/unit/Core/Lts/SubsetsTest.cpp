@@ -93,7 +93,7 @@ TEST(Subsets, LeaveStatesOutOrTreatThemAsError) {
   subsets.treatAsError(llvm::BitVector(4).set(3));
   EXPECT_EQ(subsets[subsets.initial()].vec(), std::vector<StateId>{0});
   EXPECT_EQ(subsets.close(StateId(2)), ErrorState);
-  EXPECT_EQ(subsets.lastEffort().states.vec(), std::vector<StateId>{2});
+  EXPECT_EQ(subsets.lastClosureCost().states.vec(), std::vector<StateId>{2});
   EXPECT_EQ(subsets.close(StateId(3)), ErrorState);
-  EXPECT_TRUE(subsets.lastEffort().states.empty());
+  EXPECT_TRUE(subsets.lastClosureCost().states.empty());
 }

@@ -32,9 +32,9 @@ std::string describeComponents(const Network &network) {
 std::vector<Strategy> singleStrategies() {
   std::vector<Strategy> all;
   for (Strategy::Order order : {Strategy::Order::FewLabels, Strategy::Order::FewStates, Strategy::Order::CloseLink})
-    for (bool restrains : {false, true})
+    for (bool usesNeighbors : {false, true})
       for (size_t cap : {1, 1 << 20})
-        all.push_back({order, restrains, cap});
+        all.push_back({order, usesNeighbors, cap});
   return all;
 }
 
@@ -162,7 +162,7 @@ TEST(Compositional, RandomNetworksGiveTheVerdictsOfTheSearch) {
     }
   for (auto [strategy, met] : llvm::zip(strategies, coverage)) {
     EXPECT_GT(met.joined, runs / 8);
-    if (strategy.restrains && strategy.cap > 1) {
+    if (strategy.usesNeighbors && strategy.cap > 1) {
       EXPECT_GT(met.restrained, runs / 8);
     }
   }
@@ -388,9 +388,9 @@ TEST(Compositional, NeighborsRestrain) {
   for (unsigned s = 0; s < 40; ++s)
     turns.push_back((s < 20 ? "p" : "q") + std::to_string(s % 20));
   network.components.push_back(cyclicComponent(network.table, turns));
-  for (auto [restrains, states] : {std::pair(false, 400u), std::pair(true, 40u)}) {
+  for (auto [usesNeighbors, states] : {std::pair(false, 400u), std::pair(true, 40u)}) {
     CompositionalStatistics statistics;
-    compositional(network, {}, Strategy{Strategy::Order::CloseLink, restrains}, &statistics);
+    compositional(network, {}, Strategy{Strategy::Order::CloseLink, usesNeighbors}, &statistics);
     EXPECT_EQ(statistics.largestStates, states);
   }
 }

@@ -154,7 +154,7 @@ TEST(PartsEngine, EachRuleAgreesWithTheDirectSearch) {
         if (outcome.proof) {
           ASSERT_EQ(outcome.proof->certify(budget), true);
           assumptions[learns] += !outcome.proof->assumptions.empty();
-          system.trust(target);
+          system.markErrorFree(target);
         }
       }
       ASSERT_EQ(violation.has_value(), searchSafety(network, {.wantDeadlock = false}, budget).error.has_value());
@@ -182,7 +182,7 @@ TEST(PartsEngine, AnAssumptionByModesProvesOnlyWhatHolds) {
     Network needed = network;
     needed.components.clear();
     for (uint32_t component : proof->components)
-      needed.components.push_back({"", system.abstractionOf(component, Watched(component == target), budget)});
+      needed.components.push_back({"", system.abstractionOf(component, ChecksError(component == target), budget)});
     ASSERT_FALSE(searchSafety(needed, {.wantDeadlock = false}, budget).error) << seed;
     proofs += !proof->assumptions.empty();
     withModes += !proof->assumptions.empty() && proof->assumptions.front().lts->stateCount() > 1;

@@ -167,7 +167,7 @@ void compareWithSearch(unsigned count, bool hasData) {
       ++tally[verdictName(answer.verdict).str()];
     if (answer.verdict == Verdict::Unknown)
       continue;
-    tally["proved with assumptions"] += answer.verdict == Verdict::Holds && !answer.contracts()->reliances.empty();
+    tally["proved with assumptions"] += answer.verdict == Verdict::Holds && !answer.contracts()->dependencies.empty();
     Answer searched = loaded.workspace.ask(loaded.question(hasData ? "auto" : "direct")).at(0);
     ASSERT_EQ(verdictName(answer.verdict).str(), verdictName(searched.verdict).str()) << searched.reason;
   }
@@ -345,7 +345,7 @@ TEST(Contracts, AreDraftedForWhatHolds) {
     SCOPED_TRACE(text.model);
     Loaded loaded(text.model);
     Question question = loaded.question(Words{"nway", "asym-learn", "parts", "symmetric"}[seed % 4]);
-    question.method.isBinding = false;
+    question.method.isRequired = false;
     Answer answer = loaded.workspace.ask(question).at(0);
     if (answer.verdict != Verdict::Holds || text.model.find("<<") != string::npos)
       continue;

@@ -120,7 +120,7 @@ TEST(Counting, CountsTheSameWorkEachTimeAndStopsAtALimit) {
   EXPECT_EQ(measure(), work);
   Budget small;
   small.limitWork(work / 10);
-  EXPECT_EQ(proveByCounting(network, {true, true}, small).outcome, CountingResult::Outcome::GivenUp);
+  EXPECT_EQ(proveByCounting(network, {true, true}, small).outcome, CountingResult::Outcome::Inconclusive);
 }
 
 } // namespace

@@ -184,10 +184,10 @@ TEST(SizeCertificate, DoesNotTakeAPossibleBinderForImpossible) {
   const FamilySystem &system = proof->system;
   TermContext &terms = system.terms();
   auto marks = llvm::find_if(system.fields, [](const Field &field) { return field.arraySurplus && field.high == 3; });
-  Term mark = system.element(marks - system.fields.begin(), system.each);
+  Term mark = system.element(marks - system.fields.begin(), system.elementIndex);
   auto excludes = [&](TermOp op, int64_t value) {
-    Term binder = terms.bind(op, system.each, terms.integer(0), system.lastPosition(marks->family), terms.boolean(true),
-                             mark, op == TermOp::First ? terms.integer(0) : nullptr);
+    Term binder = terms.bind(op, system.elementIndex, terms.integer(0), system.lastPosition(marks->family),
+                             terms.boolean(true), mark, op == TermOp::First ? terms.integer(0) : nullptr);
     ViewProof asked = *proof;
     asked.system.rules = {{.guard = terms.equal(binder, terms.integer(value)), .fails = true}};
     return example.isClosed(asked);

@@ -49,8 +49,8 @@ void compare(const ProgramSystem &system, bool wantsDeadlock, uint64_t seed, Tal
   StateDiagram set;
   SaturationOptions options{.evidence = &set, .firstOrder = static_cast<unsigned>(seed % 15)};
   if (seed % 4 == 1) {
-    options.firstCollection = 2000;
-    options.firstTurn = 20'000;
+    options.firstCollectionBytes = 2000;
+    options.firstTurnWork = 20'000;
   }
   CommandSystem commands(system, {.dropUnused = dropsUnused}, !wantsDeadlock, [](Work) { return true; });
   diagram::Meter meter(budget);

@@ -70,9 +70,9 @@ Network networkFor(RandomSystems &random) {
 SaturationOptions optionsFor(uint64_t seed, StateDiagram *evidence = nullptr) {
   SaturationOptions options{.evidence = evidence, .firstOrder = static_cast<unsigned>(seed / 4)};
   if (seed % 2 == 0)
-    options.firstCollection = 8;
+    options.firstCollectionBytes = 8;
   if (seed % 4 < 2)
-    options.firstTurn = 200;
+    options.firstTurnWork = 200;
   return options;
 }
 

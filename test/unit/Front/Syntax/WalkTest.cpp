@@ -77,7 +77,7 @@ TEST(Walk, PartsOfAnExpressionLeaveOutPlainLabels) {
   ParsedText parsed("invariant I = exists [i:a..b] (m[c].f(d)[e] == #{l[x]} + 'l[y] + last + more);");
   std::string names;
   const auto *invariant = llvm::cast<ast::InvariantDefinition>(parsed.file.definitions.front());
-  EXPECT_TRUE(ast::anyPart(*invariant->condition, [&](const ast::Expr &part) {
+  EXPECT_TRUE(ast::anySubexpression(*invariant->condition, [&](const ast::Expr &part) {
     const auto *name = llvm::dyn_cast<ast::NameExpr>(&part);
     names += name ? name->name : "";
     return name && name->name == "last";

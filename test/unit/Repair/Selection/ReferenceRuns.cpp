@@ -18,7 +18,7 @@ class ReferenceRuns::Explorer {
 public:
   Explorer(LoweredText &text, StringRef source) : spawns(source.contains("spawn")), joins(source.contains("joinAll")) {
     const SystemModel &model = *text.model().findSystem("S");
-    system = cantFail(interpret(model, *text.lowering, {.notesStatements = true}));
+    system = cantFail(createInterpreter(model, *text.lowering, {.recordsStatements = true}));
     for (const SystemLeaf &leaf : model.leaves)
       names.push_back(leaf.name);
     for (const ast::Definition *definition : text.frontend.files().back().definitions)
@@ -81,7 +81,7 @@ private:
     if (step.target == reference::ErrorState)
       return made;
     made.target = step.target;
-    for (SMRange range : step.isCrash ? ArrayRef<SMRange>() : ArrayRef(step.ran))
+    for (SMRange range : step.isCrash ? ArrayRef<SMRange>() : ArrayRef(step.executedRanges))
       dead.erase(range.Start.getPointer());
     auto add = [&](Event::Kind kind, std::string text) {
       made.events.push_back({kind, std::move(text), made.threads});
@@ -92,11 +92,11 @@ private:
     for (uint32_t leaf : step.leaves)
       if (spawns && bitOf(leaf) == 2 && (from.resting[leaf] || (joins && expansions[step.target].resting[leaf])))
         add(Event::Link, from.resting[leaf] ? "B starts" : "B ends");
-    std::set<const ast::SimpleStatement *> ran;
-    for (SMRange range : step.ran)
+    std::set<const ast::SimpleStatement *> executedRanges;
+    for (SMRange range : step.executedRanges)
       if (const ast::SimpleStatement *simple = statements.lookup({range.Start.getPointer(), range.End.getPointer()}))
-        ran.insert(simple);
-    for (const ast::SimpleStatement *simple : step.isCrash ? decltype(ran)() : ran) {
+        executedRanges.insert(simple);
+    for (const ast::SimpleStatement *simple : step.isCrash ? decltype(executedRanges)() : executedRanges) {
       StringRef name = simple->target->parts.front().name;
       if (simple->kind == ast::SimpleStatement::Kind::Assign)
         made.events.push_back(storeOf(name, step, made.threads));

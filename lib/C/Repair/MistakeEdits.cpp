@@ -1,6 +1,6 @@
-//===- SlipEdits.cpp - Edits that undo common mistakes in C programs ------===//
+//===- MistakeEdits.cpp - Edits that undo common mistakes in C programs ---===//
 
-#include "SlipEdits.h"
+#include "MistakeEdits.h"
 
 #include "tenon/C/Read/ClaimNames.h"
 
@@ -17,14 +17,14 @@ namespace tenon::seq {
 namespace {
 
 /// Generates the edits. Locations are StringRefs into the files, and an edit outside all files is dropped.
-class SlipEditor {
+class MistakeEditor {
 public:
-  SlipEditor(const CFrontend &frontend, ArrayRef<const ProgramTest *> failing, const MutationOptions &options);
-  std::vector<SlipEdit> edits;
+  MistakeEditor(const CFrontend &frontend, ArrayRef<const ProgramTest *> failing, const MutationOptions &options);
+  std::vector<MistakeEdit> edits;
 
 private:
-  using enum SlipEdit::Rarity;
-  using Rarity = SlipEdit::Rarity;
+  using enum MistakeEdit::Rarity;
+  using Rarity = MistakeEdit::Rarity;
   using Node = ast::CExpr;
   using Kind = Node::Kind;
   using Statement = ast::CStmt;
@@ -122,7 +122,7 @@ private:
   Regex identifier{"[A-Za-z_0-9]+"};
   Regex conversion{R"(%[-+ 0-9.*]*(I64|l*|h*|L)[a-zA-Z])"}, phrase{R"(%[-+ 0-9.*]*(I64|l*|h*|L)[a-zA-Z]|\\.|[^%\]+)"};
   bool hasReals; ///< True if the program or its expected output has floating-point numbers.
-  bool hasMath; ///< True if an edit may call the functions of math.h.
+  bool hasMath;  ///< True if an edit may call the functions of math.h.
 
   // False during the first pass, which only collects the numbers, names and phrases that edits can use.
   bool isEditing = false;
@@ -144,7 +144,7 @@ private:
 // Source locations
 //===----------------------------------------------------------------------===//
 
-SmallVector<StringRef> SlipEditor::matches(const Regex &pattern, StringRef text) {
+SmallVector<StringRef> MistakeEditor::matches(const Regex &pattern, StringRef text) {
   SmallVector<StringRef> all;
   for (SmallVector<StringRef> found; pattern.match(text, &found);
        text = text.take_back(static_cast<size_t>(text.end() - found[0].end())))
@@ -152,38 +152,38 @@ SmallVector<StringRef> SlipEditor::matches(const Regex &pattern, StringRef text)
   return all;
 }
 
-std::string SlipEditor::escaped(StringRef text) {
+std::string MistakeEditor::escaped(StringRef text) {
   std::string result;
   raw_string_ostream(result).write_escaped(text);
   return result;
 }
 
-const SourceFile *SlipEditor::fileOf(StringRef place) const {
+const SourceFile *MistakeEditor::fileOf(StringRef place) const {
   auto found = find_if(files, [&](const SourceFile &file) { return isWithin(place, file.text); });
   return found == files.end() ? nullptr : &*found;
 }
 
 /// Returns the text from the preceding line break up to `place`.
-StringRef SlipEditor::lineBefore(StringRef place) const {
+StringRef MistakeEditor::lineBefore(StringRef place) const {
   const SourceFile *file = fileOf(place);
   StringRef before = file ? file->text.take_front(static_cast<size_t>(place.begin() - file->text.begin())) : "";
   return before.substr(before.rfind(before.contains("\r\n") ? "\r\n" : "\n"));
 }
 
 /// Returns a line break followed by the indentation of the line that contains `place`.
-std::string SlipEditor::lineBreak(StringRef place) const {
+std::string MistakeEditor::lineBreak(StringRef place) const {
   return lineBefore(place).take_while(isSpace).str();
 }
 
 /// Returns a statement with its preceding line break and indentation if it is alone on its line, and otherwise
 /// unchanged.
-StringRef SlipEditor::withBlanks(StringRef statement) const {
+StringRef MistakeEditor::withBlanks(StringRef statement) const {
   StringRef before = lineBefore(statement);
   bool isAlone = !before.empty() && before.trim().empty() && StringRef("\r\n").contains(*statement.end());
   return isAlone ? StringRef(before.data(), before.size() + statement.size()) : statement;
 }
 
-SetVector<StringRef> SlipEditor::names(bool ofArrays) const {
+SetVector<StringRef> MistakeEditor::names(bool ofArrays) const {
   SetVector<StringRef> result;
   for (const ast::CDeclarator *variable : reverse(scope))
     if ((variable->type.inner != nullptr) == ofArrays)
@@ -191,14 +191,14 @@ SetVector<StringRef> SlipEditor::names(bool ofArrays) const {
   return result;
 }
 
-void SlipEditor::add(Rarity rarity, Changes changes) {
+void MistakeEditor::add(Rarity rarity, Changes changes) {
   if (!isEditing || changes.empty() || rarity > 2 * options.level)
     return;
   stable_sort(changes, [](const auto &a, const auto &b) { return a.first.begin() < b.first.begin(); });
   const SourceFile *file = fileOf(changes.front().first);
   if (!file)
     return;
-  SlipEdit edit{rarity, static_cast<size_t>(file - files.data()), {}, branch};
+  MistakeEdit edit{rarity, static_cast<size_t>(file - files.data()), {}, branch};
   for (auto &[place, to] : changes) {
     if (fileOf(place) != file)
       return;
@@ -214,7 +214,7 @@ void SlipEditor::add(Rarity rarity, Changes changes) {
 }
 
 /// Proposes replacing one word. A misunderstanding affects all its occurrences, so they are also replaced together.
-void SlipEditor::replaceWord(Rarity rarity, StringRef place, const Twine &to) {
+void MistakeEditor::replaceWord(Rarity rarity, StringRef place, const Twine &to) {
   add(rarity, place, to);
   if (isEditing && rarity <= Occasional)
     repeated[{rarity, place, to.str()}].emplace_back(place, to.str());
@@ -224,8 +224,8 @@ void SlipEditor::replaceWord(Rarity rarity, StringRef place, const Twine &to) {
 // Declarations
 //===----------------------------------------------------------------------===//
 
-SlipEditor::SlipEditor(const CFrontend &frontend, ArrayRef<const ProgramTest *> failing,
-                       const MutationOptions &mutationOptions)
+MistakeEditor::MistakeEditor(const CFrontend &frontend, ArrayRef<const ProgramTest *> failing,
+                             const MutationOptions &mutationOptions)
     : options(mutationOptions), files(sourceFilesOf(frontend)), hasReals(frontend.program().floating.isValid()),
       hasMath(any_of(files, [](const SourceFile &file) { return file.text.contains("math.h"); })) {
   for (bool isSecond : {false, true}) {
@@ -247,7 +247,7 @@ SlipEditor::SlipEditor(const CFrontend &frontend, ArrayRef<const ProgramTest *> 
 }
 
 /// Collects the most frequent numbers, characters and phrases of the failing tests.
-void SlipEditor::learn(ArrayRef<const ProgramTest *> failing) {
+void MistakeEditor::learn(ArrayRef<const ProgramTest *> failing) {
   auto commonest = [&](std::string ProgramTest::*part, StringRef pattern, size_t most, SetVector<StringRef> &into) {
     constexpr size_t Beginning = 200;
     Regex regex(pattern);
@@ -270,7 +270,7 @@ void SlipEditor::learn(ArrayRef<const ProgramTest *> failing) {
   hasReals |= !fractions.empty();
 }
 
-void SlipEditor::visit(const ast::CExternal &item) {
+void MistakeEditor::visit(const ast::CExternal &item) {
   if (item.declaration)
     visit(*item.declaration, false);
   if (!item.function || is_contained(options.fixedFunctions, item.function->name.name))
@@ -287,7 +287,7 @@ void SlipEditor::visit(const ast::CExternal &item) {
   visit(function.body);
 }
 
-void SlipEditor::visitDefinition(const ast::CType &type) {
+void MistakeEditor::visitDefinition(const ast::CType &type) {
   if (type.inner && !type.alias)
     visitDefinition(*type.inner);
   if (type.isDefinition && type.record) {
@@ -303,7 +303,7 @@ void SlipEditor::visitDefinition(const ast::CType &type) {
       visit(constant.value, Role::Value);
 }
 
-void SlipEditor::visit(const ast::CDeclaration &declaration, bool isLocal) {
+void MistakeEditor::visit(const ast::CDeclaration &declaration, bool isLocal) {
   visitDefinition(declaration.base);
   for (const ast::CDeclarator &item : declaration.items) {
     for (const ast::CType *type = &item.type; type; type = type->inner)
@@ -327,7 +327,7 @@ void SlipEditor::visit(const ast::CDeclaration &declaration, bool isLocal) {
   widen(Common, ArrayRef(typed).take_back(declaration.items.size()));
 }
 
-void SlipEditor::visit(const ast::CInitializer *initial) {
+void MistakeEditor::visit(const ast::CInitializer *initial) {
   if (!initial)
     return;
   visit(initial->value, Role::Value);
@@ -335,7 +335,7 @@ void SlipEditor::visit(const ast::CInitializer *initial) {
     visit(item);
 }
 
-void SlipEditor::enlarge(const Node *size) {
+void MistakeEditor::enlarge(const Node *size) {
   if (!size || !isEditing)
     return;
   bool isLiteral = size->kind == Kind::Integer;
@@ -355,7 +355,7 @@ void SlipEditor::enlarge(const Node *size) {
 }
 
 /// Returns true if one of the names affects the type of the expression.
-bool SlipEditor::mentions(const Node *node, ArrayRef<StringRef> names) {
+bool MistakeEditor::mentions(const Node *node, ArrayRef<StringRef> names) {
   if (is_contained({Kind::Name, Kind::Call, Kind::Member}, node->kind))
     return is_contained(names, node->name);
   if (isComparison(node) || isConnective(node) || node->kind == Kind::Cast)
@@ -366,7 +366,7 @@ bool SlipEditor::mentions(const Node *node, ArrayRef<StringRef> names) {
 
 /// Proposes widening variables to `long long` or `double`, and adapts the formats that read and print them. A `char`
 /// becomes an `int`, and keeps its formats.
-void SlipEditor::widen(Rarity rarity, ArrayRef<std::pair<StringRef, StringRef>> declared, bool toReal) {
+void MistakeEditor::widen(Rarity rarity, ArrayRef<std::pair<StringRef, StringRef>> declared, bool toReal) {
   Changes changes;
   std::vector<StringRef> widened;
   for (auto [type, name] : declared)
@@ -400,7 +400,7 @@ void SlipEditor::widen(Rarity rarity, ArrayRef<std::pair<StringRef, StringRef>> 
 // Statements
 //===----------------------------------------------------------------------===//
 
-void SlipEditor::visit(const Statement *statement) {
+void MistakeEditor::visit(const Statement *statement) {
   if (!statement || isClaim(statement->expr))
     return;
   size_t outer = scope.size();
@@ -436,7 +436,7 @@ void SlipEditor::visit(const Statement *statement) {
     scope.resize(outer);
 }
 
-void SlipEditor::visitBranch(const Statement *owner, const Statement *body) {
+void MistakeEditor::visitBranch(const Statement *owner, const Statement *body) {
   if (!body)
     return;
   StringRef place = text(body->range);
@@ -453,7 +453,7 @@ void SlipEditor::visitBranch(const Statement *owner, const Statement *body) {
                [&](Rarity rarity, const std::string &added) { add(rarity, place, "{ " + place + " " + added + " }"); });
 }
 
-void SlipEditor::change(const Statement *statement) {
+void MistakeEditor::change(const Statement *statement) {
   StringRef place = text(statement->range);
   if (is_contained({Statement::Kind::Break, Statement::Kind::Continue, Statement::Kind::Return}, statement->kind))
     for (StringRef jump : {StringRef("break;"), StringRef("continue;"), leave})
@@ -496,7 +496,7 @@ void SlipEditor::change(const Statement *statement) {
 }
 
 /// Proposes swapping two adjacent statements, or moving one across the other's brace.
-void SlipEditor::neighbors(const Statement *first, const Statement *second) {
+void MistakeEditor::neighbors(const Statement *first, const Statement *second) {
   if (isClaim(first->expr) || isClaim(second->expr))
     return;
   StringRef a = text(first->range), b = text(second->range);
@@ -519,7 +519,7 @@ void SlipEditor::neighbors(const Statement *first, const Statement *second) {
 }
 
 /// Proposes statements that may be missing after this one.
-void SlipEditor::insertions(const Statement *statement, function_ref<void(Rarity, const std::string &)> insert) {
+void MistakeEditor::insertions(const Statement *statement, function_ref<void(Rarity, const std::string &)> insert) {
   if (!isEditing)
     return;
   insert(Common, "break;");
@@ -551,7 +551,7 @@ void SlipEditor::insertions(const Statement *statement, function_ref<void(Rarity
 // Expressions
 //===----------------------------------------------------------------------===//
 
-void SlipEditor::visit(const Node *node, Role role) {
+void MistakeEditor::visit(const Node *node, Role role) {
   if (!node || isClaim(node))
     return;
   StringRef mark = text(node->mark.origin);
@@ -596,7 +596,7 @@ void SlipEditor::visit(const Node *node, Role role) {
   }
 }
 
-void SlipEditor::operators(const Node *node, Role role) {
+void MistakeEditor::operators(const Node *node, Role role) {
   static const std::vector<std::pair<Rarity, std::vector<StringRef>>> Confused = {
       {Typical, {"<", "<="}},
       {Typical, {">", ">="}},
@@ -642,7 +642,7 @@ void SlipEditor::operators(const Node *node, Role role) {
 }
 
 /// Proposes dropping, swapping and regrouping operands.
-void SlipEditor::operands(const Node *node) {
+void MistakeEditor::operands(const Node *node) {
   ArrayRef<const Node *> all = node->operands;
   if (is_contained({Kind::Binary, Kind::Unary, Kind::Cast, Kind::Step}, node->kind) && !isComparison(node))
     for (const Node *kept : all)
@@ -677,7 +677,7 @@ void SlipEditor::operands(const Node *node) {
     add(Occasional, text(all[0]), "(" + text(all[0]) + " + " + text(all[1]) + " - 1)");
 }
 
-void SlipEditor::number(const Node *node) {
+void MistakeEditor::number(const Node *node) {
   StringRef mark = text(node->mark.origin);
   // For a floating-point constant, change only the integer part.
   bool isReal = node->kind == Kind::Floating;
@@ -711,7 +711,7 @@ void SlipEditor::number(const Node *node) {
 }
 
 /// Proposes fixes for unintended integer division, casts and rounding.
-void SlipEditor::floating(const Node *node, Role role) {
+void MistakeEditor::floating(const Node *node, Role role) {
   StringRef mark = text(node->mark.origin);
   if (mark == "/" || mark == "/=") {
     StringRef divisor = text(node->operands[1]->mark.origin);
@@ -732,7 +732,7 @@ void SlipEditor::floating(const Node *node, Role role) {
   }
 }
 
-void SlipEditor::literal(const Node *node) {
+void MistakeEditor::literal(const Node *node) {
   StringRef inner = text(node->mark.origin);
   if (!inner.consume_front("\"") || !inner.consume_back("\""))
     return;
@@ -775,7 +775,7 @@ void SlipEditor::literal(const Node *node) {
 }
 
 /// Proposes edits for a function call or a macro use.
-void SlipEditor::call(const Node *node) {
+void MistakeEditor::call(const Node *node) {
   StringRef name = text(node).take_while([](char c) { return isAlnum(c) || c == '_'; });
   for (auto [a, b] : {std::pair<StringRef, StringRef>{"min", "max"}, {"MIN", "MAX"}, {"lower", "upper"}})
     for (auto [from, to] : {std::pair(a, b), std::pair(b, a)})
@@ -803,7 +803,7 @@ void SlipEditor::call(const Node *node) {
   }
 }
 
-void SlipEditor::value(const Node *node, Role role) {
+void MistakeEditor::value(const Node *node, Role role) {
   StringRef place = text(node);
   bool isName = node->kind == Kind::Name, isArray = isName && names(true).contains(node->name);
   for (StringRef name : names(isArray))
@@ -852,7 +852,7 @@ void SlipEditor::value(const Node *node, Role role) {
 
 /// Returns conditions to add. Those most often forgotten are the smallest case, and tests that the program makes
 /// elsewhere.
-std::vector<std::string> SlipEditor::newConditions() const {
+std::vector<std::string> MistakeEditor::newConditions() const {
   std::vector<std::string> result(conditions.begin(), conditions.end());
   for (StringRef name : names(false))
     for (const char *test : {" > 0", " == 0", " != 0", " >= 0", " < 0", " > 1", " == 1", " > 2", " == 2"})
@@ -860,7 +860,7 @@ std::vector<std::string> SlipEditor::newConditions() const {
   return result;
 }
 
-void SlipEditor::condition(const Node *node) {
+void MistakeEditor::condition(const Node *node) {
   StringRef place = text(node);
   if (!isComparison(node))
     add(Common, place, "!" + tight(node));
@@ -898,10 +898,10 @@ void SlipEditor::condition(const Node *node) {
       combine(Invented, text(node->operands[0]) + " " + text(node->mark.origin) + " '" + other + "'");
 }
 
-std::vector<SlipEdit> slipEdits(const CFrontend &frontend, ArrayRef<const ProgramTest *> failing,
-                                const MutationOptions &options) {
-  std::vector<SlipEdit> edits = SlipEditor(frontend, failing, options).edits;
-  stable_sort(edits, [](const SlipEdit &a, const SlipEdit &b) { return a.rarity < b.rarity; });
+std::vector<MistakeEdit> proposeMistakeEdits(const CFrontend &frontend, ArrayRef<const ProgramTest *> failing,
+                                             const MutationOptions &options) {
+  std::vector<MistakeEdit> edits = MistakeEditor(frontend, failing, options).edits;
+  stable_sort(edits, [](const MistakeEdit &a, const MistakeEdit &b) { return a.rarity < b.rarity; });
   return edits;
 }
 

@@ -1,6 +1,6 @@
-//===- RepairInTurn.cpp - Several repairs of one model --------------------===//
+//===- RepairInSequence.cpp - Several repairs of one model ----------------===//
 
-#include "tenon/Services/Workspace/RepairInTurn.h"
+#include "tenon/Services/Workspace/RepairInSequence.h"
 
 #include "tenon/Lower/LoadedModel.h"
 #include "tenon/Repair/Selection/RepairSearch.h"
@@ -18,15 +18,15 @@ static bool isVacuous(const RepairTask &task, Workspace &workspace, StringRef ve
   return !answer || answer->vacuous;
 }
 
-Expected<RepairedModel> repairInTurn(Workspace &workspace, ArrayRef<RepairTask> tasks, const RepairSettings &how,
-                                     const JoinedSource *joined, const RepairListener &listener) {
+Expected<RepairedModel> repairInSequence(Workspace &workspace, ArrayRef<RepairTask> tasks, const RepairSettings &how,
+                                         const JoinedSource *joined, const RepairListener &listener) {
   RepairedModel model{{}, joined ? joined->text() : workspace.text().str()};
   StringSet<> unrepaired; // The systems with a failed repair. One fault often violates several of their goals.
   auto repair = [&](const RepairTask &task) {
-    listener.begins(task);
+    listener.onTaskBegin(task);
     RepairSettings settings = how;
     settings.joined = joined;
-    settings.hasFailed = unrepaired.contains(task.question.system);
+    settings.hasFailedBefore = unrepaired.contains(task.question.system);
     Expected<Answer> result = workspace.repair(task, settings, model.text);
     if (!result)
       return result;
@@ -34,7 +34,7 @@ Expected<RepairedModel> repairInTurn(Workspace &workspace, ArrayRef<RepairTask> 
       unrepaired.insert(task.question.system);
     std::string repaired = result->repair()->source;
     if (joined)
-      joined->separate(*result, model.text);
+      joined->splitResultIntoFiles(*result, model.text);
     if (!repaired.empty()) {
       model.text = std::move(repaired);
       unrepaired.clear();
@@ -48,7 +48,7 @@ Expected<RepairedModel> repairInTurn(Workspace &workspace, ArrayRef<RepairTask> 
       return result.takeError();
     if (!result->repair()->source.empty())
       lastRepaired = model.results.size();
-    listener.ends(*result);
+    listener.onTaskEnd(*result);
     model.results.push_back(std::move(*result));
   }
   // Retry the tasks that failed before the last repair, which may have fixed them or made them repairable.

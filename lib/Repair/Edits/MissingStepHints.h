@@ -1,7 +1,7 @@
-//===- LooseEnds.h - Signs that a statement is missing --------------------===//
+//===- MissingStepHints.h - Signs that a statement is missing -------------===//
 
-#ifndef TENON_LIB_REPAIR_EDITS_LOOSEENDS_H
-#define TENON_LIB_REPAIR_EDITS_LOOSEENDS_H
+#ifndef TENON_LIB_REPAIR_EDITS_MISSINGSTEPHINTS_H
+#define TENON_LIB_REPAIR_EDITS_MISSINGSTEPHINTS_H
 
 #include "SystemCode.h"
 
@@ -9,28 +9,29 @@ namespace tenon {
 
 /// Finds the channels that have only one end, and the variables that keep their initial value. Each is a sign that a
 /// statement of this definition is missing.
-class LooseEnds {
+class MissingStepHints {
 public:
-  LooseEnds(const SystemCode &system, const Outline &own);
+  MissingStepHints(const SystemCode &system, const Outline &own);
 
   /// Returns true if a new step receives from a channel that has no receiver, or stores to a variable that nothing
   /// changes.
-  bool isResolvedBy(const StepForm &step) const;
+  bool stronglySuggestsStep(const StepSummary &step) const;
   /// Returns true if a new step sends on a channel that has no sender, or reverses a flag or counter that changes in
   /// only one direction. These are weaker signs, because external inputs have no sender, and many variables are meant
   /// to be monotonic.
-  bool isSuppliedBy(const StepForm &step) const;
+  bool weaklySuggestsStep(const StepSummary &step) const;
   /// Returns true if a variable is worth sending at `place`. Either the definition stores to it and it has a value at
   /// `place`, or it is an unused input.
-  bool hasResultAt(llvm::StringRef variable, const char *place) const;
+  bool isWorthSendingAt(llvm::StringRef variable, const char *place) const;
 
 private:
-  std::set<llvm::StringRef> unreceived, unsent, initialized, unchanged, unusedInputs;
+  std::set<llvm::StringRef> channelsWithoutReceiver, channelsWithoutSender, initializedVariables, unchangedVariables,
+      unusedInputs;
   std::map<llvm::StringRef, std::string> reversingValues; ///< The value that would reverse each monotonic variable.
   /// The code that follows each store to a variable in the same block.
-  std::map<llvm::StringRef, std::vector<llvm::StringRef>> afterStores;
+  std::map<llvm::StringRef, std::vector<llvm::StringRef>> codeAfterStores;
 };
 
 } // namespace tenon
 
-#endif // TENON_LIB_REPAIR_EDITS_LOOSEENDS_H
+#endif // TENON_LIB_REPAIR_EDITS_MISSINGSTEPHINTS_H

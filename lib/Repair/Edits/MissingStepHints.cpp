@@ -1,6 +1,6 @@
-//===- LooseEnds.cpp - Signs that a statement is missing ------------------===//
+//===- MissingStepHints.cpp - Signs that a statement is missing -----------===//
 
-#include "LooseEnds.h"
+#include "MissingStepHints.h"
 
 #include "llvm/ADT/SetOperations.h"
 
@@ -16,7 +16,7 @@ static std::set<StringRef> initializedVariablesOf(const SystemCode &system, cons
       if (CodeContents value(item.initial); item.initial && value.calls.empty() && value.freeNames().empty())
         names.insert(item.name.name);
   };
-  for (const ast::Definition *definition : system.words.system)
+  for (const ast::Definition *definition : system.editContext.system)
     if (const auto *shared = dyn_cast<ast::SharedDefinition>(definition))
       add(shared->declaration);
   for (CodeContents all(&own.definition); const ast::Statement *statement : all.statements)
@@ -63,7 +63,7 @@ static std::map<StringRef, std::string> waysBackIn(const SystemCode &system) {
       const WrittenStep &form = system[*step];
       if (form.receives())
         needed[form.target].insert("");
-      if (form.kind == StepForm::Kind::Store)
+      if (form.kind == StepSummary::Kind::Store)
         needed[form.simple->target->parts.front().name].insert(wayBackFrom(*form.simple));
     }
   std::map<StringRef, std::string> ways;
@@ -73,9 +73,9 @@ static std::map<StringRef, std::string> waysBackIn(const SystemCode &system) {
   return ways;
 }
 
-LooseEnds::LooseEnds(const SystemCode &system, const Outline &own)
-    : initialized(initializedVariablesOf(system, own)), unchanged(initialized), unusedInputs(unusedInputsOf(own)),
-      reversingValues(waysBackIn(system)) {
+MissingStepHints::MissingStepHints(const SystemCode &system, const Outline &own)
+    : initializedVariables(initializedVariablesOf(system, own)), unchangedVariables(initializedVariables),
+      unusedInputs(unusedInputsOf(own)), reversingValues(waysBackIn(system)) {
   using Kind = ast::SimpleStatement::Kind;
   std::set<StringRef> sent, received, named, used;
   for (const Outline &outline : system.outlines)
@@ -84,14 +84,14 @@ LooseEnds::LooseEnds(const SystemCode &system, const Outline &own)
         const WrittenStep &form = system[step];
         // Count only shared writes for a declaration or a test, as by `cas`. Initializing a variable does not change
         // it.
-        set_subtract(unchanged,
+        set_subtract(unchangedVariables,
                      step.isSimple ? form.effects.writes : set_intersection(form.effects.writes, form.effects.shared));
         if (!form.simple)
           continue;
-        (form.kind == StepForm::Kind::Message ? used : named).insert(form.word);
+        (form.kind == StepSummary::Kind::Message ? used : named).insert(form.word);
         if (&outline == &own && form.transfersValues())
           for (StringRef variable : form.effects.writes)
-            afterStores[variable].push_back(
+            codeAfterStores[variable].push_back(
                 between(step.text.end(), row.alternative ? own.definition.range.End.getPointer() : row.text().end()));
         // An FSP action with a channel's name counts as both a send and a receive. So does this definition's own use of
         // a channel without an index, since it cannot be its own partner.
@@ -101,29 +101,29 @@ LooseEnds::LooseEnds(const SystemCode &system, const Outline &own)
         if (form.simple->kind != Kind::Write || isOwn)
           received.insert(form.word);
       }
-  unreceived = set_difference(sent, received);
-  unreceived.merge(set_difference(named, used));
-  unsent = set_difference(received, sent);
+  channelsWithoutReceiver = set_difference(sent, received);
+  channelsWithoutReceiver.merge(set_difference(named, used));
+  channelsWithoutSender = set_difference(received, sent);
 }
 
-bool LooseEnds::isResolvedBy(const StepForm &step) const {
-  if (step.kind == StepForm::Kind::Message)
-    return step.receives() && unreceived.contains(step.word);
-  return unchanged.contains(step.target);
+bool MissingStepHints::stronglySuggestsStep(const StepSummary &step) const {
+  if (step.kind == StepSummary::Kind::Message)
+    return step.receives() && channelsWithoutReceiver.contains(step.word);
+  return unchangedVariables.contains(step.target);
 }
 
-bool LooseEnds::isSuppliedBy(const StepForm &step) const {
-  if (step.kind == StepForm::Kind::Message)
-    return !step.receives() && unsent.contains(step.word);
+bool MissingStepHints::weaklySuggestsStep(const StepSummary &step) const {
+  if (step.kind == StepSummary::Kind::Message)
+    return !step.receives() && channelsWithoutSender.contains(step.word);
   auto back = reversingValues.find(step.target);
   return back != reversingValues.end() && back->second == step.value;
 }
 
-bool LooseEnds::hasResultAt(StringRef variable, const char *place) const {
-  auto stores = afterStores.find(variable);
-  if (stores == afterStores.end())
+bool MissingStepHints::isWorthSendingAt(StringRef variable, const char *place) const {
+  auto stores = codeAfterStores.find(variable);
+  if (stores == codeAfterStores.end())
     return unusedInputs.contains(variable);
-  return initialized.contains(variable) ||
+  return initializedVariables.contains(variable) ||
          any_of(stores->second, [&](StringRef rest) { return rest.begin() <= place && place <= rest.end(); });
 }
 

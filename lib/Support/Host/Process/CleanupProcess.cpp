@@ -1,4 +1,4 @@
-//===- Keeper.cpp - Cleaning up after a crash or kill ---------------------===//
+//===- CleanupProcess.cpp - Cleaning up after a crash or kill -------------===//
 
 #include "tenon/Support/Host/CleanupProcess.h"
 

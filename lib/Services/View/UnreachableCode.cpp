@@ -1,6 +1,6 @@
-//===- NeverRun.cpp - Unreachable statements, which a page dims -----------===//
+//===- UnreachableCode.cpp - Unreachable statements, which a page dims ----===//
 
-#include "NeverRun.h"
+#include "UnreachableCode.h"
 
 #include "tenon/Check/Goals/Coverage.h"
 #include "tenon/Lower/Lower.h"
@@ -9,7 +9,7 @@ using namespace llvm;
 
 namespace tenon {
 
-std::vector<SMRange> findNeverRun(ArrayRef<Answer> results, Lowering &lowering) {
+std::vector<SMRange> findUnreachableCode(ArrayRef<Answer> results, Lowering &lowering) {
   // The work limit suffices for about MaxStates states, so a system that is known to have more is skipped.
   constexpr Work MaxWork = 200 * WorkPerMillisecond;
   constexpr uint64_t MaxStates = 10'000;

@@ -1,12 +1,13 @@
-//===- FormulaJudge.cpp - Which runs of compiled steps violate a formula --===//
+//===- ViolationAutomaton.cpp - Which runs of compiled steps violate a formula -===//
 
-#include "FormulaJudge.h"
+#include "ViolationAutomaton.h"
 
 using namespace llvm;
 
 namespace tenon {
 
-FormulaJudge::FormulaJudge(const FormulaOverSteps &over, LivenessSteps &steps, bool isWeak, const Budget &budget)
+ViolationAutomaton::ViolationAutomaton(const FormulaOverSteps &over, LivenessSteps &steps, bool isWeak,
+                                       const Budget &budget)
     : over(over), steps(steps), isWeak(isWeak), alphabet(over.model, *over.formula), pool(alphabet),
       negation(pool.normalize(*over.formula, /*negated=*/true)),
       tableau(pool, negation, budget, trackedConditions(BitVector(over.conditions.size(), true))) {
@@ -16,21 +17,21 @@ FormulaJudge::FormulaJudge(const FormulaOverSteps &over, LivenessSteps &steps, b
 
 /// Maps the values of the conditions to the tableau's tracked bits. Each condition has its own labels, and so its own
 /// bit, without negation.
-BitVector FormulaJudge::trackedConditions(const BitVector &conditions) const {
+BitVector ViolationAutomaton::trackedConditions(const BitVector &conditions) const {
   BitVector tracked(alphabet.trackedCount());
   for (size_t i = 0; i < over.conditions.size(); ++i)
     tracked[*alphabet.literalOf(over.conditions[i]).tracked] = conditions[i];
   return tracked;
 }
 
-Duties FormulaJudge::dutiesOf(const BitVector &movers) {
+Duties ViolationAutomaton::dutiesOf(const BitVector &movers) {
   Duties duties = 0;
   for (unsigned thread : movers.set_bits())
     duties |= Duties(1) << threads.try_emplace(thread, threads.size()).first->second % DutyCount;
   return duties;
 }
 
-std::optional<RunAutomaton::StepKind> FormulaJudge::kindOf(Action action) {
+std::optional<RunAutomaton::StepKind> ViolationAutomaton::kindOf(Action action) {
   const NamedStep &named = steps.compiled->namedSteps()[action];
   StepKind kind{alphabet.letterOf(over.labelOf(seenAs(steps.system, named)))};
   if (isWeak) {
@@ -43,8 +44,8 @@ std::optional<RunAutomaton::StepKind> FormulaJudge::kindOf(Action action) {
   return hasTooManyDuties() ? std::nullopt : std::optional(kind);
 }
 
-std::optional<std::vector<RunAutomaton::Move>> FormulaJudge::movesOf(uint32_t from, uint32_t letter,
-                                                                     uint32_t valuation) {
+std::optional<std::vector<RunAutomaton::Move>> ViolationAutomaton::movesOf(uint32_t from, uint32_t letter,
+                                                                           uint32_t valuation) {
   BitVector values = tableau.valuesAfter(from, letter);
   values |= trackedConditions(steps.valuations[valuation]);
   std::optional<std::vector<Tableau::Edge>> edges = tableau.edges(from, letter, values);
@@ -60,7 +61,7 @@ std::optional<std::vector<RunAutomaton::Move>> FormulaJudge::movesOf(uint32_t fr
 }
 
 /// Assigns a duty bit to each until subformula, from the highest bit down.
-void FormulaJudge::addUntils(LtlId formula, DenseSet<LtlId> &seen) {
+void ViolationAutomaton::addUntils(LtlId formula, DenseSet<LtlId> &seen) {
   if (pool[formula].isSafety || !seen.insert(formula).second)
     return;
   if (pool[formula].kind == LtlPool::Kind::Until) {

@@ -1,17 +1,17 @@
-//===- SizeRounds.cpp - Alternating searches and proofs -------------------===//
+//===- SizeScheduler.cpp - Alternating searches and proofs ----------------===//
 
-#include "SizeRounds.h"
+#include "SizeScheduler.h"
 
 using namespace llvm;
 
 namespace tenon {
 
-SizeRounds::SizeRounds(Workspace &workspace, std::vector<SizeSeries *> questions)
+SizeScheduler::SizeScheduler(Workspace &workspace, std::vector<SizeSeries *> questions)
     : workspace(workspace), all(std::move(questions)), sizes(all.front()->sizes),
-      writtenSize(workspace.model().source.constants.lookup(sizes.constant).number()),
-      typicalSize(std::max<int64_t>(sizes.from, std::clamp<int64_t>(writtenSize, 2, 4))) {}
+      declaredSize(workspace.model().source.constants.lookup(sizes.constant).number()),
+      typicalSize(std::max<int64_t>(sizes.from, std::clamp<int64_t>(declaredSize, 2, 4))) {}
 
-void SizeRounds::run(SizeEffort aim) {
+void SizeScheduler::run(SizeEffort aim) {
   const Budget &budget = workspace.lowering().theBudget();
   searchNextSize(); // Search once even if the budget is spent, to learn which results the questions have.
   for (const Effort &next : aim == SizeEffort::Verdict ? std::vector{Brief, Thorough} : std::vector{Brief}) {
@@ -33,13 +33,13 @@ void SizeRounds::run(SizeEffort aim) {
 //===----------------------------------------------------------------------===//
 
 /// Returns the work limit, scaled up if the user has set a large state limit.
-Work SizeRounds::raised(Work work) const {
+Work SizeScheduler::scaledToStateLimit(Work work) const {
   uint64_t states = workspace.lowering().theBudget().stateLimit();
   return states == UINT64_MAX ? work : std::max(work, SaturatingMultiply(states, WorkPerLimitState));
 }
 
 /// Returns the total work that a question's searches may take, as far as this track needs the next size.
-Work SizeRounds::allowanceOf(const SizeSeries &series, const SizeTrack &track) const {
+Work SizeScheduler::allowanceOf(const SizeSeries &series, const SizeTrack &track) const {
   if (track.failsAt || track.whyUndecided)
     return 0;
   // Search small sizes even after a proof, since only a search detects vacuity and produces warnings.
@@ -49,27 +49,27 @@ Work SizeRounds::allowanceOf(const SizeSeries &series, const SizeTrack &track) c
     return SizedChecker::Unlimited;
   bool isHidden = reachesError(series.question.system);
   bool isBelowProof = track.proof && track.proof->isFound() && !track.isProved();
-  if (isBelowProof || (series.next <= std::max(typicalSize, writtenSize) && !isHidden))
-    return raised(NeededWork);
+  if (isBelowProof || (series.next <= std::max(typicalSize, declaredSize) && !isHidden))
+    return scaledToStateLimit(NeededWork);
   bool isUnsettled = (track.proof && !track.isProved()) || !track.answer.meetsExpectation();
   const Effort &own = isUnsettled && !isHidden ? effort : Brief;
-  return series.next < sizes.from + own.sizeCount || series.next <= writtenSize ? raised(own.search) : 0;
+  return series.next < sizes.from + own.sizeCount || series.next <= declaredSize ? scaledToStateLimit(own.search) : 0;
 }
 
 /// Returns the work that the search of the next size may take, or 0 if it should not be searched now.
-Work SizeRounds::allowanceOf(const SizeSeries &series) const {
-  if (series.isInvalid || !sizes.contains(series.next))
+Work SizeScheduler::allowanceOf(const SizeSeries &series) const {
+  if (series.hasModelErrors || !sizes.contains(series.next))
     return 0;
-  Work total = series.spent == 0 ? raised(NeededWork) : 0;
+  Work total = series.workSpent == 0 ? scaledToStateLimit(NeededWork) : 0;
   for (const SizeTrack &track : series.tracks)
     total = std::max(total, allowanceOf(series, track));
   if (total == SizedChecker::Unlimited)
     return total;
-  return series.spent + series.lastWork < total ? total - series.spent : 0;
+  return series.workSpent + series.lastWork < total ? total - series.workSpent : 0;
 }
 
 /// Searches the least size that some question still needs. Returns false if there is none.
-bool SizeRounds::searchNextSize() {
+bool SizeScheduler::searchNextSize() {
   int64_t size = INT64_MAX;
   for (const SizeSeries *series : all)
     if (allowanceOf(*series) != 0)
@@ -86,20 +86,20 @@ bool SizeRounds::searchNextSize() {
 /// Returns true if the answers contain a failure that the series has not recorded.
 static bool hasNewFailure(const SizeSeries &series, ArrayRef<Answer> answers) {
   return any_of(answers, [&](const Answer &answer) {
-    auto isKnown = [&](const SizeTrack &track) { return track.failsAt && track.isContinuedBy(answer); };
+    auto isKnown = [&](const SizeTrack &track) { return track.failsAt && track.matchesAnswer(answer); };
     return (SizeSeries::isFailure(answer) || answer.unconfirmed) && none_of(series.tracks, isKnown);
   });
 }
 
-void SizeRounds::search(SizeSeries &series, SizedChecker &checker) {
+void SizeScheduler::search(SizeSeries &series, SizedChecker &checker) {
   Stopwatch watch;
   SizedChecker::Outcome outcome = checker.ask(series.question, allowanceOf(series));
   // Retry with more work, since it may have run out while the counterexample was being shortened or explained.
-  if (outcome.isCut && hasNewFailure(series, outcome.answers))
+  if (outcome.ranOutOfWork && hasNewFailure(series, outcome.answers))
     outcome = checker.ask(series.question, outcome.work + NeededWork);
   series.seconds += watch.seconds();
   if (!outcome.errors.empty())
-    return refuse(series, series.next, outcome.errors);
+    return handleErrorsAtSize(series, series.next, outcome.errors);
   series.add(std::move(outcome));
   for (SizeTrack &track : series.tracks)
     if (!track.proof)
@@ -108,27 +108,27 @@ void SizeRounds::search(SizeSeries &series, SizedChecker &checker) {
 
 /// Searches, without a work limit, the sizes that must be decided but were not reached: the model's own size, and the
 /// rest of a bounded range. The model's own size comes first, because the smaller ones together may use up the budget.
-void SizeRounds::searchRequiredSizes() {
+void SizeScheduler::searchRequiredSizes() {
   auto hasTime = [&] { return workspace.lowering().theBudget().exceeded() == Budget::Limit::None; };
   auto lacksWrittenSize = [&](const SizeTrack &track) {
-    return !track.failsAt && track.next <= writtenSize && !track.isProvedFrom(writtenSize);
+    return !track.failsAt && track.next <= declaredSize && !track.isProvedFrom(declaredSize);
   };
   std::optional<SizedChecker> checker;
   for (SizeSeries *series : all) {
     // Skip this if the search of a bounded range continues with that size anyway.
-    bool comesNext = sizes.to && series->next == writtenSize;
-    if (!sizes.contains(writtenSize) || comesNext || series->isInvalid || none_of(series->tracks, lacksWrittenSize) ||
-        !hasTime())
+    bool comesNext = sizes.to && series->next == declaredSize;
+    if (!sizes.contains(declaredSize) || comesNext || series->hasModelErrors ||
+        none_of(series->tracks, lacksWrittenSize) || !hasTime())
       continue;
     Stopwatch watch;
     if (!checker)
-      checker.emplace(workspace, sizes, static_cast<int32_t>(writtenSize));
+      checker.emplace(workspace, sizes, static_cast<int32_t>(declaredSize));
     SizedChecker::Outcome outcome = checker->ask(series->question, SizedChecker::Unlimited);
     series->seconds += watch.seconds();
     if (outcome.errors.empty())
       series->addFailures(std::move(outcome));
     else
-      refuse(*series, writtenSize, outcome.errors);
+      handleErrorsAtSize(*series, declaredSize, outcome.errors);
   }
   isCompletingRange = sizes.to.has_value();
   while (isCompletingRange && hasTime() && searchNextSize()) {
@@ -138,14 +138,14 @@ void SizeRounds::searchRequiredSizes() {
 /// Handles the errors that a model has at some size. At a large size of an unbounded range, they usually come from
 /// Tenon's limits on threads, sets and arrays, so they only leave the unproved goals unknown. Otherwise they are
 /// reported.
-void SizeRounds::refuse(SizeSeries &series, int64_t size, ArrayRef<Diagnostic> errors) {
+void SizeScheduler::handleErrorsAtSize(SizeSeries &series, int64_t size, ArrayRef<Diagnostic> errors) {
   constexpr int64_t LastSmallSize = 8;
-  if (!sizes.to && size > std::max({LastSmallSize, writtenSize, typicalSize}))
+  if (!sizes.to && size > std::max({LastSmallSize, declaredSize, typicalSize}))
     return series.stop(errors.front().message);
-  series.isInvalid = true;
+  series.hasModelErrors = true;
   std::string note = "this is with " + nameOfSize(sizes, size);
-  if (size < writtenSize)
-    note += "; " + sizesAbove(series.question, sizes, size) + " begins above that size";
+  if (size < declaredSize)
+    note += "; " + everyClauseAbove(series.question, sizes, size) + " begins above that size";
   for (Diagnostic error : errors)
     report(std::move(error.note(note)));
 }
@@ -154,7 +154,7 @@ void SizeRounds::refuse(SizeSeries &series, int64_t size, ArrayRef<Diagnostic> e
 // Proofs
 //===----------------------------------------------------------------------===//
 
-SizeProof *SizeRounds::proofFor(const Question &question, const Answer &answer) {
+SizeProof *SizeScheduler::proofFor(const Question &question, const Answer &answer) {
   const Model &model = workspace.model();
   // A violated safety answer names the failing component as its property, so take the question's property then.
   bool hasOwn = answer.kind == CheckKind::Invariant || answer.isDefaultProperty || answer.property.empty();
@@ -170,17 +170,17 @@ SizeProof *SizeRounds::proofFor(const Question &question, const Answer &answer) 
   return &proof;
 }
 
-const SizeTrack *SizeRounds::findTrack(StringRef system, function_ref<bool(const SizeTrack &)> fits) const {
+const SizeTrack *SizeScheduler::findTrack(StringRef system, function_ref<bool(const SizeTrack &)> fits) const {
   for (const SizeSeries *series : all)
     for (const SizeTrack &track : series->tracks)
-      if (series->question.system == system && !series->isInvalid && fits(track))
+      if (series->question.system == system && !series->hasModelErrors && fits(track))
         return &track;
   return nullptr;
 }
 
 /// Returns true if the system is known to reach ERROR at some size. No proof can succeed then, and other goals may fail
 /// only as a consequence.
-bool SizeRounds::reachesError(StringRef system) const {
+bool SizeScheduler::reachesError(StringRef system) const {
   auto safety = proofs.find({system.str(), ""});
   return safety != proofs.end() &&
          findTrack(system, [&](const SizeTrack &track) { return track.failsAt && track.proof == &safety->second; });
@@ -188,14 +188,14 @@ bool SizeRounds::reachesError(StringRef system) const {
 
 /// Makes one proof attempt for each invariant if `ofInvariants`, and otherwise for each other goal. Returns true if
 /// there was any attempt.
-bool SizeRounds::attemptProofs(bool ofInvariants) {
+bool SizeScheduler::attemptProofs(bool ofInvariants) {
   bool hasTried = false;
   for (SizeSeries *series : all) {
     Stopwatch watch;
     for (SizeTrack &track : series->tracks) {
       bool hasTurn = (track.answer.kind == CheckKind::Invariant) == ofInvariants;
       if (hasTurn && track.proof && !track.failsAt && sizes.contains(track.next) && !track.proof->isFound() &&
-          !series->isInvalid)
+          !series->hasModelErrors)
         hasTried |= attemptProof(track, series->question);
     }
     series->seconds += watch.seconds();
@@ -203,10 +203,10 @@ bool SizeRounds::attemptProofs(bool ofInvariants) {
   return hasTried;
 }
 
-bool SizeRounds::attemptProof(SizeTrack &track, const Question &question) {
+bool SizeScheduler::attemptProof(SizeTrack &track, const Question &question) {
   if (reachesError(question.system))
     track.proof->giveUp("the system can reach ERROR; see its safety");
-  Work allowance = raised(effort.proof);
+  Work allowance = scaledToStateLimit(effort.proof);
   // The proof of an invariant also rules out ERROR, so the safety goal waits for such a proof and reuses it.
   if (track.answer.kind == CheckKind::Safety && question.property.empty() && !track.answer.isDefaultProperty) {
     auto isInvariant = [](const SizeTrack &other) {
@@ -214,16 +214,16 @@ bool SizeRounds::attemptProof(SizeTrack &track, const Question &question) {
     };
     auto isFound = [&](const SizeTrack &other) { return isInvariant(other) && other.proof->isFound(); };
     auto isPending = [&](const SizeTrack &other) {
-      return isInvariant(other) && sizes.contains(other.next) && other.proof->canGoOn(allowance);
+      return isInvariant(other) && sizes.contains(other.next) && other.proof->canAttempt(allowance);
     };
     if (const SizeTrack *stronger = findTrack(question.system, isFound))
       track.proof = stronger->proof;
     else if (findTrack(question.system, isPending))
       return false;
   }
-  if (!track.proof->canGoOn(allowance))
+  if (!track.proof->canAttempt(allowance))
     return false;
-  track.proof->goOn(track.next, allowance);
+  track.proof->attemptNext(track.next, allowance);
   return true;
 }
 
@@ -233,7 +233,7 @@ bool SizeRounds::attemptProof(SizeTrack &track, const Question &question) {
 
 /// Reports a diagnostic, unless one of the same kind is already at that place. Messages may differ by size, so named
 /// warnings are compared by name.
-void SizeRounds::report(Diagnostic diagnostic) {
+void SizeScheduler::report(Diagnostic diagnostic) {
   DiagnosticEngine &diagnostics = workspace.diagnostics();
   auto isSame = [&](const Diagnostic &known) {
     return known.range.Start == diagnostic.range.Start && known.name == diagnostic.name &&
@@ -250,7 +250,7 @@ void SizeRounds::report(Diagnostic diagnostic) {
 
 /// Reports the warnings of the last size that was searched. Below `typicalSize`, they count only at the end of the
 /// range, or as hints at why the goal fails.
-void SizeRounds::reportWarnings(const SizeSeries &series) {
+void SizeScheduler::reportWarnings(const SizeSeries &series) {
   int64_t size = series.next - 1;
   bool fails =
       any_of(series.tracks, [](const SizeTrack &track) { return track.failsAt && !track.answer.meetsExpectation(); });

@@ -1,7 +1,7 @@
-//===- SizeRounds.h - Alternating searches and proofs ---------------------===//
+//===- SizeScheduler.h - Alternating searches and proofs ------------------===//
 
-#ifndef TENON_LIB_SERVICES_WORKSPACE_SIZEROUNDS_H
-#define TENON_LIB_SERVICES_WORKSPACE_SIZEROUNDS_H
+#ifndef TENON_LIB_SERVICES_WORKSPACE_SIZESCHEDULER_H
+#define TENON_LIB_SERVICES_WORKSPACE_SIZESCHEDULER_H
 
 #include "SizeSeries.h"
 
@@ -13,9 +13,9 @@ namespace tenon {
 
 /// Schedules the work on questions that have the same sizes. In each iteration, every undecided question is searched at
 /// one more size, and every unfinished proof gets one more attempt.
-class SizeRounds {
+class SizeScheduler {
 public:
-  SizeRounds(Workspace &workspace, std::vector<SizeSeries *> questions);
+  SizeScheduler(Workspace &workspace, std::vector<SizeSeries *> questions);
 
   /// Runs until everything is decided or the work is used up, and reports errors and warnings to the workspace. The
   /// tracks of the questions then point to proofs that this object owns.
@@ -28,13 +28,13 @@ private:
     int64_t sizeCount;
   };
 
-  Work raised(Work work) const;
+  Work scaledToStateLimit(Work work) const;
   Work allowanceOf(const SizeSeries &series, const SizeTrack &track) const;
   Work allowanceOf(const SizeSeries &series) const;
   bool searchNextSize();
   void search(SizeSeries &series, SizedChecker &checker);
   void searchRequiredSizes();
-  void refuse(SizeSeries &series, int64_t size, llvm::ArrayRef<Diagnostic> errors);
+  void handleErrorsAtSize(SizeSeries &series, int64_t size, llvm::ArrayRef<Diagnostic> errors);
 
   SizeProof *proofFor(const Question &question, const Answer &answer);
   const SizeTrack *findTrack(llvm::StringRef system, llvm::function_ref<bool(const SizeTrack &)> fits) const;
@@ -49,14 +49,14 @@ private:
   /// `Thorough`.
   static constexpr Effort Brief{300 * WorkPerMillisecond, 150 * WorkPerMillisecond, 12};
   static constexpr Effort Thorough{2000 * WorkPerMillisecond, 600 * WorkPerMillisecond, 32};
-  /// The work limit for the sizes below a proof, and for those up to `typicalSize` or `writtenSize`.
+  /// The work limit for the sizes below a proof, and for those up to `typicalSize` or `declaredSize`.
   static constexpr Work NeededWork = 2000 * WorkPerMillisecond;
 
   Workspace &workspace;
   std::vector<SizeSeries *> all;
   const Sizes sizes;
-  int64_t writtenSize; ///< The value that the constant has in the workspace.
-  int64_t typicalSize; ///< `writtenSize` clamped to 2..4, but at least the first size that was asked.
+  int64_t declaredSize; ///< The value that the constant has in the workspace.
+  int64_t typicalSize;  ///< `declaredSize` clamped to 2..4, but at least the first size that was asked.
   Effort effort = Brief;
   bool isCompletingRange = false; ///< True once the efforts are used up, while the rest of a bounded range is searched.
   std::map<std::pair<std::string, std::string>, SizeProof> proofs; ///< By system and property.
@@ -64,4 +64,4 @@ private:
 
 } // namespace tenon
 
-#endif // TENON_LIB_SERVICES_WORKSPACE_SIZEROUNDS_H
+#endif // TENON_LIB_SERVICES_WORKSPACE_SIZESCHEDULER_H

@@ -1,7 +1,7 @@
-//===- FormulaJudge.h - Which runs of compiled steps violate a formula ----===//
+//===- ViolationAutomaton.h - Which runs of compiled steps violate a formula -===//
 
-#ifndef TENON_LIB_CHECK_GOALS_FORMULAJUDGE_H
-#define TENON_LIB_CHECK_GOALS_FORMULAJUDGE_H
+#ifndef TENON_LIB_CHECK_GOALS_VIOLATIONAUTOMATON_H
+#define TENON_LIB_CHECK_GOALS_VIOLATIONAUTOMATON_H
 
 #include "FormulaOverSteps.h"
 
@@ -13,9 +13,9 @@ namespace tenon {
 /// An automaton that accepts the runs that violate a formula, and with `isWeak` only the weakly fair ones. Each thread
 /// and each until subformula needs one acceptance condition (a *duty*), and the judge gives up if there are more than
 /// 64. The arguments must outlive it.
-class FormulaJudge final : public RunAutomaton {
+class ViolationAutomaton final : public RunAutomaton {
 public:
-  FormulaJudge(const FormulaOverSteps &over, LivenessSteps &steps, bool isWeak, const Budget &budget);
+  ViolationAutomaton(const FormulaOverSteps &over, LivenessSteps &steps, bool isWeak, const Budget &budget);
 
   std::optional<StepKind> kindOf(Action action) override;
   uint32_t valuationOf(const uint64_t *state) override { return steps.valuationOf(state); }
@@ -44,4 +44,4 @@ private:
 
 } // namespace tenon
 
-#endif // TENON_LIB_CHECK_GOALS_FORMULAJUDGE_H
+#endif // TENON_LIB_CHECK_GOALS_VIOLATIONAUTOMATON_H

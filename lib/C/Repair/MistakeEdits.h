@@ -1,7 +1,7 @@
-//===- SlipEdits.h - Edits that undo common mistakes in C programs --------===//
+//===- MistakeEdits.h - Edits that undo common mistakes in C programs -----===//
 
-#ifndef TENON_LIB_C_REPAIR_SLIPEDITS_H
-#define TENON_LIB_C_REPAIR_SLIPEDITS_H
+#ifndef TENON_LIB_C_REPAIR_MISTAKEEDITS_H
+#define TENON_LIB_C_REPAIR_MISTAKEEDITS_H
 
 #include "tenon/C/Repair/TestRepair.h"
 #include "tenon/Repair/Edits/SourceEdit.h"
@@ -12,7 +12,7 @@ namespace tenon::seq {
 using TakenBranch = std::pair<const char *, unsigned>;
 
 /// An edit that undoes a possible mistake of the programmer. The result need not be a valid program.
-struct SlipEdit {
+struct MistakeEdit {
   /// How rare the mistake is. Each mutation level enables two more of these.
   enum Rarity : unsigned { Typical = 1, Common, Occasional, Rare, Invented, SpecialCase };
   Rarity rarity;
@@ -22,9 +22,9 @@ struct SlipEdit {
 };
 
 /// Returns all edits of the mutation level, sorted by rarity. The failing tests suggest numbers and words.
-std::vector<SlipEdit> slipEdits(const CFrontend &frontend, llvm::ArrayRef<const ProgramTest *> failing,
-                                const MutationOptions &options);
+std::vector<MistakeEdit> proposeMistakeEdits(const CFrontend &frontend, llvm::ArrayRef<const ProgramTest *> failing,
+                                             const MutationOptions &options);
 
 } // namespace tenon::seq
 
-#endif // TENON_LIB_C_REPAIR_SLIPEDITS_H
+#endif // TENON_LIB_C_REPAIR_MISTAKEEDITS_H

@@ -1,6 +1,6 @@
-//===- LiveSystem.cpp - A system prepared for liveness checks -------------===//
+//===- LivenessSystem.cpp - A system prepared for liveness checks ---------===//
 
-#include "tenon/Check/Goals/LiveSystem.h"
+#include "tenon/Check/Goals/LivenessSystem.h"
 
 #include "tenon/Core/Ltl/SafetyMonitor.h"
 #include "tenon/Lower/Memory/SharedLists.h"
@@ -10,12 +10,12 @@ using namespace llvm;
 
 namespace tenon {
 
-void LiveSystem::separate(const Model &model) {
-  written = network;
+void LivenessSystem::identifyThreads(const Model &model) {
+  unseparatedNetwork = network;
   threads = separateThreads(network, [&](const Component &part) { return isDeclaredProperty(*part.lts, model); });
 }
 
-Alphabet LiveSystem::actions() const {
+Alphabet LivenessSystem::actions() const {
   Alphabet visible = network.visibleAlphabet();
   if (!threads.beyond)
     return visible;
@@ -24,21 +24,21 @@ Alphabet LiveSystem::actions() const {
   return {network.table, std::move(labels)};
 }
 
-Run LiveSystem::runAlong(Lasso lasso, Run::Detail detail, const BitVector &stuck) const {
+Run LivenessSystem::runAlong(Lasso lasso, Run::Detail detail, const BitVector &stuck) const {
   for (Step &step : concat<Step>(lasso.prefix.steps, lasso.cycle))
     if (graph && step.visibleLabel == graph->rest)
       step = {};
-    else if (written && step.label == LabelTable::Tau && network.hiddenName(step.visibleLabel).empty())
+    else if (unseparatedNetwork && step.label == LabelTable::Tau && network.hiddenName(step.visibleLabel).empty())
       step.visibleLabel = LabelTable::Tau;
   std::vector<std::string> names;
   for (unsigned thread : stuck.set_bits())
     names.push_back(threads.names[thread]);
-  const Network &source = written ? *written : network;
+  const Network &source = unseparatedNetwork ? *unseparatedNetwork : network;
   return names.empty() ? runOf(source, lasso.prefix.steps, lasso.cycle, detail)
                        : stuckRunOf(source, lasso, names, detail);
 }
 
-void LiveSystem::tidy(Run &run) const {
+void LivenessSystem::removeArtificialSteps(Run &run) const {
   if (!graph)
     return;
   erase_if(run.trace, [](const Run::Step &step) { return step.isInitialChoice || step.movers.empty(); });
@@ -48,17 +48,17 @@ void LiveSystem::tidy(Run &run) const {
     run.network = nullptr;
 }
 
-void LiveSystem::noteReduction(Answer &answer) const {
+void LivenessSystem::noteReduction(Answer &answer) const {
   if (graph && !isPart())
-    answer.meetsBound = threads.beyond.has_value();
+    answer.hitsBound = threads.beyond.has_value();
   if (isReduced() || isSearchReduced)
     answer.method = ReducedMethod;
   else if (!refusal.empty())
     answer.notes.push_back(refusal);
 }
 
-void LiveSystem::qualifyCertificate(Answer &answer) const {
-  if (isReduced() && answer.verdict == Verdict::Holds && answer.certified == true && answer.isAfterTranslation)
+void LivenessSystem::qualifyCertificate(Answer &answer) const {
+  if (isReduced() && answer.verdict == Verdict::Holds && answer.certified == true && answer.trustsTranslation)
     answer.notes.emplace_back("the whole graph is too large, so the certificate trusts the reductions");
 }
 
@@ -83,10 +83,10 @@ bool isDecidedByPrefix(const Model &model, const TemporalFormula &formula, const
 }
 
 bool asksForReduction(const Question &question) {
-  return question.method.engine && question.method.engine->usesPasses();
+  return question.method.engine && question.method.engine->usesReductions();
 }
 
-const Engine *methodFor(const LiveSystem &system, const Question &question, const EngineTable &engines) {
+const Engine *methodFor(const LivenessSystem &system, const Question &question, const EngineTable &engines) {
   // A graph is a network with one component, which the reducing engines cannot improve on.
   return system.graph && (!question.method.engine || asksForReduction(question)) ? &engines.direct()
                                                                                  : question.method.engine;
@@ -101,51 +101,52 @@ bool usesComponentLts(const Question &question, Lowering &lowering, const CheckO
     return false;
   if (!data || (named && !isDirect && !asksForReduction(question)))
     return true;
-  if (!isDirect && staysWhole(question.system, lowering, options.engines->schedule().openingStates))
+  if (!isDirect && staysWhole(question.system, lowering, options.engines->schedule().smallSystemStates))
     return false;
   // Finding out that the components are too large takes about a second, so first try whether the whole graph is small.
   constexpr uint64_t Few = uint64_t(1) << 14;
-  uint64_t most = TransitionsOfState * options.engines->schedule().openingStates;
+  uint64_t most = TransitionsOfState * options.engines->schedule().smallSystemStates;
   return lowering.hasSmallParts(*data, std::min(Few, most)) ||
          (!(!isDirect && whyNotExplicit(*data).empty() &&
             lowering.graph(*data, {.maxStates = Few / TransitionsOfState})) &&
           lowering.hasSmallParts(*data, most));
 }
 
-Lowered<LiveSystem> liveSystemOf(Lowered<Network> network) {
+Lowered<LivenessSystem> livenessSystemOf(Lowered<Network> network) {
   if (!network)
     return network.failure();
-  return LiveSystem(std::move(*network));
+  return LivenessSystem(std::move(*network));
 }
 
-Lowered<LiveSystem> graphWithView(const Question &question, const GraphOptions &view, Lowering &lowering) {
+Lowered<LivenessSystem> graphWithOptions(const Question &question, const GraphOptions &view, Lowering &lowering) {
   auto graph = lowering.graph(*lowering.theModel().findSystem(question.system), view);
   if (!graph)
     return graph.failure();
-  return LiveSystem(std::move(graph));
+  return LivenessSystem(std::move(graph));
 }
 
-Lowered<LiveSystem> graphFor(const Question &question, GraphOptions view, Lowering &lowering,
-                             const CheckOptions &options, function_ref<bool(const LiveSystem &)> isViolated,
-                             function_ref<bool(const LiveSystem &)> isEnough, function_ref<bool()> isSettled) {
+Lowered<LivenessSystem> graphFor(const Question &question, GraphOptions view, Lowering &lowering,
+                                 const CheckOptions &options, function_ref<bool(const LivenessSystem &)> isViolated,
+                                 function_ref<bool(const LivenessSystem &)> acceptsSubgraph,
+                                 function_ref<bool()> isSettled) {
   auto build = [&](StepPasses passes, uint64_t maxStates) {
     GraphOptions own = view;
     own.passes = passes;
     own.maxStates = std::min(maxStates, view.maxStates);
     own.jobs = options.jobs;
-    return graphWithView(question, own, lowering);
+    return graphWithOptions(question, own, lowering);
   };
-  uint64_t opening = options.engines->schedule().openingStates;
+  uint64_t opening = options.engines->schedule().smallSystemStates;
   if (isViolated && !question.method.engine) {
-    view.firstPart = opening;
-    view.isEnough = [&](const SystemGraph &part) {
-      return isViolated(LiveSystem(std::make_shared<const SystemGraph>(part)));
+    view.firstSubgraphSize = opening;
+    view.acceptsSubgraph = [&](const SystemGraph &part) {
+      return isViolated(LivenessSystem(std::make_shared<const SystemGraph>(part)));
     };
   }
   if (question.method.engine && !asksForReduction(question))
     return build({}, UINT64_MAX);
   auto unreduced = [&](const char *obstacle, uint64_t maxStates = UINT64_MAX) {
-    Lowered<LiveSystem> whole = build({}, maxStates);
+    Lowered<LivenessSystem> whole = build({}, maxStates);
     if (whole && asksForReduction(question))
       whole->refusal = question.method.engine->refusal(createStringError(obstacle));
     return whole;
@@ -153,9 +154,9 @@ Lowered<LiveSystem> graphFor(const Question &question, GraphOptions view, Loweri
   if (asksForReduction(question) && !options.engines->allowsPartialOrder)
     return unreduced("partial order is off");
   if (!question.method.engine || options.certify)
-    if (Lowered<LiveSystem> small = options.certify
-                                        ? unreduced("the certificate is for the whole graph", MaxCertifiedGraph)
-                                        : build({}, opening);
+    if (Lowered<LivenessSystem> small = options.certify
+                                            ? unreduced("the certificate is for the whole graph", MaxCertifiedGraph)
+                                            : build({}, opening);
         !small.failure().hasTooManyStates())
       return small;
   auto isSmallIfReduced = [&] {
@@ -168,12 +169,12 @@ Lowered<LiveSystem> graphFor(const Question &question, GraphOptions view, Loweri
   const char *obstacle = nullptr;
   // The reduced graph is freed before the whole one is built.
   {
-    Lowered<LiveSystem> large = build(StepPasses::all(options.engines->allowsPartialOrder), UINT64_MAX);
+    Lowered<LivenessSystem> large = build(StepPasses::all(options.engines->allowsPartialOrder), UINT64_MAX);
     if (!large || !large->isReduced() || large->isPart())
       return large;
     if (large->network.components.front().lts->hasError())
       obstacle = "the system can reach ERROR";
-    else if (isEnough && !isEnough(*large))
+    else if (acceptsSubgraph && !acceptsSubgraph(*large))
       obstacle = "the formula notices steps that it does not name";
     else
       return large;

@@ -1,0 +1,31 @@
+//===- tenon/Services/Workspace/RepairInSequence.h - Several repairs of one model -===//
+
+#ifndef TENON_SERVICES_WORKSPACE_REPAIRINSEQUENCE_H
+#define TENON_SERVICES_WORKSPACE_REPAIRINSEQUENCE_H
+
+#include "tenon/Repair/Selection/JoinedSource.h"
+#include "tenon/Services/Workspace/Workspace.h"
+
+namespace tenon {
+
+struct RepairedModel {
+  std::vector<Answer> results; ///< One for each task.
+  std::string text;            ///< The text with all repairs applied, or the original if there are none.
+};
+
+/// Progress callbacks, for a caller that reports partial results if the run is interrupted.
+struct RepairListener {
+  std::function<void(const RepairTask &)> onTaskBegin = [](const RepairTask &) {};
+  std::function<void(const Answer &)> onTaskEnd = [](const Answer &) {}; ///< Gets the first answer to each task.
+};
+
+/// Runs the tasks in order, each on the text that the earlier repairs have produced. It starts from the text of
+/// `joined`, or of the workspace if that is null. A task is tried at most twice. Errors are those of
+/// Workspace::repair().
+llvm::Expected<RepairedModel> repairInSequence(Workspace &workspace, llvm::ArrayRef<RepairTask> tasks,
+                                               const RepairSettings &how, const JoinedSource *joined = nullptr,
+                                               const RepairListener &listener = {});
+
+} // namespace tenon
+
+#endif // TENON_SERVICES_WORKSPACE_REPAIRINSEQUENCE_H
