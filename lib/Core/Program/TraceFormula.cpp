@@ -121,7 +121,7 @@ void ProgramRun::append(const ProgramSystem &system, const SystemStep &step, Arr
   moves.append(moveOf(system, step, inputs));
 }
 
-ProgramRun runOf(const ProgramSystem &system, ArrayRef<SystemStep> steps, const TraceFormula &formula,
+ProgramRun runOf(const ProgramSystem &system, const InternedVector<SystemStep> &steps, const TraceFormula &formula,
                  ArrayRef<DataValue> values) {
   ProgramRun run;
   DenseMap<VariableId, size_t> choiceOf;

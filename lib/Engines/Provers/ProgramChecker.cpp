@@ -20,11 +20,10 @@ std::optional<ProgramRun> canonicalRun(const ProgramSystem &system, Reachability
                                        const Budget &budget) {
   constexpr uint64_t RunEffort = 50'000'000;
   TraceFormula formula(system);
-  std::vector<SystemStep> steps;
+  InternedVector<SystemStep> steps;
   Place place = initialPlace(system);
   for (uint32_t position : positions) {
-    steps.push_back(stepsFrom(system, place)[position]);
-    formula.push(steps.back());
+    steps.append(stepsFrom(system, place)[position]);
     place = steps.back().target;
   }
   std::vector<Term> enabled;
@@ -32,10 +31,12 @@ std::optional<ProgramRun> canonicalRun(const ProgramSystem &system, Reachability
     for (const SystemStep &step : stepsFrom(system, place))
       if (!enabled.emplace_back(enabling.of(step)))
         return std::nullopt;
-  // Without nondeterministic values, the run needs no solver.
-  if (formula.choices().empty())
+  // Without nondeterministic values, the run needs neither a formula of its steps nor a solver.
+  if (formula.choices().empty() && all_of(steps.distinct(), [](const SystemStep &step) { return step.inputs.empty(); }))
     if (ProgramRun run = runOf(system, steps, formula, {}); !run.replay.problem)
       return run;
+  for (const SystemStep &step : steps)
+    formula.push(step);
   SmtContext smt(*system.terms);
   SmtSolver solver(smt, RunEffort);
   solver.add(formula.formula());

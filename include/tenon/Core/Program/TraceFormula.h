@@ -87,7 +87,7 @@ struct ProgramRun {
 
 /// The run of the trace in which choices()[i] is values[i], replayed. Only the initial state of the formula is read, so
 /// the steps need not have been pushed.
-ProgramRun runOf(const ProgramSystem &system, llvm::ArrayRef<SystemStep> steps, const TraceFormula &formula,
+ProgramRun runOf(const ProgramSystem &system, const InternedVector<SystemStep> &steps, const TraceFormula &formula,
                  llvm::ArrayRef<DataValue> values);
 
 } // namespace tenon
