@@ -82,16 +82,16 @@ public:
   template <typename Body> void forEachOfLevel(size_t level, Body body);
 
 private:
-  static constexpr bool Forgets = requires { &Store::forget; };
+  static constexpr bool ReleasesKeys = requires { &Store::releaseKeys; };
   static Store makeStore(const Product &source, unsigned jobCount) {
-    if constexpr (Forgets)
+    if constexpr (ReleasesKeys)
       return Store(source, jobCount);
     else
       return Store(source.words(), jobCount);
   }
   /// Successors wait for this many others before they are looked up, so that memory is read ahead.
   size_t batchSize() const {
-    if constexpr (Forgets)
+    if constexpr (ReleasesKeys)
       return states.batchSize();
     return 128;
   }
@@ -190,7 +190,7 @@ template <typename Store> SearchStatistics Explorer<Store>::statistics() const {
 }
 
 template <typename Store> void Explorer<Store>::beginLevel() {
-  if constexpr (Forgets) {
+  if constexpr (ReleasesKeys) {
     states.beginLevel();
     firstLevel = levelCount();
     bounds.erase(bounds.begin(), bounds.end() - jobs());
@@ -283,9 +283,9 @@ template <typename Store> template <typename Visitor> void Explorer<Store>::work
         return halt(Budget::Limit::Memory);
     }
     auto s = states.states().state(w.owner, w.next++);
-    if constexpr (Forgets)
+    if constexpr (ReleasesKeys)
       if (w.next == w.blockEnd)
-        states.forget(w.owner, w.blockBegin, w.blockEnd);
+        states.releaseKeys(w.owner, w.blockBegin, w.blockEnd);
     const uint64_t *vector = w.states.load(s);
     size_t first = w.buffer.size();
     w.transitions += w.expander.expand(vector, w.buffer);

@@ -129,7 +129,7 @@ std::optional<bool> certifyCover(const ViewInvariant &invariant, const Model &mo
   Lowering lowering(*resized, diagnostics, budget, language);
   std::unique_ptr<reference::System> source;
   reference::SystemOptions options{.property = parametricPropertyOf(*system.parametric, *parts, *resized)};
-  if (errorToBool(interpret(sized, lowering, options).moveInto(source)))
+  if (errorToBool(createInterpreter(sized, lowering, options).moveInto(source)))
     return std::nullopt;
   StateCover cover(invariant, sized, size);
   return coversStatesOf(*source, cover, budget);

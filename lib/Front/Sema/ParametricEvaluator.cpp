@@ -117,7 +117,7 @@ ExprRef ParametricEvaluator::symbolicSpanOf(const IndexPattern &index, const Par
   if (index.kind != IndexPattern::Kind::Range)
     return nullptr;
   ExprRef span = ir::binary(ir::Op::Span, number(*index.low, env), number(*index.high, env), index.range);
-  return isFixed(*span) ? nullptr : span;
+  return hasFixedValues(*span) ? nullptr : span;
 }
 
 ParametricValue ParametricEvaluator::numberOf(MemberIndex partner) {
