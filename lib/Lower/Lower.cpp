@@ -13,7 +13,6 @@
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/Substitution.h"
 #include "tenon/Support/Activity.h"
-#include "tenon/Support/Host/SystemLimits.h"
 
 #include "llvm/Support/Path.h"
 
@@ -240,13 +239,8 @@ LoweredLts Lowering::process(const ProcessModel &process, ArrayRef<Value> argume
     return nullptr;
   }
   LoweredLts lts = ProcessLowering(*this, process, arguments, name).run();
-  if (!lts)
-    return lts;
-  // Expanding a process frees several times the memory of its LTS. Engines run on other threads, which cannot reuse it.
-  constexpr size_t StatesWorthReleasing = 100'000;
-  if (lts->stateCount() > StatesWorthReleasing)
-    releaseSpareMemory();
-  processCache[name] = lts;
+  if (lts)
+    processCache[name] = lts;
   return lts;
 }
 
