@@ -380,6 +380,7 @@ static SystemGraph graphOf(LivenessSteps &steps, const std::shared_ptr<const Pro
   return part ? std::move(*part) : build(std::move(whole));
 }
 
+// NOLINTNEXTLINE(performance-unnecessary-value-param): one copy for a whole graph costs nothing.
 SystemGraph lowerToGraph(std::shared_ptr<const ProgramSystem> programs, const SystemModel &system,
                          const GraphOptions &view, Lowering &lowering) {
   assert(FiniteStates::canEnumerate(*programs) && !programs->monitor && programs->cuts == CutSteps::Stay);
