@@ -110,7 +110,7 @@ template <typename T> struct NamedValue {
 
 /// Passes the value that has the given name to `store`.
 template <typename T>
-OptionValue choiceFor(std::function<void(T)> store, std::vector<NamedValue<T>> named,
+OptionValue choiceFor(std::function<void(T)> store, const std::vector<NamedValue<T>> &named,
                       OptionValue::Arity arity = OptionValue::Arity::Single) {
   OptionValue result{arity, "", [store = std::move(store), named](llvm::StringRef word) {
                        store(std::ranges::find(named, word, &NamedValue<T>::name)->value);
@@ -123,9 +123,10 @@ OptionValue choiceFor(std::function<void(T)> store, std::vector<NamedValue<T>> n
 
 /// Stores the value that has the given name.
 template <typename T>
-OptionValue choice(T &target, std::type_identity_t<T> initial, std::vector<NamedValue<std::type_identity_t<T>>> named) {
+OptionValue choice(T &target, std::type_identity_t<T> initial,
+                   const std::vector<NamedValue<std::type_identity_t<T>>> &named) {
   target = initial;
-  return choiceFor<T>([&target](T value) { target = value; }, std::move(named));
+  return choiceFor<T>([&target](T value) { target = value; }, named);
 }
 
 } // namespace values

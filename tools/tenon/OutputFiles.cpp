@@ -138,32 +138,30 @@ static bool beginsPattern(const Options &options, const OutputFile &file) {
                              namesAllFiles(options, file.path, extension));
 }
 
-/// Returns true if a text begins like a report of `follow` or `grade`, in JSON, CSV or text.
-static bool isReportOnInputs(StringRef text) {
+/// Returns true if a text begins like a report of `check`, `follow` or `grade`, in JSON, CSV or text.
+static bool beginsLikeReport(StringRef text) {
   constexpr size_t LongestFirstLine = 1 << 16;
   static const Regex Beginning(
-      "^([{]\n  \"tool\": \"tenon\",|(name,id,)?submission,group,status,points,|group +points |"
-      "coverage: |[^\n]+  [a-z]+  [^\n]+ explains [0-9]+ event)");
+      "^([{]\n  \"tool\": \"tenon\",|(name,id,)?submission,group,status,points,|group +points |coverage: |"
+      "[^\n]+  [a-z]+  [^\n]+ explains [0-9]+ event|[^\n]+  (holds|violated|vacuous)(  |\n))");
   return Beginning.match(text.take_front(LongestFirstLine));
 }
 
+static Error refuseLikelyInput(const OutputFile &file, StringRef evidence) {
+  return problem(file.option + " would replace '" + file.path + "', which seems to be an input, " + evidence +
+                 "; if it is the output, write " + file.option + "=" + file.path);
+}
+
+/// Logs and submissions may have any name, so only the content shows that a file is not one of them.
 static Error checkIsEarlierReport(const Options &options, const OutputFile &file) {
   ErrorOr<std::unique_ptr<MemoryBuffer>> old = MemoryBuffer::getFile(file.path);
   StringRef text = old ? (*old)->getBuffer() : "";
-  if (!file.markup.empty() && text.starts_with('<'))
+  if (!file.markup.empty() && (text.starts_with("<?xml") || text.starts_with_insensitive("<!doctype html")))
     return Error::success();
   if (!file.markup.empty() && !file.path.ends_with_insensitive("." + file.markup.str()))
     return problem(file.option + " would replace '" + file.path + "', which is not " + file.markup);
-  if (!readsAnyName(options) || options.arguments.empty() || isReportOnInputs(text))
-    return Error::success();
-  // Also match a rotated log such as `app.log.1`, whose name begins with that of the current log.
-  auto isNamedAlike = [&](StringRef input) {
-    return input != "-" && fileIdentity(input) &&
-           (sys::path::extension(input) == sys::path::extension(file.path) || file.path.starts_with(input));
-  };
-  if (argumentBehind(options, file.path) || any_of(drop_begin(options.arguments), isNamedAlike))
-    return problem(file.option + " would replace '" + file.path +
-                   "', which seems to be an input and no earlier report; name another file, or remove this one first");
+  if (readsAnyName(options) && is_contained(options.words, file.path) && !beginsLikeReport(text))
+    return refuseLikelyInput(file, "since it is no earlier report");
   return Error::success();
 }
 
@@ -175,9 +173,7 @@ static Error checkOutputFile(const Options &options, const OutputFile &file) {
   if (!discardsContent(file.path) || isInput(file.path))
     return Error::success();
   if (!readsAnyName(options) && beginsPattern(options, file))
-    return problem(file.option + " would replace '" + file.path +
-                   "', which seems to be an input, as in a pattern; if it is the output, write " + file.option + "=" +
-                   file.path);
+    return refuseLikelyInput(file, "as in a pattern");
   return file.isReport() ? checkIsEarlierReport(options, file) : Error::success();
 }
 

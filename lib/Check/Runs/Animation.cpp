@@ -492,6 +492,7 @@ private:
     if (action.message) {
       parts.clear();
       SplitString(text, parts, " \t,{}()");
+      llvm::erase_if(parts, [](StringRef part) { return part.ends_with(':'); }); // Steps show the names of members.
     }
     if (parts.size() != step.inputs.size())
       return createStringError("this action takes " + Twine(step.inputs.size()) +

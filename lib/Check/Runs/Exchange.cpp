@@ -104,8 +104,8 @@ Exchange exchangeOf(const ProgramSystem &system, const SystemStep &step, const C
       if (isCrash(programAt(system, mover.first), transitionAt(system, mover)))
         exchange.kind = Exchange::Kind::Crash;
   }
-  if (std::string traceNotes = chosenRecordSuffix(system, step); !traceNotes.empty())
-    exchange.text = first.text + traceNotes;
+  if (std::string suffix = chosenRecordSuffix(system, step); !suffix.empty())
+    exchange.text = first.text + suffix;
   exchange.text = withWrittenIndices(std::move(exchange.text), system, step.movers);
   return exchange;
 }

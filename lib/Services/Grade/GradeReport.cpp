@@ -335,6 +335,8 @@ static bool isGradePage(const std::string &path) {
   return start && (*start)->getBuffer() == PageMark;
 }
 
+/// A page announces its checksum at its beginning, so that an edit which removes the last line shows too.
+static constexpr StringLiteral ChecksumNotice = R"(<meta name="integrity" content="see the last line">)";
 static constexpr StringLiteral ChecksumMark = "<!-- checksum ";
 
 static std::string withChecksum(StringRef page) {
@@ -351,7 +353,7 @@ static Error checkIsDisposable(const std::string &path) {
   if (!page)
     return problem("cannot read '" + path + "': " + page.getError().message());
   StringRef text = (*page)->getBuffer();
-  if (text.contains(ChecksumMark) && text != withChecksum(text.rsplit(ChecksumMark).first))
+  if (text.contains(ChecksumNotice) && text != withChecksum(text.rsplit(ChecksumMark).first))
     return problem("'" + path + "' was edited after 'tenon grade' wrote it; move it away, or name another folder");
   return Error::success();
 }
@@ -361,7 +363,7 @@ static Error writeGradePage(const std::string &path, const std::string &title, f
     return error;
   std::string page;
   raw_string_ostream content(page);
-  body(content << PageMark << PageHead << formatv("<title>{0}</title><h1>{0}</h1>\n", html(title)));
+  body(content << PageMark << ChecksumNotice << PageHead << formatv("<title>{0}</title><h1>{0}</h1>\n", html(title)));
   return writeOutput(path, [&](raw_ostream &os) {
     os << withChecksum(page);
     return Error::success();
