@@ -89,9 +89,9 @@ Datum Machine::spawn(const ast::LabelElement &callee, ArrayRef<Datum> arguments)
     bool isMeant = child.planEntry->site == callee.range.Start && hasStatus(load(statusOf(*child.record)), Unstarted);
     Datum passed = record;
     for (size_t i = 0; isMeant && i < arguments.size(); ++i)
-      if (const Words &planEntry = child.planEntry->arguments[i]; !isOpen(planEntry))
+      if (const Words &planned = child.planEntry->arguments[i]; !isOpen(planned))
         isMeant = std::exchange(passed.parts[1 + i], empty.parts[1 + i]).number ==
-                  argumentAs(type.part(1 + i), planEntry).number;
+                  argumentAs(type.part(1 + i), planned).number;
     if (isMeant) {
       store(locate(*child.record, {}, {}), passed);
       return Datum::ofNumber(Integer(static_cast<int64_t>(position) + 1), file().threadType());

@@ -269,7 +269,7 @@ LoweredInPlace SystemSurveyor::run(const std::string &name, const Budget &budget
                              "'" + system.variables[*growing].name + "' takes hundreds of values in " + name};
     if (hasFailed)
       continue;
-    bool isEnabledAtStart = hasInitialValues(place, row);
+    bool isAtStart = hasInitialValues(place, row);
     SmallVector<SystemSurvey::Edge> edges;
     auto visit = [&](const FiniteStates::Successor &next) {
       if (next.step.isCut)
@@ -277,7 +277,7 @@ LoweredInPlace SystemSurveyor::run(const std::string &name, const Budget &budget
       edges.push_back({state, next.state, std::nullopt});
       if (next.step.movers.front().first < system.components.size()) {
         edges.back().step = record(next, row);
-        survey.steps[*edges.back().step].isEnabledAtStart |= isEnabledAtStart;
+        survey.steps[*edges.back().step].isEnabledAtStart |= isAtStart;
       }
     };
     if (uint64_t steps = most; !states.successors(state, steps, visit) || states.size() > most)

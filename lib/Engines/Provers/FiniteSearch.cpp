@@ -228,15 +228,15 @@ std::optional<StepPlan> FiniteSearch::planInTurns(const ProgramSystem &searched)
   constexpr Work LongProof = 300 * WorkPerMillisecond, WorkOfPlace = 2000;
   constexpr double BitsOfEvenShare = 6, LeastShare = 0.2, GreatestShare = 8;
   double bits = options.passes.symmetry ? bitsOfSymmetry(searched) : 0;
-  bool mayUnrollLoops = needsPlanExpansion(searched, options.passes);
-  double share = std::clamp(std::pow(bits / BitsOfEvenShare, 2), mayUnrollLoops && !searched.bound ? 1 : LeastShare,
+  bool isExpansionNeeded = needsPlanExpansion(searched, options.passes);
+  double share = std::clamp(std::pow(bits / BitsOfEvenShare, 2), isExpansionNeeded && !searched.bound ? 1 : LeastShare,
                             GreatestShare);
 
   // Give the planning a head start, since an interim search would compile the steps one extra time.
   Work headStart = 100 * WorkPerMillisecond + workOfCompiling(searched);
   Work planned = 0, before = searchWork;
   // An interrupted symmetry proof is worthless, so start a long one only after the search has had as much work.
-  Work expected = bits == 0 || mayUnrollLoops ? 0 : workOfProof(searched);
+  Work expected = bits == 0 || isExpansionNeeded ? 0 : workOfProof(searched);
   if (expected <= LongProof)
     expected = 0;
   // A proof also examines every slot of a list, whereas the search pays only for those in use.

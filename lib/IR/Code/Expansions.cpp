@@ -110,9 +110,9 @@ ExprRef isWellFormedMessage(const ExprRef &value) {
   if (!type.isSequence() || !holdsLongSequence(type))
     return isWellFormedByParts(value, isWellFormedMessage);
 
-  ExprRef mayHaveUnusedSlots = isBlankFrom(value, lengthOf(value));
+  ExprRef unusedAreBlank = isBlankFrom(value, lengthOf(value));
   if (type.isList() && !type.element().mayHaveUnusedSlots())
-    return mayHaveUnusedSlots;
+    return unusedAreBlank;
 
   auto isGoodItem = [&](const ExprRef &place) {
     ExprRef item = itemAt(value, place), previous = itemAt(value, binary(Op::Subtract, place, number(1)));
@@ -120,7 +120,7 @@ ExprRef isWellFormedMessage(const ExprRef &value) {
         type.isList() ? truth(true) : eitherOf(binary(Op::Equal, place, number(0)), lexicographicLess(previous, item));
     return bothOf(ascends, isWellFormedMessage(item));
   };
-  return bothOf(mayHaveUnusedSlots, binderOverSlots(Op::Forall, value, isGoodItem));
+  return bothOf(unusedAreBlank, binderOverSlots(Op::Forall, value, isGoodItem));
 }
 
 StmtRef messageCheck(const ExprRef &condition) {

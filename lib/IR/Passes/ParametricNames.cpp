@@ -102,8 +102,8 @@ private:
       copy.name = std::make_shared<const Name>(Name{{s->name->parts[0], {{label}}}, s->name->range});
       return make(std::move(copy));
     };
-    bool isPartOfStatement = (s->kind == Kind::Send || s->kind == Kind::Receive) && s->name->parts.size() == 2;
-    ExprRef index = isPartOfStatement ? s->name->parts[1].index : nullptr;
+    bool hasTwoPartName = (s->kind == Kind::Send || s->kind == Kind::Receive) && s->name->parts.size() == 2;
+    ExprRef index = hasTwoPartName ? s->name->parts[1].index : nullptr;
     std::optional<int64_t> offset = index ? offsetFrom(index, *positionSymbol()) : std::nullopt;
     if (offset && is_contained(channels.indices, own.memberIndexLabel(*offset)))
       return withIndex(own.memberIndexLabel(*offset));

@@ -218,8 +218,8 @@ private:
 
 Term LoopBounds::iterationsReaching(ArrayRef<CarriedValue> values, Term reached) {
   Term least = nullptr;
-  Conjuncts testTransitionOf(test, terms), ofReached(reached, terms);
-  for (Term comparison : testTransitionOf.all) {
+  Conjuncts ofTest(test, terms), ofReached(reached, terms);
+  for (Term comparison : ofTest.all) {
     Term distance = withoutArbitrary(distanceOf(comparison, values));
     if (!distance || !decreasesBy(distance, 1, values))
       continue;

@@ -32,19 +32,19 @@ public:
     result.system = join(judge.systems, ", ");
     result.property = judge.questions.size() == 1 ? judge.questions.front().aim() : "all goals";
     FillingSearchResult found = searchFillings(sketch, judge, settings, budget);
-    Budget::Limit runWithEnding = budget.exceeded();
+    Budget::Limit reachedLimit = budget.exceeded();
     report.details = {formatv("{0} fillings tried, {1} checked in full", found.tried, found.proofs)};
     if (found.fillings.empty())
-      return reportFailure(found, runWithEnding);
+      return reportFailure(found, reachedLimit);
     if (!certify(found.fillings.front().texts)) {
       result.reason = "the filled text could not be proved and certified";
       return;
     }
     reportFillings(found.fillings);
-    if (runWithEnding != Budget::Limit::None)
+    if (reachedLimit != Budget::Limit::None)
       result.notes.push_back(
           "this is the best filling so far, proved but not certified; the search was cut short, as " +
-          budget.describe(runWithEnding));
+          budget.describe(reachedLimit));
     else if (!result.certified)
       result.notes.emplace_back("proved, but the independent check has not covered all goals");
   }
@@ -102,9 +102,9 @@ private:
     return true;
   }
 
-  void reportFailure(const FillingSearchResult &found, Budget::Limit runWithEnding) {
-    if (runWithEnding != Budget::Limit::None) {
-      result.reason = budget.describe(runWithEnding);
+  void reportFailure(const FillingSearchResult &found, Budget::Limit reachedLimit) {
+    if (reachedLimit != Budget::Limit::None) {
+      result.reason = budget.describe(reachedLimit);
     } else if (found.undecided > 0) {
       result.reason = "some fillings might meet the goals, but none could be proved";
     } else {
@@ -119,7 +119,7 @@ private:
       report.diagnosis.emplace_back("the fault may lie elsewhere, or the text may be too long to find: write out a "
                                     "part of it, as in `?? && n > 0`");
     }
-    if (found.compiled == 0 && runWithEnding == Budget::Limit::None) {
+    if (found.compiled == 0 && reachedLimit == Budget::Limit::None) {
       Checker(sketch.draft->lowering(), settings.check).run();
       sketch.adoptDiagnostics(*sketch.draft, sketch.draftFilling);
     }

@@ -73,14 +73,14 @@ public:
     if (Error left = handleErrors(std::move(error),
                                   [&](std::unique_ptr<StringError> own) { return reconsider(std::move(own)); }))
       return left;
-    runWithEnding = budget.exceeded();
+    reachedLimit = budget.exceeded();
     if (hasLoop && isBest && settings.allowsGuess && !isLoopNamed && attempt.outcome != Outcome::Verified &&
         attempt.outcome != Outcome::Repaired)
       briefly([&](const Budget &limits) { tryMethodsOfPaper(attempt, limits); });
     // A proof by contracts needs no learned assumption, unless the user asks for one.
     bool wantsAssumption = settings.sema.isolated.empty() && (settings.needsAssumption || !originalAnswer.contracts());
     if (hasLoop && attempt.result.assumptions.empty() && wantsAssumption && holds(attempt) &&
-        runWithEnding == Budget::Limit::None) {
+        reachedLimit == Budget::Limit::None) {
       if ((isLoopNamed && usesOnlyBasicFeatures) || settings.needsAssumption)
         learnAssumption(attempt, budget);
       else if (settings.showsAssumption)
@@ -88,7 +88,7 @@ public:
                 spawnsThreads() ? ShortSeconds : BriefSeconds);
     }
     if (!holds(attempt))
-      runWithEnding = budget.exceeded();
+      reachedLimit = budget.exceeded();
     if (!holds(attempt) && originalAnswer.verdict == Verdict::Violated) {
       attempt.report.diagnosis = diagnosis();
       if (std::string names = join(editableInIncludes(), ", "); !names.empty() && userHasCommandLine)
@@ -436,8 +436,8 @@ private:
     bool lacksSolver = !hasSolver() && data;
     if (lacksSolver && !holds(attempt) && !whyInfinite(*data).empty())
       attempt = undecided(attempt, needsSolver());
-    if (runWithEnding != Budget::Limit::None && !holds(attempt))
-      attempt = undecided(attempt, budget.describe(runWithEnding));
+    if (reachedLimit != Budget::Limit::None && !holds(attempt))
+      attempt = undecided(attempt, budget.describe(reachedLimit));
     result.kind = CheckKind::Repair;
     result.system = question.system;
     result.property = question.aim();
@@ -492,9 +492,9 @@ private:
     repair.costs = best.costs;
     result.certified = attempt.repairs.front().certified;
     result.trustsTranslation = attempt.repairs.front().trustsTranslation;
-    if (runWithEnding != Budget::Limit::None)
+    if (reachedLimit != Budget::Limit::None)
       result.notes.push_back(formatv("this is the best repair so far, proved{0}; the search was cut short, as {1}",
-                                     result.certified ? "" : " but not certified", budget.describe(runWithEnding)));
+                                     result.certified ? "" : " but not certified", budget.describe(reachedLimit)));
     else if (!result.certified)
       result.notes.push_back(lacksSolver ? needsSolver("proved, but the independent check")
                                          : "proved, but too large for the independent check");
@@ -509,7 +509,7 @@ private:
   Answer originalAnswer;
   bool isLoopNamed = false, usesOnlyBasicFeatures = true;
   RepairMethod loopMethod = settings.method <= RepairMethod::Aggressive ? settings.method : RepairMethod::Approximate;
-  Budget::Limit runWithEnding = Budget::Limit::None; ///< The limit that ended the search early, if any.
+  Budget::Limit reachedLimit = Budget::Limit::None; ///< The limit that ended the search early, if any.
   std::string whyUnwritable; ///< Why the result of trace removal cannot be written in the source language.
   std::vector<std::string> violationNotes, advice;
 };

@@ -54,11 +54,11 @@ Rules::Rules(const ProgramSystem &programs, ArrayRef<Watcher> watchers, ArrayRef
     addRule(rule);
   for (auto [number, watcher] : enumerate(watchers))
     addWatcher(watcher.programs->monitor->program, slots.size() + number);
-  DenseSet<LabelId> ledRules, unseen;
+  DenseSet<LabelId> labelsWithRules, unseen;
   for (StepRule &rule : all) {
     rule.isUnlogged =
         !rule.action || any_of(unlogged, [&](StringRef name) { return mentions(rule.action->parts, partsOf(name)); });
-    ledRules.insert(rule.transition->action.label);
+    labelsWithRules.insert(rule.transition->action.label);
     if (rule.isUnlogged)
       unseen.insert(rule.transition->action.label);
   }
@@ -67,7 +67,7 @@ Rules::Rules(const ProgramSystem &programs, ArrayRef<Watcher> watchers, ArrayRef
     for (LabelId label : concat<const LabelId>(program.channels, program.events))
       labels.insert(label);
   for (LabelId label : labels) // Register the actions without steps too, since a log may name them.
-    if (!ledRules.contains(label))
+    if (!labelsWithRules.contains(label))
       actionOf(label, {});
   for (auto [id, variable] : enumerate(system.variables)) {
     ComponentInfo &owner = components[variable.component];
