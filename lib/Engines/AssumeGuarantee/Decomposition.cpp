@@ -115,7 +115,7 @@ static std::vector<Piece> piecesOf(ArrayRef<Operand> operands) {
   return pieces;
 }
 
-Split splitAround(ArrayRef<Operand> operands, StringRef about, bool keepsLinks) {
+Split splitAround(ArrayRef<Operand> operands, StringRef about) {
   std::vector<Piece> pieces = piecesOf(operands);
   bool isSide = any_of(operands, [&](const Operand &operand) { return operand.name == about; });
   std::vector<Piece *> covered = named(about, pieces);
@@ -123,7 +123,7 @@ Split splitAround(ArrayRef<Operand> operands, StringRef about, bool keepsLinks) 
     piece->isTaken = true;
   std::vector<StringRef> others;
   for (const Piece &piece : pieces)
-    if (!piece.isTaken && (keepsLinks || !isThreadLink(*piece.component))) {
+    if (!piece.isTaken && !isThreadLink(*piece.component)) {
       others.push_back(piece.component->name);
       for (Piece *meant : named(others.back(), pieces)) // The name may also be that of its whole operand.
         meant->isTaken = true;
@@ -150,7 +150,7 @@ static Expected<std::vector<Decomposition::Side>> divide(ArrayRef<Operand> opera
   if (split.items.empty()) {
     std::vector<Component> links;
     auto addSide = [&](const std::string &name, ArrayRef<Component> components) {
-      if (!split.keepsLinks && !components.empty() && all_of(components, isThreadLink))
+      if (!components.empty() && all_of(components, isThreadLink))
         append_range(links, components);
       else
         sides.push_back({name, components});

@@ -2,6 +2,8 @@
 
 #include "DivisionSearch.h"
 
+#include "SavedAssumptions.h"
+
 #include "tenon/Engines/AssumeGuarantee/ActionNames.h"
 #include "tenon/Support/Problem.h"
 
@@ -49,30 +51,25 @@ static std::vector<const Component *> singleParts(const MonitoredSystem &system,
 }
 
 static void addDivisions(std::vector<Division> &all, const VerifyOptions &options, const MonitoredSystem &system,
-                         const SystemModel *source, bool mayBeOld) {
+                         const SystemModel *source) {
   const Network &network = system.network;
   size_t first = all.size();
   all.push_back({options, system.operands});
-  if (none_of(network.components, isThreadLink) || !options.split.items.empty())
+  if (none_of(network.components, isThreadLink) || !options.split.items.empty() || !options.assume.empty() ||
+      options.rule == Rule::NWay || !source || source->leaves.size() != network.components.size())
     return;
-  if (options.assume.empty() && options.rule != Rule::NWay && source &&
-      source->leaves.size() == network.components.size()) {
-    for (const Component *part : singleParts(system, *source)) {
-      Operand rest{"the rest", {}};
-      copy_if(network.components, std::back_inserter(rest.components),
-              [&](const Component &other) { return &other != part; });
-      all.push_back({options, {std::move(rest), {part->name, {*part}}}});
-    }
-    // Unless the user has written operands, try a single thread first, because its assumption is the easiest to read.
-    // If all threads compete for a call, they form one operand that is nearly the whole system, so that split is tried
-    // last.
-    auto isSide = [](const Operand &operand) { return !all_of(operand.components, isThreadLink); };
-    auto byOperands = all.begin() + static_cast<ptrdiff_t>(first);
-    if (all_of(source->leaves, [](const SystemLeaf &leaf) { return leaf.operand == 0; }))
-      std::rotate(byOperands, byOperands + 1, count_if(system.operands, isSide) > 2 ? byOperands + 2 : all.end());
+  for (const Component *part : singleParts(system, *source)) {
+    Operand rest{"the rest", {}};
+    copy_if(network.components, std::back_inserter(rest.components),
+            [&](const Component &other) { return &other != part; });
+    all.push_back({options, {std::move(rest), {part->name, {*part}}}});
   }
-  if (mayBeOld)
-    all.emplace_back(Division{options, system.operands}).options.split.keepsLinks = true;
+  // Unless the user has written operands, try a single thread first, because its assumption is the easiest to read. If
+  // all threads compete for a call, they form one operand that is nearly the whole system, so that split is tried last.
+  auto isSide = [](const Operand &operand) { return !all_of(operand.components, isThreadLink); };
+  auto byOperands = all.begin() + static_cast<ptrdiff_t>(first);
+  if (all_of(source->leaves, [](const SystemLeaf &leaf) { return leaf.operand == 0; }))
+    std::rotate(byOperands, byOperands + 1, count_if(system.operands, isSide) > 2 ? byOperands + 2 : all.end());
 }
 
 /// Returns the rules to try. Numbered assumptions imply a rule that has one assumption per side.
@@ -124,11 +121,13 @@ Expected<RuleEvidence> verifyAnyDecomposition(const MonitoredSystem &system, con
                                               const VerifyOptions &options, Lowering &lowering, const Budget &budget) {
   ActionNames names(system.network, lowering);
   VerifyOptions own = names.translateToRules(options);
-  bool mayBeOld = (options.assumption || !options.assumptionsOfSides.empty()) && !names.usesNames(options);
+  std::optional<std::vector<Operand>> savedOperands = operandsOfSavedAssumptions(system, options, names);
   std::vector<Division> divisions;
   for (Rule rule : rulesFor(options)) {
     own.rule = rule;
-    addDivisions(divisions, own, system, lowering.theModel().findSystem(question.system), mayBeOld);
+    addDivisions(divisions, own, system, lowering.theModel().findSystem(question.system));
+    if (savedOperands)
+      divisions.push_back({own, *savedOperands});
   }
   Expected<RuleEvidence> result = verifyInTurns(std::move(divisions), system, question.property, budget);
   if (result)

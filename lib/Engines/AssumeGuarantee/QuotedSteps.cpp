@@ -38,7 +38,7 @@ static bool isMutexCall(const ProgramAction &action) {
 }
 
 QuotedSteps::QuotedSteps(const Program &part, LabelTable &labels) : part(part), labels(labels) {
-  // Number these steps first, so that saved assumptions that quote only these steps keep their meaning.
+  // Saved assumptions refer to steps by these names, so the order in which they are numbered is part of the format.
   for (const ProgramTransition &step : part.transitions)
     if (step.action.label == LabelTable::Tau && !hasSourceNames(step.action, part))
       addName(step);

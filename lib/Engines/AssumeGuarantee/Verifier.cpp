@@ -55,7 +55,7 @@ Split splitFor(ArrayRef<Operand> operands, const VerifyOptions &options) {
   bool isAsymmetric =
       options.rule == Rule::AsymLearn || options.rule == Rule::AsymSat || options.rule == Rule::Simulation;
   if (isAsymmetric && split.items.empty() && !options.assume.empty())
-    split = splitAround(operands, options.assume, split.keepsLinks);
+    split = splitAround(operands, options.assume);
   return split;
 }
 

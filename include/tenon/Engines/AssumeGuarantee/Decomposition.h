@@ -34,13 +34,11 @@ struct Decomposition {
 /// How the user wants the system to be divided. Each item names a side by one or several operands or components of the
 /// system, or processes of which it has all instances, joined by `+`; together the items must name every component
 /// once, but the shared variables and buffers of threads go with their first user if they are left out.
-/// Empty: a side for each operand, or with `leaves` one for each component.
+/// Empty: a side for each operand, or with `leaves` one for each component. The flags that start and join threads go
+/// with the parent.
 struct Split {
   std::vector<std::string> items;
   bool leaves = false;
-  /// The flags that start and join threads are sides of their own, as in the assumptions of earlier releases. Otherwise
-  /// they go with the parent.
-  bool keepsLinks = false;
 };
 
 /// Whether a component only has the flags by which a parent starts and joins its threads.
@@ -48,7 +46,7 @@ bool isThreadLink(const Component &component);
 
 /// Puts the parts that `about` names on one side and everything else on the other. The split is empty if the operands
 /// already divide the system that way, or if there is no such side.
-Split splitAround(llvm::ArrayRef<Operand> operands, llvm::StringRef about, bool keepsLinks = false);
+Split splitAround(llvm::ArrayRef<Operand> operands, llvm::StringRef about);
 
 /// Divides a system. Fails if the system has priority (its parts do not determine it), if an item names nothing or
 /// something twice, or if something is left over. `operands` are Lowering::operands() of `network`.

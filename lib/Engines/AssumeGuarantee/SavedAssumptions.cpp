@@ -1,0 +1,24 @@
+//===- SavedAssumptions.cpp - The assumptions of earlier format versions --===//
+
+#include "SavedAssumptions.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+std::optional<std::vector<Operand>> operandsOfSavedAssumptions(const MonitoredSystem &system,
+                                                               const VerifyOptions &options, const ActionNames &names) {
+  bool isGiven = options.assumption || !options.assumptionsOfSides.empty();
+  if (!isGiven || names.usesNames(options) || !options.split.items.empty() ||
+      none_of(system.network.components, isThreadLink))
+    return std::nullopt;
+  // A link is recognized by the program that it was made of, so without that it is divided like any other component.
+  std::vector<Operand> operands = system.operands;
+  for (Operand &operand : operands)
+    for (Component &component : operand.components)
+      if (isThreadLink(component))
+        component.origin = nullptr;
+  return operands;
+}
+
+} // namespace tenon
