@@ -2,6 +2,8 @@
 
 #include "InterleavingSearch.h"
 
+#include "tenon/Support/ExpensiveChecks.h"
+
 #include "llvm/ADT/Sequence.h"
 
 using namespace llvm;
@@ -214,6 +216,14 @@ uint32_t InterleavingSearch::add(uint32_t parent, const Step &step, Step::Repeat
   return entry->second;
 }
 
+/// Whether `nodeOfState` maps the state of each node to that node.
+bool InterleavingSearch::findsAllNodes() const {
+  return all_of(enumerate(nodes), [&](const auto &node) {
+    auto entry = nodeOfState.find(node.value().state);
+    return entry != nodeOfState.end() && entry->second == node.index();
+  });
+}
+
 uint32_t InterleavingSearch::provisoTargetOf(uint32_t node) {
   while (nodes[node].provisoTarget != node)
     node = nodes[node].provisoTarget = nodes[nodes[node].provisoTarget].provisoTarget;
@@ -363,6 +373,7 @@ void InterleavingSearch::advance(Work work) {
       machine.allowsSpurious = true;
       restart();
     } else if (isDone) {
+      assert((!hasExpensiveChecks() || findsAllNodes()) && "each state is stored once, under its number");
       isComplete = true;
       if (decidesStuck() && !deadlock)
         findStuck();

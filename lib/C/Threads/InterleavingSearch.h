@@ -106,6 +106,7 @@ private:
   void follow(const Step &step, size_t position, bool mayWait, size_t length, MergedSteps trail,
               llvm::function_ref<void(Word, MergedSteps)> visit);
   uint32_t add(uint32_t parent, const Step &step, Step::Repeats repeats, Word state, size_t delays);
+  bool findsAllNodes() const;
   uint32_t provisoTargetOf(uint32_t node);
   bool isSubsumedBySleepers(uint32_t node);
   size_t takeSteps(uint32_t node, const StubbornSets::StubbornSet &stubborn, size_t passedOver);

@@ -7,6 +7,8 @@
 
 #include "StateStore.h"
 
+#include "tenon/Support/ExpensiveChecks.h"
+
 #include "llvm/ADT/STLExtras.h"
 
 using namespace llvm;
@@ -55,6 +57,15 @@ void StateStore::growSlots() {
       position = (position + 1) & (slots.size() - 1);
     slots[position] = slot;
   }
+  assert((!hasExpensiveChecks() || findsAllRows()) && "equal rows have the same word");
+}
+
+/// Whether row() returns each stored row for its items.
+bool StateStore::findsAllRows() {
+  for (size_t cell = HeaderSize; cell < cells.size(); cell += HeaderSize + cells[cell + Length])
+    if (auto word = static_cast<Word>(cell << 2); row(SmallVector<Word, Fan>(itemsOf(word))) != word)
+      return false;
+  return true;
 }
 
 bool StateStore::hasItems(Word word, ArrayRef<Word> items) const {
@@ -164,14 +175,30 @@ Word StateStore::updateSubtree(Word tree, unsigned bits, PlaceId first, ArrayRef
   return hasChanged ? row(items) : tree;
 }
 
+/// Whether `after` has the values of the changes, and otherwise those of `before`. The last change of a place counts.
+bool StateStore::differsBy(Word before, Word after, ArrayRef<Change> changes) const {
+  for (auto [i, change] : enumerate(changes))
+    if (bool isLast = i + 1 == changes.size() || changes[i + 1].first != change.first;
+        isLast && lookUp(after, change.first) != change.second)
+      return false;
+  bool keepsOthers = true;
+  compare(before, after, [&](PlaceId place, Word, Word) {
+    keepsOthers &= std::ranges::binary_search(changes, place, {}, &Change::first);
+  });
+  return keepsOthers;
+}
+
 Word StateStore::with(Word state, ArrayRef<Change> changes) {
   Word trees[32 / FanBits] = {};
   copy(itemsOf(state), trees);
-  for (unsigned bits = FanBits, first = 0; !changes.empty(); first += 1U << bits, bits += FanBits) {
+  ArrayRef<Change> rest = changes;
+  for (unsigned bits = FanBits, first = 0; !rest.empty(); first += 1U << bits, bits += FanBits) {
     Word &tree = trees[bits / FanBits - 1];
-    tree = updateSubtree(tree, bits, first, changes);
+    tree = updateSubtree(tree, bits, first, rest);
   }
-  return row(trees);
+  Word result = row(trees);
+  assert((!hasExpensiveChecks() || differsBy(state, result, changes)) && "exactly the given places change");
+  return result;
 }
 
 void StateStore::compareSubtrees(Word a, Word b, unsigned bits, PlaceId first, Difference visit) const {

@@ -114,6 +114,8 @@ private:
   Word rewriteExceptPath(Word word, llvm::ArrayRef<unsigned> path, TraitMask traits,
                          llvm::function_ref<Value(Value)> replacement);
   void growSlots();
+  bool findsAllRows();
+  bool differsBy(Word before, Word after, llvm::ArrayRef<Change> changes) const;
 
   LargeTable<Word> cells = LargeTable<Word>(HeaderSize);
   LargeTable<Slot> slots = LargeTable<Slot>(1024);

@@ -2,6 +2,8 @@
 
 #include "StubbornSets.h"
 
+#include "tenon/Support/ExpensiveChecks.h"
+
 using namespace llvm;
 
 namespace tenon::seq::threads {
@@ -182,6 +184,17 @@ bool StubbornSets::isStubbornAlone(const NextSteps &nextSteps, ArrayRef<uint32_t
   return true;
 }
 
+/// Whether a set contains its key, and every thread that may conflict with a member. The set must have a key.
+bool StubbornSets::isClosed(const NextSteps &nextSteps, const StubbornSet &set) const {
+  const FutureTable &table = futureTableFor(nextSteps.stepsOf(*set.key).front());
+  for (unsigned member : set.threads.set_bits())
+    for (size_t other = 0; other < nextSteps.threadCount(); ++other)
+      if (!set.threads[other] &&
+          mayConflict(table, other, nextSteps.stepsOf(other).front().thread, nextSteps.stepsOf(member)))
+        return false;
+  return set.threads[*set.key];
+}
+
 StubbornSets::StubbornSet StubbornSets::choose(const NextSteps &nextSteps, bool byNumber) {
   size_t count = nextSteps.threadCount();
   auto moves = [](const Step &step) { return step.end == Step::End::Moves; };
@@ -218,6 +231,10 @@ StubbornSets::StubbornSet StubbornSets::choose(const NextSteps &nextSteps, bool 
       fewest = moving;
       best = {std::move(members), key};
     }
+  }
+  if (best.key && hasExpensiveChecks()) {
+    assert(movers[*best.key] && "a stubborn set has an enabled step");
+    assert(isClosed(nextSteps, best) && "no thread outside of a stubborn set affects it");
   }
   return best;
 }

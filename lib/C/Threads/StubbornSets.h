@@ -90,6 +90,7 @@ private:
   bool preparesArgument(const Step &step, PlaceId place) const;
   bool mayConflict(const FutureTable &table, size_t position, ThreadId thread, llvm::ArrayRef<Step> steps,
                    bool waitsCommute = false) const;
+  bool isClosed(const NextSteps &nextSteps, const StubbornSet &set) const;
 
   StepMachine &machine;
   std::vector<FutureTable> futureTables = {FutureTable()};

@@ -3,12 +3,14 @@
 #include "tenon/Core/CompiledSteps/CompiledSteps.h"
 
 #include "tenon/Core/Program/ChosenMoves.h"
+#include "tenon/Support/ExpensiveChecks.h"
 
 #include "RunReconstructor.h"
 #include "StepMemo.h"
 #include "StepSampler.h"
 
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/Sequence.h"
 
 #include <set>
 
@@ -338,6 +340,11 @@ void StepGenerator<Words, Records>::expand(const uint64_t *state, SuccessorBuffe
   if constexpr (Records)
     symmetries.assign(out.size() - first, {});
   if (reducers.representatives && (!postpones || reducers.canonicalizesAll)) {
+    auto staysInOrbit = [&](size_t i) {
+      return out.isError(i) || reducers.representatives->staysInOrbit<Words>(out.vector(i));
+    };
+    assert((!hasExpensiveChecks() || all_of(llvm::seq(first, out.size()), staysInOrbit)) &&
+           "a representative is an image of its state");
     for (size_t i = first; i < out.size(); ++i)
       if (!out.isError(i) && table.plan.namesSteps)
         representNamed(out, i);

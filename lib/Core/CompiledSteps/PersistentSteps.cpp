@@ -4,6 +4,8 @@
 
 #include "StepReductions.h"
 
+#include "tenon/Support/ExpensiveChecks.h"
+
 #include "llvm/ADT/STLExtras.h"
 #include "llvm/ADT/bit.h"
 
@@ -257,6 +259,30 @@ PersistentSteps::Seeds PersistentSteps::smallestClosure() {
   return best;
 }
 
+/// Whether the steps of these seeds include an advancing one, and no step that can be taken while they all wait
+/// conflicts with them. This computes the fixpoint for the one set, without the results of findPossible().
+bool PersistentSteps::isPersistent(Seeds chosen, const uint64_t *state) const {
+  BitVector mayHold(reachable.size()), mayBeTaken(facts.steps.size());
+  for (uint32_t component = 0; component < table.layout.locations.size(); ++component)
+    mayHold.set(table.stationOf(component, state));
+  for (auto [number, holds] : enumerate(conditions))
+    mayHold[facts.stepsByStation.size() + number] = holds != 0;
+  auto isChosen = [&](uint32_t step) { return (seedOfStep[step] & chosen) != 0; };
+  for (bool hasGrown = true; std::exchange(hasGrown, false);)
+    for (auto [number, step] : enumerate(facts.steps)) {
+      if (mayBeTaken[number] || isChosen(number) ||
+          !all_of(step.requiredFacts, [&](uint32_t fact) { return mayHold.test(fact); }))
+        continue;
+      if (any_of(step.conflicts, isChosen))
+        return false;
+      mayBeTaken.set(number);
+      for (uint32_t fact : step.enabledFacts)
+        mayHold.set(fact);
+      hasGrown = true;
+    }
+  return any_of(enabled, [&](uint32_t step) { return isChosen(step) && facts.steps[step].advances; });
+}
+
 ArrayRef<uint32_t> PersistentSteps::choose(const uint64_t *state) {
   rules.clear();
   findEnabled(state);
@@ -265,6 +291,7 @@ ArrayRef<uint32_t> PersistentSteps::choose(const uint64_t *state) {
     return {};
   findPossible();
   Seeds chosen = smallestClosure();
+  assert((chosen == 0 || !hasExpensiveChecks() || isPersistent(chosen, state)) && "no postponed step affects the set");
   for (uint32_t step : enabled)
     if ((seedOfStep[step] & chosen) != 0 && (rules.empty() || rules.back() != facts.steps[step].rule))
       rules.push_back(facts.steps[step].rule);

@@ -69,6 +69,7 @@ private:
   bool findSeeds();
   void findPossible();
   Seeds smallestClosure();
+  bool isPersistent(Seeds chosen, const uint64_t *state) const;
 
   const StepTable &table;
   const StepDependencies &facts;

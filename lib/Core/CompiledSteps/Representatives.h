@@ -50,6 +50,19 @@ public:
     rename(moves[symmetry], state, image);
   }
 
+  /// Whether the symmetries that choose() logs for a state map it to its representative, which is then in its orbit.
+  template <unsigned Words> LLVM_ATTRIBUTE_NOINLINE bool staysInOrbit(const uint64_t *state) const {
+    size_t length = words<Words>();
+    llvm::SmallVector<uint64_t> chosen(state, state + length), image(chosen), scratch(3 * length);
+    std::vector<uint32_t> log;
+    choose<Words>(chosen.data(), scratch.data(), &log);
+    for (uint32_t symmetry : log) {
+      apply(symmetry, image.data(), scratch.data());
+      std::copy_n(scratch.begin(), length, image.begin());
+    }
+    return image == chosen;
+  }
+
   /// Returns the work of choose() for a state that is already the least.
   Work work() const { return chooseCost; }
 

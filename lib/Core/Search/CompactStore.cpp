@@ -2,6 +2,9 @@
 
 #include "CompactStore.h"
 
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/Sequence.h"
+
 namespace tenon::detail {
 
 /// Keys of up to this many bits are stored as they are. Shortening them would save too little to pay for the encoding,
@@ -25,6 +28,9 @@ llvm::ArrayRef<uint64_t> CompactStore::Worker::drain(SuccessorBuffer &buffer) {
   if (!tree && store.words > 1) {
     store.codes->encode(all, n, keys.data());
     all = keys.data();
+    auto isLossless = [&](size_t i) { return buffer.isError(i) || store.codes->decodesTo(keys[i], buffer.vector(i)); };
+    assert((!hasExpensiveChecks() || store.isExhausted() || llvm::all_of(llvm::seq(n), isLossless)) &&
+           "a code stands for its vector");
   }
   for (size_t i = 0; i < n; ++i)
     if (!buffer.isError(i))
@@ -109,6 +115,8 @@ size_t CompactStore::size() const {
 void CompactStore::beginLevel() {
   ++level;
   for (Queue &queue : queues) {
+    assert((!hasExpensiveChecks() || llvm::none_of(queue.currentLevel, std::mem_fn(&Page::count))) &&
+           "each state of a level is expanded once");
     queue.currentLevel.swap(queue.next);
     queue.next.clear();
     queue.begin = std::exchange(queue.end, queue.count);
@@ -117,6 +125,7 @@ void CompactStore::beginLevel() {
 
 void CompactStore::releaseKeys(unsigned worker, size_t first, size_t last) {
   Queue &queue = queues[worker];
+  assert(queue.begin <= first && last <= queue.end && "only the current level has keys");
   while (first < last) {
     size_t at = first - queue.begin, done = std::min(last - first, keysInPage - at % keysInPage);
     Page &page = queue.currentLevel[at / keysInPage];

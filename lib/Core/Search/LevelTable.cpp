@@ -4,6 +4,8 @@
 
 #include "StateTable.h"
 
+#include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/Sequence.h"
 #include "llvm/Support/Endian.h"
 
 #include <numeric>
@@ -117,6 +119,15 @@ template <bool MayBeThere>
   return true;
 }
 
+/// Whether the segment has an entry for a key, and copyTo() would recover the key from it.
+bool LevelTable::Segment::holds(uint64_t key) const {
+  if (!mayHold(key))
+    return false;
+  Place place = placeOf(key);
+  Slot slot = find<true>(place);
+  return slot.bucket ? slot.isFound && keyAt(place) == key : overflow.contains(key);
+}
+
 /// Chooses the layout with the fewest buckets in which `limit` entries fill at most 7/8 of the slots.
 void LevelTable::Segment::chooseLayout() {
   for (unsigned homeBits = llvm::Log2_64(limit / MaxTags | 1);; ++homeBits) {
@@ -187,6 +198,8 @@ bool LevelTable::rebuild(unsigned number, uint64_t key, uint64_t level, const Bu
     std::memset(page, 0, pageBytes);
   }
   old.copyTo(fresh);
+  assert(fresh.count == old.count && fresh.count < fresh.limit &&
+         "a rebuilt segment has all entries, and room for more");
   if (old.buckets >= BucketsInPage)
     pool.giveBack(old.pages);
   old = std::move(fresh);
@@ -231,6 +244,11 @@ bool LevelTable::insertBatch(const uint64_t *keys, size_t count, IndexAt indexAt
       isNew[i] = segment.insert<true>(key, level);
     }
   }
+  auto isStored = [&](size_t k) {
+    uint64_t key = keys[indexAt(k)];
+    return segments[segmentOf(key)].holds(key >> SegmentBits);
+  };
+  assert((!hasExpensiveChecks() || llvm::all_of(llvm::seq(count), isStored)) && "a stored key is found again");
   return true;
 }
 

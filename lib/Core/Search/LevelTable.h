@@ -64,6 +64,7 @@ private:
     bool isFirstMatch(const uint8_t *bucket, uint64_t remainder) const;
     template <bool MayBeThere> Slot find(Place place) const;
     template <bool MayBeThere> bool insert(uint64_t key, uint64_t level);
+    bool holds(uint64_t key) const;
     void chooseLayout();
     void copyTo(Segment &other) const;
 

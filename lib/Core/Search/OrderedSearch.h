@@ -10,7 +10,7 @@
 #define TENON_LIB_CORE_SEARCH_ORDEREDSEARCH_H
 
 #include "Product.h"
-#include "StateTable.h"
+#include "StateStore.h"
 
 #include "tenon/Support/Host/Threads.h"
 
@@ -75,6 +75,8 @@ public:
         out[i] = {buffer.action(i),
                   buffer.isError(i) ? ErrorState : table.insertFrom(slots[k], hashes[k], buffer.vector(i), writer)};
     }
+    assert((!hasExpensiveChecks() || hasAll(table, buffer, [&](size_t i) { return buffer.vector(i); })) &&
+           "a stored state is found again");
     return Room::Enough;
   }
 

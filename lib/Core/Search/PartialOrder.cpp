@@ -2,6 +2,8 @@
 
 #include "PartialOrder.h"
 
+#include "tenon/Support/ExpensiveChecks.h"
+
 #include "llvm/ADT/STLExtras.h"
 
 #include <limits>
@@ -275,6 +277,37 @@ void StubbornSets::selectActions() {
   llvm::sort(selected);
 }
 
+/// Whether the components in `best` are a closed set. This tests the definition, and uses no edge of the search.
+bool StubbornSets::isClosed() const {
+  std::vector<bool> isMember(places.size());
+  for (uint32_t component : best)
+    isMember[component] = true;
+  auto isCovered = [&](uint32_t component, Action action) {
+    llvm::ArrayRef<Participant> movers = participation.of(action);
+    if (llvm::all_of(movers, [&](const Participant &p) { return offers(p); }))
+      return !rules.shared || llvm::all_of(movers, [&](const Participant &p) { return isMember[p.component]; });
+    bool isBlocked = llvm::any_of(movers, [&](const Participant &p) { return isMember[p.component] && !offers(p); });
+    exclusions.forEach(
+        action, component, places[component].state, [&](uint32_t other) { return places[other].state; },
+        [&](uint32_t other) { isBlocked |= isMember[other]; });
+    return !rules.disabled || isBlocked;
+  };
+  return llvm::all_of(best, [&](uint32_t component) {
+    return llvm::all_of(row(component), [&](const Transition &t) {
+      Action action = participation.globalAction[component][t.action];
+      return t.action == TauAction || action == Participation::Passive || isCovered(component, action);
+    });
+  });
+}
+
+/// Whether one of the selected actions raises the potential or leads to ERROR.
+bool StubbornSets::makesProgress() const {
+  return llvm::any_of(selected, [&](const Choice &choice) {
+    return choice.action == TauAction ? isProgress(Participant{choice.component, TauAction})
+                                      : isProgress(participation.of(choice.action));
+  });
+}
+
 /// The product of the participants' choices; a choice of ERROR makes the whole ERROR.
 void StubbornSets::emit(Action action, llvm::ArrayRef<Participant> movers, SuccessorBuffer &out) {
   unsigned words = product.words();
@@ -312,6 +345,12 @@ bool StubbornSets::expand(const uint64_t *source, bool keepError, SuccessorBuffe
   if (best.empty())
     return false;
   selectActions();
+  if (hasExpensiveChecks()) {
+    assert(!selected.empty() && selected.size() == bestSize &&
+           "a stubborn set has the enabled actions that were counted");
+    assert(isClosed() && "no step outside of a stubborn set affects it");
+    assert((!needsProgress || makesProgress()) && "no action is put off forever");
+  }
   for (const Choice &choice : selected)
     if (choice.action == TauAction)
       emit(TauAction, Participant{choice.component, TauAction}, out);

@@ -109,6 +109,8 @@ private:
   void complete(uint32_t component);
   void offerClosure(uint32_t component);
   void selectActions();
+  bool isClosed() const;
+  bool makesProgress() const;
   void emit(Action action, llvm::ArrayRef<Participant> movers, SuccessorBuffer &out);
 
   const Product &product;

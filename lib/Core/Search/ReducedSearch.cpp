@@ -52,6 +52,8 @@ private:
 template <unsigned Words> SuccessorFunction<Words> ReducedExplorer<Words>::successorFunction() const {
   return [sets = partialOrder, orbits = symmetry,
           keepError = canError && !error](Expander<Words> &all, const uint64_t *state, SuccessorBuffer &out) mutable {
+    assert((!orbits || !hasExpensiveChecks() || orbits->mayBeRepresentative(state)) &&
+           "only representatives are stored");
     size_t first = out.size();
     if (!sets || !sets->expand(state, keepError, out))
       all.expand(state, out);

@@ -18,6 +18,15 @@
 
 namespace tenon::detail {
 
+/// Whether a table has all successors in a buffer other than ERROR. `keyOf(i)` returns the key of successor i.
+template <typename Table, typename KeyOf>
+LLVM_ATTRIBUTE_NOINLINE bool hasAll(const Table &table, const SuccessorBuffer &buffer, KeyOf keyOf) {
+  for (size_t i = 0; i < buffer.size(); ++i)
+    if (!buffer.isError(i) && table.find(keyOf(i)) == ErrorState)
+      return false;
+  return true;
+}
+
 /// Looks up the successors in a buffer, all at once, so that memory is read ahead. `keyOf(i)` is what the table knows
 /// successor i by; `onTransition(action, target)` is told about each in order.
 template <typename Table, typename KeyOf, typename OnTransition>
@@ -42,6 +51,7 @@ Room insertAll(Table &table, unsigned writer, const Budget &budget, SuccessorBuf
     onTransition(buffer.action(i), buffer.isError(i)
                                        ? ErrorState
                                        : table.insertFrom(pending[i].second, pending[i].first, keyOf(i), writer));
+  assert((!hasExpensiveChecks() || hasAll(table, buffer, keyOf)) && "a stored state is found again");
   buffer.clear();
   return Room::Enough;
 }
@@ -139,6 +149,8 @@ public:
   bool isWhole() const { return whole; }
 
 private:
+  bool unfoldsTo(size_t part, uint64_t content, const uint64_t *vector) const;
+
   bool whole = true;
   unsigned words, workers;
   std::vector<std::unique_ptr<StateTable<1>>> parts; ///< Of the leaves, then of the inner nodes but the root.

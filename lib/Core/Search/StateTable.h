@@ -20,12 +20,14 @@
 
 #include "tenon/Core/Lts/Lts.h"
 #include "tenon/Support/Budget.h"
+#include "tenon/Support/ExpensiveChecks.h"
 
 #include "llvm/ADT/bit.h"
 #include "llvm/Support/MathExtras.h"
 
 #include <algorithm>
 #include <atomic>
+#include <cassert>
 #include <cstdint>
 #include <cstring>
 #include <vector>
@@ -206,6 +208,7 @@ private:
   static size_t maxLoad(size_t capacity) { return capacity / 7 * 6; }
   bool reserveVectors(Writer &own, size_t more, const Budget &budget);
   bool allocateSlots(size_t newCapacity, PageBuffer &fresh);
+  bool findsStatesOf(unsigned writer) const;
 
   unsigned dynamicWords;
   unsigned chunkShift;
@@ -279,6 +282,7 @@ template <unsigned Words> bool StateTable<Words>::allocateSlots(size_t newCapaci
 
 /// The old slots are given back before the new ones are touched.
 template <unsigned Words> bool StateTable<Words>::beginGrowth(const Budget &budget) {
+  assert(size() <= promised && promised <= maxLoad(capacity) && "writers insert only what they have reserved");
   size_t needed = std::max(wanted.load(), size() + 1);
   size_t newCapacity = capacity;
   while (maxLoad(newCapacity) < needed || newCapacity == capacity)
@@ -319,6 +323,15 @@ template <unsigned Words> bool StateTable<Words>::growShare(unsigned writer, con
       prefetchSlot(home(hashes[i % Ahead]));
     }
   }
+  assert((!hasExpensiveChecks() || findsStatesOf(writer)) && "each state is stored once, under its number");
+  return true;
+}
+
+/// Whether find() returns the number of each state of a writer. The numbers of a sole writer must also have no gaps.
+template <unsigned Words> bool StateTable<Words>::findsStatesOf(unsigned writer) const {
+  for (size_t n = 0; n < size(writer); ++n)
+    if (StateId s = state(writer, n); find(vector(s)) != s || (writers.size() == 1 && s != n))
+      return false;
   return true;
 }
 

@@ -71,6 +71,14 @@ Work Symmetry::canonicalize(uint64_t *vector, std::vector<const Automorphism *> 
   return std::exchange(work, 0);
 }
 
+bool Symmetry::mayBeRepresentative(const uint64_t *vector) {
+  if (groups.size() > 1)
+    return true;
+  std::vector<uint64_t> again(vector, vector + product.words());
+  canonicalize(again.data());
+  return std::equal(again.begin(), again.end(), vector);
+}
+
 double Symmetry::orbitSize(const uint64_t *vector) {
   double size = 1;
   for (const SymmetryGroup &group : groups) {

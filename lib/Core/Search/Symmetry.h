@@ -87,6 +87,10 @@ public:
   /// automorphisms that were applied, one after the other, are appended to `log` if it is given. Returns the work.
   Work canonicalize(uint64_t *vector, std::vector<const Automorphism *> *log = nullptr);
 
+  /// Whether canonicalize() may have returned this state. With one group, such a state is its own representative. With
+  /// several, a later group may disturb the order of an earlier one, so the result is always true.
+  bool mayBeRepresentative(const uint64_t *vector);
+
   /// The number of states that a representative stands for, as far as the rows of the groups tell them apart.
   double orbitSize(const uint64_t *vector);
 

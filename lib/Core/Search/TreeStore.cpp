@@ -3,6 +3,7 @@
 #include "StateStore.h"
 
 #include "llvm/ADT/STLExtras.h"
+#include "llvm/ADT/Sequence.h"
 
 #include <array>
 
@@ -11,6 +12,16 @@ namespace tenon::detail {
 VectorTree::VectorTree(unsigned wordsPerState, unsigned workerCount) : words(wordsPerState), workers(workerCount) {
   for (unsigned i = 0; i + 2 < 2 * words; ++i)
     parts.push_back(std::make_unique<StateTable<1>>(1, workers));
+}
+
+/// Whether the leaves of the subtree with this content are the words of the vector. The root is the part after the
+/// last.
+bool VectorTree::unfoldsTo(size_t part, uint64_t content, const uint64_t *vector) const {
+  if (part < words)
+    return content == vector[part];
+  size_t left = 2 * (part - words), right = left + 1;
+  return unfoldsTo(left, *parts[left]->vector(static_cast<StateId>(content)), vector) &&
+         unfoldsTo(right, *parts[right]->vector(static_cast<StateId>(content >> 32)), vector);
 }
 
 VectorTree::Worker::Worker(VectorTree &owner, unsigned ownNumber)
@@ -92,6 +103,9 @@ Room VectorTree::Worker::compressBatch(const uint64_t *vectors, llvm::ArrayRef<u
   auto rootOf = pairsBelow(loaded.size());
   for (size_t i = 0; i < origins.size(); ++i)
     keys.push_back(rootOf(i));
+  auto isLossless = [&](size_t i) { return tree.unfoldsTo(loaded.size(), rootOf(i), vectors + i * words); };
+  assert((!hasExpensiveChecks() || llvm::all_of(llvm::seq(origins.size()), isLossless)) &&
+         "a key stands for its vector");
   return Room::Enough;
 }
 

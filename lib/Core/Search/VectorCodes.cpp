@@ -81,6 +81,11 @@ const uint64_t *VectorCodes::decode(uint64_t code, Decoded &last) const {
   return vector;
 }
 
+bool VectorCodes::decodesTo(uint64_t code, const uint64_t *vector) const {
+  Decoded decoded;
+  return std::equal(vector, vector + words, decode(code, decoded));
+}
+
 /// Estimates the memory in use, counting only the pages that may have been written.
 size_t VectorCodes::bytes() const {
   size_t total = 0;

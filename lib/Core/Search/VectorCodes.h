@@ -36,6 +36,8 @@ public:
   /// Returns the vector of a code, valid until the next call. This is fast if the code differs from the last one in few
   /// bits.
   const uint64_t *decode(uint64_t code, Decoded &last) const;
+  /// Whether decode() gives this vector for a code. That is always true for the vector's code, unless isExhausted().
+  bool decodesTo(uint64_t code, const uint64_t *vector) const;
   /// Returns true if 64 bits or the memory did not suffice, so that codes are wrong.
   bool isExhausted() const { return exhausted; }
   size_t bytes() const;
