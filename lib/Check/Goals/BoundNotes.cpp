@@ -25,9 +25,8 @@ static Verdict isNeverMet(const SystemModel &system, Work spent, Lowering &lower
   Budget share;
   share.inherit(lowering.theBudget());
   share.limitWork(2 * spent + options.engines->schedule().headStartWork);
-  return known = decide({.aim = SafetyAim(), .programs = &*programs, .jobs = options.jobs, .wantsOnlyProof = true},
-                        *options.engines, share)
-                     .verdict();
+  Task task{.aim = SafetyAim{.wantedRun = WantedRun::None}, .programs = &*programs, .jobs = options.jobs};
+  return known = decide(task, *options.engines, share).verdict();
 }
 
 /// Returns the system whose steps must all have been seen for this verdict, or null. For a violated comparison, that is

@@ -192,17 +192,20 @@ Lowered<Network> Checker::networkWithProperty(const Question &question, std::opt
 }
 
 Task Checker::taskFor(const Question &question, decltype(Task::aim) aim, const Network *network) const {
-  bool isSafety = std::holds_alternative<SafetyAim>(aim);
+  Certification certification = options.certify ? Certification::IfAffordable : Certification::None;
+  if (auto *safety = std::get_if<SafetyAim>(&aim)) {
+    safety->detail = detailFor(question);
+    safety->reportsBoundHit = options.review;
+    safety->showsInvariant = options.review && options.showsInvariants;
+    if (options.certify && options.maxCertifiedMoves == UINT64_MAX)
+      certification = Certification::Required;
+  }
   return {.aim = std::move(aim),
           .network = network,
           .question = &question,
           .lowering = &lowering,
           .jobs = options.jobs,
-          .certify = options.certify,
-          .needsCertificate = options.certify && options.maxCertifiedMoves == UINT64_MAX && isSafety,
-          .detail = detailFor(question),
-          .reportsBoundHit = options.review,
-          .showsInvariant = options.review && options.showsInvariants};
+          .certification = certification};
 }
 
 //===----------------------------------------------------------------------===//
@@ -231,9 +234,7 @@ void Checker::recordEngine(Answer &result, const Finding &finding) const {
   append_range(result.notes, finding.notes);
   if (result.verdict == Verdict::Unknown)
     result.attempts = finding.attempts;
-  result.work = finding.work;
-  if (finding.hitsBound)
-    result.hitsBound = finding.hitsBound;
+  result.work = finding.cost.work;
 }
 
 void Checker::setCertified(Answer &result, std::optional<bool> certified) const {
@@ -278,7 +279,7 @@ void Checker::certifyInSource(Answer &result, const Question &question) const {
 
 Answer Checker::safetyResult(const Task &task, const Finding &whole, bool isDeadlock) const {
   const Finding &finding = whole.about(isDeadlock);
-  const Network *searched = finding.network ? finding.network.get() : task.network;
+  const Network *searched = finding.input.network ? finding.input.network.get() : task.network;
   const Engine *named = task.question->method.engine;
   Answer result;
   if (const auto *search = std::get_if<SafetySearch>(&finding.found)) {
@@ -289,7 +290,7 @@ Answer Checker::safetyResult(const Task &task, const Finding &whole, bool isDead
     if (const std::optional<SafetySearch::Finding> &found = isDeadlock ? search->deadlock : search->error) {
       result.verdict = Verdict::Violated;
       announceFault(*task.question, isDeadlock);
-      result.counterexample = runOf(network, found->trace.steps, {}, task.detail);
+      result.counterexample = runOf(network, found->trace.steps, {}, task.safety().detail);
       if (options.certify)
         result.certified = canReplayTo(network, found->trace, fault);
     } else if (!finding.reason.empty()) {
@@ -302,8 +303,8 @@ Answer Checker::safetyResult(const Task &task, const Finding &whole, bool isDead
       // If no component has ERROR, the search ends at the first deadlock, so its counts belong to the deadlock check.
       result.hasCountsOfOtherGoal =
           search->deadlock && none_of(network.components, [](const Component &c) { return c.lts->hasError(); });
-      result.components = finding.components;
-      result.assumptions = finding.assumptions;
+      result.components = finding.proofParts.components;
+      result.assumptions = finding.proofParts.assumptions;
       if (options.certify)
         setCertified(result, finding.certificate
                                  ? finding.certificate(lowering.theBudget())
@@ -316,9 +317,8 @@ Answer Checker::safetyResult(const Task &task, const Finding &whole, bool isDead
   }
   result.kind = isDeadlock ? CheckKind::Deadlock : CheckKind::Safety;
   recordEngine(result, finding);
-  result.work = whole.work;
-  result.hasCountsOfOtherGoal |= whole.hasCountsOfOtherGoal;
-  result.isAboutPrograms = task.programs && !(finding.network && finding.engine == named);
+  result.work = whole.cost.work;
+  result.isAboutPrograms = task.programs && !(finding.input.network && finding.engine == named);
   if (task.programs && finding.engine != named && result.engine.empty())
     result.engine = finding.engine->title();
   if (task.programs && named && named->input == Engine::Input::Programs)
@@ -721,16 +721,16 @@ void Checker::fallBack(Question question, std::optional<DefinitionRef> definitio
     results.front().notes.push_back(std::move(why));
 }
 
-/// Sets Task::impliedByProperties if the task asks about ERROR or a property of the unmodified system. Skips unreviewed
-/// checks, such as the many within a repair.
+/// Sets SafetyAim::impliedByProperties if the task asks about ERROR or a property of the unmodified system. Skips
+/// unreviewed checks, such as the many within a repair.
 static void noteAsWritten(Task &task, const CheckOptions &options) {
   const Question &question = *task.question;
   bool isPlain = !question.aim || question.aim == Goal::Kind::ErrorFree || question.aim == Goal::Kind::Satisfies;
   if (!isPlain || !options.review || isTarget(question.property) || !isUnmodifiedLowering(*task.lowering))
     return;
-  task.impliedByProperties.emplace();
+  task.safety().impliedByProperties.emplace();
   if (!question.property.empty())
-    task.impliedByProperties->push_back(question.property);
+    task.safety().impliedByProperties->push_back(question.property);
 }
 
 void Checker::checkSafetyGoal(const Question &question, std::optional<DefinitionRef> definition) {

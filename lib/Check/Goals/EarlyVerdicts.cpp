@@ -50,8 +50,8 @@ void Checker::setViolationCallback(Task &task) const {
   if (!onViolation || task.question->aim == Goal::Kind::Repair)
     return;
   // Engines pass on copies of the task with abstractions or products of the programs. Ignore violations of those.
-  task.onViolation = [this, &question = *task.question, programs = task.programs,
-                      isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock](const ProgramSystem &violated) {
+  task.safety().onViolation = [this, &question = *task.question, programs = task.programs,
+                               isDeadlock = task.safety().wantDeadlock](const ProgramSystem &violated) {
     if (&violated != programs)
       return false;
     announceFault(question, isDeadlock);

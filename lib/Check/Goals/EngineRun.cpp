@@ -67,7 +67,7 @@ void EngineRun::run(bool canWait) {
   lock.unlock();
   Task own = task;
   if (turn.engine->needsProcess() && hasWorkers())
-    own.startWorker = [this](function_ref<std::string()> work) { return startWorker(work); };
+    own.scheduling.startWorker = [this](function_ref<std::string()> work) { return startWorker(work); };
   Budget budget;
   budget.inherit(parentBudget, memoryShare);
   budget.onWork = [&](Work work) { return spend(work, canWait); };
@@ -86,8 +86,7 @@ void EngineRun::run(bool canWait) {
   });
   if (result) {
     result->notes.clear(); // The notes describe a technique that the user has not asked about.
-    result->network = network;
-    result->programs = programs;
+    result->input = input;
   }
   lock.lock();
   --turnSync.runningCount;

@@ -44,9 +44,8 @@ public:
 
   const Turn turn;
   const Task task;
-  /// These own the system that `task` points to, if it was built for the schedule.
-  std::shared_ptr<const Network> network;
-  std::shared_ptr<const ProgramSystem> programs;
+  /// Owns the system that `task` points to, if it was built for the schedule.
+  Finding::DerivedSystem input;
   std::function<void()> prepare; ///< If set, resume() calls this before the first turn.
   SearchProgress progress;
   double seconds = 0;             ///< The total time of the engine's turns, for the log.

@@ -29,6 +29,8 @@ Answer answerFrom(ProgramEvidence evidence) {
   answer.searched = evidence.searched;
   answer.verboseNotes = std::move(evidence.verboseNotes);
   answer.reachesError = evidence.reachesError;
+  answer.hitsBound = evidence.hitsBound;
+  answer.hasCountsOfOtherGoal = evidence.hasCountsOfOtherGoal;
   answer.changedVariables = std::move(evidence.changedVariables);
   return answer;
 }

@@ -35,8 +35,8 @@ static std::string statesSearchedBy(const Task &task, bool withProperty) {
 static Finding decideKeepingViolation(Task task, const EngineTable &engines, const Budget &budget,
                                       const Engine *method) {
   std::atomic<bool> isViolated = false;
-  if (task.onViolation)
-    task.onViolation = [&, tell = task.onViolation](const ProgramSystem &violated) {
+  if (auto *aim = std::get_if<SafetyAim>(&task.aim); aim && aim->onViolation)
+    aim->onViolation = [&, tell = aim->onViolation](const ProgramSystem &violated) {
       bool isHeard = tell(violated);
       if (isHeard)
         isViolated = true;
@@ -50,9 +50,11 @@ static Finding decideKeepingViolation(Task task, const EngineTable &engines, con
   Budget::Limit limit = budget.exceeded();
   if (limit == Budget::Limit::States || (limit == Budget::Limit::None && task.maxStates != 0))
     return finding;
-  *evidence = {};
-  evidence->verdict = Verdict::Violated;
-  evidence->reason = remarkOnMissingRun(budget.describe(budget.causeOfFailure()));
+  ProgramEvidence violation;
+  violation.verdict = Verdict::Violated;
+  violation.reason = remarkOnMissingRun(budget.describe(budget.causeOfFailure()));
+  violation.hitsBound = evidence->hitsBound;
+  *evidence = std::move(violation);
   finding.limit = Budget::Limit::None;
   return finding;
 }
@@ -69,10 +71,10 @@ Finding Checker::decide(const Task &task, const Engine *method) const {
   Task limited = task;
   limited.maxStatesOfPrimary = full.states / PartOfShortSearch;
   Finding finding = decideKeepingViolation(limited, *options.engines, budget, method);
-  if (finding.statesInMemory == 0)
+  if (finding.cost.statesInMemory == 0)
     return finding;
   if (limited.maxStatesOfPrimary == 0) {
-    fullSearches[{statesSearchedBy(task, /*withProperty=*/true), method}] = {finding.statesInMemory,
+    fullSearches[{statesSearchedBy(task, /*withProperty=*/true), method}] = {finding.cost.statesInMemory,
                                                                              budget.describe(Budget::Limit::Memory)};
   } else if (finding.verdict() == Verdict::Unknown) {
     finding.reason = full.reason;

@@ -37,7 +37,7 @@ static std::optional<Finding> violationFromSample(Task task, const EngineTable &
     return std::nullopt;
 
   task.programs = &sampled;
-  task.impliedByProperties.reset();
+  task.safety().impliedByProperties.reset();
   task.engines = &engines;
   std::optional<Finding> finding = llvm::expectedToStdOptional(search->attempt(task, ShortBudget(budget, turn)));
   return finding && finding->verdict() == Verdict::Violated ? finding : std::nullopt;

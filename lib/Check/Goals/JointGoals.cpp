@@ -19,6 +19,10 @@ using namespace llvm;
 
 namespace tenon {
 
+static bool addsStates(const Monitor &monitor) {
+  return monitor.program.locations.size() > 1;
+}
+
 /// Caches what long searches have proved about one system. A small system is instead searched again for each goal, so
 /// that each goal has its own counts and invariant.
 struct Checker::SystemProofs {
@@ -30,16 +34,20 @@ struct Checker::SystemProofs {
   StringSet<> violated{};  ///< The properties known to be violated. They would end a joint search early.
   bool hasGivenUp = false; ///< True if a joint search has failed, so that each goal is searched by itself.
 
-  void keep(Finding finding, bool isDeadlock, ArrayRef<const Question *> watching) {
-    const auto *evidence = std::get_if<ProgramEvidence>(&finding.found);
+  /// Keeps the finding of a task if it is the proof of a long search. It also proves the questions in `watching`.
+  void keep(Finding finding, const Task &task, ArrayRef<const Question *> watching) {
+    auto *evidence = std::get_if<ProgramEvidence>(&finding.found);
     if (finding.verdict() != Verdict::Holds || !evidence || evidence->invariant || evidence->hasFewStates)
       return;
 
-    finding.work = 0;
+    bool isDeadlock = task.safety().wantDeadlock;
+    const std::optional<Monitor> &monitor = task.programs->monitor;
+    evidence->hasCountsOfOtherGoal |= monitor && addsStates(*monitor);
+    finding.cost.work = 0;
     finding.notes.clear();
-    if (!noError && (!isDeadlock || finding.isErrorAndDeadlockFree))
+    if (!noError && (!isDeadlock || evidence->isErrorAndDeadlockFree))
       noError = finding;
-    if (!noDeadlock && (isDeadlock || finding.isErrorAndDeadlockFree))
+    if (!noDeadlock && (isDeadlock || evidence->isErrorAndDeadlockFree))
       noDeadlock = finding;
     for (const Question *question : watching)
       properties.try_emplace(question->property, finding);
@@ -51,10 +59,6 @@ struct Checker::LaterGoals {
   std::vector<Monitor> monitors; ///< The monitor of each of the `questions`.
   bool hasDeadlock = false;      ///< True if a later goal asks about deadlock.
 };
-
-static bool addsStates(const Monitor &monitor) {
-  return monitor.program.locations.size() > 1;
-}
 
 static bool asksAboutProperty(const Question &question) {
   return question.aim == Goal::Kind::Satisfies && !question.property.empty();
@@ -116,8 +120,9 @@ Finding Checker::decidePrograms(Task task, ProgramSystem &programs, std::optiona
       hasEqualNetwork(question, system, lowering) && !named->whyUnsupported(task).empty()) {
     if (std::optional<Network> network = lowerNetwork()) {
       auto parts = std::make_shared<const Network>(std::move(*network));
-      Finding finding = decide(taskFor(question, task.aim, parts.get()));
-      finding.network = std::move(parts);
+      bool isDeadlock = task.safety().wantDeadlock;
+      Finding finding = decide(taskFor(question, SafetyAim{!isDeadlock, isDeadlock}, parts.get()));
+      finding.input.network = std::move(parts);
       return finding;
     }
   }
@@ -135,13 +140,13 @@ Finding Checker::decideJointly(const Task &task, StringRef variant) {
   const ProgramSystem &system = *task.programs;
   // Do not share the search if a certificate is wanted, if the goal names its method, or if the monitor restricts the
   // system.
-  if (task.certify || question.method.isRequired || (system.monitor && !onlyWatches(*system.monitor, system)))
+  if (task.certifies() || question.method.isRequired || (system.monitor && !onlyWatches(*system.monitor, system)))
     return decide(task);
 
   SystemProofs &proofs = lowering.memo<StringMap<SystemProofs>>()[question.system + "\n" + variant.str()];
   if (proofs.engines != options.engines || proofs.method != question.method.engine)
     proofs = {options.engines, question.method.engine};
-  bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
+  bool isDeadlock = task.safety().wantDeadlock;
   if (asksAboutProperty(question) && proofs.properties.contains(question.property))
     return proofs.properties.at(question.property);
   if (const std::optional<Finding> &known = isDeadlock ? proofs.noDeadlock : proofs.noError;
@@ -154,9 +159,7 @@ Finding Checker::decideJointly(const Task &task, StringRef variant) {
   if (finding->verdict() == Verdict::Violated && asksAboutProperty(question))
     proofs.violated.insert(question.property);
 
-  Finding kept = *finding;
-  kept.hasCountsOfOtherGoal |= system.monitor && addsStates(*system.monitor);
-  proofs.keep(std::move(kept), isDeadlock, {});
+  proofs.keep(*finding, task, {});
   return std::move(*finding);
 }
 
@@ -220,19 +223,19 @@ std::optional<Finding> Checker::searchJointly(const Task &task, LaterGoals &late
 
   Task joint = task;
   joint.programs = &*watched;
-  joint.needsShortRun = false;
-  joint.skipsQuickSearch = true;
-  if (joint.impliedByProperties)
+  SafetyAim &aim = joint.safety();
+  aim.wantedRun = WantedRun::Any;
+  aim.reductionStart = ReductionStart::Early;
+  if (aim.impliedByProperties)
     for (const Question *question : later.questions)
-      joint.impliedByProperties->push_back(question->property);
-  auto &aim = std::get<SafetyAim>(joint.aim);
+      aim.impliedByProperties->push_back(question->property);
   aim.wantError |= !monitors.empty();
   agenda->setCoveredQuestions(later.questions);
   Finding finding = decide(joint);
 
   // Another engine has answered only the current goal: it got that goal's network, or looked for deadlock without the
   // monitors.
-  if (finding.network || (finding.programs && aim.wantDeadlock))
+  if (finding.input.network || (finding.input.programs && aim.wantDeadlock))
     return finding;
 
   if (finding.verdict() == Verdict::Violated) {
@@ -252,20 +255,19 @@ std::optional<Finding> Checker::searchJointly(const Task &task, LaterGoals &late
   bool hasForeignStates = any_of(later.monitors, addsStates);
   // Give up if the memory ran out, unless the later monitors have multiplied the states. Then a search for one goal may
   // still fit.
-  if (finding.statesInMemory != 0 && !hasForeignStates && finding.verdict() == Verdict::Unknown) {
+  if (finding.cost.statesInMemory != 0 && !hasForeignStates && finding.verdict() == Verdict::Unknown) {
     proofs.hasGivenUp = true;
     return finding;
   }
-  if (aim.wantDeadlock ? !finding.isErrorAndDeadlockFree : finding.verdict() != Verdict::Holds) {
+  auto &evidence = std::get<ProgramEvidence>(finding.found);
+  if (aim.wantDeadlock ? !evidence.isErrorAndDeadlockFree : finding.verdict() != Verdict::Holds) {
     proofs.hasGivenUp = true;
     return is_contained({Budget::Limit::Time, Budget::Limit::Cancelled}, finding.limit) ? std::optional(finding)
                                                                                         : std::nullopt;
   }
 
-  finding.hasCountsOfOtherGoal = hasForeignStates;
-  Finding kept = finding;
-  kept.hasCountsOfOtherGoal |= task.programs->monitor && addsStates(*task.programs->monitor);
-  proofs.keep(std::move(kept), aim.wantDeadlock, later.questions);
+  evidence.hasCountsOfOtherGoal = hasForeignStates;
+  proofs.keep(finding, task, later.questions);
   return finding;
 }
 

@@ -33,7 +33,7 @@ static bool speaksInLabels(const Question &question, const SystemModel &data, Lo
 Answer Checker::programResult(const Task &task, const Finding &finding, std::optional<DefinitionRef> definition) {
   const Question &question = *task.question;
   const SystemModel &data = *lowering.theModel().findSystem(question.system);
-  bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
+  bool isDeadlock = task.safety().wantDeadlock;
   uint64_t few = options.engines->schedule().smallSystemStates;
   // The direct method shows labels even if only the whole system is small, and its components are not. The work is
   // limited, since a component may have a label for each value of a container.
@@ -46,14 +46,14 @@ Answer Checker::programResult(const Task &task, const Finding &finding, std::opt
             lowering.graph(data, {.maxStates = few}) && lowering.hasQuickParts(data, MostWorkOfParts));
   };
   std::optional<Network> network;
-  if (finding.verdict() == Verdict::Violated && !finding.network && speaksInLabels(question, data, lowering) &&
+  if (finding.verdict() == Verdict::Violated && !finding.input.network && speaksInLabels(question, data, lowering) &&
       isSmall())
     network = networkWithProperty(question, definition);
   if (network) {
-    Task again = taskFor(question, task.aim, &*network);
+    Task again = taskFor(question, SafetyAim{!isDeadlock, isDeadlock}, &*network);
     again.maxStates = few;
     Finding labelled = decide(again, question.method.engine ? question.method.engine : &options.engines->direct());
-    labelled.work += finding.work;
+    labelled.cost.work += finding.cost.work;
     if (labelled.verdict() == Verdict::Violated)
       return safetyResult(again, labelled, isDeadlock);
   }

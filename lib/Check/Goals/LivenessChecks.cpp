@@ -171,8 +171,8 @@ void Checker::checkProgress(const Question &question, const LivenessSystem &whol
   const Engine *direct = &options.engines->direct();
   Task task = taskFor(question, ProgressAim(requirements), &network);
   const Engine *method = methodFor(seen, question, *options.engines);
-  bool isExplored = known && known->engine == direct && !known->exceedsOneProcess;
-  if (known && known->exceedsOneProcess)
+  bool isExplored = known && known->engine == direct && !known->cost.exceedsOneProcess;
+  if (known && known->cost.exceedsOneProcess)
     method = nullptr;
   if (isExplored && !hasDeadlock)
     method = direct;

@@ -94,7 +94,7 @@ Lowered<ProgramSystem> lowerPrograms(const Question &question, Lowering &lowerin
 }
 
 const SourceMgr *sourcesOf(const Task &task) {
-  return task.lowering && !task.runsBesideOthers ? &task.lowering->theDiagnostics().sourceManager() : nullptr;
+  return task.lowering && !task.runsBesideOthers() ? &task.lowering->theDiagnostics().sourceManager() : nullptr;
 }
 
 } // namespace tenon

@@ -145,7 +145,7 @@ static Answer refinementAnswer(const Finding &finding, const Network *watched, c
     result = answerAboutRun(runOfSystem(finding, watched), question, lowering);
   result.kind = CheckKind::Refinement;
   result.engine = finding.engine->title();
-  result.work = finding.work;
+  result.work = finding.cost.work;
   if (finding.verdict() == Verdict::Unknown) {
     result.reason = finding.reason.empty() ? lowering.theBudget().describe(finding.limit) : finding.reason;
     result.attempts = finding.attempts;
@@ -159,8 +159,8 @@ std::optional<Answer> Checker::refinesAsSafety(const Question &question) {
     // A counterexample should consist of labels, so take it from the network if that is small enough to build.
     bool hasNetwork = lowering.hasSmallParts(*lowering.theModel().findSystem(question.system),
                                              options.engines->schedule().smallSystemStates);
-    Finding finding = decide(
-        {.aim = SafetyAim(), .programs = &*programs, .jobs = options.jobs, .wantsOnlyProof = hasNetwork}, nullptr);
+    SafetyAim aim{.wantedRun = hasNetwork ? WantedRun::None : WantedRun::Short};
+    Finding finding = decide({.aim = std::move(aim), .programs = &*programs, .jobs = options.jobs}, nullptr);
     if (finding.verdict() == Verdict::Holds || (finding.verdict() == Verdict::Violated && !hasNetwork) ||
         (finding.verdict() == Verdict::Unknown && lowering.theBudget().exceeded() != Budget::Limit::None))
       return refinementAnswer(finding, nullptr, question, lowering);

@@ -80,8 +80,9 @@ std::string runInWorker(const Task &task, const Budget &budget, function_ref<std
   // Limit a worker's memory if several engines may have one, since each process sees only its own usage.
   constexpr double ShareOfRival = 0.6;
   std::unique_ptr<Worker> worker;
-  if (task.startWorker)
-    worker = task.startWorker([&] { return workAndReport(work, budget, task.runsBesideOthers ? ShareOfRival : 1); });
+  if (task.scheduling.startWorker)
+    worker = task.scheduling.startWorker(
+        [&] { return workAndReport(work, budget, task.runsBesideOthers() ? ShareOfRival : 1); });
   return worker ? superviseWorker(*worker, budget) : work(budget, false);
 }
 

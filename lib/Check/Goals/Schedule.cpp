@@ -53,7 +53,7 @@ std::string describeTurn(const EngineRun &contestant, double share) {
 /// Shortens the traces of a finding. Returns false if one of them does not replay on the network.
 bool polish(Finding &finding, const Task &task, const Budget &budget) {
   auto *search = std::get_if<SafetySearch>(&finding.found);
-  const Network *network = finding.network ? finding.network.get() : task.network;
+  const Network *network = finding.input.network ? finding.input.network.get() : task.network;
   if (!search || !network)
     return true;
   for (std::optional<SafetySearch::Finding> *fault : {&search->error, &search->deadlock})
@@ -64,7 +64,7 @@ bool polish(Finding &finding, const Task &task, const Budget &budget) {
 }
 
 /// Returns which of ERROR and deadlock remain undecided, out of those `wanted`, after a finding for the aim `asked`.
-SafetyAim openAfter(const Finding &finding, SafetyAim asked, SafetyAim wanted) {
+SafetyAim openAfter(const Finding &finding, const SafetyAim &asked, SafetyAim wanted) {
   const auto &search = std::get<SafetySearch>(finding.found);
   bool isComplete = finding.limit == Limit::None, isOver = wanted.stopAtFirst && (search.error || search.deadlock);
   wanted.wantError &= !isOver && !search.error && !(isComplete && asked.wantError);
@@ -91,7 +91,7 @@ void inheritAsHost(Budget &own, const Budget &budget, const Task &task) {
     own.setMaxStates(std::min(task.maxStatesOfPrimary, budget.stateLimit()));
 }
 
-/// Returns Finding::statesInMemory for the primary engine. The user's limit on states does not count as a lack of
+/// Returns Finding::Cost::statesInMemory for the primary engine. The user's limit on states does not count as a lack of
 /// memory.
 uint64_t statesInMemoryOf(const Finding &finding, const SearchProgress &last, const Task &task, const Budget &budget) {
   bool isAtLimit =
@@ -120,7 +120,7 @@ private:
   static constexpr double SpareMemory = 0.5;
 
   Expected<Finding> contest();
-  bool settles(Finding &finding, SafetyAim asked);
+  bool settles(Finding &finding, const SafetyAim &asked);
   Finding conclude(Finding finding) const;
   bool hostMayGoOn(Work work);
   bool isLarge() const;
@@ -159,7 +159,8 @@ private:
   const Budget &budget;
   const ScheduleLog &log;
   const Engine *host, *excluded;
-  double mergedStates = 1; ///< The number of states that symmetry is expected to merge into one (Task::onSymmetry).
+  double mergedStates =
+      1; ///< The number of states that symmetry is expected to merge into one (Scheduling::onSymmetry).
   /// The number of terms before the search. The other engines do not get the primary engine's later terms, which depend
   /// on thread timing.
   size_t termCount;
@@ -229,8 +230,8 @@ std::string Tournament::obstacleOf(const Turn &turn, const Task &own) const {
 void Tournament::enter(const Turn &turn, Task own) {
   own.maxStates = own.maxStatesOfPrimary = 0;
   own.jobs = 1;
-  own.runsBesideOthers = true;
-  own.shorteningBudget = own.lowering ? &own.lowering->theBudget() : nullptr;
+  own.scheduling.role = Scheduling::Role::Secondary;
+  own.scheduling.shorteningBudget = own.lowering ? &own.lowering->theBudget() : nullptr;
   auto *aim = std::get_if<SafetyAim>(&own.aim);
   bool ignoresMonitor = own.programs && aim && aim->wantError && aim->wantDeadlock;
   if (ignoresMonitor)
@@ -255,14 +256,13 @@ void Tournament::enter(const Turn &turn, Task own) {
     programs = std::make_shared<ProgramSystem>(*own.programs);
     if (ignoresMonitor)
       programs->monitor.reset();
-    if (own.onViolation && !ignoresMonitor)
-      own.onViolation = [tell = own.onViolation, original = own.programs, copy = programs.get()](
-                            const ProgramSystem &violated) { return tell(&violated == copy ? *original : violated); };
+    if (aim && aim->onViolation && !ignoresMonitor)
+      aim->onViolation = [tell = aim->onViolation, original = own.programs, copy = programs.get()](
+                             const ProgramSystem &violated) { return tell(&violated == copy ? *original : violated); };
     own.programs = programs.get();
   }
   EngineRun &contestant = contestants.emplace_back(turn, std::move(own), budget, contestantsMemory, turnSync);
-  contestant.network = programs ? nullptr : parts;
-  contestant.programs = programs;
+  contestant.input = {programs ? nullptr : parts, programs};
   // Create the engine's own TermContext at its first turn, since many engines never get one.
   if (programs)
     contestant.prepare = [programs, count = termCount] {
@@ -318,7 +318,7 @@ void Tournament::handOver() {
     for (const Turn &turn : turns)
       if (turn.follows == ended.turn.engine && ended.finding) {
         Task own = task;
-        own.handover = ended.finding->handover;
+        own.scheduling.handover = ended.finding->handover;
         enter(turn, std::move(own));
       }
   }
@@ -381,7 +381,7 @@ bool Tournament::mayWin(const EngineRun &contestant) const {
   if (winner || !finding || !isDecisive(*finding))
     return false;
   const Claim *claim = finding->claim();
-  return !task.needsCertificate || finding->certificate || (claim && claim->certified) ||
+  return task.certification != Certification::Required || finding->certificate || (claim && claim->certified) ||
          finding->verdict() != Verdict::Holds;
 }
 
@@ -579,11 +579,11 @@ Expected<Finding> Tournament::contest() {
   };
   log.write([&] { return host->title().str() + " begins, for " + describeAim(task); });
   Task hosted = task;
-  hosted.onSymmetry = [this](double states) { mergedStates = states; };
-  if (!task.runsBesideOthers)
-    hosted.shorteningBudget = &budget;
+  hosted.scheduling.onSymmetry = [this](double states) { mergedStates = states; };
+  if (!task.runsBesideOthers())
+    hosted.scheduling.shorteningBudget = &budget;
   if (host->needsProcess() && hasWorkers())
-    hosted.startWorker = Worker::start; // Forking is safe, since no other engine runs at the same time.
+    hosted.scheduling.startWorker = Worker::start; // Forking is safe, since no other engine runs at the same time.
   Expected<Finding> attempt = host->attempt(hosted, own);
   if (!attempt) {
     dismissAll();
@@ -610,8 +610,8 @@ Expected<Finding> Tournament::contest() {
 }
 
 /// Removes from the task's aim what a finding has decided. Returns true if nothing is left.
-bool Tournament::settles(Finding &finding, SafetyAim asked) {
-  auto &aim = std::get<SafetyAim>(task.aim);
+bool Tournament::settles(Finding &finding, const SafetyAim &asked) {
+  SafetyAim &aim = task.safety();
   SafetyAim open = openAfter(finding, asked, aim);
   if (!open.wantError && !open.wantDeadlock) {
     finding.limit = Limit::None;
@@ -619,18 +619,18 @@ bool Tournament::settles(Finding &finding, SafetyAim asked) {
   }
   if (open.wantError != aim.wantError || open.wantDeadlock != aim.wantDeadlock)
     earlierFinding = finding;
-  aim = open;
+  aim = std::move(open);
   return false;
 }
 
 Finding Tournament::conclude(Finding finding) const {
-  finding.work = totalWork;
-  finding.statesInMemory = statesInMemory;
+  finding.cost.work = totalWork;
+  finding.cost.statesInMemory = statesInMemory;
   if (!earlierFinding)
     return finding;
-  finding.earlierFinding = std::make_shared<const Finding>(*earlierFinding);
-  finding.isDeadlockEarlier = !std::get<SafetyAim>(task.aim).wantDeadlock;
-  auto fault = finding.isDeadlockEarlier ? &SafetySearch::deadlock : &SafetySearch::error;
+  bool wasAboutDeadlock = !task.safety().wantDeadlock;
+  finding.earlier = {std::make_shared<const Finding>(*earlierFinding), wasAboutDeadlock};
+  auto fault = wasAboutDeadlock ? &SafetySearch::deadlock : &SafetySearch::error;
   std::get<SafetySearch>(finding.found).*fault = std::get<SafetySearch>(earlierFinding->found).*fault;
   return finding;
 }
@@ -650,7 +650,7 @@ Expected<Finding> Tournament::run() {
     if (!wantsBoth(task))
       return conclude(winner ? *winner : uncertified ? *uncertified : own);
     // Prefer what the direct search has found, since its runs are shortest.
-    if (settles(own, std::get<SafetyAim>(task.aim)))
+    if (settles(own, task.safety()))
       return conclude(std::move(own));
     if (winner && settles(*winner, winnersAim))
       return conclude(std::move(*winner));
@@ -662,7 +662,7 @@ Expected<Finding> Tournament::run() {
 
 /// Runs only the engine that the user named. Unlike in the schedule, it is also asked for its counts.
 Expected<Finding> runAlone(const Engine &engine, Task task, const Budget &budget) {
-  task.wantsCounts = true;
+  task.scheduling.role = Scheduling::Role::Chosen;
   Work spent = 0;
   SearchProgress last;
   Budget own;
@@ -678,8 +678,8 @@ Expected<Finding> runAlone(const Engine &engine, Task task, const Budget &budget
   Expected<Finding> finding = engine.attempt(task, own);
   if (!finding)
     return finding;
-  finding->work = spent;
-  finding->statesInMemory = statesInMemoryOf(*finding, last, task, budget);
+  finding->cost.work = spent;
+  finding->cost.statesInMemory = statesInMemoryOf(*finding, last, task, budget);
   // A search of a network has its counts in its result, so it needs only a progress text.
   std::string progress = task.programs ? describeProgress(last) : last.text;
   if (finding->limit != Limit::None && !progress.empty() && finding->reason.empty())
@@ -758,7 +758,7 @@ Finding decide(const Task &given, const EngineTable &table, const Budget &budget
   Finding finding = isScheduled ? followSchedule(task, nullptr, budget, log) : followMethod(task, *method, budget, log);
   log.write([&] {
     return formatv("{0} answers after {1} of work in all: {2}", finding.engine->title(),
-                   describeWork(double(finding.work)), describeOutcome(finding))
+                   describeWork(double(finding.cost.work)), describeOutcome(finding))
         .str();
   });
   return finding;

@@ -36,7 +36,7 @@ ScheduleLog::ScheduleLog(const Task &task) {
       line += formatv(", up to {0} states", task.maxStates);
     if (task.maxSets != 0)
       line += formatv(", up to {0} sets of states", task.maxSets);
-    return task.certify ? line + ", to be certified" : line;
+    return task.certifies() ? line + ", to be certified" : line;
   });
 }
 

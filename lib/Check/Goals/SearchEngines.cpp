@@ -381,7 +381,8 @@ private:
   }
 
   Expected<Finding> runOnPrograms(Task task, const Budget &budget) const {
-    task.forcesReductions = usesReductions();
+    if (usesReductions())
+      task.safety().reductionStart = ReductionStart::AtOnce;
     Expected<Finding> finding = explicitStateEngine(task)->run(task, budget);
     if (auto *evidence = finding ? std::get_if<ProgramEvidence>(&finding->found) : nullptr;
         evidence && usesReductions() && !evidence->prover.empty())
@@ -422,7 +423,7 @@ private:
       // A liveness search also keeps a number for each state, and stacks that may hold most states.
       constexpr size_t LivenessFactor = 3;
       search = options.distributedSearch(network, how, budget);
-      finding.exceedsOneProcess =
+      finding.cost.exceedsOneProcess =
           search.limit == Budget::Limit::Memory || !budget.allows(LivenessFactor * search.statistics.storageBytes);
     } else {
       search = searchSafety(network, how, budget);

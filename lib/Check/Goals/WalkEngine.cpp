@@ -41,7 +41,7 @@ public:
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
     constexpr Work Patience = 3000 * WorkPerMillisecond;
-    WalkOptions how{seed, task.runsBesideOthers ? UINT64_MAX : Patience, /*stopsWhenStale=*/!task.runsBesideOthers};
+    WalkOptions how{seed, task.runsBesideOthers() ? UINT64_MAX : Patience, /*stopsWhenStale=*/!task.runsBesideOthers()};
     if (task.maxStates != 0)
       how.maxWork = std::min(how.maxWork, SaturatingMultiply(task.maxStates, WorkPerLimitState));
     if (task.programs)
@@ -83,15 +83,15 @@ private:
 
   Expected<Finding> walkPrograms(const Task &task, const WalkOptions &how, const Budget &budget) const {
     const ProgramSystem &system = *task.programs;
-    bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
+    bool isDeadlock = task.safety().wantDeadlock;
     // Charge for compiling in advance. Both kinds of walk compile the steps, and one does so lazily, which takes
     // longer.
     constexpr Work Compilations = 4, Trifle = 50 * WorkPerMillisecond;
-    if (Work compiling = Compilations * workOfCompiling(system); task.runsBesideOthers && compiling > Trifle)
+    if (Work compiling = Compilations * workOfCompiling(system); task.runsBesideOthers() && compiling > Trifle)
       if (Budget::Limit limit = budget.spend(compiling - Trifle); limit != Budget::Limit::None)
         return problem(budget.describe(limit));
     ProgramWalks walks(system, isDeadlock, seed, budget);
-    std::optional<ProgramRun> found = walks.run(how.maxWork, how.stopsWhenStale, task.shorteningBudget);
+    std::optional<ProgramRun> found = walks.run(how.maxWork, how.stopsWhenStale, task.scheduling.shorteningBudget);
     ProgramEvidence result;
     result.statistics = walks.counts().statistics();
     if (!found) {
@@ -104,8 +104,8 @@ private:
     if (!isConfirmedByReplay(*found, isDeadlock))
       return replayError();
     result.verdict = Verdict::Violated;
-    result.counterexample = runOf(system, *found, task.detail);
-    if (task.certify)
+    result.counterexample = runOf(system, *found, task.safety().detail);
+    if (task.certifies())
       result.certified = true;
     return Finding{std::move(result)};
   }

@@ -172,7 +172,7 @@ std::string Review::whyFormulaIsVacuous(const CheckedFormula &checked, const Fin
     constexpr Work LeastWork = 1000 * WorkPerMillisecond;
     Budget share;
     share.inherit(lowering.theBudget());
-    share.limitWork(LeastWork + 2 * finding.work);
+    share.limitWork(LeastWork + 2 * finding.cost.work);
     Question unasked = asked;
     unasked.method = {};
     Finding found = decideFormula(system.network, other, share, [&](FormulaAim aim) {

@@ -251,8 +251,10 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *r
     system->monitor = monitorOf(*forbidding(labels), *system->terms);
     matchMessagesInMonitor(*system, *model.findSystem(name), model);
     auto look = [&](uint64_t maxStates, uint64_t maxSets) {
-      Task task{
-          .aim = SafetyAim(), .programs = &*system, .maxStates = maxStates, .maxSets = maxSets, .wantsOnlyProof = true};
+      Task task{.aim = SafetyAim{.wantedRun = WantedRun::None},
+                .programs = &*system,
+                .maxStates = maxStates,
+                .maxSets = maxSets};
       return decide(task, *options.engines, lowering.theBudget()).verdict();
     };
     // If an explicit-state search gave the answer, it is also the quickest way to find an action.

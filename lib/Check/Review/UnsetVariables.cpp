@@ -53,9 +53,8 @@ void remarkOnUnsetVariables(const Answer &invariant, Lowering &lowering, const C
   Budget share;
   share.inherit(lowering.theBudget());
   share.limitWork(2 * invariant.work + options.engines->schedule().firstRound);
-  if (watched.empty() ||
-      decide({.aim = SafetyAim(), .programs = &*system, .wantsOnlyProof = true}, *options.engines, share).verdict() !=
-          Verdict::Holds)
+  Task task{.aim = SafetyAim{.wantedRun = WantedRun::None}, .programs = &*system};
+  if (watched.empty() || decide(task, *options.engines, share).verdict() != Verdict::Holds)
     return;
   Diagnostic &remark = lowering.theDiagnostics().remark(Warning::NeverSet, observer.range,
                                                         "'" + invariant.property + "' holds in " + invariant.system +

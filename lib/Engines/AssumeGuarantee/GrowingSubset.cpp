@@ -119,7 +119,7 @@ PartsOutcome GrowingSubset::checkErrors(ArrayRef<uint32_t> watched, bool mayBeWh
     return outcome;
   outcome.proof->components.insert(subsetMembers.begin(), subsetMembers.end());
   for (const Part &part : parts)
-    if (system.task.certify && isReduced(part))
+    if (system.task.certifies() && isReduced(part))
       outcome.proof->addPremise({part.source, monitorOfProjection(*part.reduced)});
   return outcome;
 }

@@ -125,7 +125,7 @@ PartsOutcome PartsSearch::decideTarget(uint32_t target) {
       giveRulesTurn();
     return !ruled.isDecided();
   };
-  PartsOutcome outcome = subset.run(own, /*mayBeWhole=*/!task.runsBesideOthers);
+  PartsOutcome outcome = subset.run(own, /*mayBeWhole=*/!task.runsBesideOthers());
   while (!outcome.isDecided() && mayRulesSucceed())
     giveRulesTurn();
   if (outcome.proof || ruled.proof)
@@ -174,13 +174,13 @@ void PartsSearch::report(PartsProof proof, Finding &finding) const {
     proof.components.erase(0);
   if (proof.components.size() + hasProperty < system.size())
     for (uint32_t component : proof.components)
-      finding.components.push_back(system.network.components[component].name);
+      finding.proofParts.components.push_back(system.network.components[component].name);
   for (auto [index, assumption] : enumerate(proof.assumptions)) {
     std::string name = proof.assumptions.size() == 1 ? "Assumption" : "Assumption" + std::to_string(index + 1);
-    finding.assumptions.push_back(
+    finding.proofParts.assumptions.push_back(
         describeAssumptionIn(system.network, assumption.lts->renamed(name), assumption.about));
   }
-  if (task.certify)
+  if (task.certifies())
     finding.certificate = [kept = std::move(proof)](const Budget &limits) { return kept.certify(limits); };
 }
 
@@ -190,11 +190,11 @@ Expected<Finding> PartsSearch::run(bool isDeadlock) {
       !canReplayTo(system.network, *outcome.violation, isDeadlock ? ReplayOutcome::Deadlock : ReplayOutcome::Error))
     outcome = {};
   bool isOpen = !outcome.isDecided() && outcome.limit == Budget::Limit::None;
-  if (isOpen && !task.runsBesideOthers)
+  if (isOpen && !task.runsBesideOthers())
     outcome = system.decidePremise(system.network, isDeadlock, budget);
   if (!system.internalError.empty())
     return make_error<InternalError>(system.internalError);
-  if (isOpen && task.runsBesideOthers)
+  if (isOpen && task.runsBesideOthers())
     return problem("no part of the system decides the question");
   Finding finding{SafetySearch(), outcome.limit};
   auto &search = std::get<SafetySearch>(finding.found);
@@ -238,12 +238,12 @@ public:
       return "the system cannot be divided";
     // Decline a combined question, or the answer about ERROR, which this engine is far more likely to find, would wait
     // for the one about deadlock.
-    const auto &aim = std::get<SafetyAim>(task.aim);
+    const SafetyAim &aim = task.safety();
     return aim.wantError && aim.wantDeadlock ? "it looks for ERROR and deadlock one at a time" : "";
   }
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
-    const auto &aim = std::get<SafetyAim>(task.aim);
+    const SafetyAim &aim = task.safety();
     Expected<Finding> first = PartsSearch(task, budget).run(/*isDeadlock=*/!aim.wantError);
     if (!first || !aim.wantError || !aim.wantDeadlock || first->limit != Budget::Limit::None)
       return first;
@@ -253,7 +253,8 @@ public:
     Finding second = cantFail(PartsSearch(task, budget).run(/*isDeadlock=*/true));
     std::get<SafetySearch>(second.found).error = error;
     first->engine = this;
-    second.earlierFinding = error ? nullptr : std::make_shared<const Finding>(std::move(*first));
+    if (!error)
+      second.earlier = {std::make_shared<const Finding>(std::move(*first)), /*isAboutDeadlock=*/false};
     return second;
   }
 };

@@ -99,9 +99,7 @@ PartsOutcome PartsSystem::decidePremise(Network premise, bool isDeadlock, const 
     return {.limit = limit};
   // Shared, because a certificate may refer to the network.
   auto kept = std::make_shared<const Network>(std::move(premise));
-  Task asked{.aim = SafetyAim{!isDeadlock, isDeadlock}, .network = kept.get()};
-  asked.certify = task.certify;
-  asked.needsCertificate = task.needsCertificate;
+  Task asked{.aim = SafetyAim{!isDeadlock, isDeadlock}, .network = kept.get(), .certification = task.certification};
   Finding finding = decide(asked, *task.engines, budget);
   if (internalError.empty())
     internalError = finding.reason; // decide() gives a reason only after an internal error.

@@ -52,7 +52,7 @@ public:
     Lowering &lowering = *task.lowering;
     VerifyOptions own = options;
     own.jobs = task.jobs;
-    own.certify = task.certify;
+    own.certify = task.certifies();
     own.assumption = question.assumption;
     if (takesData(task)) {
       if (std::optional<Finding> finding =

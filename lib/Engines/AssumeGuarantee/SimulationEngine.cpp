@@ -34,7 +34,7 @@ public:
       : question(*task.question), lowering(*task.lowering), budget(budget), options(std::move(given)) {
     options.rule = Rule::Simulation;
     options.jobs = task.jobs;
-    options.certify = task.certify;
+    options.certify = task.certifies();
     options.assumption = question.assumption;
     options.asksForRun = !model.findDefinition(question.property) || isTarget(question.property);
     options.allowsEnd = options.asksForRun || isDeclaredProperty(question.property, model);

@@ -187,7 +187,7 @@ public:
 
   RuleEvidence run() {
     evidence.rule = ContractsMethod;
-    if (task.certify)
+    if (task.certifies())
       evidence.certified = true;
     if (argument.copies.empty())
       evidence.notes.push_back("no part of " + task.question->system + " has a contract, so all stand for themselves");
@@ -292,7 +292,7 @@ private:
     if (trial.violation && violatesGoal(*trial.violation)) {
       evidence.verdict = Verdict::Violated;
       evidence.counterexample = runOf(argument.monitoredNetwork(), trial.violation->steps);
-      evidence.certified = task.certify ? std::optional(true) : std::nullopt; // Already replayed above.
+      evidence.certified = task.certifies() ? std::optional(true) : std::nullopt; // Already replayed above.
       evidence.notes.push_back("the run is real in " + system);
     } else if (trial.isRealRun == true) {
       evidence.notes.push_back("the run is real in " + system + ", but no violation of the goal was found after it");

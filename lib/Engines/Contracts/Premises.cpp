@@ -235,11 +235,7 @@ Network inductivePremise(const Copy &copy, const Clauses &clauses, const LeafNet
 //===----------------------------------------------------------------------===//
 
 PremiseResult decidePremise(const Network &premise, const Task &like, const Budget &budget) {
-  Task task{.aim = SafetyAim(),
-            .network = &premise,
-            .jobs = like.jobs,
-            .certify = like.certify,
-            .needsCertificate = like.needsCertificate};
+  Task task{.aim = SafetyAim(), .network = &premise, .jobs = like.jobs, .certification = like.certification};
   Finding finding = decide(task, *like.engines, budget);
   const auto &search = std::get<SafetySearch>(finding.found);
   PremiseResult result{finding.verdict(), search.error,
@@ -247,16 +243,16 @@ PremiseResult decidePremise(const Network &premise, const Task &like, const Budg
                        finding.reason,    {}};
   if (result.verdict == Verdict::Unknown && result.reason.empty())
     result.reason = budget.describe(finding.limit);
-  if (!like.certify || result.verdict == Verdict::Unknown)
+  if (!like.certifies() || result.verdict == Verdict::Unknown)
     return result;
   constexpr uint64_t AffordableMoves = 3'000'000;
+  uint64_t maxMoves = like.certification == Certification::Required ? UINT64_MAX : AffordableMoves;
   if (result.violation)
     result.certified = canReplayTo(premise, result.violation->trace, ReplayOutcome::Error);
   else if (finding.certificate)
     result.certified = finding.certificate(budget);
   else
-    result.certified =
-        certifyAbsence(premise, ReplayOutcome::Error, budget, like.needsCertificate ? UINT64_MAX : AffordableMoves);
+    result.certified = certifyAbsence(premise, ReplayOutcome::Error, budget, maxMoves);
   if (!result.certified && budget.exceeded() != Budget::Limit::None) {
     result.verdict = Verdict::Unknown;
     result.reason = "it holds, but was not certified: " + budget.describe(budget.exceeded());
@@ -298,7 +294,7 @@ static PremiseShape shapeOf(const Network &network) {
 
 PremiseResult decidePremiseCached(const Network &premise, const Task &like, const Budget &budget) {
   PremiseResult &known = like.lowering->memo<ProvedPremises>()[shapeOf(premise)];
-  if (known.verdict != Verdict::Holds || like.certify != known.certified.has_value())
+  if (known.verdict != Verdict::Holds || like.certifies() != known.certified.has_value())
     known = decidePremise(premise, like, budget);
   return known;
 }

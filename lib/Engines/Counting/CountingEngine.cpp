@@ -29,10 +29,10 @@ static std::string whyNoProof(CountingResult::Outcome outcome, CountedFaults fau
 static Work workLimitFor(const Network &network, const Task &task) {
   constexpr Work Alone = 25'000 * WorkPerMillisecond;
   constexpr Work AmongRivals = 300 * WorkPerMillisecond, ForEachLeaf = 5 * WorkPerMillisecond;
-  return task.runsBesideOthers ? std::min(Alone, AmongRivals + ForEachLeaf * network.components.size()) : Alone;
+  return task.runsBesideOthers() ? std::min(Alone, AmongRivals + ForEachLeaf * network.components.size()) : Alone;
 }
 
-static Expected<Finding> safetyByCounting(const Network &network, SafetyAim aim, const Task &task,
+static Expected<Finding> safetyByCounting(const Network &network, const SafetyAim &aim, const Task &task,
                                           const Budget &budget) {
   Work patience = workLimitFor(network, task);
   Work most =
@@ -46,7 +46,7 @@ static Expected<Finding> safetyByCounting(const Network &network, SafetyAim aim,
   SafetySearch search;
   if (result.outcome == CountingResult::Outcome::Proved) {
     Finding finding{.found = search};
-    if (task.certify)
+    if (task.certifies())
       finding.certificate = [network, faults, proof = std::move(result.proof)](const Budget &limits) {
         return certifyCounting(network, faults, proof, limits);
       };

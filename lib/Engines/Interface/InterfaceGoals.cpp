@@ -710,7 +710,7 @@ public:
                         .Case(MayMustMethod, InterfaceOptions::Method::MayMust)
                         .Default(options.method);
     chosen.reading = asked.meaning.reading;
-    chosen.certify = task.certify;
+    chosen.certify = task.certifies();
     const SystemModel *data = model.findSystem(asked.system);
     if (data && !question.property && model.findObserver(asked.property))
       question.observer = asked.property;

@@ -54,7 +54,7 @@ static Expected<PropertyProof> proveFromSize(const Task &task, const Sizes &size
   for (unsigned members = 1; members <= MostMembers; ++members) {
     // Start from a small size if a certificate is wanted, since that explores the states at the proof's first two
     // sizes.
-    int64_t leastSize = task.certify ? std::min<int64_t>(sizes.from, members + 1) : sizes.from;
+    int64_t leastSize = task.certifies() ? std::min<int64_t>(sizes.from, members + 1) : sizes.from;
     SizeAttempt attempt = prover.attempt(members, leastSize, budget);
     if (attempt.outcome == SizeAttempt::Outcome::Stopped)
       break;
@@ -73,8 +73,8 @@ static Expected<std::vector<PropertyProof>> proveAllFromSize(const Task &task, c
   if (!isOverrideNeutral(task.lowering->theModel(), sizes.constant))
     return problem("a parameter is also named " + sizes.constant);
   std::vector<PropertyProof> proofs;
-  for (const std::string &property :
-       task.impliedByProperties->empty() ? std::vector{std::string()} : *task.impliedByProperties) {
+  const std::vector<std::string> &properties = *task.safety().impliedByProperties;
+  for (const std::string &property : properties.empty() ? std::vector{std::string()} : properties) {
     Expected<PropertyProof> proof = proveFromSize(task, sizes, property, budget);
     if (!proof)
       return proof.takeError();
@@ -91,7 +91,7 @@ static Finding findingOfProofs(const Task &task, const Sizes &sizes, std::vector
     evidence.prover = ViewsMethod;
     evidence.reason = "also for every larger " + sizes.constant;
   }
-  if (task.certify)
+  if (task.certifies())
     finding.certificate = [proofs = std::move(proofs)](const Budget &limits) -> std::optional<bool> {
       for (const PropertyProof &one : proofs)
         if (std::optional<bool> isRight = one.prover.certify(*one.proof, limits); isRight != true)
@@ -116,7 +116,7 @@ public:
 
   std::string obstacle(const Task &task) const override {
     const auto *aim = std::get_if<SafetyAim>(&task.aim);
-    if (!aim || aim->wantDeadlock || !task.impliedByProperties)
+    if (!aim || aim->wantDeadlock || !aim->impliedByProperties)
       return "the question is not about ERROR, an invariant or a safety property";
     if (!task.lowering->theModel().analyzeAgain)
       return "one size is to be searched";
@@ -142,9 +142,9 @@ public:
     constexpr Work Alone = 25'000 * WorkPerMillisecond, AmongRivals = 2000 * WorkPerMillisecond;
     Budget own;
     own.inherit(budget);
-    own.limitWork(task.runsBesideOthers ? AmongRivals : Alone);
+    own.limitWork(task.runsBesideOthers() ? AmongRivals : Alone);
     std::vector<std::string> reasons;
-    for (const Sizes &sizes : likelySizesOf(task, task.runsBesideOthers)) {
+    for (const Sizes &sizes : likelySizesOf(task, task.runsBesideOthers())) {
       Expected<std::vector<PropertyProof>> proofs = proveAllFromSize(task, sizes, own);
       if (proofs)
         return findingOfProofs(task, sizes, std::move(*proofs));

@@ -352,14 +352,14 @@ std::optional<ProgramRun> FiniteSearch::run(const Task &task) {
     std::optional<StatePath> path = isShared ? std::move(stage.searchResult.path) : stage.search.path();
     return path ? stage.steps.runAlong(*path, budget) : std::nullopt;
   };
-  if (!isReduced() || !task.needsShortRun)
+  if (!isReduced() || task.safety().wantedRun == WantedRun::Any)
     return runOf(reducedStage ? *reducedStage : *unreducedStage);
   std::optional<ProgramRun> found = runOf(*reducedStage);
   isShortening = true;
   // The verdict is known, so use a budget whose work gives the other engines no more turns.
-  if (task.shorteningBudget && !task.runsBesideOthers) {
+  if (task.scheduling.shorteningBudget && !task.runsBesideOthers()) {
     uint64_t limit = budget.stateLimit();
-    budget.inherit(*task.shorteningBudget);
+    budget.inherit(*task.scheduling.shorteningBudget);
     if (limit != UINT64_MAX)
       budget.setMaxStates(limit);
   }

@@ -11,7 +11,7 @@ ProgramAnswer proveByGuessing(const ProgramSystem &system, bool certifies, const
   constexpr size_t MostPlaces = 500;
   Task task{.aim = SafetyAim{/*wantError=*/true, /*wantDeadlock=*/false}, .programs = &system};
   if (hasWorkers())
-    task.startWorker = Worker::start;
+    task.scheduling.startWorker = Worker::start;
   ProgramCheckOptions options{.wantInvariant = certifies};
   SolverProofs proofs(task, options, budget);
   if (!proofs.isGraphComplete())

@@ -107,7 +107,7 @@ ProgramAnswer checkProgram(const ProgramSystem &system, const ProgramCheckOption
   ProgramAnswer answer;
   if (auto *found = std::any_cast<ProgramAnswer>(&finding.handover))
     answer = std::move(*found);
-  if (finding.programs)
+  if (finding.input.programs)
     moveTerms(answer, *system.terms);
   answer.reason = finding.claim()->reason;
   answer.unconfirmed = finding.claim()->unconfirmed;

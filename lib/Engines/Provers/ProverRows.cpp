@@ -124,8 +124,8 @@ static ProgramAnswer searchExplicitly(const Task &task, const ProgramCheckOption
   if (status == Status::Exhausted)
     proveByStates(answer, search, system, options, budget);
   if (status == Status::Violated) {
-    if (task.onViolation)
-      task.onViolation(system);
+    if (const auto &onViolation = task.safety().onViolation)
+      onViolation(system);
     answer.run = search.run(task);
   }
   if (answer.run)
@@ -170,7 +170,7 @@ static ProgramAnswer searchAnyData(Task task, const ProgramCheckOptions &options
         first.engine || budget.exceeded() != Budget::Limit::None)
       return first;
   if (options.maxSets != 0)
-    task.startWorker = nullptr;
+    task.scheduling.startWorker = nullptr;
   SolverProofs proofs(task, options, budget);
   if (proofs.obstacle())
     return searchWithoutSolver(task, options, proofs.obstacle(), budget);
@@ -208,7 +208,7 @@ public:
   std::string obstacle(const Task &task) const override {
     if (!task.programs)
       return "it is for deadlock and safety of systems with data";
-    return task.runsBesideOthers && !hasSolver() ? needsSolver() : "";
+    return task.runsBesideOthers() && !hasSolver() ? needsSolver() : "";
   }
 
 protected:
@@ -220,7 +220,7 @@ protected:
       return finding;
     finding.limit = answer.limit == Budget::Limit::None ? budget.exceeded() : answer.limit;
     // Report a limit, since a finding without one would stop the other engines too.
-    if (task.runsBesideOthers && finding.limit == Budget::Limit::None)
+    if (task.runsBesideOthers() && finding.limit == Budget::Limit::None)
       finding.limit = Budget::Limit::States;
     return finding;
   }
@@ -237,7 +237,7 @@ public:
   std::string obstacle(const Task &task) const override {
     if (task.maxStates != 0 || task.maxSets != 0)
       return "only a short look is wanted";
-    return task.runsBesideOthers ? ProverRow::obstacle(task) : whyNotFinite(task);
+    return task.runsBesideOthers() ? ProverRow::obstacle(task) : whyNotFinite(task);
   }
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
     if (!FiniteStates::canEnumerate(*task.programs) || !suitsExplicitSearch(*task.programs, budget))

@@ -34,7 +34,7 @@ SolverProofs::SolverProofs(const Task &task, const ProgramCheckOptions &options,
   graph.emplace(expandedSystem ? *expandedSystem : system, options.goal)
       .complete(MaxPlaces, options.maxSets != 0 ? places : budget);
   facts.resize(graph->size());
-  if (const auto *bytes = std::any_cast<std::string>(&task.handover))
+  if (const auto *bytes = std::any_cast<std::string>(&task.scheduling.handover))
     takeFacts(EngineAnswer::unpack(*system.terms, *bytes).value_or(EngineAnswer()).lemmas);
 }
 

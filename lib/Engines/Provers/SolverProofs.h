@@ -15,7 +15,7 @@ namespace tenon {
 /// Returns the budget for certifying a proof. An engine that has no competitors uses the lowering's budget, so that no
 /// other engine gets a turn meanwhile.
 inline const Budget &certificationBudget(const Task &task, const Budget &own) {
-  return task.lowering && !task.runsBesideOthers ? task.lowering->theBudget() : own;
+  return task.lowering && !task.runsBesideOthers() ? task.lowering->theBudget() : own;
 }
 
 /// Builds the graph of control states of a task's programs, and runs engines on it, each by runInWorker().
@@ -39,7 +39,7 @@ public:
   ProgramAnswer searchBackwards();
   /// Runs the method of GuessedProof.h, which also uses the facts of the interval analysis.
   ProgramAnswer guessAndCheck();
-  /// Exports the facts for Task::handover, to an engine with another term context.
+  /// Exports the facts for Scheduling::handover, to an engine with another term context.
   std::any handover() const;
 
 private:

@@ -34,7 +34,7 @@ static void certify(ProgramEvidence &result, const ProgramSystem &system, Reacha
 }
 
 static ReachabilityGoal goalOf(const Task &task) {
-  return std::get<SafetyAim>(task.aim).wantDeadlock ? ReachabilityGoal::Deadlock : ReachabilityGoal::Violation;
+  return task.safety().wantDeadlock ? ReachabilityGoal::Deadlock : ReachabilityGoal::Violation;
 }
 
 static bool hasWrongTrace(const ProgramAnswer &answer, const Task &task) {
@@ -52,6 +52,7 @@ static Finding findingOf(const ProgramAnswer &answer, const Task &task, const Bu
   result.statistics.states = answer.states;
   result.statistics = answer.searched.value_or(result.statistics);
   result.hasFewStates = answer.hasFewStates;
+  result.isErrorAndDeadlockFree = answer.isErrorAndDeadlockFree;
   result.searched = answer.searched.has_value();
   if (answer.verdict == Verdict::Unknown)
     result.notes = answer.notes;
@@ -64,12 +65,12 @@ static Finding findingOf(const ProgramAnswer &answer, const Task &task, const Bu
   if (answer.engine)
     result.prover = programEngineName(*answer.engine);
   if (answer.run)
-    result.counterexample = runOf(system, *answer.run, task.detail);
-  if (task.certify)
+    result.counterexample = runOf(system, *answer.run, task.safety().detail);
+  if (task.certifies())
     certify(result, system, goalOf(task), answer,
             answer.engine == ProgramEngine::States ? budget : certificationBudget(task, budget));
   Budget::Limit limit = result.verdict == Verdict::Unknown ? budget.exceeded() : Budget::Limit::None;
-  return {.found = std::move(result), .limit = limit, .isErrorAndDeadlockFree = answer.isErrorAndDeadlockFree};
+  return {.found = std::move(result), .limit = limit};
 }
 
 static StepPasses passesOf(Reductions reductions) {
@@ -90,22 +91,30 @@ public:
   std::string obstacle(const Task &task) const override {
     if (std::string why = whyNotFinite(task); !why.empty())
       return why;
-    return task.maxSets != 0                               ? "the limit is on sets of states"
-           : task.certify && !hasFewInputs(*task.programs) ? "the certificate would have to try too many inputs"
-                                                           : "";
+    return task.maxSets != 0                                   ? "the limit is on sets of states"
+           : task.certifies() && !hasFewInputs(*task.programs) ? "the certificate would have to try too many inputs"
+                                                               : "";
   }
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
-    const auto &aim = std::get<SafetyAim>(task.aim);
+    const SafetyAim &aim = task.safety();
     // Use no reductions for a certificate. It visits all states, so the search must show that they can be enumerated.
-    bool visitsAll = task.certify || (task.wantsCounts && !options.sharedSteps);
+    bool visitsAll = task.certifies() || (task.wantsCounts() && !options.sharedSteps);
     // Do not unroll loops for a short auxiliary search, since that would take longer than the search.
     bool isGlance = !task.question && task.maxStates != 0 && task.maxStates != UINT64_MAX;
+    bool hasOpening = aim.reductionStart != ReductionStart::AtOnce;
     FiniteSearch search(*task.programs,
-                        {aim.wantError, aim.wantDeadlock, task.jobs,
-                         visitsAll && !task.forcesReductions ? StepPasses() : passesOf(options.reductions),
-                         !task.forcesReductions, options.sharedSteps, !isGlance, task.skipsQuickSearch,
-                         task.reportsBoundHit, task.question && task.maxStates == 0, task.onSymmetry},
+                        {.wantError = aim.wantError,
+                         .wantDeadlock = aim.wantDeadlock,
+                         .jobs = task.jobs,
+                         .passes = visitsAll && hasOpening ? StepPasses() : passesOf(options.reductions),
+                         .hasOpeningPhase = hasOpening,
+                         .distributedSearch = options.sharedSteps,
+                         .mayUnrollLoops = !isGlance,
+                         .skipsQuickSearch = aim.reductionStart == ReductionStart::Early,
+                         .reportsBoundHit = aim.reportsBoundHit,
+                         .isUserQuestion = task.question && task.maxStates == 0,
+                         .onSymmetry = task.scheduling.onSymmetry},
                         budget);
     FiniteSearch::Status status = search.finish(task.maxStates);
     if (search.isIncomplete())
@@ -114,16 +123,16 @@ public:
     answer.states = search.stateCount();
     auto conclude = [&] {
       Finding finding = findingOf(answer, task, budget);
-      finding.hitsBound = search.hitsBound();
       auto &evidence = std::get<ProgramEvidence>(finding.found);
+      evidence.hitsBound = search.hitsBound();
       evidence.changedVariables = search.changedMonitorVariables();
       for (const Asymmetry &asymmetry : search.asymmetries())
         evidence.verboseNotes.push_back(asymmetry.describe(*task.programs, sourcesOf(task)));
       return finding;
     };
-    bool mayLackRun = task.wantsOnlyProof;
-    if (status == FiniteSearch::Status::Violated && !task.wantsOnlyProof) {
-      bool isHeard = task.onViolation && task.onViolation(*task.programs);
+    bool mayLackRun = aim.wantedRun == WantedRun::None;
+    if (status == FiniteSearch::Status::Violated && !mayLackRun) {
+      bool isHeard = aim.onViolation && aim.onViolation(*task.programs);
       answer.run = search.run(task);
       // A violation may be reported without its run after a real limit, but not merely because this engine's turn has
       // ended.
@@ -139,7 +148,7 @@ public:
       answer.reachesError = search.reachesError();
       answer.isErrorAndDeadlockFree = search.isErrorAndDeadlockFree();
       answer.hasFewStates = search.isSmallForInvariant();
-      if (answer.hasFewStates && task.showsInvariant)
+      if (answer.hasFewStates && aim.showsInvariant)
         answer.invariant = invariantOfStates(*task.programs, budget);
     } else if (status == FiniteSearch::Status::Violated && (answer.run || mayLackRun)) {
       answer.verdict = Verdict::Violated;
@@ -173,10 +182,10 @@ void addEnginesForData(EngineTable &table, Reductions reductions) {
                             .jobs = task.jobs,
                             .maxSets = asSize(task.maxSets),
                             .maxStates = asSize(task.maxStates),
-                            .wantInvariant = task.certify,
-                            .certifiesStates = task.certify && hasFewInputs(*task.programs),
+                            .wantInvariant = task.certifies(),
+                            .certifiesStates = task.certifies() && hasFewInputs(*task.programs),
                             .passes = passesOf(reductions),
-                            .wantsSmallInvariant = task.showsInvariant};
+                            .wantsSmallInvariant = task.safety().showsInvariant};
     if (task.maxSets != 0)
       how.engines = {/*States=*/true, /*Search=*/true};
     return how;

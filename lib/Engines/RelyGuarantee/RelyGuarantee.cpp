@@ -190,7 +190,7 @@ private:
 
   Expected<Finding> checkContract(const Task &task, const Budget &budget) const {
     Expected<Finding> finding = checkAllCopies(task, budget);
-    auto *evidence = finding && task.certify ? std::get_if<RuleEvidence>(&finding->found) : nullptr;
+    auto *evidence = finding && task.certifies() ? std::get_if<RuleEvidence>(&finding->found) : nullptr;
     if (evidence && evidence->verdict == Verdict::Violated)
       evidence->certified = true; // The counterexample has been replayed.
     else if (evidence && evidence->verdict == Verdict::Holds)
@@ -245,7 +245,7 @@ private:
     Expected<Finding> finding =
         withEnoughCells(task, share, [&](Context &context) { return checkOrTrack(subject, context); });
     auto *evidence = finding ? std::get_if<RuleEvidence>(&finding->found) : nullptr;
-    if (!evidence || (evidence->verdict == Verdict::Holds && !task.certify))
+    if (!evidence || (evidence->verdict == Verdict::Holds && !task.certifies()))
       return finding;
     if (!searched && budget.exceeded() == Budget::Limit::None)
       searched = searchBriefly(task, budget);

@@ -18,8 +18,9 @@ static ProgramEvidence searchWhole(const Task &task, const Budget &budget) {
   if (!programs || !addGoalMonitor(*programs, system, question, lowering))
     return found;
   programs->cuts = CutSteps::Vanish;
+  Certification certification = std::min(task.certification, Certification::IfAffordable);
   Finding finding =
-      decide({.aim = SafetyAim(), .programs = &*programs, .certify = task.certify}, *task.engines, budget);
+      decide({.aim = SafetyAim(), .programs = &*programs, .certification = certification}, *task.engines, budget);
   if (auto *evidence = std::get_if<ProgramEvidence>(&finding.found))
     found = std::move(*evidence);
   if (finding.certificate)

@@ -29,14 +29,14 @@ template <typename Check> static auto checkedOnce(Check check) {
 }
 
 static Work countingWorkOf(const Task &task) {
-  return task.wantsCounts ? 1000 * WorkPerMillisecond : 0;
+  return task.wantsCounts() ? 1000 * WorkPerMillisecond : 0;
 }
 
 static Finding safetyBySaturation(const Network &network, const SafetyAim &aim, const Task &task,
                                   const Budget &budget) {
   StateDiagram set;
   SafetySearch search = saturateSafety(network, {aim.wantError, aim.wantDeadlock, aim.stopAtFirst}, budget,
-                                       {task.maxStates, task.certify ? &set : nullptr, countingWorkOf(task)});
+                                       {task.maxStates, task.certifies() ? &set : nullptr, countingWorkOf(task)});
   std::vector<ReplayOutcome> absent;
   if (aim.wantError && !search.error)
     absent.push_back(ReplayOutcome::Error);
@@ -53,7 +53,8 @@ static Finding safetyBySaturation(const Network &network, const SafetyAim &aim, 
 
 static Finding progressBySaturation(ProgressAim aim, const Task &task, const Budget &budget) {
   StateDiagram set;
-  ProgressSearch search = saturateProgress(*task.network, aim, budget, {task.maxStates, task.certify ? &set : nullptr});
+  ProgressSearch search =
+      saturateProgress(*task.network, aim, budget, {task.maxStates, task.certifies() ? &set : nullptr});
   std::vector<ProgressRequirement> met;
   for (auto [requirement, violations] : zip(aim, search.violations))
     if (violations.count == 0)
@@ -93,17 +94,17 @@ static Expected<Finding> faultOfPrograms(const Engine &engine, const Task &task,
   std::shared_ptr<const ProgramSystem> copies;
   if (Error obstacle = copiesFor(task, budget).moveInto(copies))
     return obstacle;
-  bool isDeadlock = std::get<SafetyAim>(task.aim).wantDeadlock;
+  bool isDeadlock = task.safety().wantDeadlock;
   // Ignore the state limit of the default checks. It restricts them to nearby deadlocks after an ERROR, but saturation
   // has no notion of distance.
   bool isUnlimited = task.question && !task.question->aim;
   StateDiagram set;
-  SaturationOptions options{isUnlimited ? 0 : task.maxStates, task.certify ? &set : nullptr, countingWorkOf(task)};
+  SaturationOptions options{isUnlimited ? 0 : task.maxStates, task.certifies() ? &set : nullptr, countingWorkOf(task)};
   // Limit the work if some variable has no small range, since saturation may then never end and other engines must get
   // a turn.
-  bool isOnTrial = !task.runsBesideOthers && options.maxStates == 0 && !all_of(system.variables, smallDomainOf);
+  bool isOnTrial = !task.runsBesideOthers() && options.maxStates == 0 && !all_of(system.variables, smallDomainOf);
   diagram::Meter meter(budget, isOnTrial ? Trial : diagram::workLimitOf(options));
-  auto commands = std::make_shared<CommandSystem>(*copies, StepPasses{.dropUnused = !task.wantsCounts}, !isDeadlock,
+  auto commands = std::make_shared<CommandSystem>(*copies, StepPasses{.dropUnused = !task.wantsCounts()}, !isDeadlock,
                                                   [&](Work work) { return meter.spend(work); });
   CommandSearch search = commands->hasUnlistedStarts ? CommandSearch{.hasOverflowed = true}
                                                      : saturateCommands(*commands, isDeadlock, meter, options);
@@ -115,13 +116,13 @@ static Expected<Finding> faultOfPrograms(const Engine &engine, const Task &task,
   Finding finding{.found = {}, .limit = search.limit};
   if (search.run) {
     Budget shortening;
-    shortening.inherit(task.shorteningBudget ? *task.shorteningBudget : budget);
+    shortening.inherit(task.scheduling.shorteningBudget ? *task.scheduling.shorteningBudget : budget);
     search.run = shortenRun(system, isDeadlock, translateRun(system, *copies, std::move(*search.run)), shortening);
     if (!isConfirmedByReplay(*search.run, isDeadlock))
       return engine.replayError();
     result.verdict = Verdict::Violated;
-    result.counterexample = runOf(system, *search.run, task.detail);
-    if (task.certify)
+    result.counterexample = runOf(system, *search.run, task.safety().detail);
+    if (task.certifies())
       result.certified = true;
   } else if (search.limit != Budget::Limit::None) {
     result.reason = budget.describe(search.limit);
@@ -130,7 +131,7 @@ static Expected<Finding> faultOfPrograms(const Engine &engine, const Task &task,
     if (isDeadlock)
       result.reachesError = search.reachesError;
     result.reason = search.reachesError ? EndsInErrorRemark : "";
-    if (task.certify)
+    if (task.certifies())
       finding.certificate = [copies, commands, set = std::move(set), isDeadlock](const Budget &limits) {
         return certifyCommands(*commands, set, isDeadlock, limits);
       };

@@ -122,7 +122,7 @@ private:
   void announceViolation(const Question &question, CheckKind kind, llvm::StringRef property = "") const;
   /// Announces a deadlock or error that a search has found, if it settles the question.
   void announceFault(const Question &question, bool isDeadlock) const;
-  /// Sets Task::onViolation, for a task whose programs are those of its question.
+  /// Sets SafetyAim::onViolation, for a task whose programs are those of its question.
   void setViolationCallback(Task &task) const;
 
   // RefinementGoals.cpp

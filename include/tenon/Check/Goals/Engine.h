@@ -29,11 +29,41 @@ struct SystemModel;
 /// Converts a state limit into a work limit, for engines that do not enumerate states: the work allowed per state.
 constexpr Work WorkPerLimitState = 200;
 
-/// Asks whether the system can reach ERROR or a deadlock. The members are as in SafetyOptions. A task on programs
-/// normally sets only one of the two. If it sets both, it asks for deadlock, and the explicit-state search also stops
-/// at a violation of the monitor.
+/// The run that should come with a violation of programs.
+enum class WantedRun {
+  None,  ///< Only a proof matters, so the run may be missing.
+  Any,   ///< The run only has to identify what is violated.
+  Short, ///< The run is for people, so it is worth a second search.
+};
+
+/// When the explicit-state search of programs turns on its reduction passes.
+enum class ReductionStart {
+  AfterOpening, ///< An unreduced search comes first, which answers a small system.
+  Early,        ///< That search may be cut short, because an earlier one has shown that the system is not small.
+  AtOnce,       ///< The passes run from the start, even for a small system or a certificate.
+};
+
+/// Asks whether the system can reach ERROR or a deadlock.
 struct SafetyAim {
+  /// These are as in SafetyOptions. A task on programs normally sets only one of the first two. If it sets both, it
+  /// asks for deadlock, and the explicit-state search also stops at a violation of the monitor.
   bool wantError = true, wantDeadlock = false, stopAtFirst = false;
+  /// How much of a long counterexample an engine has to describe.
+  Run::Detail detail = Run::Detail::Whole;
+  /// If set, the task's system cannot reach ERROR if the question's original system cannot, and satisfies the
+  /// properties with these names. Reset this when you use the aim for another system.
+  std::optional<std::vector<std::string>> impliedByProperties = {};
+
+  // The remaining members concern only programs.
+  WantedRun wantedRun = WantedRun::Short;
+  ReductionStart reductionStart = ReductionStart::AfterOpening;
+  /// True if the engine should set ProgramEvidence::hitsBound.
+  bool reportsBoundHit = false;
+  /// True if ProgramEvidence::invariant is wanted, even if that takes a second search of a small system.
+  bool showsInvariant = false;
+  /// If set, an engine calls this as soon as it knows that the programs are violated, before it builds the run. If it
+  /// returns true, the run may be missing when the budget ends.
+  std::function<bool(const ProgramSystem &)> onViolation = {};
 };
 
 /// Asks whether every terminal set meets the requirements.
@@ -46,8 +76,37 @@ struct FormulaAim {
   std::shared_ptr<const BuchiAutomaton> violations = nullptr;
 };
 
-/// The input of an engine: what to look for, and the system in at most one lowered form. A task owns nothing. It does
-/// not say how the engine was chosen, only the settings that follow from that choice.
+/// How much effort goes into checking a verdict with independent code. The order is that of growing effort.
+enum class Certification {
+  None,
+  IfAffordable, ///< A proof without Finding::certificate may remain uncertified if the system is large.
+  Required,     ///< A proof should come with Finding::certificate, since otherwise every state must be visited.
+};
+
+/// What an engine is told about the circumstances in which it runs. decide() fills this in.
+struct Scheduling {
+  enum class Role {
+    /// The engine runs first. If it gives up, others may follow.
+    Primary,
+    /// The engine takes turns with others, one of which searches the whole system. It need not do so itself, and may
+    /// run indefinitely, since their answer stops it.
+    Secondary,
+    /// The caller has chosen the engine, and it runs alone. It should count the states and transitions of the unreduced
+    /// system, even at extra cost.
+    Chosen,
+  };
+  Role role = Role::Primary;
+  /// If set, the work after a fault is found, such as shortening its run, is charged to this budget and not to a turn.
+  const Budget *shorteningBudget = nullptr;
+  /// If set, the primary engine calls this with the number of states that it expects symmetry to merge into one.
+  std::function<void(double states)> onSymmetry = {};
+  /// Starts a worker process. It is set for an engine that needsProcess(), if the host has workers. See runInWorker().
+  std::function<std::unique_ptr<Worker>(llvm::function_ref<std::string()>)> startWorker = {};
+  /// The Finding::handover of the engine that this one depends on (Turn::follows), once that engine has ended.
+  std::any handover = {};
+};
+
+/// The input of an engine: what to look for, and the system in at most one lowered form, which the task does not own.
 struct Task {
   std::variant<SafetyAim, ProgressAim, FormulaAim> aim;
   const Network *network = nullptr; ///< The system as a network, or null. The property, if any, is the first component.
@@ -56,9 +115,7 @@ struct Task {
   const Question *question = nullptr;
   Lowering *lowering = nullptr;
   unsigned jobs = 1;
-  bool certify = false;
-  /// True if a proof should come with Finding::certificate, since otherwise every state must be visited to certify it.
-  bool needsCertificate = false;
+  Certification certification = Certification::None;
   /// The engine gives up with Budget::Limit::States at about this many states, or sets of states. 0 means no limit.
   uint64_t maxStates = 0, maxSets = 0;
   /// If nonzero, the primary engine (which runs first) stops with Budget::Limit::Memory at this many states. The others
@@ -66,91 +123,70 @@ struct Task {
   uint64_t maxStatesOfPrimary = 0;
   /// The table of engines, for an engine that has subtasks. decide() sets it.
   const EngineTable *engines = nullptr;
-  /// True if only a proof matters, so that a violation of programs may come without its run.
-  bool wantsOnlyProof = false;
-  /// If false, a counterexample need not be short, and only has to identify what is violated.
-  bool needsShortRun = true;
-  /// How much of a long counterexample an engine has to describe.
-  Run::Detail detail = Run::Detail::Whole;
-  /// If set, an engine calls this as soon as it knows that the programs are violated, before it builds the run. If it
-  /// returns true, the run may be missing when the budget ends.
-  std::function<bool(const ProgramSystem &)> onViolation = {};
-  /// True if an earlier search has shown that the programs are too large for the quick first phase of their search.
-  bool skipsQuickSearch = false;
-  /// If set, the primary engine calls this with the number of states that it expects symmetry to merge into one.
-  std::function<void(double states)> onSymmetry = {};
-  /// True if the engine should set Finding::hitsBound.
-  bool reportsBoundHit = false;
-  /// True if ProgramEvidence::invariant is wanted, even if that takes a second search of a small system.
-  bool showsInvariant = false;
   /// Lowers the question of `programs` to a network, if that takes no more than about the given work. The engines that
   /// need one LTS per component then run on it. No engine is running during the call.
   std::function<std::optional<Network>(Work)> lowerParts = {};
-  /// True if other engines take turns with this one, and one of them searches the whole system. This engine then need
-  /// not do so itself, and may run indefinitely, since their answer stops it. If false, no other engine starts until
-  /// this one gives up.
-  bool runsBesideOthers = false;
-  /// True if the engine should count the states and transitions of the unreduced system, even at extra cost.
-  bool wantsCounts = false;
-  /// True if the search of programs must use its reduction passes from the start, even for a small system or a
-  /// certificate.
-  bool forcesReductions = false;
-  /// If set, the work after a fault is found, such as shortening its run, is charged to this budget and not to a turn.
-  const Budget *shorteningBudget = nullptr;
-  /// Starts a worker process. The schedule sets it for an engine that needsProcess(), if the host has workers. See
-  /// runInWorker().
-  std::function<std::unique_ptr<Worker>(llvm::function_ref<std::string()>)> startWorker = {};
-  /// The Finding::handover of the engine that this one depends on (Turn::follows), once that engine has ended.
-  std::any handover = {};
-  /// If set, the task's system cannot reach ERROR if the question's original system cannot, and satisfies the
-  /// properties with these names. Reset this when you give a copy of the task another system.
-  std::optional<std::vector<std::string>> impliedByProperties = {};
+  Scheduling scheduling = {};
+
+  /// Returns the aim, which must be a SafetyAim. That of a task on programs always is.
+  SafetyAim &safety() { return std::get<SafetyAim>(aim); }
+  const SafetyAim &safety() const { return std::get<SafetyAim>(aim); }
+  bool certifies() const { return certification != Certification::None; }
+  bool runsBesideOthers() const { return scheduling.role == Scheduling::Role::Secondary; }
+  bool wantsCounts() const { return scheduling.role == Scheduling::Role::Chosen; }
 };
 
 /// The result of an engine, which the checker turns into an Answer. A search of a network gives the result type that
 /// matches the aim, and other engines give evidence (Evidence.h). An engine that could not lower the system says why.
 struct Finding {
+  /// What a proof about a network rests on, if it did not need the whole system. The members are as in Answer.
+  struct ProofParts {
+    std::vector<std::string> components = {};
+    std::vector<AssumptionReport> assumptions = {};
+  };
+  /// The time and memory that the task has taken.
+  struct Cost {
+    Work work = 0; ///< The total work of all engines. decide() sets it.
+    /// The number of states that the primary engine had stored if it ran out of memory. decide() sets it.
+    uint64_t statesInMemory = 0;
+    /// True if the search was distributed, and this process alone lacks the memory for a liveness search of the same
+    /// states.
+    bool exceedsOneProcess = false;
+  };
+  /// The first of two searches that have decided ERROR and deadlock separately.
+  struct EarlierSearch {
+    std::shared_ptr<const Finding> finding;
+    bool isAboutDeadlock; ///< False if it has decided ERROR.
+  };
+  /// A system that was derived from the task's programs. At most one member is set.
+  struct DerivedSystem {
+    std::shared_ptr<const Network> network = {};
+    std::shared_ptr<const ProgramSystem> programs = {};
+  };
+
   std::variant<LoweringFailure, SafetySearch, ProgressSearch, AcceptanceSearch, ProgramEvidence, RuleEvidence,
                InterfaceEvidence>
       found;
   Budget::Limit limit = Budget::Limit::None; ///< The limit that stopped the engine early, if any.
   std::vector<std::string> notes = {}; ///< User-visible: which techniques were used, or why a method does not apply.
-  /// True if the search was distributed, and this process alone lacks the memory for a liveness search of the same
-  /// states.
-  bool exceedsOneProcess = false;
-  const Engine *engine = nullptr; ///< The engine that found this. The schedule sets it.
-  bool needsShortening = false;   ///< True if the traces may be needlessly long, so that decide() shortens them.
+  const Engine *engine = nullptr;      ///< The engine that found this. The schedule sets it.
+  bool needsShortening = false;        ///< True if the traces may be needlessly long, so that decide() shortens them.
   /// Certifies everything that the search claims to hold, from evidence that it has kept and with independent code.
   /// Returns nullopt if the budget ends. If this is empty, the checker has the interpreter visit all states.
   std::function<std::optional<bool>(const Budget &)> certificate = {};
-  /// These three are copied to the Answer.
-  std::vector<std::string> components = {};
-  std::vector<AssumptionReport> assumptions = {};
-  std::vector<Attempt> attempts = {};
+  ProofParts proofParts = {};
+  std::vector<Attempt> attempts = {}; ///< How far each engine has got, if none has decided the task.
   /// Why the engine gave up by itself with Budget::Limit::States. Reports show this instead of the limit.
   std::string reason = {};
-  Work work = 0; ///< The total work of all engines. decide() sets it.
-  /// The number of states that the primary engine had stored if it ran out of memory. decide() sets it.
-  uint64_t statesInMemory = 0;
-  /// Set if ERROR and deadlock were decided by two searches, and then the finding of the first. That search decided
-  /// deadlock if `isDeadlockEarlier`, and otherwise ERROR. Its trace is also copied into `found`.
-  std::shared_ptr<const Finding> earlierFinding = {};
-  bool isDeadlockEarlier = false;
-  /// True if the programs without their monitor were also proved to reach neither ERROR nor a deadlock.
-  bool isErrorAndDeadlockFree = false;
-  /// Whether the programs' `bound` cuts off a step. Set once the search has seen such a step, or all steps.
-  std::optional<bool> hitsBound = {};
-  /// True if the state counts include the states of another goal's monitor.
-  bool hasCountsOfOtherGoal = false;
-  /// The engine's actual input, if the schedule derived it from the task's programs.
-  std::shared_ptr<const Network> network = {};
-  std::shared_ptr<const ProgramSystem> programs = {};
+  Cost cost = {};
+  std::optional<EarlierSearch> earlier = {}; ///< If set, its trace is also copied into `found`.
+  DerivedSystem input = {};                  ///< The system that the engine has read, unless that is the task's own.
   /// Data for other code in the engine's own library, such as facts for the engines that depend on it (Turn::follows).
   std::any handover = {};
 
   /// Returns the finding that has the engine, counts and certificate for deadlock (if `isDeadlock`) or for ERROR.
   const Finding &about(bool isDeadlock) const {
-    return earlierFinding && isDeadlock == isDeadlockEarlier ? *earlierFinding : *this;
+    return earlier && earlier->isAboutDeadlock == isDeadlock ? *earlier->finding : *this;
   }
 
   /// Returns the part that all kinds of evidence share, or null for the search of a network.

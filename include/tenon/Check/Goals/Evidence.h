@@ -31,6 +31,11 @@ struct ProgramEvidence : Claim {
   bool searched = false;
   bool hasFewStates = false; ///< True if an unreduced search has visited all states, and could describe them.
   std::optional<bool> reachesError;
+  /// True if the programs without their monitor were also proved to reach neither ERROR nor a deadlock.
+  bool isErrorAndDeadlockFree = false;
+  /// Whether the programs' `bound` cuts off a step. It is set once the search has seen such a step, or all steps.
+  std::optional<bool> hitsBound = {};
+  bool hasCountsOfOtherGoal = false; ///< True if `statistics` include the states of another goal's monitor.
   std::vector<std::string> verboseNotes = {};
   std::vector<std::string> changedVariables = {}; ///< The qualified names of variables that the search has seen change.
 };

@@ -8,8 +8,8 @@
 namespace tenon {
 
 /// Calls `work` in a worker process, and returns its serialized result (Support/Parcel.h). The result is empty if the
-/// worker crashes or the budget ends first. Without Task::startWorker or a free process, `work` runs in the calling
-/// thread.
+/// worker crashes or the budget ends first. Without Scheduling::startWorker or a free process, `work` runs in the
+/// calling thread.
 ///
 /// The worker's counted work and progress reports go to `budget`, and the worker is paused during the turns of other
 /// engines. Processor time is charged too, as far as it exceeds three times the counted work plus a short startup

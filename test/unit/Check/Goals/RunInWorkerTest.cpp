@@ -11,7 +11,7 @@ using namespace tenon;
 namespace {
 
 Task taskWithWorkers() {
-  return {.aim = SafetyAim(), .startWorker = Worker::start};
+  return {.aim = SafetyAim(), .scheduling = {.startWorker = Worker::start}};
 }
 
 TEST(Apart, CountedWorkReachesTheBudget) {
@@ -26,7 +26,7 @@ TEST(Apart, CountedWorkReachesTheBudget) {
       own.spend(5000 * WorkPerMillisecond);
       return isInWorker ? "apart" : "here";
     };
-    EXPECT_EQ(runInWorker(task, budget, work), task.startWorker ? "apart" : "here");
+    EXPECT_EQ(runInWorker(task, budget, work), task.scheduling.startWorker ? "apart" : "here");
     EXPECT_EQ(charged, 5000 * WorkPerMillisecond);
   }
 }

@@ -104,7 +104,7 @@ TEST(PartsEngine, AgreesWithTheDirectSearch) {
     size_t labels = network.table->size();
     Budget budget;
     SafetySearch expected = searchSafety(network, {}, budget);
-    Task task{.aim = SafetyAim{true, true}, .network = &network, .certify = true};
+    Task task{.aim = SafetyAim{true, true}, .network = &network, .certification = Certification::IfAffordable};
     task.engines = &engines();
     Finding finding = llvm::cantFail(parts.attempt(task, budget));
     ASSERT_EQ(finding.limit, Budget::Limit::None);
@@ -138,7 +138,8 @@ TEST(PartsEngine, EachRuleAgreesWithTheDirectSearch) {
       Network network = randomNetwork(seed);
       network.priority.reset();
       Budget budget;
-      Task task{.aim = SafetyAim(), .network = &network, .certify = true, .engines = &engines()};
+      Task task{
+          .aim = SafetyAim(), .network = &network, .certification = Certification::IfAffordable, .engines = &engines()};
       PartsSystem system(network, task, budget);
       std::vector<std::vector<uint32_t>> sides(seed % 2 == 0 ? system.size() : 2);
       for (uint32_t component = 0; component < system.size(); ++component)
@@ -205,12 +206,13 @@ TEST(PartsEngine, ARuleTakesOverFromADearSubsetWithTheGivenSides) {
       question.sides.back().push_back(component.name);
     Budget budget;
     Task task{.aim = SafetyAim(), .network = &network, .question = &question};
-    task.certify = true;
+    task.certification = Certification::IfAffordable;
     Finding finding = decide(task, table, budget, table.findMethod("parts")->engine);
     bool fails = searchSafety(network, {.wantDeadlock = false}, budget).error.has_value();
     ASSERT_EQ(finding.verdict(), fails ? Verdict::Violated : Verdict::Holds);
     ASSERT_TRUE(fails || finding.certificate(budget) == true);
-    proofs += network.components.size() == 4 && llvm::any_of(finding.assumptions, [&](const AssumptionReport &report) {
+    proofs += network.components.size() == 4 &&
+              llvm::any_of(finding.proofParts.assumptions, [&](const AssumptionReport &report) {
                 return report.about == llvm::join(question.sides.back(), " || ");
               });
   }
@@ -267,6 +269,6 @@ TEST(PartsEngine, AllWaysStopAtTheLimitOfStates) {
   Finding finding = decide(task, engines(), budget, engines().findMethod("parts")->engine);
   EXPECT_EQ(finding.limit, Budget::Limit::States);
   EXPECT_EQ(finding.verdict(), Verdict::Unknown);
-  EXPECT_LT(finding.work, 200 * WorkPerMillisecond);
-  EXPECT_EQ(decide(task, engines(), budget, engines().findMethod("parts")->engine).work, finding.work);
+  EXPECT_LT(finding.cost.work, 200 * WorkPerMillisecond);
+  EXPECT_EQ(decide(task, engines(), budget, engines().findMethod("parts")->engine).work, finding.cost.work);
 }
