@@ -8,6 +8,7 @@
 #include "tenon/Check/Goals/SimulationCheck.h"
 #include "tenon/Core/Lts/Failures.h"
 #include "tenon/Core/Lts/Stops.h"
+#include "tenon/Lower/Finite/ComparedSystems.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Lower/Ranges/UnboundedData.h"
 #include "tenon/Repair/Selection/Behavior.h"
@@ -278,7 +279,7 @@ ExitCode runCompare(Session &session) {
   SmallVector<LtsRef, 2> systems;
   for (const Side *side : {&left, &right}) {
     Lowering &lowering = side->file->workspace->lowering();
-    LoweredLts lts = behaviorOfSide({lowering, side->name});
+    LoweredLts lts = lowerBehavior(side->name, lowering);
     if (!lts)
       return printDiagnostics(session, files) ? ExitCode::BadInput
                                               : session.undecided(lts.failure().reason, side->title);

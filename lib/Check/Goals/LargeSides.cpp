@@ -6,7 +6,7 @@
 #include "tenon/Check/Goals/Specification.h"
 #include "tenon/Check/Runs/StateSpace.h"
 #include "tenon/Core/Search/LazyProduct.h"
-#include "tenon/Lower/Memory/SharedLists.h"
+#include "tenon/Lower/Finite/ComparedSystems.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Support/WorkMeter.h"
 
@@ -187,22 +187,6 @@ std::optional<Lts> specificationReachedBy(const ComparedSystem &specification, c
   std::optional<Network> network = lowering.networkNamed(specification.name);
   std::optional<Lts> part = network ? partReachedBy(*network, system, lowering.theBudget()) : std::nullopt;
   return part ? std::optional(withBlockedLabels(*part, watched->labels())) : std::nullopt;
-}
-
-LoweredLts behaviorOfSide(const ComparedSystem &side) {
-  Lowering &lowering = side.lowering;
-  const SystemModel *data = lowering.theModel().findSystem(side.name);
-  uint64_t few = Schedule().smallSystemStates;
-  if (data && isPlainProduct(side.name, lowering.theModel()) &&
-      (staysWhole(side.name, lowering, few) || (whyNotExplicit(*data).empty() && !lowering.hasSmallParts(*data, few))))
-    if (std::optional<ProgramSystem> programs = lowerSystem(*data, lowering, {.keepsChoices = true})) {
-      Budget limited;
-      limited.inherit(lowering.theBudget());
-      limited.setMaxStates(std::min(DefaultMaxStates, lowering.theBudget().stateLimit()));
-      if (std::optional<Lts> whole = expectedToStdOptional(lowerToLts(*programs, limited)))
-        return std::make_shared<const Lts>(whole->renamed(side.name.str()));
-    }
-  return lowering.ltsNamed(side.name);
 }
 
 std::optional<ComparisonResult> findDifferenceOnTheFly(const ComparedSystem &left, const ComparedSystem &right) {

@@ -13,6 +13,7 @@
 #include "tenon/Check/Goals/Specification.h"
 #include "tenon/Check/Runs/WordRuns.h"
 #include "tenon/Core/Lts/Subsets.h"
+#include "tenon/Lower/Finite/ComparedSystems.h"
 #include "tenon/Lower/Memory/SharedLists.h"
 #include "tenon/Lower/ProgramLowering.h"
 #include "tenon/Support/WorkMeter.h"
@@ -180,11 +181,6 @@ std::optional<Answer> Checker::refinesAsSafety(const Question &question) {
   return refinementAnswer(finding, &*network, question, lowering);
 }
 
-static LoweredLts behaviorOfSystem(StringRef system, Lowering &lowering, const Schedule &schedule) {
-  return staysWhole(system, lowering, schedule.smallSystemStates) ? behaviorOfSide({lowering, system})
-                                                                  : lowering.ltsNamed(system);
-}
-
 std::optional<Answer> Checker::refinesOnTheFly(const Question &question) {
   uint64_t few = options.engines->schedule().smallSystemStates;
   auto isLarge = [&](StringRef side) { return !staysWhole(side, lowering, few) && isLargeSide({lowering, side}, few); };
@@ -193,7 +189,7 @@ std::optional<Answer> Checker::refinesOnTheFly(const Question &question) {
     return std::nullopt;
   if (isSystemLarge)
     return refinesAsSafety(question);
-  LtsRef system = behaviorOfSystem(question.system, lowering, options.engines->schedule());
+  LtsRef system = lowerRefiningSystem(question.system, lowering, few);
   std::optional<Lts> part =
       system ? specificationReachedBy({lowering, question.property}, *system, lowering.channelsOf(question.system), few)
              : std::nullopt;
@@ -224,7 +220,7 @@ void Checker::checkRefines(const Question &question) {
   if (lowering.theDiagnostics().errorCount() != errors)
     return;
   if (!result) {
-    LoweredLts left = behaviorOfSystem(question.system, lowering, options.engines->schedule());
+    LoweredLts left = lowerRefiningSystem(question.system, lowering, options.engines->schedule().smallSystemStates);
     LoweredLts right = left ? lowerSpecification(*lowering.theModel().findDefinition(question.property),
                                                  lowering.channelsOf(question.system), left->alphabet(), lowering)
                             : left;

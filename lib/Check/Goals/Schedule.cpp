@@ -159,8 +159,8 @@ private:
   const Budget &budget;
   const ScheduleLog &log;
   const Engine *host, *excluded;
-  double mergedStates =
-      1; ///< The number of states that symmetry is expected to merge into one (Scheduling::onSymmetry).
+  /// The number of states that symmetry is expected to merge into one (Scheduling::onSymmetry).
+  double mergedStates = 1;
   /// The number of terms before the search. The other engines do not get the primary engine's later terms, which depend
   /// on thread timing.
   size_t termCount;

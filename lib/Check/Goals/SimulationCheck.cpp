@@ -6,11 +6,9 @@
 
 #include "tenon/Check/Certify/CertifySimulation.h"
 #include "tenon/Check/Goals/Engine.h"
-#include "tenon/Check/Goals/LargeSides.h"
 #include "tenon/Check/Goals/OpenVariables.h"
 #include "tenon/Check/Goals/Specification.h"
-#include "tenon/Lower/Finite/WholeSystem.h"
-#include "tenon/Lower/Memory/SharedLists.h"
+#include "tenon/Lower/Finite/ComparedSystems.h"
 
 using namespace llvm;
 
@@ -63,25 +61,6 @@ std::vector<ActionTree> unfoldTree(const SpelledTree &tree) {
   return unfolded(tree, tree.root, isWhole, left);
 }
 
-/// What is to be explored. `property` and `deterministic` change a composite's behavior, so that it has to be composed.
-/// So does `minimal` where silent steps count.
-static Lowered<Network> networkOf(const ComparedSystem &side, const SimulationOptions &options) {
-  Lowering &lowering = side.lowering;
-  const Model &model = lowering.theModel();
-  std::optional<DefinitionRef> definition = model.findDefinition(side.name);
-  const CompositeModel *composite = model.findComposite(side.name);
-  bool isComposed =
-      definition && (definition->kind != DefinitionKind::Composite || !composite || composite->modifiers.property ||
-                     composite->modifiers.deterministic || (composite->modifiers.minimal && !options.weak));
-  bool isWhole = staysWhole(side.name, lowering, Schedule().smallSystemStates);
-  if (!isComposed && !isWhole)
-    return withInitialChoiceFirst(lowering.networkNamed(side.name), lowering.theBudget());
-  LoweredLts whole = isWhole ? behaviorOfSide(side) : lowering.lts(*definition);
-  if (!whole)
-    return whole.failure();
-  return networkOfOne(whole);
-}
-
 /// Where the actions that the simulating side lacks are ignored, its plain `c` has to stand for the values of `c`.
 /// Otherwise none of them would be checked.
 static LoweredLts followerOf(const ComparedSystem &side, const Network &system, const SimulationOptions &options) {
@@ -113,7 +92,7 @@ std::optional<Answer> checkSimulation(const ComparedSystem &left, const Compared
   result.kind = CheckKind::Simulation;
   result.system = left.title;
   result.property = right.title;
-  Lowered<Network> network = networkOf(left, options);
+  Lowered<Network> network = lowerSimulatedSystem(left.name, left.lowering, options.weak);
   LoweredLts specification = network ? followerOf(right, *network, options) : network.failure();
   if (!specification) {
     if (!specification.failure().isLimit())

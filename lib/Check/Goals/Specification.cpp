@@ -2,10 +2,8 @@
 
 #include "tenon/Check/Goals/Specification.h"
 
-#include "tenon/Check/Goals/Engine.h"
-#include "tenon/Check/Goals/LargeSides.h"
+#include "tenon/Lower/Finite/ComparedSystems.h"
 #include "tenon/Lower/Finite/WholeSystem.h"
-#include "tenon/Lower/Memory/SharedLists.h"
 #include "tenon/Lower/ProgramLowering.h"
 
 using namespace llvm;
@@ -24,15 +22,6 @@ Lts withBlockedLabels(const Lts &lts, ArrayRef<LabelId> labels) {
       builder.add(state, lts.alphabet().label(transition.action), transition.target);
   builder.copyMarks(lts);
   return builder.build(lts.name());
-}
-
-bool isPlainProduct(StringRef name, const Model &model) {
-  std::optional<DefinitionRef> definition = model.findDefinition(name);
-  if (!definition || definition->kind != DefinitionKind::Composite)
-    return definition && definition->kind == DefinitionKind::Component;
-  const CompositeModel &composite = model.composites[definition->index];
-  return composite.control == ControlKind::None && !composite.modifiers.property &&
-         !composite.modifiers.deterministic && !composite.modifiers.minimal;
 }
 
 /// Whether a label is a message on one of the channels, even if one of its numbers is too large for a NamedMessage.
@@ -80,19 +69,10 @@ LoweredLts asSpecification(const Lts &behavior, StringRef specification, const C
                                                       : channels.expandChannels(watcher, occurring));
 }
 
-/// Whether a plain action of the specification may have the name of a channel of the other side. It then stands for
-/// that channel's values, which only the lowering of components expands.
-static bool mayNameChannel(StringRef specification, const ChannelNames &channels, Lowering &lowering) {
-  const SystemModel &data = *lowering.theModel().findSystem(specification);
-  Lowered<ProgramSystem> programs = lowerSystem(data, lowering, {.keepsChoices = true});
-  return !programs || any_of(visibleEvents(*programs), [&](LabelId event) { return channels.find(event) != nullptr; });
-}
-
 LoweredLts lowerSpecification(const DefinitionRef &specification, const ChannelNames &channels,
                               const Alphabet &occurring, Lowering &lowering) {
   StringRef name = lowering.theModel().definitionName(specification);
-  bool isWhole = staysWhole(name, lowering, Schedule().smallSystemStates) && !mayNameChannel(name, channels, lowering);
-  LoweredLts whole = isWhole ? behaviorOfSide({lowering, name}) : lowering.lts(specification, channels);
+  LoweredLts whole = lowerSpecifiedBehavior(specification, channels, lowering);
   if (!whole)
     return whole;
   return asSpecification(*whole, name, channels, occurring, lowering);

@@ -30,6 +30,7 @@
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Lower/Channels/ColumnMessages.h"
+#include "tenon/Lower/Finite/ComparedSystems.h"
 #include "tenon/Lower/Memory/SharedLists.h"
 #include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/ProgramLowering.h"
@@ -154,7 +155,7 @@ static bool hasLargeParts(StringRef system, Lowering &lowering) {
   constexpr uint64_t FewTransitions = 10'000;
   const SystemModel *data = lowering.theModel().findSystem(system);
   return data && whyInfinite(*data).empty() &&
-         (staysWhole(system, lowering, Schedule().smallSystemStates) || !lowering.hasSmallParts(*data, FewTransitions));
+         (staysWhole(system, lowering) || !lowering.hasSmallParts(*data, FewTransitions));
 }
 
 /// Returns the property of a question with its alphabet, or nullopt if it cannot be lowered. The alphabet is empty for

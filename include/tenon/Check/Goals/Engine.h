@@ -13,6 +13,7 @@
 #include "tenon/Check/Goals/Question.h"
 #include "tenon/Core/Ltl/Buchi.h"
 #include "tenon/Core/Program/Features.h"
+#include "tenon/Lower/Finite/FiniteProgram.h"
 #include "tenon/Lower/Lowered.h"
 
 #include <any>
@@ -291,7 +292,7 @@ struct Turn {
 /// the two is settled, and once when the system turns out to be large.
 struct Schedule {
   /// The direct search alone answers a system with at most this many states.
-  uint64_t smallSystemStates = uint64_t(1) << 17;
+  uint64_t smallSystemStates = SmallSystemStates;
   /// The first round starts once `smallSystemStates` is exceeded, or after this much work.
   Work headStartWork = 150 * WorkPerMillisecond;
   Work firstRound = 10 * WorkPerMillisecond;

@@ -34,10 +34,6 @@ std::optional<Lts> partReachedBy(const Network &network, const Lts &guide, const
 std::optional<Lts> specificationReachedBy(const ComparedSystem &specification, const Lts &system,
                                           const ChannelNames &channels, uint64_t few);
 
-/// Like Lowering::ltsNamed(), but if a single component is large, tries the compiled steps of the whole system first.
-/// That result is strongly bisimilar, but its alphabet lacks the values that never occur.
-LoweredLts behaviorOfSide(const ComparedSystem &side);
-
 /// Returns a shortest trace that only one side has, if exactly one side is large and partReachedBy() reveals such a
 /// trace. The trace refutes every equivalence. Nullopt proves nothing.
 std::optional<ComparisonResult> findDifferenceOnTheFly(const ComparedSystem &left, const ComparedSystem &right);

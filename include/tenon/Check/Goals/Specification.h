@@ -15,9 +15,6 @@ namespace tenon {
 /// Returns the LTS with `labels` added to its alphabet, so that it blocks them. Takes linear time.
 Lts withBlockedLabels(const Lts &lts, llvm::ArrayRef<LabelId> labels);
 
-/// Whether the transition system of a component or composition is just the product of its network.
-bool isPlainProduct(llvm::StringRef name, const Model &model);
-
 /// Returns the alphabet of a specification, independently of how it is lowered: its visible actions, and the labels in
 /// `occurring` that are messages or calls on its visible channels, including failing ones. Visits no state of a plain
 /// product.

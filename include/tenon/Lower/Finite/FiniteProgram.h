@@ -21,6 +21,8 @@
 
 namespace tenon {
 
+/// A system with at most this many states is explored quickly, so no technique for large systems pays.
+constexpr uint64_t SmallSystemStates = uint64_t(1) << 17;
 /// The default limit on the number of states in the LTS of one component.
 constexpr uint64_t DefaultMaxStates = 1'000'000;
 /// The default limit on the states in the graph of a whole system. A graph stores transitions, so the limit is lower

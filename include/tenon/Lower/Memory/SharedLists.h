@@ -11,7 +11,7 @@ namespace tenon {
 /// whole. In isolation, such a variable or its reader takes every content up to the capacity, which usually gives far
 /// more states than the whole system has. The first call explores up to `maxStates` states, because a larger system may
 /// still need to be decomposed.
-bool staysWhole(llvm::StringRef system, Lowering &lowering, uint64_t maxStates);
+bool staysWhole(llvm::StringRef system, Lowering &lowering, uint64_t maxStates = SmallSystemStates);
 
 } // namespace tenon
 

@@ -1,0 +1,38 @@
+//===- tenon/Lower/Finite/ComparedSystems.h - The sides of a comparison ---===//
+//
+// A system with data can become an LTS in two ways: by lowering each component and composing the results, or by
+// exploring the compiled steps of the whole system. The results are strongly bisimilar, but either way can cost far
+// more than the other (Memory/SharedLists.h). These functions choose, so that a comparison asks for each side only
+// once.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LOWER_FINITE_COMPAREDSYSTEMS_H
+#define TENON_LOWER_FINITE_COMPAREDSYSTEMS_H
+
+#include "tenon/Lower/Lower.h"
+
+namespace tenon {
+
+/// Whether the transition system of a component or composition is just the product of its network.
+bool isPlainProduct(llvm::StringRef name, const Model &model);
+
+/// Like Lowering::ltsNamed(), but if a single component is large, tries the compiled steps of the whole system first.
+/// The alphabet of that result lacks the values that never occur.
+LoweredLts lowerBehavior(llvm::StringRef name, Lowering &lowering);
+
+/// Returns the LTS of the system on the left of `refines`. Its components are composed, unless it has lists and is
+/// better explored as a whole. Finding that out visits up to `maxStates` states.
+LoweredLts lowerRefiningSystem(llvm::StringRef name, Lowering &lowering, uint64_t maxStates);
+
+/// Returns the LTS of a specification that is compared with a system with these channels.
+LoweredLts lowerSpecifiedBehavior(const DefinitionRef &specification, const ChannelNames &channels, Lowering &lowering);
+
+/// Returns the network that a simulation has to explore. It is composed in advance only if a modifier changes the
+/// behavior of the product, or if the system is better explored as a whole. `isWeak` says that silent steps do not
+/// count.
+Lowered<Network> lowerSimulatedSystem(llvm::StringRef name, Lowering &lowering, bool isWeak);
+
+} // namespace tenon
+
+#endif // TENON_LOWER_FINITE_COMPAREDSYSTEMS_H
