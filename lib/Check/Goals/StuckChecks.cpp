@@ -150,7 +150,8 @@ void Checker::checkStuck(const Question &question, std::optional<DefinitionRef> 
     }
     return addUnknown(question, CheckKind::Stuck, "", std::move(obstacle));
   }
-  bool asksForSaturation = data && named && named->name == SaturationMethod && !options.certify;
+  bool asksForSaturation =
+      data && named && named->name == SaturationMethod && options.engines->saturateThreads && !options.certify;
   if (asksForSaturation)
     if (std::optional<SearchStatistics> counts =
             options.engines->saturateThreads(*data, lowering, lowering.theBudget()))

@@ -111,7 +111,8 @@ struct Thread {
   void keep(Variable variable);
   /// Initializes a cell that is still unset.
   void set(const Cell &cell, const Datum &value);
-  /// Serializes the state. Two threads have the same key if and only if they are equal.
+  /// Serializes the state, so that threads with the same key behave alike. The key omits what follows from the rest.
+  /// The frames determine `isAsleep`, and also `declared`, which has no effect once there are none.
   std::string key() const;
 };
 
