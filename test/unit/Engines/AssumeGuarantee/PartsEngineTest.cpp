@@ -119,8 +119,8 @@ TEST(PartsEngine, AgreesWithTheDirectSearch) {
       else
         ASSERT_EQ(about.certificate(budget), true);
       violations += found.has_value();
-      smallProofs[isDeadlock] += !found && !about.components.empty();
-      assumptions += !found && !about.assumptions.empty();
+      smallProofs[isDeadlock] += !found && !about.proofParts.components.empty();
+      assumptions += !found && !about.proofParts.assumptions.empty();
     }
   }
   EXPECT_GT(violations, casesToSee(300));
@@ -270,5 +270,5 @@ TEST(PartsEngine, AllWaysStopAtTheLimitOfStates) {
   EXPECT_EQ(finding.limit, Budget::Limit::States);
   EXPECT_EQ(finding.verdict(), Verdict::Unknown);
   EXPECT_LT(finding.cost.work, 200 * WorkPerMillisecond);
-  EXPECT_EQ(decide(task, engines(), budget, engines().findMethod("parts")->engine).work, finding.cost.work);
+  EXPECT_EQ(decide(task, engines(), budget, engines().findMethod("parts")->engine).cost.work, finding.cost.work);
 }
