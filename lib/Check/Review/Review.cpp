@@ -30,6 +30,7 @@
 #include "tenon/Core/CompiledSteps/FiniteStates.h"
 #include "tenon/Front/Sema/Conditions.h"
 #include "tenon/Lower/Channels/ColumnMessages.h"
+#include "tenon/Lower/Finite/ComparedSystems.h"
 #include "tenon/Lower/Memory/SharedLists.h"
 #include "tenon/Lower/ModelFeatures.h"
 #include "tenon/Lower/ProgramLowering.h"
@@ -154,7 +155,7 @@ static bool hasLargeParts(StringRef system, Lowering &lowering) {
   constexpr uint64_t FewTransitions = 10'000;
   const SystemModel *data = lowering.theModel().findSystem(system);
   return data && whyInfinite(*data).empty() &&
-         (staysWhole(system, lowering, Schedule().smallSystemStates) || !lowering.hasSmallParts(*data, FewTransitions));
+         (staysWhole(system, lowering) || !lowering.hasSmallParts(*data, FewTransitions));
 }
 
 /// Returns the property of a question with its alphabet, or nullopt if it cannot be lowered. The alphabet is empty for
@@ -251,8 +252,10 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *r
     system->monitor = monitorOf(*forbidding(labels), *system->terms);
     matchMessagesInMonitor(*system, *model.findSystem(name), model);
     auto look = [&](uint64_t maxStates, uint64_t maxSets) {
-      Task task{
-          .aim = SafetyAim(), .programs = &*system, .maxStates = maxStates, .maxSets = maxSets, .wantsOnlyProof = true};
+      Task task{.aim = SafetyAim{.wantedRun = WantedRun::None},
+                .programs = &*system,
+                .maxStates = maxStates,
+                .maxSets = maxSets};
       return decide(task, *options.engines, lowering.theBudget()).verdict();
     };
     // If an explicit-state search gave the answer, it is also the quickest way to find an action.
