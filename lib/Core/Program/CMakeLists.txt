@@ -1,3 +1,3 @@
 tenon_add_library(Program OPTIMIZE 2 DEPENDS Support Types Code Lts Formats
-  COLD ChosenMoves DecisiveReads Features JointMonitor LinearForm OrderedSteps PartnerOrders Passes PlainArithmetic
-       Power Printer SharedMemory TermPrinter TraceFormula)
+  COLD ChosenMoves DecisiveReads ElementIntervals Features IntervalEvaluator IntervalFixpoint JointMonitor LinearForm
+       OrderedSteps PartnerOrders Passes PlainArithmetic Power Printer SharedMemory TermPrinter TraceFormula)

@@ -40,8 +40,7 @@ void BeyondBound::prepare() {
   system = std::move(*unranged);
   system->variables = withoutRanges(std::move(system->variables));
   observeWrites(*system);
-  if (greatestCapacityOf(*bounded) != 0)
-    coarseIntervals.emplace(*system, bounded->variables, source.leaves, isPassive, BeyondIntervals::Lists::AsWhole);
+  intervals.emplace(*system, bounded->variables, source.leaves, isPassive);
   if (FiniteStates::canEnumerate(*system))
     runs.emplace(*system, bounded->variables, source.leaves, isPassive);
 }
@@ -56,27 +55,12 @@ std::optional<ThreadRoles::FreedThreads> BeyondBound::unblockedThreads(StateMean
     return ThreadRoles::FreedThreads{BitVector(waiting.size()), waiting};
   for (auto [same, location] : zip_equal(locations, state.locations))
     location = same[location];
-  std::optional<BitVector> open = coarseIntervals ? coarseIntervals->mayBeUnblocked(state, waiting, budget) : waiting;
-  if (!open)
-    return std::nullopt;
-  // Try a short search first. Most threads move within a few steps, and that is much cheaper than interval analysis.
-  constexpr uint64_t FewSteps = 1000;
-  std::optional<ThreadRoles::FreedThreads> soon = runs && open->any()
-                                                      ? runs->unblockedThreads(state, *open, budget, FewSteps)
-                                                      : ThreadRoles::FreedThreads{BitVector(waiting.size()), *open};
-  if (!soon || soon->possiblyFreed.none())
-    return soon;
-  if (!intervals)
-    intervals.emplace(*system, bounded->variables, source.leaves, isPassive, BeyondIntervals::Lists::PerItem);
-  std::optional<BitVector> possible = intervals->mayBeUnblocked(state, soon->possiblyFreed, budget);
+  std::optional<BitVector> possible = intervals->mayBeUnblocked(state, waiting, budget);
   if (!possible)
     return std::nullopt;
   if (!runs || possible->none())
-    return ThreadRoles::FreedThreads{std::move(soon->certainlyFreed), std::move(*possible)};
-  std::optional<ThreadRoles::FreedThreads> later = runs->unblockedThreads(state, *possible, budget);
-  if (later)
-    later->certainlyFreed |= soon->certainlyFreed;
-  return later;
+    return ThreadRoles::FreedThreads{BitVector(waiting.size()), std::move(*possible)};
+  return runs->unblockedThreads(state, *possible, budget);
 }
 
 } // namespace tenon

@@ -1,9 +1,9 @@
 //===- BeyondBound.h - Whether a thread could move beyond a bound ---------===//
 //
 // A thread that waits within a `bound` is stuck only if nothing beyond the bound could unblock (*free*) it. There may
-// be infinitely many states beyond the bound, so the question can stay undecided. A thread counts as freed only if a
-// run shows it (BeyondRuns.h). It counts as stuck if all runs have been tried, or if interval analysis rules them out
-// (BeyondIntervals.h).
+// be infinitely many states beyond the bound, so the question can stay undecided. Interval analysis first rules out the
+// threads that nothing can free (BeyondIntervals.h). Each of the others counts as freed only if a run shows it, and as
+// stuck if all runs have been tried (BeyondRuns.h).
 //
 //===----------------------------------------------------------------------===//
 
@@ -39,8 +39,8 @@ private:
   std::optional<ProgramSystem> system; ///< The system with the variables of `bounded`, but no bound and no ranges.
   /// For each component, maps locations in `bounded` to those in `system`.
   std::vector<std::vector<Location>> locations;
-  std::optional<BeyondIntervals> coarseIntervals, intervals; ///< `coarseIntervals` exists only for systems with lists.
-  std::optional<BeyondRuns> runs;                            ///< Empty if the variables do not fit into machine words.
+  std::optional<BeyondIntervals> intervals;
+  std::optional<BeyondRuns> runs; ///< Empty if the variables do not fit into machine words.
 };
 
 } // namespace tenon

@@ -24,8 +24,7 @@ public:
       : owner(owner), system(owner.system), states(owner.states), comparesAll(comparesAll), waiting(waiting),
         doubtful(waiting.size()) {}
 
-  std::optional<ThreadRoles::FreedThreads> run(const FiniteStates::UnstoredState &start, uint64_t maxSteps,
-                                               const Budget &budget);
+  std::optional<ThreadRoles::FreedThreads> run(const FiniteStates::UnstoredState &start, const Budget &budget);
   bool hasEnded() const { return isExhaustive && pending.empty() && !states.hasOverflowed(); }
 
 private:
@@ -104,13 +103,13 @@ void BeyondRuns::Search::take(const Offer &offer, ArrayRef<DataValue> inputs,
 }
 
 std::optional<ThreadRoles::FreedThreads> BeyondRuns::Search::run(const FiniteStates::UnstoredState &start,
-                                                                 uint64_t maxSteps, const Budget &budget) {
+                                                                 const Budget &budget) {
   constexpr Work MaxWork = 300'000'000;
   const Work workOfStep = 1000 + 10 * start.row.size();
   const BitVector asked = waiting;
   WorkMeter meter(budget);
   std::vector<Offer> offers;
-  uint64_t stepsLeft = std::min<uint64_t>(MaxWork / workOfStep, maxSteps);
+  uint64_t stepsLeft = MaxWork / workOfStep;
   for (reach(start); !pending.empty() && waiting.any() && stepsLeft != 0; pending.pop_front()) {
     states.offers(pending.front(), offers);
     for (const Offer &offer : offers) {
@@ -162,8 +161,7 @@ bool BeyondRuns::affectsEnabledness(const Place &place, VariableId variable) con
 }
 
 std::optional<ThreadRoles::FreedThreads> BeyondRuns::unblockedThreads(const StateMeaning &state,
-                                                                      const BitVector &waiting, const Budget &budget,
-                                                                      uint64_t maxSteps) {
+                                                                      const BitVector &waiting, const Budget &budget) {
   FiniteStates::UnstoredState start{state.locations, {}};
   for (auto [id, value] : enumerate(state.values)) {
     // Give up if the bounded search has dropped a variable that is live only beyond the bound.
@@ -173,11 +171,11 @@ std::optional<ThreadRoles::FreedThreads> BeyondRuns::unblockedThreads(const Stat
       start.row.push_back(value ? static_cast<int64_t>(value->elements[i].numerator) : states.domain(id).low);
   }
   Search coarse(*this, waiting, /*comparesAll=*/false);
-  std::optional<ThreadRoles::FreedThreads> first = coarse.run(start, maxSteps, budget);
+  std::optional<ThreadRoles::FreedThreads> first = coarse.run(start, budget);
   if (!first || first->possiblyFreed.none() || !coarse.hasEnded())
     return first;
   std::optional<ThreadRoles::FreedThreads> second =
-      Search(*this, first->possiblyFreed, /*comparesAll=*/true).run(start, maxSteps, budget);
+      Search(*this, first->possiblyFreed, /*comparesAll=*/true).run(start, budget);
   if (second)
     second->certainlyFreed |= first->certainlyFreed;
   return second;

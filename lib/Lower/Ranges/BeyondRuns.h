@@ -25,9 +25,9 @@ public:
              const llvm::BitVector &isPassive);
 
   /// Returns which of the `waiting` threads act or come to rest in some run from a state. The search stops when all
-  /// have, after `maxSteps` steps, or after a few hundred thousand. Returns nothing if the budget runs out.
+  /// have, or after a few hundred thousand steps. Returns nothing if the budget runs out.
   std::optional<ThreadRoles::FreedThreads> unblockedThreads(const StateMeaning &state, const llvm::BitVector &waiting,
-                                                            const Budget &budget, uint64_t maxSteps = UINT64_MAX);
+                                                            const Budget &budget);
 
 private:
   class Search;

@@ -1,16 +1,13 @@
 //===- CounterRanges.cpp - Inferring the ranges of counters ---------------===//
 //
-// An interval analysis of one variable at a time. At a loop head, an unstable bound is widened to the next threshold
-// that the guards suggest.
+// The interval analysis runs on the locations of one component, for one variable at a time. Each run can use the ranges
+// that the earlier ones have found.
 //
 //===----------------------------------------------------------------------===//
 
 #include "CounterRanges.h"
 
-#include "tenon/Core/Program/Clean.h"
-#include "tenon/Core/Program/FiniteValues.h"
-
-#include <set>
+#include "tenon/Core/Program/IntervalFixpoint.h"
 
 using namespace llvm;
 
@@ -24,103 +21,56 @@ std::optional<SmallDomain> smallDomainWithin(const TermBounds &bounds) {
   return bounds.low && bounds.high ? smallDomainOf(type) : std::nullopt;
 }
 
-namespace {
+/// The edges that leave each location of a program. An additional last node stands for ERROR.
+using EdgesByLocation = std::vector<std::vector<IntervalEdge>>;
 
-class CounterAnalysis {
-public:
-  CounterAnalysis(const Program &program, VariableId id, TermContext &terms)
-      : program(program), id(id), terms(terms), reached(program.locations.size()), growths(reached.size()) {}
-  std::optional<SmallDomain> run();
-
-private:
-  static constexpr unsigned MaxGrowths = 12;
-
-  void addThresholds(Term term);
-  bool take(const ProgramTransition &step);
-  void reach(Location location, SmallDomain values, bool goesBack);
-
-  const Program &program;
-  VariableId id;
-  TermContext &terms;
-  std::vector<std::optional<SmallDomain>> reached;
-  std::vector<unsigned> growths;
-  std::set<int64_t> thresholds;
-  std::set<Location> pending;
-  SmallDomain all;
-};
-
-} // namespace
-
-void CounterAnalysis::addThresholds(Term term) {
-  if (!term || !is_contained(variablesOf(term), id))
-    return;
-  RangeSimplifier intervals(program.variables, terms);
-  for (Term part : subtermsOf(term))
-    if (auto values = part->sort().kind == SortKind::Int ? smallDomainWithin(intervals.bounds(part)) : std::nullopt)
-      for (int64_t bound : {values->low, values->high})
-        thresholds.insert({bound - 1, bound, bound + 1});
-}
-
-void CounterAnalysis::reach(Location location, SmallDomain values, bool goesBack) {
-  if (std::optional<SmallDomain> before = reached[location]) {
-    values = hullOf(values, *before);
-    if (values.size() == before->size())
-      return;
-    // After several widenings, jump to the outermost threshold. A loop that spawns threads has a threshold for each
-    // value.
-    bool isLate = growths[location] >= MaxGrowths / 2;
-    if (auto above = thresholds.lower_bound(values.high);
-        goesBack && values.high > before->high && above != thresholds.end())
-      values.high = isLate ? *thresholds.rbegin() : *above;
-    if (auto above = thresholds.upper_bound(values.low);
-        goesBack && values.low < before->low && above != thresholds.begin())
-      values.low = isLate ? *thresholds.begin() : *std::prev(above);
-    growths[location] += goesBack;
-  }
-  reached[location] = values;
-  pending.insert(location);
-}
-
-/// Propagates the variable's interval along a step. Returns false if the new interval is not small.
-bool CounterAnalysis::take(const ProgramTransition &step) {
-  const ProgramAction &action = step.action.general();
-  Term old = terms.variable(id, Sort::integer()), value = old;
-  RangeSimplifier intervals(program.variables, terms);
-  intervals.assume(value, {DynamicAPInt(reached[step.from]->low), DynamicAPInt(reached[step.from]->high)});
-  for (Term guard : {action.guard, action.guardAfter})
-    if (guard && !intervals.assume(guard))
-      return true;
-  for (const ProgramAction::Store &store : action.stores)
-    if (store.variable == id)
-      value = store.value;
-  std::optional<SmallDomain> values = smallDomainWithin(intervals.bounds(value));
-  if (!values)
-    return false;
-  // Only a store adds to the inferred range, so that widening alone does not enlarge it.
-  if (value != old)
-    all = hullOf(all, *values);
-  if (step.to != ErrorLocation)
-    reach(step.to, *values, step.to <= step.from);
-  return true;
-}
-
-std::optional<SmallDomain> CounterAnalysis::run() {
-  Term initial = program.variables[id].initial;
-  std::optional<SmallDomain> first = initial ? smallDomainWithin(boundsOf(initial, program.variables)) : SmallDomain();
-  if (!first)
-    return std::nullopt;
+static EdgesByLocation edgesByLocation(const Program &program) {
+  EdgesByLocation edges(program.locations.size() + 1);
   for (const ProgramTransition &step : program.transitions) {
-    addThresholds(step.action.general().guard);
+    const ProgramAction &action = step.action.general();
+    IntervalEdge &edge = edges[step.from].emplace_back();
+    edge.target = step.to == ErrorLocation ? program.locations.size() : step.to;
+    for (Term guard : {action.guard, action.guardAfter})
+      if (guard)
+        edge.guards.push_back(guard);
+    for (const ProgramAction::Store &store : action.stores)
+      if (!store.index)
+        edge.updates.push_back({store.variable, store.value});
+  }
+  return edges;
+}
+
+/// Returns the likely bounds of a counter: the numbers in the guards and increments that read it, and their neighbors.
+static std::vector<int64_t> thresholdsOfCounter(VariableId id, const Program &program, TermContext &terms) {
+  std::set<int64_t> thresholds;
+  RangeSimplifier ranges(program.variables, terms);
+  auto addNumbersOf = [&](Term term) {
+    if (!term || !is_contained(variablesOf(term), id))
+      return;
+    for (Term part : subtermsOf(term))
+      if (auto values = part->sort().kind == SortKind::Int ? smallDomainWithin(ranges.bounds(part)) : std::nullopt)
+        for (int64_t bound : {values->low, values->high})
+          thresholds.insert({bound - 1, bound, bound + 1});
+  };
+  for (const ProgramTransition &step : program.transitions) {
+    addNumbersOf(step.action.general().guard);
     for (const ProgramAction::Store &store : step.action.general().stores)
-      addThresholds(store.variable == id ? store.value : nullptr);
+      if (store.variable == id)
+        addNumbersOf(store.value);
   }
-  for (reach(program.initial, all = *first, /*goesBack=*/false); !pending.empty();) {
-    Location at = pending.extract(pending.begin()).value();
-    if (growths[at] > MaxGrowths ||
-        !all_of(program.from(at), [&](const ProgramTransition &step) { return take(step); }))
-      return std::nullopt;
-  }
-  return smallDomainWithin({DynamicAPInt(all.low), DynamicAPInt(all.high)});
+  return {thresholds.begin(), thresholds.end()};
+}
+
+static std::optional<SmallDomain> rangeOfCounter(VariableId id, const Program &program, const EdgesByLocation &edges,
+                                                 TermContext &terms) {
+  Term initial = program.variables[id].initial;
+  ValueInterval first = initial ? ValueInterval::within(boundsOf(initial, program.variables)) : ValueInterval{0, 0};
+  IntervalFixpoint fixpoint(program.variables, terms);
+  fixpoint.track({.id = id, .initial = ElementIntervals(first), .thresholds = thresholdsOfCounter(id, program, terms)});
+  auto rangeSoFar = [&] { return smallDomainWithin(fixpoint.allValuesOf(id).hull().bounds()); };
+  fixpoint.run(program.initial,
+               [&](size_t location) { return rangeSoFar() ? ArrayRef(edges[location]) : ArrayRef<IntervalEdge>(); });
+  return rangeSoFar();
 }
 
 void inferCounterRanges(Program &program, const ComponentModel &source, TermContext &terms) {
@@ -135,6 +85,7 @@ void inferCounterRanges(Program &program, const ComponentModel &source, TermCont
       live = liveVariables(program, program.variables.size());
     return !live[program.initial][id];
   };
+  EdgesByLocation edges;
   for (auto [id, variable] : enumerate(program.variables)) {
     if (variable.sort.kind != SortKind::Int || variable.low || variable.isShared)
       continue;
@@ -142,7 +93,9 @@ void inferCounterRanges(Program &program, const ComponentModel &source, TermCont
       return;
     if (!variable.initial && !startsUnseen(id))
       continue;
-    if (std::optional<SmallDomain> values = CounterAnalysis(program, id, terms).run()) {
+    if (edges.empty())
+      edges = edgesByLocation(program);
+    if (std::optional<SmallDomain> values = rangeOfCounter(id, program, edges, terms)) {
       variable.low = DynamicAPInt(values->low);
       variable.high = DynamicAPInt(values->high);
     }

@@ -1,18 +1,20 @@
 //===- IdentityRanges.cpp - Inferring the ranges of thread identities -----===//
+//
+// The interval analysis runs flow-insensitively on the assignments of all components, and ignores their guards. Each
+// field of a message is one more variable, which the senders write and the receivers read.
+//
+//===----------------------------------------------------------------------===//
 
 #include "IdentityRanges.h"
 
 #include "CounterRanges.h"
 
-#include "tenon/Core/Program/Clean.h"
-#include "tenon/Core/Program/FiniteValues.h"
+#include "tenon/Core/Program/IntervalFixpoint.h"
 #include "tenon/Core/Program/SharedMemory.h"
 #include "tenon/Front/Sema/Model.h"
 
 #include "llvm/ADT/DenseSet.h"
 #include "llvm/ADT/Sequence.h"
-
-#include <map>
 
 using namespace llvm;
 
@@ -20,36 +22,27 @@ namespace tenon {
 
 namespace {
 
-/// A data-flow graph with an edge wherever a value is copied. The first nodes are the variables, and the rest are the
-/// fields of messages.
-class CopyFlow {
+class SystemAssignments {
 public:
-  CopyFlow(ProgramSystem &programs, const SystemModel &model)
-      : system(programs), source(model), terms(*programs.terms), nodes(programs.variables.size()) {}
+  SystemAssignments(ProgramSystem &programs, const SystemModel &model)
+      : system(programs), source(model), terms(*programs.terms), variables(programs.variables) {}
 
-  void run();
+  void inferRanges();
 
 private:
-  struct Node {
-    /// The node's range, or nothing if it is too wide. It starts as 0, which the unused slots of a container hold.
-    std::optional<SmallDomain> values = SmallDomain{0, 0};
-    SmallVector<size_t, 2> copies = {};
-  };
-
-  bool lacksRange(VariableId id) const;
-  size_t nodeOfMessage(LabelId label, bool isResult, size_t position);
-  bool widen(size_t node, std::optional<SmallDomain> more);
-  void addValue(Term value, size_t target, const ProgramAction &action, RangeSimplifier &intervals);
+  VariableId fieldOfMessage(LabelId label, bool isResult, size_t position);
+  std::vector<Term> inputsOf(const ProgramAction &action);
   void addAction(const ProgramAction &action);
   void addDeclarations();
-  void spread();
 
   ProgramSystem &system;
   const SystemModel &source;
   TermContext &terms;
-  std::vector<Node> nodes;
-  std::map<std::tuple<LabelId, bool, size_t>, size_t> messages;
+  std::vector<ProgramVariable> variables; ///< The system's variables, and then the fields of messages.
+  std::map<std::tuple<LabelId, bool, size_t>, VariableId> fields;
   DenseMap<LabelId, unsigned> users;
+  std::vector<IntervalEdge> edges;
+  DenseSet<VariableId> arbitrary; ///< The variables that can get values which the edges do not describe.
 };
 
 } // namespace
@@ -58,85 +51,64 @@ static bool holdsIntegers(const Sort &sort) {
   return (sort.kind == SortKind::Array ? sort.element : sort.kind) == SortKind::Int;
 }
 
-bool CopyFlow::lacksRange(VariableId id) const {
-  return id < system.variables.size() && holdsIntegers(system.variables[id].sort) && !system.variables[id].low;
+static bool lacksRange(const ProgramVariable &variable) {
+  return holdsIntegers(variable.sort) && !variable.low;
 }
 
-size_t CopyFlow::nodeOfMessage(LabelId label, bool isResult, size_t position) {
-  auto [entry, isNew] = messages.try_emplace({label, isResult, position}, nodes.size());
+VariableId SystemAssignments::fieldOfMessage(LabelId label, bool isResult, size_t position) {
+  auto [entry, isNew] = fields.try_emplace({label, isResult, position}, variables.size());
   if (isNew)
-    nodes.emplace_back();
+    variables.emplace_back().sort = Sort::integer();
   return entry->second;
 }
 
-/// Extends a node's range to include `more`. Returns true if the range has changed.
-bool CopyFlow::widen(size_t node, std::optional<SmallDomain> more) {
-  std::optional<SmallDomain> &values = nodes[node].values;
-  if (!values || (more && more->low >= values->low && more->high <= values->high))
-    return false;
-  values = more ? smallDomainWithin({DynamicAPInt(std::min(values->low, more->low)),
-                                     DynamicAPInt(std::max(values->high, more->high))})
-                : std::nullopt;
-  return true;
-}
-
-void CopyFlow::addValue(Term value, size_t target, const ProgramAction &action, RangeSimplifier &intervals) {
-  SmallDenseSet<Term, 8> seen;
-  for (SmallVector<Term, 8> pending{value}; !pending.empty();) {
-    Term term = pending.pop_back_val();
-    if (!seen.insert(term).second)
-      continue;
-
-    bool isVariable = term->op() == TermOp::Variable;
-    if (term->op() == TermOp::IfThenElse) {
-      pending.append({term->operand(1), term->operand(2)});
-    } else if (term->op() == TermOp::Store) {
-      pending.append({term->operand(0), term->operand(2)});
-    } else if (term->op() == TermOp::Copy) {
-      pending.append({CopyParts(term).array, CopyParts(term).source});
-    } else if (term->op() == TermOp::Select || term->op() == TermOp::Fill) {
-      pending.push_back(term->operand(0));
-    } else if (isVariable && lacksRange(term->variable())) {
-      nodes[term->variable()].copies.push_back(target);
-    } else if (isVariable && term->variable() < system.variables.size()) {
-      widen(target, smallDomainOf(system.variables[term->variable()]));
-    } else if (isVariable && term->variable() >= FirstInput && action.communicates() && users[action.label] > 1) {
-      size_t message = nodeOfMessage(action.label, action.kind == ActionKind::Write, term->variable() - FirstInput);
-      nodes[message].copies.push_back(target);
-    } else {
-      bool isKnown = term->sort().kind == SortKind::Int && !mentionsInputs(term);
-      widen(target, isKnown ? smallDomainWithin(intervals.bounds(term)) : std::nullopt);
-    }
+/// Returns a term for each input of an action, which is a field of the message if a partner sends integers.
+std::vector<Term> SystemAssignments::inputsOf(const ProgramAction &action) {
+  std::vector<Term> inputs;
+  for (auto [position, input] : enumerate(action.inputs)) {
+    Term value = input.name;
+    if (action.communicates() && users[action.label] > 1 && holdsIntegers(value->sort()))
+      value = terms.variable(fieldOfMessage(action.label, action.kind == ActionKind::Write, position), value->sort());
+    inputs.push_back(value);
   }
+  return inputs;
 }
 
-void CopyFlow::addAction(const ProgramAction &action) {
+void SystemAssignments::addAction(const ProgramAction &action) {
+  auto sentField = [&](size_t position) {
+    return fieldOfMessage(action.label, action.kind == ActionKind::Read, position);
+  };
   // Give up on values in a step with halves, since a partner may change the variables between them.
   for (const ProgramAction &half : action.halves) {
     for (const ProgramAction::Store &store : half.stores)
-      widen(store.variable, std::nullopt);
+      arbitrary.insert(store.variable);
     for (size_t position : seq(half.sent.size()))
-      widen(nodeOfMessage(action.label, action.kind == ActionKind::Read, position), std::nullopt);
+      arbitrary.insert(sentField(position));
   }
 
-  RangeSimplifier intervals(system.variables, terms);
+  // Each assignment gets its own edge, so that it is evaluated again only if a variable that it reads has grown.
+  IntervalEdge edge;
   for (const StepChoice &choice : action.choices)
-    intervals.assume(choice.index, {intervals.bounds(choice.low).low, intervals.bounds(choice.high).high});
+    edge.assumedBounds.push_back(
+        {choice.index, {boundsOf(choice.low, variables).low, boundsOf(choice.high, variables).high}});
+  std::vector<Term> inputs = inputsOf(action);
+  auto assign = [&](VariableId id, Term value) {
+    edges.emplace_back(edge).updates.push_back({id, withInputs(terms, value, inputs)});
+  };
   for (const ProgramAction::Store &store : action.stores)
-    if (lacksRange(store.variable))
-      addValue(store.value, store.variable, action, intervals);
-  for (auto [position, value] : enumerate(action.sent)) {
-    size_t message = nodeOfMessage(action.label, action.kind == ActionKind::Read, position);
+    if (lacksRange(variables[store.variable]))
+      assign(store.variable, store.value);
+  for (auto [position, value] : enumerate(action.sent))
     if (holdsIntegers(value->sort()))
-      addValue(value, message, action, intervals);
+      assign(sentField(position), value);
     else
-      widen(message, std::nullopt);
-  }
+      arbitrary.insert(sentField(position));
 }
 
-void CopyFlow::addDeclarations() {
+/// Adds the initializers, and assignments that give all copies of a declaration the same values.
+void SystemAssignments::addDeclarations() {
+  auto assign = [&](VariableId id, Term value) { edges.push_back({.updates = {{id, value}}}); };
   std::map<std::pair<const char *, size_t>, VariableId> firstCopies;
-  RangeSimplifier intervals(system.variables, terms);
   VariableId id = 0;
   for (auto [number, leaf] : enumerate(source.leaves)) {
     std::vector<BitVector> live;
@@ -152,37 +124,26 @@ void CopyFlow::addDeclarations() {
 
     for (auto [column, declared] :
          enumerate(leaf.component ? ArrayRef(leaf.component->variables) : ArrayRef<VariableModel>())) {
-      if (lacksRange(id)) {
-        const ProgramVariable &variable = system.variables[id];
+      if (const ProgramVariable &variable = variables[id]; lacksRange(variable)) {
         if (variable.initial)
-          addValue(variable.initial, id, {}, intervals);
+          assign(id, variable.initial);
         else if (!startsUnseen(declared))
-          widen(id, std::nullopt);
+          arbitrary.insert(id);
 
         VariableId first = firstCopies.try_emplace({variable.range.Start.getPointer(), column}, id).first->second;
-        nodes[first].copies.push_back(id);
-        nodes[id].copies.push_back(first);
+        if (first != id) {
+          assign(first, terms.variable(id, variable.sort));
+          assign(id, terms.variable(first, variables[first].sort));
+        }
       }
       ++id;
     }
   }
   for (; id < system.variables.size(); ++id)
-    widen(id, std::nullopt);
+    arbitrary.insert(id);
 }
 
-void CopyFlow::spread() {
-  for (auto pending = to_vector(seq(nodes.size())); !pending.empty();) {
-    size_t node = pending.pop_back_val();
-    for (size_t copy : nodes[node].copies)
-      if (widen(copy, nodes[node].values))
-        pending.push_back(copy);
-  }
-}
-
-void CopyFlow::run() {
-  if (none_of(seq<VariableId>(system.variables.size()), [&](VariableId id) { return lacksRange(id); }))
-    return;
-
+void SystemAssignments::inferRanges() {
   for (const Program &program : system.components)
     for (LabelId channel : program.channels)
       ++users[channel];
@@ -190,13 +151,18 @@ void CopyFlow::run() {
   for (const Program &program : system.components)
     for (const ProgramTransition &transition : program.transitions)
       addAction(transition.action);
-  spread();
+
+  // An array has one interval for all its elements. Each interval includes 0, which the unused slots of a list hold.
+  IntervalFixpoint fixpoint(variables, terms);
+  for (VariableId id : seq<VariableId>(variables.size()))
+    if (lacksRange(variables[id]))
+      fixpoint.track({id, ElementIntervals(arbitrary.contains(id) ? ValueInterval() : ValueInterval{0, 0})});
+  fixpoint.run(edges);
 
   for (auto [id, variable] : enumerate(system.variables))
-    if (lacksRange(id) && nodes[id].values) {
-      variable.low = DynamicAPInt(nodes[id].values->low);
-      variable.high = DynamicAPInt(nodes[id].values->high);
-    }
+    if (lacksRange(variable))
+      if (TermBounds bounds = fixpoint.allValuesOf(id).hull().bounds(); smallDomainWithin(bounds))
+        std::tie(variable.low, variable.high) = std::tie(bounds.low, bounds.high);
 }
 
 /// Gives all copies of a declaration the same range. inferCounterRanges() treats each copy separately, and different
@@ -226,7 +192,8 @@ void inferIdentityRanges(ProgramSystem &system, const SystemModel &source) {
                !declarations.insert(leaf.component->range.Start.getPointer()).second;
       })) {
     joinRangesOfCopies(system, source);
-    CopyFlow(system, source).run();
+    if (any_of(system.variables, lacksRange))
+      SystemAssignments(system, source).inferRanges();
   }
 }
 

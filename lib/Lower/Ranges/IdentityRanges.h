@@ -8,12 +8,12 @@
 
 namespace tenon {
 
-/// Gives a range to each `int` that is only assigned constants, values with a range, and other such `int`s, including
+/// Gives a range to each `int` that its assignments keep within small bounds whatever their guards are, including
 /// through arrays, lists and messages. `int owner = -1; owner = me;` gets `-1..N-1`. The symmetry proof then determines
 /// which of these values are thread identities. All copies of a declaration get the same range.
 ///
 /// Does nothing unless `source` has several copies of a component. Behavior is preserved, provided that nothing outside
-/// the system writes its variables. The time is linear in the terms that are stored or sent.
+/// the system writes its variables. Each term that is stored or sent is evaluated a few times.
 void inferIdentityRanges(ProgramSystem &system, const SystemModel &source);
 
 } // namespace tenon

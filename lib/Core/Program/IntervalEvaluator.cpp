@@ -1,0 +1,165 @@
+//===- IntervalEvaluator.cpp - Evaluating terms on intervals --------------===//
+
+#include "IntervalEvaluator.h"
+
+#include "tenon/Core/Program/Expansion.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+bool IntervalEvaluator::assume(Term number, const TermBounds &bounds) {
+  return ranges.assume(folded(number), bounds);
+}
+
+bool IntervalEvaluator::assume(Term condition) {
+  condition = ranges.simplified(folded(condition));
+  return condition != terms.boolean(false) && ranges.assume(condition);
+}
+
+//===----------------------------------------------------------------------===//
+// Folding
+//===----------------------------------------------------------------------===//
+
+/// Returns the term with constants for the variables and elements that have only one value.
+Term IntervalEvaluator::folded(Term term) {
+  if (!term->hasVariables() && !term->hasBinders())
+    return term;
+  if (Term known = foldedTerms.lookup(term))
+    return known;
+  Term result = term->op() == TermOp::Variable ? foldedVariable(term) : foldedOperator(term);
+  return foldedTerms[term] = result;
+}
+
+Term IntervalEvaluator::foldedVariable(Term variable) {
+  const ElementIntervals *elements = read(variable->variable());
+  if (!elements)
+    return variable;
+  ValueInterval values = elements->hull();
+  if (values.isSingleton()) {
+    const Sort &sort = variable->sort();
+    bool isArray = sort.kind == SortKind::Array;
+    Term constant = constantOf(terms, {isArray ? sort.elementSort() : sort, {DynamicAPInt(values.low)}});
+    return isArray ? terms.fill(constant, sort.length) : constant;
+  }
+  TermBounds bounds = values.bounds();
+  variables[variable->variable()].low = std::move(bounds.low);
+  variables[variable->variable()].high = std::move(bounds.high);
+  return variable;
+}
+
+Term IntervalEvaluator::foldedOperator(Term term) {
+  auto operands = to_vector<4>(map_range(term->operands(), [&](Term operand) { return folded(operand); }));
+  if (term->operands() != ArrayRef<Term>(operands))
+    term = terms.make(term->op(), operands, term->sort());
+  if (term->op() == TermOp::Select)
+    return foldedElement(ranges.simplified(term));
+  if (term->op() == TermOp::Equal && term->operand(0)->sort().kind == SortKind::Array) {
+    ElementIntervals both = elementsOf(ranges.simplified(term->operand(0)));
+    both.join(elementsOf(ranges.simplified(term->operand(1))));
+    return both.isExact() ? terms.boolean(true) : term;
+  }
+  bool isLoop = isBinder(term->op()) || term->op() == TermOp::Result;
+  return isLoop && unrolling && term->freeIndices().empty() ? unrolled(ranges.simplified(term)) : term;
+}
+
+/// Bounds an element by the intervals at the positions that its index can have, unless that may lie outside the array.
+Term IntervalEvaluator::foldedElement(Term select) {
+  if (select->op() != TermOp::Select)
+    return select;
+  Term array = select->operand(0);
+  ValueInterval positions = intervalOf(select->operand(1));
+  if (!array->hasVariables() || positions.isEmpty() || positions.low < 0 ||
+      std::cmp_greater_equal(positions.high, array->sort().length))
+    return select;
+  ValueInterval values = elementsOf(array).hull(positions);
+  if (values.isSingleton())
+    return constantOf(terms, {select->sort(), {DynamicAPInt(values.low)}});
+  ranges.assume(select, values.bounds());
+  return select;
+}
+
+Term IntervalEvaluator::unrolled(Term term) {
+  Term instances = term;
+  if (!term->hasBinders() ||
+      expandBinders(instances, variables, terms, unrolling->budget, {.maxInstances = unrolling->maxInstances}))
+    return term;
+  return folded(instances);
+}
+
+//===----------------------------------------------------------------------===//
+// Intervals
+//===----------------------------------------------------------------------===//
+
+/// Returns the interval of a scalar, or one for all elements of an array.
+ValueInterval IntervalEvaluator::intervalOf(Term term) {
+  // The interval arithmetic is valid only for integers.
+  const Sort &sort = term->sort();
+  bool isReal = (sort.kind == SortKind::Array ? sort.element : sort.kind) == SortKind::Real;
+  return isReal && !isConstant(term) ? ValueInterval() : ValueInterval::within(ranges.bounds(term));
+}
+
+ElementIntervals IntervalEvaluator::elementsOf(Term term) {
+  if (term->sort().kind != SortKind::Array)
+    return ElementIntervals(intervalOf(term));
+  if (auto known = arrays.find(term); known != arrays.end())
+    return known->second;
+  ElementIntervals elements = elementsOfArray(term);
+  arrays.try_emplace(term, elements);
+  return elements;
+}
+
+ElementIntervals IntervalEvaluator::elementsOfArray(Term array) {
+  auto length = static_cast<int64_t>(array->sort().length);
+  if (const ElementIntervals *elements = array->op() == TermOp::Variable ? read(array->variable()) : nullptr)
+    return elements->resized(length);
+  switch (array->op()) {
+  case TermOp::Store:
+    return elementsOfStores(array);
+  case TermOp::Copy:
+    return elementsOfCopy(CopyParts(array));
+  case TermOp::IfThenElse: {
+    ElementIntervals either = elementsOf(array->operand(1));
+    either.join(elementsOf(array->operand(2)));
+    return either;
+  }
+  default:
+    return ElementIntervals(intervalOf(array), length);
+  }
+}
+
+/// Evaluates a chain of stores, which may be too long for recursion.
+ElementIntervals IntervalEvaluator::elementsOfStores(Term array) {
+  SmallVector<Term, 4> stores;
+  for (; array->op() == TermOp::Store && !arrays.contains(array); array = array->operand(0))
+    stores.push_back(array);
+  ElementIntervals elements = elementsOf(array);
+  for (Term store : reverse(stores)) {
+    ValueInterval positions = intervalOf(store->operand(1)), values = intervalOf(store->operand(2));
+    if (positions.isSingleton())
+      elements.replace(positions.low, values);
+    else
+      elements.add(positions, values);
+  }
+  return elements;
+}
+
+ElementIntervals IntervalEvaluator::elementsOfCopy(const CopyParts &copy) {
+  ElementIntervals elements = elementsOf(copy.array), source = elementsOf(copy.source);
+  auto positionsFrom = [&](Term first) {
+    Term last = terms.add(terms.add(first, copy.count), terms.integer(-1));
+    return ValueInterval{intervalOf(first).low, intervalOf(last).high};
+  };
+  ValueInterval to = positionsFrom(copy.at), from = positionsFrom(terms.add(copy.at, copy.shift));
+  bool isExact = all_of(ArrayRef{copy.at, copy.count, copy.shift}, [&](Term n) { return intervalOf(n).isSingleton(); });
+  int64_t count = intervalOf(copy.count).high;
+  if (isExact && unrolling && std::cmp_less_equal(count, unrolling->maxInstances)) {
+    for (int64_t i = 0; i < count; ++i)
+      elements.replace(to.low + i, source.hull({from.low + i, from.low + i}));
+  } else {
+    elements.add(to, source.hull(from));
+  }
+  return elements;
+}
+
+} // namespace tenon

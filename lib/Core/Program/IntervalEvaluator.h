@@ -1,0 +1,57 @@
+//===- IntervalEvaluator.h - Evaluating terms on intervals ----------------===//
+//
+// This is the transfer function of IntervalFixpoint.h. RangeSimplifier does the arithmetic, but knows only one range
+// for each variable, and none for a Boolean. So the evaluator first replaces each variable and element that has only
+// one value by a constant, and tells the simplifier the intervals of the others.
+//
+//===----------------------------------------------------------------------===//
+
+#ifndef TENON_LIB_CORE_PROGRAM_INTERVALEVALUATOR_H
+#define TENON_LIB_CORE_PROGRAM_INTERVALEVALUATOR_H
+
+#include "tenon/Core/Program/IntervalFixpoint.h"
+
+namespace tenon {
+
+/// Evaluates the terms of one edge. It caches the results for shared subterms.
+class IntervalEvaluator {
+public:
+  /// Returns the intervals of a variable, or null if only its range in the table is known.
+  using VariableReader = llvm::function_ref<const ElementIntervals *(VariableId)>;
+
+  /// The evaluator overwrites the range in `variables` of each variable for which `read` returns intervals.
+  IntervalEvaluator(llvm::MutableArrayRef<ProgramVariable> variables, VariableReader read, TermContext &terms,
+                    std::optional<IntervalUnrolling> unrolling)
+      : variables(variables), read(read), terms(terms), unrolling(unrolling), ranges(variables, terms) {}
+
+  /// Lets later results assume these bounds of a number, or a condition. Both return false if that is impossible.
+  bool assume(Term number, const TermBounds &bounds);
+  bool assume(Term condition);
+  ElementIntervals valuesOf(Term term) { return elementsOf(ranges.simplified(folded(term))); }
+
+private:
+  Term folded(Term term);
+  Term foldedVariable(Term variable);
+  Term foldedOperator(Term term);
+  Term foldedElement(Term select);
+  Term unrolled(Term term);
+
+  // These take terms that have been folded and simplified.
+  ValueInterval intervalOf(Term term);
+  ElementIntervals elementsOf(Term term);
+  ElementIntervals elementsOfArray(Term array);
+  ElementIntervals elementsOfStores(Term array);
+  ElementIntervals elementsOfCopy(const CopyParts &copy);
+
+  llvm::MutableArrayRef<ProgramVariable> variables;
+  VariableReader read;
+  TermContext &terms;
+  std::optional<IntervalUnrolling> unrolling;
+  RangeSimplifier ranges;
+  llvm::SmallDenseMap<Term, Term, 16> foldedTerms;
+  llvm::SmallDenseMap<Term, ElementIntervals, 4> arrays;
+};
+
+} // namespace tenon
+
+#endif // TENON_LIB_CORE_PROGRAM_INTERVALEVALUATOR_H

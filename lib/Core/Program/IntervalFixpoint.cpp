@@ -1,0 +1,149 @@
+//===- IntervalFixpoint.cpp - Interval analysis ---------------------------===//
+
+#include "tenon/Core/Program/IntervalFixpoint.h"
+
+#include "IntervalEvaluator.h"
+
+using namespace llvm;
+
+namespace tenon {
+
+IntervalEdge IntervalEdge::of(const SystemStep &step, size_t target) {
+  IntervalEdge edge{.target = target, .guards = {step.guard}, .updates = step.updates};
+  for (const StepInput &input : step.inputs)
+    edge.assumedBounds.push_back({input.name, {input.low, input.high}});
+  return edge;
+}
+
+/// Returns the widened form of an interval that has grown in this many iterations. The first growths are exact, since
+/// many variables have few values. A bound then moves to the next threshold, later to the outermost, and last to its
+/// limit. It stays exact while there is no threshold beyond it.
+static ValueInterval widened(ValueInterval values, unsigned growths,
+                             const IntervalFixpoint::TrackedVariable &variable) {
+  constexpr unsigned ExactGrowths = 2, GrowthsToNextThreshold = 10, MaxGrowths = 12;
+  ArrayRef<int64_t> thresholds = variable.thresholds;
+  if (growths <= ExactGrowths)
+    return values;
+  if (growths > MaxGrowths)
+    return variable.limits;
+  bool isLate = growths > GrowthsToNextThreshold;
+  if (const int64_t *above = lower_bound(thresholds, values.high); above != thresholds.end())
+    values.high = std::min(isLate ? thresholds.back() : *above, variable.limits.high);
+  if (const int64_t *above = upper_bound(thresholds, values.low); above != thresholds.begin())
+    values.low = std::max(isLate ? thresholds.front() : *std::prev(above), variable.limits.low);
+  return values;
+}
+
+static ElementIntervals clampedTo(ValueInterval limits, ElementIntervals values) {
+  values.combine(ElementIntervals(limits, values.length()), [](ElementIntervals::Element &element, ValueInterval to) {
+    element.values = {std::clamp(element.values.low, to.low, to.high),
+                      std::clamp(element.values.high, to.low, to.high)};
+  });
+  return values;
+}
+
+void IntervalFixpoint::track(TrackedVariable variable) {
+  variable.initial = clampedTo(variable.limits, std::move(variable.initial));
+  slots[variable.id] = tracked.size();
+  allValues.push_back(variable.initial);
+  tracked.push_back(std::move(variable));
+}
+
+/// Adds values to one slot of a node that has been reached, and schedules the node if they are new.
+void IntervalFixpoint::merge(size_t node, unsigned slot, const ElementIntervals &values, bool widens) {
+  Node &state = nodes.at(node);
+  bool hasGrown = state.values[slot].combine(values, [&](ElementIntervals::Element &known, ValueInterval more) {
+    ValueInterval both = known.values.joined(more);
+    if (widens && both != known.values) {
+      // Several edges may extend the interval before the node's next visit, which counts as one growth.
+      known.growths += !state.grown[slot];
+      ValueInterval wide = widened(both, known.growths, tracked[slot]);
+      both = {both.low < known.values.low ? wide.low : both.low, both.high > known.values.high ? wide.high : both.high};
+    }
+    known.values = both;
+  });
+  if (hasGrown) {
+    state.grown.set(slot);
+    pending.insert(node);
+  }
+}
+
+void IntervalFixpoint::reach(size_t node, const Row &values, bool widens) {
+  auto [entry, isNew] = nodes.try_emplace(node);
+  if (isNew) {
+    for (const ElementIntervals &variable : values)
+      entry->second.values.emplace_back(ValueInterval::none(), variable.length());
+    entry->second.grown.resize(values.size());
+    pending.insert(node);
+  }
+  for (auto [slot, variable] : enumerate(values))
+    merge(node, slot, variable, widens && !isNew);
+}
+
+/// Evaluates an edge on the current intervals of its source, and adds the results to its target.
+void IntervalFixpoint::follow(size_t node, size_t position, const IntervalEdge &edge, EdgeObserver observe) {
+  Node &source = nodes.at(node);
+  SmallVector<unsigned, 4> &used = source.usedSlots[position];
+  used.clear();
+  auto read = [&](VariableId id) -> const ElementIntervals * {
+    auto slot = slots.find(id);
+    return slot == slots.end() ? nullptr : &source.values[used.emplace_back(slot->second)];
+  };
+  IntervalEvaluator evaluator(variables, read, terms, unrolling);
+  if (!all_of(edge.assumedBounds, [&](const auto &bound) { return evaluator.assume(bound.first, bound.second); }) ||
+      !all_of(edge.guards, [&](Term guard) { return evaluator.assume(guard); }))
+    return;
+  const SmallVector<unsigned, 4> tested = used;
+
+  SmallVector<Store, 2> stores;
+  for (auto [id, value] : edge.updates)
+    if (const ElementIntervals *before = read(id)) {
+      unsigned slot = slots.at(id);
+      stores.push_back({id, clampedTo(tracked[slot].limits, evaluator.valuesOf(value).resized(before->length()))});
+      allValues[slot].join(stores.back().values);
+    }
+  if (observe)
+    observe(node, position, stores);
+
+  if (edge.target == node) {
+    for (const Store &store : stores)
+      merge(node, slots.at(store.variable), store.values, /*widens=*/true);
+    return;
+  }
+  Row after = source.values;
+  for (unsigned slot : tested)
+    if (VariableId id = tracked[slot].id; variables[id].sort.kind == SortKind::Int)
+      after[slot] = evaluator.valuesOf(terms.variable(id, variables[id].sort));
+  for (Store &store : stores)
+    after[slots.at(store.variable)] = std::move(store.values);
+  reach(edge.target, after, /*widens=*/edge.target < node);
+}
+
+/// Follows the edges of a node. A self-loop can add something new only if a variable that it uses has grown.
+void IntervalFixpoint::visit(size_t node, ArrayRef<IntervalEdge> edges, EdgeObserver observe) {
+  Node &state = nodes.at(node);
+  BitVector grown = std::exchange(state.grown, BitVector(tracked.size()));
+  bool isFirstVisit = state.usedSlots.empty();
+  state.usedSlots.resize(edges.size());
+  for (auto [position, edge] : enumerate(edges))
+    if (isFirstVisit || edge.target != node ||
+        any_of(state.usedSlots[position], [&](unsigned slot) { return grown.test(slot); }))
+      follow(node, position, edge, observe);
+}
+
+void IntervalFixpoint::run(size_t start, EdgesFrom edgesFrom, EdgeObserver observe) {
+  reach(start, allValues, /*widens=*/false);
+  // Each iteration visits the pending nodes in ascending order, so only a back edge leaves work for the next one.
+  for (size_t next = start; !pending.empty();) {
+    auto found = pending.lower_bound(next);
+    size_t node = pending.extract(found == pending.end() ? pending.begin() : found).value();
+    visit(node, edgesFrom(node), observe);
+    next = node + 1;
+  }
+}
+
+void IntervalFixpoint::run(ArrayRef<IntervalEdge> edges) {
+  run(0, [&](size_t) { return edges; });
+}
+
+} // namespace tenon
