@@ -28,6 +28,7 @@ Term IntervalEvaluator::folded(Term term) {
   if (Term known = foldedTerms.lookup(term))
     return known;
   Term result = term->op() == TermOp::Variable ? foldedVariable(term) : foldedOperator(term);
+  foldedTerms[result] = result;
   return foldedTerms[term] = result;
 }
 
@@ -36,37 +37,46 @@ Term IntervalEvaluator::foldedVariable(Term variable) {
   if (!elements)
     return variable;
   ValueInterval values = elements->hull();
-  if (values.isSingleton()) {
-    const Sort &sort = variable->sort();
-    bool isArray = sort.kind == SortKind::Array;
-    Term constant = constantOf(terms, {isArray ? sort.elementSort() : sort, {DynamicAPInt(values.low)}});
-    return isArray ? terms.fill(constant, sort.length) : constant;
-  }
   TermBounds bounds = values.bounds();
-  variables[variable->variable()].low = std::move(bounds.low);
-  variables[variable->variable()].high = std::move(bounds.high);
-  return variable;
+  variables[variable->variable()].low = bounds.low;
+  variables[variable->variable()].high = bounds.high;
+  if (!values.isSingleton())
+    return variable;
+  const Sort &sort = variable->sort();
+  return sort.kind == SortKind::Array ? terms.fill(terms.number(sort.elementSort(), *bounds.low), sort.length)
+                                      : terms.number(sort, *bounds.low);
 }
 
 Term IntervalEvaluator::foldedOperator(Term term) {
-  auto operands = to_vector<4>(map_range(term->operands(), [&](Term operand) { return folded(operand); }));
+  TermOp op = term->op();
+  if (!unrolling && (isBinder(op) || op == TermOp::Loop)) {
+    // Record only the ranges of its variables. With constants in their place, the term's constructor would run it.
+    for (Term variable : variableTermsOf(term))
+      folded(variable);
+    return term;
+  }
+  SmallVector<Term, 4> operands;
+  for (Term operand : term->operands())
+    operands.push_back(folded(operand));
+  // A rebuilt term is folded again, because it may have new parts, such as the only instance of a binder.
   if (term->operands() != ArrayRef<Term>(operands))
-    term = terms.make(term->op(), operands, term->sort());
-  if (term->op() == TermOp::Select)
-    return foldedElement(ranges.simplified(term));
-  if (term->op() == TermOp::Equal && term->operand(0)->sort().kind == SortKind::Array) {
-    ElementIntervals both = elementsOf(ranges.simplified(term->operand(0)));
-    both.join(elementsOf(ranges.simplified(term->operand(1))));
+    return folded(terms.make(op, operands, term->sort()));
+
+  if (op == TermOp::Equal && term->operand(0)->sort().kind == SortKind::Array) {
+    ElementIntervals both = valuesOf(term->operand(0));
+    both.join(valuesOf(term->operand(1)));
     return both.isExact() ? terms.boolean(true) : term;
   }
-  bool isLoop = isBinder(term->op()) || term->op() == TermOp::Result;
-  return isLoop && unrolling && term->freeIndices().empty() ? unrolled(ranges.simplified(term)) : term;
+  bool unrolls = unrolling && (isBinder(op) || op == TermOp::Result) && term->freeIndices().empty();
+  if (op != TermOp::Select && !unrolls)
+    return term;
+  if (Term simpler = ranges.simplified(term); simpler != term)
+    return folded(simpler);
+  return unrolls ? unrolled(term) : foldedElement(term);
 }
 
 /// Bounds an element by the intervals at the positions that its index can have, unless that may lie outside the array.
 Term IntervalEvaluator::foldedElement(Term select) {
-  if (select->op() != TermOp::Select)
-    return select;
   Term array = select->operand(0);
   ValueInterval positions = intervalOf(select->operand(1));
   if (!array->hasVariables() || positions.isEmpty() || positions.low < 0 ||
@@ -74,17 +84,16 @@ Term IntervalEvaluator::foldedElement(Term select) {
     return select;
   ValueInterval values = elementsOf(array).hull(positions);
   if (values.isSingleton())
-    return constantOf(terms, {select->sort(), {DynamicAPInt(values.low)}});
+    return terms.number(select->sort(), DynamicAPInt(values.low));
   ranges.assume(select, values.bounds());
   return select;
 }
 
 Term IntervalEvaluator::unrolled(Term term) {
   Term instances = term;
-  if (!term->hasBinders() ||
-      expandBinders(instances, variables, terms, unrolling->budget, {.maxInstances = unrolling->maxInstances}))
+  if (expandBinders(instances, variables, terms, unrolling->budget, {.maxInstances = unrolling->maxInstances}))
     return term;
-  return folded(instances);
+  return instances == term ? term : folded(instances);
 }
 
 //===----------------------------------------------------------------------===//

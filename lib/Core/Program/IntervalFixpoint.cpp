@@ -42,6 +42,11 @@ static ElementIntervals clampedTo(ValueInterval limits, ElementIntervals values)
   return values;
 }
 
+/// Returns true if the interval of each element includes these values.
+static bool covers(ElementIntervals elements, ValueInterval values) {
+  return !elements.join(ElementIntervals(values, elements.length()));
+}
+
 void IntervalFixpoint::track(TrackedVariable variable) {
   variable.initial = clampedTo(variable.limits, std::move(variable.initial));
   slots[variable.id] = tracked.size();
@@ -119,16 +124,24 @@ void IntervalFixpoint::follow(size_t node, size_t position, const IntervalEdge &
   reach(edge.target, after, /*widens=*/edge.target < node);
 }
 
-/// Follows the edges of a node. A self-loop can add something new only if a variable that it uses has grown.
+/// Follows the edges of a node. Skips a self-loop if no variable that it uses has grown. Unless there is an observer,
+/// it also skips one whose targets have all reached their limits.
 void IntervalFixpoint::visit(size_t node, ArrayRef<IntervalEdge> edges, EdgeObserver observe) {
   Node &state = nodes.at(node);
   BitVector grown = std::exchange(state.grown, BitVector(tracked.size()));
   bool isFirstVisit = state.usedSlots.empty();
   state.usedSlots.resize(edges.size());
-  for (auto [position, edge] : enumerate(edges))
-    if (isFirstVisit || edge.target != node ||
-        any_of(state.usedSlots[position], [&](unsigned slot) { return grown.test(slot); }))
+  auto hasGrown = [&](unsigned slot) { return grown.test(slot); };
+  auto canGrow = [&](SystemStep::Update update) {
+    auto slot = slots.find(update.variable);
+    return slot != slots.end() && !(covers(state.values[slot->second], tracked[slot->second].limits) &&
+                                    covers(allValues[slot->second], tracked[slot->second].limits));
+  };
+  for (auto [position, edge] : enumerate(edges)) {
+    bool hasNews = isFirstVisit || any_of(state.usedSlots[position], hasGrown);
+    if (edge.target != node || (hasNews && (observe || any_of(edge.updates, canGrow))))
       follow(node, position, edge, observe);
+  }
 }
 
 void IntervalFixpoint::run(size_t start, EdgesFrom edgesFrom, EdgeObserver observe) {
