@@ -47,12 +47,21 @@ Term IntervalEvaluator::foldedVariable(Term variable) {
                                       : terms.number(sort, *bounds.low);
 }
 
+/// Tells the simplifier the ranges of the variables in a term that is not folded.
+void IntervalEvaluator::recordRanges(Term term) {
+  if (!term->hasVariables() || !recorded.insert(term).second)
+    return;
+  if (term->op() == TermOp::Variable)
+    folded(term);
+  for (Term operand : term->operands())
+    recordRanges(operand);
+}
+
 Term IntervalEvaluator::foldedOperator(Term term) {
   TermOp op = term->op();
   if (!unrolling && (isBinder(op) || op == TermOp::Loop)) {
-    // Record only the ranges of its variables. With constants in their place, the term's constructor would run it.
-    for (Term variable : variableTermsOf(term))
-      folded(variable);
+    // With constants in place of its variables, the term's constructor would run the loop.
+    recordRanges(term);
     return term;
   }
   SmallVector<Term, 4> operands;

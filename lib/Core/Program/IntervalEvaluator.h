@@ -32,6 +32,7 @@ public:
 private:
   Term folded(Term term);
   Term foldedVariable(Term variable);
+  void recordRanges(Term term);
   Term foldedOperator(Term term);
   Term foldedElement(Term select);
   Term unrolled(Term term);
@@ -49,6 +50,7 @@ private:
   std::optional<IntervalUnrolling> unrolling;
   RangeSimplifier ranges;
   llvm::SmallDenseMap<Term, Term, 16> foldedTerms;
+  llvm::DenseSet<Term> recorded;
   llvm::SmallDenseMap<Term, ElementIntervals, 4> arrays;
 };
 

@@ -4,6 +4,8 @@
 
 #include "IntervalEvaluator.h"
 
+#include "llvm/ADT/SmallVectorExtras.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -90,6 +92,16 @@ void IntervalFixpoint::follow(size_t node, size_t position, const IntervalEdge &
   Node &source = nodes.at(node);
   SmallVector<unsigned, 4> &used = source.usedSlots[position];
   used.clear();
+  // A self-loop matters only to an observer, and to the variables that have not reached their limits.
+  bool onlyAddsValues = edge.target == node && !observe;
+  auto updates = filter_to_vector<4>(edge.updates, [&](SystemStep::Update update) {
+    auto slot = slots.find(update.variable);
+    return slot != slots.end() && !(onlyAddsValues && covers(allValues[slot->second], tracked[slot->second].limits) &&
+                                    covers(source.values[slot->second], tracked[slot->second].limits));
+  });
+  if (onlyAddsValues && updates.empty())
+    return;
+
   auto read = [&](VariableId id) -> const ElementIntervals * {
     auto slot = slots.find(id);
     return slot == slots.end() ? nullptr : &source.values[used.emplace_back(slot->second)];
@@ -101,12 +113,11 @@ void IntervalFixpoint::follow(size_t node, size_t position, const IntervalEdge &
   const SmallVector<unsigned, 4> tested = used;
 
   SmallVector<Store, 2> stores;
-  for (auto [id, value] : edge.updates)
-    if (const ElementIntervals *before = read(id)) {
-      unsigned slot = slots.at(id);
-      stores.push_back({id, clampedTo(tracked[slot].limits, evaluator.valuesOf(value).resized(before->length()))});
-      allValues[slot].join(stores.back().values);
-    }
+  for (auto [id, value] : updates) {
+    unsigned slot = slots.at(id);
+    stores.push_back({id, clampedTo(tracked[slot].limits, evaluator.valuesOf(value).resized(read(id)->length()))});
+    allValues[slot].join(stores.back().values);
+  }
   if (observe)
     observe(node, position, stores);
 
@@ -124,24 +135,16 @@ void IntervalFixpoint::follow(size_t node, size_t position, const IntervalEdge &
   reach(edge.target, after, /*widens=*/edge.target < node);
 }
 
-/// Follows the edges of a node. Skips a self-loop if no variable that it uses has grown. Unless there is an observer,
-/// it also skips one whose targets have all reached their limits.
+/// Follows the edges of a node. A self-loop can add something new only if a variable that it uses has grown.
 void IntervalFixpoint::visit(size_t node, ArrayRef<IntervalEdge> edges, EdgeObserver observe) {
   Node &state = nodes.at(node);
   BitVector grown = std::exchange(state.grown, BitVector(tracked.size()));
   bool isFirstVisit = state.usedSlots.empty();
   state.usedSlots.resize(edges.size());
-  auto hasGrown = [&](unsigned slot) { return grown.test(slot); };
-  auto canGrow = [&](SystemStep::Update update) {
-    auto slot = slots.find(update.variable);
-    return slot != slots.end() && !(covers(state.values[slot->second], tracked[slot->second].limits) &&
-                                    covers(allValues[slot->second], tracked[slot->second].limits));
-  };
-  for (auto [position, edge] : enumerate(edges)) {
-    bool hasNews = isFirstVisit || any_of(state.usedSlots[position], hasGrown);
-    if (edge.target != node || (hasNews && (observe || any_of(edge.updates, canGrow))))
+  for (auto [position, edge] : enumerate(edges))
+    if (isFirstVisit || edge.target != node ||
+        any_of(state.usedSlots[position], [&](unsigned slot) { return grown.test(slot); }))
       follow(node, position, edge, observe);
-  }
 }
 
 void IntervalFixpoint::run(size_t start, EdgesFrom edgesFrom, EdgeObserver observe) {
