@@ -4,6 +4,8 @@
 
 #include "RoutineBuilder.h"
 
+#include "tenon/Support/Host/Stack.h"
+
 using namespace llvm;
 
 namespace tenon {
@@ -37,9 +39,16 @@ bool PackedCode::fitsRegisters(Term term) const {
   return hasInputLayout || !isArray || term->op() != TermOp::Variable || term->variable() < FirstInput;
 }
 
-/// Computes the Usage of a term whose operands have been analyzed, and marks these as shared or loop-invariant.
+/// Returns the depth of terms up to which the recursion of the compiler and of the routines fits into the stack. A
+/// deeper term is left to the exact evaluator, which needs no recursion but is hundreds of times slower.
+static uint16_t maxCompiledDepth() {
+  constexpr size_t BytesPerLevel = 4096, DepthOnAnyStack = 500;
+  return std::clamp<size_t>(stackSize().value_or(0) / BytesPerLevel, DepthOnAnyStack, UINT16_MAX - 1);
+}
+
+/// Computes the TermInfo of a term whose operands have been analyzed, and marks these as shared or loop-invariant.
 PackedCode::TermInfo PackedCode::analyze(Term term) {
-  constexpr uint16_t MaxDepth = 500; // Limits the recursion of the compiler and of the routines.
+  const uint16_t maxDepth = maxCompiledDepth();
   if (term->op() == TermOp::Index)
     return {.clocks = uint32_t(2) << indexCount++ % (Clocks - 1),
             .argument = registerCount++,
@@ -54,7 +63,7 @@ PackedCode::TermInfo PackedCode::analyze(Term term) {
     usage.clocks |= infoOf(index).clocks;
   for (Term operand : term->operands()) {
     const TermInfo &part = infoOf(operand);
-    usage.depth = std::clamp<uint16_t>(part.depth + 1, usage.depth, MaxDepth);
+    usage.depth = std::clamp<uint16_t>(part.depth + 1, usage.depth, maxDepth);
     // A Result does not add the weight of its loop, which has its own routine.
     usage.weight = SaturatingAdd<uint8_t>(usage.weight, term->op() == TermOp::Result ? 0 : part.weight);
     usage.clocks |= part.clocks & 1;
@@ -64,7 +73,7 @@ PackedCode::TermInfo PackedCode::analyze(Term term) {
     part.isShared = std::exchange(part.isUsed, true);
     part.isInvariant |= (usage.clocks & ~part.clocks) != 0 && !isBinder(term->op()) && term->op() != TermOp::Loop;
   }
-  usage.needsExactEval = usage.depth == MaxDepth || !fitsRegisters(term);
+  usage.needsExactEval = usage.depth == maxDepth || !fitsRegisters(term);
   return usage;
 }
 
