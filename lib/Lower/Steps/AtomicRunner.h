@@ -28,13 +28,6 @@ public:
   /// Maps each `weak` and `strong` to the temporary that counts its executions. The next temporaries hold its operands.
   using DutyRecords = llvm::DenseMap<const ir::Stmt *, VariableId>;
 
-  /// How to translate loops over the members of a container that make choices, but have no label or fairness.
-  enum class MemberLoops {
-    BestPerLoop,      ///< Each loop gets the form that would be best if it were the only one.
-    UnrollWhileCheap, ///< Like BestPerLoop, but the step is refused once these loops together cost too much.
-    Compact,          ///< A loop is never unrolled if it has a compact form.
-  };
-
   /// The context of a step. `variables` lists the component's own variables, then shared ones, then temporaries.
   struct Frame {
     llvm::ArrayRef<ProgramVariable> variables;
@@ -46,7 +39,6 @@ public:
     bool allowsLoopTerms = true;     ///< If false, every loop is unrolled, which may make more of its results constant.
     bool writesOutDecisions = false; ///< True to prefer unrolling a loop with decisions to a compact form.
     DutyRecords dutyRecords = DutyRecords();
-    MemberLoops memberLoops = MemberLoops::BestPerLoop;
   };
 
   static DutyRecords addDutyRecords(llvm::ArrayRef<StepPath::Piece> pieces, std::vector<ProgramVariable> &variables);
@@ -56,8 +48,7 @@ public:
   std::vector<AtomicStep> steps(llvm::ArrayRef<StepPath::Piece> pieces, bool withHalves, bool withConstants);
 
   std::vector<SharedAccess> readsBeforeSync; ///< The reads for ProgramLocation::reads.
-  bool leavesRange = false;    ///< True if a value may leave its range, which rules out ProgramAction::halves.
-  bool hasCostlyLoops = false; ///< True if the step was refused because of MemberLoops::UnrollWhileCheap.
+  bool leavesRange = false; ///< True if a value may leave its range, which rules out ProgramAction::halves.
   std::set<VariableId> brieflyOutOfRange; ///< The variables that may leave their ranges and return (see JointStep).
 
 private:
@@ -171,7 +162,6 @@ private:
   /// A snapshot of the state that rollBack() restores.
   struct Checkpoint {
     unsigned statements;
-    uint64_t effortOverMembers;
     std::vector<SharedAccess> readsBeforeSync;
     size_t attempts;
   };
@@ -180,11 +170,10 @@ private:
   struct CompactLoop {
     Paths ways = {};
     bool scalesWithMembers = false; ///< True if the cost depends on the number of members in the current state.
-    int64_t capacity = 0;      ///< The maximum number of iterations in any state, if each one multiplies the paths.
-    int64_t wastedNumbers = 0; ///< Roughly how many of the enumerated choice numbers encode no path.
+    int64_t capacity = 0; ///< The maximum number of iterations in any state, if each one multiplies the paths.
   };
 
-  Checkpoint mark() const { return {statements, effortOverMembers, readsBeforeSync, attempts.size()}; }
+  Checkpoint mark() const { return {statements, readsBeforeSync, attempts.size()}; }
   void rollBack(const Checkpoint &mark);
   void chooseUpTo(Term index, Term high, const llvm::DynamicAPInt &most, PathState &way);
   bool hasFinalFailure(const PathState &way) const;
@@ -199,10 +188,8 @@ private:
   std::optional<Paths> unrollIfItFits(const ir::Stmt &loop, const PathState &way, unsigned most, int64_t capacity = 0);
   bool dependsOnContainer(Term rounds) const;
   bool iteratesOverMembers(const ir::Stmt &loop, const PathState &way);
-  bool hasFewFixedIterations(const ir::Stmt &loop, PathState way);
   std::optional<CompactLoop> compactLoop(const ir::Stmt &loop, const PathState &way);
   std::optional<Paths> runBranchingLoop(const ir::Stmt &loop, const PathState &way);
-  std::optional<Paths> runLoopOverMembers(const ir::Stmt &loop, const PathState &way);
   Paths runLoop(const ir::Stmt &loop, PathState way);
 
   // Loops that become Loop terms (KeptLoops.cpp)
@@ -214,8 +201,7 @@ private:
   struct DecisionCount {
     Term numbers = nullptr;                            ///< The maximum of PathState::numbers after any decision.
     std::optional<std::vector<Term>> commonGuard = {}; ///< The conditions that hold at every decision.
-    bool hasGaps = false;          ///< True if a path decides twice, so other paths may leave digits unused.
-    bool isComplete = true;        ///< True if every inner loop has been counted.
+    bool isComplete = true;                            ///< True if every inner loop has been counted.
     bool scalesWithMembers = true; ///< True unless a `choose` has a fixed or filtered range, which wastes digits.
   };
 
@@ -278,7 +264,7 @@ private:
   /// `rounds`.
   struct LoopNumbers {
     Term ofIteration = nullptr, rounds = nullptr, all = nullptr;
-    bool hasGaps = false, spansScaleWithMembers = true; ///< Copied from the DecisionCount of one iteration.
+    bool spansScaleWithMembers = true; ///< Copied from the DecisionCount of one iteration.
   };
 
   static bool makesDecisions(const ir::Stmt &code);
@@ -337,7 +323,6 @@ private:
   RangeTests rangeTests;
   llvm::BitVector stretchable, ignoredByBound;
   bool makesAttempts, inColumns, rangesEndLoops, allowsLoopTerms, writesOutDecisions;
-  MemberLoops memberLoops;
   VariableId ownVariables;
   VariableId stateVariables; ///< The number of `variables` that are not temporaries.
   llvm::ArrayRef<ProgramVariable> variables;
@@ -352,7 +337,6 @@ private:
   llvm::SMRange currentStatement; ///< The innermost statement that is being run.
   size_t polledTerms = terms.size();
   unsigned choices = 0, statements = 0, loopDepth = 0;
-  uint64_t effortOverMembers = 0;    ///< The part of `effort` spent in runLoopOverMembers() and not rolled back.
   uint64_t effort = 0;               ///< The number of statements executed, including those rolled back.
   uint64_t effortLimit = UINT64_MAX; ///< The value of `effort` at which unrolling a loop is abandoned.
   bool needsPartner = false;         ///< True if some path through the step has a communication, a call or an action.
@@ -364,7 +348,6 @@ private:
   std::optional<BoundSlice> boundSlice; ///< Built on demand, since few steps need it.
   bool splitsIntoHalves = false;
   bool isInLoopOverMembers = false; ///< True while running an iteration whose test satisfies dependsOnContainer().
-  bool seeksCompactForm = false;    ///< True while running iterations for compactLoop().
   const ir::Stmt *decidingLoop = nullptr;    ///< The loop whose chosen number decides each `select` being run.
   const ir::Stmt *labelBeforeLoop = nullptr; ///< The communication that the path had on entering `decidingLoop`.
   Term iterationBase = nullptr;           ///< If set, each iteration of `decidingLoop` consumes one digit in this base.

@@ -22,7 +22,7 @@ AtomicRunner::AtomicRunner(const Frame &frame, TermContext &terms, std::optional
     : channels(frame.channels), rangeTests(frame.rules.tests), stretchable(frame.rules.stretchable),
       ignoredByBound(frame.rules.ignoredByBound), makesAttempts(frame.rules.makesAttempts),
       inColumns(frame.rules.inColumns), rangesEndLoops(frame.rangesEndLoops), allowsLoopTerms(frame.allowsLoopTerms),
-      writesOutDecisions(frame.writesOutDecisions), memberLoops(frame.memberLoops), ownVariables(frame.firstShared),
+      writesOutDecisions(frame.writesOutDecisions), ownVariables(frame.firstShared),
       stateVariables(frame.firstTemporary), variables(frame.variables), terms(terms), problem(problem),
       expressions(terms, variables, frame.idOf), rangeFreeExpressions(terms, variables, frame.idOf),
       dutyRecords(frame.dutyRecords) {
@@ -1208,7 +1208,6 @@ std::vector<AtomicStep> atomicSteps(ArrayRef<StepPath::Piece> pieces, const Mode
     records = AtomicRunner::addDutyRecords(pieces, extended);
     variables = extended;
   }
-  using MemberLoops = AtomicRunner::MemberLoops;
   std::optional<Diagnostic> obstacle = problem;
   bool leavesRange = false;
   for (bool rangesEndLoops : {false, true})
@@ -1227,23 +1226,15 @@ std::vector<AtomicStep> atomicSteps(ArrayRef<StepPath::Piece> pieces, const Mode
                                   allowsLoopTerms,
                                   model.writesOutDecisions,
                                   records};
-        std::optional<AtomicRunner> runner;
-        std::vector<AtomicStep> all;
-        for (MemberLoops form : {MemberLoops::UnrollWhileCheap, MemberLoops::Compact, MemberLoops::BestPerLoop}) {
-          if (form != MemberLoops::BestPerLoop && (!allowsLoopTerms || model.writesOutDecisions))
-            continue;
-          obstacle.reset();
-          frame.memberLoops = form;
-          all = runner.emplace(frame, terms, obstacle).steps(pieces, withHalves, withConstants);
-          if (form == MemberLoops::UnrollWhileCheap ? !runner->hasCostlyLoops : !obstacle)
-            break;
-        }
-        leavesRange |= runner->leavesRange;
+        obstacle.reset();
+        AtomicRunner runner(frame, terms, obstacle);
+        std::vector<AtomicStep> all = runner.steps(pieces, withHalves, withConstants);
+        leavesRange |= runner.leavesRange;
         if (obstacle)
           continue;
         if (notes) {
-          notes->reads = std::move(runner->readsBeforeSync);
-          notes->brieflyOutOfRange.assign(runner->brieflyOutOfRange.begin(), runner->brieflyOutOfRange.end());
+          notes->reads = std::move(runner.readsBeforeSync);
+          notes->brieflyOutOfRange.assign(runner.brieflyOutOfRange.begin(), runner.brieflyOutOfRange.end());
           if (!withHalves)
             notes->obstacle = leavesRange ? JointStep::Obstacle::Range : JointStep::Obstacle::Control;
         }

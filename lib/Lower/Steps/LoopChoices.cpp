@@ -7,16 +7,14 @@
 // ends.
 //
 // One large choice slows down saturation and the solver. So this form is preferred only for a loop over a list, a
-// buffer or a `set<T, N>`. Any other loop is unrolled if it fits into a step. So is a loop over a short list, unless
-// the step has many of them. If each iteration has its own fairness obligation, the step has one transition per such
-// iteration, and all of them lead to the same state.
+// buffer or a `set<T, N>`. Any other loop is unrolled if it fits into a step. If each iteration has its own
+// fairness obligation, the step has one transition per such iteration, and all of them lead to the same state.
 //
 //===----------------------------------------------------------------------===//
 
 #include "AtomicRunner.h"
 #include "LoopBounds.h"
 
-#include "tenon/Core/Program/Expansion.h"
 #include "tenon/IR/Code/Walk.h"
 
 #include "llvm/Support/SaveAndRestore.h"
@@ -103,7 +101,6 @@ AtomicRunner::Paths AtomicRunner::pickByDigit(const ir::Stmt &pick, PathState wa
 void AtomicRunner::countDecision(PathState &way, Term outcomes) {
   if (!decisionCount)
     return;
-  decisionCount->hasGaps |= way.numbers != terms.integer(1) && outcomes != terms.integer(1);
   way.numbers = terms.multiply(way.numbers, outcomes);
   // Count a path even if it blocks later, because its reads can race.
   decisionCount->numbers = greaterOf(decisionCount->numbers, way.numbers, terms);
@@ -152,7 +149,6 @@ std::optional<AtomicRunner::LoopNumbers> AtomicRunner::numbersOf(const ir::Stmt 
     numbers.rounds = lesserOf(numbers.rounds, terms.integer(*most + 1), terms);
   numbers.rounds = simplified(numbers.rounds);
   numbers.all = terms.make(TermOp::Power, {numbers.ofIteration, numbers.rounds}, Sort::integer());
-  numbers.hasGaps = round.decisions.hasGaps;
   numbers.spansScaleWithMembers = round.decisions.scalesWithMembers;
   return numbers;
 }
@@ -160,14 +156,6 @@ std::optional<AtomicRunner::LoopNumbers> AtomicRunner::numbersOf(const ir::Stmt 
 //===----------------------------------------------------------------------===//
 // The choice
 //===----------------------------------------------------------------------===//
-
-/// Estimates how many numbers will be enumerated: by a search in a state with three members, or by unrolling the
-/// choice.
-static int64_t numbersTried(const DynamicAPInt &base, const DynamicAPInt &most) {
-  DynamicAPInt ofFewMembers = base * base * base,
-               copies = most <= int64_t(ExpansionOptions().maxCopies) ? most : DynamicAPInt(0);
-  return static_cast<int64_t>(std::min(std::max(ofFewMembers, copies), DynamicAPInt(INT32_MAX)));
-}
 
 /// Adds the choice of the deciding loop's number to a path, and returns its index. The number is at most `most` in any
 /// state.
@@ -229,8 +217,6 @@ std::optional<AtomicRunner::CompactLoop> AtomicRunner::encodeDecisions(const ir:
   bool isOverFlags = !loop.operands.empty();
   CompactLoop result{.scalesWithMembers =
                          dependsOnContainer(numbers->rounds) && numbers->spansScaleWithMembers && !isOverFlags};
-  if (numbers->hasGaps && isConstant(numbers->ofIteration))
-    result.wastedNumbers = numbersTried(numbers->ofIteration->constant().numerator, most);
   if (rounds)
     result.capacity = static_cast<int64_t>(std::min(rounds->numerator, DynamicAPInt(INT32_MAX)));
 

@@ -1,7 +1,8 @@
 //===- StepLoops.cpp - Choosing the translation of a loop within a step ---===//
 //
-// A loop is unrolled if that is cheap. Otherwise it gets a form whose size does not depend on the capacity of the
-// containers that it iterates over (KeptLoops.cpp, LoopChoices.cpp, LoopDuties.cpp).
+// A loop is either unrolled, or gets a compact form whose size does not depend on the number of iterations
+// (KeptLoops.cpp, LoopChoices.cpp, LoopDuties.cpp). If an iteration has several paths, a loop over the members of a
+// container gets the compact form at every capacity, so that a smaller capacity is never harder than a larger one.
 //
 //===----------------------------------------------------------------------===//
 
@@ -214,10 +215,9 @@ void AtomicRunner::chooseUpTo(Term index, Term high, const DynamicAPInt &most, P
 
 /// Restores the state from before a trial translation of a loop, and discards any error that the trial reported.
 void AtomicRunner::rollBack(const Checkpoint &mark) {
-  if (!hasReachedLimit && !hasCostlyLoops)
+  if (!hasReachedLimit)
     problem.reset();
   statements = mark.statements;
-  effortOverMembers = mark.effortOverMembers;
   readsBeforeSync = mark.readsBeforeSync;
   attempts.truncate(mark.attempts);
 }
@@ -268,7 +268,6 @@ bool AtomicRunner::iteratesOverMembers(const ir::Stmt &loop, const PathState &wa
 /// Returns the first compact form that suits the loop. Choosing the positions of deviations comes first, since numbered
 /// decisions may include numbers that encode no path.
 std::optional<AtomicRunner::CompactLoop> AtomicRunner::compactLoop(const ir::Stmt &loop, const PathState &way) {
-  SaveAndRestore seeking(seeksCompactForm, true);
   Checkpoint start = mark();
   for (UsualBranch usual : {UsualBranch::First, UsualBranch::Last}) {
     if (std::optional<CompactLoop> form = skipUsualIterations(loop, way, usual); form && !problem)
@@ -284,95 +283,28 @@ std::optional<AtomicRunner::CompactLoop> AtomicRunner::compactLoop(const ir::Stm
   return std::nullopt;
 }
 
-/// Returns the number of copies that unrolling these choices would make.
-static double copiesFor(ArrayRef<StepChoice> choices) {
-  double copies = 1;
-  for (const StepChoice &choice : choices) {
-    const auto &[least, most] = choice.index->range();
-    copies *= least && most && *most - *least < INT32_MAX ? double(int64_t(*most - *least + 1)) : INT32_MAX;
-  }
-  return copies;
-}
-
-/// Returns true if a loop has a few iterations that do not depend on a container. Unrolling it beats any compact form,
-/// and is cheaper than searching for one.
-bool AtomicRunner::hasFewFixedIterations(const ir::Stmt &loop, PathState way) {
-  constexpr int64_t FewRounds = 4;
-  auto isBranchingLoop = [&](const ir::Stmt &s) { return s.isLoop() && (makesDecisions(s) || splitsPaths(s)); };
-  if (!allowsLoopTerms || !loop.type.isFinite() || loop.type.valueCount() > FewRounds + 1 ||
-      contains(*loop.loopBody(), isBranchingLoop))
-    return false;
-  SaveAndRestore branches(usualBranch, UsualBranch::First);
-  Checkpoint start = mark();
-  Iteration round;
-  bool hasRounds = findUsualIteration(loop, way, round).has_value();
-  rollBack(start);
-  Term inState =
-      hasRounds ? LoopBounds(round.test, trustedVariables(), terms).iterationsInState(round.values) : nullptr;
-  return hasRounds && !(inState && dependsOnContainer(inState));
-}
-
 /// Runs a loop whose iterations have several paths. Returns nothing if it must be unrolled regardless of its size.
 std::optional<AtomicRunner::Paths> AtomicRunner::runBranchingLoop(const ir::Stmt &loop, const PathState &way) {
-  // This many statements or copies take about as long as the rest of a small check.
-  constexpr unsigned FewStatements = 300, FewCopies = 1024;
-  // Allow less for an inner loop without decisions, which the search for a compact outer loop runs dozens of times.
-  constexpr unsigned FewInnerStatements = 40;
-  unsigned allowance = seeksCompactForm && !makesDecisions(loop) ? FewInnerStatements : FewStatements;
-  Checkpoint start = mark();
-  auto hasFewCopies = [&](const PathState &one) {
-    return copiesFor(ArrayRef(one.step.action.choices).drop_front(way.step.action.choices.size())) <= FewCopies;
-  };
-  if (std::optional<Paths> written = unrollIfItFits(loop, way, statements + allowance);
-      written && all_of(*written, hasFewCopies))
-    return written;
+  // Unrolling this many statements takes less time than the search for a compact form.
+  constexpr unsigned FewStatements = 300;
+  bool mayStayCompact = allowsLoopTerms && !writesOutDecisions;
+  if (!mayStayCompact || !iteratesOverMembers(loop, way))
+    if (std::optional<Paths> unrolled = unrollIfItFits(loop, way, statements + FewStatements))
+      return unrolled;
 
-  rollBack(start);
-  if (hasFewFixedIterations(loop, way))
-    if (std::optional<Paths> written = unrollIfItFits(loop, way, MaxStatements, int64_t(loop.type.valueCount()) - 1))
-      return written;
+  Checkpoint start = mark();
   std::optional<CompactLoop> form = compactLoop(loop, way);
   if (!form)
     return std::nullopt;
-  // Unrolled paths have constant decisions, which makes them faster and may bound a later loop.
-  bool prefersCopies = !form->scalesWithMembers || !allowsLoopTerms || writesOutDecisions;
-  int64_t worth = prefersCopies ? MaxStatements : std::min<int64_t>(form->wastedNumbers, MaxStatements);
-  if (worth <= FewStatements)
+  if (mayStayCompact && form->scalesWithMembers)
     return std::move(form->ways);
 
+  // Unrolled paths have constant decisions, which makes them faster and may bound a later loop.
   rollBack(start);
-  auto most = static_cast<unsigned>(std::min<int64_t>(statements + worth, MaxStatements));
-  if (std::optional<Paths> written = unrollIfItFits(loop, way, most, form->capacity))
-    return written;
+  if (std::optional<Paths> unrolled = unrollIfItFits(loop, way, MaxStatements, form->capacity))
+    return unrolled;
   form = compactLoop(loop, way);
   return form ? std::optional(std::move(form->ways)) : std::nullopt;
-}
-
-/// Runs a loop over a container's members, limiting the total effort of such loops. Each may be cheap to unroll, but
-/// multiplies the paths on which the next is unrolled.
-std::optional<AtomicRunner::Paths> AtomicRunner::runLoopOverMembers(const ir::Stmt &loop, const PathState &way) {
-  constexpr unsigned ManyStatements = MaxStatements / 20;
-  Checkpoint start = mark();
-  if (memberLoops == MemberLoops::Compact) {
-    // For so few iterations, prefer numbered decisions. Choosing positions would give as many paths as unrolling.
-    constexpr int64_t FewRounds = 4;
-    std::optional<CompactLoop> form = encodeDecisions(loop, way);
-    if (!form || problem || form->capacity == 0 || form->capacity > FewRounds) {
-      rollBack(start);
-      form = compactLoop(loop, way);
-    }
-    if (form && form->scalesWithMembers)
-      return std::move(form->ways);
-    rollBack(start);
-  } else if (effortOverMembers > ManyStatements && !problem) {
-    hasCostlyLoops = true;
-    rejectStep(loop.range, "the loops are not worth writing out"); // atomicSteps() retries with compact forms.
-    return Paths();
-  }
-  uint64_t effortBefore = effort;
-  std::optional<Paths> ways = runBranchingLoop(loop, way);
-  effortOverMembers = start.effortOverMembers + (effort - effortBefore);
-  return ways;
 }
 
 AtomicRunner::Paths AtomicRunner::runLoop(const ir::Stmt &loop, PathState way) {
@@ -380,13 +312,10 @@ AtomicRunner::Paths AtomicRunner::runLoop(const ir::Stmt &loop, PathState way) {
     return countInnerLoop(loop, std::move(way));
   std::optional<Paths> ways;
   if (loopDepth < MaxLoopDepth && !hasFinalFailure(way)) {
-    // With labels or fairness, a compact form has several paths too, and costs more than unrolling a short list.
-    bool mayJoinWays = memberLoops != MemberLoops::BestPerLoop && !splitsPaths(loop) && deferredDuties.empty();
     if (hasSinglePathBody(loop))
       ways = buildLoopTerm(loop, way);
     else if (!dropsEndlessPaths && !unrollsChoices)
-      ways =
-          mayJoinWays && iteratesOverMembers(loop, way) ? runLoopOverMembers(loop, way) : runBranchingLoop(loop, way);
+      ways = runBranchingLoop(loop, way);
   }
   if (!ways)
     ways = unrollStepLoop(loop, singlePath(std::move(way)));
