@@ -62,7 +62,7 @@ static constexpr StringLiteral MeaningfulFeatures =
     "unsigned-char wrapv";
 
 /// Prefixes of the `-f` and `-m` flags that affect only diagnostics, optimization, hardening, instrumentation or code
-/// layout. They do not change a run without undefined behavior.
+/// layout, or only permit more of the language. They do not change a run without undefined behavior.
 static constexpr StringLiteral HarmlessFeatures =
     "64 accumulate addrsig align- ansi-escape asm asynchronous-unwind bracket-depth branch- caret cmodel color "
     "compare-debug concepts constexpr- coroutines coverage data-sections debug- delete-null-pointer deps- devirtualize "

@@ -104,8 +104,8 @@ public:
                 SuccessorFunction<Words> function)
       : product(source), table(known), budget(limits), jobs(jobCount), callerJob(source, 0, std::move(function)) {}
 
-  /// Calls `visit(s, row, fresh)` for each state of the queue, until it returns false. `newStates` are the targets in
-  /// `row` that have just joined the queue. Call this only once.
+  /// Calls `visit(s, row, newStates)` for each state of the queue, until it returns false. `newStates` are the targets
+  /// in `row` that have just joined the queue. Call this only once.
   template <typename Visitor> Budget::Limit run(Frontier &frontier, Visitor visit);
 
 private:

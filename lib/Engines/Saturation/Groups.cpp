@@ -289,7 +289,8 @@ public:
   bool absorb(uint32_t v);
 
 private:
-  /// Returns true if a variable may be merged. Large ones are excluded, because each trial explores them.
+  /// Returns true if a variable may be merged. It must have no silent steps, and be small, because each trial explores
+  /// it.
   bool isSmall(uint32_t v) const { return variables[v].lts->transitionCount() <= 4096 && !variables[v].lts->hasTau(); }
   std::vector<uint32_t> partnersOf(uint32_t v);
 

@@ -63,7 +63,7 @@ public:
 
   /// Expands a label to the channels that it declares. Returns false after an error.
   bool expandChannels(const ast::LabelElement &name, std::vector<LabelId> &channels);
-  /// Wraps a symbolic value in an expression that only an ParametricEvaluator can evaluate.
+  /// Wraps a symbolic value in an expression that only a ParametricEvaluator can evaluate.
   const Expression *expressionOf(const ir::ExprRef &value, llvm::SMRange range);
   Value defaultOf(const ast::Identifier &parameter, const Expression &written, std::optional<Value> overridden);
   /// Returns the position of an index in an array over `own`. A shared channel may be `declared` with fewer indices.

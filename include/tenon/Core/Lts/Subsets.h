@@ -52,7 +52,7 @@ public:
   void treatAsError(const llvm::BitVector &states);
 
   /// Returns the closure of these states, which may repeat, under silent steps. It visits the silent steps of the
-  /// result, or all its steps if more than tau is silent, and sorts its members.
+  /// result, or up to all its steps if more than tau is silent, and sorts its members.
   Id close(llvm::ArrayRef<StateId> states);
   Id initial() { return close(Lts::initial()); }
   /// Returns the set that a visible action leads to, which is empty if no member has the action.

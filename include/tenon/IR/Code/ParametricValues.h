@@ -37,7 +37,8 @@ ExprRef plusConstant(const ExprRef &e, int64_t offset);
 /// Return the upper bound of a range, and the Span of its values. The range may be ordinary or parametric.
 ExprRef lastValueOf(DataType range);
 ExprRef spanOf(DataType range);
-/// Returns c if the expression equals `variable + c`, in whatever form it is written.
+/// Returns c if the expression is `variable + c`, written with bindings and with constants that are added or
+/// subtracted.
 std::optional<int64_t> offsetFrom(const ExprRef &e, const Variable &variable);
 /// Returns the parametric range with these bounds, if they are a constant and N + c.
 std::optional<DataType> parametricRangeOf(const ExprRef &low, const ExprRef &high);
