@@ -259,14 +259,14 @@ std::optional<Finding> Checker::searchJointly(const Task &task, LaterGoals &late
     proofs.hasGivenUp = true;
     return finding;
   }
-  auto &evidence = std::get<ProgramEvidence>(finding.found);
-  if (aim.wantDeadlock ? !evidence.isErrorAndDeadlockFree : finding.verdict() != Verdict::Holds) {
+  auto *evidence = std::get_if<ProgramEvidence>(&finding.found);
+  if (!evidence || (aim.wantDeadlock ? !evidence->isErrorAndDeadlockFree : finding.verdict() != Verdict::Holds)) {
     proofs.hasGivenUp = true;
     return is_contained({Budget::Limit::Time, Budget::Limit::Cancelled}, finding.limit) ? std::optional(finding)
                                                                                         : std::nullopt;
   }
 
-  evidence.hasCountsOfOtherGoal = hasForeignStates;
+  evidence->hasCountsOfOtherGoal = hasForeignStates;
   proofs.keep(finding, task, later.questions);
   return finding;
 }
