@@ -189,6 +189,7 @@ private:
   bool dependsOnContainer(Term rounds) const;
   bool iteratesOverMembers(const ir::Stmt &loop, const PathState &way);
   std::optional<CompactLoop> compactLoop(const ir::Stmt &loop, const PathState &way);
+  std::optional<Paths> encodeShortLoop(const ir::Stmt &loop, const PathState &way);
   std::optional<Paths> runBranchingLoop(const ir::Stmt &loop, const PathState &way);
   Paths runLoop(const ir::Stmt &loop, PathState way);
 
@@ -316,6 +317,8 @@ private:
   static constexpr uint32_t FirstOwnIndex = 1 << 30, FirstCarriedIndex = 3U << 30;
   /// Loops nested deeper than MaxLoopDepth are unrolled, for at most MaxIterations iterations.
   static constexpr unsigned MaxLoopDepth = 4, MaxIterations = 256;
+  /// The maximum number of unusual iterations on a path, in the form that chooses their positions (KeptLoops.cpp).
+  static constexpr unsigned MostDeviations = 3;
   static constexpr uint32_t FirstIterationIndex = FirstOwnIndex - MaxLoopDepth,
                             ChosenPassIndex = FirstIterationIndex - 1;
 

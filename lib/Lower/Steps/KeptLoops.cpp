@@ -469,7 +469,7 @@ AtomicRunner::Paths AtomicRunner::runUsualIterations(const ir::Stmt &loop, Itera
 /// often.
 std::optional<AtomicRunner::CompactLoop> AtomicRunner::skipUsualIterations(const ir::Stmt &loop, const PathState &start,
                                                                            UsualBranch usual) {
-  constexpr unsigned MostDeviations = 3, MostLoops = 64;
+  constexpr unsigned MostLoops = 64;
   auto decidesInRounds = [&](const ir::Stmt &s) { return &s != &loop && s.isLoop() && makesDecisions(s); };
   if (!allowsLoopTerms || (!decidingLoop && contains(loop, decidesInRounds)))
     return std::nullopt;

@@ -283,14 +283,29 @@ std::optional<AtomicRunner::CompactLoop> AtomicRunner::compactLoop(const ir::Stm
   return std::nullopt;
 }
 
+/// Encodes the decisions of a loop as a number, if its container is so small that the loop could deviate in every
+/// iteration. compactLoop() would then choose the positions of all deviations, which gives as many paths as unrolling.
+std::optional<AtomicRunner::Paths> AtomicRunner::encodeShortLoop(const ir::Stmt &loop, const PathState &way) {
+  if (splitsPaths(loop) || !deferredDuties.empty())
+    return std::nullopt;
+  Checkpoint start = mark();
+  std::optional<CompactLoop> form = encodeDecisions(loop, way);
+  if (form && !problem && form->scalesWithMembers && form->capacity != 0 && form->capacity <= MostDeviations + 1)
+    return std::move(form->ways);
+  rollBack(start);
+  return std::nullopt;
+}
+
 /// Runs a loop whose iterations have several paths. Returns nothing if it must be unrolled regardless of its size.
 std::optional<AtomicRunner::Paths> AtomicRunner::runBranchingLoop(const ir::Stmt &loop, const PathState &way) {
   // Unrolling this many statements takes less time than the search for a compact form.
   constexpr unsigned FewStatements = 300;
   bool mayStayCompact = allowsLoopTerms && !writesOutDecisions;
-  if (!mayStayCompact || !iteratesOverMembers(loop, way))
-    if (std::optional<Paths> unrolled = unrollIfItFits(loop, way, statements + FewStatements))
-      return unrolled;
+  std::optional<Paths> ways = mayStayCompact && iteratesOverMembers(loop, way)
+                                  ? encodeShortLoop(loop, way)
+                                  : unrollIfItFits(loop, way, statements + FewStatements);
+  if (ways)
+    return ways;
 
   Checkpoint start = mark();
   std::optional<CompactLoop> form = compactLoop(loop, way);
