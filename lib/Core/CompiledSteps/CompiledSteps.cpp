@@ -340,7 +340,7 @@ void StepGenerator<Words, Records>::expand(const uint64_t *state, SuccessorBuffe
   if constexpr (Records)
     symmetries.assign(out.size() - first, {});
   if (reducers.representatives && (!postpones || reducers.canonicalizesAll)) {
-    auto staysInOrbit = [&](size_t i) {
+    [[maybe_unused]] auto staysInOrbit = [&](size_t i) {
       return out.isError(i) || reducers.representatives->staysInOrbit<Words>(out.vector(i));
     };
     assert((!hasExpensiveChecks() || all_of(llvm::seq(first, out.size()), staysInOrbit)) &&

@@ -28,7 +28,9 @@ llvm::ArrayRef<uint64_t> CompactStore::Worker::drain(SuccessorBuffer &buffer) {
   if (!tree && store.words > 1) {
     store.codes->encode(all, n, keys.data());
     all = keys.data();
-    auto isLossless = [&](size_t i) { return buffer.isError(i) || store.codes->decodesTo(keys[i], buffer.vector(i)); };
+    [[maybe_unused]] auto isLossless = [&](size_t i) {
+      return buffer.isError(i) || store.codes->decodesTo(keys[i], buffer.vector(i));
+    };
     assert((!hasExpensiveChecks() || store.isExhausted() || llvm::all_of(llvm::seq(n), isLossless)) &&
            "a code stands for its vector");
   }

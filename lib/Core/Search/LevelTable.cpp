@@ -244,7 +244,7 @@ bool LevelTable::insertBatch(const uint64_t *keys, size_t count, IndexAt indexAt
       isNew[i] = segment.insert<true>(key, level);
     }
   }
-  auto isStored = [&](size_t k) {
+  [[maybe_unused]] auto isStored = [&](size_t k) {
     uint64_t key = keys[indexAt(k)];
     return segments[segmentOf(key)].holds(key >> SegmentBits);
   };

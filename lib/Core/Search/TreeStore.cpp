@@ -103,7 +103,9 @@ Room VectorTree::Worker::compressBatch(const uint64_t *vectors, llvm::ArrayRef<u
   auto rootOf = pairsBelow(loaded.size());
   for (size_t i = 0; i < origins.size(); ++i)
     keys.push_back(rootOf(i));
-  auto isLossless = [&](size_t i) { return tree.unfoldsTo(loaded.size(), rootOf(i), vectors + i * words); };
+  [[maybe_unused]] auto isLossless = [&](size_t i) {
+    return tree.unfoldsTo(loaded.size(), rootOf(i), vectors + i * words);
+  };
   assert((!hasExpensiveChecks() || llvm::all_of(llvm::seq(origins.size()), isLossless)) &&
          "a key stands for its vector");
   return Room::Enough;
