@@ -349,7 +349,12 @@ public:
   }
 
   std::string obstacleInSchedule(const Task &task) const override {
-    return task.network ? obstacle(task) : "it is for transition systems";
+    if (!task.network)
+      return "it is for transition systems";
+    // Minimizing a single component takes more time and memory than searching it.
+    if (technique == Technique::Compositional && task.network->components.size() < 2)
+      return "the system has no components to compose";
+    return obstacle(task);
   }
 
   Expected<Finding> run(const Task &task, const Budget &budget) const override {
