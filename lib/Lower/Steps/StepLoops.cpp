@@ -2,7 +2,7 @@
 //
 // A loop is either unrolled, or gets a compact form whose size does not depend on the number of iterations
 // (KeptLoops.cpp, LoopChoices.cpp, LoopDuties.cpp). If an iteration has several paths, a loop over the members of a
-// container gets the compact form at every capacity, so that a smaller capacity is never harder than a larger one.
+// container gets a compact form at every capacity if it has one, since unrolling would multiply these paths.
 //
 //===----------------------------------------------------------------------===//
 

@@ -1,7 +1,7 @@
 """Checks random loops within a step at a small and a large capacity, which no state reaches.
 
-The small one is mostly written out, and the reference interpreter certifies it. The large one would exceed the limit of
-a step, so it stays a loop. Both must have the same verdict, and the same states if they hold.
+The reference interpreter certifies the result at the small capacity. The two capacities often give a loop different
+forms, but must have the same verdict, and the same states if they hold.
 
 usage: step_loops.py TENON FOLDER COUNT
 """
