@@ -181,7 +181,11 @@ class Tab {
     writeFileSync(file, Buffer.from(data, "base64"));
   }
 
+  /** Closes the tab, and waits until it is gone. The browser answers earlier, while the page's scripts still run. */
   async close() {
+    const closed = new Promise((resolve) => this.pipe.listeners.push(({ method, params }) =>
+      method === "Target.detachedFromTarget" && params.sessionId === this.sessionId && resolve()));
     await this.pipe.send("Target.closeTarget", { targetId: this.targetId });
+    await closed;
   }
 }

@@ -5,8 +5,21 @@ import { join } from "node:path";
 import { Workbench, startBrowser } from "./workbench.mjs";
 
 const [html, folder] = process.argv.slice(2);
-const browser = await startBrowser();
-const user = await Workbench.open(browser, html), { tab } = user;
+let browser, user, tab;
+
+/** Runs a scenario in a browser of its own, so that no earlier tab can still write to the storage. */
+async function inNewBrowser(scenario) {
+  browser = await startBrowser();
+  try {
+    user = await Workbench.open(browser, html);
+    tab = user.tab;
+    await user.verdicts();
+    await scenario();
+    console.log(user.complaints());
+  } finally {
+    await browser.stop();
+  }
+}
 
 /** Takes all the room that is left, as another page of the same site might. */
 const fill = () => tab.evaluate(`for (let size = 1 << 23; size; size >>= 1)
@@ -56,10 +69,6 @@ async function fullStorage() {
 }
 
 async function otherTab(hasEdited) {
-  // While the page runs, it would store its open model again on hearing of an earlier change by another tab.
-  await tab.evaluate(`addEventListener("pagehide", () => localStorage.clear())`);
-  await tab.reload();
-  await user.verdicts();
   await create("b.fsp", "// both");
   if (!hasEdited) await tab.reload();
   const other = await Workbench.open(browser, html);
@@ -76,7 +85,6 @@ async function otherTab(hasEdited) {
   console.log(`removed there: ${await other.notice()}`);
   await user.front();
   console.log(`removed here: ${await user.notice()} ${await user.models()}; ${await stored()}`);
-  await other.tab.close();
 }
 
 async function includedFile() {
@@ -89,14 +97,8 @@ async function includedFile() {
   await other.rename("piece.fsp");
   await user.front();
   console.log(`without it: ${await user.see("#problems", /part\.fsp/)}`);
-  console.log(user.complaints());
 }
 
-try {
-  await user.verdicts();
-  await fullStorage();
-  for (const hasEdited of [false, true]) await otherTab(hasEdited);
-  await includedFile();
-} finally {
-  await browser.stop();
-}
+await inNewBrowser(fullStorage);
+for (const hasEdited of [false, true]) await inNewBrowser(() => otherTab(hasEdited));
+await inNewBrowser(includedFile);
