@@ -159,8 +159,10 @@ bool MappedSteps::isCutShort() const {
 StatePath MappedSteps::pathOfSystem(StatePath path) {
   if (path.states.back().back() == Lost)
     path.actions.pop_back();
-  for (std::vector<uint64_t> &state : path.states)
-    state.pop_back();
+  StateSequence ofSystem;
+  for (size_t position = 0; position < path.states.size(); ++position)
+    ofSystem.append(path.states[position].drop_back());
+  path.states = std::move(ofSystem);
   return path;
 }
 

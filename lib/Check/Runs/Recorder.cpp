@@ -16,7 +16,6 @@
 #include "tenon/Core/Program/ValueParts.h"
 #include "tenon/IR/Types/Primitives.h"
 #include "tenon/Lower/Processes/StateNames.h"
-#include "tenon/Support/Host/SystemLimits.h"
 #include "tenon/Support/LabelMaps.h"
 
 #include "llvm/ADT/SetVector.h"
@@ -537,11 +536,6 @@ Run runOf(std::shared_ptr<const Network> network, ArrayRef<Step> trace, ArrayRef
   if (const ComponentOrigin *origin = network->components.empty() ? nullptr : network->components.front().origin.get();
       origin && !origin->leaf && hasChoices(*origin->system))
     return runWithExpandedChoices(*network, trace, cycle, detail);
-  // The search has freed a block for each state of the path. It ran on another thread, whose blocks this one cannot
-  // reuse.
-  constexpr size_t StepsWorthReleasing = 100'000;
-  if (trace.size() + cycle.size() > StepsWorthReleasing)
-    releaseSpareMemory();
   Recorder recorder(std::move(network), detail);
   auto record = [&](ArrayRef<Step> part) {
     for (const Step &step : part)

@@ -468,12 +468,14 @@ static StepRunner::StepSequence stepsAlong(const StatePath &path, StepGenerator<
   for (auto [depth, action] : enumerate(path.actions)) {
     buffer.clear();
     generator.expand(path.states[depth].data(), buffer);
-    const std::vector<uint64_t> *target = depth + 1 < path.states.size() ? &path.states[depth + 1] : nullptr;
+    std::optional<RunReconstructor::State> target;
+    if (depth + 1 < path.states.size())
+      target = path.states[depth + 1].vec();
     size_t i = 0;
     while ((hasSameActions && buffer.action(i) != action) || buffer.isError(i) != !target ||
            (target && !std::equal(target->begin(), target->end(), buffer.vector(i))))
       ++i;
-    real.append(generator.trails[i], generator.symmetries[i], path.states[depth], target, steps);
+    real.append(generator.trails[i], generator.symmetries[i], path.states[depth].vec(), target ? &*target : nullptr, steps);
   }
   return steps;
 }
@@ -511,7 +513,7 @@ struct TakenInputs {
 /// begin with the states in `through`.
 static std::optional<TakenInputs> leastInputs(ArrayRef<const PackedStep *> steps, StepRunner &runner, size_t words,
                                               function_ref<bool(StepRunner::Result, const uint64_t *)> isFault,
-                                              ArrayRef<std::vector<uint64_t>> through, const Budget &budget) {
+                                              const StateSequence &through, const Budget &budget) {
   TakenInputs taken{std::vector<uint64_t>((steps.size() + 1) * words), std::vector<uint64_t>(steps.size())};
   auto stateAt = [&](size_t depth) { return MutableArrayRef(taken.states).slice(depth * words, words); };
   std::set<std::pair<size_t, std::vector<uint64_t>>> deadEnds;
@@ -571,8 +573,9 @@ std::optional<ProgramRun> CompiledSteps::reconstructRun(const StatePath &path, b
     return buffer.size() == 0 && !table->isIncomplete;
   };
   StepRunner runner(*table, false);
+  const StateSequence anyStates;
   std::optional<TakenInputs> inputs =
-      leastInputs(trail, runner, words, isFault, ArrayRef(path.states).take_front(keepsStates ? SIZE_MAX : 0), budget);
+      leastInputs(trail, runner, words, isFault, keepsStates ? path.states : anyStates, budget);
   if (!inputs)
     return std::nullopt;
   InputRows rows(runner);

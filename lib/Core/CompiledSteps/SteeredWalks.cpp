@@ -147,7 +147,7 @@ uint32_t SteeredWalks::WalkState::linkHere(ProjectionArchive &archive) {
 
 void SteeredWalks::WalkState::recordFault(const ProjectionArchive &archive, uint32_t last) {
   StatePath &path = fault.emplace();
-  path.states.emplace_back(layout.words());
+  path.states.append(std::vector<uint64_t>(layout.words()));
   std::vector<uint64_t> way = archive.reversedPath(last);
   for (uint64_t fingerprint : reverse(way)) {
     successors.clear();
@@ -158,7 +158,7 @@ void SteeredWalks::WalkState::recordFault(const ProjectionArchive &archive, uint
     assert(fingerprintOf(taken) == fingerprint && "a sample has only successors that the state has");
     path.actions.push_back(successors.action(taken));
     if (!successors.isError(taken))
-      path.states.emplace_back(successors.vector(taken), successors.vector(taken) + layout.words());
+      path.states.append(ArrayRef(successors.vector(taken), layout.words()));
   }
 }
 

@@ -248,12 +248,12 @@ StatePath TraceFinder<Levels, Words>::pathTo(size_t node, std::optional<Action> 
     path.actions.push_back(*toError);
   for (;; node = nodes[node].parent) {
     const uint64_t *vector = reader.load(nodes[node].key);
-    path.states.emplace_back(vector, vector + product.words());
+    path.states.append(llvm::ArrayRef(vector, product.words()));
     if (node == 0)
       break;
     path.actions.push_back(nodes[node].action);
   }
-  std::reverse(path.states.begin(), path.states.end());
+  path.states.reverse();
   std::reverse(path.actions.begin(), path.actions.end());
   return path;
 }

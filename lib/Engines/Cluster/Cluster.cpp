@@ -428,11 +428,11 @@ template <unsigned Words> std::optional<StatePath> RankSearch<Words>::trace(size
   if (std::optional<Action> action = lastAction(*node))
     path.actions.push_back(*action);
   for (size_t level = lastLevel; level-- > 0; node = &fronts[level][node->parent]) {
-    path.states.push_back(node->vector);
+    path.states.append(node->vector);
     path.actions.push_back(node->action);
   }
-  path.states.push_back(node->vector);
-  std::ranges::reverse(path.states);
+  path.states.append(node->vector);
+  path.states.reverse();
   std::ranges::reverse(path.actions);
   return path;
 }

@@ -2,6 +2,8 @@
 
 #include "Lanes.h"
 
+#include "SourceLines.h"
+
 #include "tenon/Check/Runs/Stepping.h"
 #include "tenon/Core/Program/Printer.h"
 #include "tenon/Front/Sema/SystemModel.h"
@@ -186,9 +188,8 @@ public:
       return std::nullopt;
     auto [known, isNew] = numbers.try_emplace(range.Start.getPointer(), all.size());
     if (isNew) {
-      auto [line, column] = sources.getLineAndColumn(range.Start, id);
       StringRef text(range.Start.getPointer(), static_cast<size_t>(range.End.getPointer() - range.Start.getPointer()));
-      all.push_back(json::Array{id, line, column - 1, column - 1 + std::min(text.find_first_of("\r\n"), text.size())});
+      all.push_back(spanOf(text.take_front(text.find_first_of("\r\n")), sources));
     }
     return known->second;
   }

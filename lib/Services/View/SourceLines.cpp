@@ -3,6 +3,7 @@
 #include "SourceLines.h"
 
 #include "tenon/Check/Runs/Stepping.h"
+#include "tenon/Support/FileEncoding.h"
 #include "tenon/Support/LabelMaps.h"
 
 #include "llvm/ADT/StringExtras.h"
@@ -34,18 +35,22 @@ void writeLines(ArrayRef<SMRange> ranges, const SourceMgr &sources, json::OStrea
   json.attribute("lines", packed(lines));
 }
 
+json::Array spanOf(StringRef text, const SourceMgr &sources) {
+  SMLoc start = SMLoc::getFromPointer(text.begin());
+  unsigned id = sources.FindBufferContainingLoc(start);
+  auto [line, column] = sources.getLineAndColumn(start, id);
+  size_t begin = toValidUtf8(StringRef(text.begin() - (column - 1), column - 1)).size();
+  return json::Array{id, line, begin, begin + toValidUtf8(text).size()};
+}
+
 json::Array spansOf(ArrayRef<SMRange> ranges, const SourceMgr &sources) {
   json::Array spans;
   for (SMRange range : ranges) {
-    unsigned id = sources.FindBufferContainingLoc(range.Start);
-    if (id == 0)
+    if (sources.FindBufferContainingLoc(range.Start) == 0)
       continue;
-    auto [line, column] = sources.getLineAndColumn(range.Start, id);
     StringRef text(range.Start.getPointer(), static_cast<size_t>(range.End.getPointer() - range.Start.getPointer()));
-    for (StringRef part : split(text, '\n')) {
-      spans.push_back(json::Array{id, line++, column - 1, column - 1 + part.rtrim().size()});
-      column = 1;
-    }
+    for (StringRef part : split(text, '\n'))
+      spans.push_back(spanOf(part.rtrim(), sources));
   }
   return spans;
 }

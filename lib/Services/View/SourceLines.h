@@ -21,6 +21,10 @@ void writeLines(llvm::ArrayRef<llvm::SMRange> ranges, const llvm::SourceMgr &sou
 /// Splits ranges at line ends, into spans in the format of sourceOf().
 llvm::json::Array spansOf(llvm::ArrayRef<llvm::SMRange> ranges, const llvm::SourceMgr &sources);
 
+/// Returns the span of `text`, which must be part of one line of a source. Its columns count the bytes of the line as
+/// the page holds it, in UTF-8, whatever the encoding of the file.
+llvm::json::Array spanOf(llvm::StringRef text, const llvm::SourceMgr &sources);
+
 } // namespace tenon
 
 #endif // TENON_LIB_SERVICES_VIEW_SOURCELINES_H

@@ -85,9 +85,36 @@ public:
   virtual Work workOfState() const = 0;
 };
 
+/// A sequence of packed states of equal width. They share one block of memory, since a path can have millions.
+class StateSequence {
+public:
+  size_t size() const { return count; }
+  llvm::ArrayRef<uint64_t> operator[](size_t position) const {
+    return llvm::ArrayRef(words).slice(position * width, width);
+  }
+  llvm::ArrayRef<uint64_t> back() const { return (*this)[count - 1]; }
+
+  void append(llvm::ArrayRef<uint64_t> state) {
+    assert((count == 0 || state.size() == width) && "all states have the same width");
+    width = state.size();
+    words.insert(words.end(), state.begin(), state.end());
+    ++count;
+  }
+
+  void reverse() {
+    for (size_t low = 0; low < count / 2; ++low)
+      std::swap_ranges(words.data() + low * width, words.data() + (low + 1) * width,
+                       words.data() + (count - 1 - low) * width);
+  }
+
+private:
+  std::vector<uint64_t> words;
+  size_t width = 0, count = 0;
+};
+
 /// A run from the initial state. Action i is taken in state i. After the last action comes a state, or else ERROR.
 struct StatePath {
-  std::vector<std::vector<uint64_t>> states;
+  StateSequence states;
   std::vector<Action> actions;
 };
 
