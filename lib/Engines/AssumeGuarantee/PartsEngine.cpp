@@ -250,11 +250,13 @@ public:
     std::optional<SafetySearch::Finding> error = std::get<SafetySearch>(first->found).error;
     if (error && aim.stopAtFirst)
       return first;
-    Finding second = cantFail(PartsSearch(task, budget).run(/*isDeadlock=*/true));
-    std::get<SafetySearch>(second.found).error = error;
+    Expected<Finding> second = PartsSearch(task, budget).run(/*isDeadlock=*/true);
+    if (!second)
+      return second;
+    std::get<SafetySearch>(second->found).error = error;
     first->engine = this;
     if (!error)
-      second.earlier = {std::make_shared<const Finding>(std::move(*first)), /*isAboutDeadlock=*/false};
+      second->earlier = {std::make_shared<const Finding>(std::move(*first)), /*isAboutDeadlock=*/false};
     return second;
   }
 };
