@@ -148,12 +148,14 @@ static void prepareForShortage() {
 #endif
 }
 
-/// Makes glibc keep freed memory instead of returning it to the system, which helps a repair that builds thousands of
-/// programs. glibc keeps twice the largest block that has been freed, so this frees a large one. mallopt() would stop
-/// that threshold from growing further.
-static void keepSomeFreeMemory() {
-  void *volatile block = std::malloc(4 << 20);
-  std::free(block);
+/// Makes glibc keep small freed blocks, which a repair reuses for thousands of programs, and return large ones to the
+/// system at once. By default, it would also keep the outgrown buffers of large vectors, of up to 32 MiB each.
+static void configureAllocator() {
+#ifdef __GLIBC__
+  constexpr int MinBytesOfMappedBlock = 4 << 20, MaxFreeBytesKept = 64 << 20;
+  mallopt(M_MMAP_THRESHOLD, MinBytesOfMappedBlock);
+  mallopt(M_TRIM_THRESHOLD, MaxFreeBytesKept);
+#endif
 }
 
 static bool awaitSignal() {
@@ -220,7 +222,7 @@ bool runCatchingExceptions(llvm::function_ref<void()> work) {
 void runSupervised(const SupervisorOptions &run) {
   supervised = {run, getpid()};
   prepareForShortage();
-  keepSomeFreeMemory();
+  configureAllocator();
   // Z3 and LLVM install handlers of their own, which would swallow a signal that is not blocked.
   if (run.isWatched)
     maskEndingSignals(SIG_BLOCK);
