@@ -149,17 +149,17 @@ Environment Lowering::environmentFor(ArrayRef<ParameterModel> parameters, ArrayR
 // Definitions
 //===----------------------------------------------------------------------===//
 
-static LoweredLts composedWhole(Lowered<Network> network, Lowering &lowering) {
+static Lowered<LtsRef> composedWhole(Lowered<Network> network, Lowering &lowering) {
   network = withInitialChoiceFirst(std::move(network), lowering.theBudget());
   if (!network)
-    return network.failure();
+    return std::unexpected(network.error());
   Expected<Lts> lts = compose(*network, lowering.theBudget(), nullptr, lowering.jobCount());
   if (!lts)
-    return LoweringFailure::of(lts.takeError(), lowering.theBudget());
+    return std::unexpected(LoweringFailure::of(lts.takeError(), lowering.theBudget()));
   return std::make_shared<const Lts>(std::move(*lts));
 }
 
-LoweredLts Lowering::lts(const DefinitionRef &definition) {
+Lowered<LtsRef> Lowering::lts(const DefinitionRef &definition) {
   switch (definition.kind) {
   case DefinitionKind::Process:
     return process(model.processes[definition.index], {});
@@ -177,7 +177,7 @@ LoweredLts Lowering::lts(const DefinitionRef &definition) {
 
 static Lowered<Network> undivided(auto divided) {
   if (!divided)
-    return divided.failure();
+    return std::unexpected(divided.error());
   return std::move(divided->network);
 }
 
@@ -193,10 +193,10 @@ Lowered<Network> Lowering::network(const DefinitionRef &definition) {
   } else if (other && !options.ltsa) { // As LTSA does, the checks would look behind its hiding.
     return other->system;
   }
-  LoweredLts only = lts(definition);
+  Lowered<LtsRef> only = lts(definition);
   if (!only)
-    return only.failure();
-  Network network = networkOfOne(only);
+    return std::unexpected(only.error());
+  Network network = networkOfOne(*only);
   network.ltsaEndRule = options.ltsa;
   return network;
 }
@@ -205,7 +205,7 @@ Lowered<Network> Lowering::defaultNetwork() {
   return undivided(bodyNetwork(nullptr, {}));
 }
 
-LoweredLts Lowering::ltsNamed(StringRef name) {
+Lowered<LtsRef> Lowering::ltsNamed(StringRef name) {
   std::optional<DefinitionRef> definition = model.findDefinition(name);
   return definition ? lts(*definition) : composedWhole(defaultNetwork(), *this);
 }
@@ -215,7 +215,7 @@ Lowered<Network> Lowering::networkNamed(StringRef name) {
   return definition ? network(*definition) : defaultNetwork();
 }
 
-LoweredLts Lowering::process(const ProcessModel &process, ArrayRef<Value> arguments) {
+Lowered<LtsRef> Lowering::process(const ProcessModel &process, ArrayRef<Value> arguments) {
   Activity activity("translating", &theDiagnostics().sourceManager());
   Activity::setSourceLine(process.name.range.Start);
   std::string name = instanceName(process.name.text, arguments, *model.labels);
@@ -223,24 +223,24 @@ LoweredLts Lowering::process(const ProcessModel &process, ArrayRef<Value> argume
     return cached->second;
   if (auto other = substitutes.find(name); other != substitutes.end()) {
     auto itself = [](LabelId label, SmallVectorImpl<LabelId> &images) { images.push_back(label); };
-    LoweredLts whole = composedWhole(other->second.system, *this);
+    Lowered<LtsRef> whole = composedWhole(other->second.system, *this);
     if (!whole)
       return whole;
     return processCache[name] =
-               std::make_shared<const Lts>(mapLabels(*whole, itself, other->second.outline->alphabet().labels()));
+               std::make_shared<const Lts>(mapLabels(**whole, itself, other->second.outline->alphabet().labels()));
   }
   if (ignoresProperties && process.modifiers.property)
     return bystander(name);
   if (reportDeferred(process.deferredErrors))
-    return nullptr;
+    return reportedErrors();
   InProgress guard(processesInProgress, name);
   if (guard.isEndless()) {
     diagnostics.error(process.name.range, "'" + process.name.text + "' runs itself in sequence (by ';') without end");
-    return nullptr;
+    return reportedErrors();
   }
-  LoweredLts lts = ProcessLowering(*this, process, arguments, name).run();
+  Lowered<LtsRef> lts = ProcessLowering(*this, process, arguments, name).run();
   if (lts)
-    processCache[name] = lts;
+    processCache[name] = *lts;
   return lts;
 }
 
@@ -248,23 +248,23 @@ bool isWatcher(const SystemLeaf &leaf, const Model &model) {
   return leaf.kind == DefinitionKind::Constraint ? model.findAssertion(leaf.definition)->property : leaf.isProperty;
 }
 
-LoweredLts Lowering::process(const SystemLeaf &leaf, const ChannelValues &values) {
+Lowered<LtsRef> Lowering::process(const SystemLeaf &leaf, const ChannelValues &values) {
   assert(!leaf.component && "components are programs");
   StringRef name = leaf.definition;
-  LoweredLts lts = leaf.kind == DefinitionKind::Process  ? process(*model.findProcess(name), leaf.arguments)
-                   : leaf.kind == DefinitionKind::Import ? LoweredLts(import(*model.findImport(name)))
+  Lowered<LtsRef> lts = leaf.kind == DefinitionKind::Process  ? process(*model.findProcess(name), leaf.arguments)
+                   : leaf.kind == DefinitionKind::Import ? import(*model.findImport(name))
                    : leaf.kind == DefinitionKind::Constraint
                        ? constraint(*model.findAssertion(name), leaf.arguments, values)
                        : composite(*model.findComposite(name), leaf.arguments, values);
   if (lts && !values.empty())
-    lts = std::make_shared<const Lts>(withValues(*lts, values));
+    lts = std::make_shared<const Lts>(withValues(**lts, values));
   auto importsIdle = [](const ImportModel &import) { return StringRef(import.text).contains(IdleStateMark); };
   if (!lts || !isWatcher(leaf, model) || (!model.hasIdle && none_of(model.imports, importsIdle)))
     return lts;
-  return std::make_shared<const Lts>(lts->withIdle(std::vector<bool>(lts->stateCount(), true)));
+  return std::make_shared<const Lts>((*lts)->withIdle(std::vector<bool>((*lts)->stateCount(), true)));
 }
 
-LtsRef Lowering::import(const ImportModel &import) {
+Lowered<LtsRef> Lowering::import(const ImportModel &import) {
   if (auto cached = processCache.find(import.name.text); cached != processCache.end())
     return cached->second;
   InputFormat format = inputFormatOf(import.path, import.text);
@@ -272,7 +272,7 @@ LtsRef Lowering::import(const ImportModel &import) {
     diagnostics
         .error(import.fileRange, "'" + sys::path::filename(import.path) + "' holds two components and a property")
         .note("they are defined by an 'include' of the file");
-    return nullptr;
+    return reportedErrors();
   }
   // What is not known to be something else is Aldebaran, whose reader says what is wrong with it.
   format = isAutomaton(format) ? format : InputFormat::Aut;
@@ -282,10 +282,12 @@ LtsRef Lowering::import(const ImportModel &import) {
   if (!isWholeFile)
     for (Diagnostic &diagnostic : diagnostics.takeSince(mark))
       diagnostics.add(diagnostic.note(import.fileRange, "it is imported here"));
-  return lts ? processCache[import.name.text] = std::make_shared<const Lts>(std::move(*lts)) : nullptr;
+  if (!lts)
+    return reportedErrors();
+  return processCache[import.name.text] = std::make_shared<const Lts>(std::move(*lts));
 }
 
-LoweredLts Lowering::callee(const CallModel &call, ArrayRef<Value> arguments) {
+Lowered<LtsRef> Lowering::callee(const CallModel &call, ArrayRef<Value> arguments) {
   if (const ProcessModel *callee = model.findProcess(call.name.text))
     return process(*callee, arguments);
   if (const ImportModel *callee = model.findImport(call.name.text))
@@ -312,14 +314,14 @@ Lowered<Network> Lowering::compositeNetwork(const CompositeModel &composite, Arr
 Lowered<Lowering::DividedNetwork> Lowering::bodyNetwork(const CompositeModel *composite, ArrayRef<Value> arguments,
                                                         const ChannelValues &values) {
   if (composite && reportDeferred(composite->deferredErrors))
-    return std::nullopt;
+    return reportedErrors();
   if (const SystemModel *data = !arguments.empty() ? nullptr
                                 : composite        ? model.systemOf(*composite)
                                                    : model.findSystem(defaultSystemName(model)))
     return dataNetwork(*data, values);
   if (composite && composite->system) {
     std::optional<SystemModel> instance = flatten(composite, arguments, model, evaluator, {});
-    return instance ? dataNetwork(*instance) : std::nullopt;
+    return instance ? dataNetwork(*instance) : reportedErrors();
   }
   if (!composite)
     return processNetwork(nullptr, {}, {}, values);
@@ -327,7 +329,7 @@ Lowered<Lowering::DividedNetwork> Lowering::bodyNetwork(const CompositeModel *co
   InProgress guard(compositesInProgress, name);
   if (guard.isEndless()) {
     reportEndless(*composite, name, compositesInProgress, diagnostics);
-    return std::nullopt;
+    return reportedErrors();
   }
   Lowered<DividedNetwork> body = processNetwork(composite, arguments, {}, values);
   if (!body)
@@ -336,20 +338,20 @@ Lowered<Lowering::DividedNetwork> Lowering::bodyNetwork(const CompositeModel *co
   Environment env = environmentFor(composite->parameters, arguments, composite->slotCount);
   if (std::vector<LabelId> listed; composite->prioritySet) {
     if (!evaluator.expandSet(*composite->prioritySet, env, listed))
-      return std::nullopt;
+      return reportedErrors();
     network.priority = Priority{LabelMatcher(model.labels, listed), composite->priorityListsLow};
     warnOfSlips({false, composite->prioritySet}, env, network.alphabet(), composite->name.text);
   }
   if (composite->hiding && !(network.hiding = hiding(*composite->hiding, env)))
-    return std::nullopt;
+    return reportedErrors();
   if ((isComposedFirst(*composite) || composite->hiding) && network.components.empty()) {
     diagnostics.error(composite->name.range, "'" + name + "' is composed of nothing");
-    return std::nullopt;
+    return reportedErrors();
   }
   return body;
 }
 
-LoweredLts Lowering::composite(const CompositeModel &composite, ArrayRef<Value> arguments,
+Lowered<LtsRef> Lowering::composite(const CompositeModel &composite, ArrayRef<Value> arguments,
                                const ChannelValues &values) {
   bool isPlain = values.empty() || composite.control != ControlKind::None;
   std::string name = instanceName(composite.name.text, arguments, *model.labels);
@@ -361,22 +363,22 @@ LoweredLts Lowering::composite(const CompositeModel &composite, ArrayRef<Value> 
       isPlain ? compositeNetwork(composite, arguments) : undivided(bodyNetwork(&composite, arguments, values));
   network = withInitialChoiceFirst(std::move(network), budget);
   if (!network)
-    return network.failure();
+    return std::unexpected(network.error());
   if (network->components.empty()) {
     diagnostics.error(composite.name.range, "'" + name + "' is composed of nothing");
-    return nullptr;
+    return reportedErrors();
   }
   const ModifierSet &modifiers = composite.modifiers;
   bool isProduct = !modifiers.deterministic && !modifiers.property && !modifiers.minimal;
   Expected<Lts> lts = compose(*network, budget, nullptr, jobs);
   if (!lts)
-    return LoweringFailure::of(lts.takeError(), budget);
+    return std::unexpected(LoweringFailure::of(lts.takeError(), budget));
   if (composite.modifiers.deterministic || composite.modifiers.property)
     lts = determinized(*lts, budget);
   else if (composite.modifiers.minimal)
     lts = minimized(*lts, Equivalence::Weak, budget);
   if (!lts)
-    return LoweringFailure::of(lts.takeError(), budget);
+    return std::unexpected(LoweringFailure::of(lts.takeError(), budget));
   if (composite.modifiers.property)
     lts = completedProperty(*lts);
   LtsRef composed = std::make_shared<const Lts>(lts->renamed(name));

@@ -165,10 +165,10 @@ Lowered<Program> tenon::programWithinBudget(const ComponentModel &component, Low
 
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
   if (stop.limit != Budget::Limit::None)
-    return LoweringFailure{stop.limit, stop.describe(&diagnostics.sourceManager(), budget)};
+    return std::unexpected(LoweringFailure{stop.limit, stop.describe(&diagnostics.sourceManager(), budget)});
   if (problem) {
     diagnostics.error(problem->range, problem->message).notes = problem->notes;
-    return std::nullopt;
+    return reportedErrors();
   }
   if (labels)
     *labels = labelsOf(lowered);
@@ -176,7 +176,7 @@ Lowered<Program> tenon::programWithinBudget(const ComponentModel &component, Low
 }
 
 std::optional<Program> Lowering::program(const ComponentModel &component, TermContext &terms, ProgramOptions how) {
-  return programWithinBudget(component, *this, terms, how);
+  return toOptional(programWithinBudget(component, *this, terms, how));
 }
 
 void tenon::reportErrorsOf(const ComponentModel &component, Lowering &lowering) {
@@ -291,19 +291,19 @@ static Lowered<ProgramSystem> connectParts(const SystemModel &system, SystemPart
   if (inColumns && !channels.longMessageTypesMatch(*result)) {
     Lowered<SystemParts> withScalars = lowerParts(system, lowering, options);
     if (!withScalars)
-      return withScalars.failure();
+      return std::unexpected(withScalars.error());
     return connectParts(system, std::move(*withScalars), lowering, options);
   }
   for (auto [leaf, program] : llvm::zip(system.leaves, result->components)) {
     if (!leaf.component && !channels.checkMessageLabels(program, /*isMonitor=*/false, *result, leaf.range, lowering))
-      return std::nullopt;
+      return reportedErrors();
     channels.matchMessageEvents(program, *result->terms, inColumns);
     // The reductions for threads need the ranges of their counters.
     if (leaf.component && !leaf.component->shared.empty())
       inferCounterRanges(program, *leaf.component, *result->terms);
   }
   if (!dropUnneededHalves(*result, lowering.theDiagnostics()))
-    return std::nullopt;
+    return reportedErrors();
   gatherVariables(*result);
   return result;
 }
@@ -315,11 +315,11 @@ static Lowered<ProgramSystem> completed(Lowered<ProgramSystem> result, const Sys
   if (options.isClosed)
     inferIdentityRanges(*result, system);
   if (options.ranges != RangeTests::Never)
-    if (LoweredInPlace restricted = addRestrictions(*result, system, lowering, options.isHasty); !restricted)
-      return restricted.failure();
+    if (Lowered<void> restricted = addRestrictions(*result, system, lowering, options.isHasty); !restricted)
+      return std::unexpected(restricted.error());
   if (!options.keepsChoices && hasChoices(*result))
-    if (LoweredInPlace copied = expandWithinBudget(*result, lowering, {.binders = false}); !copied)
-      return copied.failure();
+    if (Lowered<void> copied = expandWithinBudget(*result, lowering, {.binders = false}); !copied)
+      return std::unexpected(copied.error());
   return result;
 }
 
@@ -337,7 +337,7 @@ Lowered<ProgramSystem> tenon::lowerSystem(const SystemModel &system, Lowering &l
   if (!isKept || latest.system != &system || !latest.connected) {
     Lowered<SystemParts> parts = lowerPartsInForm(system, lowering, options, inColumns);
     if (!parts)
-      return parts.failure();
+      return std::unexpected(parts.error());
     Lowered<ProgramSystem> connected = connectParts(system, std::move(*parts), lowering, options);
     if (!connected || !isKept || latest.system != &system)
       return completed(std::move(connected), system, lowering, options);
@@ -355,7 +355,7 @@ bool tenon::namesValues(const SystemModel &system, Lowering &lowering, const Lts
   auto isValue = [&](LabelId label) { return channels.suffixOf(label).has_value(); };
   bool isNamed = property && llvm::any_of(property->alphabet().labels(), isValue);
   for (const SystemLeaf &leaf : system.leaves)
-    if (LtsRef lts = leaf.component ? nullptr : lowering.process(leaf))
+    if (LtsRef lts = leaf.component ? nullptr : lowering.process(leaf).value_or(nullptr))
       for (LabelId label : lts->alphabet().labels())
         isNamed |= llvm::any_of(labelsInSystem(label, leaf, *model.labels), isValue);
   return isNamed;
@@ -371,7 +371,7 @@ bool tenon::namesMissingValue(const Lts &property, const SystemModel &system, co
 
 bool tenon::isShownByLabels(const SystemModel &system, Lowering &lowering) {
   return !system.hasProvidersOrBuffers && whyInfinite(system).empty() && namesValues(system, lowering) &&
-         !lowering.networkNamed(system.name).failure().hasTooManyStates();
+         !lowering.networkNamed(system.name).error_or({}).hasTooManyStates();
 }
 
 /// Of the variables of a component, and of what it receives, the first that has too many values.
@@ -508,26 +508,26 @@ void tenon::matchMessagesInMonitor(ProgramSystem &programs, const SystemModel &s
       .matchMessageEvents(programs.monitor->program, *programs.terms, hasMessagesInColumns(programs.components));
 }
 
-LoweredInPlace tenon::addMonitor(ProgramSystem &lowered, const SystemModel &system, llvm::StringRef property,
+Lowered<void> tenon::addMonitor(ProgramSystem &lowered, const SystemModel &system, llvm::StringRef property,
                                  std::shared_ptr<const BoundObserver> bound, Lowering &lowering) {
   const Model &model = lowering.theModel();
   if (const ObserverModel *unbound = bound ? nullptr : model.findObserver(property)) {
     bound = bindObserver(*unbound, system, model, lowering.theDiagnostics());
     if (!bound)
-      return std::nullopt;
+      return reportedErrors();
   }
   for (const ObserverState &state : bound ? llvm::ArrayRef(bound->states) : llvm::ArrayRef<ObserverState>())
     for (const ObserverTransition &step : state.transitions)
       if (ir::ExprRef test = step.constraint ? step.constraint : step.guard;
           test && !checkLoopsOf(*test, lowering.theDiagnostics()))
-        return std::nullopt;
+        return reportedErrors();
   SystemChannels channels(system, model);
   if (bound)
     lowered.monitor = lowerMonitor(*bound, system, lowered);
-  else if (LoweredLts process = lowering.lts(*model.findDefinition(property), channels.names()))
-    lowered.monitor = monitorOf(*process, *lowered.terms);
+  else if (Lowered<LtsRef> process = lowering.lts(*model.findDefinition(property), channels.names()))
+    lowered.monitor = monitorOf(**process, *lowered.terms);
   else
-    return process.failure();
+    return std::unexpected(process.error());
   const ProcessModel *process = model.findProcess(property);
   // Over plain finite channels, a process may name values that do not exist, like any other action that never happens.
   bool isStrict = bound || system.hasProvidersOrBuffers || !whyNotExplicit(system).empty();
@@ -536,7 +536,7 @@ LoweredInPlace tenon::addMonitor(ProgramSystem &lowered, const SystemModel &syst
                                    : process ? process->name.range
                                              : system.range,
                                    lowering))
-    return std::nullopt;
+    return reportedErrors();
   auto namesValue = [&](LabelId label) { return channels.names().suffixOf(label).has_value(); };
   auto mayReject = [](const Program &part) {
     return !llvm::all_of(part.locations, std::mem_fn(&ProgramLocation::accepting));
@@ -552,7 +552,7 @@ LoweredInPlace tenon::addMonitor(ProgramSystem &lowered, const SystemModel &syst
       lowered.monitor->explain = std::bind_front(reasonOfCondition, observer, &system);
   }
   adaptToMonitor(lowered);
-  return IsLowered;
+  return {};
 }
 
 /// A property that starts in ERROR has a silent step to it, and a monitor moves alone only by constraints.

@@ -85,7 +85,7 @@ Network systemOf(const Family &family, unsigned size) {
   // The network refers to LTSs and labels only, which it owns with others.
   Frontend frontend;
   const Model *model = frontend.parseText(text, family.name) ? frontend.analyze({}) : nullptr;
-  std::optional<Network> network;
+  Lowered<Network> network = notLowered();
   if (model) {
     Budget budget;
     Lowering lowering(*model, frontend.diagnosticEngine(), budget, {});

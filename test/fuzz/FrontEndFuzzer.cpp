@@ -25,7 +25,7 @@ static constexpr double FuzzerPatience = 20;
 static std::string sizes(LoweredText &text) {
   std::string result;
   for (const DefinitionRef &definition : text.model().definitions) {
-    LtsRef lts = text.lowering->lts(definition);
+    LtsRef lts = text.lowering->lts(definition).value_or(nullptr);
     if (text.tooLarge())
       return "";
     result += lts ? std::to_string(lts->stateCount()) + "/" + std::to_string(lts->transitionCount()) + " " : "- ";

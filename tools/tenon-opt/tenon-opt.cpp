@@ -126,7 +126,7 @@ static ExitCode runOnModel(const Model &model, Frontend &frontend, ArrayRef<cons
     if (!only.empty() && name != only)
       continue;
     found = true;
-    LtsRef lts = lowering.lts(definition);
+    LtsRef lts = lowering.lts(definition).value_or(nullptr);
     if (!lts)
       break;
     Expected<Lts> result = runPasses(*lts, passes, budget);
@@ -258,7 +258,7 @@ static ExitCode runOnSystem(const Model &model, Frontend &frontend, StepPasses p
   Budget budget;
   LanguageOptions language;
   Lowering lowering(model, frontend.diagnosticEngine(), budget, language);
-  std::optional<ProgramSystem> system = lowerSystem(*data, lowering, {.keepsChoices = true});
+  Lowered<ProgramSystem> system = lowerSystem(*data, lowering, {.keepsChoices = true});
   bool isLowered = system && (watcher.empty() || addMonitor(*system, *data, watcher, nullptr, lowering));
   frontend.diagnosticEngine().print(errs());
   if (!isLowered)

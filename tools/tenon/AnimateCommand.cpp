@@ -643,14 +643,14 @@ ExitCode runAnimate(Session &session) {
   std::string name = chosenSystem(options, model);
   if (Error unknown = checkSystemName(model, name))
     return session.fail(std::move(unknown));
-  OrFailure<std::unique_ptr<Animation>> animation = workspace->animate(name);
+  Lowered<std::unique_ptr<Animation>> animation = workspace->animate(name);
   if (session.printDiagnostics(*workspace))
     return ExitCode::BadInput;
   if (!animation)
-    return session.undecided(animation.failure().reason, name);
+    return session.undecided(animation.error().reason, name);
   noteInput("-");
   session.outcome().beginInteractiveOutput();
-  bool isGood = Console(session, *workspace, name, std::move(animation), outs()).run();
+  bool isGood = Console(session, *workspace, name, std::move(*animation), outs()).run();
   return isGood ? ExitCode::Success : ExitCode::BadInput;
 }
 
@@ -703,13 +703,13 @@ static Expected<std::vector<Answer>> violationsOf(Workspace &workspace, StringRe
 Error Console::follow(const Run &run) {
   if (!run.network && !run.programs)
     return problem("the violation is a word of labels, and no run of the components");
-  std::unique_ptr<Animation> fitting = workspace.animate(system, &run);
+  std::unique_ptr<Animation> fitting = workspace.animate(system, &run).value_or(nullptr);
   if (!fitting)
     return problem("the system has no transition system");
   animation = std::move(fitting);
   namedSteps = 0;
   forgetPlan();
-  std::optional<Network> network = run.network ? lowering.networkNamed(system) : std::nullopt;
+  Lowered<Network> network = run.network ? lowering.networkNamed(system) : notLowered();
   if (network && run.partOf(*network).begin() != run.network->components.data())
     watcher = run.network->components.front().name;
   else if (run.programs && run.programs->monitor)

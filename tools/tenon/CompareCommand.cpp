@@ -279,11 +279,11 @@ ExitCode runCompare(Session &session) {
   SmallVector<LtsRef, 2> systems;
   for (const Side *side : {&left, &right}) {
     Lowering &lowering = side->file->workspace->lowering();
-    LoweredLts lts = lowerBehavior(side->name, lowering);
+    Lowered<LtsRef> lts = lowerBehavior(side->name, lowering);
     if (!lts)
       return printDiagnostics(session, files) ? ExitCode::BadInput
-                                              : session.undecided(lts.failure().reason, side->title);
-    systems.push_back(lts);
+                                              : session.undecided(lts.error().reason, side->title);
+    systems.push_back(*lts);
   }
   printDiagnostics(session, files);
   Answer result;

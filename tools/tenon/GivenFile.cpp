@@ -54,10 +54,10 @@ LtsRef loadAutomaton(Session &session, StringRef file, StringRef wanted, ExitCod
     session.fail(definition.takeError());
     return nullptr;
   }
-  LoweredLts lts = workspace->lowering().lts(*definition);
+  Lowered<LtsRef> lts = workspace->lowering().lts(*definition);
   if (!session.printDiagnostics(*workspace) && !lts)
-    problem = session.undecided(lts.failure().reason, file);
-  return lts;
+    problem = session.undecided(lts.error().reason, file);
+  return lts.value_or(nullptr);
 }
 
 } // namespace tenon::driver

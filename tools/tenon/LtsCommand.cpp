@@ -32,15 +32,15 @@ static Lowered<Network> plainProduct(Lowering &lowering, std::optional<Definitio
     const CompositeModel &composite = lowering.theModel().composites[definition->index];
     const ModifierSet &modifiers = composite.modifiers;
     if (composite.control != ControlKind::None || modifiers.deterministic || modifiers.property || modifiers.minimal)
-      return std::nullopt;
+      return notLowered();
   } else if (definition && definition->kind != DefinitionKind::Component) {
-    return std::nullopt;
+    return notLowered();
   }
   Lowered<Network> network = definition ? lowering.network(*definition) : lowering.defaultNetwork();
   if (!network)
     return network;
   if (network->components.size() < 2 || network->components.size() > MaxSaturatedComponents)
-    return std::nullopt;
+    return notLowered();
   return network;
 }
 
@@ -85,22 +85,22 @@ static DefinitionStatistics statisticsOf(Lowering &lowering, std::optional<Defin
   Lowered<Network> product = plainProduct(lowering, definition);
   if (product && mayBeLarge(*product) && countBySaturation(row, *product, /*isLastResort=*/false, lowering.theBudget()))
     return row;
-  LoweredLts lts = product.failure().isLimit() ? product.failure()
+  Lowered<LtsRef> lts = !product && product.error().isLimit() ? std::unexpected(product.error())
                    : definition                ? lowering.lts(*definition)
                                                : lowering.ltsNamed(row.name);
   lts = orExploreWhole(std::move(lts), row.name, lowering);
   if (!lts) {
-    row.reason = lts.failure().isLimit() ? lts.failure().reason : "it has errors";
-    if (lts.failure().isLimit())
+    row.reason = lts.error().isLimit() ? lts.error().reason : "it has errors";
+    if (lts.error().isLimit())
       undecided |= !product || !countBySaturation(row, *product, /*isLastResort=*/true, lowering.theBudget());
     return row;
   }
   row.known = true;
-  row.states = utostr(lts->stateCount());
-  row.transitions = utostr(lts->transitionCount());
-  row.alphabet = lts->alphabet().size();
-  row.deadlockStates = utostr(lts->deadlockCount());
-  row.errorTransitions = utostr(lts->errorTransitionCount());
+  row.states = utostr((*lts)->stateCount());
+  row.transitions = utostr((*lts)->transitionCount());
+  row.alphabet = (*lts)->alphabet().size();
+  row.deadlockStates = utostr((*lts)->deadlockCount());
+  row.errorTransitions = utostr((*lts)->errorTransitionCount());
   return row;
 }
 
@@ -183,7 +183,7 @@ static ExitCode emitPromela(Session &session, Workspace &workspace, StringRef na
   if (session.printDiagnostics(workspace))
     return ExitCode::BadInput;
   if (!network)
-    return session.undecided(network.failure().reason, name);
+    return session.undecided(network.error().reason, name);
   Network named = ActionNames(*network, lowering).namedNetwork();
   return session.finish(session.outcome().write([&](raw_ostream &os) { return writePromela(named, os); }));
 }
@@ -231,29 +231,29 @@ ExitCode runLts(Session &session) {
   if (!options.json && options.emit == EmitFormat::Promela)
     return emitPromela(session, *workspace, name);
   Lowering &lowering = workspace->lowering();
-  LoweredLts lts = orExploreWhole(lowering.ltsNamed(name), name, lowering);
+  Lowered<LtsRef> lts = orExploreWhole(lowering.ltsNamed(name), name, lowering);
   if (lts)
     reportLeftOut(lowering, name);
   if (session.printDiagnostics(*workspace))
     return ExitCode::BadInput;
   if (!lts)
-    return session.undecided(lts.failure().reason, name);
+    return session.undecided(lts.error().reason, name);
   std::vector<std::string> states;
   if (options.minimize) {
-    Expected<Lts> minimal = minimized(*lts, *options.minimize, session.budget());
+    Expected<Lts> minimal = minimized(**lts, *options.minimize, session.budget());
     if (!minimal)
       return session.fail(minimal.takeError(), ExitCode::Undecided);
     lts = std::make_shared<const Lts>(std::move(*minimal));
   } else if (format == EmitFormat::Svg || format == EmitFormat::Dot) {
-    states = namesOfStates(*lts, lowering);
+    states = namesOfStates(**lts, lowering);
   }
   Error problem = session.outcome().write([&](raw_ostream &os) -> Error {
     std::vector<PlacedDiagnostic> warnings = session.outcome().diagnostics();
     if (!options.json || warnings.empty())
-      return emitLts(*lts, format, options.labelStyle, name, states, os);
+      return emitLts(**lts, format, options.labelStyle, name, states, os);
     std::string object;
     raw_string_ostream stream(object);
-    writeJson(*lts, stream);
+    writeJson(**lts, stream);
     writeWithDiagnostics(object, warnings, os);
     return Error::success();
   });

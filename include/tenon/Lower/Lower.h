@@ -50,7 +50,7 @@ public:
 
   /// A definition as one LTS: a process as compiled, a composite composed (hiding, priority and modifiers applied),
   /// with default parameters.
-  LoweredLts lts(const DefinitionRef &definition);
+  Lowered<LtsRef> lts(const DefinitionRef &definition);
   /// A definition as a network to explore, with a component for each leaf (docs/semantics.md, Compositions).
   /// `property`, `minimal` and `deterministic` of the definition itself are not applied.
   Lowered<Network> network(const DefinitionRef &definition);
@@ -67,7 +67,7 @@ public:
   /// The composition of all processes, imports and constraints in textual order, for a model without composites.
   Lowered<Network> defaultNetwork();
   /// lts() and network() of the definition that a name stands for, or of DEFAULT where there is none.
-  LoweredLts ltsNamed(llvm::StringRef name);
+  Lowered<LtsRef> ltsNamed(llvm::StringRef name);
   Lowered<Network> networkNamed(llvm::StringRef name);
 
   /// Whether network() of a system with finite data is at hand, or its components have at most so many transitions
@@ -79,22 +79,22 @@ public:
   /// into parts. It is empty if none does.
   std::string whyIndivisible(llvm::StringRef system) const { return indivisibleSystems.lookup(system); }
   /// Runs lowerToGraph() on a system with finite data.
-  OrFailure<std::shared_ptr<const SystemGraph>> graph(const SystemModel &system, const GraphOptions &view);
+  Lowered<std::shared_ptr<const SystemGraph>> graph(const SystemModel &system, const GraphOptions &view);
 
   /// A primitive process with actual parameters (empty: the defaults). Its cost is linear in the index values of its
   /// local processes and in the transitions they have.
-  LoweredLts process(const ProcessModel &process, llvm::ArrayRef<Value> arguments);
-  LtsRef import(const ImportModel &import);
+  Lowered<LtsRef> process(const ProcessModel &process, llvm::ArrayRef<Value> arguments);
+  Lowered<LtsRef> import(const ImportModel &import);
   /// Runs lowerComponent() and reports its problem, if any. Returns nullopt after an error.
   std::optional<Program> program(const ComponentModel &component, TermContext &terms, ProgramOptions how);
   /// The LTS of a leaf that is no component. A property only watches, so it is idle everywhere in a model with idle
   /// states. Here and below, the name of a channel also stands for its `values`, in each part that does not name them.
-  LoweredLts process(const SystemLeaf &leaf, const ChannelValues &values = {});
+  Lowered<LtsRef> process(const SystemLeaf &leaf, const ChannelValues &values = {});
   /// The process of a constraint with actual parameters (empty: the defaults), which has to be a safety property.
-  LoweredLts constraint(const AssertionModel &constraint, llvm::ArrayRef<Value> arguments,
+  Lowered<LtsRef> constraint(const AssertionModel &constraint, llvm::ArrayRef<Value> arguments,
                         const ChannelValues &values = {});
   /// Builds the LTS of a composite with actual parameters (empty: the defaults).
-  LoweredLts composite(const CompositeModel &composite, llvm::ArrayRef<Value> arguments,
+  Lowered<LtsRef> composite(const CompositeModel &composite, llvm::ArrayRef<Value> arguments,
                        const ChannelValues &values = {});
   /// Returns the network that `lts` was composed from, whose product numbers its states alike. Returns null if `lts`
   /// was not composed, or if its parts tell nothing about its states.
@@ -106,7 +106,7 @@ public:
   /// LTSA does. That can mask a deadlock.
   void composeLikeLtsa() { composesLikeLtsa = true; }
   /// Returns the control problem of a composite with a `controllerSpec` (ControlTask.h), without solving it.
-  OrFailure<std::shared_ptr<ControlTask>> controlTask(const CompositeModel &composite,
+  Lowered<std::shared_ptr<ControlTask>> controlTask(const CompositeModel &composite,
                                                       llvm::ArrayRef<Value> arguments = {});
   /// Returns the tasks that have been requested so far, in the order of the requests.
   llvm::ArrayRef<std::shared_ptr<ControlTask>> controlTasks() const { return tasks; }
@@ -117,18 +117,18 @@ public:
   /// In a model with a `controllerSpec`, reports the deferred errors of unused definitions as warnings.
   void warnOfDeferred();
   /// The global process that a sequential composition names.
-  LoweredLts callee(const CallModel &call, llvm::ArrayRef<Value> arguments);
+  Lowered<LtsRef> callee(const CallModel &call, llvm::ArrayRef<Value> arguments);
 
   /// The channels of the system with this name, which is also the name of its network.
   const ChannelNames &channelsOf(llvm::StringRef system) const;
   /// lts() and process() for what runs beside these channels. If one part of a composition or formula has a plain `c`
   /// and another has `c[1]`, both take part in `c[1]`. The `c` of the result stands for the values that nobody names.
-  LoweredLts lts(const DefinitionRef &definition, const ChannelNames &channels);
-  LoweredLts process(const SystemLeaf &leaf, const ChannelNames &channels);
+  Lowered<LtsRef> lts(const DefinitionRef &definition, const ChannelNames &channels);
+  Lowered<LtsRef> process(const SystemLeaf &leaf, const ChannelNames &channels);
   /// Lowers a definition that watches a system. Each label that names a channel is replaced by those of its values that
   /// are `occurring`. For a network, the result has the rules of these labels.
-  LoweredLts property(const DefinitionRef &definition, const ChannelNames &channels, const Alphabet &occurring);
-  LoweredLts property(const DefinitionRef &definition, const Network &network);
+  Lowered<LtsRef> property(const DefinitionRef &definition, const ChannelNames &channels, const Alphabet &occurring);
+  Lowered<LtsRef> property(const DefinitionRef &definition, const Network &network);
 
   /// A lowering of the same model in which every `property` is a process without actions, so that a system is what it
   /// would be if nothing watched it.

@@ -13,9 +13,8 @@
 
 #include "llvm/Support/Error.h"
 
-#include <concepts>
+#include <expected>
 #include <optional>
-#include <variant>
 
 namespace tenon {
 
@@ -37,30 +36,22 @@ struct LoweringFailure {
   static LoweringFailure of(llvm::Error error, const Budget &budget);
 };
 
-/// An optional or smart pointer that also records why it is empty. A caller that does not need the reason uses it as
-/// the plain type. A caller that cannot continue returns failure(), which converts to any OrFailure.
-template <typename Nullable> class OrFailure : public Nullable {
-public:
-  OrFailure() = default;
-  /// An empty value means that errors have been reported.
-  template <typename Value>
-  requires(!std::same_as<std::remove_cvref_t<Value>, OrFailure> && std::is_convertible_v<Value, Nullable>)
-      OrFailure(Value &&value) // NOLINT(bugprone-forwarding-reference-overload): the constraint rules that out.
-      : Nullable(std::forward<Value>(value)) {}
-  OrFailure(LoweringFailure cause) : why(std::move(cause)) {}
+/// A lowered value, or the reason why there is none. A function that stores its output elsewhere returns
+/// `Lowered<void>`. A smart pointer in a successful result is never null. Note that `{}` is a success.
+template <typename Value> using Lowered = std::expected<Value, LoweringFailure>;
 
-  /// Returns why there is no value. If there is a value, the result has no limit.
-  const LoweringFailure &failure() const { return why; }
+/// Returns the failure of a function whose errors have been reported to the diagnostics.
+inline std::unexpected<LoweringFailure> reportedErrors() { return std::unexpected(LoweringFailure()); }
 
-private:
-  LoweringFailure why;
-};
+/// Returns a placeholder for a value that is not needed or not lowered yet. Like reportedErrors(), it has no limit.
+inline std::unexpected<LoweringFailure> notLowered() { return std::unexpected(LoweringFailure()); }
 
-template <typename Value> using Lowered = OrFailure<std::optional<Value>>;
-using LoweredLts = OrFailure<LtsRef>;
-/// The result of a lowering function that stores its output elsewhere.
-using LoweredInPlace = Lowered<std::monostate>;
-constexpr std::monostate IsLowered;
+/// Drops the reason for a failure.
+template <typename Value> std::optional<Value> toOptional(Lowered<Value> lowered) {
+  if (!lowered)
+    return std::nullopt;
+  return std::move(*lowered);
+}
 
 } // namespace tenon
 

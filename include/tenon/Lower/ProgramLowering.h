@@ -103,7 +103,7 @@ Monitor lowerMonitor(const BoundObserver &observer, const SystemModel &system, c
 /// Makes the property, observer or process of that name watch what lowerSystem has made of `system`. `bound` is the
 /// observer already bound to this system, if the caller has it. It fails if the property cannot be lowered
 /// or does not fit the system.
-LoweredInPlace addMonitor(ProgramSystem &lowered, const SystemModel &system, llvm::StringRef property,
+Lowered<void> addMonitor(ProgramSystem &lowered, const SystemModel &system, llvm::StringRef property,
                           std::shared_ptr<const BoundObserver> bound, Lowering &lowering);
 
 /// A property of FSP as a monitor. `property` is completed: what it lacks goes to ERROR.

@@ -18,7 +18,7 @@ static Verdict isNeverMet(const SystemModel &system, Work spent, Lowering &lower
   Verdict &known = lowering.memo<BoundVerdicts>().try_emplace(system.name, Verdict::Unknown).first->second;
   if (known != Verdict::Unknown)
     return known;
-  std::optional<ProgramSystem> programs = lowerSystem(system, lowering, {.keepsChoices = true, .isHasty = true});
+  Lowered<ProgramSystem> programs = lowerSystem(system, lowering, {.keepsChoices = true, .isHasty = true});
   if (!programs)
     return known;
   programs->cuts = CutSteps::FailAlone;

@@ -153,10 +153,10 @@ Lowered<Network> Checker::networkOf(std::optional<DefinitionRef> definition) {
   // If the target is itself a property, LTSA checks only its components, and so ignores the modifier.
   if (definition->kind == DefinitionKind::Composite && !lowering.language().ltsa &&
       lowering.theModel().composites[definition->index].modifiers.property) {
-    LoweredLts whole = lowering.lts(*definition);
+    Lowered<LtsRef> whole = lowering.lts(*definition);
     if (!whole)
-      return whole.failure();
-    return networkOfOne(whole);
+      return std::unexpected(whole.error());
+    return networkOfOne(*whole);
   }
   return lowering.network(*definition);
 }
@@ -172,22 +172,25 @@ Lowered<Network> Checker::networkWithProperty(const Question &question, std::opt
       any_of(network->components, [](const Component &c) { return c.lts->hasError(); })) {
     Expected<Lts> whole = compose(*network, lowering.theBudget(), nullptr, options.jobs);
     if (!whole)
-      return LoweringFailure::of(whole.takeError(), lowering.theBudget());
+      return std::unexpected(LoweringFailure::of(whole.takeError(), lowering.theBudget()));
     network = networkOfOne(std::make_shared<const Lts>(whole->renamed(question.system)));
   }
   DefinitionRef property = *lowering.theModel().findDefinition(question.property);
-  LoweredLts monitor = lowering.property(property, *network);
+  Lowered<LtsRef> monitor = lowering.property(property, *network);
   // A deterministic property neither blocks nor moves by itself. Any other could change what priority allows, so the
   // system is composed first.
-  if (monitor && network->priority && !monitor->isDeterministic()) {
-    LoweredLts whole = lowering.lts(*definition);
-    monitor = whole ? lowering.property(property, network.emplace(networkOfOne(whole))) : whole;
+  if (monitor && network->priority && !(*monitor)->isDeterministic()) {
+    Lowered<LtsRef> whole = lowering.lts(*definition);
+    if (!whole)
+      return std::unexpected(whole.error());
+    network = networkOfOne(*whole);
+    monitor = lowering.property(property, *network);
   }
   if (!monitor)
-    return monitor.failure();
+    return std::unexpected(monitor.error());
   if (isTarget(question.property))
-    blockFailures(*network, *monitor);
-  network->components.insert(network->components.begin(), {question.property, network->restrictToVisible(*monitor)});
+    blockFailures(*network, **monitor);
+  network->components.insert(network->components.begin(), {question.property, network->restrictToVisible(**monitor)});
   return network;
 }
 
@@ -737,14 +740,14 @@ void Checker::checkSafetyGoal(const Question &question, std::optional<Definition
   bool isDeadlock = question.aim == Goal::Kind::DeadlockFree;
   Task task = taskFor(question, SafetyAim{!isDeadlock, isDeadlock});
   noteAsWritten(task, options);
-  Lowered<ProgramSystem> programs;
-  Lowered<Network> network;
+  Lowered<ProgramSystem> programs = notLowered();
+  Lowered<Network> network = notLowered();
   if (shouldUsePrograms(question, lowering))
     programs = lowerPrograms(question, lowering, /*isHasty=*/true);
   else
     network = isDeadlock ? networkOf(definition) : networkWithProperty(question, definition);
   if (!network && !programs) {
-    const LoweringFailure &failure = programs.failure().isLimit() ? programs.failure() : network.failure();
+    const LoweringFailure &failure = programs.error().isLimit() ? programs.error() : network.error();
     // Fall back, so that a goal that names its method is still answered when its components have grown too large for
     // it.
     if (question.goal && question.method.isRequired && failure.hasTooManyStates())
@@ -787,11 +790,11 @@ void Checker::checkDefaults(const Question &question, std::optional<DefinitionRe
     return checkDataDefaults(question, definition);
   Lowered<Network> network = networkOf(definition);
   if (!network) {
-    if (!network.failure().isLimit())
+    if (!network.error().isLimit())
       return;
     for (CheckKind kind : {CheckKind::Deadlock, CheckKind::Safety})
-      addLimit(question, kind, "", network.failure());
-    return checkLiveness(question, std::nullopt, {SafetySearch()}, network.failure().reason);
+      addLimit(question, kind, "", network.error());
+    return checkLiveness(question, notLowered(), {SafetySearch()}, network.error().reason);
   }
   if (network->components.empty())
     return reportEmpty();
@@ -818,12 +821,12 @@ void Checker::checkDefaults(const Question &question, std::optional<DefinitionRe
 void Checker::checkDataDefaults(const Question &question, std::optional<DefinitionRef> definition) {
   const Model &model = lowering.theModel();
   Lowered<ProgramSystem> programs = lowerPrograms(question, lowering, /*isHasty=*/true);
-  if (!programs && !programs.failure().isLimit())
+  if (!programs && !programs.error().isLimit())
     return;
   bool isUnsafe = false;
   for (bool isDeadlock : {false, true}) {
     if (!programs) {
-      addLimit(question, isDeadlock ? CheckKind::Deadlock : CheckKind::Safety, "", programs.failure());
+      addLimit(question, isDeadlock ? CheckKind::Deadlock : CheckKind::Safety, "", programs.error());
       continue;
     }
     Task task = taskFor(question, SafetyAim{!isDeadlock, isDeadlock});

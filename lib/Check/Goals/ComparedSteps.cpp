@@ -66,12 +66,12 @@ static Lowered<NamesOfSide> namesOf(const ComparedSystem &side, ValueNames value
   const Model &model = side.lowering.theModel();
   Lowered<Alphabet> actions = specificationAlphabet(side.name, {model.labels, {}}, side.lowering);
   if (!actions)
-    return actions.failure();
+    return std::unexpected(actions.error());
   DenseSet<LabelId> bare;
   if (!values.steps.empty()) {
     Lowered<ProgramSystem> programs = lowerSystem(*model.findSystem(side.name), side.lowering, {.keepsChoices = true});
     if (!programs)
-      return programs.failure();
+      return std::unexpected(programs.error());
     bare = bareActionsOf(*programs);
   }
   NamesOfSide names{std::move(values), &side.lowering.channelsOf(side.name)};
@@ -218,8 +218,8 @@ static Lowered<ComparedSteps> comparedSteps(const NamesOfSide &left, const Names
     for (LabelId name : make_first_range(side->signatures))
       if (side->steps.contains(name) && valuesOnLeft.contains(name) && valuesOnRight.contains(name) &&
           left.actions.contains(name) != right.actions.contains(name))
-        return refusalToCompare("only one side has '" + labels.text(name) +
-                                "' both with and without values; give one of the two another name");
+        return std::unexpected(refusalToCompare("only one side has '" + labels.text(name) +
+                                "' both with and without values; give one of the two another name"));
   named.left = set_intersection(left.stepsWithBareLabels, valuesOnRight);
   named.right = set_intersection(right.stepsWithBareLabels, valuesOnLeft);
   auto meetingBareNames = [](const NamesOfSide &side, const NamesOfSide &other, const DenseSet<LabelId> &withValues) {
@@ -242,15 +242,15 @@ Lowered<ComparedSteps> comparedSteps(const ComparedSystem &left, const ComparedS
   if (onLeft.signatures.empty() && onRight.signatures.empty())
     return ComparedSteps();
   if (std::optional<LabelId> name = findNameSpelledUnlike(onLeft, onRight, haveSameContainers))
-    return refusalToCompare("those of '" + labels.text(*name) +
-                            "' are containers, options or unions of different types; give them one type");
+    return std::unexpected(refusalToCompare("those of '" + labels.text(*name) +
+                            "' are containers, options or unions of different types; give them one type"));
   Lowered<NamesOfSide> one = namesOf(left, std::move(onLeft));
   Lowered<NamesOfSide> other = one ? namesOf(right, std::move(onRight)) : one;
   if (!other)
-    return other.failure();
+    return std::unexpected(other.error());
   for (LabelId name : make_first_range(other->signatures))
     if (!other->steps.contains(name) && one->actions.contains(name))
-      return refusalToCompare("'" + left.name + "' has '" + labels.text(name) + "' without any");
+      return std::unexpected(refusalToCompare("'" + left.name + "' has '" + labels.text(name) + "' without any"));
   return comparedSteps(*one, *other, kind, labels);
 }
 

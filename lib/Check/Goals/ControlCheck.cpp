@@ -199,13 +199,13 @@ Answer checkControl(ControlTask &task, Lowering &lowering, unsigned jobs, uint64
 
 std::optional<Answer> checkControl(const CompositeModel &composite, Lowering &lowering, unsigned jobs,
                                    uint64_t maxWrittenStates) {
-  OrFailure<std::shared_ptr<ControlTask>> task = lowering.controlTask(composite);
+  Lowered<std::shared_ptr<ControlTask>> task = lowering.controlTask(composite);
   if (task)
-    return checkControl(*task, lowering, jobs, maxWrittenStates);
-  if (!task.failure().isLimit())
+    return checkControl(**task, lowering, jobs, maxWrittenStates);
+  if (!task.error().isLimit())
     return std::nullopt;
   Answer result = openControlQuestion(composite);
-  result.reason = task.failure().reason;
+  result.reason = task.error().reason;
   return result;
 }
 

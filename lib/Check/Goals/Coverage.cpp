@@ -83,7 +83,7 @@ void CoverageSearch::listDefinitions(const SystemModel &system) {
       listed.insert(leaf.component->declaredName);
     if (leaf.component || leaf.isProperty)
       continue;
-    LtsRef lts = leaf.kind == DefinitionKind::Process ? lowering.process(leaf) : nullptr;
+    LtsRef lts = leaf.kind == DefinitionKind::Process ? lowering.process(leaf).value_or(nullptr) : nullptr;
     if (!lts || sourceStatesOf(lts->name(), lts->stateCount(), lowering).empty())
       skip(leaf.definition);
     else
@@ -150,7 +150,7 @@ void CoverageSearch::addSystem(StringRef name) {
   if (!system)
     return skip(name);
   const CompositeModel *composite = model.findComposite(name);
-  std::optional<Network> network = composite && composite->prioritySet ? lowering.networkNamed(name) : std::nullopt;
+  Lowered<Network> network = composite && composite->prioritySet ? lowering.networkNamed(name) : notLowered();
   listDefinitions(*system);
   std::string obstacle = search(*system, network && network->priority ? &*network : nullptr);
   if (!obstacle.empty())

@@ -53,7 +53,7 @@ Lowered<LivenessSystem> FormulaExplorer::wholeGraph(uint64_t maxStates, StepPass
 
 Lowered<LivenessSystem> FormulaExplorer::graphToCertify() {
   Lowered<LivenessSystem> plain = wholeGraph(MaxCertifiedGraph);
-  if (plain.failure().hasTooManyStates() && allowsPasses())
+  if (plain.error_or({}).hasTooManyStates() && allowsPasses())
     return wholeGraph(MaxCertifiedGraph, StepPasses::all(options.engines->allowsPartialOrder));
   return plain;
 }
@@ -136,7 +136,7 @@ Lowered<LivenessSystem> FormulaExplorer::run() {
   if (question.meaning.fair == Choice::Fair || needsGraph || question.method.engine || over.isSafety())
     return growingGraph();
   uint64_t opening = options.engines->schedule().smallSystemStates;
-  if (Lowered<LivenessSystem> small = wholeGraph(std::min(FewStates, opening)); !small.failure().hasTooManyStates())
+  if (Lowered<LivenessSystem> small = wholeGraph(std::min(FewStates, opening)); !small.error_or({}).hasTooManyStates())
     return small;
   RunSearch search;
   Lowered<LivenessSystem> part = searchOnTheFly(formula, search);

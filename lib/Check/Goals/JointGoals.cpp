@@ -118,7 +118,7 @@ Finding Checker::decidePrograms(Task task, ProgramSystem &programs, std::optiona
   if (const Engine *named = question.method.engine;
       named && (named->alsoReadsPrograms() || named == &options.engines->direct()) &&
       hasEqualNetwork(question, system, lowering) && !named->whyUnsupported(task).empty()) {
-    if (std::optional<Network> network = lowerNetwork()) {
+    if (Lowered<Network> network = lowerNetwork()) {
       auto parts = std::make_shared<const Network>(std::move(*network));
       bool isDeadlock = task.safety().wantDeadlock;
       Finding finding = decide(taskFor(question, SafetyAim{!isDeadlock, isDeadlock}, parts.get()));
@@ -130,7 +130,7 @@ Finding Checker::decidePrograms(Task task, ProgramSystem &programs, std::optiona
     task.lowerParts = [&](Work work) -> std::optional<Network> {
       if (!lowering.hasQuickParts(*model.findSystem(question.system), work))
         return std::nullopt;
-      return lowerNetwork();
+      return toOptional(lowerNetwork());
     };
   return decideJointly(task);
 }

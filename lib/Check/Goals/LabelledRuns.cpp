@@ -26,7 +26,7 @@ static bool speaksInLabels(const Question &question, const SystemModel &data, Lo
     return true;
   LtsRef watcher;
   if (std::optional<DefinitionRef> property = model.findDefinition(question.property))
-    watcher = lowering.lts(*property);
+    watcher = lowering.lts(*property).value_or(nullptr);
   return !data.hasProvidersOrBuffers && namesValues(data, lowering, watcher.get());
 }
 
@@ -45,7 +45,7 @@ Answer Checker::programResult(const Task &task, const Finding &finding, std::opt
            (question.method.engine == &options.engines->direct() && data.hasProvidersOrBuffers &&
             lowering.graph(data, {.maxStates = few}) && lowering.hasQuickParts(data, MostWorkOfParts));
   };
-  std::optional<Network> network;
+  Lowered<Network> network = notLowered();
   if (finding.verdict() == Verdict::Violated && !finding.input.network && speaksInLabels(question, data, lowering) &&
       isSmall())
     network = networkWithProperty(question, definition);

@@ -23,7 +23,7 @@ bool isLargeSide(const ComparedSystem &side, uint64_t few) {
     return false;
   if (data && !lowering.hasSmallParts(*data, few))
     return true;
-  std::optional<Network> network = lowering.networkNamed(side.name);
+  Lowered<Network> network = lowering.networkNamed(side.name);
   if (!network)
     return false;
   uint64_t combinations = 1;
@@ -176,7 +176,7 @@ static std::optional<Lts> partOfPrograms(const ComparedSystem &side, const Alpha
 std::optional<Lts> specificationReachedBy(const ComparedSystem &specification, const Lts &system,
                                           const ChannelNames &channels, uint64_t few) {
   Lowering &lowering = specification.lowering;
-  std::optional<Alphabet> watched = specificationAlphabet(specification.name, system.alphabet(), lowering);
+  Lowered<Alphabet> watched = specificationAlphabet(specification.name, system.alphabet(), lowering);
   // Give up if a label stands for all values of a channel, since only the composed specification expands such labels.
   if (!watched || channels.expandChannels(watched->labels(), system.alphabet()) != watched->labels())
     return std::nullopt;
@@ -184,7 +184,7 @@ std::optional<Lts> specificationReachedBy(const ComparedSystem &specification, c
       data && !lowering.hasSmallParts(*data, few))
     if (std::optional<Lts> part = partOfPrograms(specification, *watched, system))
       return part;
-  std::optional<Network> network = lowering.networkNamed(specification.name);
+  Lowered<Network> network = lowering.networkNamed(specification.name);
   std::optional<Lts> part = network ? partReachedBy(*network, system, lowering.theBudget()) : std::nullopt;
   return part ? std::optional(withBlockedLabels(*part, watched->labels())) : std::nullopt;
 }
@@ -199,8 +199,8 @@ std::optional<ComparisonResult> findDifferenceOnTheFly(const ComparedSystem &lef
   const SystemModel *data = large.lowering.theModel().findSystem(large.name);
   if (data && !large.lowering.hasSmallParts(*data, schedule.smallSystemStates))
     return std::nullopt;
-  LtsRef guide = small.lowering.ltsNamed(small.name);
-  std::optional<Network> network = large.lowering.networkNamed(large.name);
+  LtsRef guide = small.lowering.ltsNamed(small.name).value_or(nullptr);
+  Lowered<Network> network = large.lowering.networkNamed(large.name);
   if (!guide || !network || network->table != guide->alphabet().table())
     return std::nullopt;
   Budget glance;

@@ -87,7 +87,7 @@ static std::vector<LabelId> recurringByDefault(StringRef name, const Alphabet &o
     return labels;
   const SystemModel &data = *lowering.theModel().findSystem(name);
   DenseSet<LabelId> exempt = hasDeadlock ? DenseSet<LabelId>() : boundedActions(data, lowering);
-  if (std::optional<ProgramSystem> system = lowerSystem(data, lowering, {.keepsChoices = true}))
+  if (Lowered<ProgramSystem> system = lowerSystem(data, lowering, {.keepsChoices = true}))
     for (const Program &component : system->components)
       for (LabelId channel : component.channels)
         for (LabelId label : lowering.channelsOf(name).expandChannels(system->visible(channel), occurring))
@@ -396,7 +396,7 @@ static Lowered<LivenessSystem> systemForFormula(const Question &asked, const Tem
     return graphForFormula(asked, formula, conditions, lowering, options);
   Lowered<Network> network = parts();
   if (!network)
-    return network.failure();
+    return std::unexpected(network.error());
   // In a network, each component chooses its initial values at any time between other steps, so a formula cannot skip
   // that choice.
   if (hasData && noticesInitialChoice(formula, *network, lowering))
@@ -413,7 +413,7 @@ static Lowered<Answer> decideAsInvariant(const Question &asked, const AssertionM
   const SystemModel &data = *lowering.theModel().findSystem(asked.system);
   Lowered<ProgramSystem> programs = lowerSystem(data, lowering, {.keepsChoices = true, .isClosed = true});
   if (!programs)
-    return programs.failure();
+    return std::unexpected(programs.error());
   auto ask = [&](Monitor::Role role) {
     ProgramSystem watchedPrograms = *programs;
     addInvariantMonitor(watchedPrograms, data, assertion, role, lowering);
@@ -498,7 +498,7 @@ void Checker::checkFormula(const Question &given, const AssertionModel &assertio
                             !asked.method.engine && !options.certify && isLarge())) {
     Lowered<Answer> result = askInvariant(/*isGlance=*/false);
     if (!result)
-      return addLimit(asked, CheckKind::Ltl, assertion.name.text, result.failure());
+      return addLimit(asked, CheckKind::Ltl, assertion.name.text, result.error());
     // If the engines for safety have given up, the graph may still decide.
     if (result->verdict != Verdict::Unknown || !obstacle.empty() || result->reachesError == true ||
         lowering.theBudget().exceeded() != Budget::Limit::None)
@@ -510,7 +510,7 @@ void Checker::checkFormula(const Question &given, const AssertionModel &assertio
     return;
   Lowered<LivenessSystem> live = systemForFormula(asked, *assertion.formula, *conditions, parts, lowering, options);
   if (!live)
-    return addLimit(asked, CheckKind::Ltl, assertion.name.text, live.failure());
+    return addLimit(asked, CheckKind::Ltl, assertion.name.text, live.error());
   const Network &network = live->network;
   std::optional<FormulaOverValues> expanded;
   if (!lowering.channelsOf(system).empty() || live->graph)
@@ -554,7 +554,7 @@ void Checker::checkFormula(const Question &given, const AssertionModel &assertio
   if (result.verdict == Verdict::Holds && invariant.formula && !conditions->empty() && source->hasBound()) {
     Lowered<Answer> afterCuts = askInvariant(/*isGlance=*/false);
     if (!afterCuts)
-      return addLimit(asked, CheckKind::Ltl, assertion.name.text, afterCuts.failure());
+      return addLimit(asked, CheckKind::Ltl, assertion.name.text, afterCuts.error());
     if (afterCuts->verdict != Verdict::Holds)
       return add(asked, std::move(*afterCuts));
   }
@@ -648,7 +648,7 @@ void Checker::checkLivenessGoal(const Question &question, std::optional<Definiti
   Lowered<LivenessSystem> system = !needsGraph && usesComponentLts(question, lowering, options)
                                        ? livenessSystemOf(parts())
                                        : graphFor(question, view, lowering, options, isViolated);
-  system ? checkProgress(question, *system, tests) : addLimit(question, system.failure());
+  system ? checkProgress(question, *system, tests) : addLimit(question, system.error());
 }
 
 void Checker::checkDataLiveness(const Question &question, std::optional<DefinitionRef> definition,
@@ -668,7 +668,7 @@ void Checker::checkDataLiveness(const Question &question, std::optional<Definiti
 
   // Without progress tests, nobody has asked for the graph, so limit its size in proportion to the safety search.
   constexpr uint64_t PatientStates = uint64_t(1) << 21, StatesOfMergedState = 4, LeastWorkOfState = 50;
-  Lowered<LivenessSystem> graph;
+  Lowered<LivenessSystem> graph = notLowered();
   if (isFinite && !hasParts && (!isUnsafe || !model.progressTests.empty())) {
     if (uint64_t visited = std::min(results[1].statistics.states, results[1].work / LeastWorkOfState);
         model.progressTests.empty())
@@ -689,7 +689,7 @@ void Checker::checkDataLiveness(const Question &question, std::optional<Definiti
   else if (system && (hasParts || deadlock != Verdict::Holds))
     explored = decideOn(*system, question, SafetyAim{/*wantError=*/false, /*wantDeadlock=*/true});
   if (!system && isFinite)
-    obstacle = isUnsafe ? SkippedForErrorReason : system.failure().reason;
+    obstacle = isUnsafe ? SkippedForErrorReason : system.error().reason;
   if (!byTypes.empty() && model.progressTests.empty())
     results[1].notes.push_back("progress of every action was not checked: " + byTypes);
   else if (!system && model.progressTests.empty())
@@ -719,7 +719,7 @@ static void refuseIfUnfit(const AssertionModel &assertion, ArrayRef<std::optiona
 }
 
 /// Checks the file's progress tests, or else the default test, and then its assertions.
-void Checker::checkLiveness(const Question &question, const std::optional<LivenessSystem> &system, const Finding &known,
+void Checker::checkLiveness(const Question &question, const Lowered<LivenessSystem> &system, const Finding &known,
                             const std::string &obstacle) {
   const Model &model = lowering.theModel();
   const SystemModel *data = model.findSystem(question.system);

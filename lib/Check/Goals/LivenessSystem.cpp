@@ -114,15 +114,15 @@ bool usesComponentLts(const Question &question, Lowering &lowering, const CheckO
 
 Lowered<LivenessSystem> livenessSystemOf(Lowered<Network> network) {
   if (!network)
-    return network.failure();
+    return std::unexpected(network.error());
   return LivenessSystem(std::move(*network));
 }
 
 Lowered<LivenessSystem> graphWithOptions(const Question &question, const GraphOptions &view, Lowering &lowering) {
   auto graph = lowering.graph(*lowering.theModel().findSystem(question.system), view);
   if (!graph)
-    return graph.failure();
-  return LivenessSystem(std::move(graph));
+    return std::unexpected(graph.error());
+  return LivenessSystem(std::move(*graph));
 }
 
 Lowered<LivenessSystem> graphFor(const Question &question, GraphOptions view, Lowering &lowering,
@@ -157,14 +157,14 @@ Lowered<LivenessSystem> graphFor(const Question &question, GraphOptions view, Lo
     if (Lowered<LivenessSystem> small = options.certify
                                             ? unreduced("the certificate is for the whole graph", MaxCertifiedGraph)
                                             : build({}, opening);
-        !small.failure().hasTooManyStates())
+        !small.error_or({}).hasTooManyStates())
       return small;
   auto isSmallIfReduced = [&] {
     return !question.method.engine &&
-           !build(StepPasses::all(options.engines->allowsPartialOrder), opening).failure().hasTooManyStates();
+           !build(StepPasses::all(options.engines->allowsPartialOrder), opening).error_or({}).hasTooManyStates();
   };
   if (isSettled && !isSmallIfReduced() && isSettled())
-    return std::nullopt;
+    return notLowered();
 
   const char *obstacle = nullptr;
   // The reduced graph is freed before the whole one is built.

@@ -111,19 +111,19 @@ static Lowered<MappedSide> lowerMappedSide(StringRef name, const Goal &goal, ir:
   constexpr FeatureSet Mapped = FeaturesOfSteps | FeatureSet{Feature::Initially, Feature::Acceptance};
   const SystemModel &system = *lowering.theModel().findSystem(name);
   if (std::string why = whyDeclined(featuresOf(system), Mapped); !why.empty())
-    return LoweringFailure{Budget::Limit::States, why};
+    return std::unexpected(LoweringFailure{Budget::Limit::States, why});
   Lowered<ProgramSystem> programs = lowerSystem(system, lowering, {.keepsChoices = true});
   if (!programs)
-    return programs.failure();
+    return std::unexpected(programs.error());
   if (!FiniteStates::canEnumerate(*programs))
-    return LoweringFailure{Budget::Limit::States, whyInfinite(system)};
+    return std::unexpected(LoweringFailure{Budget::Limit::States, whyInfinite(system)});
   MappedSide side{std::move(*programs)};
   side.programs.cuts = CutSteps::Vanish;
   for (const Goal::Mapped &one : goal.mapping) {
     std::optional<std::vector<Term>> terms =
         mappedTerms(*(one.*part), system, side.programs, lowering.theDiagnostics());
     if (!terms)
-      return std::nullopt;
+      return reportedErrors();
     append_range(side.terms, *terms);
     side.isDefined = side.programs.terms->andOf({side.isDefined, terms->front()});
   }
@@ -170,7 +170,7 @@ void Checker::checkMapping(const Question &question) {
   Lowered<MappedSide> allowed =
       own ? lowerMappedSide(question.property, *question.goal, &Goal::Mapped::target, lowering) : own;
   if (!allowed)
-    return addLimit(question, allowed.failure());
+    return addLimit(question, allowed.error());
   MappedSearch::Room room;
   std::optional<MappedSearch> last;
   do

@@ -564,16 +564,16 @@ static Lowered<ProgramSystem> programsOfSide(const ComparedSystem &side, const C
   Lowering &lowering = side.lowering;
   std::optional<DefinitionRef> definition = lowering.theModel().findDefinition(side.name);
   const SystemModel *data = lowering.theModel().findSystem(side.name);
-  Lowered<ProgramSystem> system;
+  Lowered<ProgramSystem> system = notLowered();
   if (data) {
     system = lowerSystem(*data, lowering);
-  } else if (LoweredLts alone = definition ? lowering.lts(*definition, channels) : lowering.ltsNamed(side.name)) {
-    system.emplace();
+  } else if (Lowered<LtsRef> alone = definition ? lowering.lts(*definition, channels) : lowering.ltsNamed(side.name)) {
+    system = ProgramSystem();
     system->terms = std::make_shared<TermContext>();
     system->labels = lowering.theModel().labels;
-    system->components.push_back(programOf(*alone, side.name.str()));
+    system->components.push_back(programOf(**alone, side.name.str()));
   } else {
-    system = alone.failure();
+    system = std::unexpected(alone.error());
   }
   return system;
 }
@@ -589,7 +589,7 @@ openRestrictionsOf(const ComparedSystem &side, const ProgramSystem &programs, Ar
     if (isFalse)
       isFalse = expandClauseTerm(*isFalse, programs.variables, *programs.terms, side.lowering.theBudget());
     if (!isFalse)
-      return isFalse.failure();
+      return std::unexpected(isFalse.error());
     OpenRestriction found{&restriction, *isFalse, variablesOf(*isFalse)};
     for (VariableId id : found.ids)
       for (const OpenVariable &variable : open)
@@ -686,7 +686,7 @@ static Expected<Answer> compareBesideOthers(const ComparedSystem &left, const Co
                                             function_ref<Expected<Answer>(LtsRef, LtsRef)> compare,
                                             ComparisonKind kind) {
   if (!named)
-    return problemOf(named.failure());
+    return problemOf(named.error());
   std::optional<std::vector<OutsideStep>> steps = outsideSteps(open);
   if (!steps)
     return problem("there are too many values to try what those can do");
@@ -694,11 +694,11 @@ static Expected<Answer> compareBesideOthers(const ComparedSystem &left, const Co
   Lowered<ProgramSystem> ofLeft = programsOfSide(left, channels);
   Lowered<ProgramSystem> ofRight = ofLeft ? programsOfSide(right, channels) : ofLeft;
   if (!ofRight)
-    return problemOf(ofRight.failure());
+    return problemOf(ofRight.error());
   Lowered<std::vector<OpenRestriction>> onLeft = openRestrictionsOf(left, *ofLeft, open);
   Lowered<std::vector<OpenRestriction>> onRight = onLeft ? openRestrictionsOf(right, *ofRight, open) : onLeft;
   if (!onRight)
-    return problemOf(onRight.failure());
+    return problemOf(onRight.error());
   LackingRestrictions leftLacks = restrictionsBeyond(*ofLeft, *onRight);
   LackingRestrictions rightLacks = restrictionsBeyond(*ofRight, *onLeft);
   if (leftLacks.partly || rightLacks.partly)
@@ -712,13 +712,13 @@ static Expected<Answer> compareBesideOthers(const ComparedSystem &left, const Co
     return other.takeError();
   LtsRef system = std::make_shared<const Lts>(named->withoutArguments(std::move(*one), named->stepsToStripLeft));
   Lts behavior = named->withoutArguments(std::move(*other), named->stepsToStripRight).renamed(right.name.str());
-  LoweredLts watcher = kind == ComparisonKind::Specification
+  Lowered<LtsRef> watcher = kind == ComparisonKind::Specification
                            ? asSpecification(named->withValuesInAlphabet(std::move(behavior), system->alphabet()),
                                              right.name, channels, system->alphabet(), right.lowering)
-                           : LoweredLts(std::make_shared<const Lts>(std::move(behavior)));
+                           : Lowered<LtsRef>(std::make_shared<const Lts>(std::move(behavior)));
   if (!watcher)
-    return problem(watcher.failure().reason);
-  Expected<Answer> answer = compare(system, watcher);
+    return problem(watcher.error().reason);
+  Expected<Answer> answer = compare(system, *watcher);
   bool isSymmetric = kind == ComparisonKind::Equivalence;
   // The violation may be spurious: without the restriction, the environment can show values that are impossible.
   if (answer && answer->verdict == Verdict::Violated && (leftLacks.wholly || (isSymmetric && rightLacks.wholly)))

@@ -32,7 +32,7 @@ static bool partsOutgrowWhole(const SystemModel &data, Lowering &lowering) {
     return true;
   if (areSmall)
     return false;
-  std::optional<ProgramSystem> system = lowerSystem(data, lowering, {.keepsChoices = true});
+  Lowered<ProgramSystem> system = lowerSystem(data, lowering, {.keepsChoices = true});
   if (!system)
     return false;
   CompiledSteps steps(*system, planWithExpansion(*system, StepPasses::all(), lowering.theBudget()),
@@ -74,7 +74,7 @@ bool shouldUsePrograms(const Question &question, Lowering &lowering) {
   std::optional<DefinitionRef> property = model.findDefinition(question.property);
   if (!property || !question.method.isExplicitAuto || !data->hasProvidersOrBuffers || !whyNotExplicit(*data).empty())
     return true;
-  LtsRef watcher = lowering.lts(*property);
+  LtsRef watcher = lowering.lts(*property).value_or(nullptr);
   return !watcher || !namesMissingValue(*watcher, *data, model);
 }
 
@@ -88,8 +88,8 @@ Lowered<ProgramSystem> lowerPrograms(const Question &question, Lowering &lowerin
   if (question.aim && question.aim != Goal::Kind::DeadlockFree)
     system->cuts = CutSteps::Vanish;
   if (!question.property.empty())
-    if (LoweredInPlace watched = addMonitor(*system, data, question.property, question.observer(), lowering); !watched)
-      return watched.failure();
+    if (Lowered<void> watched = addMonitor(*system, data, question.property, question.observer(), lowering); !watched)
+      return std::unexpected(watched.error());
   return system;
 }
 

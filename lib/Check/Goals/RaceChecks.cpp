@@ -29,7 +29,7 @@ void Checker::checkRaces(const Question &question, std::optional<DefinitionRef> 
     return fallBack(question, definition, engine->refusal(createStringError("a race is about the whole system")));
   Lowered<ProgramSystem> lowered = lowerWithAccesses(*data, lowering);
   if (!lowered)
-    return addLimit(question, lowered.failure());
+    return addLimit(question, lowered.error());
   auto programs = std::make_shared<const ProgramSystem>(std::move(*lowered));
   RaceSystem probed = raceSystemOf(*programs);
   if (!probed.hasClaims && !options.certify)

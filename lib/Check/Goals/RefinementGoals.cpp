@@ -87,16 +87,16 @@ static std::optional<ProgramSystem> watchedByTraces(const Question &question, Wo
   if (!data || model.hasData(question.property))
     return std::nullopt;
   LtsRef property =
-      propertyOfTraces(lowering.lts(*model.findDefinition(question.property), lowering.channelsOf(question.system)),
+      propertyOfTraces(lowering.lts(*model.findDefinition(question.property), lowering.channelsOf(question.system)).value_or(nullptr),
                        most, lowering.theBudget());
   if (!property || namesMissingValue(*property, *data, model))
     return std::nullopt;
-  std::optional<ProgramSystem> programs = lowerSystem(*data, lowering);
+  Lowered<ProgramSystem> programs = lowerSystem(*data, lowering);
   if (!programs)
     return std::nullopt;
   Monitor &monitor = programs->monitor.emplace(monitorOf(*property, *programs->terms));
   matchMessageEvents(monitor.program, *data, model, *programs->terms);
-  return programs;
+  return std::move(*programs);
 }
 
 /// Returns the run of a violation, without the property that represented the specification.
@@ -124,15 +124,15 @@ static Answer answerAboutRun(Run run, const Question &question, Lowering &loweri
   if (run.ending == Run::Ending::Error)
     builder.add(last, LabelTable::Tau, ErrorState);
   Lts line = builder.build(question.system);
-  LoweredLts specification = lowerSpecification(*lowering.theModel().findDefinition(question.property),
+  Lowered<LtsRef> specification = lowerSpecification(*lowering.theModel().findDefinition(question.property),
                                                 lowering.channelsOf(question.system), line.alphabet(), lowering);
   Answer result;
   if (!specification) {
-    result.reason = specification.failure().reason;
+    result.reason = specification.error().reason;
     return result;
   }
   // This comparison is cheap, since the specification has been determinized within a small limit before.
-  result = refinementAnswer(cantFail(refinesTraces(line, *specification, Budget())), question);
+  result = refinementAnswer(cantFail(refinesTraces(line, **specification, Budget())), question);
   assert(result.verdict == Verdict::Violated && "the property allows just the traces of the specification");
   replaceWord(*result.counterexample, std::move(run));
   return result;
@@ -167,11 +167,11 @@ std::optional<Answer> Checker::refinesAsSafety(const Question &question) {
       return refinementAnswer(finding, nullptr, question, lowering);
   }
   std::optional<DefinitionRef> specification = lowering.theModel().findDefinition(question.property);
-  std::optional<Network> network = lowering.networkNamed(question.system);
+  Lowered<Network> network = lowering.networkNamed(question.system);
   if (!network || !specification)
     return std::nullopt;
   LtsRef property = propertyOfTraces(
-      lowerSpecification(*specification, lowering.channelsOf(question.system), network->visibleAlphabet(), lowering),
+      lowerSpecification(*specification, lowering.channelsOf(question.system), network->visibleAlphabet(), lowering).value_or(nullptr),
       most, lowering.theBudget());
   if (!property)
     return std::nullopt;
@@ -189,7 +189,7 @@ std::optional<Answer> Checker::refinesOnTheFly(const Question &question) {
     return std::nullopt;
   if (isSystemLarge)
     return refinesAsSafety(question);
-  LtsRef system = lowerRefiningSystem(question.system, lowering, few);
+  LtsRef system = lowerRefiningSystem(question.system, lowering, few).value_or(nullptr);
   std::optional<Lts> part =
       system ? specificationReachedBy({lowering, question.property}, *system, lowering.channelsOf(question.system), few)
              : std::nullopt;
@@ -220,13 +220,13 @@ void Checker::checkRefines(const Question &question) {
   if (lowering.theDiagnostics().errorCount() != errors)
     return;
   if (!result) {
-    LoweredLts left = lowerRefiningSystem(question.system, lowering, options.engines->schedule().smallSystemStates);
-    LoweredLts right = left ? lowerSpecification(*lowering.theModel().findDefinition(question.property),
-                                                 lowering.channelsOf(question.system), left->alphabet(), lowering)
+    Lowered<LtsRef> left = lowerRefiningSystem(question.system, lowering, options.engines->schedule().smallSystemStates);
+    Lowered<LtsRef> right = left ? lowerSpecification(*lowering.theModel().findDefinition(question.property),
+                                                 lowering.channelsOf(question.system), (*left)->alphabet(), lowering)
                             : left;
     if (!right)
-      return addLimit(question, right.failure());
-    if (Error error = compare(left, right).moveInto(result))
+      return addLimit(question, right.error());
+    if (Error error = compare(*left, *right).moveInto(result))
       return addUnknown(question, CheckKind::Refinement, "", toString(std::move(error)));
   }
   // Look for a run only in a reviewed answer. Nobody reads the others, such as those about candidates for a repair.

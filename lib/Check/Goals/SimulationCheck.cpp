@@ -63,7 +63,7 @@ std::vector<ActionTree> unfoldTree(const SpelledTree &tree) {
 
 /// Where the actions that the simulating side lacks are ignored, its plain `c` has to stand for the values of `c`.
 /// Otherwise none of them would be checked.
-static LoweredLts followerOf(const ComparedSystem &side, const Network &system, const SimulationOptions &options) {
+static Lowered<LtsRef> followerOf(const ComparedSystem &side, const Network &system, const SimulationOptions &options) {
   std::optional<DefinitionRef> definition = side.lowering.theModel().findDefinition(side.name);
   if (definition && options.ignoreForeign)
     return lowerSpecification(*definition, side.lowering.channelsOf(system.name), system.visibleAlphabet(),
@@ -93,11 +93,11 @@ std::optional<Answer> checkSimulation(const ComparedSystem &left, const Compared
   result.system = left.title;
   result.property = right.title;
   Lowered<Network> network = lowerSimulatedSystem(left.name, left.lowering, options.weak);
-  LoweredLts specification = network ? followerOf(right, *network, options) : network.failure();
+  Lowered<LtsRef> specification = network ? followerOf(right, *network, options) : std::unexpected(network.error());
   if (!specification) {
-    if (!specification.failure().isLimit())
+    if (!specification.error().isLimit())
       return std::nullopt;
-    result.reason = specification.failure().reason;
+    result.reason = specification.error().reason;
     result.attempts = {{"translation of " + (network ? right.title : left.title), "not finished"}};
     return result;
   }
@@ -120,7 +120,7 @@ std::optional<Answer> checkSimulation(const ComparedSystem &left, const Compared
       certifyResult(composed(), follower, options, search, budget, found);
     return found;
   };
-  result = compare(*network, *specification, [&] { return left.lowering.ltsNamed(left.name); });
+  result = compare(*network, **specification, [&] { return left.lowering.ltsNamed(left.name).value_or(nullptr); });
   auto compareWhole = [&](const LtsRef &one, const LtsRef &other) {
     return compare(networkOfOne(one), *other, [&] { return one; });
   };

@@ -70,7 +70,7 @@ static std::optional<reference::Process> translateForSource(Lowering &lowering, 
   for (const auto &[channel, named] : messages)
     for (const reference::Words &message : named)
       values[labelOfWords(channel, labels)].push_back(labelOfWords(message, labels));
-  LtsRef lts = lowering.process(leaf, values);
+  LtsRef lts = lowering.process(leaf, values).value_or(nullptr);
   return lts ? std::optional(sourceProcessOf(*lts)) : std::nullopt;
 }
 

@@ -48,20 +48,20 @@ Lowered<Alphabet> specificationAlphabet(StringRef specification, const Alphabet 
   if (const SystemModel *data = lowering.theModel().findSystem(specification)) {
     Lowered<ProgramSystem> programs = lowerSystem(*data, lowering);
     if (!programs)
-      return programs.failure();
+      return std::unexpected(programs.error());
     return labelsOfPrograms(*programs, lowering.channelsOf(specification), occurring);
   }
   Lowered<Network> network = lowering.networkNamed(specification);
   if (!network)
-    return network.failure();
+    return std::unexpected(network.error());
   return network->visibleAlphabet();
 }
 
-LoweredLts asSpecification(const Lts &behavior, StringRef specification, const ChannelNames &channels,
+Lowered<LtsRef> asSpecification(const Lts &behavior, StringRef specification, const ChannelNames &channels,
                            const Alphabet &occurring, Lowering &lowering) {
   Lowered<Alphabet> watched = specificationAlphabet(specification, occurring, lowering);
   if (!watched)
-    return watched.failure();
+    return std::unexpected(watched.error());
   std::vector<LabelId> missing = watched->labels();
   erase_if(missing, [&](LabelId label) { return behavior.alphabet().contains(label); });
   Lts watcher = missing.empty() ? behavior : withBlockedLabels(behavior, missing);
@@ -69,13 +69,13 @@ LoweredLts asSpecification(const Lts &behavior, StringRef specification, const C
                                                       : channels.expandChannels(watcher, occurring));
 }
 
-LoweredLts lowerSpecification(const DefinitionRef &specification, const ChannelNames &channels,
+Lowered<LtsRef> lowerSpecification(const DefinitionRef &specification, const ChannelNames &channels,
                               const Alphabet &occurring, Lowering &lowering) {
   StringRef name = lowering.theModel().definitionName(specification);
-  LoweredLts whole = lowerSpecifiedBehavior(specification, channels, lowering);
+  Lowered<LtsRef> whole = lowerSpecifiedBehavior(specification, channels, lowering);
   if (!whole)
     return whole;
-  return asSpecification(*whole, name, channels, occurring, lowering);
+  return asSpecification(**whole, name, channels, occurring, lowering);
 }
 
 } // namespace tenon

@@ -84,7 +84,7 @@ void Checker::removeMonitor(Answer &result, std::optional<DefinitionRef> definit
     Network own = *run.network;
     own.components.erase(own.components.begin());
     // Prefer the original network, since the search may have used one without failing steps, or the composed product.
-    if (std::optional<Network> written = networkOf(definition);
+    if (Lowered<Network> written = networkOf(definition);
         written && std::ranges::equal(written->components, own.components, {}, &Component::name, &Component::name) &&
         written->priority.has_value() == own.priority.has_value())
       own = std::move(*written);
@@ -120,7 +120,7 @@ void Checker::recheckIgnoringErrors(const Question &question, std::optional<Defi
   results.pop_back();
   Lowered<ProgramSystem> programs = lowerPrograms(question, lowering, /*isHasty=*/true);
   if (!programs)
-    return addLimit(question, CheckKind::Invariant, "", programs.failure());
+    return addLimit(question, CheckKind::Invariant, "", programs.error());
   blockFailures(*programs);
   // An engine that lowers the source itself would see the failing steps again, so use `auto`.
   Question asked = question;

@@ -191,7 +191,7 @@ void Checker::checkStuck(const Question &question, std::optional<DefinitionRef> 
   if (!system && byDeadlock)
     return add(question, std::move(*byDeadlock));
   if (!system)
-    return addLimit(question, system.failure());
+    return addLimit(question, system.error());
   if (!data)
     system->identifyThreads(lowering.theModel());
   if (excusesServers)

@@ -237,7 +237,7 @@ private:
       }
       for (const Goal &goal : model.goals)
         if (const ProcessModel *process = model.findProcess(goal.property.text))
-          if (LtsRef property = lowering.process(*process, {}))
+          if (LtsRef property = lowering.process(*process, {}).value_or(nullptr))
             set_union(*watched, property->alphabet().labels());
     }
     return watched->contains(label);

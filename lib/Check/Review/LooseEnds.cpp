@@ -91,7 +91,7 @@ static bool isOnlyNamed(const OpenEnd &end, bool isSure, const SystemActions &ac
   auto graph = lowering.graph(system, {.firstSubgraphSize = FewStates, .acceptsSubgraph = [&](const SystemGraph &part) {
                                          return !isSure || isUsedIn(part);
                                        }});
-  return graph && !isUsedIn(*graph);
+  return graph && !isUsedIn(**graph);
 }
 
 /// Whether the system is meant as a whole program, without an environment. That is assumed if it has `spawn` or `check

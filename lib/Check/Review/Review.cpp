@@ -181,7 +181,7 @@ std::optional<Review::PropertyAlphabet> Review::propertyAlphabetOf(const Questio
           allowed.insert(transition.labels.begin(), transition.labels.end());
       }
   } else if (std::optional<DefinitionRef> definition = model.findDefinition(watcher.name)) {
-    LtsRef property = lowering.lts(*definition);
+    LtsRef property = lowering.lts(*definition).value_or(nullptr);
     if (!property)
       return std::nullopt;
     alphabet = property->alphabet().labels();
@@ -245,7 +245,7 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *r
                                                       : (!result || result->kind == CheckKind::Repair) &&
                                                             shouldUsePrograms({options, name}, lowering);
   if (isAboutPrograms || hasLargeParts(name, lowering)) {
-    std::optional<ProgramSystem> system =
+    Lowered<ProgramSystem> system =
         lowerSystem(*model.findSystem(name), lowering, {.keepsChoices = true, .isHasty = true});
     if (!system)
       return false;
@@ -262,7 +262,7 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *r
     Verdict never = result && result->searched ? look(FewStates, 0) : Verdict::Unknown;
     return (never == Verdict::Unknown ? look(0, isAsked ? 0 : FewSets) : never) == Verdict::Holds;
   }
-  std::optional<Network> network = data && !whyInfinite(*data).empty() ? std::nullopt : lowering.networkNamed(name);
+  Lowered<Network> network = data && !whyInfinite(*data).empty() ? notLowered() : lowering.networkNamed(name);
   if (!network)
     return false;
   Alphabet occurring = network->alphabet();
@@ -334,7 +334,7 @@ static std::optional<Alphabet> comparedLabels(StringRef specification, const Sys
   std::vector<LabelId> labels;
   for (const Participant &who : actions.participants)
     append_range(labels, map_range(who.parts, std::mem_fn(&Participant::Part::label)));
-  std::optional<Alphabet> watched = specificationAlphabet(specification, {table, labels}, lowering);
+  Lowered<Alphabet> watched = specificationAlphabet(specification, {table, labels}, lowering);
   if (!watched)
     return std::nullopt;
   labels = watched->labels();
@@ -349,7 +349,7 @@ static std::optional<Alphabet> comparedLabels(StringRef specification, const Sys
 static std::optional<ProgramSystem> programsWithArguments(StringRef side, Lowering &lowering) {
   if (!featuresOf(side, "", lowering.theModel()).contains(Feature::StepArguments))
     return std::nullopt;
-  return lowerSystem(*lowering.theModel().findSystem(side), lowering);
+  return toOptional(lowerSystem(*lowering.theModel().findSystem(side), lowering));
 }
 
 /// Whether the system does a step without arguments that has arguments in the specification's labels.
@@ -474,7 +474,7 @@ static std::vector<std::string> componentNamesOf(StringRef system, Lowering &low
   if (const SystemModel *data = model.findSystem(system)) {
     for (const SystemLeaf &leaf : data->leaves)
       names.push_back(data->hasProvidersOrBuffers ? leaf.name : leaf.ltsaName(*model.labels));
-  } else if (std::optional<Network> network = lowering.networkNamed(system)) {
+  } else if (Lowered<Network> network = lowering.networkNamed(system)) {
     for (const Component &component : network->components)
       names.push_back(component.name);
   }

@@ -73,13 +73,13 @@ private:
       return false;
     auto &last = lowering.memo<LastVariables>();
     if (std::exchange(last.of, data) != data) {
-      std::optional<ProgramSystem> system = lowerSystem(*data, lowering, {.keepsChoices = true, .isHasty = true});
+      Lowered<ProgramSystem> system = lowerSystem(*data, lowering, {.keepsChoices = true, .isHasty = true});
       // Drop the ranges that lowering has inferred for `int` variables, since they follow from the system's behavior
       // and not from its types.
       for (ProgramVariable &variable : system ? MutableArrayRef(system->variables) : MutableArrayRef<ProgramVariable>())
         if (variable.item == DataType())
           variable.low = variable.high = std::nullopt;
-      last.system = std::move(system);
+      last.system = toOptional(std::move(system));
     }
     if (!last.system)
       return false;
@@ -110,7 +110,7 @@ private:
   }
 
   void reviewProperty(const ProcessModel &process) {
-    if (LtsRef property = lowering.process(process, {}); property && !property->hasError())
+    if (LtsRef property = lowering.process(process, {}).value_or(nullptr); property && !property->hasError())
       remark(process.name.range,
              "'" + process.name.text + "' allows its actions in any order, so no system can violate it")
           .note("a property sees only the actions that it names; to forbid another, add it with `+ {...}`");

@@ -66,7 +66,7 @@ static bool isOnlyUnderPriority(const CompositeModel &part, const Model &model) 
 /// Warns if `whole` has a fault without its priority, but not with it. All of `whole` is searched, since `part` may
 /// rely on its arguments and neighbors.
 static void warnIfMasked(const CompositeModel &whole, StringRef part, const Answer *checked, Lowering &lowering) {
-  std::optional<Network> network = lowering.compositeNetwork(whole, {});
+  Lowered<Network> network = lowering.compositeNetwork(whole, {});
   if (!network || network->components.empty())
     return;
   Network unrestricted = *network;
@@ -112,7 +112,7 @@ void warnOfMaskedFaults(StringRef system, const Answer *checked, Lowering &lower
 //===----------------------------------------------------------------------===//
 
 static bool hasNoErrorState(StringRef system, Lowering &lowering) {
-  std::optional<Network> network = lowering.theModel().hasData(system) ? std::nullopt : lowering.networkNamed(system);
+  Lowered<Network> network = lowering.theModel().hasData(system) ? notLowered() : lowering.networkNamed(system);
   return network && none_of(network->components, [](const Component &c) { return c.lts->hasError(); });
 }
 

@@ -18,8 +18,8 @@ void remarkOnUnsetVariables(const Answer &invariant, Lowering &lowering, const C
   const ObserverModel &observer = *model.findObserver(invariant.property);
   DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
   std::shared_ptr<const BoundObserver> bound = bindObserver(observer, data, model, unheard);
-  std::optional<ProgramSystem> system =
-      bound ? lowerSystem(data, lowering, {.keepsChoices = true, .isHasty = true}) : std::nullopt;
+  Lowered<ProgramSystem> system =
+      bound ? lowerSystem(data, lowering, {.keepsChoices = true, .isHasty = true}) : notLowered();
   if (!system)
     return;
   DenseSet<VariableId> watched;

@@ -490,7 +490,7 @@ private:
 };
 
 std::optional<ProgramSystem> watchedSystem(const SystemModel &model, StringRef property, Lowering &lowering) {
-  std::optional<ProgramSystem> system = lowerSystem(model, lowering);
+  std::optional<ProgramSystem> system = toOptional(lowerSystem(model, lowering));
   return system && (property.empty() || addMonitor(*system, model, property, nullptr, lowering)) ? std::move(system)
                                                                                                  : std::nullopt;
 }
@@ -509,10 +509,10 @@ std::unique_ptr<StateSpace> spaceOf(StringRef system, Lowering &lowering, const 
     programs->reading = options.reading;
     return std::make_unique<DataSpace>(std::move(*programs), data->leaves, options);
   }
-  std::optional<Network> network = lowering.networkNamed(system);
+  Lowered<Network> network = lowering.networkNamed(system);
   std::optional<DefinitionRef> property = lowering.theModel().findDefinition(options.property);
   return network ? std::make_unique<NetworkSpace>(std::move(*network),
-                                                  property ? lowering.lts(*property) : options.formula, options)
+                                                  property ? lowering.lts(*property).value_or(nullptr) : options.formula, options)
                  : nullptr;
 }
 

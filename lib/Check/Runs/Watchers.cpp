@@ -147,12 +147,12 @@ static std::optional<Watcher> watcherOf(StringRef name, const AssertionModel *as
   const SystemModel *data = model.findSystem(system);
   if (!data) {
     std::optional<DefinitionRef> definition = model.findDefinition(name);
-    LtsRef lts = definition ? lowering.lts(*definition) : formula;
+    LtsRef lts = definition ? lowering.lts(*definition).value_or(nullptr) : formula;
     return lts ? std::optional(Watcher{name.str(), nullptr, lts}) : std::nullopt;
   }
   if (assertion && !formula && !isInvariantFormula(*assertion->formula, model))
     return std::nullopt;
-  std::optional<ProgramSystem> programs = lowerSystem(*data, lowering);
+  Lowered<ProgramSystem> programs = lowerSystem(*data, lowering);
   if (!programs || (!assertion && !addMonitor(*programs, *data, name, nullptr, lowering)))
     return std::nullopt;
   if (formula)

@@ -147,10 +147,10 @@ static std::optional<Run> searchWordIn(const std::shared_ptr<const ProgramSystem
 std::optional<Run> findRunWithTrace(ArrayRef<std::string> word, bool fails, StringRef system, Lowering &lowering) {
   WordSearch search(word, fails, *lowering.theModel().labels, lowering.theBudget());
   if (const SystemModel *data = lowering.theModel().findSystem(system)) {
-    std::optional<ProgramSystem> programs = lowerSystem(*data, lowering);
+    Lowered<ProgramSystem> programs = lowerSystem(*data, lowering);
     return programs ? searchWordIn(std::make_shared<const ProgramSystem>(std::move(*programs)), search) : std::nullopt;
   }
-  std::optional<Network> network = lowering.networkNamed(system);
+  Lowered<Network> network = lowering.networkNamed(system);
   return network ? searchWordIn(*network, search) : std::nullopt;
 }
 

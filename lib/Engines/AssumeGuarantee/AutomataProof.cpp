@@ -65,11 +65,11 @@ Expected<Finding> proveByAutomata(const Question &question, const VerifyOptions 
   if (std::string why = isGuessed ? "" : whyNotDecomposable(question.system, lowering); !why.empty())
     return createStringError(why);
 
-  Lowered<MonitoredSystem> system;
+  Lowered<MonitoredSystem> system = notLowered();
   if (Error obstacle = monitoredSystemOf(question, lowering, options).moveInto(system))
     return obstacle;
   if (!system)
-    return Finding{system.failure()};
+    return Finding{system.error()};
   // Check again: in a system with very many steps, the obstacle may only be found during lowering, which then returns
   // the undivided system.
   if (std::string why = isGuessed ? "" : lowering.whyIndivisible(question.system); !why.empty())

@@ -150,9 +150,9 @@ public:
       leaveUndecided(why);
       return std::move(result);
     }
-    LoweredInPlace lowered = lower();
-    if (lowered.failure().isLimit())
-      leaveUndecided(lowered.failure().reason);
+    Lowered<void> lowered = lower();
+    if (!lowered && lowered.error().isLimit())
+      leaveUndecided(lowered.error().reason);
     else if (!lowered || !(given.empty() ? learn() : check(given)))
       return std::nullopt;
     return std::move(result);
@@ -166,26 +166,26 @@ private:
     return false;
   }
 
-  LoweredInPlace lower() {
+  Lowered<void> lower() {
     bool hasProperty = question.aim != Goal::Kind::ErrorFree;
     if (hasProperty && !model.findObserver(question.property) && !model.findDefinition(question.property)) {
       std::string goal = question.property.empty() ? "this goal" : "'" + question.property + "'";
       refuse("assumptions are for properties and observers, and " + goal + " is neither");
-      return std::nullopt;
+      return reportedErrors();
     }
     Lowered<SystemParts> lowered = lowerParts(system, lowering);
     if (!lowered)
-      return lowered.failure();
+      return std::unexpected(lowered.error());
     for (Program &part : lowered->programs)
-      if (LoweredInPlace copied = expandWithinBudget(part, *lowered->terms, lowering); !copied)
+      if (Lowered<void> copied = expandWithinBudget(part, *lowered->terms, lowering); !copied)
         return copied;
     Lowered<ProgramSystem> joined = joinParts(system, *lowered, lowering);
     if (!joined)
-      return joined.failure();
+      return std::unexpected(joined.error());
     whole = std::move(*joined);
     whole.reading = question.meaning.reading;
     if (hasProperty)
-      if (LoweredInPlace watched = addMonitor(whole, system, question.property, question.observer(), lowering);
+      if (Lowered<void> watched = addMonitor(whole, system, question.property, question.observer(), lowering);
           !watched)
         return watched;
     // Copy the accepting locations back to the parts, because the monitor determines which traces an assumption must
@@ -195,8 +195,8 @@ private:
         location.accepting = same.accepting;
     parts = assumed = std::move(*lowered);
     if (model.findObserver(question.property) && !checkMonitorConstraints(whole, lowering.theDiagnostics(), budget))
-      return std::nullopt;
-    return IsLowered;
+      return reportedErrors();
+    return {};
   }
 
   /// Returns the indices of the system's components (leaves) that pass the test. Skips buffers and shared variables,
@@ -358,7 +358,7 @@ private:
     ProgramSystem trial = whole;
     Lowered<ProgramSystem> joined = joinParts(system, with, lowering);
     if (!joined) {
-      leaveUndecided(joined.failure().reason);
+      leaveUndecided(joined.error().reason);
       return {};
     }
     trial.components = std::move(joined->components);
@@ -448,8 +448,8 @@ private:
     std::optional<Program> assumption = lowering.program(given, *parts.terms, {});
     if (!assumption)
       return false;
-    if (LoweredInPlace copied = expandWithinBudget(*assumption, *parts.terms, lowering); !copied) {
-      refuse(copied.failure().reason);
+    if (Lowered<void> copied = expandWithinBudget(*assumption, *parts.terms, lowering); !copied) {
+      refuse(copied.error().reason);
       return false;
     }
     DenseMap<LabelId, LabelId> meanings;

@@ -100,10 +100,10 @@ static Lowered<MonitoredSystem> plainSystemOf(StringRef name, Lowering &lowering
   std::optional<DefinitionRef> system = lowering.theModel().findDefinition(name);
   Lowered<Network> network = system ? lowering.network(*system) : lowering.defaultNetwork();
   if (!network)
-    return network.failure();
+    return std::unexpected(network.error());
   Lowered<std::vector<Operand>> operands = operandsOf(lowering, *network, system);
   if (!operands)
-    return operands.failure();
+    return std::unexpected(operands.error());
   return MonitoredSystem{std::move(*network), std::move(*operands), nullptr};
 }
 
@@ -116,7 +116,7 @@ static Expected<Lowered<MonitoredSystem>> extendedSystemOf(const Question &quest
   if (hasConditions(question, model)) {
     conditions = bindConditions(*model.findObserver(question.property), system, lowering.theDiagnostics());
     if (!conditions)
-      return LoweringFailure();
+      return reportedErrors();
   }
   Expected<GuessedRanges> guessed = guesses ? guessRanges(system, conditions.get(), lowering) : GuessedRanges();
   if (!guessed)
@@ -134,12 +134,12 @@ static Expected<Lowered<MonitoredSystem>> extendedSystemOf(const Question &quest
       for (Program &part : parts.components)
         part.transitions.clear();
   });
-  if (network.failure().cannotDecompose)
-    return problem(network.failure().reason);
+  if (!network && network.error().cannotDecompose)
+    return problem(network.error().reason);
   if (!obstacle.empty())
     return problem(obstacle);
   if (!network)
-    return network.failure();
+    return std::unexpected(network.error());
   return MonitoredSystem{*network, operandsOfLeaves(system, *network), monitor};
 }
 
@@ -158,7 +158,7 @@ static Expected<Lowered<MonitoredSystem>> partsFor(const Question &question, Low
   Lowered<MonitoredSystem> plain = plainSystemOf(question.system, lowering);
   if (!plain || !hasConditions(question, lowering.theModel()))
     return plain;
-  Lowered<MonitoredSystem> probed;
+  Lowered<MonitoredSystem> probed = notLowered();
   if (Error obstacle = extendedSystemOf(question, *data, /*guesses=*/false, lowering).moveInto(probed))
     return obstacle;
   if (!probed)
@@ -174,7 +174,7 @@ static Expected<Lowered<MonitoredSystem>> partsFor(const Question &question, Low
 
 Expected<Lowered<MonitoredSystem>> monitoredSystemOf(const Question &question, Lowering &lowering,
                                                      const VerifyOptions &options) {
-  Lowered<MonitoredSystem> system;
+  Lowered<MonitoredSystem> system = notLowered();
   if (Error obstacle = partsFor(question, lowering).moveInto(system))
     return obstacle;
   if (!system)
@@ -183,10 +183,10 @@ Expected<Lowered<MonitoredSystem>> monitoredSystemOf(const Question &question, L
   if (question.aim == Goal::Kind::ErrorFree) {
     monitor = emptyProperty(network.table);
   } else if (!monitor) {
-    LoweredLts property = lowering.property(*lowering.theModel().findDefinition(question.property), network);
+    Lowered<LtsRef> property = lowering.property(*lowering.theModel().findDefinition(question.property), network);
     if (!property)
-      return property.failure();
-    monitor = property;
+      return std::unexpected(property.error());
+    monitor = *property;
   }
   if (isTarget(question.property))
     blockFailures(network, *monitor, operands);

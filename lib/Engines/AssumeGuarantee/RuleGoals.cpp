@@ -113,7 +113,7 @@ bool resolveSplit(Question &question, Lowering &lowering, const VerifyOptions &o
   if (options.split.items.empty() || model.findObserver(question.property) || !hasPlainProperty(question, model) ||
       (data && (!whyNotFiniteParts(*data, lowering).empty() || !whyNotDecomposable(question.system, lowering).empty())))
     return true;
-  std::optional<MonitoredSystem> system = cantFail(monitoredSystemOf(question, lowering, options));
+  Lowered<MonitoredSystem> system = cantFail(monitoredSystemOf(question, lowering, options));
   if (!system)
     return !lowering.theDiagnostics().hasErrors();
   Expected<Decomposition> parts =

@@ -49,7 +49,7 @@ private:
   std::string whyUndivided();
   Lowered<MonitoredSystem> lowerSides();
   Lowered<MonitoredSystem> lowerWhole();
-  LoweredLts lowerWithMonitor(const Budget &limits);
+  Lowered<LtsRef> lowerWithMonitor(const Budget &limits);
   void showRunOfPrograms(RuleEvidence &result) const;
 
   const Question &question;
@@ -107,7 +107,7 @@ bool SimulationTask::isWholeCheaper() {
        allowance <= DefaultGraphStates && budget.exceeded() == Budget::Limit::None; allowance *= StateLimitGrowth) {
     if (lowering.hasQuickParts(*data, allowance * WorkOfState))
       return false;
-    if (!lowerWithMonitor(StateLimitedBudget(budget, allowance)).failure().isLimit())
+    if (!lowerWithMonitor(StateLimitedBudget(budget, allowance)).error_or({}).isLimit())
       return true;
   }
   return false;
@@ -133,7 +133,7 @@ bool SimulationTask::isLikeOtherRules() {
 
 /// Lowers the system to separate sides. If that is not possible, sets `undivided`, and the result is meaningless.
 Lowered<MonitoredSystem> SimulationTask::lowerSides() {
-  Lowered<MonitoredSystem> system;
+  Lowered<MonitoredSystem> system = notLowered();
   if (undivided = whyUndivided(); !undivided.empty())
     return system;
   if (data && needsGuessedRanges(*data, lowering))
@@ -148,45 +148,45 @@ Lowered<MonitoredSystem> SimulationTask::lowerSides() {
     undivided = "it has priority";
   else if (system && system->network.components.size() < 2)
     undivided = data && data->leaves.size() > 1 ? LargeParts : "it has a single component";
-  else if (data && system.failure().hasTooManyStates())
+  else if (data && !system && system.error().hasTooManyStates())
     undivided = LargeParts;
   return system;
 }
 
-LoweredLts SimulationTask::lowerWithMonitor(const Budget &limits) {
+Lowered<LtsRef> SimulationTask::lowerWithMonitor(const Budget &limits) {
   Lowered<ProgramSystem> programs = lowerSystem(*data, lowering);
   if (!programs)
-    return programs.failure();
+    return std::unexpected(programs.error());
   programs->reading = question.meaning.reading;
   if (question.aim != Goal::Kind::ErrorFree) {
-    if (LoweredInPlace added = addMonitor(*programs, *data, question.property, nullptr, lowering); !added)
-      return added.failure();
+    if (Lowered<void> added = addMonitor(*programs, *data, question.property, nullptr, lowering); !added)
+      return std::unexpected(added.error());
     if (!checkMonitorConstraints(*programs, lowering.theDiagnostics(), budget))
-      return nullptr;
+      return reportedErrors();
   }
   Expected<Lts> whole = lowerToLts(*programs, limits);
   if (!whole)
-    return LoweringFailure{budget.causeOfFailure(), toString(whole.takeError())};
+    return std::unexpected(LoweringFailure{budget.causeOfFailure(), toString(whole.takeError())});
   watched = std::move(*programs);
   return std::make_shared<const Lts>(std::move(*whole));
 }
 
 Lowered<MonitoredSystem> SimulationTask::lowerWhole() {
-  LoweredLts whole = data && options.allowsEnd
+  Lowered<LtsRef> whole = data && options.allowsEnd
                          ? lowerWithMonitor(budget)
                          : orExploreWhole(lowering.ltsNamed(question.system), question.system, lowering);
   if (!whole)
-    return whole.failure();
-  Network network = networkOfOne(std::make_shared<const Lts>(whole->renamed(question.system)));
-  LoweredLts property = emptyProperty(network.table);
+    return std::unexpected(whole.error());
+  Network network = networkOfOne(std::make_shared<const Lts>((*whole)->renamed(question.system)));
+  Lowered<LtsRef> property = emptyProperty(network.table);
   if (!watched && question.aim != Goal::Kind::ErrorFree) {
     property = lowering.property(*model.findDefinition(question.property), network);
     if (!property)
-      return property.failure();
+      return std::unexpected(property.error());
     if (isTarget(question.property))
-      blockFailures(network, *property);
+      blockFailures(network, **property);
   }
-  return MonitoredSystem{network, {{question.system, network.components}}, property};
+  return MonitoredSystem{network, {{question.system, network.components}}, *property};
 }
 
 /// Replaces the counterexample by a run of the programs, because a run of the transition system shows neither
@@ -221,7 +221,7 @@ Expected<Finding> SimulationTask::run() {
     options.asksForRun |= options.allowsEnd;
   }
   if (!system)
-    return Finding{system.failure()};
+    return Finding{system.error()};
   Expected<Decomposition> sides = decompose(system->network, system->operands, question.property, system->monitor,
                                             splitFor(system->operands, options));
   if (!sides)

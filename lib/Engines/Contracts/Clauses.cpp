@@ -36,7 +36,7 @@ ChannelValues channelValuesAmong(const Alphabet &labels, const Copy &copy) {
 //===----------------------------------------------------------------------===//
 
 /// Converts a safety formula over actions to a property automaton, or fails with the reason why that is impossible.
-static Expected<LoweredLts> formulaAsProperty(StringRef name, const TemporalFormula &formula, const Model &model,
+static Expected<Lowered<LtsRef>> formulaAsProperty(StringRef name, const TemporalFormula &formula, const Model &model,
                                               const Alphabet *occurring, const Budget &budget) {
   if (any_of(model.fluents, [](const Fluent &fluent) { return fluent.condition != nullptr; }))
     return createStringError("'" + name + "' looks at variables");
@@ -44,17 +44,17 @@ static Expected<LoweredLts> formulaAsProperty(StringRef name, const TemporalForm
     return createStringError("'" + name + "' demands that something eventually happens");
   std::optional<Lts> monitor = safetyMonitor(model, formula, budget, occurring);
   if (!monitor)
-    return LoweringFailure::fromExhaustedBudget(budget);
+    return std::unexpected(LoweringFailure::fromExhaustedBudget(budget));
   if (LtsRef property = asProperty(*monitor))
     return property;
   return createStringError("'" + name + "' depends on steps that it does not name");
 }
 
-Expected<LoweredLts> monitorOfGoal(StringRef name, const Network &network, Lowering &lowering) {
+Expected<Lowered<LtsRef>> monitorOfGoal(StringRef name, const Network &network, Lowering &lowering) {
   const Model &model = lowering.theModel();
   if (name.empty())
     return universalProperty(model.labels);
-  LoweredLts property;
+  Lowered<LtsRef> property = reportedErrors();
   if (std::optional<DefinitionRef> definition = model.findDefinition(name)) {
     property = lowering.property(*definition, lowering.channelsOf(network.name), network.alphabet());
   } else if (!model.findAssertion(name)) {
@@ -67,23 +67,23 @@ Expected<LoweredLts> monitorOfGoal(StringRef name, const Network &network, Lower
   }
   if (!property)
     return property;
-  if (network.priority && !property->isDeterministic())
+  if (network.priority && !(*property)->isDeterministic())
     return createStringError("the system has priority, and the property is not deterministic");
-  return network.restrictToVisible(*network.overRules(property));
+  return network.restrictToVisible(*network.overRules(*property));
 }
 
 /// Converts the formula of a clause to a property automaton. A bare channel name in the formula also matches those
 /// values of the channel that the formula mentions.
-static LoweredLts formulaOfClause(const Name &name, ArrayRef<Value> arguments, const Copy &copy, Lowering &lowering) {
+static Lowered<LtsRef> formulaOfClause(const Name &name, ArrayRef<Value> arguments, const Copy &copy, Lowering &lowering) {
   const Model &model = lowering.theModel();
   const AssertionModel &assertion = *model.findAssertion(name.text);
   if (lowering.reportDeferred(assertion.deferredErrors))
-    return nullptr;
+    return reportedErrors();
   TemporalFormulaRef formula =
       arguments.empty() ? assertion.formula
                         : FormulaExpander(model, lowering.theEvaluator()).expand(*assertion.declaration, arguments);
   if (!formula)
-    return nullptr;
+    return reportedErrors();
   std::vector<LabelId> named;
   collectLabels(model, *formula, named);
   ChannelValues values = channelValuesAmong({model.labels, named}, copy);
@@ -96,23 +96,23 @@ static LoweredLts formulaOfClause(const Name &name, ArrayRef<Value> arguments, c
   own.fluents.resize(model.fluents.size());
   for (uint32_t number : fluentsOf(*formula))
     own.fluents[number] = withLabels(model.fluents[number], *model.labels, widen);
-  Expected<LoweredLts> property =
+  Expected<Lowered<LtsRef>> property =
       formulaAsProperty(name.text, *withLabels(formula.get(), widen), own, nullptr, lowering.theBudget());
   if (!property) {
     lowering.theDiagnostics()
         .error(name.range,
                "a contract lists properties and safety formulas over actions, but " + toString(property.takeError()))
         .note(assertion.name.range, "it is defined here");
-    return nullptr;
+    return reportedErrors();
   }
   if (!*property)
     return *property;
   // Add self-loops for mentioned labels that the monitor omits. Otherwise such a value would be matched by its
   // channel's bare name.
   LtsBuilder builder(model.labels);
-  builder.copy(**property);
+  builder.copy(***property);
   for (LabelId label : named)
-    for (StateId s = 0; s < builder.stateCount() && !(*property)->alphabet().contains(label); ++s)
+    for (StateId s = 0; s < builder.stateCount() && !(**property)->alphabet().contains(label); ++s)
       builder.add(s, label, s);
   return std::make_shared<const Lts>(builder.build(name.text.str()));
 }
@@ -125,23 +125,23 @@ static Lowered<Component> monitorOfClause(const ContractModel::Clause &clause, c
   for (const Expression *argument : clause.arguments) {
     std::optional<Value> value = lowering.theEvaluator().evaluate(*argument, env);
     if (!value)
-      return std::nullopt;
+      return reportedErrors();
     leaf.arguments.push_back(*value);
   }
   std::optional<DefinitionRef> definition = model.findDefinition(leaf.definition);
   leaf.kind = definition.value_or(DefinitionRef()).kind;
-  LoweredLts lts =
+  Lowered<LtsRef> lts =
       definition ? lowering.process(leaf, copy.channels) : formulaOfClause(clause.name, leaf.arguments, copy, lowering);
   if (!lts)
-    return lts.failure();
+    return std::unexpected(lts.error());
   std::string name = leaf.ltsaName(*model.labels);
-  if (lts->isDeterministic())
-    return Component{name, lts};
+  if ((*lts)->isDeterministic())
+    return Component{name, *lts};
   lowering.theDiagnostics()
       .error(clause.name.range, "a contract needs deterministic properties, but '" + name +
                                     "' has a silent step or a choice between equal actions")
       .note("a property gets these if it begins in ERROR, hides actions or gives two of them one name");
-  return std::nullopt;
+  return reportedErrors();
 }
 
 Lowered<Component> clauseAutomaton(const ContractModel &contract, const ContractModel::Clause &clause,
@@ -247,11 +247,11 @@ Lowered<Clauses> clausesOf(const ContractModel &contract, const Copy &copy, Lowe
   for (const ContractModel::Clause &clause : contract.followed) {
     Lowered<Component> written = monitorOfClause(clause, env, withNamesOnLinks(copy, lowering.theModel()), lowering);
     if (!written)
-      return written.failure();
+      return std::unexpected(written.error());
     Component protocol = withReaderLabels(*written, copy, lowering.theModel());
     if ((isStrict && !checkOwnActions(protocol, /*isProtocol=*/true, clause.name.range, copy, lowering)) ||
         !checkDirections(protocol, clause.name.range, copy, lowering))
-      return std::nullopt;
+      return reportedErrors();
     addProtocol(clauses, protocol, copy);
   }
   for (bool isGuarantee : {false, true})
@@ -261,7 +261,7 @@ Lowered<Clauses> clausesOf(const ContractModel &contract, const Copy &copy, Lowe
           (isGuarantee && isStrict &&
            !checkOwnActions(*monitor, /*isProtocol=*/false, clause.name.range, copy, lowering)) ||
           (!isGuarantee && !checkAssumedValues(*monitor, clause.name.range, copy, lowering)))
-        return monitor.failure();
+        return std::unexpected(monitor.error_or({}));
       (isGuarantee ? clauses.guarantees : clauses.assumptions).push_back(std::move(*monitor));
     }
   return clauses;
@@ -394,7 +394,7 @@ Lowered<Clauses> clausesInSystem(const Clauses &clauses, const Copy &copy, const
     for (Component &clause : isGuarantee ? placed.guarantees : placed.assumptions) {
       clause.lts = ClausePlacer(*clause.lts, isGuarantee, copy, whole).build(budget);
       if (!clause.lts)
-        return LoweringFailure::fromExhaustedBudget(budget);
+        return std::unexpected(LoweringFailure::fromExhaustedBudget(budget));
     }
   return placed;
 }

@@ -22,7 +22,7 @@ Lowered<Clauses> clausesInSystem(const Clauses &clauses, const Copy &copy, const
 
 /// Returns the property or safety formula of a goal as a monitor over the rules of the system. An empty name gives a
 /// monitor that observes nothing. An error explains why contracts cannot prove the goal.
-llvm::Expected<LoweredLts> monitorOfGoal(llvm::StringRef name, const Network &network, Lowering &lowering);
+llvm::Expected<Lowered<LtsRef>> monitorOfGoal(llvm::StringRef name, const Network &network, Lowering &lowering);
 
 /// Returns the channels of a copy that occur in `labels`, each with those of its values that occur there.
 ChannelValues channelValuesAmong(const Alphabet &labels, const Copy &copy);

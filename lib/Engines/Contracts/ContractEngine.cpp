@@ -87,17 +87,17 @@ static Finding checkOn(const Lowered<LeafNetwork> &alone, const ContractModel &c
                        const Task &task, const Budget &budget) {
   Lowering &lowering = *task.lowering;
   if (!alone)
-    return Finding{alone.failure()};
+    return Finding{alone.error()};
   Copy copy = isolatedCopyOf(contract.definition.text, arguments, *alone, lowering);
   Lowered<Clauses> clauses = clausesOf(contract, copy, lowering, !lowering.memo<MissingActions>().areTolerated);
   if (clauses)
     clauses = clausesInSystem(*clauses, copy, *alone, budget);
   if (!clauses)
-    return Finding{clauses.failure()};
+    return Finding{clauses.error()};
   auto [result, report] = ContractChecker(*alone, task).decide(copy, *clauses, budget);
   if (result.verdict == Verdict::Holds)
     if (Lowered<Clauses> strict = clausesOf(contract, copy, lowering, /*isStrict=*/true); !strict)
-      return Finding{strict.failure()};
+      return Finding{strict.error()};
   RuleEvidence evidence;
   evidence.verdict = result.verdict;
   evidence.reason = result.reason;
@@ -139,7 +139,7 @@ static Expected<Finding> checkInIsolation(const ContractModel &contract, ArrayRe
   Value open = Value::ofLabel(model.labels->intern(OpenArgument), *model.labels);
   if (!contract.parameters.empty() && is_contained(arguments, open))
     return createStringError("the contract has parameters, and '" + name + "' gets an argument only in the run");
-  Lowered<LeafNetwork> alone, disturbed;
+  Lowered<LeafNetwork> alone = notLowered(), disturbed = notLowered();
   if (Error obstacle = isolatedLeafNetwork(name, arguments, lowering).moveInto(alone))
     return obstacle;
   Finding finding = checkOn(alone, contract, arguments, task, budget);
@@ -346,12 +346,12 @@ public:
     if (question.aim == Goal::Kind::Contract)
       return checkAllCopies(*findContract(task.lowering->theModel(), question.system, question.property)->contract,
                             task, budget);
-    Lowered<SystemWithContracts> argument;
+    Lowered<SystemWithContracts> argument = notLowered();
     bool isStrict = !task.lowering->memo<MissingActions>().areTolerated;
     if (Error obstacle = systemWithContractsFor(question, *task.lowering, isStrict).moveInto(argument))
       return obstacle;
     if (!argument)
-      return Finding{argument.failure()};
+      return Finding{argument.error()};
     RuleEvidence evidence = ContractProof(*argument, task, budget).run();
     // Report missing actions after all if no contract was broken. They are tolerated only so that a repair can start
     // from the violating run.
@@ -360,7 +360,7 @@ public:
         if (auto strict = clausesOf(*task.lowering->theModel().goals[one.goal].contract, argument->copies[one.copy],
                                     *task.lowering, /*isStrict=*/true);
             !strict)
-          return Finding{strict.failure()};
+          return Finding{strict.error()};
     return Finding{std::move(evidence)};
   }
 };

@@ -22,7 +22,7 @@ namespace tenon {
 static MapVector<LabelId, const ChannelModel *> writtenLabels(const SystemLeaf &leaf, Lowering &lowering) {
   LabelTable &labels = *lowering.theModel().labels;
   MapVector<LabelId, const ChannelModel *> written;
-  for (LabelId label : leaf.component ? leaf.component->alphabet : lowering.process(leaf)->alphabet().labels())
+  for (LabelId label : leaf.component ? leaf.component->alphabet : (*lowering.process(leaf))->alphabet().labels())
     written[label] = nullptr;
   if (!leaf.component)
     return written;
@@ -145,7 +145,7 @@ bool onlyFailsWith(const Lts &lts, LabelId label) {
 
 static Expected<Lowered<LeafNetwork>> withRuleNames(SystemModel system, Lowered<Network> network, Lowering &lowering) {
   if (!network)
-    return network.failure();
+    return std::unexpected(network.error());
   if (network->components.size() != system.leaves.size())
     return createStringError("some parts of '" + system.name + "' have to be composed first");
   LeafNetwork whole;
@@ -179,15 +179,15 @@ Expected<Lowered<LeafNetwork>> leafNetworkOf(StringRef system, Lowering &lowerin
     if (std::string why = whyDeclined(featuresOf(*data), FeaturesOfParts); !why.empty())
       return createStringError(why);
     Lowered<Network> parts = lowering.extendedNetwork(*data, [](ProgramSystem &) {});
-    if (parts.failure().cannotDecompose)
-      return createStringError(parts.failure().reason);
+    if (!parts && parts.error().cannotDecompose)
+      return createStringError(parts.error().reason);
     return withRuleNames(*data, std::move(parts), lowering);
   }
   Lowered<Network> network = lowering.networkNamed(system);
   std::optional<SystemModel> leaves =
       network ? flatten(composite, {}, model, lowering.theEvaluator(), asLoweringDoes(lowering)) : std::nullopt;
   if (!leaves)
-    return network.failure();
+    return std::unexpected(network.error_or({}));
   return withRuleNames(std::move(*leaves), std::move(network), lowering);
 }
 
@@ -240,8 +240,8 @@ Expected<Lowered<LeafNetwork>> isolatedLeafNetwork(StringRef definition, ArrayRe
   std::optional<SystemModel> system =
       flattenIsolated(definition, arguments, model, lowering.theEvaluator(), asLoweringDoes(lowering));
   if (!system)
-    return LoweringFailure();
-  Lowered<Network> network;
+    return reportedErrors();
+  Lowered<Network> network = notLowered();
   if (any_of(system->leaves, [](const SystemLeaf &leaf) { return leaf.component != nullptr; })) {
     if (std::string why = whyDeclined(featuresOf(*system), FeaturesOfParts); !why.empty())
       return createStringError(why);
@@ -250,8 +250,8 @@ Expected<Lowered<LeafNetwork>> isolatedLeafNetwork(StringRef definition, ArrayRe
       closed = openToEnvironment(programs, ChannelNames(*system, model));
       addInterference(programs, changed);
     });
-    if (network.failure().cannotDecompose)
-      return createStringError(network.failure().reason);
+    if (!network && network.error().cannotDecompose)
+      return createStringError(network.error().reason);
     if (closed)
       return createStringError("a process of '" + definition + "' follows the channel '" + model.labels->text(*closed) +
                                "', on which several of its components wait for the environment");
@@ -259,10 +259,10 @@ Expected<Lowered<LeafNetwork>> isolatedLeafNetwork(StringRef definition, ArrayRe
              model.findDefinition(definition)->kind == DefinitionKind::Composite &&
              !asLoweringDoes(lowering).staysWhole(*composite)) {
     network = lowering.compositeNetwork(*composite, arguments);
-  } else if (LoweredLts lts = lowering.process(system->leaves.front())) {
-    network = networkOfOne(lts);
+  } else if (Lowered<LtsRef> lts = lowering.process(system->leaves.front())) {
+    network = networkOfOne(*lts);
   } else {
-    return lts.failure();
+    return std::unexpected(lts.error());
   }
   Expected<Lowered<LeafNetwork>> alone = withRuleNames(std::move(*system), std::move(network), lowering);
   if (alone && *alone)

@@ -273,7 +273,7 @@ private:
 } // namespace
 
 std::string draftProtocols(const Question &question, const EngineTable &engines, Lowering &lowering) {
-  Lowered<SystemWithContracts> argument;
+  Lowered<SystemWithContracts> argument = notLowered();
   if (errorToBool(systemWithContractsFor(question, lowering).moveInto(argument)) || !argument ||
       !argument->obligations.empty())
     return "";
@@ -286,11 +286,11 @@ Expected<DraftedText> draftContracts(const Question &question, const Answer &ans
   const Engine &engine = *engines.findMethod(ContractsMethod)->engine;
   if (std::string obstacle = engine.whyUnsupported(task); !obstacle.empty())
     return problem(engine.refusal(createStringError(obstacle)));
-  Lowered<SystemWithContracts> argument;
+  Lowered<SystemWithContracts> argument = notLowered();
   if (Error obstacle = systemWithContractsFor(question, lowering).moveInto(argument))
     return problem(engine.refusal(std::move(obstacle)));
   if (!argument)
-    return problem(argument.failure().isLimit() ? argument.failure().reason : "the goal or a contract has an error");
+    return problem(argument.error().isLimit() ? argument.error().reason : "the goal or a contract has an error");
   bool hasContracts = !argument->obligations.empty();
   if (hasContracts && proves(""))
     return DraftedText();

@@ -52,15 +52,15 @@ Expected<IsolatedContract> isolateContract(const ContractModel &contract, ArrayR
                                            Lowering &lowering) {
   const Model &model = lowering.theModel();
   StringRef name = contract.definition.text;
-  Lowered<LeafNetwork> alone;
+  Lowered<LeafNetwork> alone = notLowered();
   if (Error obstacle = isolatedLeafNetwork(name, arguments, lowering).moveInto(alone))
     return obstacle;
   if (!alone)
-    return problem(alone.failure().reason);
+    return problem(alone.error().reason);
   Copy copy = isolatedCopyOf(name, arguments, *alone, lowering);
   Lowered<Clauses> clauses = clausesOf(contract, copy, lowering, /*isStrict=*/false);
   if (!clauses)
-    return problem(clauses.failure().isLimit() ? clauses.failure().reason : "the contract has an error");
+    return problem(clauses.error().isLimit() ? clauses.error().reason : "the contract has an error");
   std::vector<LabelId> named;
   for (const Component &clause : concat<Component>(clauses->assumptions, clauses->guarantees))
     append_range(named, clause.lts->alphabet().labels());

@@ -102,7 +102,7 @@ private:
         return std::nullopt;
     if (withGuarantee)
       clauses.guarantees.push_back({"guarantee", part.guarantee});
-    return clausesInSystem(clauses, copy, whole, budget);
+    return toOptional(clausesInSystem(clauses, copy, whole, budget));
   }
 
   bool weakenToAllow(const Part &part, size_t end, const Copy &copy, const Trace &run) {
@@ -302,7 +302,7 @@ static std::vector<IsolatedInstance> instancesAlone(const SystemWithContracts &a
     auto [known, isNew] = positions.try_emplace(
         instanceName(border.definition, border.arguments, *lowering.theModel().labels), instances.size());
     if (isNew) {
-      Lowered<LeafNetwork> alone;
+      Lowered<LeafNetwork> alone = notLowered();
       if (errorToBool(isolatedLeafNetwork(border.definition, border.arguments, lowering).moveInto(alone)) || !alone)
         return {};
       Copy itself = isolatedCopyOf(border.definition, border.arguments, *alone, lowering);

@@ -194,7 +194,7 @@ DraftedContracts contractsFromClaims(const PartClaims &claims, bool exact, const
     const SystemLeaf &border = argument.copies[copies.front()].border;
     if (!claimed.contains(border.definition) || failed.contains(border.definition))
       continue;
-    Lowered<LeafNetwork> alone;
+    Lowered<LeafNetwork> alone = notLowered();
     consumeError(isolatedLeafNetwork(border.definition, border.arguments, lowering).moveInto(alone));
     if (auto draft =
             alone ? InstanceDrafter(copies, *alone, claims, argument, engines, lowering).run(exact) : std::nullopt)

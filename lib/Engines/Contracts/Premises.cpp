@@ -37,7 +37,7 @@ Lowered<std::vector<Obligation>> obligationsOf(ArrayRef<Copy> copies, const Leaf
       if (clauses)
         clauses = clausesInSystem(*clauses, copy, whole, lowering.theBudget());
       if (!clauses)
-        return clauses.failure();
+        return std::unexpected(clauses.error());
       obligations.push_back({static_cast<uint32_t>(goal - model.goals.data()), number, std::move(*clauses)});
     }
   return obligations;
@@ -45,24 +45,24 @@ Lowered<std::vector<Obligation>> obligationsOf(ArrayRef<Copy> copies, const Leaf
 
 Expected<Lowered<SystemWithContracts>> systemWithContractsFor(const Question &question, Lowering &lowering,
                                                               bool isStrict) {
-  Lowered<LeafNetwork> whole;
+  Lowered<LeafNetwork> whole = notLowered();
   if (Error obstacle = leafNetworkOf(question.system, lowering).moveInto(whole))
     return obstacle;
   if (!whole)
-    return whole.failure();
-  LoweredLts goalMonitor;
+    return std::unexpected(whole.error());
+  Lowered<LtsRef> goalMonitor = notLowered();
   if (Error obstacle = monitorOfGoal(question.property, whole->network, lowering).moveInto(goalMonitor))
     return obstacle;
   if (!goalMonitor)
-    return goalMonitor.failure();
+    return std::unexpected(goalMonitor.error());
   const Model &model = lowering.theModel();
   // If the property mentions a value that its channel lacks, lower the programs to get the default method's diagnostic.
   if (std::optional<DefinitionRef> property = model.findDefinition(question.property);
       property && model.findSystem(question.system) &&
-      namesMissingValue(*lowering.lts(*property), whole->system, model))
+      namesMissingValue(**lowering.lts(*property), whole->system, model))
     if (Lowered<ProgramSystem> programs = lowerPrograms(question, lowering); !programs)
-      return programs.failure();
-  SystemWithContracts argument{std::move(*whole), {question.property, goalMonitor}, {}, {}};
+      return std::unexpected(programs.error());
+  SystemWithContracts argument{std::move(*whole), {question.property, *goalMonitor}, {}, {}};
   StringSet<> definitions;
   for (const Goal &goal : model.goals)
     if (goal.contract)
@@ -71,7 +71,7 @@ Expected<Lowered<SystemWithContracts>> systemWithContractsFor(const Question &qu
     return unfit;
   Lowered<std::vector<Obligation>> obligations = obligationsOf(argument.copies, argument.whole, lowering, isStrict);
   if (!obligations)
-    return obligations.failure();
+    return std::unexpected(obligations.error());
   argument.obligations = std::move(*obligations);
   return Lowered<SystemWithContracts>(std::move(argument));
 }

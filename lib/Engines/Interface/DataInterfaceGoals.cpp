@@ -45,8 +45,8 @@ public:
 
 private:
   // The system and what is seen of it.
-  LoweredInPlace lower();
-  LoweredInPlace chooseLabels();
+  Lowered<void> lower();
+  Lowered<void> chooseLabels();
   std::vector<LabelId> allLabels() const;
   std::optional<ProgramVariable> valueOf(LabelId label) const;
   VisibleLabel visibleLabel(LabelId label) const;
@@ -86,10 +86,10 @@ std::optional<InterfaceEvidence> DataInterfaceTask::unknown(std::string reason) 
   return std::move(result);
 }
 
-LoweredInPlace DataInterfaceTask::lower() {
+Lowered<void> DataInterfaceTask::lower() {
   Lowered<OpenPart> part = lowerOpenPart(lowering, question, options, /*isWatched=*/true);
   if (!part)
-    return part.failure();
+    return std::unexpected(part.error());
   system = std::move(part->system);
   environmentActions = std::move(part->environmentActions);
   result.notes = std::move(part->notes);
@@ -177,13 +177,13 @@ VisibleLabel DataInterfaceTask::visibleLabel(LabelId label) const {
   return {label, valueOf(label)};
 }
 
-LoweredInPlace DataInterfaceTask::chooseLabels() {
+Lowered<void> DataInterfaceTask::chooseLabels() {
   std::vector<LabelId> all = allLabels(), chosen;
   if (options.alphabet.empty()) {
     Lowered<std::vector<LabelId>> seen =
         visibleByDefault(lowering, question, all, environmentActions, /*isMayMust=*/true);
     if (!seen)
-      return seen.failure();
+      return std::unexpected(seen.error());
     chosen = std::move(*seen);
     append_range(chosen, openOperations(*system));
   }
@@ -203,8 +203,8 @@ LoweredInPlace DataInterfaceTask::chooseLabels() {
       visible.push_back(visibleLabel(label));
   }
   if (lowering.theDiagnostics().errorCount() != 0)
-    return std::nullopt;
-  return IsLowered;
+    return reportedErrors();
+  return {};
 }
 
 void DataInterfaceTask::collectUses(const EnvironmentView &view) {
@@ -464,11 +464,11 @@ bool DataInterfaceTask::forbidsHarmless(const MayMustInterface &found, const Ope
 }
 
 std::optional<InterfaceEvidence> DataInterfaceTask::find() {
-  LoweredInPlace prepared = lower();
+  Lowered<void> prepared = lower();
   if (prepared)
     prepared = chooseLabels();
   if (!prepared)
-    return prepared.failure().isLimit() ? unknown(prepared.failure().reason) : std::nullopt;
+    return prepared.error().isLimit() ? unknown(prepared.error().reason) : std::nullopt;
   if (!hasSolver())
     return unknown(needsSolver());
   EnvironmentView view(*system, visible, budget);

@@ -21,7 +21,7 @@ public:
   Selection(Lowering &lowering, const InterfaceQuestion &question, const Lts &component, const Lts *property)
       : lowering(lowering), model(lowering.theModel()), question(question), component(component), property(property) {}
 
-  std::optional<std::vector<LabelId>> byPrefixes(ArrayRef<std::string> prefixes);
+  Lowered<std::vector<LabelId>> byPrefixes(ArrayRef<std::string> prefixes);
   Lowered<std::vector<LabelId>> byModel(std::vector<LabelId> environmentActions);
 
 private:
@@ -46,7 +46,7 @@ std::vector<LabelId> Selection::allLabels() const {
   return labels;
 }
 
-std::optional<std::vector<LabelId>> Selection::byPrefixes(ArrayRef<std::string> prefixes) {
+Lowered<std::vector<LabelId>> Selection::byPrefixes(ArrayRef<std::string> prefixes) {
   std::vector<LabelId> all = allLabels(), chosen;
   std::vector<bool> isUsed(prefixes.size());
   for (LabelId label : all) {
@@ -65,7 +65,7 @@ std::optional<std::vector<LabelId>> Selection::byPrefixes(ArrayRef<std::string> 
       lowering.theDiagnostics().error(SMRange(), "no action of " + Twine(owners) + " is '" + prefix +
                                                      "' or begins with '" + prefix + ".'");
   if (is_contained(isUsed, false))
-    return std::nullopt;
+    return reportedErrors();
   return chosen;
 }
 
@@ -87,7 +87,7 @@ Lowered<std::vector<LabelId>> visibleByDefault(Lowering &lowering, const Interfa
   erase_if(own, [&](LabelId label) { return foreign.contains(label); });
   Lowered<DenseSet<LabelId>> shared = sharedActions(lowering, question.component, own, isMayMust);
   if (!shared)
-    return shared.failure();
+    return std::unexpected(shared.error());
   const SystemModel *data = model.findSystem(question.componentName(model));
   std::vector<LabelId> steps = data ? namedStepsOf(*data, *model.labels) : std::vector<LabelId>();
   erase_if(labels, [&](LabelId label) {

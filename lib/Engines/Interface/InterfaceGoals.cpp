@@ -54,12 +54,12 @@ private:
   std::optional<InterfaceEvidence> find();
   std::optional<InterfaceEvidence> check(Lts given);
   /// Lowers the system and chooses the alphabet. If `given` is not null, translates it to the system's labels.
-  LoweredInPlace prepare(Lts *given);
+  Lowered<void> prepare(Lts *given);
   void takeThread(Lts *given);
   bool isAbsentValue(LabelId label) const;
   Lts overSystemLabels(const Lts &given) const;
-  LoweredLts lowerComponent();
-  LoweredInPlace compose();
+  Lowered<LtsRef> lowerComponent();
+  Lowered<void> compose();
   void warnOfForeignProperty() const;
   void chooseAlphabet(std::vector<LabelId> visible, const Lts *given);
   /// Returns an unknown verdict if the failure is a limit, or nullopt if it has been reported as a diagnostic.
@@ -116,8 +116,8 @@ std::optional<InterfaceEvidence> InterfaceTask::unknown(const LoweringFailure &f
 
 static std::vector<LabelId> openOperationsOf(Lowering &lowering, const InterfaceQuestion &question) {
   const SystemModel *data = lowering.theModel().findSystem(lowering.theModel().definitionName(question.component));
-  std::optional<ProgramSystem> system =
-      data && data->hasProvidersOrBuffers ? lowerSystem(*data, lowering, {.isOpen = true}) : std::nullopt;
+  Lowered<ProgramSystem> system =
+      data && data->hasProvidersOrBuffers ? lowerSystem(*data, lowering, {.isOpen = true}) : notLowered();
   return system ? openOperations(*system) : std::vector<LabelId>();
 }
 
@@ -129,7 +129,7 @@ static bool isOpenComposite(Lowering &lowering, const InterfaceQuestion &questio
 }
 
 /// Lowers the component to an LTS. The result includes the question's observer, but not a property that is a process.
-LoweredLts InterfaceTask::lowerComponent() {
+Lowered<LtsRef> InterfaceTask::lowerComponent() {
   const SystemModel *data = model.findSystem(componentName);
   bool isShared = data && !outsideUsesOf(*data, model).empty();
   if (!isShared && question.observer.empty() && !isOpenComposite(lowering, question))
@@ -139,37 +139,37 @@ LoweredLts InterfaceTask::lowerComponent() {
                         : isShared || !openOperationsOf(lowering, question).empty() ? whyInfinite(*data)
                                                                                     : whyUnbounded(*data, lowering);
       !why.empty())
-    return LoweringFailure{Budget::Limit::States, why};
+    return std::unexpected(LoweringFailure{Budget::Limit::States, why});
   Lowered<OpenPart> part = lowerOpenPart(lowering, question, options, /*isWatched=*/!question.observer.empty());
   if (!part)
-    return part.failure();
+    return std::unexpected(part.error());
   environmentActions = std::move(part->environmentActions);
   result.notes = std::move(part->notes);
   Expected<Lts> states = lowerToLts(part->system, budget);
   if (!states)
-    return LoweringFailure{budget.causeOfFailure(), toString(states.takeError())};
+    return std::unexpected(LoweringFailure{budget.causeOfFailure(), toString(states.takeError())});
   return std::make_shared<const Lts>(states->renamed(componentName));
 }
 
-LoweredInPlace InterfaceTask::compose() {
-  LoweredLts alone = lowerComponent();
+Lowered<void> InterfaceTask::compose() {
+  Lowered<LtsRef> alone = lowerComponent();
   if (!alone)
-    return alone.failure();
-  system = component = alone;
+    return std::unexpected(alone.error());
+  system = component = *alone;
   if (!question.property)
-    return IsLowered;
-  LoweredLts watcher = lowering.property(*question.property, channels, component->alphabet());
+    return {};
+  Lowered<LtsRef> watcher = lowering.property(*question.property, channels, component->alphabet());
   if (!watcher)
-    return watcher.failure();
-  property = watcher;
+    return std::unexpected(watcher.error());
+  property = *watcher;
   warnOfForeignProperty();
   Network network{
       component->name(), model.labels, {{property->name(), property}, {component->name(), component}}, {}, {}};
   Expected<Lts> composed = tenon::compose(network, budget);
   if (!composed)
-    return LoweringFailure::of(composed.takeError(), budget);
+    return std::unexpected(LoweringFailure::of(composed.takeError(), budget));
   system = std::make_shared<const Lts>(std::move(*composed));
-  return IsLowered;
+  return {};
 }
 
 /// Warns if the property shares no action with the component. The interface then only restates the property.
@@ -233,17 +233,17 @@ void InterfaceTask::takeThread(Lts *given) {
   result.report->internal = thread->internal;
 }
 
-LoweredInPlace InterfaceTask::prepare(Lts *given) {
+Lowered<void> InterfaceTask::prepare(Lts *given) {
   if (thread) {
     takeThread(given);
-    return IsLowered;
+    return {};
   }
-  if (LoweredInPlace composed = compose(); !composed)
+  if (Lowered<void> composed = compose(); !composed)
     return composed;
   Lowered<std::vector<LabelId>> visible =
       visibleLabels(lowering, question, *component, property.get(), environmentActions, options.alphabet);
   if (!visible)
-    return visible.failure();
+    return std::unexpected(visible.error());
   if (options.alphabet.empty()) // Open operations need the environment, so they are always visible.
     for (LabelId label : channels.expandChannels(openOperationsOf(lowering, question), component->alphabet()))
       if (component->alphabet().contains(label))
@@ -253,7 +253,7 @@ LoweredInPlace InterfaceTask::prepare(Lts *given) {
   if (given && !channels.empty())
     *given = overSystemLabels(*given);
   chooseAlphabet(std::move(*visible), given);
-  return IsLowered;
+  return {};
 }
 
 //===----------------------------------------------------------------------===//
@@ -365,8 +365,8 @@ void InterfaceTask::certify(const Lts &interface, bool permissive) {
 std::optional<InterfaceEvidence> InterfaceTask::find() {
   bool learns = options.method == InterfaceOptions::Method::Learn;
   result.technique = learns ? LearnMethod : ConstructMethod;
-  if (LoweredInPlace prepared = prepare(nullptr); !prepared)
-    return unknown(prepared.failure());
+  if (Lowered<void> prepared = prepare(nullptr); !prepared)
+    return unknown(prepared.error());
   FoundInterface found = learns ? learnInterface(*system, alphabet, options.learner, budget)
                                 : constructInterface(*system, alphabet, budget);
   if (learns) {
@@ -392,8 +392,8 @@ std::optional<InterfaceEvidence> InterfaceTask::find() {
 
 std::optional<InterfaceEvidence> InterfaceTask::check(Lts given) {
   result.technique = GivenMethod;
-  if (LoweredInPlace prepared = prepare(&given); !prepared)
-    return unknown(prepared.failure());
+  if (Lowered<void> prepared = prepare(&given); !prepared)
+    return unknown(prepared.error());
   Expected<Lts> interface = asInterface(given, alphabet, budget);
   if (!interface) {
     std::string message = toString(interface.takeError());
@@ -547,7 +547,7 @@ static std::optional<InterfaceEvidence> withdrawIfUncovered(std::optional<Interf
         " fails in no system of the file");
   }
   Lowered<UncoveredNames> joined = findUncoveredNames(lowering, question);
-  if (!joined && !joined.failure().isLimit())
+  if (!joined && !joined.error().isLimit())
     return std::nullopt;
   std::string name = question.componentName(model).str();
   if (joined && !joined->nameInSubject) {
@@ -559,7 +559,7 @@ static std::optional<InterfaceEvidence> withdrawIfUncovered(std::optional<Interf
     return found;
   }
   InterfaceEvidence unknown = declinedInterface(
-      !joined ? joined.failure().reason
+      !joined ? joined.error().reason
               : "'" + model.labels->text(*joined->nameInSubject).str() + "' is used both within " + name +
                     " and outside of it, which an interface cannot tell apart; ask about a "
                     "composition that has all its users");

@@ -25,17 +25,17 @@ public:
       : lowering(lowering), question(question), options(options) {}
 
   Lowered<OpenPart> run(bool isWatched) {
-    if (LoweredInPlace lowered = lower(isWatched); !lowered)
-      return lowered.failure();
+    if (Lowered<void> lowered = lower(isWatched); !lowered)
+      return std::unexpected(lowered.error());
     return OpenPart{std::move(*system), std::move(environmentActions), std::move(notes)};
   }
 
 private:
-  LoweredInPlace lower(bool isWatched);
+  Lowered<void> lower(bool isWatched);
   bool checkOpenOperations();
-  LoweredInPlace addProperty(const SystemModel *data);
-  LoweredInPlace addForeignActions();
-  LoweredInPlace addAccesses(const SystemModel &data);
+  Lowered<void> addProperty(const SystemModel *data);
+  Lowered<void> addForeignActions();
+  Lowered<void> addAccesses(const SystemModel &data);
 
   Lowering &lowering;
   const InterfaceQuestion &question;
@@ -51,29 +51,30 @@ private:
 
 } // namespace
 
-LoweredInPlace PartLowering::lower(bool isWatched) {
+Lowered<void> PartLowering::lower(bool isWatched) {
   const SystemModel *data = model.findSystem(componentName);
   if (data) {
     Lowered<ProgramSystem> open = lowerSystem(*data, lowering, {.isOpen = true});
     if (!open)
-      return open.failure();
+      return std::unexpected(open.error());
     system = std::move(*open);
     if (!checkOpenOperations())
-      return std::nullopt;
+      return reportedErrors();
   } else {
-    LoweredLts process = lowering.lts(question.component);
+    Lowered<LtsRef> process = lowering.lts(question.component);
     if (!process)
-      return process.failure();
+      return std::unexpected(process.error());
     system.emplace();
     system->terms = std::make_shared<TermContext>();
     system->labels = model.labels;
-    system->components.push_back(programOf(*process, componentName));
+    system->components.push_back(programOf(**process, componentName));
   }
   system->reading = options.reading;
-  if (LoweredInPlace added = data ? addAccesses(*data) : IsLowered; !added)
-    return added;
+  if (data)
+    if (Lowered<void> added = addAccesses(*data); !added)
+      return added;
   if (isWatched && !propertyName.empty())
-    if (LoweredInPlace watched = addProperty(data); !watched)
+    if (Lowered<void> watched = addProperty(data); !watched)
       return watched;
   return addForeignActions();
 }
@@ -102,28 +103,28 @@ bool PartLowering::checkOpenOperations() {
   return true;
 }
 
-LoweredInPlace PartLowering::addProperty(const SystemModel *data) {
+Lowered<void> PartLowering::addProperty(const SystemModel *data) {
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
   if (!data) {
     if (!question.property) {
       diagnostics.error(SMRange(), "'" + componentName + "' has no data that '" + propertyName + "' could watch");
-      return std::nullopt;
+      return reportedErrors();
     }
-    LoweredLts property = lowering.lts(*question.property);
+    Lowered<LtsRef> property = lowering.lts(*question.property);
     if (!property)
-      return property.failure();
-    system->monitor = monitorOf(*property, *system->terms);
-    return IsLowered;
+      return std::unexpected(property.error());
+    system->monitor = monitorOf(**property, *system->terms);
+    return {};
   }
-  LoweredInPlace watched = addMonitor(*system, *data, propertyName, nullptr, lowering);
-  return !watched || checkMonitorConstraints(*system, diagnostics, budget) ? watched : std::nullopt;
+  Lowered<void> watched = addMonitor(*system, *data, propertyName, nullptr, lowering);
+  return !watched || checkMonitorConstraints(*system, diagnostics, budget) ? watched : reportedErrors();
 }
 
 /// Adds an environment that performs the property's actions which the system lacks, and stuttering steps if the
 /// property can observe them.
-LoweredInPlace PartLowering::addForeignActions() {
+Lowered<void> PartLowering::addForeignActions() {
   if (!system->monitor)
-    return IsLowered;
+    return {};
   Program environment;
   environment.name = "Environment";
   environment.locations.push_back({"Environment", true, false, {}});
@@ -135,7 +136,7 @@ LoweredInPlace PartLowering::addForeignActions() {
   };
   std::vector<LabelId> watched = system->monitor->program.events;
   if (observesStuttering(*system) && isOfSystem(watched.emplace_back(model.labels->intern(SkipLetter))))
-    return LoweringFailure{Budget::Limit::States, ("'" + SkipLetter + "' would name two kinds of steps").str()};
+    return std::unexpected(LoweringFailure{Budget::Limit::States, ("'" + SkipLetter + "' would name two kinds of steps").str()});
   llvm::sort(watched);
   for (LabelId label : watched) {
     if (isOfSystem(label))
@@ -150,13 +151,13 @@ LoweredInPlace PartLowering::addForeignActions() {
   }
   if (!environment.events.empty())
     system->components.push_back(std::move(environment));
-  return IsLowered;
+  return {};
 }
 
-LoweredInPlace PartLowering::addAccesses(const SystemModel &data) {
+Lowered<void> PartLowering::addAccesses(const SystemModel &data) {
   Expected<Program> others = outsideAccesses(*system, outsideUsesOf(data, model));
   if (!others)
-    return LoweringFailure{Budget::Limit::States, toString(others.takeError())};
+    return std::unexpected(LoweringFailure{Budget::Limit::States, toString(others.takeError())});
   auto isUnlisted = [&](const ProgramTransition &step) {
     return none_of(options.alphabet, [&](StringRef prefix) {
       return startsWith(model.labels->path(step.action.label), readPath(prefix));
@@ -165,7 +166,7 @@ LoweredInPlace PartLowering::addAccesses(const SystemModel &data) {
   if (!options.alphabet.empty() && std::erase_if(others->transitions, isUnlisted) > 0)
     notes.emplace_back("it assumes that environments access shared variables only as the alphabet lists");
   if (others->transitions.empty())
-    return IsLowered;
+    return {};
   notes.emplace_back("in a model, accesses to shared variables are no actions, so a goal cannot check a thread against "
                      "this interface");
   for (const ProgramTransition &step : others->transitions)
@@ -176,7 +177,7 @@ LoweredInPlace PartLowering::addAccesses(const SystemModel &data) {
     append_range(environmentActions, *labels);
   }
   system->components.push_back(std::move(*others));
-  return IsLowered;
+  return {};
 }
 
 Lowered<OpenPart> lowerOpenPart(Lowering &lowering, const InterfaceQuestion &question, const InterfaceOptions &options,

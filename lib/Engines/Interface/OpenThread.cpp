@@ -46,7 +46,7 @@ private:
   std::optional<VariableId> findEscaped(const Place &place, ValueRow row) const;
   bool visitMoves(uint32_t state, function_ref<void(const FiniteStates::Successor &, LabelId)> visit);
   std::optional<Edges> edgesFrom(uint32_t state);
-  LoweredInPlace explore();
+  Lowered<void> explore();
   Run runTo(uint32_t state, const Arrivals &arrivals) const;
   std::optional<Run> findOwnFailure();
 
@@ -209,7 +209,7 @@ static LtsRef withoutLabels(const Lts &lts, const SetVector<LabelId> &dropped,
 
 /// Builds `result.lts`, unless another variable leaves its range. In that case it confines the variable, and must be
 /// called again.
-LoweredInPlace ThreadExplorer::explore() {
+Lowered<void> ThreadExplorer::explore() {
   constexpr Work WorkOfEdge = 500;
   LabelId escape = system.labels->variant(LabelTable::Tau, 0, "statement");
   LtsBuilder builder(system.labels);
@@ -235,19 +235,19 @@ LoweredInPlace ThreadExplorer::explore() {
     if (escaped && confined.insert(*escaped).second) {
       if (survey.ranges.contains(*escaped))
         assumedRanges[*escaped] = survey.ranges.at(*escaped);
-      return IsLowered;
+      return {};
     }
     std::optional<Edges> edges = escaped ? Edges{{escape, ErrorState}} : edgesFrom(state);
     if (!edges || queue.size() > most)
-      return LoweringFailure{Budget::Limit::States, "beside all that the other threads do, " + result.name +
+      return std::unexpected(LoweringFailure{Budget::Limit::States, "beside all that the other threads do, " + result.name +
                                                         " has more than " + std::to_string(most) + " states" +
-                                                        optionAdvice("; --max-states raises the limit")};
+                                                        optionAdvice("; --max-states raises the limit")});
     if (states.hasOverflowed())
-      return LoweringFailure{Budget::Limit::States, "a number of " + result.name + " needs more than 32 bits"};
+      return std::unexpected(LoweringFailure{Budget::Limit::States, "a number of " + result.name + " needs more than 32 bits"});
     for (StateId from = numberOf(state); auto [label, target] : *edges)
       builder.add(from, label, target == ErrorState ? ErrorState : numberOf(target));
     if (!meter.spend(WorkOfEdge * (1 + edges->size())))
-      return LoweringFailure::at(meter.limit(), budget);
+      return std::unexpected(LoweringFailure::at(meter.limit(), budget));
   }
   for (LabelId label : visible)
     builder.addLabel(label);
@@ -257,7 +257,7 @@ LoweredInPlace ThreadExplorer::explore() {
     escapes.insert(escape);
   if (!escapes.empty())
     result.withoutEscapes = withoutLabels(*result.lts, escapes, system.labels);
-  return IsLowered;
+  return {};
 }
 
 Run ThreadExplorer::runTo(uint32_t state, const Arrivals &arrivals) const {
@@ -338,8 +338,8 @@ Lowered<OpenThread> ThreadExplorer::run(const SystemModel &whole) {
   for (SetVector<LabelId> chosen = visible; !result.lts;) {
     visible = chosen; // Forget the labels of an earlier attempt, whose values may now be out of range.
     unseen.clear();
-    if (LoweredInPlace explored = explore(); !explored)
-      return explored.failure();
+    if (Lowered<void> explored = explore(); !explored)
+      return std::unexpected(explored.error());
   }
   if (!unseen.empty())
     result.notes.push_back("it counts " + describeActions(unseen.getArrayRef(), *system.labels) +
@@ -371,14 +371,14 @@ Lowered<OpenThread> openThread(const SystemSurvey &survey, const SystemModel &wh
                                ArrayRef<std::string> prefixes, const Budget &budget) {
   Lowered<ThreadWithEnvironment> open = threadWithEnvironment(survey, whole, thread);
   if (!open)
-    return open.failure();
+    return std::unexpected(open.error());
   // First try without assumed ranges, since a thread may bound its integers itself, even far beyond the surveyed
   // values.
   constexpr uint64_t MaxUnconfinedStates = 5000;
   uint64_t most = stateLimitOfThreads(budget);
   Lowered<OpenThread> exact =
       ThreadExplorer(survey, *open, thread, prefixes, std::min(most, MaxUnconfinedStates), budget).run(whole);
-  if (exact || !exact.failure().hasTooManyStates())
+  if (exact || !exact.error().hasTooManyStates())
     return exact;
   ThreadExplorer confining(survey, *open, thread, prefixes, most, budget);
   confining.watchWideNumbers();

@@ -419,7 +419,7 @@ Lowered<ThreadWithEnvironment> LetterCollector::run() {
   using Kind = ThreadLetter::Kind;
   findOwnParts();
   if (std::string why = whyStepsInseparable(); !why.empty())
-    return LoweringFailure{Budget::Limit::States, why};
+    return std::unexpected(LoweringFailure{Budget::Limit::States, why});
   findUsedCells();
   for (uint32_t step = 0; step < survey.steps.size(); ++step)
     addDraft(step);
@@ -437,7 +437,7 @@ Lowered<ThreadWithEnvironment> LetterCollector::run() {
     const auto &[name, rule, direction, accesses] = key;
     LabelId label = draft.kind == Kind::Start && startsEarly ? LabelTable::Tau : labels.intern(name);
     if (kinds.try_emplace(label, draft.kind).first->second != draft.kind)
-      return LoweringFailure{Budget::Limit::States, "'" + name + "' would name two kinds of steps"};
+      return std::unexpected(LoweringFailure{Budget::Limit::States, "'" + name + "' would name two kinds of steps"});
     std::vector<LabelId> row = partsOf(draft.kind == Kind::Skip ? name : "", accesses);
     result.letters.push_back({draft.kind, label, draft.parts, std::move(row), draft.steps});
     others.transitions.push_back(transitionOf(draft.action, accesses));

@@ -26,13 +26,13 @@ public:
   ActionUsers(SystemModel flattened, const Model &model) : system(std::move(flattened)), model(model) {}
 
   /// Adds to `shared` those of the instance's `labels` in which a leaf outside the instance takes part.
-  LoweredInPlace addShared(const ComponentOccurrence &copy, ArrayRef<LabelId> labels, Lowering &lowering,
+  Lowered<void> addShared(const ComponentOccurrence &copy, ArrayRef<LabelId> labels, Lowering &lowering,
                            DenseSet<LabelId> &shared);
 
   const SystemModel system;
 
 private:
-  LoweredInPlace findUsers(Lowering &lowering);
+  Lowered<void> findUsers(Lowering &lowering);
   std::vector<LabelId> namesOf(LabelId label, const SystemLeaf &leaf) const;
   bool isUsedBy(const DenseSet<const SystemLeaf *> &leaves, ArrayRef<LabelId> names) const;
 
@@ -72,9 +72,9 @@ std::vector<LabelId> ActionUsers::namesOf(LabelId label, const SystemLeaf &leaf)
   return labelsInSystem(label, leaf, *model.labels);
 }
 
-LoweredInPlace ActionUsers::findUsers(Lowering &lowering) {
+Lowered<void> ActionUsers::findUsers(Lowering &lowering) {
   if (hasUsers)
-    return IsLowered;
+    return {};
   users.clear(); // An earlier call may have stopped halfway at a limit.
   for (const SystemLeaf &leaf : system.leaves) {
     if (isDeclaredProperty(leaf.definition, model))
@@ -82,10 +82,10 @@ LoweredInPlace ActionUsers::findUsers(Lowering &lowering) {
     std::vector<LabelId> labels;
     if (leaf.component)
       labels = declaredLabels(*leaf.component, model);
-    else if (LoweredLts process = lowering.process(leaf))
-      labels = process->alphabet().labels();
+    else if (Lowered<LtsRef> process = lowering.process(leaf))
+      labels = (*process)->alphabet().labels();
     else
-      return process.failure();
+      return std::unexpected(process.error());
     for (LabelId label : labels) {
       for (LabelId name : namesOf(label, leaf))
         users[name].push_back(&leaf);
@@ -99,7 +99,7 @@ LoweredInPlace ActionUsers::findUsers(Lowering &lowering) {
     if (LabelId channel = channels.channelOf(name); channel != name)
       append_range(usersOfValues[channel], leaves);
   hasUsers = true;
-  return IsLowered;
+  return {};
 }
 
 /// Returns true if one of the leaves takes part in an action with one of these names, or in one of its values.
@@ -113,9 +113,9 @@ bool ActionUsers::isUsedBy(const DenseSet<const SystemLeaf *> &leaves, ArrayRef<
   });
 }
 
-LoweredInPlace ActionUsers::addShared(const ComponentOccurrence &copy, ArrayRef<LabelId> labels, Lowering &lowering,
+Lowered<void> ActionUsers::addShared(const ComponentOccurrence &copy, ArrayRef<LabelId> labels, Lowering &lowering,
                                       DenseSet<LabelId> &shared) {
-  if (LoweredInPlace found = findUsers(lowering); !found)
+  if (Lowered<void> found = findUsers(lowering); !found)
     return found;
   DenseSet<const SystemLeaf *> partners;
   for (const SystemLeaf &leaf : system.leaves)
@@ -134,7 +134,7 @@ LoweredInPlace ActionUsers::addShared(const ComponentOccurrence &copy, ArrayRef<
     if (isUsedBy(partners, ofThread != copy.actionsOfThreads.end() ? ofThread->second : namesOf(label, copy.outside)))
       shared.insert(label);
   }
-  return IsLowered;
+  return {};
 }
 
 /// Returns true if the participants of a composite's actions cannot be read off its body.
@@ -154,20 +154,20 @@ static Lowered<SystemModel> leavesOfComposite(const CompositeModel &composite, L
   std::optional<SystemModel> system =
       flatten(&composite, {}, model, lowering.theEvaluator(), {hasOpaqueBody, isWithinBudget});
   if (!system)
-    return LoweringFailure::at(limit, lowering.theBudget());
+    return std::unexpected(LoweringFailure::at(limit, lowering.theBudget()));
   return std::move(*system);
 }
 
-static LoweredInPlace listSystems(ModelUsers &known, Lowering &lowering) {
+static Lowered<void> listSystems(ModelUsers &known, Lowering &lowering) {
   if (known.file)
-    return IsLowered;
+    return {};
   const Model &model = lowering.theModel();
   for (const CompositeModel &composite : model.composites) {
     if (hasOpaqueBody(composite) || known.composites.contains(composite.name.text))
       continue;
     Lowered<SystemModel> system = leavesOfComposite(composite, lowering);
     if (!system)
-      return system.failure();
+      return std::unexpected(system.error());
     auto users = std::make_shared<ActionUsers>(std::move(*system), model);
     known.composites[composite.name.text] = users;
     StringSet<> parts;
@@ -181,15 +181,15 @@ static LoweredInPlace listSystems(ModelUsers &known, Lowering &lowering) {
       known.containing[part].push_back(users.get());
   }
   known.file = std::make_shared<ActionUsers>(leavesOfFile(model), model);
-  return IsLowered;
+  return {};
 }
 
 Lowered<DenseSet<LabelId>> sharedActions(Lowering &lowering, const DefinitionRef &component, ArrayRef<LabelId> labels,
                                          bool isMayMust) {
   const Model &model = lowering.theModel();
   auto &known = lowering.memo<ModelUsers>();
-  if (LoweredInPlace listed = listSystems(known, lowering); !listed)
-    return listed.failure();
+  if (Lowered<void> listed = listSystems(known, lowering); !listed)
+    return std::unexpected(listed.error());
   StringRef name = model.definitionName(component);
   DenseSet<LabelId> shared, sharedByVariants, sharedFurtherOut;
   bool isPart = false;
@@ -199,23 +199,23 @@ Lowered<DenseSet<LabelId>> sharedActions(Lowering &lowering, const DefinitionRef
       bool isDirect = !copy.isNested || ignoresNesting;
       isPart |= isDirect && copy.hasNoPrefixOrArgs && !contextOfInstance(copy, users->system, model).partners.empty();
       DenseSet<LabelId> &found = !isDirect ? sharedFurtherOut : copy.hasNoPrefixOrArgs ? shared : sharedByVariants;
-      if (LoweredInPlace added = users->addShared(copy, labels, lowering, found); !added)
-        return added.failure();
+      if (Lowered<void> added = users->addShared(copy, labels, lowering, found); !added)
+        return std::unexpected(added.error());
     }
   if (!isPart) {
     std::shared_ptr<ActionUsers> composite = known.composites.lookup(name);
     ComponentOccurrence copy =
         occurrenceInFile(known.file->system, name, composite ? &composite->system : model.findSystem(name));
-    if (LoweredInPlace added = known.file->addShared(copy, labels, lowering, shared); !added)
-      return added.failure();
+    if (Lowered<void> added = known.file->addShared(copy, labels, lowering, shared); !added)
+      return std::unexpected(added.error());
   }
   // An empty result makes all actions visible. The component's own parts and other instances must not narrow that.
   if (shared.empty())
     return shared;
   bool seesParts = isMayMust && component.kind == DefinitionKind::Composite;
   if (seesParts)
-    if (LoweredInPlace added = known.file->addShared(ComponentOccurrence(), labels, lowering, shared); !added)
-      return added.failure();
+    if (Lowered<void> added = known.file->addShared(ComponentOccurrence(), labels, lowering, shared); !added)
+      return std::unexpected(added.error());
   if (!isPart || seesParts)
     shared.insert(sharedFurtherOut.begin(), sharedFurtherOut.end());
   shared.insert(sharedByVariants.begin(), sharedByVariants.end());

@@ -33,7 +33,7 @@ static Lowered<SystemSurvey> surveyOf(const SystemModel &whole, Lowering &loweri
   Lowered<ProgramSystem> system =
       lowerWithPropertyMonitor(whole, question.componentName(lowering.theModel()), lowering, question, reading);
   if (!system)
-    return system.failure();
+    return std::unexpected(system.error());
   return surveySystem(std::move(*system), whole.name, lowering.theBudget());
 }
 
@@ -77,11 +77,11 @@ std::string whyNotProvedSafe(Lowering &lowering, const InterfaceQuestion &questi
     if (survey && survey->failedComponents.any())
       return failsInSystem(*survey, isOwn) ? "it fails in " + whole->name
                                            : whole->name + " fails in another part, which ends its runs";
-    if (!survey && !survey.failure().isLimit())
+    if (!survey && !survey.error().isLimit())
       return whole->name + " has an error";
     if (!survey || survey->whyIncomplete)
       return whole->name +
-             " could not be searched for that: " + (survey ? *survey->whyIncomplete : survey.failure()).reason;
+             " could not be searched for that: " + (survey ? *survey->whyIncomplete : survey.error()).reason;
     if (std::string why = whyUnwatched(*whole, quiet.lowering, question); !why.empty())
       return why;
   }

@@ -51,7 +51,7 @@ private:
 class SystemSurveyor {
 public:
   explicit SystemSurveyor(SystemSurvey &result) : survey(result) {}
-  LoweredInPlace run(const std::string &name, const Budget &budget);
+  Lowered<void> run(const std::string &name, const Budget &budget);
 
 private:
   /// The concrete instances of a symbolic step. They differ only in its inputs, and in the values at `positions` of the
@@ -241,14 +241,14 @@ bool SystemSurveyor::noteFailures(uint32_t state, ValueRow row) {
   return !failed.empty();
 }
 
-LoweredInPlace SystemSurveyor::run(const std::string &name, const Budget &budget) {
+Lowered<void> SystemSurveyor::run(const std::string &name, const Budget &budget) {
   constexpr Work WorkOfState = 5000;
   uint64_t most = stateLimitOfThreads(budget);
   LoweringFailure tooLarge{Budget::Limit::States, name + " has more than " + std::to_string(most) +
                                                       " states or inputs" +
                                                       optionAdvice("; --max-states raises the limit")};
   if (states.initialCount() > most)
-    return tooLarge;
+    return std::unexpected(tooLarge);
   for (auto [id, variable] : enumerate(system.variables))
     if (!variable.isScratch && !smallDomainOf(variable))
       widenings[id] = 0;
@@ -265,8 +265,8 @@ LoweredInPlace SystemSurveyor::run(const std::string &name, const Budget &budget
     if (is_contained(ArrayRef(place).take_front(system.components.size()), ErrorLocation))
       continue;
     if (std::optional<VariableId> growing = widenRanges(place, row))
-      return LoweringFailure{Budget::Limit::States,
-                             "'" + system.variables[*growing].name + "' takes hundreds of values in " + name};
+      return std::unexpected(LoweringFailure{Budget::Limit::States,
+                             "'" + system.variables[*growing].name + "' takes hundreds of values in " + name});
     if (hasFailed)
       continue;
     bool isAtStart = hasInitialValues(place, row);
@@ -281,20 +281,20 @@ LoweredInPlace SystemSurveyor::run(const std::string &name, const Budget &budget
       }
     };
     if (uint64_t steps = most; !states.successors(state, steps, visit) || states.size() > most)
-      return tooLarge;
+      return std::unexpected(tooLarge);
     if (states.hasOverflowed())
-      return LoweringFailure{Budget::Limit::States, "a number of " + name + " needs more than 32 bits"};
+      return std::unexpected(LoweringFailure{Budget::Limit::States, "a number of " + name + " needs more than 32 bits"});
     append_range(survey.edges, edges);
     survey.stateCount = states.size();
     if (!meter.spend(WorkOfState))
-      return LoweringFailure::at(meter.limit(), budget);
+      return std::unexpected(LoweringFailure::at(meter.limit(), budget));
   }
-  return IsLowered;
+  return {};
 }
 
 Lowered<SystemSurvey> surveySystem(ProgramSystem system, const std::string &name, const Budget &budget) {
   if (!FiniteStates::canEnumerate(system))
-    return LoweringFailure{Budget::Limit::States, "the values of " + name + " cannot be listed"};
+    return std::unexpected(LoweringFailure{Budget::Limit::States, "the values of " + name + " cannot be listed"});
   SystemSurvey survey{std::move(system)};
   survey.failedComponents.resize(survey.system.components.size() + 1);
   // Keep all variables of each cell in the states, because a label shows the whole value even if the steps read only
@@ -303,8 +303,8 @@ Lowered<SystemSurvey> surveySystem(ProgramSystem system, const std::string &name
     for (VariableId id : make_first_range(cell.scalars))
       if (!is_contained(survey.system.observed, id))
         survey.system.observed.push_back(id);
-  if (LoweredInPlace listed = SystemSurveyor(survey).run(name, budget); !listed)
-    survey.whyIncomplete = listed.failure();
+  if (Lowered<void> listed = SystemSurveyor(survey).run(name, budget); !listed)
+    survey.whyIncomplete = listed.error();
   return survey;
 }
 

@@ -175,16 +175,16 @@ ThreadInterfaceTask::Results ThreadInterfaceTask::fromSystem(bool mayFallBack) {
   Lowered<SystemSurvey> survey = surveyForThreads(threads, lowering, question, options.reading);
   auto [all, forbidsFallback, usesSurveyedRanges] =
       survey ? interfacesInSystem(threads, *survey, lowering, question, options, given)
-             : InterfacesInSystem{survey.failure()};
-  if (!mayFallBack || forbidsFallback || (!all && !all.failure().hasTooManyStates()))
-    return all ? std::move(*all) : unknown(all.failure(), survey);
+             : InterfacesInSystem{std::unexpected(survey.error())};
+  if (!mayFallBack || forbidsFallback || (!all && !all.error().hasTooManyStates()))
+    return all ? std::move(*all) : unknown(all.error(), survey);
   if (!all) {
     std::optional<InterfaceResult> general = byDefinition(lowering);
     if (!general)
       return {};
     return isValidForThreads(*general, survey)
-               ? withIsolationNotes(std::move(*general), survey, ", because " + all.failure().reason)
-               : unknown(all.failure(), survey);
+               ? withIsolationNotes(std::move(*general), survey, ", because " + all.error().reason)
+               : unknown(all.error(), survey);
   }
   // Try the isolated definition, which may have an interface although its threads have none: its environment can refuse
   // its actions, and predicate abstraction needs no ranges.

@@ -106,23 +106,23 @@ Lowered<ProgramSystem> lowerWithPropertyMonitor(const SystemModel &whole, String
   constexpr FeatureSet Handled = FeaturesOfSteps | FeatureSet{Feature::Initially};
   StringRef property = question.propertyName(model);
   if (std::string why = whyDeclined(featuresOf(whole.name, property, model), Handled); !why.empty())
-    return notInSystem(why);
-  LtsRef process = question.property ? lowering.lts(*question.property) : nullptr;
+    return std::unexpected(notInSystem(why));
+  LtsRef process = question.property ? lowering.lts(*question.property).value_or(nullptr) : nullptr;
   auto fitsProperty = [&](const SystemModel &system) {
     return hasPropertyNames(system, question, lowering) && !(process && namesMissingValue(*process, system, model));
   };
   if (!fitsProperty(whole) && alone && fitsProperty(*alone))
-    return notInSystem(property + " does not use the names that the threads have in " + whole.name);
+    return std::unexpected(notInSystem(property + " does not use the names that the threads have in " + whole.name));
   Lowered<ProgramSystem> system = lowerSystem(whole, lowering);
   if (!system)
-    return system.failure();
+    return std::unexpected(system.error());
   disarmProperties(*system, whole, definition, model);
   system->reading = reading;
   if (!property.empty()) {
-    if (LoweredInPlace watched = addMonitor(*system, whole, property, nullptr, lowering); !watched)
-      return watched.failure();
+    if (Lowered<void> watched = addMonitor(*system, whole, property, nullptr, lowering); !watched)
+      return std::unexpected(watched.error());
     if (!checkMonitorConstraints(*system, lowering.theDiagnostics(), budget))
-      return std::nullopt;
+      return reportedErrors();
   }
   return system;
 }
@@ -134,10 +134,10 @@ Lowered<SystemSurvey> surveyForThreads(const SpawnedThreads &threads, Lowering &
   Lowered<ProgramSystem> system =
       lowerWithPropertyMonitor(whole, threads.first().definition, lowering, question, reading);
   if (!system)
-    return system.failure();
+    return std::unexpected(system.error());
   if (std::optional<LabelId> action = system->monitor ? findUnknownAction(*system, whole, model) : std::nullopt)
-    return notInSystem(whole.name + " lacks the action '" + model.labels->text(*action) + "' of " +
-                       question.propertyName(model));
+    return std::unexpected(notInSystem(whole.name + " lacks the action '" + model.labels->text(*action) + "' of " +
+                       question.propertyName(model)));
   return surveySystem(std::move(*system), whole.name, lowering.theBudget());
 }
 
@@ -164,22 +164,22 @@ static bool haveSameStates(const OpenThread &one, const OpenThread &other) {
 Lowered<std::vector<OpenThread>> ThreadJudge::openThreads() {
   auto isComposedCopy = [&](const SystemLeaf &leaf) { return !leaf.parent && leaf.definition == definition; };
   if (any_of(whole.leaves, isComposedCopy))
-    return notInSystem(whole.name + " also has a " + definition + " that is not spawned");
+    return std::unexpected(notInSystem(whole.name + " also has a " + definition + " that is not spawned"));
   if (peeksIntoBuffers(whole))
-    return notInSystem(whole.name + " looks into a buffer");
+    return std::unexpected(notInSystem(whole.name + " looks into a buffer"));
   if (std::string why = whyPropertyIsRenamed(whole, lowering, question); !why.empty())
-    return notInSystem(why);
+    return std::unexpected(notInSystem(why));
   std::vector<OpenThread> all;
   for (uint32_t leaf : threads.leaves) {
     if (!isEverStarted(survey, leaf))
       continue;
     Lowered<OpenThread> thread = openThread(survey, whole, leaf, options.alphabet, budget);
     if (!thread)
-      return thread.failure();
+      return std::unexpected(thread.error());
     all.push_back(std::move(*thread));
   }
   if (all.empty())
-    return notInSystem("no run of " + whole.name + " starts " + threads.first().name + " before it ends or fails");
+    return std::unexpected(notInSystem("no run of " + whole.name + " starts " + threads.first().name + " before it ends or fails"));
   for (const std::string &prefix : options.alphabet) {
     auto hasPrefix = [&](LabelId label) { return hasListedPrefix(label, prefix, *model.labels); };
     auto hasLetter = [&](const OpenThread &thread) {
@@ -187,7 +187,7 @@ Lowered<std::vector<OpenThread>> ThreadJudge::openThreads() {
              any_of(thread.compoundLetters, [&](const auto &letter) { return any_of(letter.second, hasPrefix); });
     };
     if (none_of(all, hasLetter))
-      return notInSystem("no step of the other threads that concerns " + definition + " begins with '" + prefix + "'");
+      return std::unexpected(notInSystem("no step of the other threads that concerns " + definition + " begins with '" + prefix + "'"));
   }
   for (uint32_t leaf : threads.leaves)
     if (!isEverStarted(survey, leaf))
@@ -348,13 +348,13 @@ void ThreadJudge::discountEscapes(InterfaceEvidence &found, OpenThread thread, c
 Lowered<std::vector<ThreadInterface>> ThreadJudge::run(const GivenInterfaces &given) {
   Lowered<std::vector<OpenThread>> all = openThreads();
   if (!all)
-    return all.failure();
+    return std::unexpected(all.error());
   std::vector<ThreadInterface> results;
   for (OpenThread &thread : *all) {
     std::string name = interfaceNameOf(thread.name);
     LtsRef interface = given ? given(name) : nullptr;
     if (given && !interface)
-      return std::nullopt;
+      return reportedErrors();
     auto hasCompound = [&](auto isMeant) {
       return any_of(thread.compoundLetters,
                     [&](const auto &letter) { return isMeant(model.labels->text(letter.first)); });
@@ -363,13 +363,13 @@ Lowered<std::vector<ThreadInterface>> ThreadJudge::run(const GivenInterfaces &gi
       forbidsFallback |= (thread.name != definition && interface->name() == name) ||
                          hasCompound([&](StringRef letter) { return interface->alphabet().find(letter).has_value(); });
       if (std::string why = whyForeign(thread, *interface); !why.empty())
-        return notInSystem(why);
+        return std::unexpected(notInSystem(why));
     }
     if (options.alphabet.empty())
       dropNeedlessLetters(thread, interface.get());
     std::optional<InterfaceEvidence> found = judge(thread, interface.get());
     if (!found)
-      return std::nullopt;
+      return reportedErrors();
     discountEscapes(*found, thread, interface.get());
     usesSurveyedRanges |= thread.withoutEscapes != nullptr;
     // The isolated definition could still differ: its environment can refuse its actions, and treats a compound letter
@@ -388,7 +388,7 @@ InterfacesInSystem interfacesInSystem(const SpawnedThreads &threads, const Syste
                                       const InterfaceQuestion &question, const InterfaceOptions &options,
                                       const GivenInterfaces &given) {
   if (survey.whyIncomplete)
-    return {*survey.whyIncomplete};
+    return {std::unexpected(*survey.whyIncomplete)};
   ThreadJudge judge(threads, survey, lowering, question, options);
   Lowered<std::vector<ThreadInterface>> all = judge.run(given);
   return {std::move(all), judge.forbidsFallback, judge.usesSurveyedRanges};

@@ -30,7 +30,7 @@ std::string whyPropertyIsRenamed(const SystemModel &whole, Lowering &lowering, c
 
 struct InterfacesInSystem {
   /// The interfaces, or a failure with Limit::States if the threads cannot be extracted from their system.
-  Lowered<std::vector<ThreadInterface>> all = {};
+  Lowered<std::vector<ThreadInterface>> all = notLowered();
   /// True if no answer for the isolated definition may replace this one: a given interface is written for the threads,
   /// or they have a fault that the definition's environment cannot prevent either.
   bool forbidsFallback = false;

@@ -79,10 +79,10 @@ static Lowered<UsesByName> usesOf(const Leaves &leaves, const ChannelNames &name
       addComponent(*leaf, names, model, all);
       continue;
     }
-    LoweredLts process = lowering.process(*leaf);
+    Lowered<LtsRef> process = lowering.process(*leaf);
     if (!process)
-      return process.failure();
-    for (LabelId action : process->alphabet().labels())
+      return std::unexpected(process.error());
+    for (LabelId action : (*process)->alphabet().labels())
       for (LabelId name : labelsInSystem(action, *leaf, *model.labels))
         all[names.channelOf(name)].*(leaf->isProperty ? &NameUses::hasProperty : &NameUses::hasProcess) = true;
   }
@@ -189,7 +189,7 @@ static Lowered<std::vector<LabelId>> joinedAt(const UsesByName &own, const Syste
   ChannelNames names(*place.whole, model);
   Lowered<UsesByName> others = usesOf(outside, names, lowering);
   if (!others)
-    return others.failure();
+    return std::unexpected(others.error());
   // A relabeling of the subject may also merge two of its own names.
   DenseMap<LabelId, SetVector<LabelId>> namesakes;
   std::vector<LabelId> joined;
@@ -223,11 +223,11 @@ static Lowered<UncoveredNames> joinedInModel(const InterfaceQuestion &question, 
   append_range(leaves, make_pointer_range(subject.leaves));
   Lowered<UsesByName> alone = usesOf(leaves, names, lowering);
   if (!alone)
-    return alone.failure();
+    return std::unexpected(alone.error());
   alone->remove_if([&](const auto &entry) { return model.labels->isTagged(entry.first); });
   Lowered<std::vector<LabelId>> ofProperty = actionsOfProperty(question, subject, lowering);
   if (!ofProperty)
-    return ofProperty.failure();
+    return std::unexpected(ofProperty.error());
   UsesByName watched = *alone;
   for (LabelId label : *ofProperty)
     watched[names.channelOf(label)].hasProperty = true;
@@ -238,7 +238,7 @@ static Lowered<UncoveredNames> joinedInModel(const InterfaceQuestion &question, 
     for (auto [own, found] : {std::pair(&*alone, &result.nameInSubject), {&watched, &result.nameInProperty}}) {
       Lowered<std::vector<LabelId>> joined = joinedAt(*own, subject, place, lowering);
       if (!joined)
-        return joined.failure();
+        return std::unexpected(joined.error());
       if (!joined->empty() && !*found)
         *found = joined->front();
     }
@@ -255,7 +255,7 @@ Lowered<UncoveredNames> findUncoveredNames(Lowering &lowering, const InterfaceQu
   std::optional<SystemModel> processes =
       flattenToProcesses(question.componentName(model), model, lowering.theEvaluator());
   if (!processes)
-    return std::nullopt;
+    return reportedErrors();
   return joinedInModel(question, *processes, lowering);
 }
 

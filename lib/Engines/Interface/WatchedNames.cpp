@@ -10,7 +10,7 @@ namespace tenon {
 
 std::vector<LabelId> labelsOf(const SystemLeaf &leaf, Lowering &lowering) {
   if (!leaf.component) {
-    LtsRef process = lowering.process(leaf);
+    LtsRef process = lowering.process(leaf).value_or(nullptr);
     return process ? process->alphabet().labels() : std::vector<LabelId>();
   }
   std::vector<LabelId> labels = leaf.component->alphabet;
@@ -25,15 +25,15 @@ Lowered<std::vector<LabelId>> actionsOfProperty(const InterfaceQuestion &questio
   if (const ObserverModel *observer = model.findObserver(question.propertyName(model))) {
     std::shared_ptr<const BoundObserver> bound = bindObserver(*observer, subject, model, lowering.theDiagnostics());
     if (!bound)
-      return std::nullopt;
+      return reportedErrors();
     return bound->alphabet;
   }
   if (!question.property)
     return std::vector<LabelId>();
-  LoweredLts property = lowering.lts(*question.property, lowering.channelsOf(subject.name));
+  Lowered<LtsRef> property = lowering.lts(*question.property, lowering.channelsOf(subject.name));
   if (!property)
-    return property.failure();
-  return property->alphabet().labels();
+    return std::unexpected(property.error());
+  return (*property)->alphabet().labels();
 }
 
 /// Match by position, because a system numbers all threads of one definition together.

@@ -33,7 +33,7 @@ void ActionClauses::addClauses(const Goal &contract) {
                            "' has clauses about both actions and variables; write one contract for each kind");
   Lowered<Clauses> written = clausesOf(*contract.contract, *leaf.component, context.lowering);
   if (!written)
-    return context.fail(written.failure());
+    return context.fail(written.error());
   for (const Component &assumption : written->assumptions)
     for (LabelId label : assumption.lts->alphabet().labels())
       if (!channels.find(channels.channelOf(label)) && !is_contained(program.events, label))

@@ -157,10 +157,10 @@ Lowered<const SystemLeaf *> CopyInSystem::otherProcessOn(const Way &way) const {
   for (const SystemLeaf &leaf : system.leaves) {
     if (leaf.component || leaf.isProperty)
       continue;
-    LoweredLts process = lowering.process(leaf);
+    Lowered<LtsRef> process = lowering.process(leaf);
     if (!process)
-      return process.failure();
-    for (LabelId action : process->alphabet().labels())
+      return std::unexpected(process.error());
+    for (LabelId action : (*process)->alphabet().labels())
       for (const Way &its : waysOf(action, leaf, model))
         if (its.back() == way.back() && !isOwn({&leaf, Use::Kind::Acts, its}, way))
           return &leaf;
@@ -199,7 +199,7 @@ Lowered<std::string> CopyInSystem::changeOf(const ClosedChannel &closed) const {
       // A process only observes a component's clear action, but clears the buffer itself if no component does.
       Lowered<const SystemLeaf *> process = isClearing && !hasOwnUser ? otherProcessOn(way) : nullptr;
       if (!process)
-        return process.failure();
+        return std::unexpected(process.error());
       if (*process)
         return describeUser(**process);
     }

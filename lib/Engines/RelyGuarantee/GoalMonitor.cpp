@@ -35,27 +35,27 @@ bool canProve(const Question &question, const Model &model) {
   return !model.findObserver(question.property) && model.findDefinition(question.property);
 }
 
-LoweredInPlace addGoalMonitor(ProgramSystem &programs, const SystemModel &system, const Question &question,
+Lowered<void> addGoalMonitor(ProgramSystem &programs, const SystemModel &system, const Question &question,
                               Lowering &lowering) {
   const Model &model = lowering.theModel();
   if (question.property.empty())
-    return IsLowered;
+    return {};
   const AssertionModel *assertion = formulaOf(question, model);
   if (!assertion)
     return addMonitor(programs, system, question.property, nullptr, lowering);
   if (isAboutVariables(question, model)) {
     for (uint32_t fluent : fluentsOf(*assertion->formula))
       if (!bindCondition(*model.fluents[fluent].condition, system, lowering.theDiagnostics()))
-        return std::nullopt;
+        return reportedErrors();
     addInvariantMonitor(programs, system, *assertion, Monitor::Role::Invariant, lowering);
-    return IsLowered;
+    return {};
   }
   Lowered<Component> property = clauseAutomaton({}, {assertion->name, {}}, {}, ChannelNames(system, model), lowering);
   if (!property)
-    return property.failure();
+    return std::unexpected(property.error());
   programs.monitor = monitorOf(*property->lts, *programs.terms);
   matchMessagesInMonitor(programs, system, model);
-  return IsLowered;
+  return {};
 }
 
 } // namespace tenon::rely

@@ -14,7 +14,7 @@ bool isAboutVariables(const Question &question, const Model &model);
 bool canProve(const Question &question, const Model &model);
 
 /// Adds the monitor of a goal that canProve() accepts to the programs of a system.
-LoweredInPlace addGoalMonitor(ProgramSystem &programs, const SystemModel &system, const Question &question,
+Lowered<void> addGoalMonitor(ProgramSystem &programs, const SystemModel &system, const Question &question,
                               Lowering &lowering);
 
 } // namespace tenon::rely

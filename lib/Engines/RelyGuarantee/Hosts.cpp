@@ -237,7 +237,7 @@ static CheckedCopies checkInHost(Premise &host) {
 static std::vector<VariableId> storedAroundGroup(const Premise &group, const Goal &contract, const SystemModel &host) {
   Lowered<SystemParts> parts = lowerParts(host, group.context.lowering, {.keepsChoices = true});
   if (!parts) {
-    group.context.fail(parts.failure());
+    group.context.fail(parts.error());
     return {};
   }
   auto isCopy = [&](const SystemLeaf &leaf) { return leaf.definition == contract.subject.text; };
@@ -409,7 +409,7 @@ std::unique_ptr<Premise> checkContractGoal(const Goal &contract, const SystemMod
     return worst;
   Lowered<std::string> why = whyChannelIsPrivate(contract.subject.text, closed, context.lowering);
   if (!why)
-    context.fail(why.failure());
+    context.fail(why.error());
   else if (!why->empty())
     context.decline(*why);
   return worst;

@@ -143,7 +143,7 @@ static std::vector<Term> conjunctsOf(const Condition &assumption, bool withMembe
   if (term)
     addConjuncts(*term, *programs.terms, conjuncts);
   else
-    premise.context.fail(term.failure());
+    premise.context.fail(term.error());
   return conjuncts;
 }
 

@@ -188,11 +188,11 @@ static void lowerClauses(PremisePrograms &lowered, const Subject &subject, Conte
   for (const Goal *goal : subject.contracts)
     for (const ContractModel::Condition &clause : goal->contract->conditions) {
       ir::ExprRef bound = boundClauseOf(clause, subject, context);
-      Lowered<Term> whole = bound ? clauseTerm(*bound, subject.system, programs, context.lowering) : std::nullopt;
+      Lowered<Term> whole = bound ? clauseTerm(*bound, subject.system, programs, context.lowering) : reportedErrors();
       Lowered<Term> term =
           whole ? expandClauseTerm(*whole, variables, *programs.terms, context.lowering.theBudget()) : whole;
       if (!term)
-        return context.fail(term.failure());
+        return context.fail(term.error());
       lowered.clauses.push_back({goal, &clause, *term, *whole});
     }
 }
@@ -231,20 +231,20 @@ static void lowerInto(PremisePrograms &lowered, Subject &subject, ArrayRef<Progr
   ProgramOptions options{.keepsChoices = true};
   Lowered<SystemParts> parts = lowerParts(system, context.lowering, options);
   if (!parts)
-    return context.fail(parts.failure());
+    return context.fail(parts.error());
   addActionClauses(lowered, *parts, subject, context);
   if (context.hasStopped())
     return;
   Lowered<ProgramSystem> joined = joinParts(system, std::move(*parts), context.lowering, options);
   if (!joined)
-    return context.fail(joined.failure());
+    return context.fail(joined.error());
   lowered.programs = std::move(*joined);
   if (!subject.peers.empty())
     restoreRangesOfPeers(lowered.programs, subject, around);
   if (subject.question)
-    if (LoweredInPlace watched = addGoalMonitor(lowered.programs, system, *subject.question, context.lowering);
+    if (Lowered<void> watched = addGoalMonitor(lowered.programs, system, *subject.question, context.lowering);
         !watched)
-      return context.fail(watched.failure());
+      return context.fail(watched.error());
   checkJointSteps(lowered, subject, context);
   lowerClauses(lowered, subject, context);
 }

@@ -48,7 +48,7 @@ public:
       if (finding && finding->verdict() == Verdict::Holds && contractOf(task)) {
         Lowered<std::string> why = whyChannelIsPrivate(task.question->system, ClosedCopies::All, *task.lowering);
         if (!why)
-          return Finding{why.failure()};
+          return Finding{why.error()};
         if (!why->empty())
           return createStringError(*why);
       }

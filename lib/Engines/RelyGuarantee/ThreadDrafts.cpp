@@ -223,7 +223,7 @@ Expected<std::string> ThreadDrafter::run() {
                                 : "no thread of '" + system.name + "' can have one");
   Lowered<ProgramSystem> programs = lowerSystem(system, lowering);
   if (!programs)
-    return problem(programs.failure().reason);
+    return problem(programs.error().reason);
   VariableId id = 0;
   for (const SystemLeaf &leaf : make_filter_range(system.leaves, std::mem_fn(&SystemLeaf::component)))
     for (const VariableModel &column : leaf.component->variables) {

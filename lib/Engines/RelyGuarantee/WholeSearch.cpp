@@ -14,7 +14,7 @@ static ProgramEvidence searchWhole(const Task &task, const Budget &budget) {
   const SystemModel &system = *lowering.theModel().findSystem(question.system);
   Lowered<ProgramSystem> programs = lowerSystem(system, lowering, {.keepsChoices = true});
   ProgramEvidence found;
-  found.reason = programs.failure().reason;
+  found.reason = programs.error_or({}).reason;
   if (!programs || !addGoalMonitor(*programs, system, question, lowering))
     return found;
   programs->cuts = CutSteps::Vanish;

@@ -187,7 +187,7 @@ public:
 } // namespace
 
 std::optional<SearchStatistics> saturateThreads(const SystemModel &system, Lowering &lowering, const Budget &budget) {
-  std::optional<ProgramSystem> programs = lowerSystem(system, lowering, {.keepsChoices = true, .isClosed = true});
+  Lowered<ProgramSystem> programs = lowerSystem(system, lowering, {.keepsChoices = true, .isClosed = true});
   if (!programs)
     return std::nullopt;
   Task task{.aim = SafetyAim(), .programs = &*programs};

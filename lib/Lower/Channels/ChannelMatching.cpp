@@ -66,13 +66,13 @@ static ChannelValues namedValuesOf(const SystemLeaf &leaf, const Alphabet &own, 
   return joined.messagesAmong(own.labels());
 }
 
-LoweredLts processWithOuterMessages(const SystemLeaf &leaf, const ChannelNames &channels, const ChannelValues &outer,
+Lowered<LtsRef> processWithOuterMessages(const SystemLeaf &leaf, const ChannelNames &channels, const ChannelValues &outer,
                                     Lowering &lowering) {
-  LoweredLts own = lowering.process(leaf, channels);
+  Lowered<LtsRef> own = lowering.process(leaf, channels);
   if (!own || outer.empty())
     return own;
-  ChannelValues values = messagesInLeaf(outer, leaf, own->alphabet());
-  for (const auto &inner : namedValuesOf(leaf, own->alphabet(), channels))
+  ChannelValues values = messagesInLeaf(outer, leaf, (*own)->alphabet());
+  for (const auto &inner : namedValuesOf(leaf, (*own)->alphabet(), channels))
     values.insert(inner);
   return lowering.process(leaf, values);
 }
@@ -92,10 +92,10 @@ Lowered<SystemParts> withOuterMessages(SystemParts parts, const SystemModel &spe
   ChannelNames channels(specification, model);
   for (auto [leaf, program] : zip(specification.leaves, parts.programs)) {
     if (!leaf.component) {
-      LoweredLts lts = processWithOuterMessages(leaf, channels, outer, lowering);
+      Lowered<LtsRef> lts = processWithOuterMessages(leaf, channels, outer, lowering);
       if (!lts)
-        return lts.failure();
-      program = programOf(*lts, leaf.name);
+        return std::unexpected(lts.error());
+      program = programOf(**lts, leaf.name);
       continue;
     }
     for (const auto &[event, messages] : messagesInLeaf(outer, leaf, Alphabet(model.labels, program.events)))
@@ -162,20 +162,20 @@ std::optional<SyncRules> rulesWithMessages(SystemModel system, ArrayRef<LeafActi
   return rules;
 }
 
-LoweredLts Lowering::process(const SystemLeaf &leaf, const ChannelNames &channels) {
-  LoweredLts plain = process(leaf);
+Lowered<LtsRef> Lowering::process(const SystemLeaf &leaf, const ChannelNames &channels) {
+  Lowered<LtsRef> plain = process(leaf);
   if (!plain || channels.empty() || !isMadeOfParts(leaf))
     return plain;
-  ChannelValues values = namedValuesOf(leaf, plain->alphabet(), channels);
+  ChannelValues values = namedValuesOf(leaf, (*plain)->alphabet(), channels);
   return values.empty() ? plain : process(leaf, values);
 }
 
-LoweredLts Lowering::lts(const DefinitionRef &definition, const ChannelNames &channels) {
-  LoweredLts plain = lts(definition);
+Lowered<LtsRef> Lowering::lts(const DefinitionRef &definition, const ChannelNames &channels) {
+  Lowered<LtsRef> plain = lts(definition);
   if (!plain || channels.empty())
     return plain;
-  ChannelValues values = channels.messagesAmong(plain->alphabet().labels());
-  values.remove_if([&](const auto &entry) { return !plain->alphabet().contains(entry.first); });
+  ChannelValues values = channels.messagesAmong((*plain)->alphabet().labels());
+  values.remove_if([&](const auto &entry) { return !(*plain)->alphabet().contains(entry.first); });
   if (!values.empty() && definition.kind == DefinitionKind::Composite)
     return composite(model.composites[definition.index], {}, values);
   if (!values.empty() && definition.kind == DefinitionKind::Constraint)
@@ -183,19 +183,19 @@ LoweredLts Lowering::lts(const DefinitionRef &definition, const ChannelNames &ch
   return plain;
 }
 
-LoweredLts Lowering::property(const DefinitionRef &definition, const ChannelNames &channels,
+Lowered<LtsRef> Lowering::property(const DefinitionRef &definition, const ChannelNames &channels,
                               const Alphabet &occurring) {
-  LoweredLts whole = lts(definition, channels);
+  Lowered<LtsRef> whole = lts(definition, channels);
   if (!whole || channels.empty())
     return whole;
-  return std::make_shared<const Lts>(channels.expandChannels(*whole, occurring));
+  return std::make_shared<const Lts>(channels.expandChannels(**whole, occurring));
 }
 
-LoweredLts Lowering::property(const DefinitionRef &definition, const Network &network) {
-  LoweredLts whole = property(definition, channelsOf(network.name), network.alphabet());
+Lowered<LtsRef> Lowering::property(const DefinitionRef &definition, const Network &network) {
+  Lowered<LtsRef> whole = property(definition, channelsOf(network.name), network.alphabet());
   if (!whole)
     return whole;
-  return network.overRules(whole);
+  return network.overRules(*whole);
 }
 
 } // namespace tenon

@@ -19,7 +19,7 @@ Lowered<SystemParts> withOuterMessages(SystemParts parts, const SystemModel &spe
                                        Lowering &lowering);
 
 /// Like withOuterMessages(), for a single process. `channels` are the specification's own channels.
-LoweredLts processWithOuterMessages(const SystemLeaf &leaf, const ChannelNames &channels, const ChannelValues &outer,
+Lowered<LtsRef> processWithOuterMessages(const SystemLeaf &leaf, const ChannelNames &channels, const ChannelValues &outer,
                                     Lowering &lowering);
 
 /// Adds the event `value` to a program, enabled wherever `event` is.

@@ -472,7 +472,7 @@ Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowe
     Program &program = result.components[number];
     program.name = leaf.name;
     program.shownName = leaf.shownName == leaf.name ? "" : leaf.shownName;
-    processes.push_back(leaf.component ? nullptr : processWithOuterMessages(leaf, channelNames, outer, lowering));
+    processes.push_back(leaf.component ? nullptr : processWithOuterMessages(leaf, channelNames, outer, lowering).value_or(nullptr));
     if (!namedValues.empty())
       split.leaves[number] = splitEvents(number, program);
     for (LabelId event : program.events)
@@ -485,7 +485,7 @@ Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowe
       split, actionsOfLeaves, model, [&](LabelId label) { return channelNames.channelOf(label); },
       lowering.theBudget());
   if (!rules)
-    return LoweringFailure::fromExhaustedBudget(lowering.theBudget());
+    return std::unexpected(LoweringFailure::fromExhaustedBudget(lowering.theBudget()));
   if (rules->nameWithTooManyRules)
     lowering.theDiagnostics()
         .error(system.range, "in '" + system.name + "' the merged action '" +
@@ -494,7 +494,7 @@ Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowe
         .note("the ways multiply with each composition that has several labels of this name; merge fewer of them");
   if (rules->nameWithTooManyRules ||
       !all_of(rules->all, [&](const SyncRule &rule) { return addRule(rule, result, lowering.theDiagnostics()); }))
-    return std::nullopt;
+    return reportedErrors();
   llvm::sort(result.hidden);
   std::vector<RuleLabels> images = rules->byLeaf(system.leaves.size());
   // An event relabeled to several names keeps its split-off messages only under the names that are channels.
@@ -505,7 +505,7 @@ Lowered<ProgramSystem> SystemChannels::connect(SystemParts parts, Lowering &lowe
   for (uint32_t number = 0; number < system.leaves.size(); ++number)
     applyRules(number, result.components[number], images[number], *result.terms);
   if (!spellSteps(*rules, system, channelNames, result, lowering.theDiagnostics()))
-    return std::nullopt;
+    return reportedErrors();
   if (system.hasProvidersOrBuffers)
     resolveCalls(result.components, system.isAlone || isOpen, *result.terms);
   if (!isOpen && !system.isPart)

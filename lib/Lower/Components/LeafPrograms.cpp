@@ -57,7 +57,7 @@ static llvm::DenseSet<const ComponentModel *> originalsIn(const Model &model) {
 static Lowered<PartCache> lowerEachPart(const SystemModel &system, Lowering &lowering, ProgramOptions options,
                                         bool inColumns, const PartCache *earlier = nullptr) {
   if (std::string why = whyPeeksUndefined(system, lowering.theModel()); !why.empty())
-    return LoweringFailure{Budget::Limit::States, std::move(why)};
+    return std::unexpected(LoweringFailure{Budget::Limit::States, std::move(why)});
   if (options.ranges == RangeTests::AtOnce && system.hasBound())
     options.ranges = RangeTests::AfterBound;
   PartCache result;
@@ -78,16 +78,16 @@ static Lowered<PartCache> lowerEachPart(const SystemModel &system, Lowering &low
             {.stretchable = source.stretchable, .inColumns = inColumns, .ignoredByBound = source.ignoredByBound},
             &labels);
         if (!program)
-          return program.failure();
+          return std::unexpected(program.error());
         result.add(std::move(source), std::move(*program), std::move(labels));
       }
-    } else if (LoweredLts lts = lowering.process(leaf, channels)) {
-      result.add({}, programOf(*lts, leaf.name), {});
+    } else if (Lowered<LtsRef> lts = lowering.process(leaf, channels)) {
+      result.add({}, programOf(**lts, leaf.name), {});
     } else {
-      return lts.failure();
+      return std::unexpected(lts.error());
     }
     if (Budget::Limit limit = lowering.pollBudget(0); limit != Budget::Limit::None)
-      return LoweringFailure::at(limit, lowering.theBudget());
+      return std::unexpected(LoweringFailure::at(limit, lowering.theBudget()));
     if (leaf.component && options.ranges == RangeTests::AtOnce && !options.makesAttempts &&
         lowering.theModel().findSystem(system.name) == &system)
       lowering.memo<KnownLabels>()[leaf.component] = result.labels.back();
@@ -124,7 +124,7 @@ Lowered<SystemParts> tenon::lowerPartsInForm(const SystemModel &system, Lowering
   if (!arePartsCached(system, lowering, options)) {
     Lowered<PartCache> traced = lowerEachPart(system, lowering, options, inColumns);
     if (!traced)
-      return traced.failure();
+      return std::unexpected(traced.error());
     return std::move(traced->parts);
   }
   LatestParts &latest = latestPartsOf(lowering, inColumns);
@@ -132,7 +132,7 @@ Lowered<SystemParts> tenon::lowerPartsInForm(const SystemModel &system, Lowering
     Lowered<PartCache> traced =
         lowerEachPart(system, lowering, options, inColumns, earlierPartsOf(system, lowering, inColumns));
     if (!traced)
-      return traced.failure();
+      return std::unexpected(traced.error());
     latest = {std::move(*traced), &system};
   }
   return SystemParts{std::make_shared<TermContext>(latest.parts.terms, latest.parts.terms->size()),

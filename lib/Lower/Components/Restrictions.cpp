@@ -168,10 +168,10 @@ bool listInitialRows(ProgramSystem &programs, const SystemModel &system, Lowerin
   return solutions.tried == AnyWork;
 }
 
-LoweredInPlace addRestrictions(ProgramSystem &programs, const SystemModel &system, Lowering &lowering, bool isHasty) {
+Lowered<void> addRestrictions(ProgramSystem &programs, const SystemModel &system, Lowering &lowering, bool isHasty) {
   constexpr Work QuickListing = 200 * WorkPerMillisecond;
   if (system.restrictions.empty())
-    return IsLowered;
+    return {};
   TermContext &terms = *programs.terms;
   DataTerms expressions(terms, programs.variables, variablesOfLeaves(system));
   std::vector<Term> atFirst, bounds;
@@ -179,7 +179,7 @@ LoweredInPlace addRestrictions(ProgramSystem &programs, const SystemModel &syste
   SmallVector<SMRange> places;
   for (const Restriction &restriction : system.restrictions) {
     if (!checkLoopsOf(*restriction.condition, lowering.theDiagnostics()))
-      return std::nullopt;
+      return reportedErrors();
     DefinedTerm lowered = expressions.lower(*restriction.condition);
     Term holds = withInstancesForSteps(restriction.isBound ? terms.implies(lowered.defined, lowered.value)
                                                            : terms.andOf({lowered.defined, lowered.value}),
@@ -194,20 +194,20 @@ LoweredInPlace addRestrictions(ProgramSystem &programs, const SystemModel &syste
   }
   programs.bound = bounds.empty() ? nullptr : terms.andOf(bounds);
   if (places.empty())
-    return IsLowered;
+    return {};
   programs.initially = terms.andOf(atFirst);
   InitialSolutions solutions = solutionsOf(programs, system, lowering, isHasty ? QuickListing : AnyWork);
   if (lowering.theBudget().exceeded() != Budget::Limit::None)
-    return LoweringFailure::fromExhaustedBudget(lowering.theBudget());
+    return std::unexpected(LoweringFailure::fromExhaustedBudget(lowering.theBudget()));
   programs.initialRows = solutions.rows;
   if (!solutions.isEmpty)
-    return IsLowered;
+    return {};
   Diagnostic &error =
       lowering.theDiagnostics().error(places.front(), "this holds in no initial state of '" + system.name + "'");
   for (SMRange other : drop_begin(places))
     error.note(other, "this has to hold there, too");
   error.note("a variable with an initializer starts with that value, and one without starts with any of its type");
-  return std::nullopt;
+  return reportedErrors();
 }
 
 } // namespace tenon

@@ -11,7 +11,7 @@ namespace tenon {
 
 /// Adds the system's `initially` and `bound` restrictions to its programs, after gatherVariables(). Reports an error if
 /// no initial state remains.
-LoweredInPlace addRestrictions(ProgramSystem &programs, const SystemModel &system, Lowering &lowering,
+Lowered<void> addRestrictions(ProgramSystem &programs, const SystemModel &system, Lowering &lowering,
                                bool isHasty = false);
 
 /// Returns the variables of a leaf, which must be a component, that a bound of the system reads.

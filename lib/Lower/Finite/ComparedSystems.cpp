@@ -19,12 +19,12 @@ bool isPlainProduct(StringRef name, const Model &model) {
          !composite.modifiers.deterministic && !composite.modifiers.minimal;
 }
 
-LoweredLts lowerBehavior(StringRef name, Lowering &lowering) {
+Lowered<LtsRef> lowerBehavior(StringRef name, Lowering &lowering) {
   const SystemModel *data = lowering.theModel().findSystem(name);
   if (data && isPlainProduct(name, lowering.theModel()) &&
       (staysWhole(name, lowering) ||
        (whyNotExplicit(*data).empty() && !lowering.hasSmallParts(*data, SmallSystemStates))))
-    if (std::optional<ProgramSystem> programs = lowerSystem(*data, lowering, {.keepsChoices = true})) {
+    if (Lowered<ProgramSystem> programs = lowerSystem(*data, lowering, {.keepsChoices = true})) {
       Budget limited;
       limited.inherit(lowering.theBudget());
       limited.setMaxStates(std::min(DefaultMaxStates, lowering.theBudget().stateLimit()));
@@ -34,7 +34,7 @@ LoweredLts lowerBehavior(StringRef name, Lowering &lowering) {
   return lowering.ltsNamed(name);
 }
 
-LoweredLts lowerRefiningSystem(StringRef name, Lowering &lowering, uint64_t maxStates) {
+Lowered<LtsRef> lowerRefiningSystem(StringRef name, Lowering &lowering, uint64_t maxStates) {
   return staysWhole(name, lowering, maxStates) ? lowerBehavior(name, lowering) : lowering.ltsNamed(name);
 }
 
@@ -46,7 +46,7 @@ static bool mayNameChannel(StringRef specification, const ChannelNames &channels
   return !programs || any_of(visibleEvents(*programs), [&](LabelId event) { return channels.find(event) != nullptr; });
 }
 
-LoweredLts lowerSpecifiedBehavior(const DefinitionRef &specification, const ChannelNames &channels,
+Lowered<LtsRef> lowerSpecifiedBehavior(const DefinitionRef &specification, const ChannelNames &channels,
                                   Lowering &lowering) {
   StringRef name = lowering.theModel().definitionName(specification);
   bool isWhole = staysWhole(name, lowering) && !mayNameChannel(name, channels, lowering);
@@ -64,10 +64,10 @@ Lowered<Network> lowerSimulatedSystem(StringRef name, Lowering &lowering, bool i
   bool isWhole = staysWhole(name, lowering);
   if (!isComposed && !isWhole)
     return withInitialChoiceFirst(lowering.networkNamed(name), lowering.theBudget());
-  LoweredLts whole = isWhole ? lowerBehavior(name, lowering) : lowering.lts(*definition);
+  Lowered<LtsRef> whole = isWhole ? lowerBehavior(name, lowering) : lowering.lts(*definition);
   if (!whole)
-    return whole.failure();
-  return networkOfOne(whole);
+    return std::unexpected(whole.error());
+  return networkOfOne(*whole);
 }
 
 } // namespace tenon

@@ -46,21 +46,21 @@ Lowered<Network> withInitialChoiceFirst(Lowered<Network> network, const Budget &
     component.lts = std::make_shared<const Lts>(withFirstStepsNamed(*component.lts, choice));
   }
   if (choices > (budget.stateLimit() == UINT64_MAX ? DefaultMaxChoices : budget.stateLimit()))
-    return LoweringFailure{Budget::Limit::States, "'" + network->name + "' has too many initial states" +
-                                                      optionAdvice("; --max-states raises the limit")};
+    return std::unexpected(LoweringFailure{Budget::Limit::States, "'" + network->name + "' has too many initial states" +
+                                                      optionAdvice("; --max-states raises the limit")});
   network->priority = Priority{LabelMatcher(network->table, {choice}), /*listedAreLow=*/false};
   network->hiding = Hiding{LabelMatcher(network->table, {choice})};
   return network;
 }
 
-LoweredLts orExploreWhole(LoweredLts composed, StringRef name, Lowering &lowering) {
+Lowered<LtsRef> orExploreWhole(Lowered<LtsRef> composed, StringRef name, Lowering &lowering) {
   const SystemModel *system = lowering.theModel().findSystem(name);
-  if (!composed.failure().hasTooManyStates() || !system || system->leaves.size() < 2)
+  if (composed || !composed.error().hasTooManyStates() || !system || system->leaves.size() < 2)
     return composed;
   if (const CompositeModel *composite = lowering.theModel().findComposite(name);
       composite && isComposedFirst(*composite))
     return composed;
-  std::optional<ProgramSystem> programs = lowerSystem(*system, lowering);
+  Lowered<ProgramSystem> programs = lowerSystem(*system, lowering);
   if (!programs)
     return composed;
   Budget limits;
@@ -70,7 +70,7 @@ LoweredLts orExploreWhole(LoweredLts composed, StringRef name, Lowering &lowerin
     limits.setMaxStates(DefaultGraphStates);
   Expected<Lts> whole = lowerToLts(*programs, limits);
   if (!whole)
-    return LoweringFailure{limits.causeOfFailure(), toString(whole.takeError())};
+    return std::unexpected(LoweringFailure{limits.causeOfFailure(), toString(whole.takeError())});
   return std::make_shared<const Lts>(whole->renamed(name.str()));
 }
 

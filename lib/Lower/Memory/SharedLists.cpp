@@ -44,7 +44,7 @@ static bool hasSmallerWhole(const SystemModel &system, Lowering &lowering, uint6
     return false;
   // Decomposing may still pay off: the parts explain runs to ERROR better, and are often small if their lists are
   // short.
-  const Component &whole = graph->network.components.front();
+  const Component &whole = (*graph)->network.components.front();
   bool mayPay = whole.lts->hasError() || !hasLongLists(whole.origin->system->variables);
   return !mayPay || (!lowering.hasSmallParts(system, FewTransitions) && lowering.whyIndivisible(system.name).empty());
 }

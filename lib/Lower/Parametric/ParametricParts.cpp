@@ -94,7 +94,7 @@ private:
     Program program;
     if (process && !runsOthers(*process)) {
       program = lowerParametricProcess(*process, own, lowering, language, terms);
-    } else if (LtsRef lts = process && mayHaveSymbolicParameter(*process, own) ? LtsRef() : lowering.process(leaf)) {
+    } else if (LtsRef lts = process && mayHaveSymbolicParameter(*process, own) ? nullptr : lowering.process(leaf).value_or(nullptr)) {
       program = programOf(*lts, leaf.name);
     } else {
       open.code.decline(leaf.range, "'" + leaf.definition + "' runs other processes in sequence, and may depend on " +

@@ -24,7 +24,7 @@ static std::optional<Lts> processOf(const Model &model, const AssertionModel &co
                            constraint.name.text.str(), budget);
 }
 
-LoweredLts Lowering::constraint(const AssertionModel &constraint, ArrayRef<Value> arguments,
+Lowered<LtsRef> Lowering::constraint(const AssertionModel &constraint, ArrayRef<Value> arguments,
                                 const ChannelValues &values) {
   std::string name = instanceName(constraint.name.text, arguments, *model.labels);
   // An assertion comes here from the `safety` of a spec.
@@ -32,7 +32,7 @@ LoweredLts Lowering::constraint(const AssertionModel &constraint, ArrayRef<Value
   if (ignoresProperties && isProperty)
     return bystander(name);
   if (reportDeferred(constraint.deferredErrors))
-    return nullptr;
+    return reportedErrors();
   if (auto cached = processCache.find(name); values.empty() && cached != processCache.end())
     return cached->second;
   AssertionModel instance = constraint;
@@ -42,17 +42,17 @@ LoweredLts Lowering::constraint(const AssertionModel &constraint, ArrayRef<Value
     instance.formula = expander.expand(*constraint.declaration, arguments);
     instance.extension.clear();
     if (!instance.formula || !expander.expandExtension(*constraint.declaration, arguments, instance.extension))
-      return nullptr;
+      return reportedErrors();
   }
   if (!isSafety(model, *instance.formula)) {
     diagnostics.error(constraint.name.range, (isProperty ? "'" : "constraint '") + name +
                                                  "' must be a safety property: it may not demand that something "
                                                  "eventually happens");
-    return nullptr;
+    return reportedErrors();
   }
   std::optional<Lts> lts = processOf(model, instance, values, budget);
   if (!lts)
-    return LoweringFailure::fromExhaustedBudget(budget);
+    return std::unexpected(LoweringFailure::fromExhaustedBudget(budget));
   auto made = std::make_shared<const Lts>(isProperty ? completedProperty(*lts) : std::move(*lts));
   if (values.empty())
     processCache[name] = made;

@@ -24,7 +24,7 @@ public:
       : lowering(lowering), model(lowering.theModel()), diagnostics(lowering.theDiagnostics()), task(task),
         spec(task.spec), problem(task.problem) {}
 
-  LoweredInPlace run();
+  Lowered<void> run();
 
 private:
   using Op = TemporalFormula::Op;
@@ -41,7 +41,7 @@ private:
     return {name.str(), [formula](function_ref<bool(uint32_t)> fluent) { return holds(*formula, fluent); }};
   }
 
-  LoweredInPlace addSafety(const Name &name);
+  Lowered<void> addSafety(const Name &name);
   void addRecurrence();
   TemporalFormulaRef track(PlantFluent fluent);
   TemporalFormulaRef translate(const TemporalFormula &formula, SMRange use);
@@ -129,29 +129,29 @@ TemporalFormulaRef SpecLowering::formulaOf(const Name &name) {
   return translate(*assertion->formula, name.range);
 }
 
-LoweredInPlace SpecLowering::addSafety(const Name &name) {
+Lowered<void> SpecLowering::addSafety(const Name &name) {
   std::optional<DefinitionRef> definition = model.findDefinition(name.text);
   std::optional<std::vector<Component>> parts;
   if (definition && definition->kind == DefinitionKind::Composite &&
       !isComposedFirst(model.composites[definition->index]) && !model.composites[definition->index].hiding) {
     Lowered<Network> network = lowering.network(*definition);
     if (!network)
-      return network.failure();
+      return std::unexpected(network.error());
     if (network->seenAs.empty())
       parts = std::move(network->components);
   }
   if (!parts) {
-    LoweredLts whole =
+    Lowered<LtsRef> whole =
         definition ? lowering.lts(*definition) : lowering.constraint(*model.findAssertion(name.text), {});
     if (!whole)
-      return whole.failure();
-    parts.emplace().push_back({"", whole});
+      return std::unexpected(whole.error());
+    parts.emplace().push_back({"", *whole});
   }
   for (const Component &part : *parts) {
     warnOfAbsent(part.lts->alphabet().labels(), name.range, ", which can happen because of '" + name.text + "' alone");
     problem.safety.push_back({name.text.str(), part.lts});
   }
-  return IsLowered;
+  return {};
 }
 
 void SpecLowering::addRecurrence() {
@@ -177,16 +177,16 @@ void SpecLowering::addRecurrence() {
     problem.buchi = recurring(name, nullptr, task.goal);
 }
 
-LoweredInPlace SpecLowering::run() {
+Lowered<void> SpecLowering::run() {
   ControlKind kind = task.composite.control;
   problem.controllable.insert(spec.controllable.labels.begin(), spec.controllable.labels.end());
   if (kind == ControlKind::Determinized)
-    return IsLowered;
+    return {};
   for (const Component &component : problem.plant.components)
     for (LabelId label : component.lts->alphabet().labels())
       known.insert(label);
   for (const Name &name : spec.safety)
-    if (LoweredInPlace added = addSafety(name); !added)
+    if (Lowered<void> added = addSafety(name); !added)
       return added;
 
   bool hasMarking = spec.marking.range.isValid(), hasLiveness = !spec.liveness.empty() || !spec.buchi.empty();
@@ -196,7 +196,7 @@ LoweredInPlace SpecLowering::run() {
         .error(task.composite.spec.range, isDirector ? "`monolithicDirector` needs a spec with `marking`"
                                                      : "`heuristic` takes `liveness` or `marking`, but not both")
         .note(spec.name.range, "the spec is defined here");
-    return std::nullopt;
+    return reportedErrors();
   }
   if (hasMarking && hasLiveness && task.composite.isController())
     diagnostics.warning(Warning::IgnoredConstruct, task.composite.spec.range,
@@ -216,8 +216,8 @@ LoweredInPlace SpecLowering::run() {
     diagnostics.warning(Warning::IgnoredConstruct, task.composite.spec.range,
                         "only `monolithicDirector` reads `disturbances`");
   if (hasErrors)
-    return std::nullopt;
-  return IsLowered;
+    return reportedErrors();
+  return {};
 }
 
 const Synthesis &ControlTask::solve(Lowering &lowering) {
@@ -241,7 +241,7 @@ static Network networkOfOne(Lts lts, const Network &like) {
   return {like.name, like.table, {{like.name, std::make_shared<const Lts>(std::move(lts))}}, {}, {}, like.ltsaEndRule};
 }
 
-OrFailure<std::shared_ptr<ControlTask>> Lowering::controlTask(const CompositeModel &composite,
+Lowered<std::shared_ptr<ControlTask>> Lowering::controlTask(const CompositeModel &composite,
                                                               ArrayRef<Value> arguments) {
   std::string name = instanceName(composite.name.text, arguments, *model.labels);
   for (const std::shared_ptr<ControlTask> &task : tasks)
@@ -249,52 +249,52 @@ OrFailure<std::shared_ptr<ControlTask>> Lowering::controlTask(const CompositeMod
       return task;
   if (!tasksInProgress.insert(name).second) {
     diagnostics.error(composite.name.range, "'" + name + "' is part of its own plant or spec");
-    return nullptr;
+    return reportedErrors();
   }
   llvm::scope_exit leave([&] { tasksInProgress.erase(name); });
   Lowered<DividedNetwork> body = bodyNetwork(&composite, arguments);
   auto spec = find_if(model.specs, [&](const SpecModel &one) { return one.name.text == composite.spec.text; });
   if (spec == model.specs.end() || reportDeferred(spec->deferredErrors))
-    return nullptr;
+    return reportedErrors();
   if (!body)
-    return body.failure();
+    return std::unexpected(body.error());
   Network &plant = body->network;
   if (plant.hiding || plant.priority || !plant.seenAs.empty() || composite.control == ControlKind::Determinized) {
     Expected<Lts> whole = compose(plant, budget);
     if (!whole)
-      return LoweringFailure::of(whole.takeError(), budget);
+      return std::unexpected(LoweringFailure::of(whole.takeError(), budget));
     plant = networkOfOne(std::move(*whole), plant);
   }
   auto task = std::make_shared<ControlTask>(ControlTask{composite, *spec});
   task->problem.plant = std::move(plant);
-  if (LoweredInPlace lowered = SpecLowering(*this, *task).run(); !lowered)
-    return lowered.failure();
+  if (Lowered<void> lowered = SpecLowering(*this, *task).run(); !lowered)
+    return std::unexpected(lowered.error());
   return tasks.emplace_back(task);
 }
 
 Lowered<Network> Lowering::controlledNetwork(const CompositeModel &composite, ArrayRef<Value> arguments) {
-  OrFailure<std::shared_ptr<ControlTask>> task = controlTask(composite, arguments);
+  Lowered<std::shared_ptr<ControlTask>> task = controlTask(composite, arguments);
   if (!task)
-    return task.failure();
-  const Network &plant = task->problem.plant;
+    return std::unexpected(task.error());
+  const Network &plant = (*task)->problem.plant;
   if (composite.control == ControlKind::Determinized) {
     if (std::optional<Lts> lts =
-            determinizedForControl(*plant.components.front().lts, task->problem.controllable, budget))
+            determinizedForControl(*plant.components.front().lts, (*task)->problem.controllable, budget))
       return networkOfOne(std::move(*lts), plant);
-    return LoweringFailure::fromExhaustedBudget(budget);
+    return std::unexpected(LoweringFailure::fromExhaustedBudget(budget));
   }
   if (!composite.isController())
-    return gameNetwork(task->problem);
-  const Synthesis &solution = task->solve(*this);
+    return gameNetwork((*task)->problem);
+  const Synthesis &solution = (*task)->solve(*this);
   if (solution.controller)
     return networkOfOne(*solution.controller, plant);
   std::string missing = "there is no controller '" + plant.name + "'";
   if (!solution.play)
-    return LoweringFailure::at(solution.limit, budget);
+    return std::unexpected(LoweringFailure::at(solution.limit, budget));
   if (toleratesMissing)
-    return LoweringFailure{Budget::Limit::States, missing};
+    return std::unexpected(LoweringFailure{Budget::Limit::States, missing});
   diagnostics.error(composite.name.range, missing).note("`tenon synthesize` shows how the environment wins");
-  return std::nullopt;
+  return reportedErrors();
 }
 
 void Lowering::warnOfDeferred() {

@@ -83,15 +83,15 @@ static std::vector<Operand> withRivalsTogether(ArrayRef<Operand> operands, const
 }
 
 Lowered<std::vector<Operand>> Lowering::operands(const DefinitionRef &definition) {
-  Lowered<DividedNetwork> body;
+  Lowered<DividedNetwork> body = notLowered();
   if (definition.kind == DefinitionKind::Composite && model.composites[definition.index].control == ControlKind::None)
     body = bodyNetwork(&model.composites[definition.index], {});
   else if (Lowered<Network> whole = network(definition))
     body = DividedNetwork{std::move(*whole), {}};
   else
-    return whole.failure();
+    return std::unexpected(whole.error());
   if (!body)
-    return body.failure();
+    return std::unexpected(body.error());
   std::vector<Operand> byUnit, byLeaf;
   for (const Component &component : body->network.components) {
     std::string unit = unitOf(body->network, component.name);
@@ -164,7 +164,7 @@ Lowered<Lowering::DividedNetwork> Lowering::processNetwork(const CompositeModel 
   };
   std::optional<SystemModel> system = flatten(composite, arguments, model, evaluator, {staysWhole, isWithinBudget});
   if (!system)
-    return LoweringFailure::at(limit, budget);
+    return std::unexpected(LoweringFailure::at(limit, budget));
   std::vector<LtsRef> plain, processes;
   std::vector<LeafAction> actions;
   std::vector<std::pair<uint32_t, const Substitute *>> outlined;
@@ -178,21 +178,21 @@ Lowered<Lowering::DividedNetwork> Lowering::processNetwork(const CompositeModel 
     if (isOutlined)
       outlined.emplace_back(number, other);
     if (!isWithinBudget(number))
-      return LoweringFailure::at(limit, budget);
-    LoweredLts lts = isOutlined ? LoweredLts(other->outline) : process(system->leaves[number]);
-    plain.push_back(lts);
+      return std::unexpected(LoweringFailure::at(limit, budget));
+    Lowered<LtsRef> lts = isOutlined ? Lowered<LtsRef>(other->outline) : process(system->leaves[number]);
+    plain.push_back(lts.value_or(nullptr));
     if (lts && !isOutlined && !values.empty())
-      lts = process(system->leaves[number], messagesInLeaf(values, system->leaves[number], lts->alphabet()));
+      lts = process(system->leaves[number], messagesInLeaf(values, system->leaves[number], (*lts)->alphabet()));
     if (!lts)
-      return lts.failure();
-    processes.push_back(std::move(lts));
+      return std::unexpected(lts.error());
+    processes.push_back(std::move(*lts));
     for (LabelId label : processes.back()->alphabet().labels())
       actions.push_back({number, label});
   }
   std::optional<SyncRules> rules = values.empty() ? resolveRules(*system, actions, model, std::identity(), budget)
                                                   : rulesWithMessages(*system, actions, plain, values, model, budget);
   if (!rules)
-    return LoweringFailure::fromExhaustedBudget(budget);
+    return std::unexpected(LoweringFailure::fromExhaustedBudget(budget));
   if (!rules->merged.empty() && (composesLikeLtsa || rules->nameWithTooManyRules)) {
     whole.insert(rules->merged.begin(), rules->merged.end());
     return processNetwork(composite, arguments, std::move(whole), values);
@@ -213,8 +213,8 @@ Lowered<Lowering::DividedNetwork> Lowering::processNetwork(const CompositeModel 
   // Whether a part of a server is serving depends on the state of the product. So compose that part, and start over.
   for (auto [number, other] : outlined)
     if (restMatters(other) && network.components[number].rest && network.restRule().isPossible()) {
-      if (LoweredLts composed = process(system->leaves[number]); !composed)
-        return composed.failure();
+      if (Lowered<LtsRef> composed = process(system->leaves[number]); !composed)
+        return std::unexpected(composed.error());
       return processNetwork(composite, arguments, std::move(whole), values);
     }
   for (auto [number, other] : reverse(outlined))
@@ -274,7 +274,7 @@ Lowered<Lowering::DividedNetwork> Lowering::dataNetwork(const SystemModel &syste
     return cached->second;
   if (std::string why = whyUnbounded(system, *this); !why.empty()) {
     reportUnbounded(system, why, diagnostics);
-    return std::nullopt;
+    return reportedErrors();
   }
   if (!system.hasProvidersOrBuffers || !outer.empty())
     return lowerApart(system, budget, /*mayStayWhole=*/true, {}, outer);
@@ -296,20 +296,20 @@ Lowered<Lowering::DividedNetwork> Lowering::dataNetwork(const SystemModel &syste
       };
       if (inParts) {
         Lowered<DividedNetwork> parts = lowerApart(system, limits, /*mayStayWhole=*/false);
-        if (parts.failure().cannotDecompose)
+        if (!parts && parts.error().cannotDecompose)
           return lowerApart(system, budget, /*mayStayWhole=*/true);
         isPartTooLarge =
-            parts.failure().hasTooManyStates() && (!model.progressTests.empty() || !model.assertions.empty());
+            !parts && parts.error().hasTooManyStates() && (!model.progressTests.empty() || !model.assertions.empty());
         if ((limits.exceeded() != Budget::Limit::Cancelled && !isPartTooLarge) || parts)
           return parts;
-        failureOfParts = parts.failure();
-      } else if (std::optional<ProgramSystem> whole = lowerSystem(system, *this)) {
+        failureOfParts = parts.error();
+      } else if (Lowered<ProgramSystem> whole = lowerSystem(system, *this)) {
         if (auto only = undividedNetwork(std::make_shared<const ProgramSystem>(std::move(*whole)), system.name, limits))
           return dataCache[system.name] = {*only, {{system.name, only->components}}};
       }
     }
-  return isPartTooLarge && budget.exceeded() == Budget::Limit::None ? failureOfParts
-                                                                    : LoweringFailure::fromExhaustedBudget(budget);
+  return std::unexpected(isPartTooLarge && budget.exceeded() == Budget::Limit::None ? failureOfParts
+                                                                    : LoweringFailure::fromExhaustedBudget(budget));
 }
 
 bool Lowering::hasSmallParts(const SystemModel &system, uint64_t maxTransitions) {
@@ -326,7 +326,7 @@ bool Lowering::hasSmallParts(const SystemModel &system, uint64_t maxTransitions)
   };
   Lowered<DividedNetwork> parts = lowerApart(system, limits, /*mayStayWhole=*/false);
   if (!parts)
-    largeSystems[system.name] = parts.failure().cannotDecompose ? UINT64_MAX : maxTransitions;
+    largeSystems[system.name] = parts.error().cannotDecompose ? UINT64_MAX : maxTransitions;
   return parts.has_value();
 }
 
@@ -343,12 +343,12 @@ bool Lowering::hasQuickParts(const SystemModel &system, Work work) {
   return false;
 }
 
-OrFailure<std::shared_ptr<const SystemGraph>> Lowering::graph(const SystemModel &system, const GraphOptions &view) {
+Lowered<std::shared_ptr<const SystemGraph>> Lowering::graph(const SystemModel &system, const GraphOptions &view) {
   Lowered<ProgramSystem> programs = lowerSystem(system, *this, {.keepsChoices = true, .isClosed = true});
   if (!programs)
-    return programs.failure();
+    return std::unexpected(programs.error());
   if (!FiniteStates::canEnumerate(*programs))
-    return LoweringFailure{Budget::Limit::States, whyUnbounded(system, *this)};
+    return std::unexpected(LoweringFailure{Budget::Limit::States, whyUnbounded(system, *this)});
   GraphOptions limited = view;
   if (budget.stateLimit() == UINT64_MAX)
     limited.maxStates = std::min(view.maxStates, DefaultGraphStates);
@@ -358,23 +358,23 @@ OrFailure<std::shared_ptr<const SystemGraph>> Lowering::graph(const SystemModel 
     return result;
   std::string progress = std::to_string(result->expandedStates) + " states of the graph";
   if (result->limit != Budget::Limit::States)
-    return LoweringFailure{result->limit, budget.describe(result->limit), progress};
-  return LoweringFailure{Budget::Limit::States,
+    return std::unexpected(LoweringFailure{result->limit, budget.describe(result->limit), progress});
+  return std::unexpected(LoweringFailure{Budget::Limit::States,
                          "'" + system.name + "' has too many states for a graph, or too many steps in one state" +
                              optionAdvice("; --max-states raises the limit"),
-                         progress};
+                         progress});
 }
 
 Lowered<Network> Lowering::extendedNetwork(const SystemModel &system, function_ref<void(ProgramSystem &)> extend) {
   Lowered<DividedNetwork> divided = lowerApart(system, budget, /*mayStayWhole=*/false, extend);
   if (!divided)
-    return divided.failure();
+    return std::unexpected(divided.error());
   return std::move(divided->network);
 }
 
 /// Unrolls the binders of all parts. Loops over long lists are kept, unless the steps will be split at their shared
 /// variables. The work is reported as transitions, since callers limit the lowering by those.
-static LoweredInPlace writeOutParts(ProgramSystem &parts, bool areToBeCut, Lowering &lowering, const Budget &limits) {
+static Lowered<void> writeOutParts(ProgramSystem &parts, bool areToBeCut, Lowering &lowering, const Budget &limits) {
   constexpr Work WorkOfTransition = 1000;
   Work spent = 0;
   Budget own;
@@ -389,7 +389,7 @@ static LoweredInPlace writeOutParts(ProgramSystem &parts, bool areToBeCut, Lower
             expandBinders(part, part.variables, *parts.terms, own, {.binders = isCut || !hasLongLists(part.variables)}))
       return asLowered(failure, lowering);
   }
-  return IsLowered;
+  return {};
 }
 
 Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system, const Budget &limits,
@@ -398,17 +398,17 @@ Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system
   // An LTS ignores acceptance anyway, so that feature does not prevent splitting the system.
   std::string whole = whyDeclined(featuresOf(system), FeaturesOfParts | FeatureSet{Feature::Acceptance});
   if (!whole.empty() && !mayStayWhole)
-    return LoweringFailure{
-        Budget::Limit::States, indivisibleSystems[system.name] = whole, {}, /*cannotDecompose=*/true};
+    return std::unexpected(LoweringFailure{
+        Budget::Limit::States, indivisibleSystems[system.name] = whole, {}, /*cannotDecompose=*/true});
   Lowered<SystemParts> parts = lowerParts(system, *this);
   if (parts && !outer.empty())
     parts = withOuterMessages(std::move(*parts), system, outer, *this);
   if (!parts)
-    return parts.failure();
+    return std::unexpected(parts.error());
   SystemChannels channels(system, model);
   Lowered<ProgramSystem> programs = channels.connect(std::move(*parts), *this, false, outer);
   if (!programs)
-    return programs.failure();
+    return std::unexpected(programs.error());
   if (!system.hasProvidersOrBuffers)
     warnOfSlips(system, channels.leafActions());
   noteUnits(system, {});
@@ -421,16 +421,16 @@ Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system
   if (extend)
     extend(*programs);
   std::string infinite = lacksRanges ? whyInfiniteParts(*programs) : whole;
-  if (LoweredInPlace copied = writeOutParts(*programs, /*areToBeCut=*/infinite.empty(), *this, limits); !copied)
-    return copied.failure();
+  if (Lowered<void> copied = writeOutParts(*programs, /*areToBeCut=*/infinite.empty(), *this, limits); !copied)
+    return std::unexpected(copied.error());
   auto following = std::make_shared<ProgramSystem>(*programs);
   for (Program &program : following->components)
     channels.matchMessageEvents(program, *programs->terms);
   if (!dropUnneededHalves(*following, diagnostics) || !dropUnneededHalves(*programs, diagnostics))
-    return std::nullopt;
+    return reportedErrors();
   gatherVariables(*following);
-  if (LoweredInPlace restricted = addRestrictions(*following, system, *this); !restricted)
-    return restricted.failure();
+  if (Lowered<void> restricted = addRestrictions(*following, system, *this); !restricted)
+    return std::unexpected(restricted.error());
   auto kept = [&](const DividedNetwork &made) {
     return extend || !outer.empty() ? made : dataCache[system.name] = made;
   };
@@ -440,13 +440,13 @@ Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system
                                         : createStringError(infinite)) {
     std::string reason = toString(std::move(obstacle));
     if (Budget::Limit limit = limits.exceeded(); limit != Budget::Limit::None && infinite.empty())
-      return LoweringFailure::at(limit, limits);
+      return std::unexpected(LoweringFailure::at(limit, limits));
     indivisibleSystems[system.name] = reason;
     if (!mayStayWhole)
-      return LoweringFailure{Budget::Limit::States, reason, {}, /*cannotDecompose=*/true};
+      return std::unexpected(LoweringFailure{Budget::Limit::States, reason, {}, /*cannotDecompose=*/true});
     if (std::optional<Network> only = undividedNetwork(following, system.name, limits))
       return kept({*only, {{system.name, only->components}}});
-    return LoweringFailure::fromExhaustedBudget(budget);
+    return std::unexpected(LoweringFailure::fromExhaustedBudget(budget));
   }
   DenseSet<LabelId> values;
   for (auto [leaf, program] : zip(system.leaves, programs->components)) {
@@ -458,7 +458,7 @@ Lowered<Lowering::DividedNetwork> Lowering::lowerApart(const SystemModel &system
   }
   Expected<Network> network = lowerToNetwork(*programs, limits, maxStates, values, following);
   if (!network)
-    return LoweringFailure::of(network.takeError(), budget);
+    return std::unexpected(LoweringFailure::of(network.takeError(), budget));
   network->name = system.name;
   for (auto [number, leaf, component] : enumerate(system.leaves, network->components)) {
     component.name = system.hasProvidersOrBuffers ? leaf.name : leaf.ltsaName(*model.labels);

@@ -63,7 +63,7 @@ static std::optional<std::vector<Participant::Part>> writtenParts(const Particip
           LabelId value = model.labels->extended(channel, longer.parts);
           parts.push_back({value, value, done.contains(channel), /*isChannel=*/true});
         }
-  } else if (LtsRef lts = lowering.process(participant.leaf)) {
+  } else if (LtsRef lts = lowering.process(participant.leaf).value_or(nullptr)) {
     done = transitionLabelsOf(*lts, participant.isProperty);
     add(lts->alphabet().labels(), false);
   } else {

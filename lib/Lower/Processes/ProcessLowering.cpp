@@ -23,12 +23,12 @@ ProcessLowering::ProcessLowering(Lowering &lowering, const ProcessModel &process
     parameters[i] = arguments.empty() ? process.parameters[i].defaultValue : arguments[i];
 }
 
-LoweredLts ProcessLowering::run() {
+Lowered<LtsRef> ProcessLowering::run() {
   if (LtsRef lts = expand() ? build() : nullptr)
     return lts;
   if (failure.progress.empty() && is_contained({Budget::Limit::Time, Budget::Limit::Memory}, failure.limit))
     failure.progress = "not finished with " + describeLargestPart();
-  return failure;
+  return std::unexpected(failure);
 }
 
 /// The local process with the most index values, or the whole process if it has no indices.
@@ -404,11 +404,12 @@ std::optional<StateId> ProcessLowering::insert(const CallModel &call, const Envi
       return std::nullopt;
     arguments.push_back(*value);
   }
-  LoweredLts callee = lowering.callee(call, arguments);
-  if (!callee) {
-    failure = callee.failure();
+  Lowered<LtsRef> called = lowering.callee(call, arguments);
+  if (!called) {
+    failure = called.error();
     return std::nullopt;
   }
+  const LtsRef &callee = *called;
   if (!callee->end()) {
     diagnostics.error(call.name.range, "'" + call.name.text +
                                            "' is not sequential: it never reaches END, so nothing can "

@@ -17,7 +17,7 @@ namespace tenon {
 class ProcessLowering {
 public:
   ProcessLowering(Lowering &lowering, const ProcessModel &process, llvm::ArrayRef<Value> arguments, std::string name);
-  LoweredLts run();
+  Lowered<LtsRef> run();
   /// Instead of run(): the names of its states (StateNames.h).
   std::vector<SourceState> written();
 

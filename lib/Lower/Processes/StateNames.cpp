@@ -121,7 +121,7 @@ std::vector<SourceState> sourceStatesOf(StringRef instance, size_t count, Loweri
     arguments.push_back(Value::ofLabel(model.labels->intern(text), *model.labels));
   if (!arguments.empty() && arguments.size() != process->parameters.size())
     return {};
-  LtsRef original = lowering.process(*process, arguments);
+  LtsRef original = lowering.process(*process, arguments).value_or(nullptr);
   if (!original || original->stateCount() != count)
     return {};
   return ProcessLowering(lowering, *process, arguments, instance.str()).written();
@@ -132,9 +132,9 @@ std::vector<std::string> namesOfLocations(const ProgramSystem &system, size_t nu
   const Program &program = programAt(system, number);
   LtsRef lts;
   if (number < model.leaves.size())
-    lts = model.leaves[number].component ? nullptr : lowering.process(model.leaves[number]);
+    lts = model.leaves[number].component ? nullptr : lowering.process(model.leaves[number]).value_or(nullptr);
   else if (const ProcessModel *watcher = lowering.theModel().findProcess(program.name))
-    lts = lowering.process(*watcher, {});
+    lts = lowering.process(*watcher, {}).value_or(nullptr);
   if (!lts || lts->stateCount() != program.locations.size())
     return {};
   return namesOfStates(*lts, lowering);

@@ -15,7 +15,7 @@ namespace tenon {
 Lowered<Term> clauseTerm(const ir::Expr &condition, const SystemModel &system, const ProgramSystem &programs,
                          Lowering &lowering) {
   if (!checkLoopsOf(condition, lowering.theDiagnostics()))
-    return std::nullopt;
+    return reportedErrors();
   TermContext &terms = *programs.terms;
   std::vector<ProgramVariable> rows = doubledVariables(doubledVariables(programs.variables));
   DefinedTerm lowered = DataTerms(terms, rows, variablesOfLeaves(system)).lower(condition);
@@ -26,7 +26,7 @@ Lowered<Term> expandClauseTerm(Term clause, ArrayRef<ProgramVariable> variables,
                                const Budget &budget) {
   std::vector<ProgramVariable> rows = doubledVariables(doubledVariables(variables));
   if (std::optional<ExpansionFailure> failure = expandBinders(clause, rows, terms, budget, {.arithmetic = true}))
-    return LoweringFailure{failure->limit, failure->describe(nullptr, budget)};
+    return std::unexpected(LoweringFailure{failure->limit, failure->describe(nullptr, budget)});
   return clause;
 }
 

@@ -23,7 +23,7 @@ std::vector<LabelId> actionsOfRequirement(StringRef requirement, StringRef syste
     return bound ? bound->alphabet : std::vector<LabelId>();
   }
   if (std::optional<DefinitionRef> definition = model.findDefinition(requirement)) {
-    LtsRef property = lowering.lts(*definition);
+    LtsRef property = lowering.lts(*definition).value_or(nullptr);
     return property ? property->alphabet().labels() : std::vector<LabelId>();
   }
   std::vector<LabelId> labels;

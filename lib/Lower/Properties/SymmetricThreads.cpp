@@ -136,7 +136,7 @@ static std::optional<NoStuckThreadProof> searchQuotient(const LivenessSteps &ste
 std::optional<NoStuckThreadProof> proveNoneStuck(const SystemModel &system, Lowering &lowering, StepPasses passes) {
   constexpr double WorkOfBit = 150 * WorkPerMillisecond;
   constexpr unsigned RoomOnWalks = 32;
-  std::optional<ProgramSystem> programs = lowerSystem(system, lowering, {.keepsChoices = true, .isClosed = true});
+  Lowered<ProgramSystem> programs = lowerSystem(system, lowering, {.keepsChoices = true, .isClosed = true});
   double bits = programs ? bitsOfSymmetry(*programs) : 0;
   if (bits == 0)
     return std::nullopt;

@@ -86,7 +86,7 @@ Expected<GuessedRanges> guessRanges(const SystemModel &system, const BoundObserv
     return problem(why);
   Lowered<ProgramSystem> whole = lowerSystem(system, lowering, {.keepsChoices = true});
   if (!whole)
-    return problem(whole.failure().reason);
+    return problem(whole.error().reason);
   std::vector<VariableId> watched;
   if (goal)
     for (Monitor monitor = lowerMonitor(*goal, system, *whole);

@@ -170,7 +170,7 @@ private:
         if (const auto &condition = model.fluents[number].condition)
           view.conditions.push_back(bindCondition(*condition, data, lowering.theDiagnostics()));
     }
-    whole = violation.method == ReducedMethod ? nullptr : lowering.graph(data, view);
+    whole = violation.method == ReducedMethod ? nullptr : lowering.graph(data, view).value_or(nullptr);
     // Give up if some runs exceed a `bound`, since it is unknown whether they could succeed.
     if (whole && whole->threads.beyond)
       return false;

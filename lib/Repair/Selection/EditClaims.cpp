@@ -36,7 +36,7 @@ static bool addProcessLock(const Lts &lts, const StringSet<> &jointActions, Lock
 StringSet<> actionsOfProcessLocks(StringRef system, const StringSet<> &jointActions, Lowering &lowering) {
   LockOperations locks;
   for (const Participant &who : participantsOf(system, lowering))
-    if (LtsRef lts = lowering.theModel().findProcess(who.leaf.definition) ? lowering.process(who.leaf) : nullptr;
+    if (LtsRef lts = lowering.theModel().findProcess(who.leaf.definition) ? lowering.process(who.leaf).value_or(nullptr) : nullptr;
         lts && lts->stateCount() == 2)
       addProcessLock(*lts, jointActions, locks);
   return std::move(locks.all);
@@ -78,7 +78,7 @@ void assignClaims(std::vector<ModelEdit> &edits, const EditContext &words, const
   StringSet<> seen, processLocks;
   for (const Participant &who : participantsOf(system, lowering))
     if (lowering.theModel().findProcess(who.leaf.definition) && seen.insert(who.leaf.definition).second)
-      if (LtsRef lts = lowering.process(who.leaf); lts && addProcessLock(*lts, facts.jointActions, locks))
+      if (LtsRef lts = lowering.process(who.leaf).value_or(nullptr); lts && addProcessLock(*lts, facts.jointActions, locks))
         processLocks.insert(who.leaf.definition);
   const LockOperations none; // Used for edits of a lock process, which acquires no locks itself.
   for (ModelEdit &edit : edits)

@@ -25,7 +25,7 @@ static LtsRef watcherNamed(StringRef name, Lowering &lowering) {
   const Model &model = lowering.theModel();
   const AssertionModel *assertion = model.findAssertion(name);
   if (std::optional<DefinitionRef> definition = model.findDefinition(name))
-    return lowering.lts(*definition);
+    return lowering.lts(*definition).value_or(nullptr);
   if (!assertion || !assertion->formula || !isSafety(model, *assertion->formula))
     return nullptr;
   for (SmallVector<const TemporalFormula *> parts{assertion->formula.get()}; !parts.empty();)
@@ -46,7 +46,7 @@ bool isSafetyGame(const RepairQuestion &aim, Lowering &lowering) {
 }
 
 static std::optional<Monitor> monitorFor(StringRef property, ProgramSystem &system, const SystemModel *data,
-                                         const std::optional<Network> &network, Lowering &lowering) {
+                                         const Lowered<Network> &network, Lowering &lowering) {
   if (data && lowering.theModel().findObserver(property))
     return addMonitor(system, *data, property, nullptr, lowering) ? std::exchange(system.monitor, {}) : std::nullopt;
   LtsRef watcher = watcherNamed(property, lowering);
@@ -63,8 +63,8 @@ std::unique_ptr<GameArena> GameArena::of(const ConditionSite &site, Lowering &lo
                                          ConstraintReading reading) {
   constexpr size_t MaxMonitorTransitions = 5000;
   const SystemModel *data = lowering.theModel().findSystem(aims.front().system);
-  std::optional<ProgramSystem> system = data ? lowerSystem(*data, lowering) : std::nullopt;
-  std::optional<Network> network = data ? std::nullopt : lowering.networkNamed(aims.front().system);
+  Lowered<ProgramSystem> system = data ? lowerSystem(*data, lowering) : notLowered();
+  Lowered<Network> network = data ? notLowered() : lowering.networkNamed(aims.front().system);
   if (network) {
     system = ProgramSystem{std::make_shared<TermContext>(), network->table, {}, {}, {}, {}};
     for (auto [number, component] : enumerate(network->components)) {
@@ -88,10 +88,10 @@ std::unique_ptr<GameArena> GameArena::of(const ConditionSite &site, Lowering &lo
       monitors.push_back(std::move(*monitor));
   }
   if (auto joint = monitors.size() > 1 ? withJointMonitor(*system, monitors, MaxMonitorTransitions) : std::nullopt)
-    system = std::move(joint);
+    system = std::move(*joint);
   else if (!monitors.empty())
     system->monitor = std::move(monitors.front());
-  auto arena = std::make_unique<GameArena>(site, std::move(*system), std::move(network));
+  auto arena = std::make_unique<GameArena>(site, std::move(*system), toOptional(std::move(network)));
   return arena->findProbes() ? std::move(arena) : nullptr;
 }
 

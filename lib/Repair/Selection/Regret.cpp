@@ -58,7 +58,7 @@ static DenseSet<LabelId> clearingActionsOf(StringRef system, const Model &model)
 static Behavior::Names assignedVariablesOf(StringRef system, Lowering &lowering) {
   const SystemModel *data = lowering.theModel().findSystem(system);
   Behavior::Names assignedVariables;
-  if (std::optional<ProgramSystem> programs = data ? lowerSystem(*data, lowering) : std::nullopt)
+  if (Lowered<ProgramSystem> programs = data ? lowerSystem(*data, lowering) : notLowered())
     for (const Program &program : programs->components)
       for (const ProgramTransition &transition : program.transitions)
         for (const ProgramAction::Store &store : transition.action.stores)

@@ -15,7 +15,7 @@ namespace tenon {
 bool dropsStoresSeenIn(StringRef system, Lowering &version, const StateSpace &other) {
   const SystemModel *data = version.theModel().findSystem(system);
   bool hasMemory = other.programs() && any_of(other.programs()->components, std::mem_fn(&Program::isShared));
-  std::optional<ProgramSystem> programs = data && hasMemory ? lowerSystem(*data, version) : std::nullopt;
+  Lowered<ProgramSystem> programs = data && hasMemory ? lowerSystem(*data, version) : notLowered();
   if (!programs)
     return false;
   std::vector<std::string> changed = other.varying();

@@ -362,7 +362,7 @@ Expected<EditContext> editContextFor(LoadedModel &loaded, const DefinitionGraph 
   addGiven(loaded, mentions, fixedDefinitions);
   for (const RepairQuestion &other : others) {
     const ProcessModel *process = other.system == question.system ? model.findProcess(other.property) : nullptr;
-    if (LtsRef property = process ? loaded.lowering().process(*process, {}) : nullptr)
+    if (LtsRef property = process ? loaded.lowering().process(*process, {}).value_or(nullptr) : nullptr)
       for (LabelId label : property->alphabet().labels())
         actions.insert(label);
   }

@@ -132,8 +132,8 @@ Error GuardRound::listStates() {
   bool isEndless = findInfiniteVariable(target.system.variables) && findGrowingVariable(target.system, budget);
   if (isEndless && !runs.hasViolation()) {
     ProgramSystem system = target.system;
-    if (LoweredInPlace copied = expandWithinBudget(system, searched.lowering()); !copied)
-      return searched.failure(copied.failure());
+    if (Lowered<void> copied = expandWithinBudget(system, searched.lowering()); !copied)
+      return searched.failure(copied.error());
     ProgramAnswer answer = checkProgram(system, options.loop.check, budget);
     if (answer.verdict != Verdict::Violated)
       return answer.verdict == Verdict::Holds ? Error::success() : problem(answer.reason);

@@ -84,14 +84,14 @@ Error TargetFinder::addComponents(const SystemModel &composite) {
   // A repair reads and prints the scalars of messages, which parts always have.
   Lowered<SystemParts> parts = lowerParts(composite, loaded.lowering());
   if (!parts)
-    return loaded.failure(parts.failure());
+    return loaded.failure(parts.error());
   Lowered<ProgramSystem> system = joinParts(composite, std::move(*parts), loaded.lowering(), {.keepsChoices = true});
   if (!system)
-    return loaded.failure(system.failure());
+    return loaded.failure(system.error());
   if (!question.property.empty())
-    if (LoweredInPlace watched = addMonitor(*system, composite, question.property, nullptr, loaded.lowering());
+    if (Lowered<void> watched = addMonitor(*system, composite, question.property, nullptr, loaded.lowering());
         !watched)
-      return loaded.failure(watched.failure());
+      return loaded.failure(watched.error());
   if (model.findObserver(question.property) &&
       !checkMonitorConstraints(*system, loaded.lowering().theDiagnostics(), loaded.lowering().theBudget()))
     return loaded.failure();
@@ -102,7 +102,7 @@ Error TargetFinder::addComponents(const SystemModel &composite) {
     if (leaf.component)
       own = lowerComponent(*leaf.component, model, *target.system.terms);
     else if (const ProcessModel *process = model.findProcess(leaf.definition))
-      own = programOf(*loaded.lowering().process(*process, leaf.arguments), leaf.definition);
+      own = programOf(**loaded.lowering().process(*process, leaf.arguments), leaf.definition);
     StringRef definition = leaf.component ? StringRef(leaf.component->declaredName) : StringRef(leaf.definition);
     addCopy(static_cast<uint32_t>(position), leaf.name, definition, leaf.component, std::move(own));
   }
@@ -113,10 +113,10 @@ Error TargetFinder::addComponents(const SystemModel &composite) {
 Error TargetFinder::addNetwork() {
   Lowered<Network> network = loaded.lowering().networkNamed(question.system);
   bool isMonitored = !question.property.empty();
-  LoweredLts property =
-      network && isMonitored ? loaded.lowering().lts(*model.findDefinition(question.property)) : nullptr;
+  Lowered<LtsRef> property =
+      network && isMonitored ? loaded.lowering().lts(*model.findDefinition(question.property)) : notLowered();
   if (!network || (isMonitored && !property))
-    return loaded.failure(network ? property.failure() : network.failure());
+    return loaded.failure(network ? property.error() : network.error());
   target.hasPriority = network->priority.has_value();
   ProgramSystem &system = target.system;
   system.terms = std::make_shared<TermContext>();
@@ -132,7 +132,7 @@ Error TargetFinder::addNetwork() {
     StringRef name = definitionName(component.name);
     LtsRef own;
     if (const ProcessModel *process = model.findProcess(name))
-      own = loaded.lowering().process(*process, {});
+      own = loaded.lowering().process(*process, {}).value_or(nullptr);
     // With other arguments its states are others.
     bool isAlike = own && own->stateCount() == component.lts->stateCount();
     addCopy(static_cast<uint32_t>(position), component.name, name, nullptr,
@@ -141,7 +141,7 @@ Error TargetFinder::addNetwork() {
   system.hidden.assign(hidden.begin(), hidden.end());
   sort(system.hidden);
   if (property)
-    system.monitor = monitorOf(*property, *system.terms);
+    system.monitor = monitorOf(**property, *system.terms);
   return Error::success();
 }
 
@@ -169,12 +169,12 @@ Expected<RepairTarget> targetOf(LoadedModel &loaded, const RemovalQuestion &ques
   Expected<RepairTarget> target = loaded.isGood() ? TargetFinder(loaded, question).run() : loaded.failure();
   if (!target || !loaded.theModel().findSystem(question.system) || (mayKeepChoices && target->needsGuards()))
     return target;
-  LoweredInPlace copied = expandWithinBudget(target->system, loaded.lowering());
+  Lowered<void> copied = expandWithinBudget(target->system, loaded.lowering());
   for (Program &own : target->own)
     if (copied)
       copied = expandWithinBudget(own, *target->system.terms, loaded.lowering());
   if (!copied)
-    return loaded.failure(copied.failure());
+    return loaded.failure(copied.error());
   return target;
 }
 

@@ -120,7 +120,7 @@ void DriverChannels::expandWholeChannels(Lowering &lowering) const {
       else
         images.push_back(label);
     };
-    if (LtsRef lts = exerciseLowering.process(driver.leaf))
+    if (LtsRef lts = exerciseLowering.process(driver.leaf).value_or(nullptr))
       lowering.substitute(entry.first, networkOfOne(std::make_shared<const Lts>(mapLabels(*lts, expandChannels))), {},
                           ChannelNames(labels), /*restMatters=*/true);
   }

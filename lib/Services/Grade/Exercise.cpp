@@ -393,7 +393,7 @@ void Exercise::chooseGoals(Lowering &lowering) {
     if (const AssertionModel *assertion = model.findAssertion(goal.property.text))
       collectLabels(model, *assertion->formula, labels);
     else if (LtsRef property = model.findDefinition(goal.property.text)
-                                   ? placeholderModel->lowering().ltsNamed(goal.property.text)
+                                   ? placeholderModel->lowering().ltsNamed(goal.property.text).value_or(nullptr)
                                    : nullptr)
       labels = property->alphabet().labels();
     for (GradedSystem &system : systems)
@@ -483,7 +483,7 @@ Error Exercise::load(StringRef file, const Budget &budget, bool comparesArgument
   if (lowering.theDiagnostics().hasErrors())
     return written->failure();
   if (!versions)
-    return undecidedReference(versions.failure().reason);
+    return undecidedReference(versions.error().reason);
   if (Error error = chooseActions(*versions, lowering))
     return error;
   if (Error error = checkReference(*versions, lowering))
@@ -519,7 +519,7 @@ Lowered<SystemVersions> Exercise::lowerSystems(Lowering &lowering, const GradedS
       other.emplace(withoutMonitors(lowering, one));
     Lowered<SystemVersion> lowered = SystemVersion::lower(*options.check.engines, one.own, other ? *other : lowering);
     if (!lowered)
-      return lowered.failure();
+      return std::unexpected(lowered.error());
     version = std::move(*lowered);
     version->gradedLabels = one.visiblePart(version->network.visibleAlphabet());
     for (const GradedStep &step : stepsOf(one.own, lowering))
@@ -650,7 +650,7 @@ static std::vector<std::string> visibleActions(ArrayRef<Run::Step> steps) {
 
 /// Returns true if the composition `name` may reach ERROR. It can avoid the ERROR of a system that it contains.
 static bool mayReachError(const EngineTable &engines, StringRef name, Lowering &lowering) {
-  std::optional<Network> network = lowering.networkNamed(name);
+  Lowered<Network> network = lowering.networkNamed(name);
   lowering.theDiagnostics().takeSince(0);
   return network && !runToFailure(engines, *network, /*isDeadlock=*/false, lowering.theBudget()).holds();
 }

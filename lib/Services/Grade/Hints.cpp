@@ -102,7 +102,7 @@ private:
     constexpr uint64_t MaxGrowth = 4;
     base = &loaded;
     before.emplace(exercise.withoutMonitors(loaded.lowering(), system));
-    LtsRef original = before->ltsNamed(system.own);
+    LtsRef original = before->ltsNamed(system.own).value_or(nullptr);
     if (!original)
       return {};
     known = exercise.compare(visiblePart(*original), reference);
@@ -170,7 +170,7 @@ private:
   }
 
   bool passes(Lowering &lowering, StringRef text) {
-    std::optional<SystemVersions> versions = exercise.lowerSystems(lowering, system);
+    Lowered<SystemVersions> versions = exercise.lowerSystems(lowering, system);
     return versions && all_of(exercise.checkGoals(*versions, lowering, *base, text), std::mem_fn(&Mark::holds)) &&
            (!exercise.needsSameBehavior() || exercise.compareAll(*versions, lowering).holds()) &&
            describeDroppedPart(exercise, *versions, lowering, *base, text).empty();
@@ -184,7 +184,7 @@ private:
   Assessment quickCheck(Lowering &version, const Revision &revision) override {
     Lowering lowering = exercise.withoutMonitors(version, system);
     lowering.reuse(*before, revision.changed);
-    LtsRef whole = differsAsKnown(lowering) ? nullptr : lowering.ltsNamed(system.own);
+    LtsRef whole = differsAsKnown(lowering) ? nullptr : lowering.ltsNamed(system.own).value_or(nullptr);
     if (!whole || version.theDiagnostics().hasErrors())
       return {};
     work += whole->transitionCount();

@@ -154,7 +154,7 @@ struct AssertionProbe {
     if (!variant.isGood())
       return std::nullopt;
     Lowering lowering = exercise.withoutMonitors(variant.lowering(), system);
-    std::optional<Network> network = lowering.networkNamed(name);
+    Lowered<Network> network = lowering.networkNamed(name);
     if (!network)
       return std::nullopt;
     return !runToFailure(*exercise.options.check.engines, *network, /*isDeadlock=*/false, budget).holds();

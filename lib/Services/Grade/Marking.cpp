@@ -288,7 +288,7 @@ private:
       if (const ProcessModel *process = model.findProcess(who.leaf.definition); process && process->hiding) {
         ProcessModel open = *process;
         open.hiding.reset();
-        if (LtsRef lts = exercise.withoutMonitors(loaded->lowering(), system).process(open, who.leaf.arguments))
+        if (LtsRef lts = exercise.withoutMonitors(loaded->lowering(), system).process(open, who.leaf.arguments).value_or(nullptr))
           written = lts->alphabet().labels();
       }
       SystemLeaf leaf = who.leaf;
@@ -347,7 +347,7 @@ private:
     Mark behavior = exercise.compareAll(versions, lowering);
     if (versions.empty() || (behavior.verdict == Mark::Verdict::Unknown && exercise.needsSameBehavior())) {
       result.status = Submission::Status::Undecided;
-      result.reason = (lowered ? LoweringFailure::fromExhaustedBudget(lowering.theBudget()) : lowered.failure()).reason;
+      result.reason = (lowered ? LoweringFailure::fromExhaustedBudget(lowering.theBudget()) : lowered.error()).reason;
       return;
     }
     result.marks = exercise.checkGoals(versions, lowering, *loaded, loaded->text());

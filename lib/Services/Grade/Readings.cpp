@@ -95,7 +95,7 @@ static std::vector<NamedRenaming> meaningsOf(const GradedSystem &system, ArrayRe
   std::vector<NamedRenaming> all;
   for (StringRef name : names) {
     Lowering lowering = exercise.withoutMonitors(loaded.lowering(), system);
-    std::optional<SystemVersion> version = SystemVersion::lower(*exercise.options.check.engines, name, lowering);
+    Lowered<SystemVersion> version = SystemVersion::lower(*exercise.options.check.engines, name, lowering);
     lowering.theDiagnostics().takeSince(0);
     std::vector<Renaming> found;
     if (version) {

@@ -54,7 +54,7 @@ static ModifierSet modifiersOf(StringRef name, const Model &model) {
 bool canPerformAnyOf(const EngineTable &engines, StringRef system, Lowering &lowering, const LabelMatcher &actions) {
   auto matches = [&](LabelId label) { return actions.matches(label); };
   if (!modifiersOf(system, lowering.theModel()).property) {
-    std::optional<Network> network = lowering.networkNamed(system);
+    Lowered<Network> network = lowering.networkNamed(system);
     if (!network)
       return false;
     Mark run =
@@ -62,12 +62,12 @@ bool canPerformAnyOf(const EngineTable &engines, StringRef system, Lowering &low
     if (run.reason.empty() && run.verdict != Mark::Verdict::Unknown)
       return !run.holds();
   }
-  LtsRef whole = lowering.ltsNamed(system);
+  LtsRef whole = lowering.ltsNamed(system).value_or(nullptr);
   return whole && any_of(transitionLabelsOf(*whole, /*isProperty=*/false), matches);
 }
 
 /// Composes a network. Returns null, without a failure, if the product has more than `maxStates` states.
-static LoweredLts productOf(const Network &network, uint64_t maxStates, Lowering &lowering) {
+static Lowered<LtsRef> productOf(const Network &network, uint64_t maxStates, Lowering &lowering) {
   Budget bounded;
   bounded.inherit(lowering.theBudget());
   bounded.setMaxStates(maxStates);
@@ -76,9 +76,9 @@ static LoweredLts productOf(const Network &network, uint64_t maxStates, Lowering
   if (whole)
     return std::make_shared<const Lts>(std::move(*whole));
   if (!isBounded || bounded.exceeded() != Budget::Limit::None)
-    return LoweringFailure::of(whole.takeError(), lowering.theBudget());
+    return std::unexpected(LoweringFailure::of(whole.takeError(), lowering.theBudget()));
   consumeError(whole.takeError());
-  return nullptr;
+  return notLowered();
 }
 
 /// Minimizes a network compositionally over the `gradedLabels` actions. Returns null if project() gives up or would
@@ -101,23 +101,23 @@ Lowered<SystemVersion> SystemVersion::lower(const EngineTable &engines, StringRe
   ModifierSet modifiers = modifiersOf(name, lowering.theModel());
   Lowered<Network> network = modifiers.property || modifiers.deterministic ? Network() : lowering.networkNamed(name);
   if (!network)
-    return network.failure();
+    return std::unexpected(network.error());
   bool hasParts = network->components.size() > 1;
-  LoweredLts whole = hasParts ? productOf(*network, FewStates, lowering) : nullptr;
-  if (whole.failure().isLimit())
-    return whole.failure();
+  Lowered<LtsRef> whole = hasParts ? productOf(*network, FewStates, lowering) : notLowered();
+  if (!whole && whole.error().isLimit())
+    return std::unexpected(whole.error());
   if (hasParts && !whole && modifiers.minimal)
     if (LtsRef small = projectionOf(*network, network->visibleAlphabet(), true, budget); small && !small->hasError())
       whole = small;
   if (whole && modifiers.minimal)
-    whole = std::make_shared<const Lts>(cantFail(minimized(*whole, Equivalence::Weak, Budget())));
+    whole = std::make_shared<const Lts>(cantFail(minimized(**whole, Equivalence::Weak, Budget())));
   if (!whole && (!hasParts || modifiers.minimal) && !(whole = lowering.ltsNamed(name)))
-    return whole.failure();
-  SystemVersion version{whole ? networkOfOne(whole) : *network, {}, {}, {}};
+    return std::unexpected(whole.error());
+  SystemVersion version{whole ? networkOfOne(*whole) : *network, {}, {}, {}};
   version.error = runToFailure(engines, version.network, /*isDeadlock=*/false, budget);
   if (version.error.verdict != Mark::Verdict::Unknown)
     return version;
-  return LoweringFailure::fromExhaustedBudget(budget);
+  return std::unexpected(LoweringFailure::fromExhaustedBudget(budget));
 }
 
 static LtsRef withoutArguments(const LtsRef &lts, const DenseSet<LabelId> &steps) {
@@ -152,7 +152,7 @@ bool SystemVersion::compose(uint64_t maxStates, Lowering &lowering) {
   if (visible)
     return true;
   if (LtsRef whole =
-          network.components.size() == 1 ? network.components[0].lts : productOf(network, maxStates, lowering))
+          network.components.size() == 1 ? network.components[0].lts : productOf(network, maxStates, lowering).value_or(nullptr))
     visible = std::make_shared<const Lts>(hidden(*whole, {LabelMatcher(network.table, gradedLabels.labels()), true}));
   visible = withoutArguments(visible, stepsWithoutArguments);
   return visible != nullptr;

@@ -21,12 +21,12 @@ static Error errorOf(const LoweringFailure &failure, Lowering &lowering) {
 static Error translateProcesses(StringRef system, Lowering &lowering, Translation &result) {
   Lowered<Network> network = lowering.networkNamed(system);
   if (!network)
-    return errorOf(network.failure(), lowering);
+    return errorOf(network.error(), lowering);
   if (network->priority) { // Programs cannot express priority, so compose the system first.
-    LoweredLts whole = lowering.ltsNamed(system);
+    Lowered<LtsRef> whole = lowering.ltsNamed(system);
     if (!whole)
-      return errorOf(whole.failure(), lowering);
-    network = networkOfOne(whole);
+      return errorOf(whole.error(), lowering);
+    network = networkOfOne(*whole);
   }
   ProgramSystem &programs = result.programs;
   programs.terms = std::make_shared<TermContext>();
@@ -159,7 +159,7 @@ Expected<Translation> translate(StringRef system, Lowering &lowering, bool isOpe
       return problem("'" + system + "' has both data and priority, so logs cannot be followed in it");
     Lowered<ProgramSystem> programs = lowerSystem(*data, lowering, {.isOpen = isOpen});
     if (!programs)
-      return errorOf(programs.failure(), lowering);
+      return errorOf(programs.error(), lowering);
     if (programs->initially && !programs->initialRows)
       return problem("'" + system +
                      "' has too many initial states to try them all; give the variables of `initially` and `bound` "

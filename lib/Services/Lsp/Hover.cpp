@@ -51,19 +51,19 @@ static std::string sizesOf(const Snapshot &snapshot, const Model &model, const D
   Lowering lowering(model, ignored, budget, snapshot.options.workspace.sema.language);
   lowering.setMaxStates(snapshot.options.workspace.maxStates);
   Lowered<Network> network = lowering.network(definition);
-  LoweredLts lts = network ? lowering.lts(definition) : network.failure();
+  Lowered<LtsRef> lts = network ? lowering.lts(definition) : std::unexpected(network.error());
   if (lts) {
-    std::string text = countOf(lts->stateCount(), "state") + ", " + countOf(lts->transitionCount(), "transition");
-    if (size_t errors = lts->errorTransitionCount())
+    std::string text = countOf((*lts)->stateCount(), "state") + ", " + countOf((*lts)->transitionCount(), "transition");
+    if (size_t errors = (*lts)->errorTransitionCount())
       text += ", " + std::to_string(errors) + " of them to ERROR";
-    if (size_t deadlocks = lts->deadlockCount())
+    if (size_t deadlocks = (*lts)->deadlockCount())
       text += ", " + countOf(deadlocks, "dead end");
-    return text + "\n\n" + alphabetText(lts->alphabet());
+    return text + "\n\n" + alphabetText((*lts)->alphabet());
   }
   if (ignored.hasErrors())
     return "No transition system: " + ignored.all().front().message;
   std::string reason =
-      "Too large to be composed by the way: " + whyNot(lts.failure(), snapshot.options.backgroundSeconds) + ".";
+      "Too large to be composed by the way: " + whyNot(lts.error(), snapshot.options.backgroundSeconds) + ".";
   if (!network)
     return reason;
   std::vector<LabelId> labels = network->alphabet().labels();

@@ -76,12 +76,12 @@ std::optional<size_t> ModelPageWriter::automatonOf(StringRef source) {
   const DefinitionRef &definition = model->definitions.front();
   if (definition.kind == DefinitionKind::Component) {
     const SystemModel *system = model->findSystem(model->definitionName(definition));
-    std::optional<ProgramSystem> program = system ? lowerSystem(*system, lowered) : std::nullopt;
+    Lowered<ProgramSystem> program = system ? lowerSystem(*system, lowered) : notLowered();
     if (!program || program->components.empty())
       return std::nullopt;
     return automata.add(program->components.front(), *program, program->components.front().name + ".");
   }
-  LtsRef lts = lowered.lts(definition);
+  LtsRef lts = lowered.lts(definition).value_or(nullptr);
   return lts ? automata.add(*lts) : std::nullopt;
 }
 

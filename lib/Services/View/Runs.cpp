@@ -330,7 +330,7 @@ void Runs::writeOne(const Answer &result, const Run &run, ArrayRef<std::string> 
     writeOnPrograms(result, withChoicesExpanded(run, systems.theLowering().theBudget()).value_or(run), json);
   else if (isContract && run.network)
     writeOnNetwork(run, *run.network, json);
-  else if (std::optional<Network> system = run.network ? systems.network(result.system) : std::nullopt)
+  else if (Lowered<Network> system = run.network ? systems.network(result.system) : notLowered())
     writeOnNetwork(run, *system, json);
   else
     return;

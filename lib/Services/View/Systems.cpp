@@ -50,36 +50,36 @@ bool Systems::hasLargeParts(const SystemModel &data) {
 Lowered<Network> Systems::network(StringRef name) {
   const SystemModel *data = model().findSystem(name);
   if (data && (!whyUnbounded(*data, lowering).empty() || hasLargeParts(*data)))
-    return std::nullopt;
+    return notLowered();
   return lowering.networkNamed(name);
 }
 
 Lowered<ProgramSystem> Systems::program(StringRef name, StringRef property) {
   const SystemModel *data = model().findSystem(name);
   if (!data || isShownByLabels(*data, lowering))
-    return std::nullopt;
+    return notLowered();
   Lowered<ProgramSystem> system = lowerSystem(*data, lowering);
   if (!system || property.empty())
     return system;
 
   bool isProperty = model().findObserver(property) || model().findProcess(property) || model().findComposite(property);
   if (!isProperty)
-    return std::nullopt;
+    return notLowered();
   std::shared_ptr<const BoundObserver> bound;
   for (const Goal *goal : model().goalsAbout(name, property))
     if (goal->observer)
       bound = goal->observer;
   if (!bound && model().findObserver(property))
-    return std::nullopt;
-  if (LoweredInPlace watched = addMonitor(*system, *data, property, bound, lowering); !watched)
-    return watched.failure();
+    return notLowered();
+  if (Lowered<void> watched = addMonitor(*system, *data, property, bound, lowering); !watched)
+    return std::unexpected(watched.error());
   return system;
 }
 
 LtsRef Systems::property(StringRef name, const Network &network) {
   if (!model().findProcess(name) && !model().findComposite(name))
     return nullptr;
-  return lowering.property(*model().findDefinition(name), network);
+  return lowering.property(*model().findDefinition(name), network).value_or(nullptr);
 }
 
 std::optional<size_t> Systems::add(const Lts &lts) {
@@ -97,7 +97,7 @@ std::optional<size_t> Systems::add(const ProgramSystem &system, size_t number, S
   std::vector<SourceState> written;
   if (number >= source.leaves.size())
     written = sourceStatesOf(program.name, program.locations.size(), lowering);
-  else if (LtsRef lts = source.leaves[number].component ? nullptr : lowering.process(source.leaves[number]))
+  else if (LtsRef lts = source.leaves[number].component ? nullptr : lowering.process(source.leaves[number]).value_or(nullptr))
     written = sourceStatesOf(lts->name(), program.locations.size(), lowering);
   return automata.add(program, system, isLeaf ? program.name + "." : "", written,
                       isLeaf && number < source.leaves.size() ? source.leaves[number].component : nullptr);
@@ -118,16 +118,16 @@ Systems::Place Systems::place(const DefinitionRef &definition) {
     StringRef name = model().definitionName(definition);
     Lowered<ProgramSystem> alone = program(name);
     if (!alone || alone->components.empty())
-      return {std::nullopt, whyLeftOut(alone.failure())};
+      return {std::nullopt, whyLeftOut(alone.error_or({}))};
     return place(add(*alone, 0, name));
   }
-  LoweredLts lts = lowering.lts(definition);
+  Lowered<LtsRef> lts = lowering.lts(definition);
   if (!lts)
-    return {std::nullopt, whyLeftOut(lts.failure())};
-  if (lts->stateCount() > options.maxStates)
-    return {std::nullopt, "it has " + std::to_string(lts->stateCount()) + " states" +
+    return {std::nullopt, whyLeftOut(lts.error())};
+  if ((*lts)->stateCount() > options.maxStates)
+    return {std::nullopt, "it has " + std::to_string((*lts)->stateCount()) + " states" +
                               optionAdvice("; --max-states allows " + std::to_string(options.maxStates))};
-  return place(automata.addNamed(*lts));
+  return place(automata.addNamed(**lts));
 }
 
 /// What a definition's modifiers make of it is no product any more.
@@ -245,7 +245,7 @@ void Systems::writeMonitors(StringRef name, const Network *network, json::OStrea
     return;
   json.attributeArray("properties", [&] {
     for (const std::string &property : properties) {
-      std::optional<ProgramSystem> watched = network ? std::nullopt : program(name, property);
+      Lowered<ProgramSystem> watched = network ? notLowered() : program(name, property);
       LtsRef lts = network ? this->property(property, *network) : nullptr;
       if (!watched && !lts)
         continue;
@@ -319,7 +319,7 @@ void Systems::writeSystem(StringRef name, json::OStream &json) {
       writeNetwork(*parts, json);
       json.attribute("stepping", steppingJson(*parts));
     } else {
-      json.attribute("reason", whyLeftOut(data.failure().isLimit() ? data.failure() : parts.failure()));
+      json.attribute("reason", whyLeftOut(data.error().isLimit() ? data.error() : parts.error()));
       return;
     }
     writeMonitors(name, data ? nullptr : &*parts, json);

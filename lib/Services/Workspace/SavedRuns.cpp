@@ -27,12 +27,12 @@ std::string savedLineOf(const Animation::Choice &step) {
 
 std::unique_ptr<Animation> SavedRunLoader::animatePrograms() {
   const SystemModel *data = workspace.model().findSystem(system);
-  std::optional<ProgramSystem> programs = data ? lowerSystem(*data, workspace.lowering()) : std::nullopt;
+  Lowered<ProgramSystem> programs = data ? lowerSystem(*data, workspace.lowering()) : notLowered();
   if (!programs)
     return nullptr;
   Run empty;
   empty.programs = std::make_shared<const ProgramSystem>(std::move(*programs));
-  std::unique_ptr<Animation> result = workspace.animate(system, &empty);
+  std::unique_ptr<Animation> result = workspace.animate(system, &empty).value_or(nullptr);
   return result;
 }
 
@@ -41,15 +41,15 @@ std::unique_ptr<Animation> SavedRunLoader::animatePrograms() {
 std::unique_ptr<Animation> SavedRunLoader::animateProduct() {
   if (workspace.model().findSystem(system))
     return nullptr;
-  std::optional<Network> network = workspace.lowering().networkNamed(system);
+  Lowered<Network> network = workspace.lowering().networkNamed(system);
   if (!network || !network->priority)
     return nullptr;
-  LtsRef product = workspace.lowering().ltsNamed(system);
+  LtsRef product = workspace.lowering().ltsNamed(system).value_or(nullptr);
   if (!product)
     return nullptr;
   Run empty;
   empty.network = std::make_shared<const Network>(networkOfOne(product));
-  std::unique_ptr<Animation> result = workspace.animate(system, &empty);
+  std::unique_ptr<Animation> result = workspace.animate(system, &empty).value_or(nullptr);
   return result;
 }
 
@@ -62,14 +62,14 @@ std::unique_ptr<Animation> SavedRunLoader::animatePrecomposed() {
         .emplace(model, workspace.diagnostics(), workspace.lowering().theBudget(), workspace.options().sema.language)
         .composeLikeLtsa();
   if (!model.findSystem(system)) {
-    std::optional<Network> network = precomposedLowering->networkNamed(system);
+    Lowered<Network> network = precomposedLowering->networkNamed(system);
     return network ? animate(std::move(*network), &*precomposedLowering) : nullptr;
   }
   const CompositeModel *composite = model.findComposite(system);
   auto isPlain = [&](const CompositeModel &inner) { return !model.findSystem(inner.name.text); };
   std::optional<SystemModel> leaves =
       composite ? flatten(composite, {}, model, precomposedLowering->theEvaluator(), {isPlain}) : std::nullopt;
-  std::optional<ProgramSystem> programs = leaves ? lowerSystem(*leaves, *precomposedLowering) : std::nullopt;
+  Lowered<ProgramSystem> programs = leaves ? lowerSystem(*leaves, *precomposedLowering) : notLowered();
   return programs ? animateWithSolver(std::move(*programs)) : nullptr;
 }
 
@@ -98,7 +98,7 @@ std::unique_ptr<Animation> SavedRunLoader::findMatchingAnimation(const Animation
       found = std::move(form);
     return found != nullptr;
   };
-  bool isFound = fits(workspace.animate(system)) || fits(animatePrograms()) ||
+  bool isFound = fits(workspace.animate(system).value_or(nullptr)) || fits(animatePrograms()) ||
                  (wanted.ends_with(" by " + system) && fits(animateProduct())) || fits(animatePrecomposed());
   return isFound ? std::move(found) : nullptr;
 }

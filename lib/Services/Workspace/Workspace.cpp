@@ -110,20 +110,20 @@ std::unique_ptr<Animation> animateWithSolver(ProgramSystem programs) {
   return animate(std::move(programs), [enabling](const SystemStep &step) { return enabling->of(step); });
 }
 
-OrFailure<std::unique_ptr<Animation>> Workspace::animate(StringRef system, const Run *run) {
-  OrFailure<std::unique_ptr<Animation>> animation = animateUnwatched(system, run);
+Lowered<std::unique_ptr<Animation>> Workspace::animate(StringRef system, const Run *run) {
+  Lowered<std::unique_ptr<Animation>> animation = animateUnwatched(system, run);
   if (animation)
-    animation->watch(watchersOf(system, *lowered, settings.check.meaning.reading));
+    (*animation)->watch(watchersOf(system, *lowered, settings.check.meaning.reading));
   return animation;
 }
 
-OrFailure<std::unique_ptr<Animation>> Workspace::animateUnwatched(StringRef system, const Run *run) {
+Lowered<std::unique_ptr<Animation>> Workspace::animateUnwatched(StringRef system, const Run *run) {
   const SystemModel *data = model().findSystem(system);
   if (data && (run ? run->programs && (!run->network || !isShownByLabels(*data, *lowered))
                    : !isShownByLabels(*data, *lowered))) {
     Lowered<ProgramSystem> programs = lowerSystem(*data, *lowered);
     if (!programs)
-      return programs.failure();
+      return std::unexpected(programs.error());
     for (auto [number, program] : enumerate(programs->components))
       for (auto [location, local] : zip(program.locations, namesOfLocations(*programs, number, *data, *lowered)))
         location.name = local;
@@ -131,7 +131,7 @@ OrFailure<std::unique_ptr<Animation>> Workspace::animateUnwatched(StringRef syst
   }
   Lowered<Network> network = lowered->networkNamed(system);
   if (!network)
-    return network.failure();
+    return std::unexpected(network.error());
   // With priority and a property that has silent steps, the run was found on the composed LTS, so animate that.
   if (ArrayRef<Component> own = run ? run->partOf(*network) : ArrayRef<Component>();
       own.size() == 1 && own.front().name == system)

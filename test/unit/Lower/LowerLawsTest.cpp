@@ -36,7 +36,7 @@ template <typename Check> void forRandomDefinitions(unsigned from, unsigned coun
     LoweredText text(source.text);
     ASSERT_TRUE(text.ok()) << "seed " << seed << "\n" << text.diagnostics() << source.text;
     for (const DefinitionRef &definition : text.model().definitions) {
-      LtsRef lts = text.lowering->lts(definition);
+      LtsRef lts = text.lowering->lts(definition).value_or(nullptr);
       if (text.tooLarge())
         break;
       ASSERT_TRUE(lts) << "seed " << seed << "\n" << text.diagnostics() << source.text;
@@ -60,8 +60,8 @@ TEST(LowerLaws, TheStandardLayoutDenotesTheSameSystems) {
     ASSERT_TRUE(again.ok()) << "seed " << seed << "\n" << again.diagnostics() << layout;
     ASSERT_EQ(text.model().definitions.size(), again.model().definitions.size());
     for (size_t i = 0; i < text.model().definitions.size(); ++i) {
-      LtsRef before = text.lowering->lts(text.model().definitions[i]);
-      LtsRef after = again.lowering->lts(again.model().definitions[i]);
+      LtsRef before = text.lowering->lts(text.model().definitions[i]).value_or(nullptr);
+      LtsRef after = again.lowering->lts(again.model().definitions[i]).value_or(nullptr);
       ASSERT_EQ(text.tooLarge(), again.tooLarge());
       if (text.tooLarge())
         break;
@@ -95,7 +95,7 @@ TEST(LowerLaws, TheSearchAgreesWithThePlainEnumeration) {
   forRandomDefinitions(
       9000, systemsToTry(250),
       [](LoweredText &text, RandomFsp &source, const DefinitionRef &definition, const Lts &, unsigned seed) {
-        std::optional<Network> network = text.lowering->network(definition);
+        Lowered<Network> network = text.lowering->network(definition);
         ASSERT_TRUE(network);
         SafetySearch search = searchSafety(*network, {}, text.budget);
         if (text.tooLarge() || search.statistics.states > 500)
@@ -125,8 +125,8 @@ TEST(LowerLaws, ComposingAgreesWithExploring) {
     LoweredText text(source.text);
     ASSERT_TRUE(text.ok()) << "seed " << seed << "\n" << text.diagnostics() << source.text;
     for (const DefinitionRef &definition : text.model().definitions) {
-      LtsRef lts = text.lowering->lts(definition);
-      std::optional<Network> network = text.lowering->network(definition);
+      LtsRef lts = text.lowering->lts(definition).value_or(nullptr);
+      Lowered<Network> network = text.lowering->network(definition);
       if (text.tooLarge())
         break;
       ASSERT_TRUE(lts && network) << text.diagnostics();

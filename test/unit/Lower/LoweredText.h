@@ -42,13 +42,13 @@ public:
   LtsRef lts(llvm::StringRef name, bool composite = false) {
     for (const DefinitionRef &definition : model().definitions)
       if (model().definitionName(definition) == name && (definition.kind == DefinitionKind::Composite) == composite)
-        return lowering->lts(definition);
+        return lowering->lts(definition).value_or(nullptr);
     return nullptr;
   }
   std::optional<Network> network(llvm::StringRef name) {
     for (const DefinitionRef &definition : model().definitions)
       if (model().definitionName(definition) == name)
-        return lowering->network(definition);
+        return toOptional(lowering->network(definition));
     return std::nullopt;
   }
 

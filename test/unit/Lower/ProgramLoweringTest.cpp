@@ -22,13 +22,13 @@ namespace {
 /// The system of a text, with the monitor of its first goal.
 std::optional<ProgramSystem> systemOf(LoweredText &text, llvm::StringRef name, const ProgramOptions &options = {}) {
   const SystemModel *model = text.ok() ? text.model().findSystem(name) : nullptr;
-  std::optional<ProgramSystem> system = model ? lowerSystem(*model, *text.lowering, options) : std::nullopt;
+  std::optional<ProgramSystem> system = model ? toOptional(lowerSystem(*model, *text.lowering, options)) : std::nullopt;
   if (system && !text.model().goals.empty()) {
     const Goal &goal = text.model().goals.front();
     if (goal.observer)
       system->monitor = lowerMonitor(*goal.observer, *model, *system);
     else if (const ProcessModel *property = text.model().findProcess(goal.property.text))
-      system->monitor = monitorOf(*text.lowering->process(*property, {}), *system->terms);
+      system->monitor = monitorOf(**text.lowering->process(*property, {}), *system->terms);
   }
   return system;
 }

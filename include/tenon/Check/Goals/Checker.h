@@ -188,7 +188,7 @@ private:
   void checkLivenessGoal(const Question &question, std::optional<DefinitionRef> definition);
   /// Runs the default liveness checks. `known` is the result of the search for deadlock and ERROR. If there is no
   /// system, `obstacle` says why.
-  void checkLiveness(const Question &question, const std::optional<LivenessSystem> &system, const Finding &known,
+  void checkLiveness(const Question &question, const Lowered<LivenessSystem> &system, const Finding &known,
                      const std::string &obstacle);
   /// Runs the default liveness checks of a system with data, whose deadlock and safety results come first in `results`.
   /// `known` is given if those were searched on its network.

@@ -22,11 +22,11 @@ Lowered<Alphabet> specificationAlphabet(llvm::StringRef specification, const Alp
 
 /// Adapts the `behavior` of a specification to a system with these channels and labels. The result has all of
 /// specificationAlphabet() in its alphabet, and a plain `c` is replaced by the values of `c`. Takes linear time.
-LoweredLts asSpecification(const Lts &behavior, llvm::StringRef specification, const ChannelNames &channels,
+Lowered<LtsRef> asSpecification(const Lts &behavior, llvm::StringRef specification, const ChannelNames &channels,
                            const Alphabet &occurring, Lowering &lowering);
 
 /// Composes a specification, and applies asSpecification().
-LoweredLts lowerSpecification(const DefinitionRef &specification, const ChannelNames &channels,
+Lowered<LtsRef> lowerSpecification(const DefinitionRef &specification, const ChannelNames &channels,
                               const Alphabet &occurring, Lowering &lowering);
 
 } // namespace tenon

@@ -19,14 +19,14 @@ bool isPlainProduct(llvm::StringRef name, const Model &model);
 
 /// Like Lowering::ltsNamed(), but if a single component is large, tries the compiled steps of the whole system first.
 /// The alphabet of that result lacks the values that never occur.
-LoweredLts lowerBehavior(llvm::StringRef name, Lowering &lowering);
+Lowered<LtsRef> lowerBehavior(llvm::StringRef name, Lowering &lowering);
 
 /// Returns the LTS of the system on the left of `refines`. Its components are composed, unless it has lists and is
 /// better explored as a whole. Finding that out visits up to `maxStates` states.
-LoweredLts lowerRefiningSystem(llvm::StringRef name, Lowering &lowering, uint64_t maxStates);
+Lowered<LtsRef> lowerRefiningSystem(llvm::StringRef name, Lowering &lowering, uint64_t maxStates);
 
 /// Returns the LTS of a specification that is compared with a system with these channels.
-LoweredLts lowerSpecifiedBehavior(const DefinitionRef &specification, const ChannelNames &channels, Lowering &lowering);
+Lowered<LtsRef> lowerSpecifiedBehavior(const DefinitionRef &specification, const ChannelNames &channels, Lowering &lowering);
 
 /// Returns the network that a simulation has to explore. It is composed in advance only if a modifier changes the
 /// behavior of the product, or if the system is better explored as a whole. `isWeak` says that silent steps do not

@@ -28,7 +28,7 @@ Lowered<Network> withInitialChoiceFirst(Lowered<Network> network, const Budget &
 /// Returns `composed`, the lowered form of the system `name`, unless lowering failed because one part was too large in
 /// isolation. In that case, explores the compiled steps of the whole system, up to the budget's state limit or
 /// DefaultGraphStates. The alphabet then has only the messages that are actually sent.
-LoweredLts orExploreWhole(LoweredLts composed, llvm::StringRef name, Lowering &lowering);
+Lowered<LtsRef> orExploreWhole(Lowered<LtsRef> composed, llvm::StringRef name, Lowering &lowering);
 
 } // namespace tenon
 

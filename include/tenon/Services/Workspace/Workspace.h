@@ -78,7 +78,7 @@ public:
 
   /// Starts an animation of a system, together with its watchersOf(). If `run`, a run of that system, is given, the
   /// animation can follow() it.
-  OrFailure<std::unique_ptr<Animation>> animate(llvm::StringRef system, const Run *run = nullptr);
+  Lowered<std::unique_ptr<Animation>> animate(llvm::StringRef system, const Run *run = nullptr);
 
   /// Returns `how`, completed with the settings of this workspace.
   RepairSettings repairSettings(RepairSettings how = {}) const;
@@ -93,7 +93,7 @@ public:
 
 private:
   llvm::StringRef path() const;
-  OrFailure<std::unique_ptr<Animation>> animateUnwatched(llvm::StringRef system, const Run *run);
+  Lowered<std::unique_ptr<Animation>> animateUnwatched(llvm::StringRef system, const Run *run);
 
   const WorkspaceOptions settings;
   const Budget &budget;

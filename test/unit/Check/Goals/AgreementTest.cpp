@@ -165,7 +165,7 @@ private:
   RandomSystems random;
   Tally &tally;
   std::optional<Network> network;
-  std::optional<ProgramSystem> programs;
+  Lowered<ProgramSystem> programs = notLowered();
 };
 
 /// `--gtest_random_seed=N` begins with model N.

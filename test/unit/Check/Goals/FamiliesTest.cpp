@@ -62,7 +62,7 @@ TEST(Families, SymmetryKeepsTheVerdicts) {
     LoweredText text(source);
     ASSERT_TRUE(text.ok()) << text.diagnostics();
     const SystemModel &model = *text.model().findSystem("S");
-    std::optional<ProgramSystem> system = lowerSystem(model, *text.lowering);
+    Lowered<ProgramSystem> system = lowerSystem(model, *text.lowering);
     auto [length, states] = searchError(*system, {});
     auto [reducedLength, reducedStates] = searchError(*system, {.symmetry = true});
     EXPECT_EQ(reducedLength, length);

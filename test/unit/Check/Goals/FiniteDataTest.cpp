@@ -195,7 +195,7 @@ TEST(FiniteData, MethodsAgreeAboutSources) {
 static bool hasFewTransitions(StringRef source) {
   constexpr uint64_t Few = 10'000;
   LoweredText text(source);
-  std::optional<ProgramSystem> system = lowerSystem(*text.model().findSystem("S"), *text.lowering);
+  Lowered<ProgramSystem> system = lowerSystem(*text.model().findSystem("S"), *text.lowering);
   Budget budget;
   CompiledSteps steps(*system, planSteps(*system, {}), false);
   return StateSearch(steps, {.wantError = false, .wantDeadlock = false}, budget).advance(Few) !=

@@ -155,7 +155,7 @@ TEST(Protocols, AllEnginesAgree) {
     EXPECT_EQ(formatted(again), formatted(text));
 
     const SystemModel &model = *text.model().findSystem("S");
-    std::optional<ProgramSystem> system = lowerSystem(model, *text.lowering);
+    Lowered<ProgramSystem> system = lowerSystem(model, *text.lowering);
     ASSERT_TRUE(system) << text.diagnostics();
     if (!isSmall(*system))
       continue;

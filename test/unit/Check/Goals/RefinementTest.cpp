@@ -82,7 +82,7 @@ bool hasWord(LoweredText &text, const Answer &answer) {
   Lowering &lowering = *text.lowering;
   LtsRef specification =
       lowerSpecification(*text.model().findDefinition(answer.property), lowering.channelsOf(answer.system),
-                         lowering.ltsNamed(answer.system)->alphabet(), lowering);
+                         (*lowering.ltsNamed(answer.system))->alphabet(), lowering).value_or(nullptr);
   Subsets sets(*specification, Subsets::OnError::Keep);
   Subsets::Id set = sets.initial();
   for (const std::string &label : answer.counterexample->word.value())

@@ -243,7 +243,7 @@ TEST(Meaning, SharedVariablesAreOperationsWrittenOut) {
       LoweredText text(*source);
       text.budget.onProgress = nullptr;
       ASSERT_TRUE(text.ok()) << text.diagnostics();
-      std::optional<ProgramSystem> programs = lowerSystem(*text.model().findSystem("S"), *text.lowering);
+      Lowered<ProgramSystem> programs = lowerSystem(*text.model().findSystem("S"), *text.lowering);
       ASSERT_TRUE(programs) << text.diagnostics();
       Lts whole = llvm::cantFail(lowerToLts(*programs, text.budget));
       deadlocks += source == &model.briefText && whole.deadlockCount() > 0;

@@ -180,7 +180,7 @@ private:
   LoweredText text;
   const KnownCondition &condition;
   std::map<std::string, unsigned> &tally;
-  std::optional<ProgramSystem> programs;
+  Lowered<ProgramSystem> programs = notLowered();
 };
 
 TEST(StateGoals, AllMethodsAgreeWithAnEnumeration) {

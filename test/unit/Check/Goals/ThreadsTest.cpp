@@ -258,12 +258,12 @@ std::vector<bool> faultsWith(StepPasses passes, LoweredText &text, const Tempora
   static const CheckOptions options = optionsFor("direct");
   const SystemModel &data = *text.model().findSystem("S");
   std::shared_ptr<const SystemGraph> graph =
-      text.lowering->graph(data, {.threads = GraphOptions::Threads::Stuck, .passes = passes});
+      text.lowering->graph(data, {.threads = GraphOptions::Threads::Stuck, .passes = passes}).value_or(nullptr);
   if (graph->network.components.front().lts->hasError())
     return {};
   reduced += graph->isReduced;
   std::vector<bool> faults{searchStuck(graph->network, graph->threads, text.budget).found.has_value()};
-  graph = text.lowering->graph(data, {.passes = passes});
+  graph = text.lowering->graph(data, {.passes = passes}).value_or(nullptr);
   for (const char *action : {"a", "b", "work", "served"}) {
     ProgressRequirement recurs{.condition = {}, .labels = {text.model().labels->intern(action)}};
     faults.push_back(!searchProgress(graph->network, recurs, text.budget).sets.empty());
@@ -272,7 +272,7 @@ std::vector<bool> faultsWith(StepPasses passes, LoweredText &text, const Tempora
     GraphOptions view{.threads = choice == Choice::Weak ? GraphOptions::Threads::Fair : GraphOptions::Threads::Ignored,
                       .passes = passes};
     collectLabels(text.model(), formula, view.labels);
-    graph = text.lowering->graph(data, view);
+    graph = text.lowering->graph(data, view).value_or(nullptr);
     auto search = [&](FormulaAim aim) {
       return decide({.aim = std::move(aim), .network = &graph->network}, *options.engines, text.budget,
                     options.method.engine);

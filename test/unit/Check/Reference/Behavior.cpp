@@ -370,7 +370,7 @@ private:
 BehaviorComparison compareBehavior(const SystemModel &system, StringRef property, Lowering &lowering,
                                    size_t maxStates) {
   const Model &model = lowering.theModel();
-  std::optional<ProgramSystem> programs = lowerSystem(system, lowering);
+  Lowered<ProgramSystem> programs = lowerSystem(system, lowering);
   if (!programs)
     return {.isComplete = false};
   reference::SystemOptions options{.choosesValuesEagerly = true};

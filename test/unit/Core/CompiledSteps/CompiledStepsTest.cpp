@@ -158,7 +158,7 @@ Tally compareReductionsOn(std::string (*generate)(RandomSystems &), unsigned run
     SCOPED_TRACE("seed " + std::to_string(seed) + "\n" + source);
     LoweredText text(source);
     const SystemModel *model = text.ok() ? text.model().findSystem("S") : nullptr;
-    std::optional<ProgramSystem> system = model ? lowerSystem(*model, *text.lowering) : std::nullopt;
+    Lowered<ProgramSystem> system = model ? lowerSystem(*model, *text.lowering) : notLowered();
     if (system)
       compareReductions(*system, true, seed, tally);
     if (system && addMonitor(*system, *model, "P", nullptr, *text.lowering))
@@ -276,7 +276,7 @@ TEST(CompiledSteps, PassesKeepTheVerdictsOfThreadsWithBuffers) {
     LoweredText text(source);
     ASSERT_TRUE(text.ok()) << text.diagnostics();
     const SystemModel &model = *text.model().findSystem("S");
-    std::optional<ProgramSystem> system = lowerSystem(model, *text.lowering);
+    Lowered<ProgramSystem> system = lowerSystem(model, *text.lowering);
     ASSERT_TRUE(system) << text.diagnostics();
     compareAllPasses(*system, true, seed, tally);
     ASSERT_TRUE(addMonitor(*system, model, "P", nullptr, *text.lowering)) << text.diagnostics();
@@ -292,7 +292,7 @@ TEST(CompiledSteps, LargeTablesAndWideStatesKeepTheCounts) {
       while (true) select { a = (a+1) % 42; or b = (b+a) % 42; or atomic { c = (a+b+c) % 42; assert(wide[0] == 7); } } }
       ||S = C.)");
     ASSERT_TRUE(text.ok()) << text.diagnostics();
-    std::optional<ProgramSystem> system = lowerSystem(*text.model().findSystem("S"), *text.lowering);
+    Lowered<ProgramSystem> system = lowerSystem(*text.model().findSystem("S"), *text.lowering);
     Outcome outcome = search(*system, true, {}, 2, true);
     EXPECT_FALSE(outcome.isFound);
     EXPECT_EQ(outcome.counts.states, 42U * 42 * 42 + 1);
@@ -391,7 +391,7 @@ TEST(CompiledSteps, ComputeWhatTheInterpreterDoes) {
     SCOPED_TRACE(source);
     LoweredText text(source);
     ASSERT_TRUE(text.ok()) << text.diagnostics();
-    std::optional<ProgramSystem> system = lowerSystem(*text.model().findSystem("S"), *text.lowering);
+    Lowered<ProgramSystem> system = lowerSystem(*text.model().findSystem("S"), *text.lowering);
     bool isFound = search(*system, false, {}, 1, false).isFound;
     EXPECT_EQ(isFound, explore(*system, 100).violationDepth.has_value());
     violated += isFound;

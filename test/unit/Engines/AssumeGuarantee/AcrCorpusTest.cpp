@@ -45,7 +45,7 @@ Sides lower(const std::string &text) {
   for (const DefinitionRef &definition : model->definitions) {
     llvm::StringRef name = model->definitionName(definition);
     if (LtsRef *side = name == "M1" ? &sides.m1 : name == "M2" ? &sides.m2 : name == "P" ? &sides.property : nullptr)
-      *side = lowering.lts(definition);
+      *side = lowering.lts(definition).value_or(nullptr);
   }
   return sides;
 }

@@ -37,7 +37,7 @@ property Exclusion = (c[i:C].grant -> c[i].cancel -> Exclusion).
     lowering.emplace(*model, frontend.diagnosticEngine(), unlimited, LanguageOptions());
     network = lowering->network(*model->findDefinition("System"));
     operands = lowering->operands(*model->findDefinition("System"));
-    property = lowering->lts(*model->findDefinition("Exclusion"));
+    property = lowering->lts(*model->findDefinition("Exclusion")).value_or(nullptr);
   }
 
   RuleEvidence verify(const VerifyOptions &options, const Budget &budget) const {
@@ -47,8 +47,8 @@ property Exclusion = (c[i:C].grant -> c[i].cancel -> Exclusion).
   Frontend frontend;
   Budget unlimited;
   std::optional<Lowering> lowering;
-  std::optional<Network> network;
-  std::optional<std::vector<Operand>> operands;
+  Lowered<Network> network = notLowered();
+  Lowered<std::vector<Operand>> operands = notLowered();
   LtsRef property;
 };
 

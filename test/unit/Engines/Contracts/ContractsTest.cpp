@@ -300,9 +300,9 @@ TEST(Contracts, MeanWhatTheManualSays) {
       std::vector<LtsRef> clauses;
       for (const auto &clause :
            llvm::concat<const ContractModel::Clause>(goal.contract->assumptions, goal.contract->guarantees))
-        clauses.push_back(lowering.ltsNamed(clause.name.text));
+        clauses.push_back(lowering.ltsNamed(clause.name.text).value_or(nullptr));
       bool isKept =
-          keepsContract(*lowering.ltsNamed(goal.subject.text), clauses, std::ssize(goal.contract->assumptions));
+          keepsContract(**lowering.ltsNamed(goal.subject.text), clauses, std::ssize(goal.contract->assumptions));
       ++tally[isKept];
       ASSERT_EQ(loaded.workspace.ask(loaded.workspace.question(goal)).at(0).verdict,
                 isKept ? Verdict::Holds : Verdict::Violated)

@@ -133,7 +133,7 @@ TEST(SaturationWithData, AgreesOnThreadsWithBuffersAndOperations) {
     LoweredText text(source);
     ASSERT_TRUE(text.ok()) << text.diagnostics();
     const SystemModel &model = *text.model().findSystem("S");
-    std::optional<ProgramSystem> system = lowerSystem(model, *text.lowering);
+    Lowered<ProgramSystem> system = lowerSystem(model, *text.lowering);
     ASSERT_TRUE(system) << text.diagnostics();
     compare(*system, true, seed, tally);
     ASSERT_TRUE(addMonitor(*system, model, "P", nullptr, *text.lowering)) << text.diagnostics();
@@ -170,7 +170,7 @@ TEST(SaturationWithData, AgreesOnListsAndSets) {
     SCOPED_TRACE("seed " + std::to_string(seed) + "\n" + source);
     LoweredText text(source);
     ASSERT_TRUE(text.ok()) << text.diagnostics();
-    std::optional<ProgramSystem> system = lowerSystem(*text.model().findSystem("S"), *text.lowering);
+    Lowered<ProgramSystem> system = lowerSystem(*text.model().findSystem("S"), *text.lowering);
     ASSERT_TRUE(system) << text.diagnostics();
     ASSERT_FALSE(expandBinders(*system, Budget(), {.arithmetic = true}));
     compare(*system, seed % 2 == 0, seed, tally);
@@ -183,7 +183,7 @@ void expectStatesSoon(const std::string &source, uint64_t states) {
   constexpr Work Little = 1000 * WorkPerMillisecond;
   LoweredText text(source);
   ASSERT_TRUE(text.ok()) << text.diagnostics();
-  std::optional<ProgramSystem> system = lowerSystem(*text.model().findSystem("Main"), *text.lowering);
+  Lowered<ProgramSystem> system = lowerSystem(*text.model().findSystem("Main"), *text.lowering);
   ASSERT_TRUE(system) << text.diagnostics();
   Budget budget;
   ASSERT_FALSE(expandBinders(*system, budget, {.arithmetic = true}));

@@ -131,10 +131,10 @@ std::string printed(LoweredText &text, StringRef name) {
 
 std::optional<ProgramSystem> systemOf(LoweredText &text) {
   const SystemModel &composite = *text.model().findSystem("System");
-  std::optional<ProgramSystem> system = lowerSystem(composite, *text.lowering);
+  Lowered<ProgramSystem> system = lowerSystem(composite, *text.lowering);
   if (!system || !addMonitor(*system, composite, "P", nullptr, *text.lowering))
     return std::nullopt;
-  return system;
+  return std::move(*system);
 }
 
 /// Of the file's goal, by composing everything; nullopt if it cannot be asked.

@@ -39,7 +39,7 @@ std::optional<ProgramSystem> load(const std::string &name) {
   Budget budget;
   Lowering lowering(*model, frontend.diagnosticEngine(), budget, LanguageOptions());
   const SystemModel &composite = *model->findSystem("System");
-  std::optional<ProgramSystem> system = lowerSystem(composite, lowering);
+  std::optional<ProgramSystem> system = toOptional(lowerSystem(composite, lowering));
   EXPECT_TRUE(system.has_value()) << name;
   if (system)
     system->monitor = lowerMonitor(*model->goals.front().observer, composite, *system);

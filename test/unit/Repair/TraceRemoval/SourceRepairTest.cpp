@@ -16,7 +16,7 @@ namespace {
 struct Loaded {
   Frontend frontend;
   const Model *model = nullptr;
-  std::optional<ProgramSystem> system;
+  Lowered<ProgramSystem> system = notLowered();
 
   explicit Loaded(StringRef text) {
     if (frontend.parseText(text, "model.fsp"))

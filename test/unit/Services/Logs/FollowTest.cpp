@@ -291,8 +291,8 @@ bool compareOn(const std::string &text, std::mt19937 random, std::map<Said, size
   Budget budget;
   LoadedModel loaded(text, "random.fsp", {}, budget);
   const SystemModel *source = loaded.isGood() ? loaded.theModel().findSystem("S") : nullptr;
-  std::optional<ProgramSystem> system =
-      source && whyInfinite(*source).empty() ? lowerSystem(*source, loaded.lowering()) : std::nullopt;
+  Lowered<ProgramSystem> system =
+      source && whyInfinite(*source).empty() ? lowerSystem(*source, loaded.lowering()) : notLowered();
   if (!system)
     return false;
   NaiveGraph graph(*system, watchersOf("S", loaded.lowering(), ConstraintReading::Urgent));
