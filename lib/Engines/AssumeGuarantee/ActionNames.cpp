@@ -1,4 +1,4 @@
-//===- ActionNames.cpp - Names of rules -----------------------------------===//
+//===- ActionNames.cpp - Readable names for synchronization rules ---------===//
 
 #include "tenon/Engines/AssumeGuarantee/ActionNames.h"
 
@@ -15,9 +15,9 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Maps each label that an assumption may use to the synchronization rules that it stands for. A name stands for the
-/// rules with that visible label or, if there are none, for the hidden rules that had it. A numbered name such as
-/// `lock._1` selects a single rule.
+/// Maps each label that an assumption may use to the synchronization rules that it denotes. `lock` denotes the rules
+/// whose visible label is `lock` or, if there are none, those in which `lock` has been hidden. A numbered name such as
+/// `lock._1` denotes a single rule.
 static StringMap<SmallVector<LabelId, 1>> rulesByName(const Network &network) {
   StringMap<SmallVector<LabelId, 1>> rules;
   Alphabet shown = network.alphabet();
@@ -33,8 +33,8 @@ static StringMap<SmallVector<LabelId, 1>> rulesByName(const Network &network) {
   return rules;
 }
 
-/// Returns the label of an action without its tags if the assumption treats all rules of that name alike, and the
-/// tagged label otherwise.
+/// Returns the label to print for an action of an assumption: `lock` if the assumption has the same transitions for all
+/// synchronization rules named `lock`, and otherwise the tagged label, such as `lock#1`.
 static LabelParts plainestLabel(Action own, const Lts &assumption, const StringMap<SmallVector<LabelId, 1>> &rules) {
   auto isAlike = [&](LabelId rule) {
     std::optional<Action> other = assumption.alphabet().find(rule);

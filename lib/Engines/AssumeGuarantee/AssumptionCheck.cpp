@@ -80,8 +80,8 @@ static bool mayPartnerFail(const ProgramAction &action, const ProgramSystem &sys
          });
 }
 
-/// Returns true if the arguments of steps are part of the system's labels. In a single component they are only
-/// displayed.
+/// Returns true if the arguments of named steps, such as the 3 in `put(3)`, are part of the system's labels. In a system
+/// of one component they are only displayed.
 static bool hasStepValues(const ProgramSystem &system) {
   return any_of(system.components, [](const Program &program) {
     return any_of(program.transitions,
@@ -109,8 +109,8 @@ static Term isStepWithin(const ProgramAction &narrow, const ProgramAction &wide,
     claims.push_back(terms.implies(terms.orOf({own.begins, own.failsBefore}), terms.equal(a, b)));
   for (auto [a, b] : zip(narrow.inputs, wide.inputs)) {
     claims.push_back(terms.implies(a.admits(terms, a.name), b.admits(terms, a.name)));
-    // Assume the input's bounds only for operations and non-numeric messages. Any other input has the bounds of the
-    // receiving variable, which the sender may exceed.
+    // Assume that the received value is within its bounds only for operation calls and non-numeric messages. The bounds of
+    // a numeric message are those of the receiving variable, which the sender may exceed.
     if (narrow.isOperation() || (narrow.message && !narrow.message->parameters.front().innermost().isNumeric()))
       known.push_back(a.admits(terms, a.name));
   }

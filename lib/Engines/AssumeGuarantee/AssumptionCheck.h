@@ -24,8 +24,8 @@ std::optional<TransitionSequence>
 findUnacceptedTrace(const Program &program, const Program &other,
                     llvm::function_ref<bool(const ProgramAction &, const ProgramAction *)> follows);
 
-/// Like findUnacceptedTrace(), where a step is matched by one with the same effect that is enabled at least as often.
-/// Both programs use the variables of `part`, which belongs to `system`.
+/// Returns a shortest trace of `part` that `assumption` cannot match. A step of the assumption matches a step of the part
+/// if it has the same effect and a guard that is no stronger. Both use the variables of `part`, which belongs to `system`.
 std::optional<TransitionSequence> findUnimpliedTrace(const Program &part, const Program &assumption,
                                                      const ProgramSystem &system, const Budget &budget);
 

@@ -24,8 +24,8 @@ static RuleEvidence evidenceWithoutWork(Rule rule) {
   return evidence;
 }
 
-/// Searches the original programs, without guessed ranges, for a violation. `maxStates` limits the search as in
-/// ProgramCheckOptions.
+/// Searches the whole system for a violation, without imposing guessed ranges on its unbounded integers. `maxStates`
+/// limits the search as in ProgramCheckOptions.
 static std::optional<RuleEvidence> findRealViolation(const Question &question, const VerifyOptions &options,
                                                      size_t maxStates, Lowering &lowering, const Budget &budget) {
   const SystemModel &system = *lowering.theModel().findSystem(question.system);
@@ -70,8 +70,8 @@ Expected<Finding> proveByAutomata(const Question &question, const VerifyOptions 
     return obstacle;
   if (!system)
     return Finding{system.failure()};
-  // Check again: in a system with very many steps, the obstacle may only be found during lowering, which then returns
-  // the undivided system.
+  // Ask again whether the system can be decomposed. With very many steps, the reason against it may only be found during
+  // lowering, which then returns the system as one component.
   if (std::string why = isGuessed ? "" : lowering.whyIndivisible(question.system); !why.empty())
     return createStringError(why);
   Expected<RuleEvidence> result = verifyAnyDecomposition(*system, question, options, lowering, budget);

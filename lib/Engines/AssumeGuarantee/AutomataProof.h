@@ -7,8 +7,8 @@
 
 namespace tenon {
 
-/// Decides a question with a plain property or conditions (see MonitoredSystem.h) by the rule in the options. An error
-/// is an obstacle that explains why the rule does not apply.
+/// Lowers each part of the system to an automaton, and applies the assume-guarantee rule in the options. The question
+/// must satisfy hasPlainProperty() or hasVariableConditions(). An error explains why the rule does not apply.
 llvm::Expected<Finding> proveByAutomata(const Question &question, const VerifyOptions &options, Lowering &lowering,
                                         const Budget &budget);
 

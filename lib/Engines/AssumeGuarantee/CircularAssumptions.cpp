@@ -167,7 +167,7 @@ void CircularProof::proveSomehow(const View &view, CircularSearch &search) {
   };
   for (unsigned round = 0;; ++round) {
     CircularEffort effort = effortOf(options.first, round);
-    // With a proof in reserve, no product that is much larger than its premises is worth searching.
+    // If the chained projections already give a proof, do not search products that are much larger than its premises.
     constexpr uint64_t MuchLarger = 64;
     if (chain.assumptions)
       effort.premiseStates = std::min(effort.premiseStates, MuchLarger * chain.largestPremise);

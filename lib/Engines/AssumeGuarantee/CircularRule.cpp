@@ -26,7 +26,7 @@ private:
   void reportProof(const CircularResult &found);
   Expected<RuleEvidence> checkGiven();
 
-  std::vector<LtsRef> sides; ///< The composition of each side, without its ERROR.
+  std::vector<LtsRef> sides; ///< The composition of each side, with an action in place of its ERROR state.
   LtsRef property;           ///< The property, composed with a monitor for the ERROR of the sides.
 };
 

@@ -1,4 +1,4 @@
-//===- DataRule.cpp - The rule with data ----------------------------------===//
+//===- DataRule.cpp - Assume-guarantee proofs for programs with data ------===//
 
 #include "tenon/Engines/AssumeGuarantee/DataRule.h"
 
@@ -38,8 +38,8 @@ static void renameEvents(Program &program, const DenseMap<LabelId, LabelId> &nam
     rename(transition.action.label);
 }
 
-/// Returns true if two components of the system (leaves) have the same program. Threads spawned from the same
-/// definition do not, because each has its own start step.
+/// Returns true if two components of the system (leaves) have the same program. Two threads spawned from one definition
+/// have different programs, because each has its own start step.
 static bool isCopy(const SystemLeaf &leaf, const SystemLeaf &other) {
   return leaf.component ? other.component == leaf.component
                         : other.definition == leaf.definition && other.arguments == leaf.arguments;
@@ -53,8 +53,8 @@ static bool isSameAction(const ProgramAction &own, const ProgramAction *their) {
   return their && own == *their;
 }
 
-/// Returns true if a part offers the same operations at every location, each as a self-loop. That is false for a thread
-/// that offers none before its start or after a crash.
+/// Returns true if a component accepts calls of the same operations at every location, each as a self-loop. That is false
+/// for a thread, which accepts no calls before its start or after a crash.
 static bool hasConstantOffers(const Program &part) {
   auto offersAt = [&](Location at) { return make_filter_range(part.from(at), isOfferingStep); };
   for (Location at = 0; at < part.locations.size(); ++at)
@@ -68,8 +68,8 @@ static bool hasConstantOffers(const Program &part) {
 
 namespace {
 
-/// The teacher from which the learner learns the traces of a component. Traces omit the offered operations, which are
-/// always enabled.
+/// Answers the queries of an automata learner about the traces of one component. The traces omit incoming calls of the
+/// component's operations, which are always enabled.
 class TraceTeacher : public Teacher {
 public:
   TraceTeacher(const Program &part, const Budget &budget)
@@ -82,8 +82,8 @@ public:
   /// Returns the first conjecture that contains all traces of the component, and that either satisfies `isEnough` or
   /// contains no other traces.
   Program learn(LearnerKind kind, function_ref<bool(const Program &)> isEnough, RuleEvidence &result) {
-    // Use the component itself if traces cannot describe it. They show neither a failure from which nothing is accepted
-    // any more, nor where operations are offered.
+    // Use the component itself as its assumption if a trace language cannot describe it. Traces show neither the steps after
+    // which no accepting location is reachable, nor the locations at which operations can be called.
     if (part.initial == ErrorLocation || alphabet.size() == 0 || hasDeadPart(automaton) || !hasConstantOffers(part))
       return part;
     Word letters;
@@ -252,8 +252,8 @@ private:
                           [&](VariableId id) { return part.variables[id].name; });
   }
 
-  /// Returns the first part of the name of a leaf's assumption (its stem), which identifies the leaves that the
-  /// assumption describes.
+  /// Returns the *stem* of a component's assumption: the `P` in the name `PAssumption`. When a saved assumption is loaded,
+  /// its stem selects the components that it describes.
   std::string stemOf(const SystemLeaf &leaf) const {
     if (leaf.component)
       return asIdentifier(leaf.component->name);
@@ -267,8 +267,8 @@ private:
     return leavesWith([&](const SystemLeaf &leaf) { return stemOf(leaf) == stem; });
   }
 
-  /// Returns the name of a leaf's assumption, such as `PAssumption`. If that is the only assumption, this name would
-  /// cover all copies of P whatever their arguments, so one that covers only some is called `P_Assumption`.
+  /// Returns the name of a component's assumption, such as `PAssumption`. In a file with a single assumption, that name
+  /// means all instances of P, whatever their arguments. So a single assumption about only some is called `P_Assumption`.
   std::string assumptionNameOf(const SystemLeaf &leaf, bool isSingle) const {
     std::string stem = stemOf(leaf);
     bool hasVariants = any_of(system.leaves, [&](const SystemLeaf &other) {
@@ -277,8 +277,8 @@ private:
     return stem + (isSingle && hasVariants && stem == asIdentifier(leaf.definition) ? "_Assumption" : "Assumption");
   }
 
-  /// Returns a numbered name, such as `PAssumption2`, for a leaf whose assumption differs from that of the first leaf
-  /// with the same stem. The number is its position among those leaves.
+  /// Returns a numbered name, such as `PAssumption2`, for a component that needs another assumption than the first one that
+  /// `PAssumption` would describe. The number is its position among those components.
   std::string numberedNameOf(size_t leaf) const {
     std::vector<size_t> namesakes = leavesWithStem(stemOf(system.leaves[leaf]));
     auto first = find_if(namesakes, [&](size_t i) { return isCopy(system.leaves[leaf], system.leaves[i]); });
@@ -337,11 +337,11 @@ private:
     added.automaton.source = sourceOf(leaf, name);
   }
 
-  /// Reports the learned assumptions. Leaves with the same stem share one if their assumptions have the same source
-  /// text.
+  /// Reports the learned assumptions. Components with the same stem (the `P` in `PAssumption`) share one report if their
+  /// assumptions have the same source text.
   void reportLearned(ArrayRef<size_t> learned) {
     StringMap<std::string> firstSources;
-    // The leaves to report, each with whether it is the first with its stem.
+    // The components whose assumptions are reported, each with whether it is the first to use its assumption's name.
     std::vector<std::pair<size_t, bool>> distinct;
     for (size_t leaf : learned) {
       std::string stem = stemOf(system.leaves[leaf]), source = sourceOf(leaf, stem);
@@ -352,8 +352,8 @@ private:
       report(leaf, isFirst ? assumptionNameOf(system.leaves[leaf], distinct.size() == 1) : numberedNameOf(leaf));
   }
 
-  /// Checks premise 1: the system composed of the parts `with` satisfies the property. A nonzero `maxSets` requests a
-  /// short trial, which leaves `result` unchanged unless lowering fails.
+  /// Checks premise 1: the system composed of the programs in `with` satisfies the property. A nonzero `maxSets` limits the
+  /// check to that many sets of states, and leaves `result` unchanged unless lowering fails.
   ProgramAnswer decide(const SystemParts &with, size_t maxSets = 0) {
     ProgramSystem trial = whole;
     Lowered<ProgramSystem> joined = joinParts(system, with, lowering);
@@ -408,7 +408,8 @@ private:
     std::vector<size_t> side, covered, learned, done;
     if (!divide(side))
       return false;
-    // Cover all leaves with the same stem, because a saved assumption applies to all of them when it is loaded again.
+    // Also replace all components whose assumptions would get the same name, because a saved assumption is applied to all of
+    // them when it is loaded again.
     for (size_t leaf : side)
       append_range(covered, leavesWithStem(stemOf(system.leaves[leaf])));
     result.membershipQueries = result.equivalenceQueries = 0;
@@ -463,7 +464,7 @@ private:
         return asIdentifier(other.name) == asIdentifier(variable.name) && other.sort == variable.sort &&
                other.isShared == variable.isShared;
       });
-      // The ranges must match too if the assumption has compound steps, because these have their range checks built in.
+      // The variable's range must match too if the assumption has compound steps, whose terms already contain the range checks.
       if (same == part.variables.end() ||
           (given.extended.isValid() && (same->low != variable.low || same->high != variable.high)))
         return refuse("the assumption is about a variable '" + variable.name + "', which '" + system.leaves[leaf].name +
@@ -487,8 +488,8 @@ private:
     return true;
   }
 
-  /// Returns the leaves that the assumption called `name` describes, judging only by its name. It must be one of the
-  /// `given` assumptions.
+  /// Returns the components that the assumption called `name` describes, judging only by that name. `given` lists all the
+  /// user's assumptions, including this one.
   std::vector<size_t> leavesNamedBy(StringRef name, ArrayRef<const ComponentModel *> given) const {
     bool isSingle = given.size() == 1;
     if (isSingle && !name.ends_with("_Assumption"))

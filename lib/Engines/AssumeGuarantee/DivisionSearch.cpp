@@ -64,15 +64,17 @@ static void addDivisions(std::vector<Division> &all, const VerifyOptions &option
             [&](const Component &other) { return &other != part; });
     all.push_back({options, {std::move(rest), {part->name, {*part}}}});
   }
-  // Unless the user has written operands, try a single thread first, because its assumption is the easiest to read. If
-  // all threads compete for a call, they form one operand that is nearly the whole system, so that split is tried last.
+  // Unless the user has written a composition with several operands, first split off a single thread, whose assumption is
+  // the easiest to read. The default split comes second, or last if it has only two sides: that happens if all threads
+  // compete for a call, and so form one side that is nearly the whole system.
   auto isSide = [](const Operand &operand) { return !all_of(operand.components, isThreadLink); };
   auto byOperands = all.begin() + static_cast<ptrdiff_t>(first);
   if (all_of(source->leaves, [](const SystemLeaf &leaf) { return leaf.operand == 0; }))
     std::rotate(byOperands, byOperands + 1, count_if(system.operands, isSide) > 2 ? byOperands + 2 : all.end());
 }
 
-/// Returns the rules to try. Numbered assumptions imply a rule that has one assumption per side.
+/// Returns the assume-guarantee rules to try. If the user gives `Assumption1`, `Assumption2` and so on, but the chosen
+/// rule takes a single assumption, the rules with one assumption per side are tried.
 static std::vector<Rule> rulesFor(const VerifyOptions &options) {
   bool isAsymmetric = options.rule == Rule::AsymLearn || options.rule == Rule::AsymSat;
   if (!isAsymmetric || options.assumptionsOfSides.empty())

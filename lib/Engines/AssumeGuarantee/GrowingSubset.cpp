@@ -168,8 +168,8 @@ static Trace renumbered(Trace trace, ArrayRef<uint32_t> members) {
 /// Analyzes a counterexample of the subset. Returns the final outcome if there is one; otherwise refines the
 /// abstraction and returns nullopt.
 std::optional<PartsOutcome> GrowingSubset::refine(Trace trace, const Budget &budget) {
-  // A run to ERROR comes from reduced members, so keep only the steps that they share. A run to a deadlock keeps the
-  // members' exact states.
+  // A run to ERROR comes from the members' projections, so keep only its steps with labels that several members share. A
+  // run to a deadlock comes from the unreduced members, so keep its states too.
   DenseSet<LabelId> settledLabels;
   for (auto [label, count] : membersPerLabel)
     if (!target || count > 1)
@@ -203,9 +203,8 @@ std::optional<PartsOutcome> GrowingSubset::refine(Trace trace, const Budget &bud
   return std::nullopt;
 }
 
-/// Adds the participants of a step that is enabled after `run`, a real run after which the subset cannot move on its
-/// own. Prefers a step that involves the subset and needs few other components. Returns the final outcome if no step is
-/// enabled.
+/// Given a real `run` of the system after which the subset is stuck, adds the participants of a step that is still
+/// enabled. Prefers a step that involves the subset and few other components. If no step is enabled, returns the outcome.
 std::optional<PartsOutcome> GrowingSubset::addEnabledComponent(const Trace &run, const Budget &budget) {
   Configuration states(system.size(), Lts::initial());
   for (const Step &step : run.steps)

@@ -17,24 +17,24 @@ public:
   /// Sets up a check of whether the component `target` can reach ERROR, or a deadlock check if there is no target.
   GrowingSubset(PartsSystem &system, std::optional<uint32_t> target);
 
-  /// Runs the refinement loop. Gives up if the system may legally rest without a step, or if the subset is no easier
-  /// than the system and `mayBeWhole` is false. A violation may be the ERROR of any component.
+  /// Runs the refinement loop. Gives up if a deadlock of the subset turns out to be a valid end state of the system, or if
+  /// `mayBeWhole` is false and the subset has become the whole, unreduced system. A violation may be any component's ERROR.
   PartsOutcome run(const Budget &budget, bool mayBeWhole = true);
-  /// After a proof, checks the same subset for the ERROR of its other members, and marks those that are safe as
-  /// trusted.
+  /// After a proof for the target, checks whether the other members of the same subset can reach ERROR. Calls
+  /// PartsSystem::markErrorFree() for those that cannot.
   PartsProof proveOtherMembers(const Budget &budget);
 
   /// Returns the components of the subset, in the order in which they were added.
   llvm::ArrayRef<uint32_t> members() const { return subsetMembers; }
-  /// A callback that runs before each check.
+  /// A callback that runs at the start of each iteration of the refinement loop.
   std::function<void()> onIteration;
 
 private:
-  /// A member of the subset, with the reduced automaton that the last premise used for it.
+  /// The automaton of one member of the subset, and its projection onto the labels that it shares with other members.
   struct Part {
     LtsRef source, reduced;
     size_t shown = 0;
-    bool isProjectionTooCostly = false; ///< True if its projection was too expensive; it is not retried.
+    bool isProjectionTooCostly = false; ///< True if projecting the automaton was too expensive, and so is not tried again.
   };
 
   void add(uint32_t component);

@@ -20,8 +20,8 @@ bool ModularInvariant::forbids(StateId mode, LabelId label) const {
          (rule == rules.end() || rule->second.offerCount < system.componentsWithLabel(label).size());
 }
 
-/// Records that `label` leads from `mode` to another mode. Components that do not have the label carry all their
-/// reached states over to that mode.
+/// Records that `label` can occur, and takes the mode automaton from `mode` to another state. Components that lack the
+/// label do not move, so all states that they reach in `mode` are also reached in the new mode.
 Work ModularInvariant::allowExit(StateId mode, LabelId label) {
   Work work = 0;
   StateId next = nextMode(mode, label);
@@ -83,7 +83,8 @@ bool ModularInvariant::compute(const Budget &budget) {
   return true;
 }
 
-/// Returns a component that has the label in its alphabet but never offers it in the mode: `preferred`, if that is one.
+/// Returns a component that has the label in its alphabet but never enables it in the given mode. Chooses `preferred` if
+/// it qualifies.
 uint32_t ModularInvariant::blockingComponent(ModeAndLabel forbidden, uint32_t preferred) const {
   auto blocks = [&](uint32_t holder) {
     return !reachedModes.at(forbidden.first).offered[holder][*system.lts(holder).alphabet().find(forbidden.second)];
@@ -91,8 +92,8 @@ uint32_t ModularInvariant::blockingComponent(ModeAndLabel forbidden, uint32_t pr
   return blocks(preferred) ? preferred : *find_if(system.componentsWithLabel(forbidden.second), blocks);
 }
 
-/// Returns the mode automaton, extended with `labels`. A step that is listed in `blockers` leads to ERROR if its
-/// blocking component is `watched`, and is omitted otherwise.
+/// Returns the mode automaton, with `labels` added to its alphabet. `blockers` maps each forbidden step to the component
+/// that blocks it. Such a step leads to ERROR if that component is `watched`, and is omitted otherwise.
 LtsRef ModularInvariant::monitor(std::vector<LabelId> labels, const DenseMap<ModeAndLabel, uint32_t> &blockers,
                                  std::optional<uint32_t> watched, const Budget &budget) const {
   append_range(labels, modeAutomaton.alphabet().labels());

@@ -22,12 +22,12 @@ public:
   ModularInvariant(const PartsSystem &system, const Lts &modeAutomaton)
       : system(system), modeAutomaton(modeAutomaton) {}
 
-  /// Computes the fixpoint. Returns false if the budget runs out, or if the mode automaton may reach ERROR. Each mode
-  /// takes time linear in the components' transitions, plus their states for each transition of the automaton.
+  /// Computes the fixpoint. Returns false if the budget runs out, or if the mode automaton may reach ERROR. For each state
+  /// of that automaton, the time is linear in the components' transitions, plus their states for each transition out of it.
   bool compute(const Budget &budget);
   bool forbids(StateId mode, LabelId label) const;
-  /// Adds to `proof` the part of the assumption that its components rely on, the components that guarantee this part,
-  /// and their premises. Returns that part.
+  /// Restricts the computed assumption to the labels that the components in `proof` rely on, and returns it. Adds it to
+  /// `proof`, together with the components that guarantee it and a premise for each of them.
   LtsRef addPremisesTo(PartsProof &proof, const Budget &budget) const;
 
 private:
@@ -40,11 +40,11 @@ private:
   struct Rule {
     size_t offerCount = 0;
     std::vector<std::pair<uint32_t, StateId>>
-        pendingTargets; ///< The states that are reached once the label is possible.
+        pendingTargets; ///< The pairs of a component and a state that are reached once all participants offer the label.
   };
   struct Mode {
-    std::vector<llvm::BitVector> reached, offered; ///< Indexed by component, then by state or action.
-    std::vector<LabelId> exitLabels;               ///< The possible labels that lead to other modes.
+    std::vector<llvm::BitVector> reached, offered; ///< For each component, the states that it reaches and the actions that it enables in this mode.
+    std::vector<LabelId> exitLabels; ///< The labels that can occur in this mode and lead to another one.
   };
 
   StateId nextMode(StateId mode, LabelId label) const;

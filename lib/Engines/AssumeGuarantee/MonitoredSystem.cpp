@@ -49,7 +49,8 @@ static void gatherOperand(StringRef name, const SystemModel &system, const Model
   if (isLeaf && any_of(operands, [&](const Operand &operand) { return operand.name == name; }))
     return;
   StringSet<> meant;
-  // A buffer or shared variable has the source position of one of its users, and joins that user's operand.
+  // The source positions of the selected components. A buffer or shared variable has the position of one of its users, and
+  // so goes into that user's operand.
   DenseSet<const char *> places;
   for (const SystemLeaf &leaf : system.leaves)
     if (const char *place = leaf.range.Start.getPointer();
@@ -82,8 +83,8 @@ LtsRef emptyProperty(const std::shared_ptr<LabelTable> &table) {
   return std::make_shared<const Lts>(builder.build("errorfree"));
 }
 
-/// Groups the components by the operand that they belong to. If there is only one operand, each component becomes its
-/// own.
+/// Groups the components by the operand of the top-level composition that they belong to. If there is only one operand,
+/// each component forms a group by itself.
 static std::vector<Operand> operandsOfLeaves(const SystemModel &system, const Network &network) {
   bool isSingle = all_equal(map_range(system.leaves, std::mem_fn(&SystemLeaf::operand)));
   MapVector<size_t, Operand> operands;
@@ -107,8 +108,8 @@ static Lowered<MonitoredSystem> plainSystemOf(StringRef name, Lowering &lowering
   return MonitoredSystem{std::move(*network), std::move(*operands), nullptr};
 }
 
-/// Lowers the system with a range for every integer. If the question has conditions, also adds their probes and their
-/// monitor.
+/// Lowers the system with a finite range for every integer. If the property has conditions on variables, also adds a
+/// monitor for them, and extra steps (probes) that report the variables' values to it.
 static Expected<Lowered<MonitoredSystem>> extendedSystemOf(const Question &question, const SystemModel &system,
                                                            bool guesses, Lowering &lowering) {
   const Model &model = lowering.theModel();
@@ -148,8 +149,8 @@ static Expected<Lowered<MonitoredSystem>> extendedSystemOf(const Question &quest
 static Expected<Lowered<MonitoredSystem>> partsFor(const Question &question, Lowering &lowering) {
   const SystemModel *data = lowering.theModel().findSystem(question.system);
   if (data && needsGuessedRanges(*data, lowering)) {
-    // Guessed ranges do not work for a target: exceeding one leads to ERROR, and the search for a target ignores steps
-    // to ERROR.
+    // Guessed ranges do not work for a `reaches` goal: exceeding a range leads to ERROR, and the search for such a goal
+    // ignores steps to ERROR.
     if (isTarget(question.property))
       return problem(whyNotFiniteParts(*data, lowering));
     return extendedSystemOf(question, *data, /*guesses=*/true, lowering);
@@ -191,7 +192,7 @@ Expected<Lowered<MonitoredSystem>> monitoredSystemOf(const Question &question, L
   if (isTarget(question.property))
     blockFailures(network, *monitor, operands);
   if (const SystemModel *data = lowering.theModel().findSystem(question.system); data && data->hasProvidersOrBuffers) {
-    // Keep the default names for a split, where a component's name also denotes the rest of its operand.
+    // With `--split`, keep naming each operand after its first component, because the split uses that name for the operand.
     if (options.split.items.empty())
       nameNestedOperands(*data, lowering.theModel(), operands);
     for (StringRef side : options.split.items.empty() ? ArrayRef(options.assume) : ArrayRef(options.split.items))
@@ -202,7 +203,6 @@ Expected<Lowered<MonitoredSystem>> monitoredSystemOf(const Question &question, L
 }
 
 std::string whyNotDecomposable(StringRef system, Lowering &lowering) {
-  // The obstacle is only found while steps are cut into their accesses, which counts toward the transition limit.
   constexpr uint64_t TransitionsForCutting = 100'000;
   auto isMemory = [](const SystemLeaf &leaf) { return leaf.component && leaf.component->isShared; };
   const SystemModel *data = lowering.theModel().findSystem(system);

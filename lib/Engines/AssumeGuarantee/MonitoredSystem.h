@@ -18,7 +18,7 @@ struct MonitoredSystem {
 
 /// Returns true if a question asks only for ERROR, or has a property that is a process.
 bool hasPlainProperty(const Question &question, const Model &model);
-/// Returns true if a question is about an invariant, or about a target with a condition.
+/// Returns true if a question's property has conditions on variables, as an invariant or a `reaches` goal may have.
 bool hasConditions(const Question &question, const Model &model);
 
 inline bool spawnsThreads(const SystemModel &system) {
@@ -28,12 +28,12 @@ inline bool spawnsThreads(const SystemModel &system) {
 /// Returns a property without actions. The rules need a property even if a question asks only for ERROR.
 LtsRef emptyProperty(const std::shared_ptr<LabelTable> &table);
 
-/// Lowers a question that has a plain property or conditions. An error is an obstacle. If the system
-/// needsGuessedRanges(), its network may have spurious runs to ERROR.
+/// Lowers a question that satisfies hasPlainProperty() or hasVariableConditions(). An error explains why the assume-guarantee
+/// rules do not apply. If ranges must be guessed for the integers, the network may have spurious runs to ERROR.
 llvm::Expected<Lowered<MonitoredSystem>> monitoredSystemOf(const Question &question, Lowering &lowering,
                                                            const VerifyOptions &options);
 
-/// The features that the rules support. The rules observe an invariant through probes, which are extra steps that
+/// The language features that the assume-guarantee rules support. An invariant is observed through extra steps that
 /// report values to a monitor. `initially`, `bound` and `old` are unsupported, because they belong to no single side.
 constexpr FeatureSet FeaturesOfRules = FeaturesOfParts | FeatureSet{Feature::Invariant};
 constexpr FeatureSet FeaturesOfDataRule = FeaturesOfRules | FeatureSet{Feature::Acceptance};

@@ -11,9 +11,9 @@
 
 namespace tenon {
 
-/// A run of some components of a system, which the others join one by one. A component that joins must perform the
-/// *settled* labels exactly as in the run, and may insert steps with its other labels, which then become settled. There
-/// is no backtracking, so a failure does not prove that the whole system lacks such a run.
+/// A run of some components of a system, which is extended to the other components one by one. A component that is added
+/// must perform the `fixedLabels` exactly as in the run. It may insert steps with its other labels, which are fixed from
+/// then on. There is no backtracking, so a failure does not prove that the whole system lacks such a run.
 class PartialRun {
 public:
   /// Starts from `steps`. Each step needs its synchronization rule, but participants and target states only for the
@@ -21,16 +21,15 @@ public:
   PartialRun(const PartsSystem &system, Trace steps, llvm::DenseSet<LabelId> settledLabels, bool allowsError,
              const Budget &budget);
 
-  /// Adds a shortest path on which the component follows the run or, with `toError`, reaches ERROR along it. The run
-  /// ends where a component reaches ERROR. Returns false if there is no such path. O(length × transitions of the
-  /// component).
+  /// Extends the run to a component, by a shortest path on which it follows the run or, with `toError`, reaches ERROR on the
+  /// way. The run is cut off at any ERROR. Returns false if there is no such path. O(length × transitions of the component).
   bool join(uint32_t component, bool toError = false);
   /// Returns the components outside the subset that cannot follow the run even if their other labels are unconstrained,
   /// ordered by where they first fail.
   std::vector<uint32_t> refutingComponents(const std::vector<bool> &isInside);
-  /// Joins all outside components that the run involves. Returns an empty list on success. Otherwise returns the first
-  /// component that cannot join or makes the run too long, preceded by the chain of components whose steps pulled it
-  /// in.
+  /// Extends the run to all outside components that share one of its labels. Returns an empty list on success. Otherwise
+  /// the list ends with the first component that cannot follow the run or makes it too long. Each earlier entry is a
+  /// component that inserted a step which needs the next entry.
   std::vector<uint32_t> joinInvolved(std::vector<bool> isInside);
 
   const Trace &trace() const { return run; }

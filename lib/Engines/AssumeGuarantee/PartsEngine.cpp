@@ -49,8 +49,8 @@ void PartsSearch::showProgress(const GrowingSubset &subset) const {
                              std::to_string(system.size()) + " components"});
 }
 
-/// Returns the sides of the user's split, if there is one. The target's side comes first. A component that the split
-/// does not name, such as the property, joins the user's first side.
+/// Returns the sides of the user's `--split`, if there is one, starting with the side of the component `target`. A
+/// component that the split does not name, such as the property, goes into the side that the user has listed first.
 std::vector<std::vector<uint32_t>> PartsSearch::givenSides(uint32_t target) const {
   if (!task.question || task.question->sides.empty())
     return {};
@@ -65,8 +65,8 @@ std::vector<std::vector<uint32_t>> PartsSearch::givenSides(uint32_t target) cons
   return sides;
 }
 
-/// Returns the earliest members whose product is certain to be small, but at least two if possible, and never the whole
-/// system.
+/// Returns the longest prefix of `members` whose product is certain to be small. The prefix has at least two components if
+/// possible, but is never the whole system.
 static ArrayRef<uint32_t> nearestMembers(const PartsSystem &system, ArrayRef<uint32_t> members) {
   constexpr uint64_t FewStates = 1 << 16;
   uint64_t states = 1;
@@ -76,8 +76,8 @@ static ArrayRef<uint32_t> nearestMembers(const PartsSystem &system, ArrayRef<uin
   return members.take_front(std::min<size_t>(count, system.size() - 1));
 }
 
-/// Runs each fallback rule from scratch, with a work limit proportional to `share`. Returns an empty outcome if more
-/// work would not help.
+/// Runs each rule of PartsRules.h from scratch, with a work limit proportional to `share`. Returns an empty outcome if
+/// more work would not help.
 PartsOutcome PartsSearch::tryRules(uint32_t target, ArrayRef<uint32_t> members, Work share) {
   std::vector<std::vector<uint32_t>> sides = givenSides(target);
   std::vector<uint32_t> checked = sides.empty() ? nearestMembers(system, members).vec() : sides.front();
@@ -102,9 +102,9 @@ PartsOutcome PartsSearch::tryRules(uint32_t target, ArrayRef<uint32_t> members, 
   return open;
 }
 
-/// Decides whether `target` can reach ERROR. The growing subset succeeds far more often than the fallback rules, so it
-/// is never restarted. The rules run inside its calls to Budget::spend(), each time its work has grown fourfold, and
-/// continue alone if it gives up.
+/// Decides whether `target` can reach ERROR. GrowingSubset succeeds far more often than the fallback rules (PartsRules.h),
+/// so it is never restarted. Each time its work has grown fourfold, the rules get a turn from within Budget::spend(). If
+/// it gives up, the rules continue alone.
 PartsOutcome PartsSearch::decideTarget(uint32_t target) {
   constexpr Work FirstShare = 32 * WorkPerMillisecond, Growth = 4;
   GrowingSubset subset(system, target);
@@ -154,8 +154,8 @@ PartsOutcome PartsSearch::decideErrors() {
   return {std::move(proof)};
 }
 
-/// Looks briefly for a subset that can always move. Such a subset is usually small if it exists, so further work is
-/// better spent on the whole system.
+/// Looks briefly for a subset of components that always has a step of its own, which rules out a deadlock. If one exists
+/// it is usually small, so further work is better spent on the whole system.
 PartsOutcome PartsSearch::decideDeadlock() {
   GrowingSubset subset(system, std::nullopt);
   subset.onIteration = [&] { showProgress(subset); };
@@ -236,8 +236,8 @@ public:
       return "a premise is not divided again";
     if (task.network->components.size() < 2)
       return "the system cannot be divided";
-    // Decline a combined question, or the answer about ERROR, which this engine is far more likely to find, would wait
-    // for the one about deadlock.
+    // Decline to look for both ERROR and deadlock. This engine is far more likely to decide ERROR, and that answer should not
+    // have to wait for the one about deadlock.
     const SafetyAim &aim = task.safety();
     return aim.wantError && aim.wantDeadlock ? "it looks for ERROR and deadlock one at a time" : "";
   }

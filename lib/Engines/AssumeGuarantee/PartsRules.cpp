@@ -118,8 +118,8 @@ static bool onlyWatches(const PartsSystem &system, uint32_t component) {
          all_of(lts.alphabet().labels(), [&](LabelId label) { return system.componentsWithLabel(label).size() > 1; });
 }
 
-/// The target serves as the rule's property. Unless it is a pure monitor, its side keeps a copy of it that stops
-/// instead of going to ERROR, so that the other sides can rely on its behavior.
+/// Uses the target component as the property of the circular rule. Unless the target is a pure monitor, it also stays in
+/// its side, where it stops instead of going to ERROR. The other sides can then rely on its behavior.
 PartsOutcome proveByCircularRule(PartsSystem &system, uint32_t target, std::vector<std::vector<uint32_t>> sides,
                                  const Budget &budget) {
   if (onlyWatches(system, target))

@@ -21,7 +21,7 @@ struct PartsProof {
   std::vector<decltype(Finding::certificate)> certificates; ///< The certificate of each premise.
 
   void add(PartsProof other);
-  /// Adds the premise that these components cannot reach ERROR, for the certifying interpreter to check.
+  /// Adds a certificate for the premise that the composition of `parts` cannot reach ERROR. certify() checks it later.
   void addPremise(std::vector<LtsRef> parts);
   /// Returns true if all certificates are valid, or nullopt if the budget runs out.
   std::optional<bool> certify(const Budget &budget) const;
@@ -36,8 +36,8 @@ struct PartsOutcome {
   bool isDecided() const { return proof || violation; }
 };
 
-/// Whether a premise checks a component's ERROR. If not, the component merely stops there. It must still take the step,
-/// because two components can fail in the same step.
+/// Whether a premise checks a component's ERROR. If not, its transitions to ERROR lead to a state without successors. They
+/// cannot be removed, because a checked component may fail in the same step.
 enum class ChecksError : bool { No, Yes };
 
 /// Returns the LTS without END, idle states and the transitions that `isDropped` selects. States keep their numbers.
@@ -59,8 +59,8 @@ public:
   /// Returns a name like `A || B`. If there are many components, a count replaces most names.
   std::string nameOf(llvm::ArrayRef<uint32_t> components) const;
 
-  /// Returns the component for use in premises, without the transitions that are known never to be taken. Returns the
-  /// same object until more is known.
+  /// Returns the component's LTS for use in premises, without the transitions that have been proved never to be taken. The
+  /// result is cached until more has been proved.
   LtsRef abstractionOf(uint32_t component, ChecksError watched, const Budget &budget);
   /// Records that the component has been proved not to reach ERROR.
   void markErrorFree(uint32_t component);
@@ -70,7 +70,7 @@ public:
   /// Returns true if they were not already excluded.
   bool excludeDeadLabels(const Trace &run, const Budget &budget);
   bool isExcluded(LabelId label) const;
-  /// Adds to `proof` the assumption that the excluded labels never occur, if its premises may have depended on that.
+  /// If excludeDeadLabels() has removed labels, adds to `proof` the assumption that they never occur, and its premises.
   void justifyExclusions(PartsProof &proof, const Budget &budget) const;
 
   /// Asks the engines whether the composition of `parts` can reach ERROR or, with `isDeadlock`, a deadlock. A violation
@@ -82,7 +82,7 @@ public:
   const Network &network;
   const Task &task;
   SearchStatistics statistics; ///< The totals over all questions that decidePremise() has decided.
-  std::string internalError;   ///< The message of the first internal error in such a question.
+  std::string internalError; ///< The message of the first internal error of an engine in decidePremise().
 
 private:
   llvm::DenseMap<LabelId, llvm::SmallVector<uint32_t, 2>> componentsByLabel;
@@ -90,7 +90,7 @@ private:
   std::vector<bool> provedErrorFree;
   Lts trivialModeAutomaton;
   std::shared_ptr<const ModularInvariant>
-      singleModeInvariant; ///< The invariant with a single mode, computed on first use.
+      singleModeInvariant; ///< A stateless over-approximation of the labels that can occur, computed on first use.
   bool excludesDeadLabels = false;
 };
 

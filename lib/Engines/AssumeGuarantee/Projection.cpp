@@ -94,10 +94,11 @@ Alphabet lettersOf(const Lts &side, const Alphabet &letters) {
 // Chained projections
 //===----------------------------------------------------------------------===//
 
-/// Maps each label to the sides that have it and still lack a conjecture. The property counts as an extra side.
+/// Maps each label to the sides that have it and have not been projected yet. The property counts as an extra side.
 using UnprojectedOwners = llvm::DenseMap<LabelId, std::vector<size_t>>;
 
-/// Counts the distinct groups of remaining sides that share a letter of `own`. A side at the end of a chain has one.
+/// Counts the neighbors of the side with alphabet `own`: the distinct sets of unprojected sides with which it shares a
+/// label. A side at the end of a pipeline has one.
 static size_t linkCount(const Alphabet &own, const UnprojectedOwners &owners) {
   std::set<std::vector<size_t>> groups;
   for (LabelId label : own.labels())

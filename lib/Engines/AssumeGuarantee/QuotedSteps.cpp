@@ -68,7 +68,8 @@ bool QuotedSteps::isPrintable(const ProgramAction &action, bool partnersUseMemor
     return false;
   if (usesMutex(action, part))
     return isMutexCall(action);
-  // Only operations that are offered at the initial location can be printed. A thread offers none before its start.
+  // An incoming call of an operation can only be printed if it is enabled at the initial location. That excludes the
+  // operations of a thread, which accepts no calls before its start.
   if (isOfferedOperation(action))
     return any_of(part.from(part.initial), [&](const ProgramTransition &first) { return first.action == action; });
   // A printed step performs all its stores after the communication. That matters only if a partner uses shared

@@ -12,12 +12,12 @@
 
 namespace tenon {
 
-/// The kind of simulation that the premises of the rule for simulation use.
+/// The simulation relation that the premises of the assume-guarantee rule `simulation` are checked with.
 constexpr SimulationOptions PremiseSimulation{/*weak=*/true, /*ignoreForeign=*/true};
 
 struct QuotientAssumption {
-  LtsRef assumption;        ///< The last candidate. It simulates the covered side.
-  SimulationSearch premise; ///< Whether the specification simulates the checked side composed with that candidate.
+  LtsRef assumption; ///< The last quotient that was tried. It simulates the side that it was built from.
+  SimulationSearch premise; ///< The result of checking that the specification simulates the other side composed with `assumption`.
   uint64_t candidateCount = 0;
 };
 

@@ -67,8 +67,8 @@ public:
   }
 
 private:
-  /// Returns true if the rule with data applies: the system or the property is not a plain transition system, the rule
-  /// is the learned asymmetric one, and no assumption is given.
+  /// Returns true if the task goes to verifyWithData(): the rule is `asym-learn`, no assumption is given, and the system or
+  /// the property is not a plain transition system.
   bool takesData(const Task &task) const {
     const Model &model = task.lowering->theModel();
     const SystemModel *data = model.findSystem(task.question->system);
@@ -78,8 +78,8 @@ private:
             (hasPlainProperty(*task.question, model) && !whyNotExplicit(*data).empty()));
   }
 
-  /// Returns true if the automata of the parts should be tried before the rule with data. That rule keeps all steps of
-  /// a thread, whereas an automaton keeps only those that other threads can observe.
+  /// Returns true if proveBySmallAutomata() should be tried before verifyWithData(). The latter keeps all steps of a thread,
+  /// whereas an automaton keeps only the steps that other threads can observe.
   static bool prefersAutomata(const Task &task) {
     const Model &model = task.lowering->theModel();
     const Question &question = *task.question;

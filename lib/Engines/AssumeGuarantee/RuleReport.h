@@ -27,7 +27,7 @@ SafetySearch searchForError(std::vector<LtsRef> components, const Budget &budget
 /// Returns the report of an assumption, including its source text.
 AssumptionReport describe(Lts assumption, std::string about);
 
-/// One application of a rule to a system of two or more sides. Each rule derives from it.
+/// The base class of the assume-guarantee rules. An object applies one rule to a system of two or more sides.
 class RuleApplication {
 public:
   RuleApplication(const Decomposition &system, const VerifyOptions &verifyOptions, const Budget &limits)
@@ -39,13 +39,13 @@ protected:
   /// Replaces the ERROR of a side by a fresh action that then stays enabled, so that a failure of the side can be told
   /// from one of the property. A side without ERROR is returned unchanged.
   LtsRef withoutError(const LtsRef &side);
-  /// Returns a monitor that goes to ERROR on the actions made by withoutError(), or null if there are none.
+  /// Returns a monitor that goes to ERROR on the actions made by withErrorAsAction(), or null if there are none.
   LtsRef errorMonitor() const;
   /// Composes the components of a side. A side with threads has many internal steps, so it is minimized, unless the
   /// proof is to be certified.
   llvm::Expected<LtsRef> composedSide(const Decomposition::Side &side) const;
-  /// Fails unless each of VerifyOptions::assumptionsOfSides refers to an existing side, and uses only `actionsOf` that
-  /// side.
+  /// Validates the user's numbered assumptions (VerifyOptions::assumptionsOfSides). Fails if there is no side with such a
+  /// number, or if the assumption has an action outside `actionsOf(side)`.
   llvm::Error checkGivenSides(llvm::function_ref<const Alphabet &(size_t side)> actionsOf) const;
   /// Returns the actions of a run as user-visible text.
   std::string textOfWord(const Alphabet &alphabet, llvm::ArrayRef<Action> word) const;
@@ -68,11 +68,11 @@ protected:
   const Decomposition &decomposition;
   const VerifyOptions &options;
   const Budget &budget;
-  std::vector<LabelId> errorLabels; ///< The actions that withoutError() has made.
+  std::vector<LabelId> errorLabels; ///< The actions that withErrorAsAction() has substituted for the ERROR states of sides.
   RuleEvidence result;
 };
 
-/// These functions apply one rule each. verify() fills in the rest of their evidence.
+/// Each of these functions applies one assume-guarantee rule. The caller, verify(), adds the rule's name to the result.
 llvm::Expected<RuleEvidence> applyAsymmetricRule(const Decomposition &system, const VerifyOptions &options,
                                                  const Budget &budget);
 llvm::Expected<RuleEvidence> applySymmetricRule(const Decomposition &system, const VerifyOptions &options,
@@ -83,7 +83,7 @@ llvm::Expected<RuleEvidence> applyCircularRule(const Decomposition &system, cons
 llvm::Expected<RuleEvidence> applySimulationRule(const Decomposition &system, const VerifyOptions &options,
                                                  const Budget &budget);
 
-/// Returns the split of the operands that the options ask for.
+/// Returns how the options ask to divide the operands of a composition into sides.
 Split splitFor(llvm::ArrayRef<Operand> operands, const VerifyOptions &options);
 
 inline std::string oneSideNote(const std::string &cause) {

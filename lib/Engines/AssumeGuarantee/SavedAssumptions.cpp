@@ -12,7 +12,8 @@ std::optional<std::vector<Operand>> operandsOfSavedAssumptions(const MonitoredSy
   if (!isGiven || names.usesNames(options) || !options.split.items.empty() ||
       none_of(system.network.components, isThreadLink))
     return std::nullopt;
-  // A link is recognized by the program that it was made of, so without that it is divided like any other component.
+  // isThreadLink() recognizes the start and join flags of threads by their `origin`. Clear it, so that decompose() treats
+  // them like any other component.
   std::vector<Operand> operands = system.operands;
   for (Operand &operand : operands)
     for (Component &component : operand.components)

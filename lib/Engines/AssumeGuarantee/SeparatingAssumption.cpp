@@ -22,8 +22,6 @@ namespace tenon {
 
 namespace {
 
-/// How far a violation is looked for before each conjecture: so many pairs of states, and more for each node of the
-/// sample.
 constexpr size_t PairsAtOnce = 1000;
 constexpr size_t PairsForNode = 16;
 

@@ -1,4 +1,4 @@
-//===- SimulationEngine.cpp - Goals that name the rule for simulation -----===//
+//===- SimulationEngine.cpp - The engine of the rule `simulation` ---------===//
 
 #include "SimulationEngine.h"
 
@@ -27,7 +27,7 @@ namespace {
 
 constexpr const char *LargeParts = "its parts are too large by themselves";
 
-/// Answers one question with the rule for simulation, from lowering the model to building the evidence.
+/// Answers one question with the assume-guarantee rule `simulation`, from lowering the model to building the evidence.
 class SimulationTask {
 public:
   SimulationTask(const Task &task, VerifyOptions given, const Budget &budget)
@@ -59,7 +59,7 @@ private:
   const Model &model = lowering.theModel();
   const SystemModel *data = model.findSystem(question.system);
   std::string undivided;                ///< The reason why the system is treated as a single side, or empty.
-  std::optional<ProgramSystem> watched; ///< The programs of the single side, if the property was lowered into it.
+  std::optional<ProgramSystem> watched; ///< The undivided system with the property as its monitor, if lowerWithMonitor() has built it.
 };
 
 class SimulationEngine : public Engine {
@@ -124,14 +124,14 @@ std::string SimulationTask::whyUndivided() {
   return "";
 }
 
-/// Returns true if the question goes to proveByAutomata(), as for the other rules. That is the case for safety
-/// questions about threads, or about integers without ranges.
+/// Returns true if the question should first go to proveByAutomata(), which the other assume-guarantee rules use. That is
+/// the case for safety questions about threads, or about integers without ranges.
 bool SimulationTask::isLikeOtherRules() {
   return data && whyUndivided().empty() &&
          (needsGuessedRanges(*data, lowering) ? options.allowsEnd : options.asksForRun && spawnsThreads(*data));
 }
 
-/// Lowers the system to separate sides. If that is not possible, sets `undivided`, and the result is meaningless.
+/// Lowers the system to separate sides. If that is not possible, sets `undividedReason`, and the result is meaningless.
 Lowered<MonitoredSystem> SimulationTask::lowerSides() {
   Lowered<MonitoredSystem> system;
   if (undivided = whyUndivided(); !undivided.empty())

@@ -1,4 +1,4 @@
-//===- SimulationEngine.h - Goals that name the rule for simulation -------===//
+//===- SimulationEngine.h - The engine of the rule `simulation` -----------===//
 
 #ifndef TENON_LIB_ENGINES_ASSUMEGUARANTEE_SIMULATIONENGINE_H
 #define TENON_LIB_ENGINES_ASSUMEGUARANTEE_SIMULATIONENGINE_H
@@ -7,8 +7,8 @@
 
 namespace tenon {
 
-/// Creates the engine of the rule for simulation, which accepts any safety or simulation question about a finite
-/// system. A system that cannot be decomposed is treated as a single side.
+/// Creates the engine of the assume-guarantee rule `simulation`, which accepts any safety or simulation question about a
+/// finite system. A system that cannot be decomposed is treated as a single side.
 std::unique_ptr<Engine> simulationEngine(VerifyOptions options);
 
 } // namespace tenon

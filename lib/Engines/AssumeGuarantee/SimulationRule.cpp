@@ -25,19 +25,19 @@ namespace tenon {
 
 namespace {
 
-/// Applies the rule for simulation. Converts the sides and the specification to tree languages over the relevant
-/// actions, finds an assumption, and reports the result.
+/// Applies the assume-guarantee rule `simulation`. Converts the sides and the specification to tree languages over the
+/// shared and observed actions, finds an assumption, and reports the result.
 class SimulationRule : RuleApplication {
 public:
   using RuleApplication::RuleApplication;
   Expected<RuleEvidence> run();
 
 private:
-  /// One of the sides M1 and M2. If the system can terminate, END is an action of the side.
+  /// One of the two sides of the system M1 || M2. If the system can terminate, the side has an action for END.
   struct Side : Decomposition::Side {
     LtsRef composed = {};
     LtsRef seen = {};    ///< The side with ERROR as an action, and all actions outside `letters` silent.
-    LtsRef minimal = {}; ///< `seen`, minimized by branching bisimulation, which preserves its trees.
+    LtsRef minimal = {}; ///< `projected`, minimized by branching bisimulation, which preserves its tree language.
   };
 
   Error chooseSides();
@@ -85,8 +85,8 @@ static LtsRef withEndAction(const Lts &lts, LabelId label, function_ref<bool(Sta
   return std::make_shared<const Lts>(builder.build(lts.name(), LtsBuilder::Keep::All));
 }
 
-/// Makes the first side M1 and the composition of all others M2, unless the option `assume` names M2. A single side
-/// becomes M2.
+/// Chooses the side M2 that the assumption describes: the one that `--assume` names, or else the composition of all sides
+/// but the first. The remaining side, if there is one, becomes M1.
 Error SimulationRule::chooseSides() {
   std::vector<const Decomposition::Side *> sides;
   for (const Decomposition::Side &side : decomposition.sides)
@@ -116,7 +116,7 @@ void SimulationRule::nameEnd() {
   LabelId end = table->intern(EndAction);
   size_t number = 0;
   for (Component &component : concat<Component>(checked.components, covered.components)) {
-    // A component that has no END allows the system to end wherever it may rest and has no silent step.
+    // A component without an END state enables the END action in each state where it may validly stop and has no silent step.
     unsigned standings = rule.allowed(number) & RestRule::AtEnd ? unsigned(RestRule::AtEnd) : rule.allowed(number);
     component.lts = withEndAction(*component.lts, end, [&](StateId s) {
       return (standings & rule.standing(number, *component.lts, s)) && component.lts->successors(s, TauAction).empty();
@@ -147,8 +147,8 @@ void SimulationRule::nameInitialChoice() {
   }
 }
 
-/// Composes each side. In isolation a side can be far larger than the whole system, which is then treated as a single
-/// side. Returns false if the budget runs out or a violation has been reported.
+/// Composes each side. In isolation a side can be far larger than the whole system; in that case the whole system is
+/// treated as a single side. Returns false if the budget runs out or a violation has been reported.
 bool SimulationRule::composeSides() {
   Side nothing, whole;
   whole.name = decomposition.system;
@@ -166,7 +166,7 @@ bool SimulationRule::composeSides() {
     };
     if (fits(checked) && fits(covered))
       return true;
-    if (asksForRun) { // Search briefly, since most states may be reachable only after a violation.
+    if (asksForRun) { // Look briefly for a violation, since most states of the sides may be reachable only after one.
       SafetySearch found = searchSafety(decomposition.whole, {.wantDeadlock = false, .jobs = options.jobs},
                                         StateLimitedBudget(budget, allowance));
       if (found.error) {
@@ -345,8 +345,9 @@ void SimulationRule::reportTree(SpelledTree tree) {
 // The search for an assumption
 //===----------------------------------------------------------------------===//
 
-/// Decides the question on the original sides, where ERROR is still a state. A failing tree is not conclusive once
-/// ERROR is an action, because the sides continue after it, and the specification cannot match it with its own ERROR.
+/// Decides the question on the original sides, in which ERROR is still a state. With ERROR turned into an action, a
+/// counterexample tree may be spurious: the sides continue after that action, and the specification's own ERROR does not
+/// match it.
 void SimulationRule::decideWithFailures() {
   if (asksForRun) {
     SafetySearch found = searchSafety(decomposition.whole, {.wantDeadlock = false, .jobs = options.jobs}, budget);
@@ -369,8 +370,8 @@ void SimulationRule::decideWithFailures() {
     noteCertificate(certifyPremise(both, *specification, found));
 }
 
-/// Attaches a quotient that also proves the goal to the reported assumption, so that it can be saved. A tree automaton
-/// cannot be written as a process.
+/// Finds a quotient of the side M2 that also proves the goal, and attaches it to the reported assumption. The quotient can
+/// be saved as a process, whereas the learned tree automaton cannot.
 void SimulationRule::addProcess() {
   QuotientAssumption found = findQuotientAssumption(checked.minimal, covered.minimal, *allowed, budget);
   if (found.premise.limit == Budget::Limit::None && found.premise.simulated)

@@ -9,8 +9,6 @@
 
 namespace tenon {
 
-/// The first state limit, its growth factor and its maximum, for two methods that alternate because either may be far
-/// cheaper.
 constexpr uint64_t FirstStateLimit = 1 << 18, StateLimitGrowth = 8, LastStateLimit = uint64_t(1) << 36;
 
 class StateLimitedBudget : public Budget {

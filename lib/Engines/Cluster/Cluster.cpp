@@ -46,8 +46,6 @@ public:
   }
 
 private:
-  /// The total size of all batches, and the minimum size of one. An iteration must take much longer than a sleep in
-  /// Ranks::wait(), and a batch must amortize the network's latency.
   static constexpr size_t IterationWords = size_t(1) << 19, LeastWords = size_t(1) << 11;
   size_t stride;
   std::unique_ptr<uint64_t[]> words;
@@ -55,10 +53,10 @@ private:
 
 constexpr size_t NoLevel = SIZE_MAX;
 
-/// The status that each rank broadcasts in every iteration. All decisions depend only on these, so that all ranks
-/// decide alike.
+/// The status that each rank broadcasts in every iteration. The ranks base all decisions only on the broadcast statuses,
+/// so that they all decide alike.
 struct RankStatus : RankStatistics {
-  size_t errorLevel = NoLevel, deadlockLevel = NoLevel; ///< The level of the first ERROR and deadlock, if requested.
+  size_t errorLevel = NoLevel, deadlockLevel = NoLevel; ///< The search depths of the first ERROR and deadlock, if the options ask for them.
   bool hasSeenError = false, hasSeenDeadlock = false, isIncomplete = false;
   size_t largestBatch = 0; ///< The size of the largest batch sent, in words.
   bool hasMore = false;    ///< True if the current level has more successors to send.
@@ -86,8 +84,8 @@ public:
   JointResult run(const CompiledSteps *steps);
 
 private:
-  /// A candidate state of the lexicographically least trace, with its parent in the previous level and the action from
-  /// there.
+  /// A state that may lie on the lexicographically least shortest trace, with its predecessor in the previous level and the
+  /// action that leads from the predecessor to it.
   struct Node {
     std::vector<uint64_t> vector;
     size_t parent = 0;
@@ -375,8 +373,8 @@ template <unsigned Words> void RankSearch<Words>::answerReceived(size_t level) {
       useful[source] = true;
 }
 
-/// Returns the next frontier of the trace: the states of `level` that are on a shortest path and that the least action
-/// reaches from `front`. All ranks order it as searchSafety() does, because the order breaks ties between runs with
+/// Extends the trace by one step. Among the successors of `front` that lie on a shortest path to the fault, returns those
+/// that are reached by the least action. Their order is that of searchSafety(), because it breaks ties between runs with
 /// equal labels.
 template <unsigned Words> auto RankSearch<Words>::advance(const Front &front, size_t level) -> Front {
   successors.clear();
@@ -402,8 +400,8 @@ template <unsigned Words> auto RankSearch<Words>::advance(const Front &front, si
   return next;
 }
 
-/// Builds the trace to a fault in `lastLevel`. Marks the states on shortest paths backward, level by level, and then
-/// follows the least actions through them.
+/// Builds the trace to a fault in `lastLevel`. Marks the states on shortest paths to the fault backward, level by level.
+/// Then walks forward through the marked states, always taking the least action.
 template <unsigned Words> std::optional<StatePath> RankSearch<Words>::trace(size_t lastLevel, bool isError) {
   useful.assign(levelStart[lastLevel + 1], false);
   for (size_t s = levelStart[lastLevel]; s < useful.size(); ++s) {
@@ -506,7 +504,7 @@ ClusterSearch<StepsSearch> searchOnCluster(Ranks &ranks, const ProgramSystem &sy
   using Status = StateSearch::Status;
   std::vector<uint64_t> words = encodeRequest(system, passes, options);
   broadcastRequest(ranks, words);
-  // Rank 0 decodes the request too, so that all ranks run the passes on identical terms and get the same plan.
+  // Rank 0 decodes its own request too, so that all ranks start from identical terms and pack their states alike.
   JointResult found = runOnThisRank(ranks, *decodeRequest(words).programs, passes, options, budget);
   std::optional<StatePath> &path = found.error ? found.error : found.deadlock;
   Status status = path ? Status::Found : found.limit == Budget::Limit::None ? Status::Exhausted : Status::OutOfBudget;

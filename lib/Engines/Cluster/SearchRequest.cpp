@@ -17,7 +17,8 @@ using PassBytes = std::array<uint8_t, sizeof(StepPasses)>;
 
 struct RequestWriter {
   std::vector<uint64_t> words;
-  /// The terms, which are sent separately as text. `words` refers to them by number, from 1.
+  /// The expressions (terms) that the request contains. They are sent separately as text, and `words` refers to them by
+  /// their position here, counted from 1.
   std::vector<Term> terms = {};
 
   template <typename... Numbers> void put(Numbers... numbers) { (words.push_back(numbers), ...); }

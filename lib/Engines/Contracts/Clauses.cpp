@@ -72,8 +72,8 @@ Expected<LoweredLts> monitorOfGoal(StringRef name, const Network &network, Lower
   return network.restrictToVisible(*network.overRules(property));
 }
 
-/// Converts the formula of a clause to a property automaton. A bare channel name in the formula also matches those
-/// values of the channel that the formula mentions.
+/// Converts the formula of a clause to a property automaton. If the formula mentions both a channel `c` and its message
+/// `c.1`, then `c` matches `c.1` too.
 static LoweredLts formulaOfClause(const Name &name, ArrayRef<Value> arguments, const Copy &copy, Lowering &lowering) {
   const Model &model = lowering.theModel();
   const AssertionModel &assertion = *model.findAssertion(name.text);
@@ -107,8 +107,8 @@ static LoweredLts formulaOfClause(const Name &name, ArrayRef<Value> arguments, c
   }
   if (!*property)
     return *property;
-  // Add self-loops for mentioned labels that the monitor omits. Otherwise such a value would be matched by its
-  // channel's bare name.
+  // Add self-loops for labels that the formula mentions but its automaton omits. Otherwise an omitted message `c.1` would
+  // later be treated as an occurrence of `c`.
   LtsBuilder builder(model.labels);
   builder.copy(**property);
   for (LabelId label : named)
@@ -211,7 +211,7 @@ static bool checkAssumedValues(const Component &assumption, SMRange place, const
   return true;
 }
 
-/// Returns a Copy with the same actions, whose channels also have their protocol names, such as `c` for `c.out`.
+/// Returns an instance with the same actions, whose channels also have the names that protocols use, such as `c` for `c.out`.
 static Copy withNamesOnLinks(const Copy &copy, const Model &model) {
   Copy wider(*model.labels);
   wider.actions = copy.actions;
@@ -301,8 +301,8 @@ public:
 private:
   using StateSet = SmallVector<StateId, 2>;
 
-  /// Appends the clause's actions that a failed call may stand for. Such a call has no result, so it matches all calls
-  /// with the same arguments.
+  /// Appends the clause's actions that match a failed call. Such a call has no result, so it matches all calls with the same
+  /// arguments.
   void addCompletions(const RuleName &name, SmallVectorImpl<Action> &actions) const {
     LabelPath call = labels.path(name.label).drop_back();
     for (Action action : clause.alphabet().actions())
@@ -315,8 +315,8 @@ private:
     for (const auto &[rule, names] : copy.names) {
       bool isFailedMessage = whole.failingRules.contains(rule);
       auto fails = [&, rule = rule](uint32_t leaf) { return onlyFailsWith(*whole.network.components[leaf].lts, rule); };
-      // A failing rule is observed only by the assumptions of the copy that fails, which may assume that it gets no
-      // such request, and by the guarantees of its partner, which may promise to make none.
+      // A message that makes a component fail is observed only by the assumptions of the failing instance ("I get no such
+      // message"), and by the guarantees of its partner ("I send no such message").
       if (isFailedMessage && isGuarantee == any_of(copy.leaves, fails))
         continue;
       SmallVector<Action, 1> actions;
@@ -330,8 +330,8 @@ private:
     }
   }
 
-  /// Maps the rules that the copy takes no part in, because an assumption may mention actions that the definition
-  /// lacks.
+  /// Fills in `actionsOfRule` for the synchronization rules that this instance takes no part in. An assumption may mention
+  /// actions that the definition lacks.
   void watchOtherRules() {
     DenseMap<LabelId, SmallVector<Action, 1>> byImage;
     for (Action action : clause.alphabet().actions()) {
@@ -380,7 +380,7 @@ private:
   const LeafNetwork &whole;
   LabelTable &labels;
   MapVector<LabelId, SmallVector<Action, 1>>
-      actionsOfRule; ///< The clause's actions for each rule, with tau for a name that the clause lacks.
+      actionsOfRule; ///< The clause's actions that each synchronization rule stands for, with tau for an action that the clause does not mention.
   std::vector<StateSet> sets;
   std::map<StateSet, StateId> numbers;
 };

@@ -14,9 +14,9 @@ namespace tenon {
 /// `isStrict`, also reports a guarantee with an action that the definition lacks.
 Lowered<Clauses> clausesOf(const ContractModel &contract, const Copy &copy, Lowering &lowering, bool isStrict);
 
-/// Translates clauses to the synchronization rules of the system. A clause observes an action of the definition only
-/// where this copy takes part in it. If a rule has several names, an assumption must allow all of them and a guarantee
-/// only one, which may take exponentially many states.
+/// Relabels clauses from the definition's actions to the synchronization rules of the system. A clause observes an action
+/// of the definition only where this instance (copy) takes part in it. If a relabeling has merged actions into one rule,
+/// an assumption must allow all of them and a guarantee only one, which may take exponentially many states.
 Lowered<Clauses> clausesInSystem(const Clauses &clauses, const Copy &copy, const LeafNetwork &whole,
                                  const Budget &budget);
 
@@ -24,7 +24,8 @@ Lowered<Clauses> clausesInSystem(const Clauses &clauses, const Copy &copy, const
 /// monitor that observes nothing. An error explains why contracts cannot prove the goal.
 llvm::Expected<LoweredLts> monitorOfGoal(llvm::StringRef name, const Network &network, Lowering &lowering);
 
-/// Returns the channels of a copy that occur in `labels`, each with those of its values that occur there.
+/// Returns each channel of the instance that occurs in `labels`, such as `c`, with its messages that occur there, such as
+/// `c.1`.
 ChannelValues channelValuesAmong(const Alphabet &labels, const Copy &copy);
 
 /// Returns the property without actions, which allows every run.

@@ -292,7 +292,7 @@ private:
     if (trial.violation && violatesGoal(*trial.violation)) {
       evidence.verdict = Verdict::Violated;
       evidence.counterexample = runOf(argument.monitoredNetwork(), trial.violation->steps);
-      evidence.certified = task.certifies() ? std::optional(true) : std::nullopt; // Already replayed above.
+      evidence.certified = task.certifies() ? std::optional(true) : std::nullopt; // replayInSystem() has already confirmed the run.
       evidence.notes.push_back("the run is real in " + system);
     } else if (trial.isRealRun == true) {
       evidence.notes.push_back("the run is real in " + system + ", but no violation of the goal was found after it");
@@ -353,8 +353,8 @@ public:
     if (!argument)
       return Finding{argument.failure()};
     RuleEvidence evidence = ContractProof(*argument, task, budget).run();
-    // Report missing actions after all if no contract was broken. They are tolerated only so that a repair can start
-    // from the violating run.
+    // If no contract was violated, now report the guarantees that mention actions which their definitions lack. Such actions
+    // are tolerated only so that a repair can start from a violating run.
     if (!isStrict && evidence.contracts->premises.back().copies.empty())
       for (const Obligation &one : argument->obligations)
         if (auto strict = clausesOf(*task.lowering->theModel().goals[one.goal].contract, argument->copies[one.copy],

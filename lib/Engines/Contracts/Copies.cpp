@@ -38,8 +38,8 @@ static MapVector<LabelId, const ChannelModel *> writtenLabels(const SystemLeaf &
   return written;
 }
 
-/// Intersects the known names of a rule with those from another leaf, since all its leaves must agree. Takes the union
-/// if they have no name in common.
+/// Intersects the labels `known` so far for a synchronization rule with those that another participant gives it, since all
+/// participants must agree. Takes the union if they have no label in common.
 static void narrowNames(SmallVector<RuleName, 1> &known, ArrayRef<RuleName> others) {
   SmallVector<RuleName, 1> common;
   for (const RuleName &name : others)
@@ -52,17 +52,17 @@ static void narrowNames(SmallVector<RuleName, 1> &known, ArrayRef<RuleName> othe
 }
 
 namespace {
-/// An action or channel of a leaf, with the label that the enclosing copy's definition has for it.
+/// An action or channel of a component, with its label in the definition of the instance that contains the component.
 struct InnerAction {
   LabelId label;
   const ChannelModel *channel;
 };
-/// The actions of a leaf, indexed by their label in the system without its scope.
+/// The actions of a component, indexed by the label that they have in the whole system, without any tag for hiding.
 using InnerActions = DenseMap<LabelId, SmallVector<InnerAction, 1>>;
 } // namespace
 
-/// Returns the action of a leaf that matches a step's label. That is the label itself, or else the channel of which it
-/// is a message, or else the longest action that is a prefix of it (a process that observes a channel).
+/// Returns the entry of `actions` that a step's label, such as `c.1`, belongs to. That is the label itself, or else the
+/// channel `c` that carries this message, or else the longest prefix (for a process that observes a channel).
 static LabelId matchingAction(LabelId label, const InnerActions &actions, const LabelTable &labels) {
   SmallVector<LabelId, 4> names = labels.prefixes(label);
   erase_if(names, [&](LabelId name) { return !actions.contains(name); });
@@ -75,7 +75,8 @@ static LabelId matchingAction(LabelId label, const InnerActions &actions, const 
   return names.front();
 }
 
-/// Adds to the copy the actions of one of its leaves, and the names that its definition has for that leaf's rules.
+/// Adds the actions of the component `number` to the instance `copy`. Also records the labels that the component's
+/// synchronization rules have in the instance's definition.
 static void addNamesOfLeaf(Copy &copy, uint32_t number, const LeafNetwork &whole, Lowering &lowering) {
   LabelTable &labels = *whole.network.table;
   const SystemLeaf &leaf = whole.system.leaves[number];
@@ -95,7 +96,7 @@ static void addNamesOfLeaf(Copy &copy, uint32_t number, const LeafNetwork &whole
       }
       if (!copy.channels.find(way[level]))
         copy.channels.add(way[level], *written.second);
-      if (leaf.component->isStep(written.first)) // A step with values has no direction.
+      if (leaf.component->isStep(written.first)) // A named step with arguments is neither a send nor a receive.
         return;
       uint32_t channel = *lowering.theModel().findChannel(written.first);
       ChannelUse &use = copy.uses[way[level]];
@@ -191,7 +192,8 @@ Expected<Lowered<LeafNetwork>> leafNetworkOf(StringRef system, Lowering &lowerin
   return withRuleNames(std::move(*leaves), std::move(network), lowering);
 }
 
-/// Gives one program a private rule for a channel, so that its partner on that channel is the environment.
+/// Moves one program's steps on a channel to a synchronization rule of their own, so that they need no partner within the
+/// system. The environment is then their partner.
 static void openChannel(ProgramSystem &system, size_t user, LabelId channel) {
   Program &program = system.components[user];
   LabelId own = system.labels->variant(channel, user, "open");
@@ -285,8 +287,8 @@ Copy isolatedCopyOf(StringRef definition, ArrayRef<Value> arguments, const LeafN
   return copy;
 }
 
-/// Assigns an implicit leaf to a copy. A buffer goes to the first copy that has both of its ends. Shared variables go
-/// to the copy that uses them, which must be their only user.
+/// Assigns an implicit component (a buffer or a holder of shared variables) to an instance. A buffer goes to the first
+/// instance that both reads and writes it. Shared variables go to the instance that uses them, which must be the only one.
 static Error adoptImplicit(uint32_t number, MutableArrayRef<Copy> copies, const SystemModel &system,
                            const Model &model) {
   const SystemLeaf &implicit = system.leaves[number];
@@ -318,7 +320,7 @@ Expected<std::vector<Copy>> copiesOf(const StringSet<> &definitions, const LeafN
                                      const Copy *within) {
   const Model &model = lowering.theModel();
   std::vector<Copy> copies;
-  const LabelOperation *last = nullptr; // The current composite. Its leaves are consecutive.
+  const LabelOperation *last = nullptr; // The boundary of the composite whose components are being collected. They are consecutive.
   size_t outerLevels = within && !within->isWholeNetwork ? within->border.operations.size() + 1 : 0;
   for (auto [number, leaf] : enumerate(whole.system.leaves)) {
     if (within && !binary_search(within->leaves, number))

@@ -11,26 +11,29 @@
 
 namespace tenon {
 
-/// The name of a network's synchronization rule at some level of the composition.
+/// The label that a synchronization rule of a network has at one nesting level of the composition. For example, the rule
+/// `a.send.1` of `a:P` is called `send.1` inside P.
 struct RuleName {
-  LabelId label = LabelTable::Tau;   ///< The name, which has a scope if it is hidden at that level.
-  LabelId channel = LabelTable::Tau; ///< The channel or operation, if the label is one of its values.
+  LabelId label = LabelTable::Tau; ///< The label, which carries a scope tag if it is hidden at that level.
+  LabelId channel = LabelTable::Tau; ///< The channel or operation, such as `send`, if the label is a message or call, such as `send.1`.
   Delivery delivery = Delivery::Whole;
 };
-/// The names of each rule. A rule has several if a relabelling has merged actions.
+/// Maps each synchronization rule to its labels at one nesting level. It has several if a relabeling has merged actions.
 using RuleNames = llvm::MapVector<LabelId, llvm::SmallVector<RuleName, 1>>;
 
 /// A system lowered to a network with one LTS for each leaf (process or component).
 struct LeafNetwork {
   SystemModel system;
   Network network;
-  RuleNames names; ///< The names of the rules at the top level of the system.
-  /// The rules of messages and calls that fail before their values are known. Each takes a component to ERROR.
+  RuleNames names; ///< The labels that the synchronization rules have at the top level of the system.
+  /// The synchronization rules of messages and calls that fail before their values are known. Each takes a component to
+  /// ERROR.
   llvm::DenseSet<LabelId> failingRules;
   bool isIsolated = false; ///< True for a definition in isolation, whose environment may do anything.
 };
 
-/// How the leaves of a copy use a channel. A caller writes to an operation, and its provider reads from it.
+/// How the components (leaves) of one instance use a channel or operation. Calling an operation counts as writing to it,
+/// and implementing it counts as reading.
 struct ChannelUse {
   bool reads = false, writes = false;
   llvm::SmallDenseSet<uint32_t, 2> leaves;
@@ -41,19 +44,19 @@ struct Copy {
   explicit Copy(LabelTable &labels) : channels(labels) {}
 
   std::string name;
-  /// The copy as if it were a single leaf: its definition, all parameter values, and the operators that the system
-  /// applies to its labels.
+  /// The instance's definition, all its parameter values, and the label operators (prefixes, relabeling, hiding) that the
+  /// system applies to it, stored as if the instance were a single component.
   SystemLeaf border;
-  std::vector<uint32_t> leaves;    ///< The leaves of the copy, including its private buffers and shared variables.
-  RuleNames names;                 ///< The rules in which the copy takes part, as its definition names them.
+  std::vector<uint32_t> leaves; ///< The indices of the instance's components, including its private buffers and shared variables.
+  RuleNames names; ///< The synchronization rules in which the instance takes part, with their labels in its definition.
   llvm::DenseSet<LabelId> actions; ///< The visible actions of the definition.
-  /// The actions of components that carry no values, even if their labels look like messages.
+  /// The actions that components declare without values. Such an action `c.1` is not a message, even if `c` is a channel.
   llvm::DenseSet<LabelId> plainActions;
-  ChannelNames channels;                    ///< The channels, operations and steps with values among the actions.
-  llvm::DenseMap<LabelId, ChannelUse> uses; ///< The use of each of these channels.
-  bool isWholeNetwork = false;              ///< True if the copy is the whole network.
+  ChannelNames channels; ///< Those of `actions` that carry values: channels, operations and steps with arguments.
+  llvm::DenseMap<LabelId, ChannelUse> uses; ///< How the instance uses each channel and operation.
+  bool isWholeNetwork = false; ///< True if the instance comprises all components of its network.
 
-  /// Returns true if the label is one of the copy's actions, or a value of one.
+  /// Returns true if the label is one of the instance's actions or channels, or a message on such a channel.
   bool has(LabelId label) const;
   std::vector<Component> componentsIn(const LeafNetwork &whole) const;
 };
@@ -69,11 +72,11 @@ llvm::Expected<Lowered<LeafNetwork>> isolatedLeafNetwork(llvm::StringRef definit
 /// with UnsuitableSystem if a copy shares a variable with other parts.
 llvm::Expected<std::vector<Copy>> copiesOf(const llvm::StringSet<> &definitions, const LeafNetwork &whole,
                                            Lowering &lowering, const Copy *within = nullptr);
-/// Returns the copy that spans the whole network of a definition in isolation.
+/// Returns the instance that comprises all components of `alone`, the network of a definition that is lowered in isolation.
 Copy isolatedCopyOf(llvm::StringRef definition, llvm::ArrayRef<Value> arguments, const LeafNetwork &alone,
                     Lowering &lowering);
 
-/// Returns true if a leaf is a buffer or provides shared variables, and so has no definition.
+/// Returns true if a component (leaf) is implicit: a channel's buffer, or the holder of shared variables.
 inline bool isBufferOrMemory(const SystemLeaf &leaf) {
   return leaf.component && (leaf.component->isBuffer || leaf.component->isShared);
 }

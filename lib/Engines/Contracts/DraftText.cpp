@@ -63,14 +63,15 @@ std::string withAllReplaced(StringRef text, StringRef old, StringRef replacement
 
 namespace {
 
-/// Identifies an index within labels: the parts of the label with all numbers blanked, and the position of one number.
+/// Identifies where an index occurs: the parts of the label with all numbers blanked, and the position of one number. For
+/// the 3 in `in.3.ack`, that is `({"in", "", "ack"}, 1)`.
 using IndexPlace = std::pair<std::vector<StringRef>, size_t>;
 
 /// Prints the clauses of several instances, expressing the indices in which they differ by one parameter, as in
 /// `in[I+1]`. During printing, a placeholder word stands for each expression.
 class IndexFolder {
 public:
-  /// If `wraps` is set, indices may be taken modulo the size of their range, as in a ring.
+  /// If `allowsModulo` is set, an index may be printed as in `(I+1)%4`, which suits the neighbors in a ring.
   IndexFolder(ArrayRef<LtsRef> clauses, ArrayRef<DraftedContract> instances, size_t parameter, bool wraps)
       : clauses(clauses), name(parameterName(parameter)), wraps(wraps) {
     for (size_t i = 0; i < clauses.size(); ++i) {
@@ -140,8 +141,8 @@ private:
   std::string name;
   bool wraps;
   std::vector<int64_t> values;                                  ///< The parameter's value in each instance.
-  std::map<IndexPlace, std::vector<std::set<int64_t>>> indices; ///< The indices used at each place, by instance.
-  std::map<std::string, std::string> words;                     ///< The placeholder of each expression.
+  std::map<IndexPlace, std::vector<std::set<int64_t>>> indices; ///< For each place in a label, the index values that each instance uses there.
+  std::map<std::string, std::string> words; ///< The placeholder word that stands for each index expression, such as `I+1`, during printing.
 };
 
 class DraftWriter {
@@ -176,7 +177,8 @@ public:
 private:
   static constexpr StringLiteral Unnamed = "UnnamedClause";
 
-  /// Prints the parameter list, such as `(I=0, I2=1)` if `sign` is `=`, or `(I, I2)` if it is empty.
+  /// Prints an instance's parameters, with `sign` between each name and its value: `(I=0, I2=1)` for `=`. If `sign` is
+  /// empty, prints only the names: `(I, I2)`.
   std::string listed(const DraftedContract &instance, StringRef sign, StringRef separator) const {
     std::vector<std::string> items;
     for (auto [position, value] : enumerate(instance.arguments))
@@ -200,8 +202,8 @@ private:
     return known->second + arguments;
   }
 
-  /// Returns the text of each instance's clause, with indices expressed by the parameter that leaves the fewest
-  /// distinct texts. `best` holds the texts with plain indices.
+  /// Returns the text of each instance's clause, with its indices expressed by a parameter, as in `in[I+1]`. Chooses the
+  /// parameter that leaves the fewest distinct texts. `best` holds the texts with literal indices, which are the fallback.
   static std::vector<std::string> foldedTexts(std::vector<std::string> best, ArrayRef<LtsRef> clauses,
                                               ArrayRef<DraftedContract> instances) {
     auto variety = [](ArrayRef<std::string> texts) { return std::set(texts.begin(), texts.end()).size(); };

@@ -21,14 +21,14 @@ struct DraftedProtocols {
   llvm::StringMap<std::vector<std::string>> followed;
 };
 
-/// Prints one contract for each definition, with properties whose names are not used in the model. Equal properties are
-/// printed once. Indices that track a parameter are expressed by it, and other differences between instances become an
-/// `if`. Returns an empty string if a label has no spelling in FSP.
+/// Prints one contract for each definition, and the properties that it refers to, under names that the model does not use.
+/// Equal properties are printed once. If instances differ only in an index, a parameter expresses it, as in `in[I+1]`. Other
+/// differences become an `if`. Returns an empty string if a label has no spelling in FSP.
 std::string writeDrafts(const DraftedContracts &drafts, const Model &model, const DraftedProtocols &protocols = {});
 
 /// Prints a deterministic LTS without ERROR as a property. Returns an empty string if a label has no spelling in FSP.
 std::string propertyText(const Lts &lts, llvm::StringRef name);
-/// Returns the name that drafts give to the parameter at this position.
+/// Returns the name of a drafted contract's parameter at this position: `I`, `I2`, `I3` and so on.
 std::string parameterName(size_t position);
 std::string withAllReplaced(llvm::StringRef text, llvm::StringRef old, llvm::StringRef replacement);
 /// Prints a value as an argument: `3` or `'red`.

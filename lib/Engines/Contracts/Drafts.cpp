@@ -47,7 +47,8 @@ public:
 
   bool hasProtocols() const { return best == protocols; }
 
-  /// Drafts contracts from protocols for the links between parts. Parts without channels get no contract.
+  /// Drafts contracts that consist of one protocol for each link (the channels between two parts). Parts without channels
+  /// get no contract.
   std::string byLinks() {
     StringSet<> names = definitions(/*ofOperands=*/false);
     for (const SystemLeaf &leaf : argument.whole.system.leaves)
@@ -95,8 +96,8 @@ private:
     return names;
   }
 
-  /// Selects the copies of these definitions to get contracts, except those that share variables. Returns false if none
-  /// are left.
+  /// Selects the instances of the `wanted` definitions as the parts that get contracts. Skips a definition whose instances
+  /// share variables with other parts. Returns false if no instance is left.
   bool choose(const StringSet<> &wanted) {
     StringSet<> fit;
     for (StringRef name : wanted.keys())
@@ -116,8 +117,8 @@ private:
     return needed;
   }
 
-  /// Returns the copies whose guarantees are too weak: the final premise holds only if it includes these copies
-  /// themselves.
+  /// Returns the instances whose guarantees are too weak: the goal can only be proved if their actual behavior is added to
+  /// the final premise.
   std::vector<size_t> tooWeak() const {
     std::vector<size_t> opened;
     while (true) {
@@ -147,8 +148,8 @@ private:
     share.limitWork(best.empty() ? ForAnyDraft : ForShorterDraft);
   }
 
-  /// Translates an assumption to the synchronization rules of the system, which it may name without their tags. Drops
-  /// its transitions to ERROR, and actions that name no rule, such as those that stand for a side's ERROR.
+  /// Relabels an assumption with the synchronization rules of the system; its `lock` may stand for the rule `lock#1`. Drops
+  /// its transitions to ERROR, and actions that match no rule, such as those that stand for a side's ERROR.
   LtsRef overRules(const Lts &claim) const {
     const LabelTable &labels = *argument.whole.network.table, &own = *claim.alphabet().table();
     DenseMap<LabelId, SmallVector<LabelId, 1>> rules;
@@ -197,8 +198,8 @@ private:
     return claims;
   }
 
-  /// Applies the n-way rule with these copies and the components of the final premise as sides. Each side is named by
-  /// its index.
+  /// Finds assumptions by the n-way circular rule. Its sides are the `opened` instances and the components of the final
+  /// premise. Each side is named by its index.
   std::optional<PartClaims> solve(ArrayRef<size_t> opened) const {
     Network rest = argument.finalPremise(), network{rest.name, rest.table, {}, {}, {}};
     std::vector<Operand> sides;
@@ -246,8 +247,8 @@ private:
     return std::make_shared<const Lts>(builder.build("others"));
   }
 
-  /// Returns claims that allow everything. Their alphabets are the rules that these copies share with each other or
-  /// with the final premise.
+  /// Returns, for each `opened` instance, an automaton that allows everything. Only its alphabet matters: the synchronization
+  /// rules that the instance shares with another opened one, or with the final premise.
   PartClaims interfacesOf(ArrayRef<size_t> opened) const {
     Alphabet outer = argument.finalPremise().rules();
     DenseMap<LabelId, unsigned> users;

@@ -19,7 +19,7 @@ namespace {
 
 /// Actions that differ only in one index with consecutive values, such as `in[0]` to `in[3]`.
 struct ActionSeries {
-  LabelPath front, back; ///< The parts of the label before and after that index.
+  LabelPath front, back; ///< The parts of the label before and after the varying index.
   int64_t low = 0;
   std::vector<Action> actions;
 
@@ -99,8 +99,8 @@ private:
     std::vector<std::pair<const ActionSeries *, States>> indexed;
   };
 
-  /// Tries to fold the target states of a series, which may remember its value, and then the source states, which may
-  /// count.
+  /// Tries to turn the target states of actions like `in[0]` to `in[3]` into one indexed local process, which remembers the
+  /// value. Then tries the same for their source states, which may form a counter.
   void tryFamiliesAround(const ActionSeries &one) {
     States sources, targets;
     for (Action action : one.actions) {
@@ -152,7 +152,7 @@ private:
     return targets;
   }
 
-  /// Returns true if `states` is a rotation of the states of one local process.
+  /// Returns true if `states` lists the states of one indexed local process, cyclically shifted, as in `P[1], P[2], P[0]`.
   bool isRotation(States states) const {
     auto place = places.find(states.front());
     if (place == places.end() || locals[place->second.first].states.size() != states.size())
@@ -246,7 +246,7 @@ private:
   std::map<Action, std::pair<StateId, StateId>> firstStep;
   std::map<StateId, Action> reachedBy;
   std::vector<Local> locals;
-  std::map<StateId, std::pair<size_t, size_t>> places; ///< The local process of each state, and its position there.
+  std::map<StateId, std::pair<size_t, size_t>> places; ///< For each state, the index of its local process, and its position among that process's states.
   StringSet<> taken{"STOP", "END", "ERROR"};
 };
 

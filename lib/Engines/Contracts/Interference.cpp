@@ -90,8 +90,9 @@ static void addStore(const ProgramAction::Store &store, VariableId before, Chang
   }
 }
 
-/// Returns the stores of an action, each with the variable that denotes the overwritten value. Includes those of its
-/// halves before and after the communication: a partner sees the first, and the second may overwrite a partner's store.
+/// Returns the stores of an action, each with the variable that denotes the overwritten value. For an action that is split
+/// at its communication, includes the stores of both halves: the partner sees those of the first half, and those of the
+/// second may overwrite the partner's.
 static std::vector<std::pair<ProgramAction::Store, VariableId>> storesOf(const ProgramAction &action) {
   std::vector<std::pair<ProgramAction::Store, VariableId>> stores;
   auto add = [&](const ProgramAction &part, VariableId first) {
@@ -134,7 +135,7 @@ std::vector<ChangedVariable> variablesChangedByOthers(StringRef definition, cons
   for (const SystemLeaf &leaf : alone.leaves)
     if (leaf.component && leaf.component->isShared)
       for (const VariableModel &variable : leaf.component->variables)
-        if (!variable.linksThreads) // Skip thread links, which are private to each parent even if their names agree.
+        if (!variable.linksThreads) // Skip the flags that start and join threads. They are private to each parent, even if their names agree.
           variables.push_back({&variable});
   if (variables.empty())
     return variables;

@@ -12,7 +12,7 @@ namespace tenon {
 struct ChangedVariable {
   const VariableModel *declared = nullptr;
   bool isAnyElementChanged = false; ///< True if any element may change.
-  std::set<int64_t> elements = {};  ///< Otherwise, the array elements that may change.
+  std::set<int64_t> elements = {}; ///< The array elements that may change, unless `isAnyElementChanged` is set.
 };
 
 /// Returns the shared variables and buffers of an isolated definition that other components may change. A mutex counts
@@ -20,7 +20,8 @@ struct ChangedVariable {
 std::vector<ChangedVariable> variablesChangedByOthers(llvm::StringRef definition, const SystemModel &alone,
                                                       const Model &model);
 
-/// Lets these variables take any value between any two steps. The programs must still have their own variables.
+/// Adds steps that let the given shared variables take any value between any two steps of the system. Each program must
+/// still have its own list of variables.
 void addInterference(ProgramSystem &system, llvm::ArrayRef<ChangedVariable> variables);
 
 } // namespace tenon

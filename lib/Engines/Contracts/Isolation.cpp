@@ -16,8 +16,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Composes all clauses into one property. A clause with a bare channel name also observes the values that only other
-/// clauses mention.
+/// Composes all clauses into one property. If one clause mentions the channel `c` and another the message `c.1`, the first
+/// observes `c.1` too.
 static LtsRef conjunctionOf(std::vector<Component> clauses, const ChannelValues &values, Lowering &lowering) {
   for (Component &clause : clauses)
     clause.lts = std::make_shared<const Lts>(withValues(*clause.lts, values));
@@ -74,7 +74,7 @@ Expected<IsolatedContract> isolateContract(const ContractModel &contract, ArrayR
       minimized(environmentUnder(*assumed, *guaranteed, labels), Equivalence::Strong, lowering.theBudget());
   if (!environment)
     return environment.takeError();
-  // Keep the labels of values, or they would be matched by their channel's bare name.
+  // Keep a message such as `c.1` even if it only has self-loops. Otherwise it would be treated as an occurrence of `c`.
   Lts world = withoutSelfLoopLabels(*environment, [&](LabelId label) {
     return any_of(values, [&](const auto &channel) { return is_contained(channel.second, label); });
   });

@@ -25,7 +25,7 @@ struct IsolatedInstance {
 };
 
 struct LinkOptions {
-  bool joinsEnds = false;  ///< True if all channels of a part count as one link.
+  bool joinsEnds = false; ///< True if all channels of a part get one common protocol, rather than one per neighbor.
   bool byInstance = false; ///< True if each instance of a definition gets its own protocols.
   BalanceLimits balances;
 };
@@ -62,14 +62,14 @@ private:
   struct Part {
     const IsolatedInstance *alone;
     std::vector<LinkEnd> ends;
-    size_t firstLink = 0; ///< The index in `links` of its first end's protocol. The others follow.
+    size_t firstLink = 0; ///< The index in `linkProtocols` of the protocol of `ends[0]`. Those of the other ends follow it.
     bool isFirst = false; ///< True if no earlier part shares these protocols.
     bool isKept = false;  ///< True if the part is known to satisfy its current protocols.
     LtsRef guarantee = {};
   };
 
-  /// Creates a protocol that allows nothing for each link end. Returns false if the instances of a definition have
-  /// different links, or if `byInstance` would change nothing.
+  /// Creates a protocol that allows nothing for each end of each link. Returns false if the instances of a definition have
+  /// different links, or if `separatesInstances` is set although no definition has several instances.
   bool makeLinks(const LinkOptions &options) {
     StringMap<const Part *> firsts;
     for (Part &part : parts) {
@@ -178,7 +178,8 @@ private:
   // Guarantees for the goal
   //===--------------------------------------------------------------------===//
 
-  /// Maps each rule that a part's guarantee observes at this level of detail to its label in the guarantee.
+  /// Returns the alphabet of a part's guarantee at this level of detail, as a map from each observed synchronization rule to
+  /// its label in the guarantee.
   DenseMap<LabelId, LabelId> lettersOf(const IsolatedInstance &alone, GuaranteeDetail detail) const {
     DenseSet<LabelId> watched;
     for (size_t copy : alone.copies)
@@ -241,8 +242,8 @@ private:
     return conclude(/*withGoal=*/true).verdict == Verdict::Holds;
   }
 
-  /// Drops the facts that the proof does not need. Links with the same pattern drop a fact together, so that they can
-  /// still share one property.
+  /// Removes from the protocols the candidate invariants (facts) that the proof does not need. Links whose protocols differ
+  /// only in names and numbers drop a fact together, so that they can still be printed as one property.
   void prune(GuaranteeDetail detail) {
     std::map<std::pair<std::vector<std::string>, size_t>, std::vector<size_t>> families;
     PathPart anyName("c");

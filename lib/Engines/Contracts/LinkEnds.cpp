@@ -12,8 +12,8 @@ static LabelId channelOrLabel(const RuleName &name) {
   return name.channel == LabelTable::Tau ? name.label : name.channel;
 }
 
-/// Maps each rule to the leaves that take part in it. A buffer or shared variable is replaced by all leaves that use
-/// it.
+/// Maps each synchronization rule to the components (leaves) that take part in it. A buffer or shared variable is replaced
+/// by all components that use it.
 static DenseMap<LabelId, std::set<size_t>> leavesByRule(const LeafNetwork &whole) {
   DenseMap<LabelId, std::set<size_t>> users;
   for (auto [number, leaf, part] : enumerate(whole.system.leaves, whole.network.components))

@@ -8,12 +8,13 @@
 
 namespace tenon {
 
-/// One end of a link: the channels and operations that connect a copy to the same other parts, as its definition names
-/// them.
+/// One end of a link: all channels and operations that connect an instance to the same set of other parts. The labels are
+/// those of the instance's definition.
 using LinkEnd = std::vector<LabelId>;
 
-/// Returns the link ends of each copy. A buffer is part of the link that passes through it. A channel that a copy uses
-/// in both directions belongs to no link. The ends are ordered by name and direction, and only then by index.
+/// Returns the channels of each instance, grouped by the parts that they connect it to, directly or through a buffer. A
+/// channel that an instance both reads and writes is left out. The groups are ordered by name and direction, and only then
+/// by index.
 std::vector<std::vector<LinkEnd>> linkEndsOf(llvm::ArrayRef<Copy> copies, const LeafNetwork &whole);
 
 /// Returns the messages that pass through a link end in a run of a premise.

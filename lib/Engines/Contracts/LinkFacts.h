@@ -24,11 +24,11 @@ struct NumberInterval {
   void add(int64_t value) { *this = {std::min(low, value), std::max(high, value)}; }
 };
 
-/// The symbolic parts of a message's label, with an empty string in place of each number.
+/// The values of a message with an empty string in place of each number, such as `{"ack", ""}` for `ack.3`.
 using MessageShape = std::vector<llvm::StringRef>;
-/// For each shape that occurs, the range of the numbers at each position.
+/// For each message shape that occurs, such as `ack.<number>`, the range of the numbers at each position.
 using MessageSpans = std::map<MessageShape, std::vector<NumberInterval>>;
-/// A kind of message: the index of its channel, and its shape.
+/// A kind of message, ignoring its numbers: the index of its channel within the link, and its shape.
 using LinkEvent = std::pair<size_t, MessageShape>;
 
 struct LinkChannel {
@@ -42,17 +42,18 @@ struct LinkChannel {
   }
 };
 
-/// A candidate invariant that has held in all runs so far, and that a single number can track.
+/// A candidate invariant about the messages on a link (the channels between two parts). It has held in all runs so far,
+/// and a monitor for it needs only one integer of state.
 struct LinkFact {
   /// The kinds of fact, in the order in which minimizing a draft tries to drop them.
   enum class Kind {
-    Echo, ///< The number at `second` equals the last one at `first`, or 0 if there was none.
-    /// The number of messages at `first` minus that at `second` stays in `span`. If a field has a `place`, each message
-    /// is weighted by its number at that position.
+    Echo, ///< Each number in `secondField` equals the latest number in `firstField`, or 0 if there was none.
+    /// The count of messages on the channel of `firstField`, minus that on the channel of `secondField`, stays in `range`. If a field has
+    /// a `valuePosition`, each message is weighted by its number at that position.
     Balance,
-    Sequence, ///< The numbers at `first` count up from `start` through `span`.
-    Turns,    ///< On the channel of `first`, the last event determines which may come next.
-    Phases,   ///< On the whole link, the last event determines which may come next.
+    Sequence, ///< The numbers in `firstField` count up from `start`, within `range`.
+    Turns, ///< On the channel of `firstField`, the kind of the latest message determines which kinds may come next.
+    Phases, ///< Across all channels of the link, the kind of the latest message determines which kinds may come next.
   };
   struct Field {
     size_t channel = 0;
@@ -64,33 +65,35 @@ struct LinkFact {
   NumberInterval span = {};
   std::optional<int64_t> start = {};
   bool wraps = false, isDropped = false;
-  /// The events that may come first (index 0), and those that may follow each of `events`. These omit the results of
-  /// calls, whereas `events` include them.
+  /// The kinds of message that may come first (entry 0), and those that may follow `events[i]` (entry i + 1). The kinds
+  /// listed here omit the results of calls, whereas those in `events` include them.
   std::vector<std::set<LinkEvent>> next = {{}};
   std::vector<LinkEvent> events = {};
 
-  /// Returns the index in `next` of the successors of an event. It is out of range if nothing has followed the event.
+  /// Returns the index in `allowedNext` of the messages that may follow `event`. It is out of range if none has followed yet.
   size_t positionAfter(const LinkEvent &event) const { return llvm::find(events, event) - events.begin() + 1; }
 };
 
-/// Limits on the Balance facts that are kept. Without them, a balance that grows forever would never be dropped.
+/// Limits on the LinkFact::Kind::Balance invariants, which bound the difference between two message counts. Without a
+/// limit, the bound on a difference that grows forever would be widened forever.
 struct BalanceLimits {
   int64_t size = 0;
   bool areWeighted = false;
 };
 
-/// The protocol of a link. It allows nothing at first, and is weakened as little as the kinds of LinkFact permit.
+/// The protocol of a link (the channels between two parts), as a conjunction of candidate invariants (LinkFact). It allows
+/// nothing at first, and is weakened as little as possible for each new run.
 class LinkFacts {
 public:
   LinkFacts(std::vector<LinkChannel> given, BalanceLimits limits);
 
-  using State = std::vector<int64_t>; ///< The number that each fact tracks.
+  using State = std::vector<int64_t>; ///< The state of the protocol's monitor: one integer for each entry of `facts`.
   enum class Fault { None, Sent, Result };
   State initial() const;
   /// Advances `state` by a message, unless the message is forbidden or has failed.
   Fault step(State &state, const LinkMessage &message) const;
 
-  /// Weakens the facts to allow `run`, in which only the last message may be forbidden. Returns false if that was
+  /// Weakens the protocol to allow `run`, in which only the last message may be forbidden. Returns false if that message was
   /// allowed already.
   bool weakenToAllow(llvm::ArrayRef<LinkMessage> run);
   /// Removes the dropped facts, and puts the others into a canonical form and order that both ends of a link share.

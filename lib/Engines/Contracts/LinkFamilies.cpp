@@ -11,7 +11,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The values that several patterns have in the same gap of their text.
+/// The numbers or names that several protocols have at the same placeholder (gap) of their common text template.
 using GapFillings = std::vector<std::string>;
 
 /// Parses the values as integers. Returns an empty list if one is not a number.
@@ -62,7 +62,7 @@ static std::string formulaOver(ArrayRef<LinkedInstance> instances, const GapFill
   return "";
 }
 
-/// Like formulaOver(), but adds special cases such as `I == 0 ? 3 : …` if needed. The first or last instance often
+/// Like uniformExpression(), but adds special cases such as `I == 0 ? 3 : …` if needed. The first or last instance often
 /// differs from the others.
 static std::string argumentOver(ArrayRef<LinkedInstance> instances, ArrayRef<std::string> wanted,
                                 const LabelTable &labels) {
@@ -84,11 +84,11 @@ static std::string argumentOver(ArrayRef<LinkedInstance> instances, ArrayRef<std
 
 namespace {
 
-/// The link patterns that have the same fixed text, and so share one property.
+/// The protocols whose text differs only in numbers and channel names. They are printed as one parameterized property.
 struct LinkFamily {
   std::vector<const LinkPattern *> members;
   std::string name;
-  std::vector<size_t> parameters; ///< The gaps whose values are passed as arguments.
+  std::vector<size_t> parameters; ///< The indices of the template's placeholders (gaps) that become parameters of the property.
 
   GapFillings fillingsAt(size_t gap) const {
     GapFillings gapValues;
@@ -96,8 +96,8 @@ struct LinkFamily {
     return gapValues;
   }
 
-  /// Returns an expression over the property's parameters for the value of a gap. Adds a parameter if none determines
-  /// it.
+  /// Returns an expression over the property's parameters for the value at a placeholder (gap) of the template. Adds a new
+  /// parameter if no existing one determines the value.
   std::string expressionAt(size_t gap) {
     for (auto [position, known] : enumerate(parameters))
       if (std::string text = inTermsOf(parameterName(position), fillingsAt(known), fillingsAt(gap)); !text.empty())

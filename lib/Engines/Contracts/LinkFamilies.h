@@ -8,16 +8,17 @@
 
 namespace tenon {
 
-/// The protocols of a definition with one list of arguments. All its instances list their links in the same order.
+/// The protocols of a definition with one list of arguments. All instances of a definition list their links in the same
+/// order.
 struct LinkedInstance {
   std::vector<Value> arguments;
   std::vector<LinkPattern> links;
 };
 using LinkedDefinitions = llvm::MapVector<llvm::StringRef, std::vector<LinkedInstance>>;
 
-/// Prints one property for all patterns with the same fixed text, with a parameter for each gap whose value differs.
-/// The arguments are expressions over the parameters of a contract. Returns nullopt if two instances of a definition
-/// need different properties for one link.
+/// Prints one parameterized property for all protocols whose text differs only in numbers and channel names (LinkPattern).
+/// Each contract passes it expressions over its own parameters, as in `Link(I+1)`. Returns nullopt if two instances of a
+/// definition need different properties for one link.
 std::optional<DraftedProtocols> writeProtocols(const LinkedDefinitions &definitions, const Model &model);
 
 } // namespace tenon

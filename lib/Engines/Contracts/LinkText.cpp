@@ -10,7 +10,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The delimiter that encloses the value of each gap while the text is being built.
+/// The delimiter around each value that will become a placeholder of the LinkPattern, while the text is being built.
 static constexpr char GapMark = '`';
 
 static std::string gapWith(LinkPattern::Gap gap, StringRef filling) {
@@ -25,7 +25,8 @@ static std::string gapWith(NumberInterval span) {
 
 namespace {
 
-/// The phases of a link, each given by the set of events that may come next. The first is the initial phase.
+/// The control states (phases) of a protocol, each given by the kinds of message that may come next. The first is the
+/// initial state.
 using LinkPhases = std::vector<std::set<LinkEvent>>;
 
 class LinkWriter {
@@ -61,7 +62,7 @@ public:
     for (auto [phase, own] : enumerate(choices))
       locals.push_back((locals.empty() ? "" : localName(phase) + ranges + " = ") +
                        (own.empty() ? "STOP" : "(" + join(own, " | ") + ")"));
-    // Add bare channel names to the alphabet, to forbid the values that are not mentioned.
+    // Add a channel's name to the alphabet unless all its messages are listed. That forbids the messages that are not.
     return join(locals, ",\n") + (closed.empty() ? "" : " + {" + join(closed, ", ") + "}") + ".\n";
   }
 
@@ -74,13 +75,13 @@ private:
     int64_t start = 0;
     LinkPhases turns = {};
   };
-  /// The choice that is printed for one event. `guards` precede the event, and `checks` follow it because they need its
-  /// values.
+  /// The FSP choice that is printed for one kind of message: `when (guards) message -> if (checks) then …`. The checks
+  /// follow the message because they need its values.
   struct Branch {
     LinkEvent event, sent;
     std::vector<NumberInterval> spans;
     std::vector<std::string> guards = {}, checks = {};
-    std::map<size_t, std::string> fixed = {}, bound = {}; ///< The index variable or new variable at each position.
+    std::map<size_t, std::string> fixed = {}, bound = {}; ///< By position in the message: the index variable that the number must equal, or the new variable that it is bound to.
     std::string updates = {};
   };
 
@@ -192,8 +193,8 @@ private:
     return std::to_string(find(index.turns, nextAfter(*index.fact, branch.event)) - index.turns.begin());
   }
 
-  /// Returns the expression for an index after the branch's event, and adds the event's conditions on that index to the
-  /// branch.
+  /// Returns the expression for the value of an index variable after the branch's message. Also adds to the branch the
+  /// conditions that the variable must satisfy for the message to be allowed.
   static std::string after(const Index &index, Branch &branch) {
     const LinkFact &fact = *index.fact;
     if (branch.event.first != fact.first.channel && branch.event.first != fact.second.channel)
@@ -234,7 +235,7 @@ private:
     return text;
   }
 
-  /// The text before and after the label of a choice.
+  /// The text before and after the label of an FSP choice, such as `when (open < 2) ` and ` -> State[open+1]`.
   using Frame = std::pair<std::string, std::string>;
   Frame frameOf(const Branch &branch) const {
     std::string target =

@@ -24,7 +24,8 @@ LtsRef composedIfSmall(std::vector<Component> components, const Budget &budget) 
   return product ? std::make_shared<const Lts>(std::move(*product)) : nullptr;
 }
 
-/// Relabels the rules of an LTS with the names that the copy's definition has for them. All other rules become silent.
+/// Relabels an LTS from the system's synchronization rules to the labels of the instance's definition. Rules in which the
+/// instance takes no part become silent.
 static Lts withOwnNames(const Lts &lts, const Copy &copy, const LeafNetwork &whole) {
   return mapLabels(lts, [&](LabelId rule, SmallVectorImpl<LabelId> &images) {
     if (whole.failingRules.contains(rule))
@@ -67,8 +68,8 @@ public:
     std::optional<DraftedContract> claimed = exact ? std::nullopt : commonClaim();
     if (claimed && sizeOfDraft(*claimed) == 1)
       return claimed;
-    // Prefer the definition's own behavior unless it is larger. It reads better than a solver's claim, which is
-    // arbitrary wherever the proof does not constrain it.
+    // Prefer the projection of the definition's own behavior unless it is larger. It reads better than an assumption from the
+    // SAT solver, which is arbitrary wherever the proof does not constrain it.
     std::optional<DraftedContract> own = projection();
     return own && (!claimed || sizeOfDraft(*own) <= sizeOfDraft(*claimed)) ? own : claimed;
   }
@@ -103,8 +104,8 @@ private:
     DraftedContract draft{border().arguments, local(claims.copyClaims[number]), {}};
     if (holds(draft))
       return draft;
-    // List the other claims starting after this copy, so that all copies in a ring see their neighbors in the same
-    // order.
+    // List the assumptions about the other instances cyclically, starting after this one, so that all instances in a ring see
+    // their neighbors in the same order.
     std::vector<LtsRef> others = ArrayRef(claims.copyClaims).drop_front(number + 1);
     append_range(others, ArrayRef(claims.copyClaims).take_front(number));
     append_range(others, claims.otherClaims);
@@ -122,8 +123,8 @@ private:
     return draft;
   }
 
-  /// Returns the contract that the claims give for all copies alike, or nullopt if they differ. Copies without a claim
-  /// are ignored if the contract has no assumptions.
+  /// Derives a contract for each instance from the proof's assumptions (claims), and returns it if all are equal. Instances
+  /// about which the proof assumes nothing are ignored if the contract has no assumptions.
   std::optional<DraftedContract> commonClaim() const {
     std::vector<size_t> claimed;
     copy_if(copies, std::back_inserter(claimed), [&](size_t copy) { return claims.copyClaims[copy] != nullptr; });

@@ -1,4 +1,4 @@
-//===- Localize.h - From claims about copies to contracts of definitions --===//
+//===- Localize.h - Turns the assumptions of a proof into contracts -------===//
 
 #ifndef TENON_LIB_ENGINES_CONTRACTS_LOCALIZE_H
 #define TENON_LIB_ENGINES_CONTRACTS_LOCALIZE_H
@@ -8,22 +8,24 @@
 
 namespace tenon {
 
-/// The assumptions (claims) that a proof makes about the parts of a system: automata over its rules, without ERROR.
+/// The assumptions (claims) that a proof makes about the parts of a system. Each is an automaton without ERROR, over the
+/// system's synchronization rules.
 struct PartClaims {
-  std::vector<LtsRef> copyClaims; ///< One for each copy; null if the proof needs nothing from that copy.
+  std::vector<LtsRef> copyClaims; ///< The assumption about each instance, or null if the proof needs none about it.
   std::vector<LtsRef> otherClaims;
 };
 
-/// Builds contracts for the definitions of the copies in `argument`. A definition guarantees the claims about its
-/// copies, and assumes those other claims that it needs.
+/// Builds contracts for the definitions of the instances in `contractSystem`. A definition guarantees what the proof
+/// assumes (`claims`) about its instances, and assumes those other claims that it needs.
 ///
-/// The fallback is to guarantee its exact behavior on the actions of the proof, and assume what keeps it from ERROR.
-/// That is used if its copies disagree, if the first contract does not hold or is no smaller, or if `exact` is set. A
-/// definition for which both fail gets no contract.
+/// The fallback contract guarantees the definition's exact behavior on the actions of the proof, and assumes what keeps it
+/// from ERROR. It is used if the instances need different contracts, if the contract from the claims does not hold or is no
+/// smaller, or if `exact` is set. A definition for which both methods fail gets no contract.
 DraftedContracts contractsFromClaims(const PartClaims &claims, bool exact, const SystemWithContracts &argument,
                                      const EngineTable &engines, Lowering &lowering);
 
-/// Returns the product of the components over their rules, or null if it is large.
+/// Returns the parallel composition of the components, with nothing hidden, or null if it has more than
+/// tuning::MaxDraftProductStates states.
 LtsRef composedIfSmall(std::vector<Component> components, const Budget &budget);
 
 } // namespace tenon

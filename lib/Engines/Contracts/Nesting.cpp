@@ -56,7 +56,8 @@ ContractChecker::Outcome ContractChecker::decide(const Copy &copy, const Clauses
   Lowered<std::vector<Obligation>> obligations = obligationsOf(parts, whole, quietLowering, /*isStrict=*/false);
   if (parts.empty() || !obligations)
     return byComposing(budget);
-  // Alternate between the two methods, because the product of weak guarantees can be far larger than that of the parts.
+  // Alternate between using the parts' contracts and composing the parts. The product of weak guarantees can be far larger
+  // than the product of the parts themselves.
   constexpr Work FirstTurn = 4'000 * WorkPerMillisecond, Growth = 4;
   for (Work turn = FirstTurn; budget.exceeded() == Budget::Limit::None; turn *= Growth) {
     Budget forParts, forWhole;

@@ -17,7 +17,7 @@ public:
   ContractChecker(const LeafNetwork &whole, const Task &task);
 
   struct Outcome {
-    PremiseResult result;         ///< A violation is a run of inductivePremise().
+    PremiseResult result; ///< The verdict on the contract. A violation is a run of the network from inductivePremise().
     ContractReport reportOfParts; ///< The premises about the parts, if the proof uses their contracts.
   };
   Outcome decide(const Copy &copy, const Clauses &clauses, const Budget &budget);

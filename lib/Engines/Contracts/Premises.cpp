@@ -144,7 +144,8 @@ std::vector<Component> contractAbstractions(ArrayRef<Copy> copies, ArrayRef<Obli
 Network SystemWithContracts::finalPremise(ArrayRef<size_t> opened) const {
   if (copies.empty())
     return monitoredNetwork();
-  // The monitor ignores failing messages, because each is already an ERROR of the part that fails.
+  // Remove from the goal's monitor the messages that fail before their values are known. Each is already an ERROR of the
+  // part that fails.
   auto unlessFailure = [&](LabelId rule, SmallVectorImpl<LabelId> &images) {
     if (!whole.failingRules.contains(rule))
       images.push_back(rule);
@@ -166,7 +167,8 @@ Network SystemWithContracts::finalPremise(ArrayRef<size_t> opened) const {
 // Induction
 //===----------------------------------------------------------------------===//
 
-/// The tag of the duplicate of a rule that is used for a step that violates a guarantee.
+/// The label tag with which inductivePremise() marks its duplicates of synchronization rules. A duplicate is only taken
+/// by the last step of a run, which violates a guarantee.
 static constexpr StringLiteral LastStep = "last";
 
 LabelId ruleInSystem(LabelId rule, LabelTable &labels) {
@@ -261,8 +263,8 @@ PremiseResult decidePremise(const Network &premise, const Task &like, const Budg
 }
 
 namespace {
-/// A cache key for a network, independent of its names. For each rule that is not blocked, it lists the component,
-/// source and target of all its transitions. The silent steps come first.
+/// A cache key for a network that ignores all names. For each synchronization rule that all its participants can take, it
+/// lists the component, source and target of each transition. The first entry lists the silent steps.
 using PremiseShape = std::vector<std::vector<uint32_t>>;
 struct ProvedPremises : std::map<PremiseShape, PremiseResult> {};
 } // namespace

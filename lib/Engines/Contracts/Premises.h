@@ -19,19 +19,19 @@
 
 namespace tenon {
 
-/// A contract as it applies to one copy.
+/// A contract as it applies to one instance (copy) of its definition.
 struct Obligation {
   uint32_t goal = 0; ///< An index into Model::goals.
   size_t copy = 0;
-  Clauses clauses; ///< The clauses, over the rules of the system.
+  Clauses clauses; ///< The contract's clauses, relabeled with the synchronization rules of the system.
 };
 
 /// Instantiates all contracts of each copy's definition for that copy. `isStrict` is passed to clausesOf().
 Lowered<std::vector<Obligation>> obligationsOf(llvm::ArrayRef<Copy> copies, const LeafNetwork &whole,
                                                Lowering &lowering, bool isStrict);
 
-/// Returns the automata that replace copies which satisfy their contracts: first the assumptions, as monitors, and then
-/// the guarantees, which block what they forbid.
+/// Returns the automata that replace the instances with contracts in a proof: first their assumptions, which go to ERROR on
+/// a forbidden step, and then their guarantees, which block a forbidden step.
 std::vector<Component> contractAbstractions(llvm::ArrayRef<Copy> copies, llvm::ArrayRef<Obligation> obligations,
                                             const LeafNetwork &whole);
 
@@ -44,9 +44,9 @@ struct SystemWithContracts {
 
   /// Returns the whole system, with the goal's monitor as its first component.
   Network monitoredNetwork() const;
-  /// Returns the final premise: the goal's monitor, all assumptions, all guarantees, and the parts without a contract.
-  /// The `opened` copies are included in addition to their contracts. An assumption that equals a guarantee is replaced
-  /// by an empty monitor.
+  /// Returns the premise that the contracts imply the goal: a network of the goal's monitor, all assumptions, all guarantees,
+  /// and the parts without a contract. The instances listed in `opened` are included in addition to their contracts. An
+  /// assumption that equals a guarantee is replaced by an empty monitor.
   Network finalPremise(llvm::ArrayRef<size_t> opened = {}) const;
 };
 
@@ -55,12 +55,14 @@ struct SystemWithContracts {
 llvm::Expected<Lowered<SystemWithContracts>> systemWithContractsFor(const Question &question, Lowering &lowering,
                                                                     bool isStrict = true);
 
-/// Returns a network that reaches ERROR if the copy violates a guarantee although all earlier steps satisfied the
-/// assumptions, or reaches ERROR although all steps did. Its first components are the guarantees, then the assumptions.
+/// Returns the premise that an instance satisfies its contract. This network reaches ERROR if the instance violates a
+/// guarantee although all earlier steps satisfied the assumptions, or fails although all steps did. Its first components
+/// are the guarantees, then the assumptions.
 Network inductivePremise(const Copy &copy, const Clauses &clauses, const LeafNetwork &whole);
-/// Returns the inductive premise with the components `subject` in place of a copy.
+/// Like the overload above, but checks the clauses against the composition of `subject` rather than against an instance.
 Network inductivePremise(std::vector<Component> subject, const Clauses &clauses, const LeafNetwork &whole);
-/// Maps a rule of an inductive premise to the rule of the system that it stands for.
+/// Maps a synchronization rule that inductivePremise() has duplicated back to the system's original. Any other rule is
+/// returned unchanged.
 LabelId ruleInSystem(LabelId rule, LabelTable &labels);
 
 /// Calls `visit` with the source state and the rule of each transition to ERROR.
@@ -70,7 +72,7 @@ void forEachError(const Lts &lts, llvm::function_ref<void(StateId, LabelId)> vis
 /// returned unchanged.
 Network withoutUnrelatedParts(Network network);
 
-/// Returns a network of these components with the rules of `other`, but without its priority.
+/// Returns a network of `components` that hides and renames labels as `other` does, but has no priority.
 Network networkWithRulesOf(const Network &other, std::vector<Component> components);
 
 /// The engines' verdict on a premise.
@@ -87,8 +89,8 @@ PremiseResult decidePremise(const Network &premise, const Task &like, const Budg
 /// Like decidePremise(), but reuses a cached proof of a network that differs only in the names of its rules. The cache
 /// belongs to the task's lowering.
 PremiseResult decidePremiseCached(const Network &premise, const Task &like, const Budget &budget);
-/// Like decidePremiseCached(), but decides groups of components that share no rules separately. Reports the size of the
-/// largest group.
+/// Like decidePremiseCached(), but splits the network into groups of components that do not synchronize with each other,
+/// and decides each group separately. Returns the statistics of the largest group.
 PremiseResult decidePremiseInGroups(const Network &premise, const Task &like, const Budget &budget);
 
 /// Merges a premise's certification status into the proof's, which is certified only if all premises are.

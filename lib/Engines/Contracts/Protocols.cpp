@@ -75,7 +75,8 @@ static const MessageType *returningOperation(LabelId label, const Copy &copy) {
 /// Returns true if the protocol would allow a call with the same arguments and a different result.
 static bool isWrongResult(const Lts &protocol, StateId s, LabelId label, const Copy &copy) {
   const MessageType *operation = returningOperation(label, copy);
-  // If an operation has no parameters, its bare name differs from the listed calls only in the result.
+  // For an operation `get` without parameters, the label `get` stands for the calls whose results the protocol does not
+  // list. So it differs from a listed call such as `get.1` only in the result.
   if (const ChannelModel *bare = copy.channels.find(label);
       bare && bare->isOperation() && bare->message->result && bare->message->argumentScalars == 0)
     operation = bare->message.get();
@@ -98,8 +99,8 @@ static bool isWrongResult(const Lts &protocol, StateId s, LabelId label, const C
 }
 
 void addProtocol(Clauses &clauses, const Component &protocol, const Copy &copy) {
-  // Expand the bare name of an operation into its calls, because it may cover both forbidden calls and forbidden
-  // results.
+  // Expand a label that is only an operation's name into all its calls. Some may be forbidden for their arguments (the
+  // caller's fault), and others for their results (the provider's fault).
   ChannelValues calls;
   DenseSet<LabelId> seen;
   for (const auto &names : make_second_range(copy.names))

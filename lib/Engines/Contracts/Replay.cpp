@@ -39,7 +39,8 @@ static PremiseResult searchGuided(Network network, const Trace &run, const Alpha
                        share);
 }
 
-/// Removes from a trace the moves of the guide, and the steps that the last step does not depend on.
+/// Removes from a trace the moves of the extra automaton that searchAlongRun() adds, and the steps that the last step does
+/// not depend on.
 static Trace withoutGuide(Trace trace, const Network &network) {
   DenseSet<uint32_t> needed;
   for (Step &step : reverse(trace.steps))

@@ -10,7 +10,7 @@ namespace tenon {
 /// The result of replaying a premise's counterexample in the whole system.
 struct ReplayResult {
   std::optional<bool> isRealRun;     ///< Whether the system has the run; nullopt if a short search cannot tell.
-  std::vector<size_t> blockingParts; ///< The copies that cannot perform their part of the run.
+  std::vector<size_t> blockingParts; ///< The instances that cannot perform their own steps of the run.
   /// A run of the whole system into ERROR that starts with the replayed run. The goal's monitor is its first component.
   std::optional<Trace> violation;
 };
@@ -19,8 +19,8 @@ struct ReplayResult {
 std::vector<size_t> copiesRefuting(const Trace &run, const Network &premise, const SystemWithContracts &argument,
                                    const EngineTable &engines, const Budget &budget);
 
-/// Given a spurious run of the final premise, returns copies that cannot perform it together while the others are
-/// replaced by their guarantees. The set is minimal as far as a fixed amount of work can show.
+/// Given a spurious counterexample of the final premise, returns a set of instances that together rule it out, even if all
+/// other instances are replaced by their guarantees. The set is minimal as far as a fixed amount of work can show.
 std::vector<size_t> copiesRefutingTogether(const Trace &run, const Network &premise,
                                            const SystemWithContracts &argument, const EngineTable &engines,
                                            const Budget &budget);

@@ -24,8 +24,8 @@ std::string whyVacuous(const Copy &copy, const Clauses &clauses, const LeafNetwo
   std::vector<LabelId> rules, labels;
   for (auto [number, guarantee] : enumerate(clauses.guarantees)) {
     auto allowed = transitionLabelsOf(*guarantee.lts, /*isProperty=*/true);
-    // For a protocol, keep only the rules that both its guarantee and its assumption allow. Each ignores the violations
-    // that the other reports.
+    // A protocol is split into a guarantee and an assumption, each of which lets pass the steps that the other forbids. So a
+    // step is only allowed if both allow it.
     auto assumed =
         number < clauses.followed ? transitionLabelsOf(*clauses.assumptions[number].lts, /*isProperty=*/true) : allowed;
     DenseSet<LabelId> both(assumed.begin(), assumed.end());

@@ -19,7 +19,7 @@ Lowered<std::vector<LabelId>> visibleByDefault(Lowering &lowering, const Interfa
                                                std::vector<LabelId> labels, llvm::ArrayRef<LabelId> environmentActions,
                                                bool isMayMust);
 
-/// Returns the labels that `step` declares in a system.
+/// Returns the labels of the named steps that the system's components declare with the keyword `step`.
 std::vector<LabelId> namedStepsOf(const SystemModel &system, LabelTable &labels);
 
 } // namespace tenon

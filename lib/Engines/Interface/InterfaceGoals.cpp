@@ -121,14 +121,15 @@ static std::vector<LabelId> openOperationsOf(Lowering &lowering, const Interface
   return system ? openOperations(*system) : std::vector<LabelId>();
 }
 
-/// Returns true if the component is a composite that has calls to or from its environment, which its ordinary LTS
-/// omits.
+/// Returns true if the component is a composition that calls operations of its environment, or is called by it. The
+/// composition's ordinary LTS omits such calls.
 static bool isOpenComposite(Lowering &lowering, const InterfaceQuestion &question) {
   const SystemModel *data = lowering.theModel().findSystem(lowering.theModel().definitionName(question.component));
   return data && !data->isAlone && !openOperationsOf(lowering, question).empty();
 }
 
-/// Lowers the component to an LTS. The result includes the question's observer, but not a property that is a process.
+/// Lowers the component to an LTS. A property with conditions on variables (an observer) is built into the result. A
+/// property that is a process is composed with it later.
 LoweredLts InterfaceTask::lowerComponent() {
   const SystemModel *data = model.findSystem(componentName);
   bool isShared = data && !outsideUsesOf(*data, model).empty();
@@ -244,7 +245,7 @@ LoweredInPlace InterfaceTask::prepare(Lts *given) {
       visibleLabels(lowering, question, *component, property.get(), environmentActions, options.alphabet);
   if (!visible)
     return visible.failure();
-  if (options.alphabet.empty()) // Open operations need the environment, so they are always visible.
+  if (options.alphabet.empty()) // An operation whose caller or provider is the environment is always visible.
     for (LabelId label : channels.expandChannels(openOperationsOf(lowering, question), component->alphabet()))
       if (component->alphabet().contains(label))
         visible->push_back(label);
@@ -462,8 +463,8 @@ static InterfaceEvidence declinedInterface(std::string reason) {
   return unknown;
 }
 
-/// Makes the verdict unknown because the interface does not cover the whole file, but keeps the interface in the
-/// report.
+/// Makes the verdict unknown and appends ", but <clause>" to its reason. Keeps the interface in the report. This is for
+/// systems in the file that the interface does not cover.
 static void leaveUndecided(InterfaceEvidence &found, const Twine &clause) {
   found.verdict = Verdict::Unknown;
   found.reason += (", but " + clause).str();
@@ -506,13 +507,13 @@ static std::string whyNotCovered(const InterfaceReport &report, const InterfaceQ
   return whyConditionsDependOnOthers(data, question.observer, shared, model);
 }
 
-/// Adds a note if the alphabet has an action that clears a buffer. The interface allows it wherever the component would
-/// refuse it, but an environment can clear a buffer alone.
+/// Adds a warning note if the interface has an action that clears a buffer. The interface treats an action that the
+/// component refuses as harmless, but an environment can clear a buffer without the component taking part.
 static void noteClearings(InterfaceEvidence &found, const SystemModel &data, LabelTable &labels) {
   std::vector<LabelId> seen;
   for (const SystemLeaf &buffer : make_filter_range(data.leaves, isBufferLeaf))
     for (LabelId clearing : labelsInSystem(buffer.component->alphabet.front(), buffer, labels)) {
-      // A clear action that is renamed to a channel is listed with that channel's values.
+      // If a relabeling gives the clear action the name of a channel `c`, the alphabet lists it as `c.0`, `c.1` and so on.
       auto names = [&](StringRef action) {
         return action.consume_front(labels.text(clearing)) && (action.empty() || action.front() == '.');
       };
@@ -524,8 +525,8 @@ static void noteClearings(InterfaceEvidence &found, const SystemModel &data, Lab
                           describeActions(seen, labels));
 }
 
-/// Withdraws a claim of safety if the model uses the component in a way that no environment can. An environment can
-/// only observe and block the communication within the component, not join it. A run to ERROR stays valid.
+/// Makes the verdict "safe" unknown if the model uses the component in a way that the interface does not cover. For example,
+/// an environment can observe and block an internal channel of the component, but not send on it. A run to ERROR stays valid.
 static std::optional<InterfaceEvidence> withdrawIfUncovered(std::optional<InterfaceEvidence> found, Lowering &lowering,
                                                             const InterfaceQuestion &question,
                                                             ConstraintReading reading) {
@@ -579,8 +580,8 @@ std::optional<InterfaceResult> analyzeOpenThread(const OpenThread &thread, Lower
   return InterfaceTask(lowering, question, options, &thread).judge(given);
 }
 
-/// Checks a user's interface against the one that predicate abstraction finds. Returns nullopt unless that one has all
-/// the user's actions, and no conditions on values.
+/// Checks a user's interface against the one that predicate abstraction finds. Returns nullopt unless the found interface
+/// has all actions of the user's, and no conditions on values.
 static std::optional<InterfaceResult> checkByPredicates(Lowering &lowering, const InterfaceQuestion &question,
                                                         const Lts &given, const InterfaceOptions &options) {
   std::optional<InterfaceResult> found = findByPredicates(lowering, question, options);
@@ -645,8 +646,8 @@ void weakenForOtherConstants(InterfaceEvidence &found, StringRef definition, Low
     leaveUndecided(found, other->system + " has " + instanceName(definition, other->arguments, *model.labels));
 }
 
-/// Analyzes the definition in isolation, and then weakens the answer if a system in the file escapes it. A system can
-/// do more than any environment, such as pass other constants.
+/// Analyzes the definition in isolation, and then weakens the answer if a system in the file uses the definition in a way
+/// that no environment can, for example with other constants.
 static std::optional<InterfaceEvidence> judgeComposed(Lowering &lowering, const InterfaceQuestion &question,
                                                       const InterfaceOptions &options, const Lts *given) {
   std::optional<InterfaceResult> judged = analyzeDefinition(lowering, question, options, given);

@@ -46,7 +46,7 @@ std::vector<InstanceContext> IsolatedDefinition::instances() const {
   return places;
 }
 
-/// Returns true if some part of the system, other than a property, has one of these as a plain action.
+/// Returns true if some part of the system, other than a property, has one of `actions` as an action without values.
 static bool hasOneOf(ArrayRef<LabelId> actions, const SystemModel &system, Lowering &lowering) {
   const Model &model = lowering.theModel();
   for (const SystemLeaf &leaf : system.leaves) {

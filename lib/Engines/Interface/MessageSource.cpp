@@ -90,7 +90,8 @@ std::optional<Lts> expandValueLabels(const LetterAutomaton &automaton, ArrayRef<
       if (evaluate(letter.condition, [&](VariableId id) { return values[use.positionOf(id)]; }).scalar() != Rational())
         add(valueLabel(*labels, action, values));
     });
-    // A failing call has no result, and so matches none of these labels. Add the bare name to cover and forbid it.
+    // A failing call has no result, and so matches none of the labels added above. Add the operation's name without any
+    // transition, which forbids such a call.
     if (use.message && use.message->result)
       builder.addLabel(use.label);
   }
@@ -99,8 +100,8 @@ std::optional<Lts> expandValueLabels(const LetterAutomaton &automaton, ArrayRef<
 
 namespace {
 
-/// Prints a component that does whatever an interface allows. It keeps the interface's state in a variable, because a
-/// component offers its operations at every location.
+/// Prints a component that does whatever an interface allows. It keeps the interface's state in a variable rather than in
+/// its control flow, because a component's operations can be called at every control location.
 struct MessageEnvironment {
   const LetterAutomaton &automaton;
   const std::string &name;

@@ -13,9 +13,9 @@
 
 namespace tenon {
 
-/// Returns `letters` without each group with a common prefix whose removal gives a smaller interface that still allows
-/// every legal word of the system. Constructs one interface per group, and keeps the remaining groups when the budget
-/// runs out.
+/// Returns `letters` without those that the interface does not need. Tries to remove each group of labels with a common
+/// prefix, such as all accesses to one variable. A removal is kept if the interface gets smaller and still allows every
+/// legal word of the system. Constructs one interface per group, and keeps the remaining groups if the budget runs out.
 std::vector<LabelId> neededLetters(const Lts &system, std::vector<LabelId> letters, const Budget &budget);
 
 } // namespace tenon

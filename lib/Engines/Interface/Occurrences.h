@@ -14,7 +14,8 @@ struct ComponentOccurrence {
   SystemLeaf outside; ///< A dummy leaf that holds the label operators which apply to the whole instance.
   /// The instance's processes and components, with the threads that they start.
   llvm::DenseSet<const SystemLeaf *> leaves;
-  /// The system's names for each action of a thread that the definition itself starts.
+  /// For the threads that the instance spawns, maps the label of each action in the isolated definition to its labels in the
+  /// system.
   llvm::DenseMap<LabelId, std::vector<LabelId>> actionsOfThreads;
   bool hasNoPrefixOrArgs = true; ///< True if the instance has neither a prefix nor arguments.
   bool isNested = false;         ///< True if the instance is inside another composite of the system.
@@ -30,15 +31,16 @@ struct InstanceContext {
 
 bool isBufferLeaf(const SystemLeaf &leaf);
 
-/// Returns the system's names for the channel that a leaf calls `name`. Single values may have been renamed separately.
+/// Returns the labels that a component's channel `name` has in the system. These include the labels of messages that are
+/// renamed individually, such as `c.1`.
 std::vector<LabelId> namesOfChannel(LabelId name, const ChannelModel &channel, const SystemLeaf &leaf,
                                     LabelTable &labels);
 
 /// Returns a pseudo-system with a leaf for each non-composite definition of the file, and no buffers.
 SystemModel leavesOfFile(const Model &model);
 
-/// Returns the instance of a definition in the result of leavesOfFile(). If `parts` is given, its leaves stand for the
-/// definition.
+/// Returns the occurrence of the definition `name` in `file`, the result of leavesOfFile(). For a composite, pass its
+/// flattened body as `parts`; the occurrence then includes the definitions of its components.
 ComponentOccurrence occurrenceInFile(const SystemModel &file, llvm::StringRef name, const SystemModel *parts);
 
 /// Returns the instances of a definition in a system. They point into `system`.

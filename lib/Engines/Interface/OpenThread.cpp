@@ -60,10 +60,10 @@ private:
   const Program &program = system.components[thread];
   FiniteStates states{system};
   std::map<VariableId, SmallDomain> assumedRanges; ///< The assumed range of each integer with a large domain.
-  std::set<VariableId> confined;                   ///< The variables for which leaving that range counts as ERROR.
+  std::set<VariableId> confined; ///< The variables for which leaving `assumedRanges` counts as ERROR.
   DenseMap<std::pair<uint32_t, uint32_t>, LabelId> statementLabels;
   SetVector<LabelId> visible;
-  SetVector<LabelId> unseen; ///< The labels of steps with an open partner (OtherThreads.h), which lead to ERROR.
+  SetVector<LabelId> unseen; ///< The labels of synchronizations that no run of the real system has. They lead to ERROR.
   OpenThread result{program.name};
 };
 
@@ -87,7 +87,8 @@ bool ThreadExplorer::hasOpenPartner(const SystemStep &step) const {
                 [&](auto mover) { return mover.first == open.isOwn.size() && mover.second >= open.letters.size(); });
 }
 
-/// Returns a key that identifies the thread's side of a step, including the message but not the result.
+/// Returns a key that identifies the thread's half of a synchronization: its transitions and the values sent, but not the
+/// result of a call.
 std::vector<int64_t> ThreadExplorer::meetingOf(const FiniteStates::Successor &next, ValueRow row) {
   std::vector<int64_t> key;
   for (auto [component, position] : next.step.movers)
@@ -151,8 +152,8 @@ std::optional<VariableId> ThreadExplorer::findEscaped(const Place &place, ValueR
   return std::nullopt;
 }
 
-/// Calls `visit` for each step from a state. A step with an open partner is used only if no letter of the environment
-/// matches the thread's side of it. Returns false if there are too many steps.
+/// Calls `visit` for each step from a state. A synchronization with a catch-all partner (OtherThreads.h) is only visited if
+/// no real step of the other threads matches it. Returns false if there are too many steps.
 bool ThreadExplorer::visitMoves(uint32_t state, function_ref<void(const FiniteStates::Successor &, LabelId)> visit) {
   Place place = states.place(state);
   std::vector<int64_t> row = states.row(state);
@@ -207,8 +208,8 @@ static LtsRef withoutLabels(const Lts &lts, const SetVector<LabelId> &dropped,
   return std::make_shared<const Lts>(builder.build(lts.name()));
 }
 
-/// Builds `result.lts`, unless another variable leaves its range. In that case it confines the variable, and must be
-/// called again.
+/// Builds `result.lts`. If a variable leaves its assumed range for the first time, instead adds it to `rangeLimitedVariables`
+/// and leaves `result.lts` null, so that the caller starts again.
 LoweredInPlace ThreadExplorer::explore() {
   constexpr Work WorkOfEdge = 500;
   LabelId escape = system.labels->variant(LabelTable::Tau, 0, "statement");
@@ -322,8 +323,8 @@ void ThreadExplorer::chooseLetters(std::vector<LabelId> &internal) {
 }
 
 void ThreadExplorer::watchWideNumbers() {
-  // Allow twice the greatest surveyed value: a finite thread may add its whole contribution to a value that the others
-  // write.
+  // Allow twice the greatest value that occurs in the real system. Even a terminating thread may add its own total to a value
+  // that the other threads have written.
   int64_t greatest = 1;
   for (const SmallDomain &range : make_second_range(survey.ranges))
     greatest = std::max({greatest, -range.low, range.high});
@@ -372,8 +373,8 @@ Lowered<OpenThread> openThread(const SystemSurvey &survey, const SystemModel &wh
   Lowered<ThreadWithEnvironment> open = threadWithEnvironment(survey, whole, thread);
   if (!open)
     return open.failure();
-  // First try without assumed ranges, since a thread may bound its integers itself, even far beyond the surveyed
-  // values.
+  // First try without assuming ranges for the integers. The thread may bound them itself, even far beyond the values that
+  // they have in the real system.
   constexpr uint64_t MaxUnconfinedStates = 5000;
   uint64_t most = stateLimitOfThreads(budget);
   Lowered<OpenThread> exact =

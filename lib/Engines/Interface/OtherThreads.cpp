@@ -22,7 +22,7 @@ public:
 
 private:
   using Accesses = std::map<uint32_t, CellAccess>;
-  /// A letter under construction, before its guard and stores are built.
+  /// A step of the environment (ThreadLetter) under construction, before its guard and stores are built.
   struct Draft {
     ThreadLetter::Kind kind = ThreadLetter::Kind::Access;
     ProgramAction action = {};
@@ -57,7 +57,7 @@ private:
   ThreadWithEnvironment result{system};
   BitVector &isOwn = result.isOwn;
   std::set<LabelId> ownRules;
-  /// For each cell, whether the thread or the property uses it, and whether the thread writes it.
+  /// For each memory location (StateCell): whether the thread or the property uses it, and whether the thread writes it.
   BitVector isUsed, isWritten;
   bool needsSkips = observesStuttering(system);
   std::map<std::tuple<std::string, LabelId, ActionKind, Accesses>, Draft> drafts;
@@ -122,7 +122,7 @@ void LetterCollector::findUsedCells() {
       all.writes |= one.writes;
     }
   BitVector watched = watchedVariablesOf(system);
-  // Of the variables that link threads, only those that the thread's start step reads matter when others write them.
+  // Among the internal variables that start and join threads, only those that this thread's start step reads are relevant.
   const Program &program = system.components[thread];
   std::vector<VariableId> starting;
   for (const ProgramTransition &start : program.from(program.initial))
@@ -156,8 +156,9 @@ std::string LetterCollector::whyStepsInseparable() const {
   return "";
 }
 
-/// Returns the relevant accesses that the other threads make in a step. The variable identifies who accesses it,
-/// because whyStepsInseparable() has rejected partners that share a written variable within one step.
+/// Returns the accesses that the other threads make in a step, and that are relevant to the analyzed thread. An access is
+/// theirs if their actions mention its variable. That is unambiguous, because whyStepsInseparable() has rejected partners
+/// that share a written variable within one step.
 LetterCollector::Accesses LetterCollector::accessesOfOthers(const ObservedStep &step) const {
   std::vector<VariableId> theirs;
   for (auto mover : step.movers)
@@ -165,12 +166,13 @@ LetterCollector::Accesses LetterCollector::accessesOfOthers(const ObservedStep &
       append_range(theirs, action.variablesRead());
       append_range(theirs, action.variablesWritten());
     }
-  // Keep the reads of a step in which the thread takes part: it can repeat that step, whose result depends on them.
+  // If the analyzed thread takes part in the step, keep the partner's reads. The thread can repeat the step, and the result
+  // depends on the values read.
   bool isJoint = any_of(make_first_range(step.movers), [&](uint32_t mover) { return isOwn[mover]; });
   Accesses kept;
   for (auto [cell, access] : step.accesses) {
-    // Drop the read of a cell that only the environment writes and whose initial value is fixed, since it knows the
-    // value.
+    // Drop the read of a location that only the environment writes and whose initial value is fixed, because the environment
+    // knows that value already.
     auto isFixedAtFirst = [&](VariableElement scalar) {
       Term initial = system.variables[scalar.first].initial;
       return initial && variablesOf(initial).empty();
@@ -219,7 +221,7 @@ std::vector<LabelId> LetterCollector::partsOf(StringRef action, const Accesses &
 }
 
 /// Returns the partner's action, restricted to this message, or nullopt if the step failed before the partner sent its
-/// values. With `isOpen`, the action accepts any value, and returns zeros if it is called.
+/// values. With `isCatchAll`, the action accepts any value, and returns zeros if it is called.
 std::optional<ProgramAction> LetterCollector::replayed(const ProgramAction &partner, ArrayRef<DataValue> message,
                                                        bool isOpen) const {
   ProgramAction action;
@@ -246,8 +248,8 @@ std::optional<ProgramAction> LetterCollector::replayed(const ProgramAction &part
   return action.sent.size() == partner.sent.size() ? std::optional(action) : std::nullopt;
 }
 
-/// Returns an action that shows a step among the other threads to the monitor. It gets its own rule, so that the thread
-/// takes no part in it.
+/// Returns an action by which the monitor observes a step that involves only other threads. The action gets a
+/// synchronization rule of its own, so that the analyzed thread takes no part in it.
 ProgramAction LetterCollector::shownToMonitor(const ProgramAction &first, ArrayRef<DataValue> message) {
   ProgramAction action;
   action.label = labels.variant(first.label, 0, "others");
@@ -266,7 +268,7 @@ void LetterCollector::addDraft(uint32_t stepNumber) {
   const ProgramAction &first = transitionAt(system, step.movers.front()).action;
   const auto *other = find_if_not(step.movers, isOwnMove);
   bool isJoint = any_of(step.movers, isOwnMove);
-  // The participants of a failing step omit those that would only have synchronized on its event.
+  // A failing step does not list the components that would only have synchronized on its action, so look for them.
   auto isOtherUser = [&](const auto &part) { return !isOwn[part.index()] && takesPartIn(part.value(), first.label); };
   bool hasFollower = step.fails && !first.communicates() && any_of(enumerate(system.components), isOtherUser);
   if ((other == step.movers.end() && !hasFollower) || (step.fails && !isJoint))
@@ -284,8 +286,8 @@ void LetterCollector::addDraft(uint32_t stepNumber) {
     draft = {ThreadLetter::Kind::Action, std::move(*action)};
     name = labels.text(survey.actionOf(step));
   }
-  // Name a start after its arguments. The start flag is the only link variable that the thread tests; the others carry
-  // arguments.
+  // Name the step that starts the thread after the arguments that it passes, as in `spawn.3`. Of the internal variables that
+  // it writes, the one in the thread's start guard is the start flag, and the others carry the arguments.
   const Program &program = system.components[thread];
   for (const auto &[number, access] : accesses) {
     if (cells[number].kind != StateCell::Kind::Link)
@@ -357,7 +359,7 @@ std::vector<ProgramAction> LetterCollector::openPartners() {
     std::optional<ProgramAction> open = replayed(real, message, /*isOpen=*/true);
     if (!open || !known.emplace(real.label, real.kind, std::vector<Term>(open->sent.begin(), open->sent.end())).second)
       return;
-    // Make the step fail, so that a test of the placeholder result cannot block it.
+    // Make the step fail, so that the thread cannot block it by testing the dummy result.
     if (real.kind == ActionKind::Read)
       open->definedAfter = terms.boolean(false);
     partners.push_back(std::move(*open));
@@ -393,8 +395,8 @@ void LetterCollector::findUnanswered() {
   labels.sortUnique(result.partnerlessActions);
 }
 
-/// Replaces each other thread by a passive holder of its variables. Returns a component, as yet without steps, that has
-/// the rules which they share with the thread.
+/// Replaces each other thread by an idle component that only holds its variables. Returns the environment component, which
+/// has no steps yet. Its alphabet has the synchronization rules that the replaced threads share with the analyzed one.
 Program LetterCollector::replaceOthers() {
   Program idle;
   idle.name = "Others";

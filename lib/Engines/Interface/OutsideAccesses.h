@@ -26,16 +26,16 @@ struct OutsideUse {
 /// The use of each shared variable, by its declared name.
 using OutsideUses = std::map<std::string, OutsideUse>;
 
-/// Returns the shared variables of `part` that another component, or another instance of one of its own, also uses.
-/// Condition variables are left out: a wait may wake spuriously, so a signal allows nothing new.
+/// Returns the shared variables of `part` that are also used outside it, even if only by another instance of one of its
+/// components. Condition variables are left out: a wait may wake spuriously, so a signal allows nothing new.
 OutsideUses outsideUsesOf(const SystemModel &part, const Model &model);
 
 /// Returns the other components that use shared variables of `part`.
 std::vector<const ComponentModel *> outsideUsersOf(const SystemModel &part, const Model &model);
 
-/// Returns a component for `system` that can make any of these accesses at any time. A number with too many values for
-/// labels is passed on the channels `x.read` and `x.write`. Fails with a user-visible message if another type has too
-/// many values, or if the system has an action with the name of an access.
+/// Returns an environment component for `system` that can make any of the accesses in `uses` at any time. If a number `x`
+/// has too many values to give each a label, its values are passed on the channels `x.read` and `x.write`. Fails with a
+/// user-visible message if another type has too many values, or if the system has an action with the name of an access.
 llvm::Expected<Program> outsideAccesses(const ProgramSystem &system, const OutsideUses &uses);
 
 } // namespace tenon

@@ -43,11 +43,11 @@ private:
   bool hasUsers = false;
 };
 
-/// A cache of ActionUsers, shared by all questions about one model.
+/// A cache of which components take part in each action, for all systems of one model. All questions share it.
 struct ModelUsers {
   StringMap<std::shared_ptr<ActionUsers>> composites;
   StringMap<std::vector<ActionUsers *>> containing; ///< The composites that contain each definition.
-  std::shared_ptr<ActionUsers> file; ///< The index of a pseudo-system with every non-composite definition.
+  std::shared_ptr<ActionUsers> file; ///< The users of each action among all non-composite definitions of the file.
 };
 
 } // namespace
@@ -121,7 +121,7 @@ LoweredInPlace ActionUsers::addShared(const ComponentOccurrence &copy, ArrayRef<
   for (const SystemLeaf &leaf : system.leaves)
     if (!isBufferLeaf(leaf) && !copy.leaves.contains(&leaf))
       partners.insert(&leaf);
-  // A buffer counts as a partner only if another partner uses it.
+  // A buffer outside the instance counts as a partner only if some component outside the instance uses it.
   std::vector<const SystemLeaf *> buffers;
   for (const SystemLeaf &buffer : make_filter_range(system.leaves, isBufferLeaf))
     for (LabelId label :
@@ -137,7 +137,8 @@ LoweredInPlace ActionUsers::addShared(const ComponentOccurrence &copy, ArrayRef<
   return IsLowered;
 }
 
-/// Returns true if the participants of a composite's actions cannot be read off its body.
+/// Returns true if flattening a composite does not reveal who takes part in its actions: it is a property, is a controller
+/// problem, or has errors.
 static bool hasOpaqueBody(const CompositeModel &composite) {
   return composite.modifiers.property || composite.control != ControlKind::None || !composite.deferredErrors.empty();
 }
@@ -209,7 +210,8 @@ Lowered<DenseSet<LabelId>> sharedActions(Lowering &lowering, const DefinitionRef
     if (LoweredInPlace added = known.file->addShared(copy, labels, lowering, shared); !added)
       return added.failure();
   }
-  // An empty result makes all actions visible. The component's own parts and other instances must not narrow that.
+  // An empty result means that all actions are visible. So return it before adding the actions shared with the component's own
+  // parts or its other instances, which would hide all the rest.
   if (shared.empty())
     return shared;
   bool seesParts = isMayMust && component.kind == DefinitionKind::Composite;

@@ -18,7 +18,7 @@ std::optional<SpawnedThreads> findSpawnedThreads(const Model &model, StringRef n
   for (const Goal &goal : model.goals)
     systems.push_back(model.findSystem(systemOf(goal).empty() ? StringRef(goal.subject.text) : systemOf(goal)));
   stable_sort(others, [](const SystemModel *a, const SystemModel *b) { return a->leaves.size() > b->leaves.size(); });
-  // If a goal's system contains the definition, ignore systems that spawn it but are not used by any goal.
+  // If the system of some goal contains the definition, consider only the systems of goals.
   auto composesIt = [&](const SystemModel *whole) {
     return whole && whole->name != name &&
            any_of(whole->leaves, [&](const SystemLeaf &leaf) { return leaf.definition == name; });

@@ -52,12 +52,12 @@ std::string StateCell::suffixOf(const CellAccess &access) const {
 BitVector watchedVariablesOf(const ProgramSystem &system) {
   BitVector watched(system.variables.size());
   auto add = [&](Term term) {
-    // The IDs of `old` values follow those of the variables, so map them back.
+    // The ID of `old(x)` is that of `x` plus the number of variables, so map it back.
     for (VariableId id : term ? variablesOf(term) : std::vector<VariableId>())
       watched.set(id % watched.size());
   };
   add(system.bound);
-  add(system.initially); // It relates its variables, so reading one reveals something about the others.
+  add(system.initially); // `initially` relates variables, so reading one reveals something about the others.
   if (!system.monitor)
     return watched;
   for (const ProgramTransition &transition : system.monitor->program.transitions) {
@@ -80,7 +80,7 @@ StateCells::StateCells(const ProgramSystem &system) : layout(system.variables) {
   for (const DeclaredVariable &variable : declared.all())
     if (any_of(variable.columns, [&](VariableId id) { return matters[id]; }))
       addCells(variable, system);
-  // Add the undeclared variables too: the links between threads, and the contents of buffers.
+  // Add the implicit variables too: those that start and join threads, and the contents of buffers.
   for (VariableId id : matters.set_bits()) {
     const ProgramVariable &column = system.variables[id];
     for (size_t element = 0; !declared.find(id) && element < layout.size(id); ++element)

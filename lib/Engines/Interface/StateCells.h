@@ -1,4 +1,4 @@
-//===- StateCells.h - The parts of a state that accesses touch ------------===//
+//===- StateCells.h - The memory locations that threads access ------------===//
 
 #ifndef TENON_LIB_ENGINES_INTERFACE_STATECELLS_H
 #define TENON_LIB_ENGINES_INTERFACE_STATECELLS_H
@@ -12,21 +12,22 @@ namespace tenon {
 
 using CellValue = std::vector<int64_t>;
 
-/// The value that one step reads from a cell, and the value that it leaves there.
+/// The value that one step reads from a memory location (StateCell), and the value that it writes there.
 struct CellAccess {
   std::optional<CellValue> read, written;
   friend auto operator<=>(const CellAccess &, const CellAccess &) = default;
 };
 
-/// A variable, an array element, a record member, or the flag that says whether a set contains one value.
+/// A memory location as the interface of a thread sees it: a variable, an array element, a record member, or the flag that
+/// says whether a set contains one value.
 struct StateCell {
   enum class Kind { Value, Flag, Mutex, Link };
   Kind kind = Kind::Value;
-  /// The name, with dots between its parts. A Link, which starts or joins threads, has no user-visible name.
+  /// The location's name, such as `Worker.1.x`. The name of a ThreadLink, which starts or joins threads, is never shown.
   std::string name;
   DataType type;
   std::vector<VariableElement> scalars;
-  std::string member = {}; ///< For a flag, the set member that it stands for, as in `.3`.
+  std::string member = {}; ///< For a SetMembership flag, the value whose membership it records, as in `.3`.
 
   /// Returns a value as the end of a label, as in `.3.ack`. A list gives its length and its elements.
   std::string suffixOf(const CellValue &value) const;
@@ -37,8 +38,8 @@ struct StateCell {
 /// Returns the variables that a system's monitor, `bound` or `initially` reads.
 llvm::BitVector watchedVariablesOf(const ProgramSystem &system);
 
-/// The cells through which the threads of a system affect each other or its monitor. Condition variables have none: a
-/// wait may wake spuriously, so a signal allows nothing new.
+/// The memory locations through which the threads of a system affect each other or its monitor. Condition variables are left
+/// out: a wait may wake spuriously, so a signal allows nothing new.
 class StateCells {
 public:
   explicit StateCells(const ProgramSystem &system);

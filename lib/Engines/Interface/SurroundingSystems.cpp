@@ -37,8 +37,8 @@ static Lowered<SystemSurvey> surveyOf(const SystemModel &whole, Lowering &loweri
   return surveySystem(std::move(*system), whole.name, lowering.theBudget());
 }
 
-/// Explains why the system's monitor would not observe in each instance what the property observes in the isolated
-/// definition. Returns an empty string if it would.
+/// Returns an explanation if the system hides or renames something that the property observes in the isolated definition, so
+/// that the system's monitor would miss it. Otherwise returns an empty string.
 static std::string whyUnwatched(const SystemModel &whole, Lowering &lowering, const InterfaceQuestion &question) {
   const Model &model = lowering.theModel();
   const SystemModel &alone = *model.findSystem(question.componentName(model));

@@ -6,15 +6,15 @@ using namespace llvm;
 
 namespace tenon {
 
-/// A callback that returns the labels for a step. The ThreadLetter is null if the step is the thread's own, or
-/// irrelevant to it.
+/// A callback that returns the interface's labels for a step of the system. The ThreadLetter is null if the step is the
+/// analyzed thread's own, or irrelevant to that thread.
 using WordOfStep = function_ref<std::vector<LabelId>(const ObservedStep &, const ThreadLetter *)>;
 
 bool failsInSystem(const SystemSurvey &survey, const BitVector &isOwn) {
   return survey.failedComponents.back() || survey.failedComponents.anyCommon(isOwn);
 }
 
-/// Returns the labels for each surveyed step, or nullopt for an access that the prefixes exclude.
+/// Returns the interface's labels for each step in the survey, or nullopt for an access that the user's `prefixes` exclude.
 static std::vector<std::optional<std::vector<LabelId>>> wordsOfSteps(const SystemSurvey &survey,
                                                                      const ThreadWithEnvironment &thread,
                                                                      ArrayRef<std::string> prefixes,
@@ -89,8 +89,8 @@ LtsRef runsOverAccesses(const SystemSurvey &survey, const ThreadWithEnvironment 
   auto actionAlone = [&](const ObservedStep &step) {
     LabelId rule = labels.plain(transitionAt(survey.system, step.movers.front()).action.label);
     bool isOwn = any_of(make_first_range(step.movers), [&](uint32_t mover) { return thread.isOwn[mover]; });
-    // The definition takes part in each of its actions, so a step of only other threads is not one, even if it has that
-    // name.
+    // The isolated definition takes part in each of its actions. So ignore a step that involves only other threads, even if it
+    // has the name of such an action.
     if (rule == LabelTable::Tau || (!isOwn && is_contained(make_second_range(names), rule)))
       return LabelTable::Tau;
     LabelPath name = labels.path(isOwn && names.contains(rule) ? names.at(rule) : rule);

@@ -28,7 +28,7 @@ LabelId SystemSurvey::actionOf(const ObservedStep &step) const {
 
 namespace {
 
-/// Finds the cells that one step reads and writes in one state.
+/// Finds the memory locations (StateCells) that one step reads and writes in one state.
 class AccessFinder {
 public:
   AccessFinder(const SystemSurvey &survey, ValueRow before, ArrayRef<DataValue> given);
@@ -54,8 +54,8 @@ public:
   LoweredInPlace run(const std::string &name, const Budget &budget);
 
 private:
-  /// The concrete instances of a symbolic step. They differ only in its inputs, and in the values at `positions` of the
-  /// state vector.
+  /// The concrete executions of one symbolic step that have been recorded. Each is identified by the step's inputs and the
+  /// values at `relevantPositions` of the state vector.
   struct Instances {
     SetVector<size_t> positions;
     std::map<std::vector<int64_t>, size_t> known;
@@ -297,8 +297,8 @@ Lowered<SystemSurvey> surveySystem(ProgramSystem system, const std::string &name
     return LoweringFailure{Budget::Limit::States, "the values of " + name + " cannot be listed"};
   SystemSurvey survey{std::move(system)};
   survey.failedComponents.resize(survey.system.components.size() + 1);
-  // Keep all variables of each cell in the states, because a label shows the whole value even if the steps read only
-  // part of it.
+  // Keep all scalars of each memory location in the state vector, because a label shows the location's whole value even if the
+  // steps read only part of it.
   for (const StateCell &cell : survey.cells.all())
     for (VariableId id : make_first_range(cell.scalars))
       if (!is_contained(survey.system.observed, id))

@@ -14,13 +14,14 @@ struct ObservedStep {
   /// The component and transition of each participant, except the monitor.
   llvm::SmallVector<std::pair<uint32_t, uint32_t>, 2> movers;
   std::vector<DataValue> message = {};
-  std::map<uint32_t, CellAccess> accesses = {}; ///< The accesses, keyed by cell.
+  std::map<uint32_t, CellAccess> accesses = {}; ///< The step's reads and writes, keyed by the index of the StateCell.
   bool fails = false;
-  /// True if the step can occur while the monitor and all cells have their initial values, except for cells that start
-  /// or join threads.
+  /// True if the step can occur while the monitor and all memory locations (StateCells) have their initial values. The flags
+  /// that start or join threads are ignored.
   bool isEnabledAtStart = false;
 };
 
+/// The explored state graph of a system of threads, with the concrete messages and memory accesses of each step.
 struct SystemSurvey {
   ProgramSystem system;
   StateCells cells{system};
@@ -32,7 +33,7 @@ struct SystemSurvey {
     uint32_t from, to;
     std::optional<uint32_t> step; ///< An index into `steps`, or nullopt if only the monitor moves.
   };
-  uint32_t stateCount = 0, initialCount = 0; ///< The initial states have the lowest numbers.
+  uint32_t stateCount = 0, initialCount = 0; ///< The number of states, and the number of initial states, which are numbered first.
   std::vector<Edge> edges = {};
   /// Each failing state, paired with the index in `failedComponents` of the component that failed.
   std::vector<std::pair<uint32_t, uint32_t>> failingStates = {};
@@ -46,8 +47,8 @@ struct SystemSurvey {
 /// Returns the maximum number of states that are enumerated for the interface of a thread.
 uint64_t stateLimitOfThreads(const Budget &budget);
 
-/// Explores a system up to its violations and records its steps, in time linear in the transitions. The system must
-/// have no choices. Fails with Limit::States and a message about the system `name` if its values cannot be enumerated.
+/// Explores a system up to its violations and records its steps, in time linear in the transitions. No step may have
+/// ProgramAction::choices. Fails with Limit::States and a message about the system `name` if its values cannot be enumerated.
 Lowered<SystemSurvey> surveySystem(ProgramSystem system, const std::string &name, const Budget &budget);
 
 } // namespace tenon

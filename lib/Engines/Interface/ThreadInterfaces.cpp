@@ -1,11 +1,11 @@
 //===- ThreadInterfaces.cpp - A thread in its system, or in isolation -----===//
 //
-// A thread is analyzed within its system if it has arguments, an `int` or a shared container, if its parent prepares
-// it, if the property names other threads, or if the system lacks its `bound` or `initially`. The method maymust starts
-// with the isolated definition if the threads use its default constants.
+// A thread is analyzed within its system if it has arguments, an `int` or a shared container, if it relies on what its
+// parent does before starting it, if the property names other threads, or if the system lacks the definition's `bound` or
+// `initially`. The method maymust starts with the isolated definition if the threads use its default constants.
 //
-// The environment of a definition can refuse its actions, so the definition may have an interface although its threads
-// have none. That interface is then the answer, unless the user has named the system.
+// The environment of an isolated definition can refuse the definition's actions. So the definition may have an interface
+// although its threads have none. That interface is then the answer, unless the user has named the system.
 //
 //===----------------------------------------------------------------------===//
 
@@ -98,8 +98,8 @@ Lowered<SystemSurvey> ThreadInterfaceTask::surveyBriefly() {
   return surveyForThreads(threads, quiet.lowering, question, options.reading);
 }
 
-/// Returns the instances of the definition, spawned or composed, that fail in the survey. A failure of the property or
-/// of a thread that the instance starts counts too.
+/// Returns the instances of the definition, spawned or composed, that fail in an explored run of the system. A failure of
+/// the property, or of a thread that the instance starts, counts too.
 std::vector<uint32_t> ThreadInterfaceTask::failingCopies(const SystemSurvey &survey) const {
   std::vector<uint32_t> failedComponents;
   for (auto [number, leaf] : enumerate(whole.leaves))
@@ -120,8 +120,8 @@ bool ThreadInterfaceTask::mayAllowFailure(const InterfaceResult &general, const 
   return search.word || search.limit != Budget::Limit::None;
 }
 
-/// Returns true if a letter extends the label of an access, as `x.read.0.write.1` does. Only a thread's interface has
-/// such letters; the isolated definition would treat one as an action without effect.
+/// Returns true if a label of the alphabet combines several accesses, as `x.read.0.write.1` does. Only the interface of a
+/// thread in its system has such labels; the isolated definition would treat one as an action without effect.
 static bool hasCompoundLetter(const Alphabet &alphabet, const OutsideUses &uses) {
   return any_of(make_first_range(uses), [&](StringRef variable) {
     return any_of(alphabet.startingWith(readPath(variable)),
@@ -132,7 +132,7 @@ static bool hasCompoundLetter(const Alphabet &alphabet, const OutsideUses &uses)
 /// Returns true if the answer for the isolated definition is also valid for the threads that the system spawns.
 bool ThreadInterfaceTask::isValidForThreads(const InterfaceResult &general, const Lowered<SystemSurvey> &survey) const {
   const InterfaceEvidence &found = general.evidence;
-  // The run to ERROR may need an argument that the system never passes.
+  // The isolated definition may fail only for an argument that the system never passes.
   if (!given && found.verdict == Verdict::Violated)
     return !alone.hasOtherArguments();
   if (given && general.automaton &&
@@ -211,7 +211,7 @@ ThreadInterfaceTask::Results ThreadInterfaceTask::run() {
   if (options.method == InterfaceOptions::Method::MayMust ? alone.hasOtherConstants() : alone.isConstrainedBySystem())
     return fromSystem(/*mayFallBack=*/true);
   Lowered<SystemSurvey> survey = surveyBriefly();
-  // Check a user's interface against whichever subject, threads or definition, a search for an interface would choose.
+  // Check the user's interface against the threads in their system if finding an interface would analyze them there.
   if (given && survey && ThreadInterfaceTask(threads, lowering, question, options, {}).needsSystem(survey))
     return fromSystem(/*mayFallBack=*/true);
   std::optional<InterfaceResult> general = byDefinition(lowering);
@@ -219,7 +219,8 @@ ThreadInterfaceTask::Results ThreadInterfaceTask::run() {
     return {};
   if (!isValidForThreads(*general, survey))
     return fromSystem(/*mayFallBack=*/false);
-  // The threads may have an interface where their definition has none, as when a parent prepares them.
+  // The threads may have an interface although their definition has none, for example if their parent initializes shared
+  // variables before it starts them.
   if (!given && general->evidence.verdict != Verdict::Holds && survey &&
       (!survey->whyIncomplete || failingCopies(*survey).empty()))
     if (Results all = fromSystem(/*mayFallBack=*/false);

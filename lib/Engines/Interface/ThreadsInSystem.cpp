@@ -29,7 +29,7 @@ public:
       : threads(threads), survey(survey), lowering(lowering), question(question), options(options) {}
   Lowered<std::vector<ThreadInterface>> run(const GivenInterfaces &given);
 
-  bool forbidsFallback = false, usesSurveyedRanges = false; ///< These have the same meaning as in InterfacesInSystem.
+  bool forbidsFallback = false, usesSurveyedRanges = false; ///< The values for the members of InterfacesInSystem that have these names.
 
 private:
   Lowered<std::vector<OpenThread>> openThreads();
@@ -67,7 +67,7 @@ static DenseSet<LabelId> rulesOfActors(const ProgramSystem &system, const System
   return rules;
 }
 
-/// Disables the properties outside the definition. A property refuses nothing, so it is not a partner, and its failure
+/// Disables the properties outside the definition. A property never blocks a step, so it is no real partner, and its failure
 /// must not end the search. Each keeps only the actions that no other part has, and always allows them.
 static void disarmProperties(ProgramSystem &system, const SystemModel &whole, StringRef definition,
                              const Model &model) {
@@ -202,8 +202,8 @@ Lowered<std::vector<OpenThread>> ThreadJudge::openThreads() {
   return all;
 }
 
-/// Returns an explanation if the interface has an action that no other thread performs, or an empty string. The survey
-/// knows nothing about such an action, so the interface cannot be checked.
+/// Returns an explanation if the interface has an action that no other thread performs, or an empty string. The search of the
+/// system has found no effect for such an action, so the interface cannot be checked.
 std::string ThreadJudge::whyForeign(const OpenThread &thread, const Lts &interface) const {
   for (Action action : interface.alphabet().actions()) {
     LabelId label = model.labels->intern(interface.alphabet().parts(action));
@@ -237,8 +237,8 @@ static void withdraw(InterfaceEvidence &found, std::string reason) {
   found.certified.reset();
 }
 
-/// Returns an empty string if the interface forbids every surveyed run in which the thread fails, and otherwise the
-/// reason.
+/// Returns an empty string if the interface forbids every explored run of the system in which the thread fails. Otherwise
+/// returns the reason why that is not confirmed.
 std::string ThreadJudge::whyUnconfirmed(const OpenThread &thread, const Lts &interface) const {
   for (const LtsRef &runs : thread.failingRuns) {
     WordSearch search = findWronglyAllowed(*runs, interface, budget);
@@ -262,8 +262,8 @@ static bool forbidsEachStart(const OpenThread &thread, const Lts &interface, con
   return !findWronglyAllowed(marked.build(thread.name), interface, budget).word;
 }
 
-/// Reports a violation for an interface that forbids every start of the thread, since such an environment does not
-/// count. The counterexample contains one of the forbidden starts.
+/// Reports a violation if the interface is safe only because it never lets the thread start. The counterexample contains one
+/// of the forbidden starts.
 void ThreadJudge::refuteEachStart(InterfaceEvidence &found, const OpenThread &thread, const Lts &interface) {
   LtsBuilder starting(interface.alphabet());
   starting.copy(interface);
@@ -324,8 +324,9 @@ std::optional<InterfaceEvidence> ThreadJudge::judge(const OpenThread &thread, co
   return found;
 }
 
-/// Corrects the evidence for escapes (steps that leave the surveyed values), which were treated as ERROR but are not
-/// faults. Only a run to a real ERROR refutes safety, and a safe interface may forbid too much.
+/// Corrects the evidence for *escapes*: steps on which the thread leaves the values that it has in the real system. They were
+/// treated as ERROR, but are not faults. So only a run to a real ERROR refutes safety, and a safe interface may forbid too
+/// much.
 void ThreadJudge::discountEscapes(InterfaceEvidence &found, OpenThread thread, const Lts *interface) {
   if (!thread.withoutEscapes || !found.report || (!interface && thread.internalFailure))
     return;
@@ -372,8 +373,8 @@ Lowered<std::vector<ThreadInterface>> ThreadJudge::run(const GivenInterfaces &gi
       return std::nullopt;
     discountEscapes(*found, thread, interface.get());
     usesSurveyedRanges |= thread.withoutEscapes != nullptr;
-    // The isolated definition could still differ: its environment can refuse its actions, and treats a compound letter
-    // as a sequence of accesses.
+    // Allow a fallback to the isolated definition only where its answer could differ. Its environment can refuse the thread's
+    // actions, and treats a step with several accesses as a sequence of single ones.
     forbidsFallback |=
         !interface && thread.internalFailure && options.alphabet.empty() && threads.first().component->alphabet.empty();
     if (found->report && found->report->allowed)

@@ -9,7 +9,6 @@
 
 namespace tenon {
 
-/// The work limit of an optional survey, so that an answer which needs no search is not delayed by a large system.
 constexpr Work WorkOfBriefSurvey = 100 * WorkPerMillisecond;
 
 /// Lowers a system that contains the definition, with the property as its monitor. Any other property outside the
@@ -19,8 +18,8 @@ Lowered<ProgramSystem> lowerWithPropertyMonitor(const SystemModel &whole, llvm::
                                                 Lowering &lowering, const InterfaceQuestion &question,
                                                 ConstraintReading reading);
 
-/// Lowers the threads' system by lowerWithPropertyMonitor() and surveys it. Also fails if the system lacks an action of
-/// the property.
+/// Lowers the threads' system by lowerWithPropertyMonitor(), and explores it by surveySystem(). Also fails if the system
+/// lacks an action of the property.
 Lowered<SystemSurvey> surveyForThreads(const SpawnedThreads &threads, Lowering &lowering,
                                        const InterfaceQuestion &question, ConstraintReading reading);
 
@@ -31,8 +30,8 @@ std::string whyPropertyIsRenamed(const SystemModel &whole, Lowering &lowering, c
 struct InterfacesInSystem {
   /// The interfaces, or a failure with Limit::States if the threads cannot be extracted from their system.
   Lowered<std::vector<ThreadInterface>> all = {};
-  /// True if no answer for the isolated definition may replace this one: a given interface is written for the threads,
-  /// or they have a fault that the definition's environment cannot prevent either.
+  /// True if the caller must not fall back on analyzing the isolated definition. That is the case if the user's interface is
+  /// written for the threads, or if they have a fault that the definition's environment cannot prevent either.
   bool forbidsFallback = false;
   bool usesSurveyedRanges = false; ///< True if a thread was explored only within the values that it has in the system.
 };

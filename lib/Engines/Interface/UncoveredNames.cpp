@@ -20,10 +20,10 @@ namespace {
 /// How a set of processes and components (leaves) uses one name. The messages of a channel count as that channel.
 struct NameUses {
   const ChannelModel *channel = nullptr;
-  const SystemLeaf *firstEnd = nullptr; ///< The first leaf that reads or writes it, as a channel or operation.
+  const SystemLeaf *firstEnd = nullptr; ///< The first component that sends or receives under this name.
   bool hasSeveralEnds = false;
   bool isRead = false, isWritten = false;
-  const SystemLeaf *firstActor = nullptr; ///< The first component that has it as a plain action.
+  const SystemLeaf *firstActor = nullptr; ///< The first component that has this name as an action without values.
   bool hasSeveralActors = false;
   bool isStep = false;
   bool isClearing = false;
@@ -99,8 +99,8 @@ static std::array<LabelId, 3> labelsOfBuffer(const SystemLeaf &buffer, const Mod
   return {model.channels[code.reads.front()].label, model.channels[code.writes.front()].label, code.alphabet.front()};
 }
 
-/// Returns true if `buffer` corresponds to the subject's buffer `own` in this instance. A buffer is renamed along with
-/// its first user, which may be a partner outside the instance.
+/// Returns true if the system's `buffer` is this instance's version of `own`, a buffer of the isolated component. Compares
+/// their labels, because a buffer is renamed along with its first user, which may be outside the instance.
 static bool isSameBuffer(const SystemLeaf &own, const SystemLeaf &buffer, const ComponentOccurrence &copy,
                          const Model &model) {
   LabelTable &labels = *model.labels;
@@ -122,7 +122,7 @@ static bool isSameBuffer(const SystemLeaf &own, const SystemLeaf &buffer, const 
   return true;
 }
 
-/// Returns the partners of an instance, and the system's buffers that the isolated subject does not have.
+/// Returns the components outside an instance, and the system's buffers that the isolated definition (`subject`) lacks.
 static Leaves leavesOutside(const InstanceContext &place, const SystemModel &subject, const Model &model) {
   Leaves buffers;
   append_range(buffers, make_pointer_range(make_filter_range(place.whole->leaves, isBufferLeaf)));
@@ -140,8 +140,8 @@ static Leaves leavesOutside(const InstanceContext &place, const SystemModel &sub
 // Uses that no environment can simulate
 //===----------------------------------------------------------------------===//
 
-/// Returns true if the `others` can take a step with this name that is observed in the subject, without its `own` users
-/// taking part.
+/// Given the uses of one name inside (`own`) and outside (`others`) the analyzed component, returns true if the outside can
+/// take such a step in place of the inside user, while something inside observes it.
 static bool competes(const NameUses &own, const NameUses &others) {
   if ((own.isRead && others.isRead) || (own.isWritten && others.isWritten))
     return own.isWatched() || own.firstActor;
@@ -151,28 +151,29 @@ static bool competes(const NameUses &own, const NameUses &others) {
   return own.hasProperty && ((others.isStep && own.canHappen()) || (own.isStep && others.canHappen()));
 }
 
-/// Returns true if joinsIn() depends on the processes among the others, which must then be lowered.
+/// Returns true if addsUncoveredSteps() depends on which outside processes use the name. They must then be lowered.
 static bool dependsOnProcesses(const NameUses &own) {
   return (own.isClearing && own.hasBuffer) || (own.isStep && own.hasProperty);
 }
 
-/// Returns true if the `others` add steps that the isolated subject lacks, or that its observers do not expect.
+/// Returns true if the outside uses of a name (`others`) add steps that the analyzed component lacks in isolation, or that
+/// its observers do not expect.
 static bool joinsIn(const NameUses &own, const NameUses &others) {
   bool communicatesWithin = own.hasSeveralEnds && others.firstEnd;
   bool clearsBuffer = own.isClearing && own.hasBuffer && others.canHappen();
-  // If the others turn the action into a clear, the subject's components no longer synchronize on it.
+  // If the action clears a buffer only outside the analyzed component, the parts inside no longer synchronize on it.
   bool makesClearing = others.isClearing && !own.isClearing && own.firstActor;
   return communicatesWithin || clearsBuffer || makesClearing || competes(own, others);
 }
 
-/// Returns true if merging two of the subject's names into one changes its steps.
+/// Returns true if a relabeling that merges two names of the analyzed component, with these uses, changes its steps.
 static bool meetAsNamesakes(const NameUses &one, const NameUses &other) {
   bool areEnds = (one.isWritten && other.isRead) || (one.isRead && other.isWritten);
   return (areEnds && one.firstEnd != other.firstEnd) || joinsIn(one, other) || joinsIn(other, one);
 }
 
-/// Returns true if several components that clear a buffer may synchronize in the isolated subject but not in the
-/// system, or vice versa. That depends on the final name of the clear action, and on its other users.
+/// Returns true if several components that clear a buffer may synchronize when analyzed in isolation but not in the system, or
+/// vice versa. That depends on the final name of the clear action, and on its other users.
 static bool mayChangeClearing(const NameUses &own, const NameUses &others, const ComponentOccurrence &copy) {
   auto relabels = [](const LabelOperation *operation) { return operation->kind == LabelOperation::Kind::Relabel; };
   return own.isClearing && own.hasSeveralActors &&
@@ -190,7 +191,7 @@ static Lowered<std::vector<LabelId>> joinedAt(const UsesByName &own, const Syste
   Lowered<UsesByName> others = usesOf(outside, names, lowering);
   if (!others)
     return others.failure();
-  // A relabeling of the subject may also merge two of its own names.
+  // A relabeling may also merge two names of the analyzed component, so collect the names that map to each label.
   DenseMap<LabelId, SetVector<LabelId>> namesakes;
   std::vector<LabelId> joined;
   for (const auto &[label, uses] : own)
@@ -249,7 +250,8 @@ Lowered<UncoveredNames> findUncoveredNames(Lowering &lowering, const InterfaceQu
   const Model &model = lowering.theModel();
   if (const SystemModel *data = model.findSystem(question.componentName(model)))
     return joinedInModel(question, *data, lowering);
-  // Processes have no channel ends and clear no buffers, so only a component's named steps can bypass them.
+  // The analyzed part consists of FSP processes, which neither send messages nor clear buffers. So only the named steps of a
+  // component can happen without them.
   if (all_of(model.components, [](const ComponentModel &component) { return component.steps.empty(); }))
     return UncoveredNames();
   std::optional<SystemModel> processes =

@@ -36,7 +36,7 @@ Lowered<std::vector<LabelId>> actionsOfProperty(const InterfaceQuestion &questio
   return property->alphabet().labels();
 }
 
-/// Match by position, because a system numbers all threads of one definition together.
+/// Matches leaves by position rather than by name, because a system numbers all threads of one definition together.
 const SystemLeaf *counterpartOf(const SystemLeaf &general, const SystemModel &alone, const InstanceContext &place) {
   auto isAlike = [&](const SystemLeaf &leaf) { return leaf.definition == general.definition; };
   ptrdiff_t earlier = std::count_if(alone.leaves.data(), &general, isAlike);
@@ -46,8 +46,7 @@ const SystemLeaf *counterpartOf(const SystemLeaf &general, const SystemModel &al
   return nullptr;
 }
 
-/// Returns true if the label is a prefix or an extension of one of `others`, since the longer may be a message of the
-/// shorter.
+/// Returns true if the label is a prefix or an extension of one of `others`. For example, `c.1` may be a message on `c`.
 static bool mayBeAmong(LabelId label, ArrayRef<LabelId> others, const LabelTable &labels) {
   return any_of(others, [&](LabelId other) { return labels.covers(label, other) || labels.covers(other, label); });
 }
@@ -87,8 +86,8 @@ WatchedNames::WatchedNames(const SystemModel &alone, Lowering &lowering, const I
       propertyActions(actionsOfProperty(question, alone, lowering).value_or(std::vector<LabelId>())) {}
 
 bool WatchedNames::isOwn(LabelId action) const {
-  // Only a channel, an operation or a step with arguments covers longer labels. A plain `door` does not cover
-  // `door.open`.
+  // `door.open` belongs to `door` only if `door` is a channel, an operation or a step with arguments, and not if it is a plain
+  // action.
   const ChannelNames &channels = lowering.channelsOf(alone.name);
   auto isAction = [&](LabelId name) {
     return name == action || channels.channelOf(action) == name || channels.channelOf(name) == action;
@@ -98,7 +97,7 @@ bool WatchedNames::isOwn(LabelId action) const {
   });
 }
 
-/// The names at all levels count, because a property can be composed at any level of a system.
+/// Compares the names at all nesting levels of the system, because a property can be composed at any of them.
 std::vector<LabelId> WatchedNames::namesAddedIn(const InstanceContext &place) const {
   DenseSet<std::pair<LabelId, LabelId>> namedAlone;
   for (const SystemLeaf &leaf : alone.leaves)
@@ -168,8 +167,8 @@ std::string whyPropertyNeedsSystem(const SystemModel &alone, Lowering &lowering,
   auto isOwn = [&](LabelId action) { return names.isOwn(action); };
   if (all_of(names.actions(), isOwn))
     return "";
-  // Accept a system in which some instance keeps the definition's names, since the other instances are part of that
-  // one's environment.
+  // Accept a system in which some instance keeps the definition's names. The renamed instances are then just part of that
+  // instance's environment.
   std::vector<std::pair<const SystemModel *, LabelId>> taken;
   DenseSet<const SystemModel *> withPlainCopy;
   for (const InstanceContext &place : instanceContextsOf(alone.name, model)) {

@@ -19,7 +19,7 @@ namespace tenon {
 /// a process that cannot be lowered.
 std::vector<LabelId> labelsOf(const SystemLeaf &leaf, Lowering &lowering);
 
-/// Returns the alphabet of the property when it runs with `subject`, which is empty if the question has no property.
+/// Returns the alphabet that the property has when it monitors `subject`. The result is empty if the question has no property.
 Lowered<std::vector<LabelId>> actionsOfProperty(const InterfaceQuestion &question, const SystemModel &subject,
                                                 Lowering &lowering);
 
@@ -39,9 +39,11 @@ public:
   /// Returns the names that the instance's actions have at some level of its system, but not in the isolated
   /// definition.
   std::vector<LabelId> namesAddedIn(const InstanceContext &place) const;
-  /// Returns the property's actions that can refer to something in the instance that they do not refer to in isolation.
+  /// Returns the property's actions that, through the system's relabeling, may match an action of this instance which they do
+  /// not match in the isolated definition.
   std::vector<LabelId> actionsGainedIn(const InstanceContext &place) const;
-  /// Returns the observed names of the isolated definition that the instance hides, or also exposes under other names.
+  /// Returns the labels that the property observes in the isolated definition, but that the system hides or renames for this
+  /// instance.
   std::vector<LabelId> namesLostIn(const InstanceContext &place) const;
   /// Returns the leaves of the isolated definition whose variables the property may read, and that are renamed in the
   /// instance.
@@ -58,8 +60,8 @@ private:
   std::vector<LabelId> propertyActions;
 };
 
-/// Returns an explanation if a system gives one of the component's actions a name that the property uses and the
-/// isolated component lacks, and otherwise an empty string. An interface would leave that action to the environment.
+/// Returns an explanation if a system renames one of the component's actions to a label of the property that the isolated
+/// component lacks. An interface would wrongly treat that label as an action of the environment. Otherwise returns "".
 std::string whyPropertyNeedsSystem(const SystemModel &alone, Lowering &lowering, const InterfaceQuestion &question);
 
 } // namespace tenon

@@ -78,10 +78,10 @@ static bool hasStepWithSeveralStores(const ComponentModel &component, const Stri
 
 namespace {
 
-/// Maps the declared name of each shared variable that some code uses to whether the code writes it.
+/// The shared variables that some code uses, by declared name. The value is true if the code writes the variable.
 using UsedNames = std::map<std::string, bool>;
 
-/// One component's side of a labeled step.
+/// One component's share of a labeled step, with the shared variables that it uses.
 struct Meeting {
   const ComponentModel *component;
   LabelId label;
@@ -164,8 +164,8 @@ static bool storesOneOf(const Meeting &meeting, const StringSet<> &names) {
   });
 }
 
-/// Returns the bounds and the property that observe whole steps. An invariant without `old` does not, because a
-/// sequence of accesses ends in the same state as the step.
+/// Returns the `bound`s and the property that can distinguish an atomic step from a sequence of single accesses. An invariant
+/// without `old` cannot, because the sequence ends in the same state as the step.
 static std::vector<Watcher> watchersOf(const SystemModel &part, StringRef property, const Model &model) {
   std::vector<Watcher> watchers;
   if (any_of(part.restrictions, std::mem_fn(&Restriction::isBound)))
@@ -217,7 +217,8 @@ bool WholeStepFinder::mayBeOneStep(const Meeting &one, const Meeting &other) con
          (ignoresLabels || labels.covers(one.label, other.label) || labels.covers(other.label, one.label));
 }
 
-/// Counts the halves of the part's steps (before or after the communication) that a partner can affect in one step.
+/// A step of the analyzed part has two halves, before and after its communication. Counts the halves whose accesses can
+/// conflict with those of `partner` within one step.
 ptrdiff_t WholeStepFinder::piecesContestedBy(const Meeting &partner) const {
   auto isContested = [&](const UsedNames &used) { return isContestedBy(used, partner); };
   ptrdiff_t pieces = 0;
@@ -241,8 +242,8 @@ std::string WholeStepFinder::findWithinStep(bool restricts) const {
   return "";
 }
 
-/// Returns true if the step may have another partner with variables. Errs toward true, because the steps of buffers are
-/// not recorded.
+/// Returns true if another component with variables may take part in the step. Errs toward true, because the steps of buffers
+/// are not recorded.
 bool WholeStepFinder::mayMeetOthers(const Meeting &meeting) const {
   auto hasCopies = [&](const InstanceContext &place) {
     return count_if(place.whole->leaves,

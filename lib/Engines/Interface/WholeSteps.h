@@ -23,9 +23,10 @@ constexpr llvm::StringLiteral SkipLetter = "others.skip";
 /// need SkipLetter.
 bool observesStuttering(const ProgramSystem &system);
 
-/// Describes a step of a component outside the part that a sequence of single accesses may be unable to simulate, or
-/// returns an empty string. The analysis is static, so it also reports harmless steps. The property may be empty. If
-/// the interface `restricts` its environment, the sequence must also keep the order of the accesses in the step's code.
+/// An interface's environment makes one shared access at a time. Describes an atomic step of a component outside `part` that
+/// a sequence of such accesses may fail to simulate, or returns an empty string. The analysis is static, so it also reports
+/// harmless steps. `property` may be empty. If the interface `restricts` its environment, the sequence must also keep the
+/// order of the step's accesses.
 std::string describeIndivisibleStep(const SystemModel &part, llvm::StringRef property, const Model &model,
                                     bool restricts);
 

@@ -1,4 +1,4 @@
-//===- tenon/Engines/AssumeGuarantee/ActionNames.h - Names of rules -------===//
+//===- tenon/Engines/AssumeGuarantee/ActionNames.h - Readable labels ------===//
 
 #ifndef TENON_ENGINES_ASSUMEGUARANTEE_ACTIONNAMES_H
 #define TENON_ENGINES_ASSUMEGUARANTEE_ACTIONNAMES_H
@@ -8,11 +8,11 @@
 
 namespace tenon {
 
-/// The two actions that the assume-guarantee rule for simulation adds to a system.
+/// The extra actions that stand for termination and for the choice of initial values in a proof by simulation.
 constexpr llvm::StringLiteral EndAction = "END", InitialChoiceAction = "(initial values)";
 
-/// Returns the report of an assumption about a part of `network`. Plain labels replace the network's synchronization
-/// rules where they are unambiguous.
+/// Returns the report of an assumption about a part of `network`. The assumption's labels are synchronization rules, such
+/// as `lock#1`. The report shows the plain label, `lock`, wherever that is unambiguous.
 AssumptionReport describeAssumptionIn(const Network &network, const Lts &assumption, std::string about);
 
 /// Translates between the synchronization rules of a network and the labels in the source text of an assumption. A rule
@@ -22,14 +22,15 @@ public:
   /// The network must outlive this object. Takes time linear in the number of its rules.
   ActionNames(const Network &network, Lowering &lowering);
 
-  /// Returns a copy of the options in which the given assumptions use rules instead of names, and messages print rules
-  /// by their names. The result refers to this object.
+  /// Returns a copy of the options in which the user's assumptions are relabeled from readable names to synchronization
+  /// rules, and `nameOf` maps the rules back for messages. The result refers to this object.
   VerifyOptions translateToRules(VerifyOptions options) const;
-  /// Returns true if a given assumption in the options uses one of these names rather than only numbered labels.
+  /// Returns true if a user's assumption in the options has a readable name such as `all.ended`, rather than only plain or
+  /// numbered labels.
   bool usesNames(const VerifyOptions &options) const;
   /// Writes the source text of each assumption in `result`, which was found with these options.
   void writeSources(RuleEvidence &result, const VerifyOptions &options) const;
-  /// Returns a copy of the network with these names as its labels, for export.
+  /// Returns a copy of the network whose synchronization rules are relabeled with their readable names, for export.
   Network namedNetwork() const;
 
 private:
@@ -44,7 +45,7 @@ private:
   const Network &network;
   llvm::StringMap<llvm::SmallVector<LabelId, 1>> rules;
   llvm::DenseMap<LabelId, Name> names;
-  std::vector<std::string> explanations; ///< Comment lines that explain the names.
+  std::vector<std::string> explanations; ///< For each readable name, a comment line that explains it in a printed assumption.
 };
 
 } // namespace tenon

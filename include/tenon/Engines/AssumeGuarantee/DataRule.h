@@ -1,4 +1,4 @@
-//===- tenon/Engines/AssumeGuarantee/DataRule.h - The rule with data ------===//
+//===- tenon/Engines/AssumeGuarantee/DataRule.h - Proofs with data --------===//
 //
 // Implements the assume-guarantee rule of Frenkel, Grumberg, Pasareanu and Sheinvald, "Assume, guarantee or repair",
 // 2022, without the repair step.

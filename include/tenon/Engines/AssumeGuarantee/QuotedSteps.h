@@ -15,14 +15,14 @@ namespace tenon {
 /// as an action, like `does.starts`.
 class QuotedSteps {
 public:
-  /// The part must still have its variables, and must outlive this object. Takes time quadratic in its steps.
+  /// `part` must still have its own list of variables, and must outlive this object. Takes time quadratic in its steps.
   QuotedSteps(const Program &part, LabelTable &labels);
 
-  /// Replaces the unprintable steps of `assumption` by their actions, and returns comments that explain them. The part
-  /// must belong to `system`.
+  /// Replaces each unprintable step of `assumption` by a placeholder action such as `does.starts`, and returns source
+  /// comments that explain the placeholders. `system` must contain the part that this object was built from.
   std::string quoteUnprintableSteps(Program &assumption, const ProgramSystem &system) const;
-  /// Returns the step that an action stands for, or null. The mapping depends only on the part, so a saved assumption
-  /// keeps its meaning when the rest of the system changes.
+  /// Returns the step that a placeholder action stands for, or null. The mapping depends only on the part, so a saved
+  /// assumption keeps its meaning when the rest of the system changes.
   const ProgramTransition *stepOf(LabelId action) const { return steps.lookup(action); }
 
 private:

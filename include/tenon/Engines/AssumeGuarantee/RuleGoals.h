@@ -8,9 +8,9 @@
 
 namespace tenon {
 
-/// Creates the engine of an assume-guarantee rule, for safety properties that are processes. The learned asymmetric
-/// rule also accepts arbitrary data (DataRule.h). The options `rule`, `assumption`, `jobs` and `certify` are ignored.
-/// The engine fails with UnsuitableSystem if the rule cannot decompose the system.
+/// Creates the engine of an assume-guarantee rule, for assertions, invariants and property processes. `asym-learn` also
+/// accepts unbounded data (DataRule.h). The options `rule`, `assumption`, `jobs` and `certify` are ignored. The engine
+/// fails with UnsuitableSystem if the rule cannot decompose the system.
 std::unique_ptr<Engine> ruleEngine(Rule rule, VerifyOptions options);
 
 /// Returns true if the system is a single process or component, which no rule can decompose. Shared variables and

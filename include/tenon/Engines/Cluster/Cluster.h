@@ -26,9 +26,9 @@ template <typename Search> struct ClusterSearch {
   std::vector<RankStatistics> rankStatistics; ///< The statistics of each rank.
 };
 
-/// Searches a network on all ranks; call it on rank 0. The findings and counts equal those of searchSafety(). Each rank
-/// uses one thread, and the memory of an uncompressed searchSafety() for its share of the states. Each transition sends
-/// one state vector; building a trace resends those of the levels before its end.
+/// Searches a network on all MPI ranks; call it on rank 0. The findings and counts equal those of searchSafety(). Each
+/// rank uses one thread, and the memory of an uncompressed searchSafety() for its share of the states. One state vector is
+/// sent per transition. Building a trace repeats these messages for all levels before the fault.
 ClusterSearch<SafetySearch> searchOnCluster(Ranks &ranks, const Network &network, const SafetyOptions &options,
                                             const Budget &budget);
 /// Searches programs on all ranks; call it on rank 0. This implements DistributedSearch. Each rank compiles the steps

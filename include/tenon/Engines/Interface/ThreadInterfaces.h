@@ -17,7 +17,7 @@ struct SpawnedThreads {
   const SystemModel *system = nullptr;
   /// The threads, as indices into the system's leaves. All have the same definition.
   std::vector<uint32_t> leaves = {};
-  bool isNamedByUser = false; ///< True if the user has named a single thread, or the system.
+  bool isNamedByUser = false; ///< True if the user has asked about a single thread, such as `Worker[0]`, or has named the system.
 
   const SystemLeaf &first() const { return system->leaves[leaves.front()]; }
 };
