@@ -13,8 +13,7 @@ namespace tenon {
 
 namespace {
 
-/// Evaluates the condition of an `#if` with signed or unsigned 64-bit numbers. `isUsed` is false in an unevaluated
-/// operand.
+/// Evaluates the condition of an `#if` with signed or unsigned 64-bit numbers. The methods' parameter `isUsed` is false within an operand that is not evaluated, such as `x` in `0 && x`.
 class CConditionReader {
 public:
   CConditionReader(llvm::ArrayRef<CToken> tokens, llvm::SMRange directive, DiagnosticEngine &engine)

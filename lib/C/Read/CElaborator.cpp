@@ -65,8 +65,7 @@ CElaborator::Symbol *CElaborator::findInLibrary(llvm::StringRef name) {
   return &libraryGlobals[name];
 }
 
-/// Returns the scope that an `extern` declaration or prototype refers to: the file's own if it declared the name
-/// `static`.
+/// Returns the scope that an `extern` declaration or a prototype of `name` refers to: the current file's scope if the file has declared the name `static`, and otherwise the global scope.
 CElaborator::Scope &CElaborator::linkedScope(llvm::StringRef name) {
   auto own = statics[file].find(name);
   return own != statics[file].end() && own->second.kind != Symbol::Kind::Constant ? statics[file] : globals;
@@ -221,7 +220,7 @@ void CElaborator::checkGlobalSizes() {
       diagnostics.error(variable.range, "the size of the array `" + variable.name + "` is not declared");
     else if (isDefined || variable.isAddressed)
       hasSize(variable.layout, variable.range);
-    else // The variable is unused, but every object needs at least one cell.
+    else // The variable is unused and its struct is incomplete. Give it one `char`, since no object may be empty.
       setType(id, arrayOf(typeFor(ScalarType::character()), 1));
   }
 }
@@ -305,7 +304,7 @@ std::vector<StmtId> CElaborator::defineParameters(const ast::CFunction &declared
   return items;
 }
 
-/// Copies each parameter that needs an object into a local variable, so that calls pass only scalars.
+/// Copies each parameter that must live in memory (a struct, or one whose address is taken) into a local variable, so that calls pass only scalars.
 void CElaborator::copyParameters(std::vector<StmtId> &items) {
   UnitScope scope(*this, None);
   for (VarId &parameter : program.functions[function].parameters) {
@@ -324,7 +323,7 @@ void CElaborator::copyParameters(std::vector<StmtId> &items) {
   }
 }
 
-/// The SV-COMP functions whose call is itself the error. Their bodies matter only when the task is compiled.
+/// The SV-COMP functions whose call is itself the error, whatever their bodies do.
 static constexpr llvm::StringLiteral ErrorFunctions[] = {"reach_error", "__VERIFIER_error", "__assert_fail"};
 
 static bool mentions(const ast::CExpr *expr, llvm::StringRef name) {
@@ -338,8 +337,7 @@ static bool namesFailure(const ast::CStmt *stmt) {
                   namesFailure(stmt->second) || llvm::any_of(stmt->items, namesFailure));
 }
 
-/// Returns the assertion that calling this function stands for regardless of its body, or None. A `__VERIFIER_assert`
-/// whose body already reports the failure needs none.
+/// Returns an assertion to insert at the start of an SV-COMP function, or None: `assert(0)` for `reach_error` and the like, and `assert(c)` for a `__VERIFIER_assert(c)` whose body does not report the failure itself.
 StmtId CElaborator::implicitAssertionOf(const ast::CFunction &declared) {
   bool isError = llvm::is_contained(ErrorFunctions, declared.name.name);
   if (!isError && (declared.name.name != "__VERIFIER_assert" || declared.parameters.size() != 1 ||
@@ -359,7 +357,7 @@ StmtId CElaborator::implicitAssertionOf(const ast::CFunction &declared) {
   }
   if (test == None)
     return None;
-  // Locate the assertion at the body's first statement, where most such bodies fail anyway.
+  // Give the assertion the location of the body's first statement, which is usually the one that reports the error.
   llvm::ArrayRef<const ast::CStmt *> items = declared.body->items;
   StmtId id = add(StmtKind::Assert, items.empty() ? claimed.source.range : items.front()->range);
   program.stmts[id].expr = test;
@@ -424,7 +422,7 @@ void CElaborator::declareAll(const ast::CFile &source) {
   }
 }
 
-/// Makes this the entry function. Its parameters, and the variables that no file defines, get arbitrary values.
+/// Makes `callable` the entry function. Its parameters, and the variables that no file defines, get arbitrary values.
 void CElaborator::makeEntry(Callable &callable) {
   program.entry = callable.id;
   file = callable.file;
@@ -445,7 +443,7 @@ void CElaborator::makeEntry(Callable &callable) {
     return object;
   };
   const std::vector<VarId> parameters = program.functions[program.entry].parameters;
-  // Pass the real arguments, unless the program has no threads and ignores `argv`. Then `argc` is arbitrary.
+  // Give `main` the user's command-line arguments if the program has threads or reads `argv`. Otherwise `argc` is arbitrary.
   bool readsWords =
       firstArgvAccess.isValid() && llvm::any_of(llvm::drop_begin(parameters, !parameters.empty()), isUsed);
   program.takesArguments = (program.hasThreads || readsWords) && callable.declaration.name.name == "main";
@@ -829,7 +827,7 @@ StmtId CElaborator::expressionStatement(const ast::CExpr *expr, llvm::SMRange ra
   }
   if (expr->kind == E::Cast && expr->type.kind == ast::CType::Kind::Void)
     return expressionStatement(expr->operands[0], range);
-  // GCC's headers expand `assert` to a statement expression, so protect it from mutation.
+  // Protect a statement expression from being mutated by a repair, since GCC's headers expand `assert` to one.
   if (expr->kind == E::Block) {
     llvm::SaveAndRestore isFixed(isInAssertion, true);
     return block(expr->body);
@@ -1099,8 +1097,7 @@ ExprId CElaborator::value(const ast::CExpr *expr) {
   return None;
 }
 
-/// Elaborates an integer literal. A node holds mathematical integers only below 2^63, so a larger one is computed from
-/// its half.
+/// Elaborates an integer literal. A constant node holds an int64_t, so under `--int=math` a literal n >= 2^63 is built as `(n / 2) * 2 + n % 2`.
 ExprId CElaborator::integerLiteral(const ast::CExpr *expr) {
   ScalarType type = scalar(expr->type);
   if (!program.isMath || type.isSigned || expr->value <= INT64_MAX)
@@ -1268,7 +1265,7 @@ ExprId CElaborator::arithmetic(Op op, ExprId left, ExprId right, const ast::CExp
   bool isShift = op == Op::ShiftLeft || op == Op::ShiftRight;
   ScalarType type = isShift ? node(left).type : common(left, right);
   bool isComparison = op >= Op::Less && op <= Op::NotEqual;
-  // Shift in the count's width if that is greater, so that the count is not truncated.
+  // If the type of a shift count is wider than the left operand, shift in the wider type, so that the count is not truncated.
   ScalarType wide = type;
   if (isShift)
     wide.width = std::max(wide.width, node(right).type.width);
@@ -1288,7 +1285,7 @@ ExprId CElaborator::binary(const ast::CExpr *expr) {
   return arithmetic(op, left, value(expr->operands[1]), expr);
 }
 
-/// Elaborates an operand of a logical operator, as a separate repair unit if `isUnit`.
+/// Elaborates an operand of `&&`, `||` or `?:` as a truth value. With `isUnit`, the operand is a RepairUnit of its own.
 ExprId CElaborator::operand(const ast::CExpr *expr, bool isUnit) {
   UnitScope scope(*this, isUnit ? newUnit(UnitKind::Operand, expr->source.range) : unit);
   // A string literal is true, as in `assert(c && "why")`.
@@ -1355,7 +1352,7 @@ ExprId CElaborator::sizeOf(const ast::CExpr *expr) {
   ScalarType sizeType{64, false};
   if (int64_t bytes = program.types[type].bytes)
     return number(bytes, sizeType, expr, false);
-  // Where undefined behavior is ignored, an array of negative length has no elements.
+  // A variable-length array with a negative length gets size 0. This matters only if undefined behavior is ignored.
   UnitScope scope(*this, newUnit(UnitKind::Operand, expr->source.range, true));
   auto zero = [&] { return number(0, ScalarType::wide(), &noSource, true); };
   ExprId isNegative = implicit(make(Op::Less, ScalarType::truth(), {}, {}, {size(type, &ObjectType::cells), zero()}));
@@ -1634,8 +1631,7 @@ std::optional<int64_t> CElaborator::fold(ExprId id) const {
   return WordArithmetic::binary(expr.op, expr.type, operands[0], operands[1]);
 }
 
-/// Folds a constant pointer offset. A pointer to no object counts bytes. Any other counts cells, which is valid only
-/// for its object's type.
+/// Folds the addition of a constant index to a constant pointer. An address that points to no object, as in `offsetof`, moves by bytes. A pointer into a global moves by cells (scalar slots), so its type must match the global's layout.
 std::optional<int64_t> CElaborator::foldOffset(const Expr &offset, int64_t pointer, int64_t index) const {
   if (index < 0 || index > MostCells / std::abs(offset.constant))
     return std::nullopt;
@@ -1647,7 +1643,7 @@ std::optional<int64_t> CElaborator::foldOffset(const Expr &offset, int64_t point
     if (TypeId from = node(cast->operands[0]).type.pointee;
         from == None || !program.hasCompatibleLayout(from, base.type.pointee))
       return std::nullopt;
-  // Give up if the cells and the bytes disagree, as when the offset crosses padding or enters the next member.
+  // Give up if moving by cells and moving by bytes reach different places, as when the offset crosses padding or enters the next member.
   TypeId layout = program.variables[objectOf(pointer) - 1].layout;
   int64_t from = cellOf(pointer), to = from + cells;
   if (layout != None && std::min(from, to) >= 0 &&
@@ -1657,7 +1653,7 @@ std::optional<int64_t> CElaborator::foldOffset(const Expr &offset, int64_t point
   return pointer + cells;
 }
 
-/// Like fold(), but mathematical integers do not wrap around.
+/// Like foldConstant(), but under `--int=math` it computes with unbounded integers, which do not wrap around.
 std::optional<llvm::DynamicAPInt> CElaborator::foldExactly(ExprId id) const {
   using Exact = llvm::DynamicAPInt;
   const Expr &expr = node(id);

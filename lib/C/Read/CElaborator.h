@@ -30,7 +30,7 @@ private:
   friend class LibraryLinker;
   using ExprId = seq::ExprId;
   using Op = seq::Op;
-  /// What a name stands for.
+  /// The variable, function or constant that an identifier refers to.
   struct Symbol {
     enum class Kind { Variable, Function, Constant, Bad } kind = Kind::Bad;
     uint32_t id = 0; ///< The variable's ID, or an index into `callables`.
@@ -44,7 +44,7 @@ private:
     ScalarType type;
     std::vector<Symbol> constants;
   };
-  /// The cases of a `switch`, with the nodes that get their values.
+  /// The `case` labels of a `switch`: the constant node that will hold each label's value, and the values seen so far.
   struct Cases {
     llvm::DenseMap<const ast::CStmt *, ExprId> nodes;
     std::set<int64_t> seen;
@@ -54,13 +54,13 @@ private:
     TypeId element = None;
     uint32_t comparison = None;
     bool isUsed = false;
-    std::vector<std::string> targets; ///< The names of the inputs that it takes, in order.
+    std::vector<std::string> targets; ///< The names for the arbitrary inputs that the function reads, in order: `x` for `scanf("%d", &x)`.
     friend auto operator<=>(const Instance &, const Instance &) = default;
   };
   /// A declaration of a function, which is visible only to later code in its file.
   struct Prototype {
     ast::CFunction declaration;
-    size_t file = 0, position = 0; ///< `position` counts the declarations of all functions.
+    size_t file = 0, position = 0; ///< `declarationIndex` numbers all function declarations of the program in source order.
   };
   struct Callable {
     ast::CFunction declaration;
@@ -82,8 +82,8 @@ private:
   };
 
   // Types (CObjects.cpp). These functions return None after reporting an error.
-  /// Resolves a type. Appends statements that compute variable lengths to `items`. If it is null, such lengths are
-  /// errors.
+  /// Resolves an AST type. Appends the statements that compute the lengths of variable-length arrays to `items`. If
+  /// `items` is null, such arrays are errors.
   TypeId resolve(const ast::CType &type, std::vector<StmtId> *items = nullptr);
   TypeId resolvePlain(const ast::CType &type, std::vector<StmtId> *items);
   TypeId resolveArray(const ast::CType &type, std::vector<StmtId> *items);
@@ -109,7 +109,7 @@ private:
   void defineEnum(const ast::CEnum *definition);
   Symbol enumerator(const ast::CConstant &constant, const Symbol *previous);
 
-  // Places and pointers (CObjects.cpp).
+  // Lvalues and pointers (CObjects.cpp).
   static bool isLvalue(const ast::CExpr *expr);
   /// Elaborates an lvalue. With `mayBeEnd`, only its address is needed, so it may lie one past the end of its array.
   std::optional<Place> place(const ast::CExpr *expr, bool mayBeEnd = false);
@@ -134,7 +134,7 @@ private:
     int64_t cell;
     TypeId type;
     ast::CExpr value;
-    int64_t end = 0; ///< One past the last cell of this part and all earlier ones.
+    int64_t end = 0; ///< The end offset, in cells (scalar slots), of the memory that this and all earlier initializers cover.
   };
   using Initializers = llvm::ArrayRef<const ast::CInitializer *>;
   void addPart(InitialPart part, std::vector<InitialPart> &parts) const;
@@ -210,7 +210,7 @@ private:
   ExprId name(const ast::CExpr *expr);
   ExprId cast(const ast::CExpr *expr);
   ExprId numeric(const ast::CExpr *expr);
-  /// Returns the node, or reports an error if it has a floating-point type.
+  /// Returns `id`, or reports an error and returns None if that expression has a floating-point type.
   ExprId integral(ExprId id, const ast::CExpr *expr);
   void noteFloating(ScalarType type, llvm::SMRange where);
   ExprId unary(const ast::CExpr *expr);
@@ -236,8 +236,7 @@ private:
   const ast::CFunction *visiblePrototype(const Callable &callee, const ast::CExpr *call) const;
   bool checkArgumentTypes(const ast::CExpr *call, const Callable &callee, const ast::CFunction *visible);
   TypeId declaredResult(const ast::CFunction *visible);
-  /// Adapt a call that was built for the definition to the result type that a compiler would expect, or report that the
-  /// types disagree.
+  /// These two convert a call's result to the type that a compiler would expect from the declaration visible at the call, or report that this declaration disagrees with the definition. `made` is the elaborated call.
   ExprId adaptToDeclaration(const ast::CExpr *call, ExprId made, uint32_t callee);
   ExprId adaptLibraryCall(const ast::CExpr *call, ExprId made);
   // Calls of the library (CLibraryCalls.cpp).
@@ -290,7 +289,7 @@ private:
   static bool hasEffect(const ast::CExpr *expr);
 
   seq::UnitId newUnit(seq::UnitKind kind, llvm::SMRange range, bool isFixed = false);
-  /// Assigns new nodes to a repair unit for the duration of a scope.
+  /// While this object lives, new expression nodes belong to the given RepairUnit.
   class UnitScope {
   public:
     UnitScope(CElaborator &owner, seq::UnitId unit) : owner(owner), outer(owner.unit) { owner.unit = unit; }
@@ -303,7 +302,7 @@ private:
     seq::UnitId outer;
   };
 
-  /// Discards the nodes that are created during a scope, so that they do not become mutation sites.
+  /// On destruction, removes the expression nodes, repair units and inputs that were created during its lifetime, so that a repair does not try to mutate them.
   class ScratchScope {
   public:
     explicit ScratchScope(Program &program)
@@ -324,7 +323,7 @@ private:
   Diagnostic &error(const ast::CExpr *expr, const llvm::Twine &text) {
     return diagnostics.error(expr->source.range, text);
   }
-  /// Reports an expression that is outside the subset.
+  /// Reports an expression that is outside the supported subset of C.
   void refuse(const ast::CExpr *expr, const llvm::Twine &text) {
     diagnostics.error(ErrorCause::OutsideSubset, expr->source.range, text);
   }
@@ -345,9 +344,9 @@ private:
   seq::UnitId unit = seq::None;
   unsigned loopDepth = 0;
   bool isLibrary = false, isInAssertion = false;
-  const ast::CExpr noSource;                    ///< A placeholder source for nodes that have none.
+  const ast::CExpr noSource; ///< An empty AST node, which gives an empty location to generated expressions.
   llvm::DenseSet<const ast::CExpr *> discarded; ///< The expressions whose values are unused.
-  llvm::DenseSet<const ast::CExpr *> accessed; ///< The addresses that are dereferenced, and so may not be past the end.
+  llvm::DenseSet<const ast::CExpr *> accessed; ///< The `&` expressions whose result is dereferenced, so they may not point one past the end of an array.
   llvm::DenseMap<const ast::CStruct *, TypeId> structs;
   llvm::DenseSet<const ast::CStruct *> definedStructs;
   llvm::DenseSet<TypeId> refusedStructs; ///< The structs with errors, whose uses are not reported again.
@@ -356,14 +355,14 @@ private:
   Cases cases; ///< The cases of the innermost `switch`.
   llvm::DenseMap<const ast::CStmt *, StmtId> labels;
   llvm::StringMap<StmtId> labelsAhead; ///< The labels that a `goto` can reach from here.
-  StmtId switchEnd = None;             ///< Where a `break` goes, unless it leaves a loop.
-  std::vector<StmtId> temporaries;     ///< Declarations for the start of the current function.
-  std::vector<StmtId> literals;        ///< Declarations for the start of the innermost block.
+  StmtId switchEnd = None; ///< The label that a `break` jumps to, or None if the `break` would leave a loop and not a `switch`.
+  std::vector<StmtId> temporaries; ///< The declarations of temporaries, to insert at the start of the current function.
+  std::vector<StmtId> literals; ///< The declarations of compound literals, to insert at the start of the innermost block.
   std::map<VarId, bool> isGlobalDefined;
   Scope libraryGlobals;
   const LibraryExtension *extension = nullptr;
   std::map<std::pair<std::string, Instance>, uint32_t> instances;
-  Instance instance; ///< The instantiation of the current function.
+  Instance instance; ///< The generic parameters of the library function being elaborated.
   bool isOutputObserved = false;
   llvm::ArrayRef<std::string> programArguments;
   const ast::CStmt *valueStatement = nullptr; ///< The last statement of `({ … })`, whose value is needed.
@@ -372,7 +371,7 @@ private:
   /// Calls of undefined functions, each with its caller.
   std::vector<std::pair<FunctionId, ast::CName>> callsWithoutBody;
   llvm::SMRange firstArgvAccess; ///< The first access through a parameter like `argv`.
-  unsigned hidden = 0;           ///< The number of generated variables so far.
+  unsigned hidden = 0;
 };
 
 } // namespace tenon::seq

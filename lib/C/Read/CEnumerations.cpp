@@ -14,7 +14,7 @@ static bool keepsValue(int64_t value, ScalarType from, ScalarType to) {
   return Program::normalize(to, value) == value && (value >= 0 || from.isSigned == to.isSigned);
 }
 
-/// Evaluates an enumerator. Until its enumeration is complete, one that exceeds `int` has the type of its expression.
+/// Evaluates an enumerator. If its value does not fit into `int`, it has the type of its initializer until the enumeration is complete.
 CElaborator::Symbol CElaborator::enumerator(const ast::CConstant &constant, const Symbol *previous) {
   Symbol symbol;
   symbol.kind = Symbol::Kind::Constant;
@@ -38,8 +38,7 @@ CElaborator::Symbol CElaborator::enumerator(const ast::CConstant &constant, cons
   return symbol;
 }
 
-/// Defines an enumeration. It is evaluated only once, although it is visited for each declarator and each elaboration
-/// of an expression.
+/// Defines an enumeration and binds its constants. The same definition may be visited several times, as once for each declarator, but its constants are evaluated only on the first visit.
 void CElaborator::defineEnum(const ast::CEnum *definition) {
   auto [entry, isNew] = enumerations.try_emplace(definition);
   auto &[type, constants] = entry->second;

@@ -17,7 +17,7 @@ namespace {
 /// A declaration or definition outside of functions.
 struct TopLevelItem {
   ArrayRef<CToken *> tokens;
-  SmallVector<StringRef, 2> names = {}; ///< A superset of the names that it declares.
+  SmallVector<StringRef, 2> names = {}; ///< A superset of the names that this item declares.
   bool isFunction = false;              ///< True for a function definition.
   bool isKept = false;
 

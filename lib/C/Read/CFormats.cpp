@@ -73,16 +73,14 @@ static std::string addParameter(FormatFunction &function, const std::string &typ
   return name;
 }
 
-/// Returns the library statement that reports an argument of the wrong kind or width. `position` counts from 1.
+/// Returns C code that reports a format argument of the wrong kind (integer or floating) or width. `position` counts from 1.
 static std::string wrongArgument(size_t position, FormatArgument given, FormatArgument wanted) {
   if (given.isFloat != wanted.isFloat)
     return llvm::formatv("__no_{0}({1});", wanted.isFloat ? "real" : "integer", position);
   return llvm::formatv("__wrong_width({0}, {1}, {2});", position, given.bits, wanted.bits);
 }
 
-/// Returns a C expression for the power of ten of a number's leading digit, given a minimum number of digits. Each
-/// conversion gets its own copy, so that a search can decide its tests by the number's interval instead of enumerating
-/// values.
+/// Returns a C expression for the place value of a number's first printed digit: 100 for 345, or 10000 with `leastDigits` = 5. The comparisons are inlined for each conversion, so that a search can decide them from the number's interval instead of enumerating its values.
 static std::string firstUnitOf(llvm::StringRef number, unsigned leastDigits) {
   constexpr unsigned MostDigits = 20;
   std::string text, zeros(std::max(leastDigits, 1U) - 1, '0');
@@ -122,7 +120,7 @@ FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm:
       std::string number = addParameter(result, c.type(), c.bits);
       std::string style = llvm::formatv("{0} < 0 ? '-' : {1}, {2}, '{3}', {4}, {5}, {6}", number, plus, c.base(),
                                         c.letter == 'X' ? 'A' : 'a', width, precision, c.has('0'));
-      // Use a 32-bit variable where possible, since its digits are much cheaper for the solver.
+      // Hold the magnitude in a 32-bit variable where possible, since computing its digits is then much cheaper for the solver.
       body += llvm::formatv("unsigned {1} size{0} = {0}; if ({0} < 0) size{0} = -size{0};", number,
                             c.bits == 64 ? "long" : "int");
       if (isMath)
@@ -135,7 +133,7 @@ FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm:
       body += llvm::formatv("__put_number(&size{0}, {1});", number, style);
     } else if (c.is('p')) {
       addParameter(result, "void *", 0);
-      body += "__unsupported();"; // An address has no digits. This matters only if the program uses the text.
+      body += "__unsupported();"; // `%p` cannot be printed, since addresses have no numeric value. This code runs only if the program uses the output.
     } else if (c.is('c')) {
       body += llvm::formatv("__pad({0}, 1, ' '); __put({1}); __pad(-({0}), 1, ' ');", width,
                             addParameter(result, "int", 32));
@@ -148,8 +146,7 @@ FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm:
     }
   }
   result.text += ") { __count = 0;";
-  // Check the argument types. An argument that is too wide only loses its upper half, which a repair's tests tolerate.
-  // One that is too narrow has an undefined upper half.
+  // Report arguments that do not match their conversions. A too narrow one has an undefined upper half, and is always reported. A too wide one only loses its upper half, which is tolerated when a repair runs input/output tests.
   for (auto [i, pair] : llvm::enumerate(llvm::zip(given, result.wanted)))
     if (auto [has, wanted] = pair; has.isFloat != wanted.isFloat || (has.bits == 128) != (wanted.bits == 128) ||
                                    (!has.isFloat && wanted.bits == 64 && has.bits < 64 && !has.isPointer))
@@ -190,7 +187,7 @@ struct ScanSet {
     return all;
   }
 
-  /// Returns the set as the arguments of `__is_among`.
+  /// Returns the set as C source for the arguments of the library's membership test `__is_among`.
   std::string arguments() const {
     std::string text;
     for (auto [low, high] : ranges())
@@ -198,8 +195,7 @@ struct ScanSet {
     return "\"" + text + (isInverse ? "\", 0" : "\", 1");
   }
 
-  /// Returns true if some character other than NUL and white space is in the set (`isMember`) or outside it
-  /// (otherwise).
+  /// Returns true if some character other than NUL and white space is in the set, or outside the set if `isMember` is false.
   bool isSomeNonBlank(bool isMember) const {
     std::vector<std::pair<uint8_t, uint8_t>> all = ranges();
     return llvm::any_of(llvm::seq(1, 256), [&](int byte) {
@@ -256,8 +252,7 @@ FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::
   const std::string mayEnd = "if (__is_used() && __ends()) return n ? n : -1;",
                     mayDiffer = "if (__is_used() && nondet_bool()) return n;";
   bool followsBlank = false;
-  // Add a target parameter. Compilers accept an argument of the wrong type, so accept it too and report undefined
-  // behavior.
+  // Adds a parameter for the pointer through which a conversion stores its value. Compilers accept an argument of the wrong type, so accept it too, and report undefined behavior when the function runs.
   auto addTarget = [&](const std::string &type, unsigned bits, bool isFloat = false) {
     size_t position = result.wanted.size() + 1;
     FormatArgument argument = position <= given.size() ? given[position - 1] : FormatArgument();
@@ -298,7 +293,7 @@ FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::
                                 c.letter == 'i' ? 0 : c.base(), most);
       if (c.has('*'))
         fromText += "if (__reads_errno() && (__is_huge || __number > 9223372036854775807)) __unsupported();";
-      // A signed type has one more negative number than positive ones.
+      // Check that the magnitude fits the type. Subtract 1 for a negative number, since a signed type reaches one further below 0 than above.
       store = llvm::formatv("size = __number{1};"
                             "if (__is_huge || ({2})size != size || ({2})size < 0) __too_large({3});"
                             "*{0} = __is_minus ? -__number : __number;",

@@ -32,8 +32,7 @@ ExprId CElaborator::functionPointer(const ast::CExpr *expr) {
   return pointerToCallable(callable, expr);
 }
 
-/// Returns a pointer to a function. Until all functions are defined, `addressTakenFunctions` holds callable indices,
-/// since a global may point to a later function.
+/// Returns a constant that points to a function. Until all functions are defined, `Program::addressTakenFunctions` holds indices into `callables`, since a global's initializer may name a function that has no FunctionId yet.
 ExprId CElaborator::pointerToCallable(uint32_t callable, const ast::CExpr *expr) {
   Callable &callee = callables[callable];
   if (!callee.isDefined && function != None) {

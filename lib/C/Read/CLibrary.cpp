@@ -430,7 +430,7 @@ llvm::StringMap<const ast::CDeclaration *> declarationsIn(llvm::StringRef text) 
 
 const ast::CDeclaration *libraryDeclaration(llvm::StringRef name) {
   using Declarations = llvm::StringMap<const ast::CDeclaration *>;
-  // Parse each text lazily, when one of its words is first requested.
+  // Parse each block of declarations lazily, when a name that occurs in it is first requested.
   static const llvm::StringSet<> plainWords = wordsOf(CLibraryVariables),
                                  threadWords = wordsOf(threadLibraryVariables());
   if (plainWords.contains(name)) {
@@ -476,8 +476,7 @@ llvm::ArrayRef<ast::CExternal> parseLibrary(llvm::StringRef text) {
   return entry->second.items;
 }
 
-/// The unsupported functions: those of C11 without a model, and some deterministic ones of POSIX. A prototype must not
-/// turn them into arbitrary inputs. A `*` matches any suffix.
+/// The unsupported functions, grouped by the start of their error message: those of C11 that Tenon does not model, and some deterministic ones of POSIX. They are rejected even if the program declares them, instead of being taken to return arbitrary values. A `*` matches any suffix.
 static constexpr std::pair<const char *, const char *> RefusedFunctions[] = {
     {"files are", "clearerr fclose feof ferror fgetpos fopen fread freopen fseek fsetpos ftell fwrite remove rename "
                   "rewind tmpfile tmpnam"},

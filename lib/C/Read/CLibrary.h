@@ -13,14 +13,14 @@ std::string libraryText(llvm::StringRef name);
 /// Returns the declaration of a library variable or constant, or null. A program gets only those that it needs.
 const ast::CDeclaration *libraryDeclaration(llvm::StringRef name);
 
-/// Returns the declarations in a text without functions, by the names of their variables and constants.
+/// Parses C source that contains no functions, and maps the name of each variable and enumerator to its declaration.
 llvm::StringMap<const ast::CDeclaration *> declarationsIn(llvm::StringRef text);
 
 /// Parses library code. The result is cached for the process, because a repair reads thousands of versions of a
 /// program.
 llvm::ArrayRef<ast::CExternal> parseLibrary(llvm::StringRef text);
 
-/// An argument after a format: a number with `bits` bits, or a pointer to one. Anything else has 0 bits.
+/// The type of an argument after a `printf` or `scanf` format: a number with `bits` bits, or a pointer to one. For any other type, `bits` is 0.
 struct FormatArgument {
   unsigned bits = 0;
   bool isFloat = false, isPointer = false;
@@ -32,20 +32,17 @@ struct FormatFunction {
   std::string refused;                ///< A conversion that the library does not support, if any.
   bool hasFloat = false;
 };
-/// Generates a function of the `printf` family. `eprintf` is `fprintf` to the standard error, which is discarded. With
-/// `mayTruncate`, an integer that is wider than its conversion is not a fault. With `isForSearch`, the function may
-/// call the library code in lib/C/Clang.
+/// Generates a function of the `printf` family. The name `eprintf` means `fprintf` to the standard error, whose output is discarded. With `mayTruncate`, an integer that is wider than its conversion is not an error. With `isForSearch`, the function may call the extra library code in lib/C/Clang.
 FormatFunction printFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<FormatArgument> given,
                              bool isMath, bool mayTruncate, bool isForSearch = false);
 FormatFunction scanFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<FormatArgument> given);
 
-/// Returns the start of a message on why a function is unsupported, such as `files are`, or an empty string for an
-/// unknown name. POSIX names count only if `mayOwnName` is false.
+/// Returns the start of the error message for an unsupported function, such as "files are" for `fopen`, or an empty string if the name is unknown. With `mayOwnName`, POSIX names like `read` count as unknown, since they may be the program's own.
 llvm::StringRef whyUnsupported(llvm::StringRef name, bool mayOwnName);
 
-/// Splits a text into its functions, by name. Each must begin at the start of a line.
+/// Splits C source into its function definitions, by name. Each definition must begin in the first column.
 llvm::StringMap<std::string> functionsOf(llvm::StringRef source);
-/// Like libraryText(), for threads, atomics and the program's environment (CThreadLibrary.cpp).
+/// Like libraryFunctionSource(), for threads, atomics and the program's environment (CThreadLibrary.cpp).
 std::string threadLibraryText(llvm::StringRef name);
 std::string threadLibraryVariables();
 

@@ -210,7 +210,7 @@ ExprId CElaborator::splitConditionalPrintf(const ast::CExpr *call) {
   llvm::SaveAndRestore outer(discarded);
   if (discarded.contains(call))
     discard(&choice);
-  // Protect the duplicated arguments from mutation, which would change only one copy.
+  // Protect the arguments from being mutated by a repair, since they now exist twice and only one copy would change.
   llvm::SaveAndRestore fixed(isInAssertion, true);
   return conditional(&choice);
 }
@@ -235,8 +235,7 @@ bool CElaborator::findElementType(const ast::CExpr *call, Instance &wanted) {
   return true;
 }
 
-/// Returns the comparison function of a `qsort` call, if it names one of the program's. A direct call can be expressed
-/// in a formula.
+/// Returns the comparison function of a `qsort` call if the argument names one of the program's functions, or None. `qsort` can then call it directly, which the bounded model checker can encode, unlike a call through a pointer.
 uint32_t CElaborator::qsortComparatorOf(const ast::CExpr *call) {
   const ast::CExpr *order = call->operands.size() == 4 ? call->operands[3] : &noSource;
   while (order->kind == Kind::Address || order->kind == Kind::Dereference)
@@ -265,7 +264,7 @@ std::optional<ExprId> CElaborator::libraryCall(const ast::CExpr *expr, TypeId wa
   // Windows programs often end with `system("pause")`, which on Linux is an unknown command.
   if (expr->name == "system" && isLiteral(0) && given[0]->text.equals_insensitive("pause"))
     return functionCall(expr, callableOfLibrary(libraryText("__unknown_command"), {}));
-  // Compilers fold the comparison of two literals, with other result values than the library's.
+  // Use a special version for a call like `strcmp("a", "c")`, since compilers fold it to another value than the library would return.
   if (isLiteral(0) && isLiteral(1))
     if (std::string text = libraryText("__literal_" + expr->name.str()); !text.empty())
       return functionCall(expr, callableOfLibrary(text, {}));
@@ -304,7 +303,7 @@ std::optional<ExprId> CElaborator::libraryCall(const ast::CExpr *expr, TypeId wa
     discard(&call);
   ExprId result = functionCall(&call, callableOfLibrary(text, made));
   discarded.erase(&call);
-  // Convert a generic result to `void *`, as the program expects, unless the program converts it immediately.
+  // If a function like `malloc` returns a typed pointer and the context asks for no type, convert the result to the `void *` that the program expects.
   if (result != None && wanted == None && !isLibrary && !discarded.contains(expr) &&
       llvm::StringRef(text).ltrim().starts_with("struct T *"))
     return convert(result, ScalarType::pointer(intern({})));

@@ -16,7 +16,7 @@ std::string withLinesJoined(llvm::StringRef text) {
   return joined;
 }
 
-/// Returns the offset of the next byte that is not hidden, or the size of the text.
+/// Returns the offset of the first byte after `place` that is not part of a line continuation, or the size of the text.
 static size_t placeAfter(const std::string &text, size_t place) {
   return std::min(text.find_first_not_of(ByteStream::Hidden, place + 1), text.size());
 }
@@ -37,8 +37,7 @@ static size_t skipBlockComment(const std::string &text, size_t place) {
   return placeAfter(text, placeAfter(text, place));
 }
 
-/// Blanks each `#` and comment opener within a literal, or in the rest of the line if there is no `quote`. Returns the
-/// offset after that.
+/// Replaces each `#` and `*` with a blank, up to the closing `quote` or the end of the line, so that none begins a directive or a comment. Returns the offset after the scanned text.
 static size_t blankOpeners(std::string &text, size_t place, std::optional<char> quote) {
   bool isEscaped = false;
   for (place = placeAfter(text, place); place < text.size() && !endsLine(text[place]);
@@ -62,7 +61,7 @@ std::string maskInertDelimiters(std::string text, bool isInDirective) {
     } else if (hasPairAt(text, place, "//")) {
       place = blankOpeners(text, place, std::nullopt);
     } else if (hasPairAt(text, place, "''")) {
-      letter = text[placeAfter(text, place)] = '@'; // Else the lexer would start a literal at the second quote.
+      letter = text[placeAfter(text, place)] = '@'; // Mask the empty literal `''`, or the lexer would start a literal at its second quote.
       ++place;
       beginsLine = false;
     } else if (letter == '"' || letter == '\'') {

@@ -13,13 +13,10 @@
 
 namespace tenon {
 
-/// Hides each backslash that ends a line, with the end of the line (C11 5.1.1.2). GCC and Clang allow blanks between
-/// the two.
+/// Removes line continuations (C11 5.1.1.2) by overwriting each backslash and its line break with bytes that the lexer skips. As in GCC and Clang, blanks may follow the backslash.
 std::string withLinesJoined(llvm::StringRef text);
 
-/// Leaves a `#` only where it begins a directive, and a `/*` only where it begins a comment. Any other `#` becomes a
-/// character that is a token by itself. As in compilers, a quote that is not closed reaches to the end of its line,
-/// which matters in the prose of an `#if 0`. The lines have to be joined.
+/// Overwrites each `#` that does not begin a directive, and each `/*` that does not begin a comment. Such a `#` in code becomes a character that is a token by itself. As in compilers, an unclosed quote extends to the end of its line, which matters for prose within `#if 0`. `text` must come from withLinesJoined().
 std::string maskInertDelimiters(std::string text, bool isInDirective);
 
 } // namespace tenon

@@ -92,7 +92,7 @@ void CElaborator::defineStruct(const ast::CStruct *record) {
       return;
     }
   }
-  // Align locks like pointers, which the real ones contain, although the library sees only integers.
+  // Align a mutex or similar type to 8 bytes. The real type contains pointers, although Tenon's model has only integers.
   if (type.isOpaque && type.bytes > type.alignment)
     type.alignment = 8;
   align(type.alignment);
@@ -111,8 +111,7 @@ void CElaborator::checkAssertion(const ast::CAssertion &assertion) {
           "the static assertion fails" + llvm::Twine(assertion.reason.empty() ? "" : ": ") + assertion.reason);
 }
 
-/// Defines the types of a declaration at its position, since their lengths and constants depend on the names in scope
-/// there.
+/// Defines the structs, enumerations and typedefs of a declaration. This must happen at the declaration, since their array lengths and constants depend on the names in scope there.
 void CElaborator::defineTypes(const ast::CDeclaration &declaration, std::vector<StmtId> *items) {
   checkAssertion(declaration.assertion);
   // A base type such as `typeof(int[n])` must be constant if several declarators share it.
@@ -152,8 +151,7 @@ static bool hasVariableLength(const Program &program, TypeId id) {
          hasVariableLength(program, type.scalar.isPointer() ? type.scalar.pointee : type.element);
 }
 
-/// Returns the type of a `sizeof` or `typeof` operand. C evaluates one of variable length, so it must have no side
-/// effects.
+/// Returns the type of a `sizeof` or `typeof` operand. Rejects an operand that has a variable-length type and may have side effects, since C would evaluate it and Tenon does not.
 TypeId CElaborator::typeOfOperand(const ast::CExpr *expr) {
   TypeId type = typeOf(expr);
   if (hasVariableLength(program, type) && mayHaveEffect(expr))
@@ -233,14 +231,13 @@ TypeId CElaborator::declaredType(const ast::CDeclarator &item, std::vector<StmtI
   return diagnostics.errorCount() == errors ? arrayOf(program.types[type].element, length) : None;
 }
 
-/// Returns the adjusted type of a parameter. Without `items`, this is the type for callers, which need no row lengths.
+/// Returns the type of a parameter after array and function decay. If `items` is null, the inner array dimensions are dropped too, since callers do not need them.
 TypeId CElaborator::parameterType(const ast::CType &type, std::vector<StmtId> *items) {
   if (type.alias || type.kind == ast::CType::Kind::Function) {
     TypeId named = resolve(type);
     return is(named, TypeKind::Array) || is(named, TypeKind::Function) ? typeFor(valueType(named)) : named;
   }
-  // Compilers evaluate an array parameter's length although it decays to a pointer. A constant or another parameter
-  // needs no evaluation.
+  // Evaluate the length in a parameter like `int a[f()]`, as compilers do although the array decays to a pointer. Skip a length that is a constant or another parameter.
   auto isNumber = [&](const ast::CExpr *size) {
     Symbol *symbol = size->kind == Kind::Name ? find(size->name) : nullptr;
     bool isGlobal = symbol && symbol->kind == Symbol::Kind::Variable && program.variables[symbol->id].function == None;
@@ -277,8 +274,7 @@ ScalarType CElaborator::valueType(TypeId type) const {
   return is(type, TypeKind::Array) ? ScalarType::pointer(program.types[type].element) : program.types[type].scalar;
 }
 
-/// Compares two types, ignoring signedness and array lengths. Structs are compared by their members, since each file
-/// has its own.
+/// Returns true if two types are equal except for signedness and array lengths. Structs are compared by their members, since each file has its own TypeId for the same struct.
 bool CElaborator::isCompatible(TypeId a, TypeId b) const {
   const ObjectType &x = program.types[a], &y = program.types[b];
   if (a == b || x.kind != y.kind)
@@ -640,8 +636,7 @@ ExprId CElaborator::valueAs(const ast::CExpr *expr, ScalarType type, bool isCast
 // Initial values
 //===----------------------------------------------------------------------===//
 
-/// Discards the earlier initializers within an object, which a new one overrides without evaluating them. Returns true
-/// if an earlier initializer of an enclosing struct remains.
+/// Removes from `parts` the earlier initializers within the subobject at offset `cell`, since a later one overrides them (C11 6.7.9). Returns true if an earlier initializer of an enclosing struct still covers the subobject.
 bool CElaborator::dropOverriddenParts(TypeId type, int64_t cell, std::vector<InitialPart> &parts) const {
   if (parts.empty() || parts.back().end <= cell)
     return false;
@@ -681,7 +676,7 @@ int64_t CElaborator::flatten(TypeId type, int64_t cell, Initializers &rest, std:
   if (!first->value) {
     rest = rest.drop_front();
     beginAnew();
-    // Accept any all-zero initializer of a lock, since a preprocessed file has that of its own system's layout.
+    // Accept an all-zero initializer of any shape for a mutex or similar type, since a preprocessed file has the initializer for its own system's layout.
     if (info.isOpaque && isAllZero(first))
       return 1;
     Initializers items = first->items;
@@ -702,8 +697,7 @@ int64_t CElaborator::flatten(TypeId type, int64_t cell, Initializers &rest, std:
   return 1;
 }
 
-/// Flattens the initializers of an aggregate. `path` has the first item's remaining designators, if these led here
-/// without braces.
+/// Flattens the initializers of an array or a struct. If nested designators like `.a.b = 1` led here, `path` holds the remaining ones (`.b`).
 int64_t CElaborator::flattenItems(TypeId type, int64_t cell, Initializers &rest, bool isBraced,
                                   std::vector<InitialPart> &parts, llvm::ArrayRef<ast::CDesignator> path) {
   const ObjectType info = program.types[type];
@@ -714,7 +708,7 @@ int64_t CElaborator::flattenItems(TypeId type, int64_t cell, Initializers &rest,
   int64_t most = !isArray ? std::ssize(info.members) : info.length ? info.length : MostCells / step, count = 0;
   for (int64_t i = 0; !rest.empty(); count = std::max(count, ++i), path = {}) {
     const ast::CInitializer *item = rest.front();
-    // A designator refers to the innermost braces, so it ends a list without braces.
+    // A designator is relative to the innermost braces, so it ends the initializers of a subobject whose braces were omitted.
     if (isBraced)
       path = item->designators;
     else if (count > 0 && !item->designators.empty())
@@ -777,8 +771,7 @@ std::vector<ExprId> CElaborator::initialize(VarId variable, const ast::CDeclarat
   std::vector<InitialPart> parts = initialParts(variable, item.initial);
   std::vector<ExprId> steps;
   bool isWhole = parts.size() == 1 && parts[0].type == all.type;
-  // If the list covers all members, the object is not zeroed first. Its padding, and each member before its turn, stay
-  // uninitialized.
+  // Zero the object first only if the initializers leave out some member. Otherwise its padding stays uninitialized, and so does each member until it is assigned.
   int64_t data = bytesWithoutPadding(program, all.type), named = 0, next = 0;
   for (const InitialPart &one : parts)
     if (one.cell >= next) {
@@ -796,7 +789,7 @@ std::vector<ExprId> CElaborator::initialize(VarId variable, const ast::CDeclarat
     ExprId given = valueAs(&one.value, valueType(one.type));
     if (given == None)
       continue;
-    // Mark a string's characters as implicit, since they are not constants in the source.
+    // In `char s[] = "ab"`, mark the nodes of the characters as implicit, since the source has no such integer constants.
     if (one.value.kind == Kind::Integer && !one.value.text.empty())
       implicit(node(given).op == Op::Convert ? node(given).operands[0] : given);
     ast::CExpr text = one.value;

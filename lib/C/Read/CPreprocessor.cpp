@@ -30,8 +30,8 @@ private:
     size_t type = 0;
     llvm::StringRef text;
     SourceSpan source;
-    bool isSpaced = false; ///< True if white space precedes it.
-    bool isFinal = false;  ///< True if it names a macro within that macro's expansion, and so is never expanded.
+    bool isSpaced = false; ///< True if white space precedes the token.
+    bool isFinal = false; ///< True if the token names a macro within that macro's own expansion, so it is never expanded.
 
     bool isName() const { return llvm::isAlpha(text.front()) || text.front() == '_'; }
   };
@@ -42,13 +42,13 @@ private:
     std::vector<llvm::StringRef> parameters;
     bool hasParameters = false, isVariadic = false;
     bool isOpen = false;  ///< True while the macro is being expanded.
-    bool isGiven = false; ///< True if it was defined outside the files, as with `-D`.
+    bool isGiven = false; ///< True if the macro was defined outside the source files, as with `-D`.
     bool isStandard = false;
   };
-  /// The words that remain to be read, in reverse order.
+  /// The tokens that remain to be read, in reverse order.
   struct Pending {
     Words words;
-    /// The macros being expanded, each with the size of `words` at which it ends.
+    /// The macros being expanded, each with the size to which `reversedTokens` has shrunk when its expansion ends.
     std::vector<std::pair<Macro *, size_t>> open;
 
     void closeMacros() {
@@ -107,7 +107,7 @@ private:
   bool isComposed = false; ///< True if the current macro use expands to text that appears nowhere in the source.
   bool isInCondition = false;
 
-  /// The limit on the total expansion, since macros and headers can double the text with each line.
+  /// The limit on the tokens and characters that all macros and headers may produce, since they can double the text with each line.
   static constexpr size_t MostWork = 1'000'000;
   bool mayGrow(size_t words, llvm::SMRange where) {
     if (work > MostWork)
@@ -439,7 +439,7 @@ static std::string asStringLiteral(llvm::StringRef text) {
   return literal + '"';
 }
 
-/// Creates a word that a macro expansion builds, as with `#` or `##`.
+/// Creates a token that a macro expansion builds, as with `#` or `##`.
 CPreprocessor::Word CPreprocessor::made(const std::string &text, const Word &name) {
   isComposed = true;
   if (!mayGrow(text.size(), name.source.range))
@@ -487,7 +487,7 @@ CPreprocessor::Words CPreprocessor::expand(llvm::ArrayRef<Word> words) {
   return result;
 }
 
-/// Reads one word, or one macro use with its complete expansion.
+/// Reads one token, or one macro use with its complete expansion.
 void CPreprocessor::expandNext(Pending &pending, Words &result) {
   auto isNext = [&](llvm::StringRef text) { return !pending.words.empty() && pending.words.back().text == text; };
   do {

@@ -28,8 +28,7 @@ void CElaborator::refuseMissingBodies() {
           .cause = ErrorCause::OutsideSubset;
 }
 
-/// Wraps an exit status in a check, which makes it part of the specification. If `count` is a variable, it holds an
-/// arbitrary `argc`, and only the run with the given arguments is checked.
+/// Wraps an exit status in a call that fails if the status signals an error. Unless `count` is None, that variable holds an arbitrary `argc`, and the status is checked only where `argc` matches the user's command-line arguments.
 ExprId CElaborator::checkedStatus(ExprId status, SMRange place, VarId count) {
   if (fold(status) == 0 || node(status).type != ScalarType::integer() || diagnostics.allows(Warning::ExitStatus, place))
     return status;
@@ -72,8 +71,7 @@ void CElaborator::checkExitStatus() {
       program.exprs[id].operands.front() = status;
     }
   }
-  // Check the `return` statements of `main`, unless the program calls it too, since its result then need not be the
-  // exit status.
+  // Check the values that `main` returns as exit statuses, unless the program calls `main` itself.
   auto isEntry = [&](const Callable &one) { return one.id == program.entry && !one.isCalled; };
   if (entry.name == "main" && entry.resultVariable != None && any_of(callables, isEntry))
     for (StmtId id = 0; id < program.stmts.size(); ++id)

@@ -24,8 +24,7 @@ static ScalarType promotionOf(ScalarType type) {
   return type.width < least.width ? least : type;
 }
 
-/// Returns true if a file sees a header's declarations. A file without any standard header is taken to be written for
-/// Tenon, and sees the whole library. The empty name stands for the predefined macros.
+/// Returns true if a file that includes the headers `included` sees the declarations of `header`. A file without any standard header is assumed to be written for Tenon, and sees the whole library. An empty name in `included` is the entry for the predefined macros.
 static bool seesHeader(const StringSet<> &included, StringRef header) {
   return all_of(included.keys(), [](StringRef name) { return name.empty(); }) || included.contains(header) ||
          (header == "string.h" && included.contains("memory.h")) ||
@@ -140,8 +139,7 @@ ExprId CElaborator::adaptToDeclaration(const ast::CExpr *call, ExprId made, uint
   return None;
 }
 
-/// The library's source has simpler types than the real headers, so this checks only floating-point types and truncated
-/// results.
+/// Checks a library call against the declaration that a compiler sees. Tenon's library has simpler types than the real headers, so only floating-point types and truncated results are checked.
 ExprId CElaborator::adaptLibraryCall(const ast::CExpr *call, ExprId made) {
   if (made == None || isLibrary || caller == None)
     return made;
@@ -157,7 +155,7 @@ ExprId CElaborator::adaptLibraryCall(const ast::CExpr *call, ExprId made) {
   if (visible && visible->hasParameters)
     for (const ast::CDeclarator &formal : visible->parameters)
       passed.push_back(formal.type.kind == ast::CType::Kind::Floating ? formal.type.width : 0);
-  else if (call->operands.size() == node(made).operands.size()) // Skip calls whose stream was dropped.
+  else if (call->operands.size() == node(made).operands.size()) // Skip a call like `fputs`, whose stream argument was removed.
     for (const ast::CExpr *argument : call->operands)
       if (TypeId type = typeOf(argument); type != None)
         passed.push_back(floatWidthOf(promotionOf(valueType(type))));

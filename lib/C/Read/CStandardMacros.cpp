@@ -14,7 +14,7 @@ static void addLimitMacros(std::vector<std::string> &macros, const std::string &
   macros.push_back(llvm::formatv("U{0}_MAX {1}{2}{3}", name, llvm::maxUIntN(width), width >= 32 ? "U" : "", suffix));
 }
 
-/// Adds the macros by which compilers describe an integer type.
+/// Adds the predefined macros that describe an integer type, such as `__INT32_TYPE__` and `__INT32_MAX__`.
 static void addTypeMacros(std::vector<std::string> &macros, const std::string &name, unsigned width, bool isSigned) {
   const char *type = width == 8 ? "char" : width == 16 ? "short" : width == 32 ? "int" : "long";
   macros.push_back(llvm::formatv("__{0}_MAX__ {1}{2}{3}", name, llvm::maxUIntN(width - isSigned),

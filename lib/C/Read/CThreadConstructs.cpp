@@ -72,7 +72,7 @@ std::optional<ExprId> CElaborator::threadCall(const ast::CExpr *expr) {
   uint32_t callable = callableOfLibrary(text, made);
   ast::CExpr withoutStream = *expr;
   dropStream(withoutStream);
-  // If the program's prototype has other parameters, it declares its own function that happens to have this name.
+  // If the call matches the program's prototype but not the library's parameter count, the callee is the program's own function with the same name.
   if (Symbol *own = isLibrary ? nullptr : find(expr->name);
       own && withoutStream.operands.size() != callables[callable].parameters.size() &&
       callables[own->id].declaration.parameters.size() == expr->operands.size())

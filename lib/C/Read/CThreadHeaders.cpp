@@ -105,7 +105,7 @@ enum { thrd_success, thrd_busy, thrd_error, thrd_nomem, thrd_timedout };
 enum { mtx_plain, mtx_recursive, mtx_timed };
 )c";
 
-/// The known headers. Each is listed after those whose types it uses.
+/// The supported headers. A header is listed after the headers whose types it uses.
 static constexpr ThreadHeader ThreadHeaders[] = {
     {"", "", OrderMacros},
     {"stdint.h", "", "", IntegerTypes},
@@ -122,7 +122,7 @@ static constexpr ThreadHeader ThreadHeaders[] = {
     {"stdatomic.h", "stdint.h", "ATOMIC_VAR_INIT(v) (v)\nATOMIC_FLAG_INIT {0}\nkill_dependency(v) (v)", AtomicTypes},
     {"threads.h", "pthread.h", "thread_local _Thread_local\nONCE_FLAG_INIT 0", StandardThreadTypes},
     {"signal.h", "", "", "typedef int sig_atomic_t;"},
-    // Programs often include these without using them.
+    // The following headers are empty. Programs often include them without using them.
     {"fcntl.h"},
     {"sys/stat.h"},
     {"sys/wait.h"},

@@ -9,10 +9,10 @@
 
 namespace tenon {
 
-/// The contents of a header, in addition to standardMacros().
+/// The contents of a standard header that programs with threads use. These add to what standardMacros() returns for it.
 struct ThreadHeader {
   llvm::StringRef name;
-  llvm::StringRef includes = ""; ///< The headers that it includes, separated by blanks.
+  llvm::StringRef includes = ""; ///< The headers that this header includes, separated by blanks.
   llvm::StringRef macros = "";   ///< One macro per line, as the text after `#define`.
   llvm::StringRef declarations = "";
 };
@@ -23,9 +23,7 @@ bool mentionsThreads(const llvm::StringSet<> &headers, llvm::ArrayRef<CToken *> 
 /// Returns the source that declares the types of these headers.
 std::string headerDeclarations(const llvm::StringSet<> &headers);
 
-/// Undoes the header expansion in a preprocessed file, which is recognized by its own declaration of `pthread_t`.
-/// Removes the declarations that are unused or that Tenon provides, and adds Tenon's headers for them. Takes linear
-/// time.
+/// Undoes the expansion of system headers in an already preprocessed file, which is recognized by declaring `pthread_t` itself. Removes the declarations that are unused or that Tenon provides, and adds the matching standard headers to `headers`. Takes linear time.
 void dropExpandedHeaders(std::vector<CToken *> &tokens, llvm::StringSet<> &headers);
 
 } // namespace tenon

@@ -204,8 +204,7 @@ int pthread_setspecific(unsigned key, void *value) {
 }
 )c";
 
-/// The source of the lock functions. A deadline matters only if the call would block. `busy` is the error that the call
-/// returns in that case, or 0 if it waits.
+/// The C source of the lock functions. A deadline matters only if the call would block. The parameter `busy` is the error code to return instead of blocking, such as EBUSY, or 0 to block.
 static constexpr StringLiteral LocksSource = R"c(
 int __thread_is_time(long *time) { return *time, time[1] >= 0 && time[1] <= 999999999; }
 int __thread_timed(int result, long *deadline) {
@@ -381,8 +380,7 @@ int pthread_rwlock_unlock(int *l) {
 }
 )c";
 
-/// The source of the functions that wait. The sleep primitives count an object's sleepers in its first `int`. A
-/// destroyed object has 0 there, and DESTROYED in its second `int`.
+/// The C source of the functions that wait, as on a condition variable. The first `int` of such an object counts the threads that sleep on it. A destroyed object has 0 there, and DESTROYED in its second `int`.
 static constexpr StringLiteral WaitingSource = R"c(
 int pthread_condattr_setclock(int *attributes, int clock) {
   return __thread_change(attributes), clock == 0 || clock == 1 ? 0 : EINVAL;
@@ -748,8 +746,7 @@ static std::string atomicOperations() {
   return text;
 }
 
-/// Generates the groups of functions that share one body. Most do nothing, since any thread may be delayed anywhere
-/// anyway.
+/// Generates the source of the functions that share their body with others, such as fences and yields. Most do nothing, since the scheduler may delay any thread anywhere anyway.
 static std::string uniformFunctions() {
   static constexpr std::pair<const char *, const char *> Groups[] = {
       {"(void) { return 0; }", "__sync_synchronize __builtin_ia32_pause"},

@@ -47,7 +47,7 @@ public:
   CTokenBuffer(llvm::StringRef text, const CSurroundings &surroundings, ast::AstContext &context,
                DiagnosticEngine &diagnostics);
 
-  bool hasErrors() const { return isIncomplete; } ///< True if tokens were left out.
+  bool hasErrors() const { return isIncomplete; } ///< True if an error in preprocessing has left tokens out.
 
   bool hasThreads() const { return usesThreads; }
   const llvm::StringSet<> &standardHeaders() const { return headers; }

@@ -59,8 +59,7 @@ private:
     scopes.push_back(std::move(names));
     return llvm::scope_exit([this] { scopes.pop_back(); });
   }
-  /// Enters a nesting level. Skips to the end at a depth that the parser rejects anyway, so that the stack cannot
-  /// overflow.
+  /// Increments the nesting depth for the lifetime of the result. At a depth that the parser rejects anyway, it skips to the end of the file, so that the stack cannot overflow.
   llvm::SaveAndRestore<size_t> descend() {
     if (depth > size_t(10) * MaxNesting)
       rest = rest.take_back();
@@ -84,8 +83,7 @@ private:
                C::AtomicOf, C::Typeof, C::Struct, C::Union, C::Enum});
   }
 
-  /// Skims declaration specifiers, and returns true if they include `typedef`. A name after a type is a declarator,
-  /// even if it is a type name.
+  /// Skips declaration specifiers, marking the type names among them, and returns true if they include `typedef`. In `int T;`, `T` is the declared name even if it names a type.
   bool specifiers() {
     auto nested = descend();
     bool isTypedef = false;
@@ -175,7 +173,7 @@ private:
     take({C::Semicolon});
   }
 
-  /// Skims a pair of brackets of any kind, if one begins here.
+  /// Skips a pair of brackets of any kind and marks the type names within. Returns false if no bracket opens here.
   bool brackets() {
     auto nested = descend();
     bool isRound = at({C::LeftParen});
@@ -205,7 +203,7 @@ private:
     }
   }
 
-  /// Skims a substatement, which has its own scope even without braces.
+  /// Skips a substatement and marks its type names. It has its own scope even without braces.
   void innerStatement() {
     auto scope = openScope();
     while (at({C::Identifier}) && rest[1]->type == C::Colon)

@@ -27,8 +27,7 @@ llvm::ArrayRef<MathFunction> mathFunctions() {
   return Functions;
 }
 
-/// Rounds a result to its type. A `double` has over twice the digits of a `float`, so double rounding is harmless for +
-/// - * and /.
+/// Rounds a `double` result to `type`. Rounding twice is harmless for the four basic operators, since a `double` has over twice the digits of a `float`.
 static int64_t roundedTo(ScalarType type, double real) {
   return bitsOf(type.width == 32 ? static_cast<float>(real) : real);
 }

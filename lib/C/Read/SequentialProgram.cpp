@@ -26,7 +26,7 @@ bool Program::takesInput() const {
 }
 
 const Program &Program::readingToSearch() const {
-  // Clang's version has fixed arguments, and cannot express arbitrary variables or strings.
+  // The version read by Clang has fixed command-line arguments, and cannot express arbitrary variables or strings.
   bool prefersSecond =
       secondReading && !clangBytecode && !hasArbitraryVariables() && secondReading->takesArguments == takesArguments;
   return prefersSecond ? *secondReading : *this;
@@ -164,7 +164,7 @@ std::string Program::cellName(const Variable &variable, int64_t cell) const {
       continue;
     }
     id = types[id].element;
-    // If a row has a variable length, use index 0 and count the elements from the first row.
+    // If an inner array has a variable length, its size is unknown here, so print `a[0][n]` with n counted from the start of `a`.
     int64_t step = types[id].cells;
     name += "[" + std::to_string(step ? cell / step : 0) + "]";
     cell = step ? cell % step : cell;

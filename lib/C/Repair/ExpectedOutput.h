@@ -7,8 +7,7 @@
 
 namespace tenon::seq {
 
-/// Compares output with the expected text while it is printed. Unless `isExact`, trailing blanks and trailing empty
-/// lines are ignored.
+/// Compares a program's output with the expected text, one character at a time as it is printed. Unless `comparesAllWhiteSpace`, trailing blanks and trailing empty lines are ignored.
 struct OutputMatcher {
   llvm::StringRef rest;
   bool isExact;

@@ -16,7 +16,7 @@ namespace tenon::seq {
 
 namespace {
 
-/// Generates the edits. Locations are StringRefs into the files, and an edit outside all files is dropped.
+/// Walks the syntax trees and proposes MistakeEdits. A source location is a StringRef into a file's text, and an edit outside all files is dropped.
 class MistakeEditor {
 public:
   MistakeEditor(const CFrontend &frontend, ArrayRef<const ProgramTest *> failing, const MutationOptions &options);
@@ -175,8 +175,7 @@ std::string MistakeEditor::lineBreak(StringRef place) const {
   return lineBefore(place).take_while(isSpace).str();
 }
 
-/// Returns a statement with its preceding line break and indentation if it is alone on its line, and otherwise
-/// unchanged.
+/// Extends a statement's text over the preceding line break and indentation if the statement is alone on its line, so that deleting it leaves no empty line.
 StringRef MistakeEditor::withBlanks(StringRef statement) const {
   StringRef before = lineBefore(statement);
   bool isAlone = !before.empty() && before.trim().empty() && StringRef("\r\n").contains(*statement.end());
@@ -203,7 +202,7 @@ void MistakeEditor::add(Rarity rarity, Changes changes) {
     if (fileOf(place) != file)
       return;
     auto offset = static_cast<size_t>(place.begin() - file->text.begin());
-    // Skip duplicates, since a location in a macro occurs once for each use.
+    // Skip a replacement that overlaps the previous one, since a location in a macro's definition occurs once for each use.
     if (place != to && (edit.parts.empty() || offset >= edit.parts.back().offset + edit.parts.back().length))
       edit.parts.push_back({offset, place.size(), std::move(to)});
     if (!isWithin(place, branchText))
@@ -213,7 +212,7 @@ void MistakeEditor::add(Rarity rarity, Changes changes) {
     edits.push_back(std::move(edit));
 }
 
-/// Proposes replacing one word. A misunderstanding affects all its occurrences, so they are also replaced together.
+/// Proposes replacing one token. Also records it for an edit that makes the same replacement everywhere, since a programmer may repeat a mistake.
 void MistakeEditor::replaceWord(Rarity rarity, StringRef place, const Twine &to) {
   add(rarity, place, to);
   if (isEditing && rarity <= Occasional)
@@ -354,7 +353,7 @@ void MistakeEditor::enlarge(const Node *size) {
     visit(size, Role::Value);
 }
 
-/// Returns true if one of the names affects the type of the expression.
+/// Returns true if the expression's type depends on the type of one of the named variables, members or functions.
 bool MistakeEditor::mentions(const Node *node, ArrayRef<StringRef> names) {
   if (is_contained({Kind::Name, Kind::Call, Kind::Member}, node->kind))
     return is_contained(names, node->name);
@@ -386,7 +385,7 @@ void MistakeEditor::widen(Rarity rarity, ArrayRef<std::pair<StringRef, StringRef
   add(rarity, changes);
   if (toReal)
     return;
-  // Widen characters in a separate edit, because most of them are not used as numbers.
+  // Widen `char` variables in a separate edit, because most of them are not used as numbers.
   Changes characters;
   for (StringRef type : make_first_range(declared))
     if (is_contained({"char", "signed char", "unsigned char"}, type))
@@ -495,7 +494,7 @@ void MistakeEditor::change(const Statement *statement) {
   }
 }
 
-/// Proposes swapping two adjacent statements, or moving one across the other's brace.
+/// Proposes edits for two adjacent statements: swapping them, or moving one into the body of the other.
 void MistakeEditor::neighbors(const Statement *first, const Statement *second) {
   if (isClaim(first->expr) || isClaim(second->expr))
     return;
@@ -518,7 +517,7 @@ void MistakeEditor::neighbors(const Statement *first, const Statement *second) {
   }
 }
 
-/// Proposes statements that may be missing after this one.
+/// Passes to `insert` the statements that may be missing after `statement`, such as `break;` or `x = 0;`.
 void MistakeEditor::insertions(const Statement *statement, function_ref<void(Rarity, const std::string &)> insert) {
   if (!isEditing)
     return;
@@ -850,8 +849,7 @@ void MistakeEditor::value(const Node *node, Role role) {
   }
 }
 
-/// Returns conditions to add. Those most often forgotten are the smallest case, and tests that the program makes
-/// elsewhere.
+/// Returns the conditions that an edit may add: the comparisons that the program makes elsewhere, and tests of each variable against small values, like `n == 0`.
 std::vector<std::string> MistakeEditor::newConditions() const {
   std::vector<std::string> result(conditions.begin(), conditions.end());
   for (StringRef name : names(false))
@@ -869,7 +867,7 @@ void MistakeEditor::condition(const Node *node) {
       add(Occasional, back(place), test);
   std::string factor = text(node->mark.origin) == "||" ? tight(node) : place.str();
   auto combine = [&](Rarity rarity, const Twine &other) {
-    // Put the new condition first if it may guard an index or a divisor.
+    // Put the new condition first if the old one has a subscript or a division, which the new one may have to guard.
     add(rarity, place,
         place.find_first_of("[/") == StringRef::npos ? factor + " && " + other : other + " && " + factor);
     add(rarity, place, place + " || " + other);
@@ -877,7 +875,7 @@ void MistakeEditor::condition(const Node *node) {
   for (const std::string &other : newConditions())
     combine(Invented, other);
   SetVector<StringRef> scalars = names(false);
-  // One of several symmetric cases may be missing.
+  // Add the same comparison with two variables exchanged, as `a > c` beside `a > b`, since a symmetric case may be missing.
   if (isComparison(node))
     for (StringRef a : matches(identifier, place))
       for (StringRef b : scalars) {

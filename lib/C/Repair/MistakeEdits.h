@@ -8,20 +8,20 @@
 
 namespace tenon::seq {
 
-/// The start of an `if` or a loop, and the value of its condition.
+/// One branch of an `if` or a loop: the statement's start in the source, and the value (0 or 1) of its condition.
 using TakenBranch = std::pair<const char *, unsigned>;
 
 /// An edit that undoes a possible mistake of the programmer. The result need not be a valid program.
 struct MistakeEdit {
-  /// How rare the mistake is. Each mutation level enables two more of these.
+  /// How rare the mistake is. Mutation level n allows the edits with a rarity of at most 2n.
   enum Rarity : unsigned { Typical = 1, Common, Occasional, Rare, Invented, SpecialCase };
   Rarity rarity;
   size_t file;
   std::vector<SourceEdit> parts;
-  TakenBranch branch; ///< The edit affects only runs that take this branch. Null if there is none.
+  TakenBranch branch; ///< The edit affects only runs that take this branch. Its pointer is null if the edit lies in no single branch.
 };
 
-/// Returns all edits of the mutation level, sorted by rarity. The failing tests suggest numbers and words.
+/// Returns all edits that the mutation level in the options allows, the most common first. Replacement numbers and words are also taken from the failing tests.
 std::vector<MistakeEdit> proposeMistakeEdits(const CFrontend &frontend, llvm::ArrayRef<const ProgramTest *> failing,
                                              const MutationOptions &options);
 

@@ -8,7 +8,6 @@ using namespace llvm;
 
 namespace tenon::seq {
 
-/// More samples than this together give no better blocking clauses.
 constexpr size_t MostReasons = 4;
 
 /// A formula and runs on it.

@@ -12,7 +12,7 @@ namespace tenon::seq {
 
 namespace {
 
-/// The call graph of the program's own functions, and what they modify.
+/// The call graph of the user's functions, and which of them write to memory other than their own locals.
 class FunctionUses {
 public:
   explicit FunctionUses(const Program &sequential) : program(sequential), calls(sequential.functions.size()) {
@@ -20,7 +20,7 @@ public:
       visit(program.functions[current].body);
   }
 
-  /// Returns the entry function, followed by all that it can call without entering the `avoided` ones.
+  /// Returns the entry function, followed by all functions that it can reach without calling one in `avoided`. Calls within assertions and assumptions count only with `throughClaims`.
   SetVector<FunctionId> reached(ArrayRef<FunctionId> avoided, bool throughClaims) const {
     SetVector<FunctionId> result;
     result.insert(program.entry);
@@ -67,8 +67,7 @@ private:
 
 } // namespace
 
-/// Returns true if a name marks a reference solution. In `ref_count` or `get_expected` the word may mean something
-/// else, so such a name counts only if a function without the word exists too.
+/// Returns true if a function's name marks it as a reference solution, like `sort_correct`. A name like `ref_count` may mean something else, so it counts only if a function `count` exists too.
 static bool isNamedAsReference(const Program &program, StringRef name) {
   std::string words = convertToSnakeFromCamelCase(name);
   auto [first, afterFirst] = StringRef(words).split('_');
@@ -98,8 +97,7 @@ ReferenceFunctions findReferences(const Program &program, const MutationOptions 
   }
   ReferenceFunctions result;
   result.isGuess = named.empty();
-  // Do not guess if all calls are in assertions, which then also call the tested code, or if the user has protected a
-  // function.
+  // No function is named like a reference solution, so the guess would be those that only assertions call. Do not guess if that is all of them, since the tested code is then among them, or if the user has protected a function.
   if (result.isGuess && (working.size() == 1 || any_of(drop_begin(all), isFixed)))
     return result;
   SetVector<FunctionId> rest = uses.reached(result.isGuess ? claimed : named, true);

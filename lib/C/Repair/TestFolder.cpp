@@ -14,7 +14,7 @@ using namespace llvm;
 namespace tenon::seq {
 
 static constexpr StringLiteral InputWords[] = {"in", "inp", "input", "inputs", "stdin"};
-/// The words that mark an expected output, by priority. An `x.out` beside an `x.ans` is only the output of some run.
+/// The words in a path that mark an expected output, the most reliable first. If both `x.ans` and `x.out` exist, the latter is probably just the output of some run.
 static constexpr StringLiteral OutputWords[] = {"ans", "answer", "answers", "expected", "exp",   "ok",
                                                 "sol", "out",    "output",  "outputs",  "stdout"};
 
@@ -33,20 +33,20 @@ struct TestFile {
   }
 
   std::string path, extension;
-  std::string pattern;            ///< The path with `*` for each word that can stand for input or output.
+  std::string pattern; ///< The path with `*` for each of the InputWords and OutputWords, such as `test3.*` for `test3.in`.
   std::vector<std::string> words; ///< The words that `*` replaces in `pattern`, in lower case.
 };
 
-/// Two files whose paths differ only in that one has words for output where the other has words for input.
+/// An input file and an output file whose paths differ only in words like `in` and `out`, such as `1.in` and `1.out`.
 struct TestFilePair {
-  /// How uncertain a pairing is, since such a word may also be part of a test's name. The least uncertain pair wins.
+  /// How uncertain a pairing is, since a word like `in` may also be part of a test's own name. The smallest value wins.
   struct Doubt {
     size_t inputWords = 0, keptWords = 0, firstChange = SIZE_MAX;
     auto operator<=>(const Doubt &) const = default;
   };
   std::string input, output;
   Doubt doubt;
-  ptrdiff_t wordRank = 0; ///< The position in OutputWords.
+  ptrdiff_t wordRank = 0; ///< The index in OutputWords of the word that marks the output file.
 };
 
 } // namespace

@@ -34,7 +34,7 @@ public:
 
 class TestSearch {
 public:
-  /// In `allTests`, the generated tests must follow the given ones.
+  /// In `allTests`, the generated tests must come after the user's.
   TestSearch(CFrontend &frontend, ArrayRef<ProgramTest> allTests, bool isExactOutput,
              const ReadingOptions &readingOptions, const MutationRepairOptions &repairOptions, const Budget &runBudget)
       : original(frontend), files(sourceFilesOf(frontend)), tests(allTests), given(tests.take_until(isVaried).size()),
@@ -55,26 +55,26 @@ private:
 
     bool passes() const { return outcome.kind == Outcome::Kind::Finished && missing == 0; }
     bool needsMoreSteps() const { return outcome.kind == Outcome::Kind::StepsExhausted && !outcome.lacksMemory; }
-    /// Returns true if Tenon cannot follow the run, through no fault of the program.
+    /// Returns true if the run ended at a limit of Tenon, such as its memory, so the program may still be correct.
     bool isUndecided() const { return outcome.kind == Outcome::Kind::BoundReached || outcome.lacksMemory; }
     bool isUnfinished() const {
       return needsMoreSteps() || isUndecided() || outcome.kind == Outcome::Kind::StackOverflow;
     }
     bool fails() const { return !passes() && !isUndecided(); }
   };
-  /// How the version that is being edited behaves on the tests.
+  /// The test results of the program version to which edits are applied.
   struct Baseline {
     std::vector<Trial> trials;
     std::vector<uint64_t> steps; ///< The initial step limit of a candidate for each test.
-    /// The given tests, then the generated ones. Each group starts with the last to refute a candidate.
+    /// The order in which to run the tests: the user's, then the generated ones. Within each group, a test that rejects a candidate moves to the front.
     std::vector<size_t> order;
     std::vector<const ProgramTest *> failing;
-    DenseSet<TakenBranch> missed; ///< The branches that some failing test does not take.
+    DenseSet<TakenBranch> missed; ///< The branches that some failing test never takes, so an edit within them cannot fix it.
   };
   enum class Answer { Passes, Fails, Unfinished };
 
   static constexpr uint64_t FewSteps = 20'000, MostSteps = 200'000'000, Patience = 50;
-  /// The number of versions that get a further edit, and the default number of repairs to show.
+  /// The number of repairs to show if the user does not choose one.
   static constexpr size_t Promising = 6, Shown = 5;
   static constexpr size_t Compared = 50; ///< The most repairs to rank, since weak tests allow any number.
 
@@ -105,7 +105,7 @@ private:
   CFrontend &original;
   std::vector<SourceFile> files;
   ArrayRef<ProgramTest> tests;
-  size_t given; ///< The number of tests that were given rather than generated.
+  size_t given; ///< The number of the user's tests, which precede the generated ones.
   bool isExact;
   size_t oddities;
   const ReadingOptions &reading;
@@ -113,7 +113,7 @@ private:
   const Budget &budget;
   TestRepairResult result;
   std::vector<Version> repairs;
-  std::vector<Version> oddRepairs; ///< Repairs that add suspicious code, used only if there are no others.
+  std::vector<Version> oddRepairs; ///< Repairs that add code a compiler would warn about, used only if there are no others.
   std::set<uint64_t> examined, measured;
   bool hasLackedMemory = false; ///< True if a possibly correct candidate ran out of memory.
   Stopwatch watch;
@@ -134,7 +134,7 @@ TestSearch::Trial TestSearch::attempt(Runner &runner, const ProgramTest &test, u
   OutputMatcher matcher{isExact ? test.exactOutput : test.output, isExact};
   Trial trial{runner.run({}, runOptions(test.input, steps, std::ref(matcher)), Substitution(), {}, observer)};
   trial.missing = matcher.rest.size();
-  // Tolerate rounding differences on generated tests, whose inputs were not chosen to make correct formulas agree.
+  // Tolerate rounding differences on a generated test, since two correct programs may round differently on its input.
   if (trial.outcome.kind == Outcome::Kind::WrongOutput && isVaried(test) && !isExact &&
       StringRef(test.output).contains('.')) {
     uint64_t left = 2 * steps;
@@ -188,8 +188,7 @@ TestSearch::Baseline TestSearch::survey(const Program &program) {
   return baseline;
 }
 
-/// Returns the output of a run, or nothing unless it finishes normally within half of `steps`. Subtracts the steps
-/// used.
+/// Runs the program on `input`, and returns its output if it finishes normally within half of `steps`. Subtracts the steps taken from `steps`.
 std::optional<std::string> TestSearch::outputOf(Runner &runner, StringRef input, uint64_t &steps) const {
   std::string output;
   Outcome outcome = runner.run({}, runOptions(input, steps / 2, appendingTo(output)));
@@ -257,8 +256,7 @@ TestSearch::Version TestSearch::edited(Version version, const MistakeEdit &edit)
   return version;
 }
 
-/// Runs a candidate on the tests. Many candidates never terminate, so only one that fixes some test and fails none gets
-/// a long run.
+/// Runs a candidate on the tests, and records it as a repair if it passes all. Many candidates never terminate, so a test that hits its step limit is rerun with a higher one only if the candidate has fixed another test and failed none.
 TestSearch::Answer TestSearch::examine(const Version &version, Baseline &baseline, uint64_t patience) {
   std::unique_ptr<CFrontend> frontend = read(version);
   if (!frontend)
@@ -295,7 +293,7 @@ TestSearch::Answer TestSearch::examine(const Version &version, Baseline &baselin
 
 void TestSearch::search(const Version &base, ArrayRef<MistakeEdit> edits, Baseline &baseline) {
   result.statistics.mutations += edits.size();
-  // Stop at edits that are much rarer than a known repair, since they would not rank among the best.
+  // Stop once the edits are much rarer than those of a known repair, since their repairs would not rank among the best.
   auto isOver = [&](unsigned rarity) {
     return isLate() || repairs.size() >= std::max(Compared, options.maxRepairs) ||
            (!repairs.empty() &&
@@ -320,7 +318,7 @@ void TestSearch::search(const Version &base, ArrayRef<MistakeEdit> edits, Baseli
               isUnmeasured && version.rarity == MistakeEdit::Typical ? Patience * Patience : Patience);
 }
 
-/// Adds the versions that do better than the base, one for each distinct behavior on the tests.
+/// Adds the edited versions of `base` whose test results are new to `best`, and keeps only the highest scoring ones there, as bases for a further edit.
 void TestSearch::keepPromising(const Version &base, ArrayRef<MistakeEdit> edits, const Baseline &baseline,
                                std::vector<Version> &best) {
   constexpr size_t MostTests = 20;
@@ -371,7 +369,7 @@ void TestSearch::rank() {
   constexpr size_t Inputs = 100;
   if (repairs.empty())
     repairs = ArrayRef(oddRepairs).take_front(options.maxRepairs == 1 ? 1 : std::max(Compared, options.maxRepairs));
-  // Generate inputs to tell the repairs apart. Any one repair shows the input format.
+  // Generate inputs on which the repairs may differ. The first repair acts as the reference that reveals the input format.
   std::vector<ProgramTest> varied;
   if (repairs.size() > 1)
     varied = generateTests(read(repairs.front())->program(), tests.take_front(given), {Inputs, reading.checkUndefined},
@@ -467,8 +465,7 @@ Expected<TestRepairResult> repairByTests(CFrontend &frontend, ArrayRef<ProgramTe
   bool isRight = !result.failing && !result.differing;
   if (!isRight && (result.repairs.empty() || result.repairs.front().lines.size() > 1))
     return result;
-  // The exercise may rule out inputs beyond the range of the tests, so they count only if a single edit handles them
-  // too. A program that is correct so far gets no edit that only adds a special case.
+  // Also try inputs outside the value ranges of the tests. The exercise may rule these out, so use the result only if a single edit passes them too. If the program has passed everything so far, allow only common edits, and none that adds a special case.
   require(Beyond, true);
   TestRepairResult wider = search(frontend, isRight ? CommonEdit : AnyEdit, 1);
   if (isRight && wider.differing)

@@ -26,7 +26,7 @@ namespace tenon::seq {
 
 namespace {
 
-/// The call that reads a word, the position among the words of that call, and whether the word is a sign like `+`.
+/// The role of a word (a token of the test input): the call that reads it, its position among the words that this call reads, and whether it is a symbol like `+`.
 using WordKind = std::tuple<ExprId, size_t, bool>;
 
 struct InputWord {
@@ -36,13 +36,13 @@ struct InputWord {
   std::optional<double> number = {};
 };
 
-/// How the program reads one input, and the outcome of that run.
+/// One test input, split into the words that the program read, with the output and outcome of that run.
 struct InputReading {
   std::string input, output = {};
   Outcome outcome = {};
   std::vector<InputWord> words = {}; ///< The words that the program read.
-  size_t end = 0;                    ///< The offset at which the last of these words ends.
-  size_t endings = 0;                ///< The number of calls that hit the end of the input.
+  size_t end = 0; ///< The offset in `input` at which the last word that was read ends.
+  size_t endings = 0;
 };
 
 class InputWatcher final : public RunObserver {
@@ -89,11 +89,10 @@ private:
   SmallVector<ExprId> calls;
 };
 
-/// Properties of a word. A number may give the length of a list or a word, and exercises often promise an order between
-/// two numbers or within a list.
+/// Properties of a number in a test input. A generated number may only have those that occur in the user's tests. So a number that always gives the length of a list still does, and a list that is always sorted stays sorted.
 enum WordTrait : unsigned { NoCount = 1, NoLength = 2, Above = 4, Below = 8, Rising = 16, Falling = 32 };
 
-/// The values and properties that one kind of word has in the tests.
+/// The values and properties that the input words of one WordKind have in the user's tests.
 struct WordRange {
   std::vector<std::string> words;
   double least = HUGE_VAL, most = -HUGE_VAL;
@@ -197,7 +196,7 @@ bool TestVariation::fits(const InputReading &reading) const {
 
 std::string TestVariation::otherNumber(const InputReading &base, const InputWord &word, const WordRange &range) {
   constexpr double Small = 10;
-  // Even a wide range has negative numbers only if the tests have some, since most exercises rule them out.
+  // Even beyond the range of the tests, generate negative numbers only if the tests have some, since most exercises rule them out.
   double least = exceedsTestRanges ? std::min(2 * range.least, 0.0) : range.least;
   double most = exceedsTestRanges ? std::max(2 * range.most, Small) : range.most;
   double unit = std::pow(10, -double(range.decimals)), step = unit * (double(below(3)) - 1);
@@ -265,7 +264,7 @@ std::vector<ProgramTest> generateTests(const Program &program, ArrayRef<ProgramT
   for (size_t i = 0; given && i < AttemptsForTest * options.count && result.size() < options.count && goesOn(); ++i) {
     const InputReading &base = bases[variation.below(i % 2 ? bases.size() : given)];
     InputReading reading = read(variation.varied(base), steps);
-    // Drop the words that a smaller count left unread, which yields a valid shorter list.
+    // If a mutated count made the program read fewer words, drop the unread ones, so that the list matches its count.
     if (std::string cut = reading.input.substr(0, reading.end) + base.input.substr(base.end); cut != reading.input)
       reading = read(cut, steps);
     if (reading.outcome.kind != Outcome::Kind::Finished || reading.endings != base.endings ||

@@ -15,8 +15,7 @@ struct VariationOptions {
       false; ///< If true, numbers and words may leave the range and order that they have in the tests.
 };
 
-/// Generates tests by varying the inputs of tests that the program passes, and takes the expected outputs from the
-/// program. Drops inputs on which it fails or takes too long. The shortest come first.
+/// Generates tests by mutating the inputs of `tests`, with the output of `program` as the expected output. Drops inputs on which the program fails or takes too long. Returns the tests with the shortest input first.
 std::vector<ProgramTest> generateTests(const Program &program, llvm::ArrayRef<ProgramTest> tests,
                                        const VariationOptions &options, const Budget &budget);
 

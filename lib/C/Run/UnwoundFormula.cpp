@@ -40,24 +40,23 @@ public:
 
 private:
   using Time = uint32_t;
-  /// A symbolic state: the values of all slots, and the path condition.
+  /// A symbolic state: the values of all variables and objects (see TimedSlots), and the path condition.
   struct State {
     std::vector<Term> values;
     Term reached = nullptr;
   };
-  /// The result of a subexpression with side effects, which is evaluated ahead of the rest, and the time at which it
-  /// finished.
+  /// The result of a subexpression with side effects, which is evaluated before the enclosing expression, and the TimedSlots time at which it finished.
   struct Effect {
     Term result;
     Time end;
-    Term survives = nullptr;  ///< The condition that execution continues past it, if it may not.
+    Term survives = nullptr; ///< The path condition after the subexpression, or null if that is unchanged.
     Term isMissing = nullptr; ///< The condition that a call returns no value.
   };
   using Effects = llvm::DenseMap<ExprId, Effect>;
   /// One evaluation of an expression in the unwound program.
   struct Occurrence {
-    Effects effects; ///< The results of its calls, assignments and inputs.
-    Effects units;   ///< The results of the repair units within it, keyed by their roots.
+    Effects effects; ///< The results of the expression's calls, assignments and inputs.
+    Effects units; ///< The results of the RepairUnits nested in the expression, keyed by their root nodes.
   };
   struct LoopFrame {
     std::vector<State> breaks, continues;
@@ -105,7 +104,7 @@ private:
   Term define(ExprId root, Definition::Form form, Term outer, Time start, Term value);
   void fail(ExprId id, llvm::ArrayRef<Term> conditions);
 
-  /// Translates an expression as of a given time, which advances past each side effect in it.
+  /// Translates an expression to a term. Variables are read as of a given TimedSlots time, which advances past each side effect in the expression.
   class Translator;
   friend class Translator;
 
@@ -113,13 +112,13 @@ private:
   const UnwindOptions &options;
   const Budget &budget;
   const bool checksBounds;
-  bool hasFaults; ///< True if a mutant can fail from here on, even where the original expression cannot.
+  bool hasFaults; ///< True if a mutated expression may have undefined behavior from here on, even where the original has none.
   TimedSlots slots;
   UnwoundMemory memory;
-  /// The slot of each variable's value, or of the pointer to its object. The next slot says whether it is initialized.
+  /// For each variable, the index in `slots` of its value, or of its address if it lives in memory. The following slot says whether the variable is initialized.
   std::vector<size_t> slotOf;
   Term reached = nullptr;
-  Term isUncut = terms.boolean(true);                  ///< The condition that no cutIf() has applied so far.
+  Term isUncut = terms.boolean(true); ///< The condition that no cutOffPathIf() has cut off the execution so far.
   std::vector<unsigned> depths;                        ///< The number of active calls of each function.
   llvm::SMRange lastCall;                              ///< The innermost call outside the library.
   llvm::DenseMap<StmtId, std::vector<State>> arrivals; ///< The states that jump to each label of the current function.
@@ -128,9 +127,9 @@ private:
   std::vector<int8_t> effectsKnown; ///< A cache for hasEffects(): 0 if unknown, 1 if false, 2 if true.
   std::vector<LoopFrame *> loops;
   std::vector<std::vector<State> *> returns;
-  uint64_t jumps = 0;  ///< The number of `break` and `continue` statements so far.
-  uint64_t leaves = 0; ///< The number of `return` and `goto` statements so far.
-  uint64_t ends = 0;   ///< The number of assumptions and cuts so far. Like jumps, they narrow the path condition.
+  uint64_t jumps = 0; ///< The number of `break` and `continue` statements executed so far.
+  uint64_t leaves = 0; ///< The number of `return` and `goto` statements executed so far.
+  uint64_t ends = 0; ///< The number of assumptions, exits and cuts executed so far. Like jumps, they narrow the path condition.
   uint64_t steps = 0;
   uint64_t longestArray = 0, extraRounds = 0;
   VariableId nextVariable = 0;
@@ -207,8 +206,7 @@ UnwoundFormula::Builder::State UnwoundFormula::Builder::leave() {
   return {slots.values, std::exchange(reached, terms.boolean(false))};
 }
 
-/// Merges `state` into the current one where `condition` holds. Newer slots stay unchanged, since `state` has no
-/// pointer to their objects.
+/// Makes each slot take its value in `state` where `condition` holds. Slots that were created after `state` stay unchanged, since no pointer in `state` refers to their objects.
 void UnwoundFormula::Builder::merge(Term condition, const State &state) {
   for (size_t slot = 0; slot < state.values.size(); ++slot)
     if (state.values[slot] != slots.values[slot])
@@ -225,12 +223,11 @@ void UnwoundFormula::Builder::cut(StmtId loop, llvm::SMRange range) {
   ++ends;
 }
 
-/// Cuts off the executions in which `condition` holds. Unlike cut(), this leaves `reached` unchanged, so it does not
-/// affect how paths merge and loops are counted. These executions continue in the formula, but can no longer fail.
+/// Cuts off the executions in which `condition` holds. Unlike cutOffPath(), this leaves the path condition unchanged, so it does not affect how paths merge and loops are counted. These executions continue in the formula, but can no longer fail.
 void UnwoundFormula::Builder::cutIf(StmtId id, Term condition) {
   Term isCut = terms.andOf({reached, condition});
   isUncut = terms.andOf({isUncut, terms.notOf(isCut)});
-  // Each cut costs a solver query, so all iterations of a loop share one.
+  // Merge the cuts of one statement, as in all iterations of a loop, since each cut costs a solver query.
   auto same =
       llvm::find_if(cuts, [&](const Cut &other) { return other.loop == id && other.range.Start == lastCall.Start; });
   if (same == cuts.end())
@@ -366,7 +363,8 @@ static bool isLiteral(const Program &program, ExprId id) {
 }
 
 void UnwoundFormula::Builder::executeLoop(StmtId id, const Stmt &statement) {
-  // Iterations in which only some executions exit lengthen the path condition, so they have a lower limit.
+  // The limits on iterations beyond the bound. Iterations in which only some executions exit have a lower one, since
+  // they lengthen the path condition.
   constexpr uint64_t MostPartings = 1024, MostExtraRounds = 1 << 16;
   Term reachedBefore = reached, reachedLast = reached;
   uint64_t losses = leaves + ends, partings = 0, inputsBefore = inputs.size();
@@ -575,7 +573,7 @@ public:
   }
 
   Term value(ExprId site, bool isRoot) {
-    // Reuse the value of another repair unit, since this unit's mutants must not change it.
+    // Reuse the recorded value of a nested RepairUnit, since the mutants of the current unit must not change it.
     if (!isRoot && builder.program.exprs[site].unit != unit)
       if (Term known = find(happened.units, site))
         return known;
@@ -592,7 +590,7 @@ private:
     auto found = mutants->find(site);
     return found == mutants->end() ? site : found->second;
   }
-  /// Returns the node that applies the original operands, which a mutant such as `!e` or `e && p` may wrap.
+  /// Returns the node in the mutant of `site` that has the original operands. For example, if `a && b` is mutated to `!(a && b)`, that is the inner `&&`.
   const Expr &operatorOf(ExprId site) const {
     const std::vector<Expr> &exprs = builder.program.exprs;
     const Expr &mutant = exprs[resolve(site)];
@@ -639,15 +637,14 @@ private:
     return cell.value;
   }
 
-  /// Returns the index or pointer through which a node reads. For the target of a compound assignment, it is evaluated
-  /// as of the time before the right side.
+  /// Translates the index or pointer through which a node reads. For the target of a compound assignment like `a[i] += f()`, it is evaluated in the state before the right side.
   Term way(const Expr &node) {
     llvm::SaveAndRestore earlier(cursor, timeOfWay.value_or(cursor));
     llvm::SaveAndRestore within(timeOfWay, std::optional<Time>());
     return operand(node, 0);
   }
 
-  /// Declines unless the cells from `pointer` to `pointer + cells` really have the pointer's element type.
+  /// Records a fault unless moving `pointer` by `cells` (scalar slots) stays within an array of its element type. The formula cannot express other moves.
   void expectRow(const Expr &node, UnwoundMemory::Pointer pointer, Term cells) {
     bool isChecked = builder.checksBounds && builder.program.exprs[resolve(node.operands[1])].op == Op::Index,
          mayLeave = !node.isMember && !isChecked,
@@ -744,7 +741,7 @@ private:
     case Op::CallThrough:
     case Op::Statements:
     case Op::Thread:
-      // Return a dummy, since a mutant with new side effects needs its own formula.
+      // Return a dummy value. Only a mutant with new side effects gets here, and it is checked with a formula of its own.
       return scalars.constant(node.type, 0);
     default:
       return ofSeveral(node);
@@ -817,8 +814,7 @@ Term UnwoundFormula::Builder::valueOf(const Definition &definition, const Substi
   return translator.definition(definition.root, definition.form, definition.outer);
 }
 
-/// Returns true if an expression's value gets a Definition. Assignments and inputs are named through their operands,
-/// but a call is named itself, since a mutant may replace it with a variable.
+/// Returns true if an expression's value gets a Definition: a variable in the formula that a mutant can redefine. An assignment or input gets none, only its operands do. A call gets one, since a mutant may replace it with a variable.
 bool UnwoundFormula::Builder::isNamed(ExprId root) const {
   const Expr &node = program.exprs[root];
   return options.isNamed && node.unit != None && options.isNamed(node.unit) && (node.op == Op::Call || !isEffect(node));
@@ -948,8 +944,7 @@ UnwoundFormula::Builder::Effect UnwoundFormula::Builder::enter(const Expr &node,
   const Function &callee = program.functions[node.callee];
   llvm::SaveAndRestore outerCall(lastCall, node.source.range.isValid() ? node.source.range : lastCall);
   llvm::SaveAndRestore depth(depths[node.callee], depths[node.callee] + 1);
-  // Save the callee's locals to restore them on return. Even without recursion, that spares merging them at later
-  // joins.
+  // Save the callee's locals, and restore them on return. That helps even without recursion, since they then need no merging at later join points.
   std::vector<std::pair<size_t, Term>> aside;
   for (VarId id = 0; id < program.variables.size(); ++id)
     if (program.variables[id].function == node.callee)
@@ -1021,8 +1016,7 @@ Term UnwoundFormula::Builder::assign(ExprId id, Term guard) {
   return result;
 }
 
-/// Declines a node that no formula can express. Atomic sections and pauses are ignored, since they do not affect a
-/// single thread.
+/// Records a node that no formula can express as a possible violation, which only a concrete run can confirm. Atomic sections and pauses are skipped instead, since they do not affect a single thread.
 void UnwoundFormula::Builder::decline(ExprId id, Term guard) {
   const Expr &node = program.exprs[id];
   if (node.op != Op::Thread ||
@@ -1031,7 +1025,7 @@ void UnwoundFormula::Builder::decline(ExprId id, Term guard) {
     fail(id, {reached, guard});
 }
 
-/// Returns the number of cells in the whole elements that fit into `bytes`, as an `int`.
+/// Converts a size in bytes to cells (scalar slots), counting only whole elements of the given type. The result is an `int`.
 Term UnwoundFormula::Builder::cellsIn(Term bytes, TypeId element) const {
   constexpr ScalarType Size{64, false};
   const ObjectType &type = program.types[program.innermost(element)];
@@ -1100,7 +1094,7 @@ Term UnwoundFormula::Builder::primitive(ExprId id, Term guard) {
     memory.expectRealloc();
     return nothing;
   case Primitive::Allocate:
-    // Leave an oversized block to the machine, which reports that the code after a null test is not checked.
+    // Treat a block that is too large for Tenon as a possible violation. The concrete replay then reports that the code after the program's test for NULL is not checked.
     if (tenon::isConstant(given[0]) && program.isOversized(node.type.pointee, ScalarTerms::numberOf(given[0])))
       fail(id, {reached, guard});
     return allocate(node, given[0], given[1], guard);

@@ -104,8 +104,7 @@ Term UnwoundMemory::joinPointer(Pointer pointer) {
   return whole;
 }
 
-/// Returns the objects that a pointer may refer to, whether or not they are live. A pointer that a mutant may change
-/// can refer to any.
+/// Returns the objects that a pointer may refer to, whether or not they are live. Returns all objects if the pointer is not a choice among constants, as when a mutant may change it.
 llvm::SmallVector<size_t, 4> UnwoundMemory::candidates(Pointer pointer) const {
   llvm::SmallSetVector<Term, 4> choices;
   llvm::SmallSetVector<size_t, 4> numbers;
@@ -262,7 +261,7 @@ Term UnwoundMemory::mayShareAddress(Pointer a, Pointer b, Time when) {
            (object.end <= when || (object.variable == None && slots.at(object.slot + 1, when) != terms.boolean(true)));
   };
   for (size_t id : llvm::any_of(all, mayBeDead) ? llvm::ArrayRef(all) : llvm::ArrayRef<size_t>())
-    // Require that the object's creation was reached, since the memory at that time is otherwise not this run's.
+    // Consider the time of this object's creation only in executions that create it, since the memory at that time belongs to another path otherwise.
     if (const Object &object = objects[id]; !object.isFromRealloc && object.isReached && object.begin < when)
       together.push_back(terms.andOf({object.isReached, liveAt(object.begin)}));
   std::vector<Term> ways{terms.notOf(terms.orOf(together))};
@@ -327,7 +326,6 @@ UnwoundMemory::Cell UnwoundMemory::choose(Term condition, Cell a, Cell b) const 
 }
 
 UnwoundMemory::Cell UnwoundMemory::read(Pointer pointer, ScalarType type, Time when) {
-  // For a small object, split on the cell index, which the solver handles better than index comparisons.
   constexpr int64_t FewCells = 64;
   Cell result{scalars.constant(type, 0), terms.boolean(true)};
   for (const Target &target : targets(pointer, when)) {
@@ -350,7 +348,7 @@ UnwoundMemory::Cell UnwoundMemory::read(Pointer pointer, ScalarType type, Time w
   return result;
 }
 
-/// Returns a cell's content in a version. Uses a worklist, since chains of versions are too long for recursion.
+/// Returns the content of a cell after the write `version`. Uses a worklist, since chains of writes are too long for recursion.
 UnwoundMemory::Cell UnwoundMemory::lookUp(Term version, Term cell, ScalarType type) {
   unsigned kind = type.isPointer() ? 0 : type.width;
   Cell nothing{scalars.constant(type, 0), terms.boolean(true)};

@@ -15,8 +15,7 @@
 
 namespace tenon::seq {
 
-/// The values that change while a program is unwound, with their history. Time advances with each change, so that a
-/// mutant of an expression can be translated later in the state that the original saw.
+/// Numbered slots for the symbolic values of variables and objects, with the history of each. A logical time advances with every change, so that a mutated expression can later be translated in the state that the original saw.
 class TimedSlots {
 public:
   using Time = uint32_t;
@@ -34,7 +33,7 @@ private:
 class UnwoundMemory {
 public:
   using Time = TimedSlots::Time;
-  /// A pointer split into two terms of type `int`.
+  /// A pointer as two terms of type `int`: the number of an object, and the index of a cell (scalar slot) within it.
   struct Pointer {
     Term object, cell;
   };
@@ -42,15 +41,15 @@ public:
     Term value, isSet;
   };
 
-  /// Once `isOver` returns true, the results of reads are meaningless.
+  /// Once `isOver` returns true, which signals an exhausted budget, reads give up and return meaningless results.
   UnwoundMemory(const Program &program, const ScalarTerms &scalars, TimedSlots &slots, std::function<bool()> isOver);
 
-  /// Creates an object for a local variable, or else a heap block with elements of `type`. Counts have the type `int`.
+  /// Creates the object of a local variable, or a heap block with elements of `type` if `variable` is None, and returns a pointer to it. `count` is its size in cells (scalar slots), as an `int`.
   Term create(VarId variable, TypeId type, Term count, bool isSet, Term isReached);
   /// Notes that the next block comes from `realloc`, so it may have the address of a block that is still live.
   void expectRealloc() { isNextFromRealloc = true; }
   size_t mark() const { return locals.size(); }
-  /// Ends the lifetime of the local objects that were created after the mark.
+  /// Ends the lifetime of the local objects that were created since localScopeMark() returned `mark`.
   void release(size_t mark);
   /// Frees a block, and returns the condition under which that is allowed.
   Term free(Pointer pointer, Term guard);
@@ -58,23 +57,20 @@ public:
   Pointer split(Term pointer);
   Term joinPointer(Pointer pointer);
   Term number(int64_t value) const { return scalars.constant(ScalarType::integer(), value); }
-  /// Returns the object's number of cells, or -1 if it is not live.
+  /// Returns the number of cells (scalar slots) in the object that `pointer` points into, or -1 if that object is not live.
   Term extent(Pointer pointer, Time when);
-  /// Returns the condition that `count` cells exist. If a scalar `type` is given, they must have it and lie in one
-  /// member.
+  /// Returns the condition that the `count` cells (scalar slots) at `pointer` lie in a live object. If `type` is given, they must have that type and lie in a single struct member.
   Term isValid(Pointer pointer, std::optional<ScalarType> type, Term count, bool isWrite, Time when);
-  /// Returns the condition that `count` cells are whole elements of this type in one array. Only then do they match the
-  /// machine's bytes.
+  /// Returns the condition that the `count` cells (scalar slots) at `pointer` are whole elements of one array of `element`. Only then does an operation on cells agree with the same operation on bytes.
   Term isArrayOf(Pointer pointer, TypeId element, Term count, Time when);
-  /// Returns the condition that moving by `count` cells leaves a struct member. Only an array has a past-the-end cell.
+  /// Returns the condition that moving `pointer` by `count` cells (scalar slots) leaves the struct member that it points into. One past the end counts as inside only for an array member.
   Term leavesMember(Pointer pointer, TypeId element, Term count, Time when);
-  /// Returns the condition that a pointer is at the past-the-end cell of a member array, which may share the next
-  /// cell's address.
+  /// Returns the condition that a pointer is one past the end of a member array. In real memory it may then equal the address of the next member.
   Term isPastArrayEnd(Pointer pointer, Time when);
   /// Returns the condition that the equality of two pointers is platform-dependent: one is dangling or at the end of
   /// its object, or both point into literals with a common suffix.
   Term mayShareAddress(Pointer a, Pointer b, Time when);
-  /// Reads a cell. The value is 0 if there is no such cell.
+  /// Reads the scalar at `pointer`. The value is 0 if the pointer is invalid.
   Cell read(Pointer pointer, ScalarType type, Time when);
   void store(Pointer pointer, ScalarType type, Term value, Term guard);
   void fill(Pointer pointer, Term byte, Term count, Term guard);
@@ -83,23 +79,23 @@ public:
 private:
   struct Object {
     VarId variable = None;
-    TypeId type = None; ///< None if all cells have the type of the variable.
+    TypeId type = None; ///< None if the object is a scalar variable.
     Term count = nullptr;
-    size_t slot = 0; ///< The slot of its version. On the heap, the next slot says whether it is live.
+    size_t slot = 0; ///< The TimedSlots slot with the object's latest write. For a heap block, the next slot says whether it is live.
     Time begin = 0, end = ~Time(0);
     bool isFromRealloc = false;
-    Term isReached = nullptr; ///< The condition that a run creates it, or null for a global.
+    Term isReached = nullptr; ///< The condition that an execution creates the object, or null for a global.
   };
   struct Write {
     enum class Kind : uint8_t { Initial, Unset, Store, Fill, Copy } kind;
     Term before = nullptr, cell = nullptr, count = nullptr;
-    Term value = nullptr; ///< The stored value, the fill byte, or the first cell of `source`.
+    Term value = nullptr; ///< The stored value, the fill byte, or for a Copy the index of the first cell to copy from.
     Term source = nullptr;
     ScalarType type = {};
     VarId variable = None; ///< The variable that provides the initial values.
     uint32_t row = None;
   };
-  /// A sequence of consecutive stores to constant cells, indexed so that a read need not visit them one by one.
+  /// Consecutive stores to one object at constant offsets, indexed by offset so that a read need not visit them one by one.
   struct Row {
     Term before, last;
     llvm::DenseMap<Term, llvm::SmallVector<uint32_t, 1>> stores;

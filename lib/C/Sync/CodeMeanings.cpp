@@ -8,7 +8,6 @@ using namespace llvm;
 
 namespace tenon::seq::sync {
 
-/// The maximum depth to which wrapper functions are followed. It also stops recursion.
 static constexpr unsigned MostWrappers = 4;
 
 static unsigned roleOf(const Function &function) {

@@ -15,7 +15,7 @@
 
 namespace tenon::seq::sync {
 
-/// What a library function does for synchronization. Sets of roles are bit masks.
+/// The kind of synchronization that a library function performs. A set of roles is a bit mask.
 enum Role : unsigned {
   Locks = 1 << 0,
   Unlocks = 1 << 1,
@@ -37,22 +37,22 @@ enum Role : unsigned {
   WaitsForOthers = WaitsOnSemaphore | Waits | Joins | WaitsAtBarrier,
 };
 
-/// A call that only synchronizes, directly or through a wrapper or a macro.
+/// A call that performs one synchronization and nothing else, directly or through a wrapper function or a macro.
 struct Operation {
   unsigned role = 0;
-  llvm::StringRef primitive = {}; ///< The library function.
-  std::string object = {}; ///< A key for the primitive's first argument, equal if that is computed in the same way.
+  llvm::StringRef primitive = {}; ///< The name of the library function that is finally called.
+  std::string object = {}; ///< Identifies the mutex or other object. Two keys are equal if the same expression computes the object.
   llvm::StringRef call = {};
-  llvm::StringRef argument = {}; ///< The part of `call` that gives the object, if there is one.
+  llvm::StringRef argument = {}; ///< The part of `callText` that names the object, such as `&m`, or empty.
 
   std::string statement() const { return call.str() + ";"; }
-  /// Returns the same statement for another object. Requires an `argument`.
+  /// Returns the text of the same call on the object `other`, as a statement. `objectArgumentText` must not be empty.
   std::string statementFor(llvm::StringRef other) const;
 };
 
 /// What a statement may do, including its substatements and callees.
 enum Effect : unsigned {
-  UsesMemory = 1 << 0, ///< Memory means everything except local variables whose address is never taken.
+  UsesMemory = 1 << 0, ///< Accesses anything other than a local variable whose address is never taken.
   WritesMemory = 1 << 1,
   Assigns = 1 << 2,
   Asserts = 1 << 3,
@@ -74,12 +74,12 @@ struct Node {
   std::vector<Node *> children;
   Form form = Form::Expression;
   llvm::StringRef text;
-  bool isElseIf = false; ///< True for an `else if`. Its text begins at the condition, so it cannot be wrapped.
+  bool isElseIf = false; ///< True for an `else if`. Its text begins at the condition, so no code can be inserted around it.
   unsigned roles = 0, effects = 0;
   Operation operation;
-  bool fails = false;                  ///< True if it always ends the program with an error.
-  Names mentionedNames, assignedNames; ///< Variables and members, including those of its substatements.
-  // These lists exclude what belongs to the node's children.
+  bool fails = false;
+  Names mentionedNames, assignedNames; ///< The names of variables and struct members, including those in substatements.
+  // The next three lists cover only the statement itself, not its substatements.
   std::vector<const ast::CExpr *> expressions;
   std::vector<ExprId> calls;
   std::vector<StmtId> statements;
@@ -90,7 +90,7 @@ struct Node {
   bool isJump() const;
   /// Returns true if the statement is a single call that only sleeps.
   bool onlySleeps() const;
-  /// Returns true if only a failure can follow the statement.
+  /// Returns true if this statement is an error like `assert(0)` or `exit(1)`, or straight-line code leads from it to one.
   bool alwaysLeadsToFailure() const;
   /// Returns the innermost enclosing loop, or null.
   const Node *loop() const;
@@ -143,11 +143,11 @@ public:
 
 private:
   Node *find(llvm::SMLoc place) const;
-  /// Returns the bodies of the functions that these statements call, directly or not. Their substatements are ignored.
+  /// Returns the bodies of the functions that these statements call, directly or transitively. Calls in substatements of `statements` are ignored.
   std::vector<const Node *> calleesOf(const std::vector<const Node *> &statements) const;
   Node *add(const ast::CStmt *syntax, const ast::CFunction &function, Node *parent);
 
-  // Meanings (CodeMeanings.cpp).
+  // The synchronization roles and effects of statements (CodeMeanings.cpp).
   using Bindings = std::map<VarId, std::string>;
   void attachProgram();
   void propagateEffects();

@@ -34,8 +34,7 @@ static void addUnlocks(Proposer &proposer, const Node &taker) {
   unsigned total = taker.is(Locks) ? price::ObviousOmission : price::ExistingPurpose;
   for (const Node *last = &taker; last; last = last->next) {
     bool isEnd = !last->next || last->isJump() || last->next->is(AcquiresAny, lock->object);
-    // Also try to release before a blocking or failing statement, which may need the lock to be free, as destroying it
-    // does.
+    // Also try to release the lock before a statement that blocks or fails, since that statement may need it to be free, as `pthread_mutex_destroy` does.
     if (isEnd || last->next->roles & (AcquiresAny | WaitsForOthers) || proposer.has(proposer.faults, *last->next))
       addProposal(*last, total + !isEnd);
     if (isEnd && last->next && last->next->is(Locks)) {
@@ -64,7 +63,7 @@ static void addTakers(Proposer &proposer, const Node &giver) {
     isTakenHere |= node.is(AcquiresAny, giving.object) && node.function == giver.function;
     isGivenBack |= node.is(AcquiresAny, giving.object) && releaserOf(node);
   }
-  // This post signals another thread, and a new wait would consume that signal.
+  // Add no wait if the semaphore is used to signal another thread and not as a lock, since a new wait would consume the signal.
   if (giver.is(PostsSemaphore) && isTaken && !isGivenBack)
     return;
   if (acquireCode.empty() || isTakenHere || (giver.is(Unlocks) && !proposer.has(proposer.faults, giver)))
@@ -107,8 +106,7 @@ static void removeSurplus(Proposer &proposer, const Node &node) {
   }
 }
 
-/// Returns the variables that a wait's condition depends on, including those in functions that the condition calls.
-/// Names that only lead to the condition variable are omitted.
+/// Returns the variables that the condition around a `pthread_cond_wait` depends on, including those in functions that the condition calls. Names in the wait's own arguments are omitted.
 static Names awaitedBy(const Node &wait, const CodeOutline &outline) {
   const Node *test = wait.parent;
   while (test && test->form == Form::Block)
@@ -164,7 +162,7 @@ static void broadcast(Proposer &proposer, const Node &signal) {
   proposer.addProposal(all, price::ExistingPurpose, "always wake all threads with " + quote(call));
 }
 
-/// Proposes posting the awaited semaphore wherever another function finishes a unit of work.
+/// Proposes a `sem_post` for the semaphore that `wait` blocks on, at the end of each block and after each release in the other functions.
 static void addPosts(Proposer &proposer, const Node &wait) {
   std::optional<Lock> semaphore = proposer.locks.lockOf(wait);
   if (!semaphore)
@@ -199,8 +197,7 @@ static std::string missingJoin(const Proposer &proposer, const Node &start, cons
   return head.rtrim().str() + "\n" + rewriter.indented(call, start);
 }
 
-/// Returns the earliest of the read-only statements just before `node` that must also follow the join, such as one that
-/// prints the result.
+/// Returns where to insert a join that must precede `node`: before the earliest of the directly preceding read-only statements that may use the threads' results too, such as a `printf`.
 static const Node *firstReader(const Node &node) {
   const Node *first = &node;
   for (const Node *at = node.previous; at && !(at->effects & WritesMemory) && !(at->roles & (Creates | WaitsForOthers));

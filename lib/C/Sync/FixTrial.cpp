@@ -36,7 +36,6 @@ ReaderOptions withText(ReaderOptions options, const MutatedFile &file) {
 
 namespace sync {
 
-/// The work limits for each event graph, and for each check with an increased size constant.
 static constexpr Work WorkOfTriedGraph = 2000 * WorkPerMillisecond, WorkOfLargerSize = 500 * WorkPerMillisecond;
 static constexpr size_t MostLargerSizes = 16;
 
@@ -129,7 +128,7 @@ std::optional<std::string> FixTrial::findEasierQuestion(Comparison &facts) const
   if (StringRef lost = findLostAssertion(sourceFilesIn(sourcesOf(faulty)), sourceFilesIn(sourcesOf(fixed)));
       !lost.empty())
     return "the new text changes or drops `" + textOf(SourceSpan::of(lost).range) + "`";
-  // Undo all changes together, since each of them alone may be enough to make the goals hold.
+  // Check whether the goals still hold without the changes to the specification. Undo all changes together, since any one of them may be enough to make the goals hold.
   std::vector<Replacement> undoEdits;
   std::vector<std::string> sentences;
   bool changesOnlyAssertions = true;
@@ -142,15 +141,14 @@ std::optional<std::string> FixTrial::findEasierQuestion(Comparison &facts) const
     changesOnlyAssertions &= change.changesAssertion;
   }
   std::unique_ptr<ProgramReader> undone = undoEdits.empty() ? nullptr : readEdited(fixed, undoEdits);
-  // A race after restoring only assertions does not count, since the old assertion may be the racing access.
+  // If only assertions were restored, ignore a race, since the old assertion may itself be the racing access.
   if (CheckResult result = undone ? check(*undone, budget) : CheckResult();
       result.verdict == Verdict::Violated && !(result.isOnlyRace && changesOnlyAssertions))
     return join(sentences, "; ") + ", and without that " + result.sentence;
   return std::nullopt;
 }
 
-/// Compares the runs of both versions. The two readers may see different code, so if Clang read one version, it reads
-/// both.
+/// Compares the runs of the faulty and the fixed version. If Clang read only one of them, the other is read again with Clang, since the built-in reader may see different code.
 Comparison FixTrial::compareRuns() {
   ProgramReader *old = &faulty, *now = &fixed;
   std::unique_ptr<ProgramReader> again;
@@ -186,8 +184,7 @@ bool FixTrial::hasPassingRunsWith(const NamedConstant &raised) const {
   return !graph || passingStatesOf(graph->runs, EndOfPassingProgram)[0];
 }
 
-/// Checks the fix again with each size constant incremented. A compile error or an undecided check does not count
-/// against it.
+/// Checks the fix again with each size constant incremented, such as `#define THREADS 2` to 3. Only a violation counts against the fix, not a compile error or an undecided check.
 void FixTrial::checkLargerSizes(Comparison &facts) const {
   std::vector<NamedConstant> old = namedConstantsIn(sourceFilesIn(sourcesOf(faulty)));
   size_t tried = 0;
@@ -282,7 +279,7 @@ MutationReport FixTrial::run() {
   report.notes = describeSymptoms(before, sourcesOf(faulty));
   if (!faulty.builtIn())
     report.notes.insert(report.notes.begin(), faulty.note());
-  // Note how the new text was read if that differs, since a compilation database may add other files for it.
+  // Tell the user if the fixed version was read differently, as when a compilation database adds other files for it.
   if (!fixed.builtIn() && !fixed.isClangByDefault() && fixed.note() != faulty.note())
     report.notes.push_back("the new text is " + fixed.note());
   judge();

@@ -17,8 +17,7 @@ LockStyles::LockStyles(const CodeOutline &outline, ArrayRef<std::string> testFil
     if (lock && none_of(known, isSame))
       known.push_back(std::move(*lock));
   };
-  // Skip wrappers, which do nothing but lock. A semaphore counts as a lock only if the same block waits for it and
-  // posts it.
+  // Collect the locks that the program acquires, except within wrapper functions that do nothing else. A semaphore counts as a lock only if the same block waits for it and posts it.
   for (const Node &node : outline.nodes)
     if ((node.is(Locks) && node.parent && node.parent->roles != Locks) || (node.is(AcquiresAny) && releaserOf(node)))
       add(lockOf(node));
@@ -80,7 +79,7 @@ std::optional<Lock> LockStyles::declaredLock(TypeId type, const std::string &nam
   if (tag == "pthread_rwlock_t")
     return Lock{quote(name), callOf("pthread_rwlock_wrlock", address), callOf("pthread_rwlock_unlock", address), "",
                 callOf("pthread_rwlock_rdlock", address)};
-  // The front end has one type for these three kinds of lock, but a compiler does not. So see which the program uses.
+  // Tenon gives `pthread_mutex_t`, `pthread_spinlock_t` and `mtx_t` one type, but a compiler does not. So infer the right functions from those that the program calls.
   SmallVector<std::string> families;
   for (const char *family : {"pthread_mutex_", "pthread_spin_", "mtx_"})
     if (any_of(outline.nodes, [&](const Node &node) { return node.operation.primitive.starts_with(family); }))

@@ -13,9 +13,9 @@ public:
 
   /// Returns the lock or semaphore that a statement acquires, or nothing if it is not known how to release it.
   std::optional<Lock> lockOf(const Node &taker) const;
-  /// Returns the lock in the same struct as a member that this part of a statement accesses.
+  /// If `part` of a statement accesses a struct member like `q->size`, returns a lock in the same struct, like `q->lock`.
   std::optional<Lock> memberLock(const Node &node, llvm::StringRef part) const;
-  /// Declares a mutex for these regions, beside the variables that it guards.
+  /// Declares a new mutex for these statement ranges, next to the declarations of the `guarded` variables.
   Lock newLock(llvm::ArrayRef<Region> regions, llvm::ArrayRef<VarId> guarded, Rewriter &rewriter) const;
   /// Returns the text of a library call with one argument, using the program's wrapper or macro if it has one.
   std::string callOf(llvm::StringRef primitive, llvm::StringRef argument) const;

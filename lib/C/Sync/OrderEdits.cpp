@@ -11,8 +11,7 @@ static bool advancesItself(const Node &loop) {
   return haveCommonName(loop.assignedNames, namesIn(loop.syntax->expr));
 }
 
-/// Returns true if a statement may be moved: a synchronization call, an atomic access, which may publish nearby writes,
-/// or a whole loop that only starts, joins or initializes.
+/// Returns true if a repair may move this statement: a synchronization call, an atomic access (which may publish nearby writes), or a loop whose only synchronization is to start threads, join them or initialize locks.
 static bool isMovable(const Node &node) {
   if (node.isLoop())
     return node.roles == Joins || node.roles == Creates || node.roles == Initializes;
@@ -42,11 +41,10 @@ static bool mayPass(const Node &moved, const Node &other) {
   return !haveCommonName(used, other.assignedNames) && !haveCommonName(set, other.mentionedNames);
 }
 
-/// Returns the cost of moving a statement past `other`, which may then no longer run in parallel with a thread, or
-/// under a lock.
+/// Returns the heuristic cost of moving `moved` past `other`. It is positive if `other` then no longer runs in parallel with a thread, or no longer under a lock.
 static unsigned priceOfPassing(const Proposer &proposer, const Node &moved, const Node &other, bool isForward) {
   bool works = other.effects & WritesMemory || other.roles & ~(Joins | Initializes);
-  // A thread that polls a variable is meant to run beside the one that sets it.
+  // If a racing read is in a polling loop, its thread must run in parallel with the writer, so serializing them is costly.
   bool isPolled = any_of(proposer.races, [](const SymptomSite &site) {
     return any_of(site.nodes,
                   [](const Node *node) { return node->form == Form::While || node->form == Form::DoWhile; }) &&
@@ -96,7 +94,7 @@ static void moveStatement(Proposer &proposer, const Node &first, const Node &las
     }
   }
   const Node *outer = first.parent->parent;
-  // Keep a server's wait for its next job inside the loop, which would otherwise spin.
+  // Do not hoist a `sem_wait` out of a loop that waits there for its next job, since the loop would then spin.
   bool pacesLoop =
       outer && outer->isLoop() && !advancesItself(*outer) && first.is(WaitsOnSemaphore) && !releaserOf(first);
   if (!other && outer && !pacesLoop && first.is(AcquiresAny | ReleasesAny | Wakes) &&
@@ -131,7 +129,7 @@ static void orderLocks(Proposer &proposer, const Node &first) {
       exchange.replace(*second, exchange.codeOf(first));
       proposer.addProposal(exchange, price::ObviousOmission, "exchange " + both, first);
     }
-    // Sorting two fixed locks by address costs more, since it is needed only to agree with other code that sorts.
+    // Ordering the locks by address costs more if they are fixed globals, since that is needed only to agree with other code that does so.
     bool isComputed = any_of(proposer.outline.program.variables, [&](const Variable &variable) {
       return encloses(textAt(first.function->range), textAt(variable.range)) &&
              first.mentionedNames.contains(variable.name);

@@ -12,7 +12,6 @@ using namespace llvm;
 
 namespace tenon::seq::sync {
 
-/// The work limit for the event graph of each candidate.
 static constexpr Work WorkOfCandidateGraph = 300 * WorkPerMillisecond;
 
 SymptomKeys symptomKeysOf(const CodeOutline &outline, const ThreadSurvey &survey) {
@@ -90,8 +89,7 @@ PatchJudge::PatchJudge(const CodeOutline &original, const ThreadSurvey &before, 
       versions({original.program, original.frontend.sourceManager(), before}, options.check, WorkOfCandidateGraph,
                budget) {}
 
-/// Looks for stuck threads with a full check. A survey finds them only if it is complete, but a check also has abstract
-/// searches.
+/// Looks for stuck threads with searchThreads(). A ThreadSurvey finds them only if it explored all runs, whereas searchThreads() can also decide by abstraction.
 static void checkForStuckThreads(const SurveyedProgram &version, const ThreadOptions &options, const Budget &budget,
                                  Comparison &facts) {
   Answer stuck = searchThreads(version.program, version.sources, options, budget).answers.back();

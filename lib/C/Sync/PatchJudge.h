@@ -15,7 +15,7 @@ struct Draft {
   unsigned price = 0;
 };
 
-/// Symptoms in a form that survives edits of other statements: the goal, the function and the code.
+/// Identifies the faults of a program in a form that survives edits of other statements: for each, the violated goal, the function's name and the source text.
 using SymptomKeys = std::set<std::tuple<CheckKind, std::string, std::string>>;
 SymptomKeys symptomKeysOf(const CodeOutline &outline, const ThreadSurvey &survey);
 /// Returns one sentence for each violated goal.
@@ -30,12 +30,12 @@ struct Judgement {
     Unreadable,
   };
   PatchStatus patchStatus = PatchStatus::Unreadable;
-  bool isTrivial = false; ///< True if it reaches its standing only by doing less or by doing harm.
+  bool isTrivial = false; ///< True if the patch removes faults only by doing harm, such as losing a thread, concurrency or reachable code.
   bool isVerified = false;
   unsigned extraCost = 0;
   std::vector<std::string> grounds, costs;
   SymptomKeys symptomKeys;
-  std::vector<Proposal> proposals; ///< Further edits for what is still wrong.
+  std::vector<Proposal> proposals; ///< Further edits that may fix the remaining faults.
 };
 
 MutationReport::Repair describePatch(const Draft &draft, const Judgement &judgement, llvm::ArrayRef<SourceFile> files);
@@ -44,8 +44,7 @@ class PatchJudge {
 public:
   PatchJudge(const CodeOutline &original, const ThreadSurvey &before, const SyncOptions &options, const Budget &budget);
 
-  /// Parses and checks the draft within the budget. After a violation, the search continues for at most
-  /// `workAfterFinding`.
+  /// Parses and checks a candidate patch within the budget. After the first violation, the check spends at most `workAfterFinding` on finding further faults.
   Judgement judge(const Draft &draft, Work workAfterFinding, const Budget &budget);
 
 private:

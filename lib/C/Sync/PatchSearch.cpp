@@ -12,11 +12,8 @@ namespace tenon::seq::sync {
 using PatchStatus = Judgement::PatchStatus;
 
 static constexpr Work WorkOfReading = 10 * WorkPerMillisecond, WorkOfByte = 1000;
-/// The additional work to spend on a faulty draft to collect its other symptoms.
 static constexpr Work WorkForSymptoms = 30 * WorkPerMillisecond;
-/// Each draft is checked with WorkOfTrial. If none is proved, the best ones are checked again with WorkOfProof.
 static constexpr Work WorkOfTrial = 1000 * WorkPerMillisecond, WorkOfProof = 5000 * WorkPerMillisecond;
-/// The search spends WorkOfSearch to find a first patch, and then WorkForBetter for each requested alternative.
 static constexpr Work WorkOfSearch = 8000 * WorkPerMillisecond, WorkForBetter = 1000 * WorkPerMillisecond;
 static constexpr Work NoEnd = UINT64_MAX / 2;
 static constexpr unsigned MostDetours = 2, DelayOfDetour = 8;
@@ -69,7 +66,7 @@ bool PatchSearch::isWorthTrying(const Draft &draft) const {
 bool PatchSearch::isAcceptable(const Judgement &judgement) {
   if (judgement.patchStatus >= PatchStatus::Faulty)
     return false;
-  // Do not reject an unproved draft as unverified, since more work may still verify it.
+  // Do not reject a candidate as unverified while its goals are unproved, since more work may still verify it.
   bool isGuess = !options.allowsGuess && !judgement.isVerified && judgement.patchStatus != PatchStatus::Unproved;
   if ((!judgement.isTrivial && !isGuess) || options.allowsTrivial)
     return true;
@@ -106,7 +103,7 @@ void PatchSearch::tryEdit(const BaseDraft &base, const Proposal &proposal) {
   ++statistics.candidates;
   Judgement judgement = judgeWithin(draft, WorkOfTrial, WorkForSymptoms);
   if (const SymptomKeys &now = judgement.symptomKeys; !now.empty()) {
-    // Extend the draft unless it only added faults. One that trades a fault for another may have uncovered the next.
+    // Extend the candidate with further edits, unless it kept all faults and added new ones. An edit that replaces one fault with another may just have uncovered the next bug.
     bool hasNew = !std::ranges::includes(base.symptomKeys, now), hasAll = std::ranges::includes(now, base.symptomKeys);
     if (!hasNew || !hasAll)
       extend({draft, now, base.unhelpfulEdits + (hasNew || hasAll)}, std::exchange(judgement.proposals, {}));

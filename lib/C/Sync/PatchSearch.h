@@ -1,7 +1,6 @@
 //===- PatchSearch.h - Best-first search over combinations of edits -------===//
 //
-// Drafts (candidate patches) are tried cheapest first. A draft that is still faulty is extended with edits for its
-// remaining faults. These are tried early if it has fewer symptoms than its parent, and late otherwise.
+// Candidate patches are tried cheapest first. One that is still faulty is extended with edits for its remaining faults. These edits are tried early if the candidate has fewer faults than its parent, and late otherwise.
 //
 //===----------------------------------------------------------------------===//
 
@@ -27,18 +26,18 @@ public:
   PatchSearch(const CodeOutline &original, const ThreadSurvey &survey, const SyncOptions &options,
               const Budget &budget);
 
-  /// Returns the best patches, which all have the same quality.
+  /// Returns the best patches, which all have the same FoundPatch::quality().
   std::vector<FoundPatch> run();
 
   MutationStatistics statistics;
-  std::string rejectionReason; ///< Why the first trivial patch was rejected, if one was.
-  bool hasGivenUp = false;     ///< True if drafts remain that the search would have tried under a time limit.
+  std::string rejectionReason; ///< Why the first patch that made the goals hold was rejected as trivial or unverified, if one was.
+  bool hasGivenUp = false; ///< True if candidates remain untried, which the search would have gone on with if the user had set a timeout.
 
 private:
   struct BaseDraft {
     Draft draft;
     SymptomKeys symptomKeys;
-    unsigned unhelpfulEdits = 0; ///< The number of its edits that did not reduce the symptoms.
+    unsigned unhelpfulEdits = 0; ///< The number of the patch's edits that did not reduce the set of faults.
   };
 
   void extend(BaseDraft base, std::vector<Proposal> proposals);
@@ -53,7 +52,7 @@ private:
   PatchJudge judge;
   std::deque<BaseDraft> bases;
   std::multimap<unsigned, std::pair<const BaseDraft *, Proposal>> frontier;
-  llvm::DenseSet<uint64_t> tried; ///< The hashes of the texts tried so far.
+  llvm::DenseSet<uint64_t> tried;
   std::vector<FoundPatch> found;  ///< Sorted by rank.
   Work spent = 0, workLimit;
 };

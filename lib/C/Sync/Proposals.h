@@ -12,17 +12,17 @@ namespace tenon::seq::sync {
 
 /// The heuristic costs of edits. Patches are ranked by the sum.
 namespace price {
-constexpr unsigned ObviousOmission = 2; ///< The program shows what was meant, as with a missing unlock.
-constexpr unsigned ExistingPurpose = 3; ///< A lock or a signal is used for its existing purpose.
-constexpr unsigned Atomic = 5;          ///< A variable is used one access at a time, and needs no lock.
-constexpr unsigned NewPurpose = 6;      ///< A lock or a signal gets another purpose.
+constexpr unsigned ObviousOmission = 2; ///< The rest of the program shows what is missing, as with a missing unlock.
+constexpr unsigned ExistingPurpose = 3; ///< An existing lock or signal is used for what it already protects or signals elsewhere.
+constexpr unsigned Atomic = 5; ///< A variable becomes atomic, which suffices if each use is a single access.
+constexpr unsigned NewPurpose = 6; ///< An existing lock or signal is also used for something unrelated.
 constexpr unsigned NewLock = 7;
 constexpr unsigned LastResort = 12; ///< Threads no longer run in parallel, or a critical section is split.
-// These are added to the costs above.
+// The following are surcharges, which are added to the cost of an edit or a patch.
 constexpr unsigned WiderSection = 2; ///< A critical section spans a whole loop or call, or is nested in another.
 constexpr unsigned SplitGuards = 4;  ///< Accesses that may belong together are guarded separately.
-constexpr unsigned Unverified = 1;   ///< The runs differ from the passing ones in some way.
-constexpr unsigned ChangedWork = 5;  ///< Work is lost, or a run does work that no passing one did.
+constexpr unsigned Unverified = 1; ///< The patched program's runs are not verified to match the original's passing runs.
+constexpr unsigned ChangedWork = 5; ///< The patched program omits an action of the original, or does something that no passing run did.
 } // namespace price
 
 struct Proposal {
@@ -31,7 +31,7 @@ struct Proposal {
   unsigned price = 0;
 };
 
-/// A symptom with the statements on its call stack, innermost first. There is at least one.
+/// The location of a fault (a failure, a race or a deadlock), as the statements on its call stack, innermost first. The stack is never empty.
 struct SymptomSite {
   const Symptom *symptom;
   std::vector<const Node *> nodes;
@@ -46,33 +46,33 @@ public:
 
   /// Adds the edit as a proposal, unless it changes protected code.
   void addProposal(Rewriter &rewriter, unsigned price, const std::string &change);
-  /// Like the other overload, but names the function of `where` in the description.
+  /// Like the overload without `where`, but the description also names the function that contains `where`.
   void addProposal(Rewriter &rewriter, unsigned price, const std::string &change, const Node &where);
   bool mayEdit(const SourceFile &file) const;
   bool mayEdit(const Node &node) const;
-  /// Returns true if some site lies within the statement or its callees.
+  /// Returns true if one of the fault locations lies within the statement, or in a function that the statement calls.
   bool has(llvm::ArrayRef<SymptomSite> sites, const Node &node) const;
   bool holdsAnyLock(const SymptomSite &site) const;
 
   const CodeOutline &outline;
   const LockStyles locks;
   std::vector<SymptomSite> faults, races, waits;
-  std::vector<const Node *> nodes; ///< The statements of the functions that run and may change.
+  std::vector<const Node *> nodes; ///< The statements of all functions that some run reaches and that a patch may change.
   std::vector<Proposal> proposals;
 
 private:
   const SyncOptions &options;
 };
 
-/// Puts racing accesses under a lock, and merges steps that other threads must not interleave with.
+/// Proposes locks around racing accesses, and merging critical sections that other threads must not interleave with.
 void proposeCriticalSections(Proposer &proposer);
-/// Moves and exchanges statements that synchronize, and orders locks by their addresses.
+/// Proposes moving and swapping synchronization statements, and acquiring locks in the order of their addresses.
 void proposeReorderings(Proposer &proposer);
-/// Adds the missing counterpart of an operation, such as an unlock, a signal or a join, and removes duplicates.
+/// Proposes adding the missing counterpart of an operation, such as an unlock, a signal or a join, and removing a duplicate lock or unlock.
 void proposeCounterparts(Proposer &proposer);
-/// Repeats a test after a wait or a failed exchange, and drops one that a section repeats.
+/// Proposes testing a condition again after a wait or a failed compare-exchange, and removing an unlocked test that the critical section repeats.
 void proposeRetests(Proposer &proposer);
-/// Makes a variable atomic, or gives each thread a copy.
+/// Proposes making a variable atomic, or giving each thread its own copy.
 void proposeVariableEdits(Proposer &proposer);
 
 std::vector<Proposal> proposeEdits(const CodeOutline &outline, const ThreadSurvey &survey, const SyncOptions &options);

@@ -68,8 +68,7 @@ std::vector<NamedConstant> namedConstantsIn(ArrayRef<SourceFile> files) {
   return constants;
 }
 
-/// Adds the constants whose values changed. A name may have several definitions, so only those that the other version
-/// lacks count.
+/// Adds a change for each named constant whose value differs. A name may have several definitions, so a value counts as changed only if no definition in the other version has it.
 static void addChangedConstants(ArrayRef<SourceFile> old, ArrayRef<SourceFile> now,
                                 std::vector<SpecificationChange> &changes) {
   std::vector<NamedConstant> before = namedConstantsIn(old), after = namedConstantsIn(now);
@@ -183,7 +182,7 @@ struct Marks {
 
   bool isEverywhere = false;
   std::multiset<StringRef> coveredLines;
-  /// The `tenon:` token of each comment, keyed by the text from its line through the first line with code.
+  /// The `tenon:` token of each comment. The key is the comment's line, plus the next non-blank line if the comment is alone on its own.
   std::multimap<StringRef, StringRef> words;
 };
 
@@ -207,8 +206,7 @@ Marks::Marks(const SourceMgr &sources, const AllowComments &comments, StringRef 
     }
 }
 
-/// Adds the `allow` comments that cover new lines. No undo edit is recorded for a comment that only moved, or whose
-/// line was edited.
+/// Adds a change for each warning that `tenon: allow` comments now silence on new lines. It gets undo edits only if comments were added, not if one merely moved or its line was edited.
 static void addNewMarks(const SourceMgr &old, const SourceMgr &now, std::vector<SpecificationChange> &changes) {
   AllowComments oldComments(old), newComments(now);
   for (StringRef name : WarningNames) {

@@ -15,7 +15,7 @@
 
 namespace tenon::seq::sync {
 
-/// Another text for a part of a file.
+/// An edit that replaces a substring of a source file.
 struct Replacement {
   llvm::StringRef part;
   std::string text;
@@ -31,14 +31,13 @@ struct NamedConstant {
 };
 std::vector<NamedConstant> namedConstantsIn(llvm::ArrayRef<SourceFile> files);
 
-/// Returns the first assertion of the old files that the new ones lack, token for token. Returns an empty string if
-/// there is none, or if each was replaced by a new assertion, which is a SpecificationChange.
+/// Returns the first assertion of the old files that the new ones lack, compared by tokens. Returns an empty string if none is missing, or if at least as many were added, in which case they count as rewritten (a SpecificationChange).
 llvm::StringRef findLostAssertion(llvm::ArrayRef<SourceFile> old, llvm::ArrayRef<SourceFile> now);
 
 struct SpecificationChange {
   std::string sentence;
   std::vector<Replacement> undoEdits = {}; ///< The edits of the new files that undo the change.
-  bool increasesConstant = false; ///< True if a constant was increased, which a real fix may need for a buffer.
+  bool increasesConstant = false; ///< True if the change increases a constant, which a real fix may have to do for a buffer size.
   bool changesAssertion = false;
 };
 /// Finds the changed constants, the new assumptions and conditional directives, and the lines that a `// tenon: allow`

@@ -170,7 +170,7 @@ void Rewriter::layOut(const Node &node, const StatementEdits &plan) {
 
 std::optional<FileEdits> Rewriter::finish() {
   for (const auto &[node, plan] : plans) {
-    // Reject an edit around the braces of a function, branch or loop, which are not a statement of their own.
+    // Reject an insertion before or after the braces of a function, branch or loop body, or an `else if`, since no statement can go there.
     if (!node->parent || node->isElseIf || (node->form == Form::Block && node->parent->form != Form::Block))
       return std::nullopt;
     layOut(*node, plan);

@@ -14,8 +14,7 @@ namespace tenon::seq::sync {
 /// The edits of each file of a program.
 using FileEdits = std::vector<std::vector<SourceEdit>>;
 
-/// Collects changes of statements, and gives them the indentation, the braces and the line ends that they need. New
-/// code may have several lines, which are indented as if it began in the first column.
+/// Collects insertions and removals of statements, and turns them into text edits with the right indentation, braces and line endings. Multi-line code must be passed as if it began in the first column.
 class Rewriter {
 public:
   explicit Rewriter(const CodeOutline &outline) : outline(outline) {}
@@ -31,7 +30,7 @@ public:
   /// Includes a standard header before a function, unless its file already does.
   void include(const ast::CFunction &function, llvm::StringRef header);
 
-  /// Returns the statement's text for use as new code, with its trailing comment.
+  /// Returns the statement's text and trailing comment without their indentation, ready to be inserted elsewhere.
   std::string codeOf(const Node &node) const;
   /// Indents code by one level, in the style of the function that contains `near`.
   std::string indented(llvm::StringRef code, const Node &near) const;
@@ -50,7 +49,7 @@ private:
   struct Splice {
     llvm::StringRef part;
     std::string text;
-    int order = 0; ///< Orders the insertions at one position.
+    int order = 0; ///< Insertions at the same position are applied in ascending order of this number.
   };
 
   llvm::StringRef lineBefore(const char *place) const;

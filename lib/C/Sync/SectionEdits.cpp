@@ -20,7 +20,7 @@ struct Guarded {
   std::set<const Node *> nodes = {};
 };
 
-/// Proposes locks for the sites of some races, in the function that is `level` calls above each site.
+/// Proposes critical sections around racing accesses. They go into the function that is `callerLevel` frames up the call stack from each access, where 0 is the access's own function.
 class RaceGuard {
 public:
   RaceGuard(Proposer &proposer, ArrayRef<SymptomSite> sites, size_t level, Grain grain);
@@ -86,7 +86,7 @@ std::vector<Region> RaceGuard::regionsOf(const Guarded &guarded) const {
       regions.pop_back();
     regions.push_back(region);
   }
-  // Drop the regions whose accesses all hold the lock already.
+  // Drop the statement ranges whose racing accesses all hold the lock already.
   erase_if(regions, [&](Region region) {
     return none_of(sites, [&](const SymptomSite &site) {
       return encloses(region.text(), nodeOf(site)->text) && !site.holds(guarded.lock);
@@ -107,7 +107,7 @@ static std::string exceptionsOf(SectionResult made) {
          (made.movesSleep ? ", and sleep before the section instead of within it" : "");
 }
 
-/// Returns the extra cost of pausing a loop or moving a sleep, both of which change a thread's timing.
+/// Returns the extra cost of a critical section that releases its lock within a loop or moves a sleep, since both change the thread's timing.
 static unsigned priceOf(SectionResult made) {
   return made.pausesLoop || made.movesSleep ? price::WiderSection : 0;
 }
@@ -220,7 +220,7 @@ static void exchangeLock(Proposer &proposer, const Node &taker) {
   }
 }
 
-/// Returns true if the region takes the lock once, at its start, and does not extend past that critical section.
+/// Returns true if the statement range begins by acquiring the lock, acquires it only there, and does not extend past its release.
 static bool isOneSection(Region region, const Lock &lock) {
   auto takes = [&](const Node *node) { return node->is(AcquiresAny, lock.object); };
   if (!takes(region.first) || count_if(region.all(), takes) > 1)
@@ -229,7 +229,7 @@ static bool isOneSection(Region region, const Lock &lock) {
   return !giver || giver == region.last;
 }
 
-/// Proposes one critical section for a region whose steps are each safe, but can be interleaved with another thread.
+/// Proposes one critical section around a statement range that has no data race, but needs to be atomic as a whole, such as a locked check followed by a locked update.
 static void joinSteps(Proposer &proposer, Region region, unsigned extra) {
   if (region.roles() & (Creates | Joins | WaitsAtBarrier))
     return;
@@ -237,12 +237,12 @@ static void joinSteps(Proposer &proposer, Region region, unsigned extra) {
   if (joinsRounds)
     extra += price::WiderSection;
   std::string ending = joinsRounds ? " on, so that others wait for all rounds of a loop" : " on";
-  // Penalize a lock around a thread's whole routine, since that hides any fault.
+  // Penalize a lock around a thread's whole start routine, since that would hide any concurrency bug.
   if (any_of(proposer.outline.program.addressTakenFunctions,
              [&](FunctionId id) { return proposer.outline.bodyOf(id) == region.first->parent; }))
     extra += price::WiderSection;
   auto addProposal = [&](Region whole, const Lock &lock, Rewriter &rewriter, unsigned base) {
-    // There are no sections to merge here. A missing release is proposed by addUnlocks().
+    // Skip a range that is a single critical section already. If it lacks its release, proposeMissingUnlocks() adds that.
     if (isOneSection(whole, lock))
       return;
     const Node *start =
@@ -272,15 +272,14 @@ static void joinStepsFrom(Proposer &proposer, const Node &first) {
       continue;
     if (const Node *giver = last->is(AcquiresAny) ? releaserOf(*last) : nullptr)
       last = giver;
-    // Merging two steps is the usual fix, so it is cheapest. A single statement can only help if it contains both.
+    // Merging two synchronizing statements is the most common fix, so it costs least. One statement costs more, since it only helps if it contains both operations.
     ++steps;
     joinSteps(proposer, {&first, last}, steps == 1 ? 1 : steps - 2);
   }
 }
 
 void proposeCriticalSections(Proposer &proposer) {
-  // Collect the sites in functions with a racing write. Code that only reads data initialized under a lock may need no
-  // lock.
+  // First try locking only the functions that have a racing write. Functions that only read the data may need no lock.
   std::vector<SymptomSite> ofWriters;
   for (const SymptomSite &site : proposer.races)
     if (any_of(proposer.races, [&](const SymptomSite &other) {

@@ -99,8 +99,7 @@ Region withWholeSections(Region region, const Lock &lock) {
   return region;
 }
 
-/// If a call only reads something under the lock, returns that expression in terms of the caller's arguments. Otherwise
-/// returns an empty string.
+/// If the callee is a getter of the form `lock; v = e; unlock; return v;`, returns the text of `e`, which can replace the call where the caller already holds the lock. Otherwise returns an empty string.
 static std::string readingOf(const Expr &call, const Node &caller, const Lock &lock, const CodeOutline &outline) {
   const Node *body = outline.bodyOf(call.callee);
   if (!body || call.source.isInMacro() || body->effects & WritesMemory ||
@@ -132,7 +131,7 @@ static std::string readingOf(const Expr &call, const Node &caller, const Lock &l
   return isPlace && !isHidden ? textAt(value.source.range).str() : "";
 }
 
-/// Returns true if a jump can enter the region, or if it contains an unmatched `#if` or `#endif`.
+/// Returns true if a jump can enter the statement range, or if the range contains an unmatched `#if` or `#endif`.
 static bool hasSideEntrance(Region region) {
   return region.text().count("#if") != region.text().count("#endif") || any_of(region.all(), [&](const Node *node) {
            return node->form == Form::Label || (node->form == Form::Case && node->parent == region.first->parent);
@@ -156,8 +155,7 @@ static void pauseSpinning(const Node &loop, const Lock &lock, const std::string 
     rewriter.remove(first);
 }
 
-/// Keeps waits out of the critical section. A loop releases the lock while it waits. Any other sleep moves before the
-/// region, since it orders nothing.
+/// Keeps a thread from waiting within the new critical section. A polling or sleeping loop releases the lock while it waits. Any other sleep is moved before the section, which is safe because a sleep does not synchronize.
 static SectionResult keepWaitsOutside(Region region, const Lock &lock, const std::string &acquireCode,
                                       Rewriter &rewriter) {
   SectionResult made{.wasInserted = true};
@@ -188,7 +186,7 @@ static SectionResult keepWaitsOutside(Region region, const Lock &lock, const std
   return made;
 }
 
-/// Returns the neighbor if it has this role for the lock and is not a declaration. Otherwise returns null.
+/// Returns `neighbor` if it acquires or releases `lock`, as `role` specifies, and is not a declaration. Otherwise returns null.
 static const Node *ifMovable(const Node *neighbor, unsigned role, const Lock &lock) {
   return neighbor && neighbor->is(role, lock.object) && neighbor->form != Form::Declare ? neighbor : nullptr;
 }

@@ -15,7 +15,7 @@ namespace tenon::seq::sync {
 struct Lock {
   std::string name;                     ///< The user-visible name, in backticks.
   std::string acquireCode, releaseCode; ///< The statements that acquire and release the lock.
-  std::string object = {}; ///< The lock's key (Operation::object), or empty if the program does not use the lock yet.
+  std::string object = {}; ///< Identifies the lock (see SyncOperation::objectKey), or is empty if the program does not use the lock yet.
   std::string acquireForReading = {};
 };
 
@@ -24,38 +24,35 @@ struct Region {
   const Node *first = nullptr, *last = nullptr;
 
   llvm::StringRef text() const { return between(first->text.begin(), last->text.end()); }
-  /// Returns the region's statements and all statements within them, in source order.
+  /// Returns the statements of the range and all statements within them, in source order.
   std::vector<const Node *> all() const;
   unsigned roles() const;
   unsigned effects() const;
-  /// Returns true if `jump`, which lies in the region, leaves it.
+  /// Returns true if `jump`, which lies within the range, transfers control out of it.
   bool isLeftBy(const Node &jump) const;
 };
 
-/// Returns the smallest region that contains two statements of one function. They may be the same.
+/// Returns the smallest statement range that contains two statements of one function. They may be the same.
 Region enclosingRegion(const Node &a, const Node &b);
 /// Returns the statement that acquired the lock `object`, if that is still held before `node`. Otherwise returns null.
 const Node *acquirerOf(const Node &node, llvm::StringRef object);
-/// Returns the later statement of the same block that releases the lock that `taker` acquires, or null.
+/// Returns the later statement of the same block that releases the lock that `acquirer` acquires, or null.
 const Node *releaserOf(const Node &taker);
 
-/// Releases a lock before a jump, and before a sleep that precedes the jump. A returned value is computed before the
-/// release.
+/// Inserts `releaseCode` before a jump, or before the sleep if one directly precedes the jump. A returned value is computed while the lock is still held.
 void releaseBefore(const Node &jump, const std::string &releaseCode, Rewriter &rewriter);
-/// Grows a region until no critical section of the lock overlaps it only partly.
+/// Extends a statement range until no critical section of the lock overlaps it only partly.
 Region withWholeSections(Region region, const Lock &lock);
-/// Whether a critical section was inserted, and what it excludes so that no thread waits while holding the lock.
+/// Whether a critical section was inserted, and what else was changed so that no thread waits while holding the lock.
 struct SectionResult {
   bool wasInserted = false;
   bool movesSleep = false;
   bool pausesLoop = false;
 };
-/// Makes a region from withWholeSections() one critical section, merging the sections within it. With `widens`, an
-/// adjacent section of the lock is extended over the region.
+/// Turns a range from extendToWholeSections() into one critical section, merging the sections within it. With `widens`, an adjacent section of the same lock is extended over the range, instead of adding a new one.
 SectionResult makeCriticalSection(Region region, const Lock &lock, bool widens, const CodeOutline &outline,
                                   Rewriter &rewriter);
-/// Makes a critical section of each iteration of a `while` with a block, from the test to the item `last`, which may be
-/// null.
+/// Locks each iteration of a `while` loop whose body is a block. The critical section covers the loop's condition and the body up to the statement `last`, or only the condition if `last` is null.
 SectionResult lockEachIteration(const Node &loop, const Node *last, const Lock &lock, Rewriter &rewriter);
 
 } // namespace tenon::seq::sync

@@ -28,7 +28,7 @@ static void addOnce(Difference::Kind kind, const std::string &sentence, Comparis
     comparison.add(kind, sentence);
 }
 
-/// Records a hang. One that the fix certainly caused counts as a lost thread. Any other only prevents verification.
+/// Records that a thread can hang. If the fix certainly caused the hang, it counts as a LostThread. Otherwise it only keeps the fix from being verified.
 static void addHang(bool isCertain, const std::string &sentence, Comparison &comparison) {
   addOnce(isCertain ? Difference::Kind::LostThread : Difference::Kind::NewRun, sentence, comparison);
 }
@@ -54,8 +54,7 @@ static void addAbandonedThreads(const ThreadSurvey &before, const ThreadSurvey &
     auto isAlike = [&](const AbandonedThread &old) {
       return old.routine == left.routine && old.obstacle == left.obstacle;
     };
-    // Skip waits that may be harmless, like that of an idle server. If no run of the old version ended, only a join
-    // shows that the thread was meant to end.
+    // Skip a thread that may be meant to wait forever, like an idle server. If no run of the old version ended, only a deadlock or a join of the thread shows that it was meant to end.
     bool wasJoined = before.routinesHungInJoin.contains(left.routine);
     if (any_of(before.abandoned, isAlike) || !(hadDeadlock || knowsEnds || wasJoined))
       continue;
@@ -68,8 +67,7 @@ static void addAbandonedThreads(const ThreadSurvey &before, const ThreadSurvey &
   }
 }
 
-/// Returns the most locks that the old version held at the same location, preferably with the same call stack. A new
-/// location may be matched with a removed one. Returns nothing if the fault kept all old runs from reaching it.
+/// Returns the maximum number of locks that the old version held at the location of `exposure`, preferably with the same call stack. A location that only the new version has is matched with removed ones of the same kind. Returns nothing if it is unknown, as when the bug kept all old runs from getting there.
 static std::optional<unsigned> locksBefore(const LockRisk &exposure, const ThreadSurvey &before,
                                            const ThreadSurvey &after) {
   std::string code = innermostCodeOf(exposure.calls);
@@ -113,8 +111,7 @@ void addRegressions(const ThreadSurvey &before, const ThreadSurvey &after, Compa
   addExposures(before, after, comparison);
 }
 
-/// A survey does not distinguish passing runs from failing ones. So a lost statement that neither stores nor asserts on
-/// a value is a lesser difference, since it may only have reported a failure.
+/// A ThreadSurvey does not distinguish passing runs from failing ones. So a statement that no longer runs is a minor difference unless it stores or asserts a value, since it may only have reported the old failure.
 void addLostStatements(const ThreadSurvey &before, const SurveyedProgram &version, Comparison &comparison) {
   const ThreadSurvey &after = version.survey;
   if (!after.isComplete && !after.abstractReach)
@@ -141,7 +138,7 @@ void addVaryingResults(const SurveyedProgram &faulty, const SurveyedProgram &ver
     auto isRaceForIt = [&](const Symptom &symptom) {
       return symptom.variable != None && faulty.program.variables[symptom.variable].name == variable.name;
     };
-    // A varying array is a lesser difference, since the order of its elements often rightly depends on the schedule.
+    // Count an array as a minor difference, since the order of its elements often legitimately depends on the schedule.
     if (!variable.isHidden && any_of(faulty.survey.symptoms, isRaceForIt))
       comparison.add(variable.isArray ? Difference::Kind::LostOutcome : Difference::Kind::NewRun,
                      "`" + variable.name + "` can still end with different values");

@@ -10,8 +10,7 @@ static bool isPlainIf(const Node &node) {
   return node.form == Form::If && !node.isElseIf && node.children.size() == 1;
 }
 
-/// Returns true if an `if` around a wait or exchange can become a `while`. It must have no `break` or `continue` that
-/// the new loop would capture.
+/// Returns true if an `if` around a condition wait or a compare-exchange can become a `while`. It must have no `break` or `continue` that the new loop would capture.
 static bool canRepeat(const Node &node) {
   return isPlainIf(node) && node.roles & (Waits | Exchanges) && !node.is(Waits) &&
          none_of(node.all(), [&](const Node *part) {
@@ -58,8 +57,7 @@ static void rememberSignal(Proposer &proposer, const Node &wait) {
                        "wait until a new flag " + quote(flag) + " is set with the signal", wait);
 }
 
-/// Proposes retrying a compare-exchange whose new value is computed from the expected one, which a failed exchange
-/// updates.
+/// Proposes retrying a compare-exchange in a loop if its new value is computed from the expected value, as in `(&x, &old, old + 1)`. A failed attempt updates `old`.
 static void retryExchange(Proposer &proposer, const Node &node) {
   const ast::CExpr *call = node.syntax->expr;
   if (!call || call->kind != ExprForm::Call || call->operands.size() < 3 || node.effects & CallsUserCode ||
@@ -87,8 +85,7 @@ static std::pair<StringRef, bool> coreOf(const Program &program, ExprId id) {
   return {core, isNegated != (expr.op != Op::NotEqual)};
 }
 
-/// Proposes removing an unlocked test, as in double-checked locking, if the critical section repeats it around all its
-/// changes.
+/// Proposes removing the unlocked test of double-checked locking, if the critical section repeats that test and changes nothing outside it.
 static void dropFastPath(Proposer &proposer, const Node &test) {
   const Program &program = proposer.outline.program;
   const Node &branch = *test.children.front();
@@ -102,7 +99,7 @@ static void dropFastPath(Proposer &proposer, const Node &test) {
   auto [inner, isInnerNegated] = coreOf(program, program.stmt(taker->next->statements.front()).expr);
   if (outer != inner || (isOuterNegated != isInnerNegated) != returnsEarly)
     return;
-  // The slow path must return the same value as the fast path, possibly through a copy.
+  // The code after the locked test may only unlock and return the same value as the unlocked test did, possibly through a local copy.
   Names results{first.condition()};
   for (const Node *rest = taker->next->next; rest; rest = rest->next) {
     bool isCopy = rest->form == Form::Declare && !rest->expressions.empty() &&

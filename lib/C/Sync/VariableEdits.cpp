@@ -20,7 +20,7 @@ static bool makeCompound(const Node &node, Rewriter &rewriter) {
   return true;
 }
 
-/// Makes the declarator at `position` atomic. If the declaration has others, it gets a declaration of its own.
+/// Adds `_Atomic` to the declarator at index `position`. If the declaration has several declarators, it is split so that only this one becomes atomic.
 static void declareAtomic(const ast::CDeclaration &declaration, size_t position, Rewriter &rewriter) {
   const ast::CDeclarator &item = declaration.items[position];
   StringRef whole = textAt(declaration.range), name = textAt(item.name.source.range);
@@ -60,7 +60,7 @@ static void makeAtomic(Proposer &proposer, VarId id) {
       for (size_t i = 0; external.declaration && i < external.declaration->items.size(); ++i)
         if (open.erase(external.declaration->items[i].name.source.range.Start.getPointer()))
           declareAtomic(*external.declaration, i, rewriter);
-  // If a function reads and later writes, atomic accesses would only hide that an update can be lost.
+  // Propose nothing if a function reads the variable and later writes it, since atomic accesses would remove the race but could still lose an update.
   unsigned total = price::Atomic;
   std::set<const ast::CFunction *> readers;
   for (const Node &node : proposer.outline.nodes) {
@@ -86,8 +86,7 @@ static void makeAtomic(Proposer &proposer, VarId id) {
   proposer.addProposal(rewriter, total, "make " + quote(variable.name) + " atomic");
 }
 
-/// Returns a declaration with the type of a local variable and this array declarator, or an empty string if none can be
-/// written.
+/// Returns a declaration of `declarator`, such as `copies[n]`, with the type of the local `variable`. Returns an empty string if that variable is an array or a pointer, or its declaration is not found.
 static std::string asArray(const Proposer &proposer, const Variable &variable, const std::string &declarator) {
   const Node *node = proposer.outline.nodeAt(variable.range.Start);
   if (!node || node->syntax->declaration.items.empty() || variable.isArray || variable.type.isPointer())

@@ -40,8 +40,7 @@ void VersionJudge::addGhostVariableReads(const ProgramGraph &version, Comparison
                    "the program now reads `" + join(read, "`, `") + "`, which only assertions read");
 }
 
-/// Reports each new condition that always has the same value. The fix may then be correct only for the test's few
-/// threads.
+/// Reports each condition that the fix adds and that has the same value in all runs. Its other branch is unchecked, so the fix may be correct only for the test's few threads.
 void VersionJudge::addUntestedConditions(const ProgramGraph &version, Comparison &comparison) const {
   for (uint32_t position : version.constantConditions)
     if (const EventGraph::Statement &test = version.runs.statements[position];
@@ -60,7 +59,7 @@ Comparison VersionJudge::compareSurveys(const SurveyedProgram &version) const {
 
 Comparison VersionJudge::compare(const SurveyedProgram &version, const Budget &budget) {
   constexpr Work WorkOfJudgeStep = 200;
-  // Skip the unreduced graph if even the survey's reduced search was incomplete.
+  // Do not build the event graph, which has no reductions, if even the reduced search for the ThreadSurvey was incomplete.
   std::optional<ProgramGraph> graph =
       version.survey.isComplete && isFaultyExplored() ? explore(version, budget) : std::nullopt;
   if (!graph) {
@@ -74,7 +73,7 @@ Comparison VersionJudge::compare(const SurveyedProgram &version, const Budget &b
   if (comparison.isVerified())
     addUntestedConditions(*graph, comparison);
   addRegressions(faulty.survey, version.survey, comparison);
-  // Without a passing run, the FixJudge cannot tell which statements must still run, so compare the surveys.
+  // If the faulty program has no passing run, the FixJudge cannot tell which statements must still run, so compare the statements that the two ThreadSurveys reached.
   if (!judge->hasPassingRuns())
     addLostStatements(faulty.survey, version, comparison);
   return comparison;

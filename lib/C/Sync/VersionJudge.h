@@ -10,12 +10,11 @@
 
 namespace tenon::seq::sync {
 
-/// Surveys a version for long enough to find all of its symptoms in most cases.
+/// Explores a version of the program and collects its faults. After the first fault it continues long enough to find the others in most cases.
 ThreadSurvey surveyVersion(const Program &program, const llvm::SourceMgr &sources, ThreadOptions options,
                            const Budget &budget);
 
-/// Compares versions of a faulty program with the original, both for the patch search and for a fix from the user. The
-/// same reader must have read all of them.
+/// Compares the behavior of patched versions with that of the faulty original, both for the patch search and for a fix from the user. The same front end (built-in or Clang) must have read all versions.
 class VersionJudge {
 public:
   /// `workOfGraph` limits the work for each event graph. The faulty program's graph is built on first use, within
@@ -23,9 +22,9 @@ public:
   VersionJudge(SurveyedProgram faulty, const ThreadOptions &options, Work workOfGraph, const Budget &budget)
       : faulty(faulty), options(options), workOfGraph(workOfGraph), budgetOfFaulty(budget) {}
 
-  /// Finds all differences of a version whose goals hold.
+  /// Returns all behavioral differences between the faulty program and `version`, whose goals must hold.
   Comparison compare(const SurveyedProgram &version, const Budget &budget);
-  /// Finds only the differences that need no event graphs.
+  /// Returns only the differences that the two ThreadSurveys show, without building event graphs.
   Comparison compareSurveys(const SurveyedProgram &version) const;
 
 private:

@@ -1,4 +1,4 @@
-//===- tenon/C/Read/CSymbols.h - What the names of C stand for ------------===//
+//===- tenon/C/Read/CSymbols.h - The symbol table of a C program ----------===//
 
 #ifndef TENON_C_READ_CSYMBOLS_H
 #define TENON_C_READ_CSYMBOLS_H

@@ -30,15 +30,14 @@ struct MathFunction {
   float (*forFloat)(float, float);
   long double (*forLongDouble)(long double, long double);
 };
-/// The `constant` of an Op::Math is a position in this list.
+/// Returns the supported functions of math.h. The `constant` of an Op::Math node is an index into this list.
 llvm::ArrayRef<MathFunction> mathFunctions();
 
 struct FloatingResult {
   int64_t value;
   bool isDefined = true; ///< False for a number that does not fit into the integer type to which it is converted.
 };
-/// Evaluates a node with floating-point operands of type `from`, or converts an integer of that type to floating point.
-/// A unary node ignores `b`.
+/// Applies an operator to the operands `a` and `b` of type `from`. That type is floating, except in a conversion from an integer to floating point. A unary operator ignores `b`.
 FloatingResult computeFloating(const Operation &node, ScalarType from, int64_t a, int64_t b);
 
 /// Returns the shortest text that identifies the value within its type.

@@ -19,8 +19,8 @@ namespace tenon {
 /// A name that a directive defines, or that a condition tests, directly or through a macro.
 struct MacroName {
   enum class Origin {
-    Program,  ///< The program or the command line defines it.
-    Standard, ///< Tenon defines it in place of a compiler or a header of the system.
+    Program, ///< The program or the command line defines the macro.
+    Standard, ///< Tenon defines the macro in place of a compiler or a system header.
     Missing,
   };
   std::string name;
@@ -29,7 +29,7 @@ struct MacroName {
   bool isDefinedAtEnd = false;
 };
 
-/// A definition, an `#undef`, the inclusion of a standard header, or a condition that was evaluated.
+/// A directive that the preprocessor has executed: a `#define`, an `#undef`, the `#include` of a standard header, or an evaluated condition.
 struct FollowedDirective {
   std::string text;                 ///< The directive on one line, without the `#`, and with `if` for `elif`.
   std::optional<bool> outcome = {}; ///< The value of a condition. Other directives have none.
@@ -39,7 +39,7 @@ struct FollowedDirective {
   bool isInclusion() const { return text.starts_with("include "); }
 };
 
-/// The directives of one file, in order. Those of its own headers appear where these are included.
+/// The directives of one file, in order. The directives of a non-standard header appear in place of its `#include`.
 using FollowedDirectives = std::vector<FollowedDirective>;
 
 } // namespace tenon

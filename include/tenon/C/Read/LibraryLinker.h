@@ -25,11 +25,10 @@ struct LibraryExtension {
   std::string variables;                  ///< The declarations of variables and constants.
 };
 
-/// Returns the result type of a function such as `nondet_int`, or nothing if the name is not of that family. Returns
-/// ScalarType::truth() if the name implies no type.
+/// Returns the result type of an input function such as `nondet_int`, or nothing if `name` is no such function. Returns ScalarType::truthValue() if the name implies no type, as with `nondet_foo`.
 std::optional<ScalarType> typeOfInputFunction(llvm::StringRef name);
 
-/// Adds parts of the library to a program, each once.
+/// Adds functions and variables of Tenon's C library to a program, each at most once.
 class LibraryLinker {
 public:
   struct Callee {
@@ -42,19 +41,16 @@ public:
   LibraryLinker(Program &program, const LibraryExtension &extension, DiagnosticEngine &diagnostics);
   ~LibraryLinker();
 
-  /// Returns true if function() finds this name.
+  /// Returns true if linkFunction() would find a function with this name.
   static bool hasFunction(llvm::StringRef name, const LibraryExtension &extension);
-  /// Links a function by name. A generic function works on bytes, and a stream function has no stream parameter.
-  /// `isUsed` says whether the caller uses the result.
+  /// Links a function by name. A type-generic one like `memcpy` is instantiated for `char`, and one like `fputs` has no stream parameter. `isUsed` says whether the caller uses the result.
   std::optional<Callee> function(llvm::StringRef name, bool isUsed);
-  /// Links a function of the `printf` or `scanf` family, specialized for one format and these argument types. Returns
-  /// nothing if a conversion is unsupported, or if arguments are missing. With `mayTruncate`, an integer may be too
-  /// wide.
+  /// Links a function of the `printf` or `scanf` family, specialized for one format and these argument types. Returns nothing if a conversion is unsupported, or if arguments are missing. With `mayTruncate`, an integer argument that is wider than its conversion is not an error.
   std::optional<Callee> formatFunction(llvm::StringRef name, llvm::StringRef format, llvm::ArrayRef<ScalarType> given,
                                        bool isUsed, bool mayTruncate);
   /// Links a variable by name. Returns None if the library has no such variable.
   VarId variable(llvm::StringRef name);
-  /// Generates the bodies of all linked functions, which depend on the program's flags. Nothing may be added later.
+  /// Generates the bodies of all linked functions. Call it last, since they depend on flags like `Program::startsThreads`. Nothing may be linked afterwards.
   void finish();
 
 private:

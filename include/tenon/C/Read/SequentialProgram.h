@@ -55,13 +55,13 @@ using VarId = uint32_t;
 using FunctionId = uint32_t;
 using InputId = uint32_t;
 using TypeId = uint32_t;
-constexpr uint32_t None = ~0U; ///< Stands for a missing id of any of the kinds above.
+constexpr uint32_t None = ~0U; ///< The invalid value of each of the ID types ExprId, StmtId, TypeId and so on.
 
-/// The maximum number of cells in an object, which also limits a single pointer offset.
+/// The maximum number of cells (scalar slots) in an object, which also limits a single pointer offset.
 constexpr int64_t MostCells = int64_t(1) << 28;
-/// The maximum number of cells in an object with arbitrary contents, since each cell is an input.
+/// The maximum number of cells (scalar slots) in an object with arbitrary contents, since each cell is a separate input.
 constexpr int64_t MostArbitraryCells = 65536;
-/// A distance in bytes that exceeds the size of any object.
+/// The distance in bytes that is reported for pointers into different objects. It exceeds the size of any object.
 constexpr int64_t UnrelatedDistance = int64_t(1) << 33;
 /// The default stack size of a thread, in bytes.
 constexpr int64_t DefaultStackSize = 8 << 20;
@@ -94,12 +94,11 @@ struct ScalarType {
   static constexpr ScalarType pointer(TypeId pointee) { return {64, true, false, false, pointee}; }
   static constexpr ScalarType floating(uint8_t width = 64) { return {width, true, false, true}; }
   bool isPointer() const { return pointee != None; }
-  /// Returns true if a cell of this type may be read and written as `other`.
+  /// Returns true if memory that holds this type may be read and written as `other`. Signedness and pointee types may differ.
   bool isLike(ScalarType other) const {
     return width == other.width && isFloat == other.isFloat && isPointer() == other.isPointer();
   }
-  /// Returns true if passing this type unconverted, in compiled code, gives the parameter the same value as a
-  /// conversion.
+  /// Returns true if an argument of this type reaches a parameter of type `parameter` with the right value even if compiled code does not convert it, as in a call without a prototype.
   bool passesUnchangedAs(ScalarType parameter) const {
     if (isFloat || parameter.isFloat || parameter.width == 1)
       return width == parameter.width && isFloat == parameter.isFloat;
@@ -116,10 +115,10 @@ struct ObjectType {
   struct Member {
     std::string name;
     TypeId type = None;
-    int64_t cell = 0; ///< The first cell. An array is followed by an unused guard cell, so that overruns are detected.
+    int64_t cell = 0; ///< The member's offset in cells (scalar slots). One unused cell follows each array member, so that overruns are detected.
     int64_t byte = 0;
     llvm::SMRange range = {}; ///< The location of its name.
-    bool sharesBytes = false; ///< True if it overlaps other members, as in a union.
+    bool sharesBytes = false; ///< True if the member overlaps other members, as in a union.
   };
   Kind kind = Kind::Void;
   ScalarType scalar;
@@ -127,28 +126,24 @@ struct ObjectType {
   bool isOpaque = false;       ///< True for a mutex or similar type, whose members only the library knows.
   TypeId element = None;       ///< The element type of an array, or the result type of a function.
   int64_t length = 0;          ///< The length of an array, or 0 if it is undeclared or not constant.
-  VarId lengthVariable = None; ///< Holds a length that is not constant.
+  VarId lengthVariable = None; ///< The variable that holds the length of a variable-length array.
   std::string tag;
   std::vector<Member> members;
-  int64_t cells = 0, bytes = 0, alignment = 1; ///< The sizes are 0 unless they are known and constant.
+  int64_t cells = 0, bytes = 0, alignment = 1; ///< Both sizes are 0 unless they are known and constant. A cell holds one scalar.
 };
 
-/// The primitives from which the library and struct operations are built. Each comment lists the operands. Counts are
-/// in bytes, and have 64 bits. The pointee type of the first pointer or of the result determines the expected cell
-/// types.
+/// The built-in operations that implement the C library and the copying of structs. Each enumerator's comment lists its operands. Counts are 64-bit numbers of bytes. The type that the first pointer operand or the result points to gives the expected layout of the memory.
 enum class Primitive : uint8_t {
-  /// (count, zeroed) returns a new object, or NULL if it would exceed MostCells. For the machine, an alignment and the
-  /// form of a `new` may follow.
+  /// (count, zeroed) returns a new heap block, or NULL if it would exceed MaxObjectCells. In bytecode, two more operands may follow: an alignment, and which form of C++ `new` allocates.
   Allocate,
-  Free,     ///< (pointer) frees a block. For the machine, the form of a `delete` and its size argument may follow.
-  Extent,   ///< (pointer) returns the size of its object.
-  Whole,    ///< (pointer) returns the same pointer without the bounds of a struct member.
+  Free, ///< (pointer) frees a heap block. In bytecode, the form of C++ `delete` and its size argument may follow.
+  Extent, ///< (pointer) returns the size of the object that it points into.
+  Whole, ///< (pointer) returns the same address, but no longer restricted to the struct member that it came from.
   Fill,     ///< (pointer, byte, count) is `memset`.
   Copy,     ///< (to, from, count) is `memmove`. Uninitialized bytes may be copied.
-  Gap,      ///< (a, b) returns a - b, or UnrelatedDistance if they point into different objects.
-  MayReuse, ///< () returns true if the reuse of freed blocks is being explored. Only a search does that.
-  /// (n) returns the type that the nth active handler catches, from the innermost on, or NULL for any type. Beyond the
-  /// last handler, the exception is uncaught. Only the machine supports it.
+  Gap, ///< (a, b) returns a - b, or DistanceBetweenObjects if they point into different objects.
+  MayReuse, ///< () returns true if a new block may get the address of a freed one. Only the explicit-state search explores that.
+  /// (n) returns the type that the nth active C++ exception handler catches, counted from the innermost, or NULL for `catch (...)`. Beyond the last handler, the exception is uncaught. Only the bytecode interpreter supports it.
   Catches,
   Text,   ///< () returns the standard input of a test as a string, or NULL.
   Digits, ///< (string, real, letter, precision, has `#`) formats a number into the string, as `printf` does.
@@ -159,15 +154,15 @@ enum class Primitive : uint8_t {
 
 enum class Op : uint8_t {
   Constant, ///< `constant`
-  Unknown,  ///< The unknown constant number `constant`, which the solver has to find. Only in mutants.
+  Unknown, ///< A constant whose value the solver has to find. `constant` is its index. It occurs only in the mutants of a repair.
   Variable, ///< A scalar's value.
-  Element,  ///< An array element, whose index is operand 0. It is 0 if the index is out of bounds.
+  Element, ///< Reads the element of `variable` whose index is operand 0. The result is 0 if the index is out of bounds.
   Input,    ///< An arbitrary value of the type, a new one at each evaluation.
   Not,      ///< Negates a truth value.
   Negate,
   Complement,
   Convert, ///< Converts to `type`. A truth value becomes 0 or 1.
-  Add,     ///< Operands have the type of the result, except those of shifts and comparisons.
+  Add, ///< For this and the following operators, the operands have the result's type, except in shifts and comparisons.
   Subtract,
   Multiply,
   Divide, ///< Truncates. Division by zero gives 0.
@@ -175,7 +170,7 @@ enum class Op : uint8_t {
   BitAnd,
   BitOr,
   BitXor,
-  ShiftLeft, ///< The type is that of operand 0. If a wide count has widened it, `constant` is its width in C.
+  ShiftLeft, ///< Has the type of operand 0. If that was widened to the type of the count, `constant` is its original width.
   ShiftRight,
   Less, ///< Both operands have one type; the result is a truth value.
   LessEqual,
@@ -187,21 +182,21 @@ enum class Op : uint8_t {
   Or,
   Conditional, ///< Condition (a truth value), then, else.
   Call,        ///< Operands are the arguments.
-  Assign,      ///< Operand 0 is the value; an element's index is operand 1. The result is the value, see `isPostfix`.
+  Assign, ///< Stores operand 0 in `variable`, at the index operand 1 if it is an array. Yields the new value, or the old one with `isPostfix`.
   Comma,       ///< The value of operand 1, after operand 0.
-  Address,     ///< Points to the first cell of `variable`.
-  Offset,      ///< The pointer operand 0, moved by operand 1 times `constant` cells.
-  Distance,    ///< The difference of two pointers, in units of `constant` cells.
-  /// A bounds check. Returns operand 0, which must be at least 0 and less than operand 1 (the length plus `constant`).
+  Address, ///< The address of `variable`.
+  Offset, ///< Pointer arithmetic: operand 0 plus operand 1 elements, each of `constant` cells (scalar slots).
+  Distance, ///< The difference of two pointers, in elements of `constant` cells (scalar slots) each.
+  /// A bounds check. Returns operand 0, which must be at least 0 and less than operand 1. That limit is the array's length plus `constant`, which is 1 if the index may be one past the end.
   Index,
-  Load,      ///< The cell that operand 0 points to.
-  Store,     ///< As Assign, to the cell that operand 1 points to.
+  Load, ///< Reads the scalar that operand 0 points to.
+  Store, ///< Like Assign, but stores operand 0 where operand 1 points.
   Primitive, ///< Calls the Primitive `constant`.
   Math,      ///< Calls the math.h function at index `constant` of mathFunctions().
   // The bounded model checker cannot express the remaining operators.
   CallThrough, ///< Operand 0 points to a function, and the others are converted to the types of its parameters.
-  Statements,  ///< Runs the statement `constant`, and returns 0.
-  Thread,      ///< `constant` is a ThreadPrimitive.
+  Statements, ///< Runs the statement whose StmtId is `constant`, and returns 0.
+  Thread, ///< Calls the ThreadPrimitive `constant`.
 };
 
 /// An operator with its result type. `constant` means the same as in Expr.
@@ -218,14 +213,12 @@ struct Expr {
   ScalarType type; ///< The result type.
   /// True if the node is not in the source: a conversion, or the `!= 0` (and its 0) of an integer used as a condition.
   bool isImplicit = false;
-  bool isPostfix = false; ///< Assign: the result is the old value, as in `i++`.
-  /// True if the operator is part of a compound assignment such as `+=` or `++`, to which `mark` then points. The 1 of
-  /// `++` is implicit. Operand 0 is the assignment's target, possibly under a conversion. The target's address is
-  /// evaluated first, then operand 1, and only then is the target read (C11 6.5.16.2).
+  bool isPostfix = false; ///< For an Assign node, true if the result is the old value, as in `i++`.
+  /// True if the node is the operator of a compound assignment such as `+=` or `++`, to which `mainToken` then points. Operand 0 is the assignment's target, possibly converted, and operand 1 is the right side, or an implicit 1. The target's address is evaluated first, then operand 1, and only then is the target read (C11 6.5.16.2).
   bool isCompound = false;
-  bool isMember = false;    ///< Offset: selects the part of an aggregate that begins at the cell given by operand 1.
-  bool isDiscarded = false; ///< Call: the callee need not return a value, usually because nothing uses it.
-  bool isAtomic = false; ///< True if it accesses an `_Atomic` object. A compound assignment reads and writes at once.
+  bool isMember = false; ///< For an Offset node, true if it selects a member or element of an aggregate. Operand 1 is then its offset in cells.
+  bool isDiscarded = false; ///< For a Call node, true if the callee need not return a value, usually because nothing uses it.
+  bool isAtomic = false; ///< True if the node accesses an `_Atomic` object. A compound assignment then reads and writes in one step.
   UnitId unit = None;
   /// A Constant's value, normalized for its type. An unsigned 64-bit value is stored as its bit pattern.
   int64_t constant = 0;
@@ -233,7 +226,7 @@ struct Expr {
   FunctionId callee = None; ///< The function of a Call node.
   InputId input = None;     ///< The input of an Input node.
   SourceSpan source;        ///< The whole expression, including enclosing parentheses.
-  SourceSpan mark;          ///< The main token: the operator, constant or name.
+  SourceSpan mark; ///< The operator, constant or name that identifies the node.
   llvm::SmallVector<ExprId, 2> operands;
 };
 
@@ -243,27 +236,26 @@ enum class StmtKind : uint8_t {
   Loop,      ///< `for (; expr; second) first`, where `expr` and `second` may be None. See also isDoWhile.
   Block,     ///< Runs `items` in order.
   Break,     ///
-  Continue,  ///< Jumps to the loop's `second`.
-  Return,    ///< Returns `expr` (which may be None) in the function's result `variable`.
+  Continue, ///< Jumps to the step statement (`second`) of the innermost loop.
+  Return, ///< Stores `expr`, unless it is None, in the function's result variable `variable`, and returns.
   Assume,    ///< Executions in which `expr` is false end here, without an error.
   Assert,    ///< Fails if `expr` is false.
   Arbitrary, ///< `variable` takes arbitrary values (`input`).
   /// Fills the array from the pointer `expr` on with arbitrary values, and sets its last element to 0.
   ArbitraryString,
-  /// Creates `variable`, uninitialized, until the end of the block. The optional `expr` is its number of cells. If
-  /// undefined behavior is ignored, it gets the values of the optional `input`.
+  /// Creates the uninitialized `variable`, which lives until the end of the block. For a variable-length array, `expr` is its size in cells. If undefined behavior is ignored, the variable gets the arbitrary values of `input`, if that is set.
   Declare,
   Goto, ///< Jumps to `label`, which is an item of an enclosing block.
   Label,
   Exit,        ///< The program ends.
-  Unsupported, ///< The library cannot say what happens next, so the execution is cut off.
+  Unsupported, ///< Cuts the execution off, because Tenon's library does not model what happens next.
 };
 
 struct Stmt {
   StmtKind kind = StmtKind::Block;
-  bool isDoWhile = false;      ///< The body comes before the first test.
-  bool isUnbounded = false;    ///< Loop: exempt from the unwinding bound, since it is in the library and terminates.
-  bool isBackwardGoto = false; ///< Goto: its label comes before it.
+  bool isDoWhile = false; ///< True for a `do` loop, whose body runs before the first test.
+  bool isUnbounded = false; ///< True for a loop of the library that is known to terminate, and so is exempt from the unwinding bound.
+  bool isBackwardGoto = false; ///< True for a Goto whose label precedes it.
   ExprId expr = None;
   StmtId first = None, second = None;
   StmtId label = None;
@@ -276,16 +268,16 @@ struct Stmt {
 struct Variable {
   std::string name;
   ScalarType type;          ///< The variable's type, or the element type of an array.
-  uint64_t length = 0;      ///< The cells of an array or a struct, if their number is constant.
-  TypeId layout = None;     ///< The whole type of an array or a struct.
+  uint64_t length = 0; ///< The size of an array or a struct in cells (scalar slots), or 0 if that is not constant.
+  TypeId layout = None; ///< The complete type of an array or a struct, or None for a scalar.
   bool isArray = false;     ///< True for a one-dimensional array of scalars, which Element and Assign access.
-  bool isAggregate = false; ///< True for any other array or a struct, which is accessed only through Address.
-  bool isAddressed = false; ///< True if its address may be taken.
+  bool isAggregate = false; ///< True for a struct, or an array of arrays or structs. It is accessed only through Op::Address.
+  bool isAddressed = false;
   bool isAtomic = false, isThreadLocal = false;
   bool isIndexedByThread = false; ///< True for a library table that is indexed by thread number.
   bool isLiteral = false;         ///< True for a string literal, which is read-only.
-  bool isHidden = false;          ///< True if Tenon generated it, such as for a literal or a function's result.
-  FunctionId function = None;     ///< The function of a local, or None for a global, which starts as `initial` or 0.
+  bool isHidden = false; ///< True if Tenon generated the variable, such as for a literal or a function's result.
+  FunctionId function = None; ///< The function of a local. It is None for a global, which starts with `initialValues` or 0.
   FunctionId owner = None;        ///< The function that declares a static local.
   std::vector<int64_t> initial;   ///< The initial value of each element of a global. Empty means all 0.
   llvm::SMRange range;            ///< The location of its name in the declaration.
@@ -303,19 +295,19 @@ struct Function {
   std::optional<ScalarType> result; ///< The result type, or nothing for `void`.
   VarId resultVariable = None;      ///< The variable that holds the return value.
   StmtId body = None;
-  bool isAtomic = false;  ///< True if no other thread runs during a call of it.
-  bool isLibrary = false; ///< True if Tenon provides it. It is never mutated, and its loops have no unwinding bound.
-  bool isSystem = false;  ///< True if it comes from a system header or from the compiler.
+  bool isAtomic = false; ///< True if no other thread runs during a call of this function.
+  bool isLibrary = false; ///< True if Tenon provides the function. Repairs never mutate it, and most library loops have no unwinding bound.
+  bool isSystem = false; ///< True if the function comes from a system header or from the compiler.
   /// True for a C++ library function that takes a memory order or reveals a reference count.
   bool forwardsMemoryOrder = false;
-  /// True for a C++ library function whose own weak memory orders need not concern the user.
+  /// True for a C++ library function whose internal use of weak memory orders is not reported to the user.
   bool ignoresWeakOrders = false;
-  bool managesLifetime = false;                 ///< True for a C++ constructor or destructor.
+  bool managesLifetime = false;
   int64_t typeHash = 0;                         ///< Clang's hash of the function's type, or 0 if there is none.
   llvm::SMRange range;                          ///< The location of its name.
   llvm::SmallVector<llvm::SMRange, 1> declared; ///< The locations of its name in all declarations.
 
-  /// Returns true for the user's functions, whose statements reports show. The others are shown only as calls.
+  /// Returns true if the user wrote the function. Traces show the statements of such functions, and only the calls of others.
   bool isOwn() const { return !isLibrary && !isSystem; }
 };
 
@@ -324,11 +316,11 @@ enum class UnitKind : uint8_t { Assignment, Argument, Returned, Condition, Opera
 struct RepairUnit {
   UnitKind kind = UnitKind::Assignment;
   FunctionId function = None; ///< The enclosing function, or None in the initializer of a global.
-  bool isFixed = false;       ///< Units of assume, assert and library functions are never mutated.
+  bool isFixed = false; ///< True if repairs never mutate the unit, as in assumptions, assertions and library functions.
   llvm::SMRange range;
 };
 
-/// Something that the program takes from outside.
+/// A source of arbitrary values, such as a `nondet_int()` call or a parameter of the entry function.
 struct Input {
   std::string name; ///< The name of the variable that receives it, or of a function such as `nondet_int`.
   ScalarType type;
@@ -336,14 +328,14 @@ struct Input {
   VarId array = None;
   llvm::SMRange range;              ///< The call, or the variable's name.
   std::optional<int64_t> most = {}; ///< If set, the input ranges from 0 to this value.
-  bool isSample = false; ///< True if this integer only samples a floating-point input, so runs with it prove nothing.
+  bool isSample = false; ///< True if this integer input replaces a floating-point one. It covers only some values, so it allows no proof.
 };
 
 /// Maps each mutated node to its replacement. The lookup happens once per node: the replacement itself is not replaced,
 /// but its operands are. So a replacement that contains the original must use a clone of it.
 using Substitution = llvm::DenseMap<ExprId, ExprId>;
 
-/// The iterations that each loop may take regardless of the unwinding bound, because they do not depend on inputs.
+/// For each loop, the number of iterations that do not count against the unwinding bound, because they do not depend on inputs.
 using LoopIterations = llvm::DenseMap<StmtId, unsigned>;
 
 /// A reason why a proof for the program as Tenon read it may not carry over to the user's build.
@@ -354,14 +346,14 @@ struct Doubt {
 };
 
 struct Program {
-  bool isSvCompTask = false;  ///< True if it follows the conventions of SV-COMP (ProgramEnds.h). It need not terminate.
+  bool isSvCompTask = false; ///< True if the program follows the conventions of SV-COMP (ProgramEnds.h), so it need not terminate.
   bool isMath = false;        ///< True under `--int=math`, where integers are unbounded.
-  bool hasThreads = false;    ///< True if it mentions threads or atomics, so races and deadlocks are among its goals.
-  bool startsThreads = false; ///< True if it mentions a function that starts a thread.
+  bool hasThreads = false; ///< True if the program mentions threads or atomics, so it is checked for races and deadlocks.
+  bool startsThreads = false; ///< True if the program mentions a function that starts a thread.
   bool takesArguments = false; ///< True if `main` receives the arguments that the user gave.
   bool readsErrno = false;
   bool hasPointerCasts = false; ///< True if a pointer's type may differ from that of its object.
-  bool hasMemberArrays = false; ///< True if it uses an array in a struct.
+  bool hasMemberArrays = false; ///< True if the program uses an array that is a member of a struct.
   bool hasStructsInMemberArrays = false;
   /// The number of pointer conversions that lack a cast that C requires. Compilers only warn about them.
   unsigned missingCasts = 0;
@@ -378,15 +370,14 @@ struct Program {
   /// The statement that runs before the entry function, and gives arbitrary values to its parameters.
   StmtId start = None;
   std::vector<llvm::SMRange> files; ///< The source texts, or empty if the program does not come from C files.
-  llvm::SMRange floating;           ///< The first use of floating point, if any. Such a program has no formula.
-  llvm::SMRange weakOrder;          ///< The first weak memory order in the source that no comment allows.
+  llvm::SMRange floating; ///< The first use of floating point, if any. The bounded model checker cannot encode such a program.
+  llvm::SMRange weakOrder; ///< The first weak memory order in the source that no `// tenon: allow` comment covers.
   /// The bytecode, if Clang has read the program (C/Clang/ClangReader.h). Only library functions then have syntax
   /// trees, and the user's statements are mere source ranges, so only the explicit-state search can check the program.
   std::shared_ptr<const bytecode::Bytecode> clangBytecode;
   /// If the user's build defines NDEBUG, this is the program without its assertions. It has the same source texts.
   std::shared_ptr<const Program> release;
-  /// The other reader's version of the program, if both accepted it. Each version shows some faults that the other
-  /// hides. Its violations or proofs count only if `trustsSecondReading` says so, which may start Clang.
+  /// The same program as read by the other front end (built-in or Clang), if both accepted it. Each version reveals some faults that the other hides. A violation or proof for that version counts only if `trustsOtherReaderVersion` returns true, which may run Clang.
   const Program *secondReading = nullptr;
   enum class Evidence : uint8_t { Violation, Proof };
   std::function<bool(Evidence)> trustsSecondReading = [](Evidence) { return true; };
@@ -394,7 +385,7 @@ struct Program {
   /// Returns true if a comment `// tenon: allow NAME` covers a range. Valid for as long as the source texts are.
   std::function<bool(Warning, llvm::SMRange)> allows = [](Warning, llvm::SMRange) { return false; };
 
-  /// Returns the version to search: Clang's if there is one with the same inputs, since a search needs no syntax trees.
+  /// Returns the version for the explicit-state search, which needs no syntax trees: the one read by Clang if it exists and has the same inputs, or else this one.
   const Program &readingToSearch() const;
 
   const Expr &expr(ExprId id) const { return exprs[id]; }
@@ -406,50 +397,45 @@ struct Program {
   std::optional<FunctionId> findFunction(llvm::StringRef name) const;
   /// Returns true if the program asks for an arbitrary value anywhere. Uninitialized variables do not count.
   bool takesInput() const;
-  /// Returns true if the program depends on the standard input or on an arbitrary value that the user asked for. Unlike
-  /// takesInput(), this ignores `rand`, unused parameters, uncalled functions and the variable `ignored`. This function
-  /// and the next two need the syntax trees.
+  /// Returns true if the program depends on the standard input or on an arbitrary value that the user asked for. Unlike mentionsArbitraryValues(), this ignores `rand`, unused parameters, uncalled functions and the variable `ignored`. Like hasArbitraryVariables() and transitiveCalleesOf(), it needs the syntax trees.
   bool hasInput(VarId ignored = None) const;
   /// Returns true if the program uses a variable or a string whose whole contents are arbitrary.
   bool hasArbitraryVariables(VarId ignored = None) const;
   /// Returns, for each function, whether `caller` may call it, directly or not. Takes linear time.
   std::vector<bool> calledFrom(FunctionId caller) const;
-  /// Returns the maximum number of cells with which a variable-length array still fits on the stack.
+  /// Returns the largest size, in cells (scalar slots), at which a variable-length array still fits on the stack.
   int64_t mostCellsOf(const Variable &array) const;
   /// Returns true if `place` comes after one of the declarations, in the same file.
   bool isDeclared(llvm::ArrayRef<llvm::SMRange> declarations, llvm::SMLoc place) const;
   /// Strips all array dimensions from a type: `int[2][3]` gives `int`.
   TypeId innermost(TypeId type) const;
-  /// Returns the type of a cell in an array of `type`, or ScalarType::truth() if the cell belongs to no member.
+  /// Returns the type of the scalar at offset `cell` in an array of `type`, or ScalarType::truthValue() for the unused cell after a member array.
   ScalarType cellType(TypeId type, int64_t cell) const;
   ScalarType cellType(const Variable &variable, int64_t cell) const {
     return variable.isAggregate ? cellType(variable.layout, cell) : variable.type;
   }
-  /// Convert between cells and byte offsets in an array of `type`. cellAtByte() returns the last member cell that
-  /// begins at or before the byte. Neither argument may be negative.
+  /// These two convert between offsets in cells (scalar slots) and in bytes, within an array of `type`. cellAtByte() returns the last scalar member that begins at or before the byte. Offsets may not be negative.
   int64_t byteOfCell(TypeId type, int64_t cell) const;
   int64_t cellAtByte(TypeId type, int64_t byte) const;
-  /// Returns true if an access that matches no cell may still hit bytes of its object. Only the machine models that, so
-  /// proofs must detect such an access even if it is not an error.
+  /// Returns true if an access may stay within its object's bytes without matching one of its scalars, as after a pointer cast. Only the bytecode interpreter models that, so provers must detect such an access even if it is not an error.
   bool mayAccessRawBytes() const { return hasPointerCasts || hasMemberArrays; }
-  /// Returns true if a struct pointer may point to cells that form no such struct, as at the end of a member array.
+  /// Returns true if a struct pointer may point to memory that does not hold such a struct, as after a cast or past the end of a member array.
   bool mayHaveInvalidStructs() const { return hasPointerCasts || hasStructsInMemberArrays; }
-  /// Returns true if a node leads from a pointer through last members to an array of length 1. Compilers treat this old
-  /// idiom as a flexible array member.
+  /// Returns true if `node` is an access like `p->a.b`, where each member is the last of its struct and `b` is an array of length 1. Compilers treat this old idiom as a flexible array member.
   bool isFlexibleArray(const Expr &node) const;
-  /// Returns true if the innermost elements of two types have compatible cells at the same byte offsets.
+  /// Returns true if two types, ignoring array dimensions, have scalars of the same representation at the same offsets.
   bool hasCompatibleLayout(TypeId a, TypeId b) const;
-  /// Returns true if the cell is within a mutex or similar object. The type may be None.
+  /// Returns true if the scalar at offset `cell` in `type` is part of a mutex or similar object. `type` may be None.
   bool isOpaqueCell(TypeId type, int64_t cell) const;
   /// Returns the size in bytes of the largest heap block with this element type that Tenon supports.
   int64_t largestBlock(TypeId element) const {
     return (MostCells / types[element].cells + 1) * types[element].bytes - 1;
   }
-  /// Returns true if a block exceeds largestBlock(), although the platform may have room for it.
+  /// Returns true if a heap block exceeds maxHeapBlockBytes(), although a real platform may have room for it.
   bool isOversized(TypeId element, int64_t bytes) const {
     return bytes > largestBlock(element) && bytes < ImpossibleBlockSize;
   }
-  /// Returns the name of a cell, such as `grid[1][2].x`.
+  /// Returns the source name of the scalar at offset `cell` in a variable, such as `grid[1][2].x`.
   std::string cellName(const Variable &variable, int64_t cell) const;
   /// Converts `value` to what a variable of that type would hold.
   static int64_t normalize(ScalarType type, int64_t value) {

@@ -16,36 +16,33 @@ namespace tenon::seq {
 constexpr unsigned MostThreads = 4096;
 
 enum class ThreadPrimitive : uint8_t {
-  Begin, ///< Begins an atomic section: no other thread runs until the matching End.
+  Begin, ///< Begins an atomic section: no other thread runs until the matching EndAtomic.
   End,
-  Await, ///< (condition, Obstacle, object, holder) blocks the whole section until the condition holds here.
-  Self,  ///< ([in the kernel]) returns the ID of the running thread.
+  Await, ///< (condition, WaitReason, object, holder) keeps the enclosing atomic section from running until the condition would be true here.
+  Self,  ///< ([is the kernel's ID]) returns the ID of the running thread.
          ///< An ID can only be copied and compared for equality.
-  /// (ID) returns that thread's number, for use within one section, or MostThreads + 1 if the thread is gone. A plain
+  /// (ID) returns that thread's number, for use within one atomic section, or MaxLibraryThreads + 1 if the thread is gone. A plain
   /// number is returned unchanged.
   Number,
   NewNumber, ///< (is detached, stack size or 0) returns an unused thread number.
              ///< Cuts the run off if there are too many threads.
   Start,     ///< (number, call) starts a thread and returns its ID. The call's first argument is the start routine.
-  Halt,      ///< (result) ends the running thread.
-  Find,      ///< (ID, is for a join) is like Number, for a thread that is about to be joined or detached.
+  Halt, ///< (result) ends the running thread.
+  Find, ///< (ID, is for a join) is like NumberOfId, for a thread that is about to be joined or detached.
   Forget,    ///< (number, has been joined) frees the number of a finished thread.
   Sleep, ///< (object, mutex) sleeps on the object. Returns true if another thread sleeps there with a different mutex.
-  Wake,  ///< (object, Waking) wakes sleepers. A thread that wakes itself need not name the object.
-  Rest,  ///< Returns the running thread's sleep state, as a Rest.
-  Sleepers, ///< (object) returns true if a thread sleeps on it, or with it as the mutex. It may be uninitialized.
-  IsHeld,   ///< (pointer) returns true if the `int` there holds a thread ID. It may be uninitialized.
-  Spurious, ///< Returns 0, or nondeterministically 1. A 1 does not count as an escape from a deadlock.
-  /// (is taken) returns true if an attempt to take a lock or a semaphore fails. The result is the operand, except in a
-  /// search with ThreadOptions::attemptsMayFail.
+  Wake, ///< (object, WakeKind) wakes threads that sleep on the object. A thread that wakes itself need not name the object.
+  Rest, ///< Returns the SleepState of the running thread.
+  Sleepers, ///< (object) returns true if a thread sleeps on the object, or uses it as the mutex of its wait. The object may be uninitialized.
+  IsHeld, ///< (pointer) returns true if the `int` that it points to holds a thread ID. That `int` may be uninitialized.
+  Spurious, ///< Returns 0, or nondeterministically 1 for a spurious wakeup or failure. A state that only a 1 can leave is still a deadlock.
+  /// (is taken) returns true if a call like `pthread_mutex_trylock` or `sem_trywait` fails. It fails exactly if the object is taken, except in a search with ThreadOptions::attemptsMayFail.
   AttemptFails,
   ArbitraryUpTo, ///< (n, [least]) returns any number from `least` (default 0) to n.
-  /// (first, step, most) reads a clock with values from 0 to `most`. A plausible clock starts at `first` and advances
-  /// by `step`. A step of 0 means the fraction of a second. With a deadline as the fourth operand, returns true if that
-  /// is sure to have passed.
+  /// (first, step, max) reads a clock with values from 0 to `max`. A realistic clock would start at `first` and advance by `step`. With a step of 0, the value is the fractional part of a second. Given a deadline as a fourth operand, it instead returns true if the deadline has certainly passed.
   Clock,
   Pause,  ///< (time is sure to pass) notes that the thread sleeps, or may be waiting for others.
-  Holds,  ///< (lock, Holding) records for reports that the running thread has taken or released the lock.
+  Holds, ///< (lock, LockOperation) records for reports that the running thread has taken or released the lock.
   Misuse, ///< (literal) reports undefined behavior, which the string explains.
   /// (pointer to the last `int` of a lock or similar object, is being initialized) reports a second initialization, or
   /// the use of a copy. That `int` may be uninitialized.
@@ -53,8 +50,7 @@ enum class ThreadPrimitive : uint8_t {
   /// (call) either returns 0 and does nothing, or returns 1 and defers the call until just before the thread's next
   /// action that others could observe. The callee must be a single atomic section.
   Defer,
-  /// Begins a quiet section, for a checker's own bookkeeping. No other thread runs until the matching EndQuiet. Its
-  /// accesses race with nothing, and it neither synchronizes nor adds a scheduling point.
+  /// Begins a section for a checker's own bookkeeping. No other thread runs until the matching EndUnobserved. Its accesses race with nothing, and it neither synchronizes nor adds a scheduling point.
   BeginQuiet,
   EndQuiet,
   /// (pointer) returns the address of some memory word that holds the pointer, or NULL. The caller must write to a
@@ -68,11 +64,10 @@ inline constexpr const char *ThreadPrimitiveNames[] = {
     "__is_held", "__spurious", "__attempt_fails", "__upto",        "__clock",     "__pause",   "__holds",
     "__misuse",  "__life",     "__defer",         "__begin_quiet", "__end_quiet", "__referrer"};
 
-/// Which sleepers are woken. Chosen is the one thread at a barrier that gets a different result. Destroys wakes nobody,
-/// but lets threads that were already woken leave the object.
+/// Which sleeping threads a Wake wakes. BarrierSerialThread wakes the one thread for which a barrier wait returns a different result. DestroyObject wakes nobody, but lets threads that were already woken leave the object.
 enum class WakeKind : uint8_t { Self, One, All, Chosen, Destroys };
 enum class Rest : uint8_t { Awake, Asleep, Chosen };
-/// An operation on a lock or a semaphore. Semaphores have their own values, since they may or may not serve as locks.
+/// An operation on a lock (Released, Taken) or on a semaphore (Posted, CountedDown). They are kept apart because a semaphore is not always used as a lock.
 enum class LockOperation : uint8_t { Released, Taken, Posted, CountedDown };
 
 /// What a thread waits for.

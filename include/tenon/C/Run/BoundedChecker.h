@@ -27,7 +27,7 @@ struct BoundedOptions {
   bool checkBounds = false;
   bool certify = false;
   bool checkUndefined = true;
-  bool isBoundGiven = false; ///< True if the user chose the bound. No method then looks beyond it.
+  bool isBoundGiven = false; ///< True if the user chose the unwinding bound. No method then explores executions beyond it.
 };
 
 /// Checks whether some execution fails.
@@ -45,13 +45,13 @@ Answer checkBounded(const seq::Program &program, const llvm::SourceMgr &sources,
 /// Returns true if checkBounded() was inconclusive because it could not express the whole program as a formula.
 bool lacksFormula(const Answer &answer);
 
-/// Returns true if all executions are sure to end at a false assumption. The test is cheap and incomplete.
+/// Returns true if every execution certainly ends at a false assumption, so that a proof would be vacuous. The test is cheap, and may return false although that is so.
 bool hasNoRun(const Program &program, const BoundedOptions &options, const Budget &budget);
 
-/// Returns options for an unbounded run that detects the same errors as the check.
+/// Returns options for running the program without a loop bound, while detecting the same errors as checkBounded().
 RunOptions unboundedRun(const BoundedOptions &options);
 
-/// Runs the program on these inputs, and returns its violation, if any. `named` holds the inputs to list in it.
+/// Runs the program on these inputs, and returns a Violated answer if it fails. `named` holds the inputs that the counterexample lists.
 std::optional<Answer> replayViolation(const Program &program, const llvm::SourceMgr &sources,
                                       const BoundedOptions &options, const InputValues &inputs,
                                       std::vector<Valuation> named, const Budget &budget);
@@ -59,7 +59,7 @@ std::optional<Answer> replayViolation(const Program &program, const llvm::Source
 /// Returns a remark on what a proof covers if the program has no assertion, or else an empty string.
 std::string remarkOnProof(const Program &program, const BoundedOptions &options);
 
-/// Returns `x` or `a[2]`, and `x#2` for the second input of that name that a run takes.
+/// Returns the name of an input value in a counterexample: `x` or `a[2]`, and `x#2` when a run reads `x` a second time.
 std::string nameOfInput(const Program &program, InputId id, uint64_t element, unsigned repeated);
 
 /// Reports an error and returns true if the program uses floating point, which repair by assertions does not support.
@@ -74,13 +74,13 @@ Run describeRun(const seq::Program &program, const llvm::SourceMgr &sources, con
 /// Describes why a run from describeRun() fails, as in "division by 0 at prog.c:3:10: 7 / 0".
 std::string describeError(const Program &program, const llvm::SourceMgr &sources, const Outcome &outcome);
 
-/// Describes the call at which an unbounded run was cut off, and why. Returns an empty string if it ended otherwise.
+/// Describes the library call at which a run without a loop bound was cut off, and why. Returns an empty string if the run ended otherwise.
 std::string describeCutOff(const Program &program, const llvm::SourceMgr &sources, const Outcome &outcome);
 
 /// After a Satisfiable answer, returns for each input the values that the model's execution reads, in order.
 seq::InputValues inputsOf(const seq::Program &program, const seq::UnwoundFormula &formula, const SmtSolver &solver);
 
-/// Returns the file and line at which a range begins. The place is not known if that is in the library.
+/// Returns the file and line at which a range begins, or an unknown place if the range is in Tenon's C library.
 SourcePlace locatedPlace(const llvm::SourceMgr &sources, llvm::SMRange range);
 /// Returns the place of the assertion or the undefined behavior at which a run has ended with an error.
 SourcePlace placeOfError(const Program &program, const llvm::SourceMgr &sources, const Outcome &outcome);
@@ -95,8 +95,7 @@ Run::Step stepAt(const llvm::SourceMgr &sources, llvm::SMRange range, std::strin
 
 /// The number of steps that a very long trace keeps from its beginning. It keeps at least as many from its end.
 constexpr size_t KeptSteps = 500;
-/// Takes the middle out of a very long trace, and returns the number of steps that it has removed. If that is not 0,
-/// the caller replaces the step at KeptSteps by a note, whose text is textOfOmission() of all removed steps.
+/// Removes the middle of a very long trace, and returns the number of steps removed. If that is not 0, the caller must replace the step at index KeptLeadingTraceSteps with a note made by textOfOmission().
 template <typename Step> size_t omitMiddle(std::vector<Step> &trace) {
   if (trace.size() < 4 * KeptSteps)
     return 0;

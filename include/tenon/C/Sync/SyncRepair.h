@@ -21,13 +21,12 @@ struct SyncOptions {
   std::vector<std::string> fixedFunctions = {};
   std::vector<std::string> testFiles = {}; ///< No patch may change the files with these names.
   bool editsHeaders = true;
-  bool allowsTrivial = false; ///< If true and all patches lose behavior or do harm, the best of them is accepted.
-  bool allowsGuess = true;    ///< If true, a patch need not be verified (Repair/Judge/FixJudge.h).
-  bool hasTimeLimit = false;  ///< True if the user set a time limit. A search without a result then runs until it.
+  bool allowsTrivial = false; ///< If true, a patch that loses behavior or does harm is accepted when there is no better one.
+  bool allowsGuess = true; ///< If true, a patch is accepted even if its runs are not verified against the original's (Repair/Judge/FixJudge.h).
+  bool hasTimeLimit = false; ///< True if the user set a timeout. The search then goes on until the timeout as long as it has no patch.
 };
 
-/// Diagnoses a program with threads, and searches for patches if the built-in front end is given as `trees`. The report
-/// refers to the source texts, and depends on the clock only through the budget.
+/// Finds the faults of a program with threads. If `trees` is not null, which requires that the built-in front end read the program, it also searches for patches. The report refers to the source texts, and is deterministic unless the budget runs out.
 MutationReport repairSynchronization(const Program &program, const llvm::SourceMgr &sources, const CFrontend *trees,
                                      const SyncOptions &options, const Budget &budget);
 /// Diagnoses and repairs the program that a front end has analyzed.
