@@ -10,10 +10,10 @@ using namespace llvm;
 
 namespace tenon::seq {
 
-/// The work limits for searching a program without threads, which apply if the user set no time limit.
+/// The work limit, in a program without threads, for a search that only looks for hangs or has a faster fallback.
 static constexpr Work WorkOfSearch = 20'000 * WorkPerMillisecond, WorkOfShortSearch = WorkOfSearch / 4;
 
-/// Returns true if the explicit-state search gave this answer. It is the only method without a name.
+/// Returns true if the explicit-state search gave this answer. Only that search leaves `method` empty.
 static bool isBySearch(const Answer &answer) {
   return answer.method.empty();
 }
@@ -22,14 +22,12 @@ static bool holds(const Answer &answer) {
   return answer.verdict == Verdict::Holds;
 }
 
-/// Returns true if the proof of `safety` also shows that no run hangs. A proof by invariants does so only if counters
-/// bound all loops that have an exit.
+/// Returns true if the proof of `safety` also shows that no run hangs. A bounded proof does. A proof by invariants does only if each loop that has an exit is bounded by a counter.
 static bool excludesHangs(const Answer &safety, const Program &program, const ThreadOptions &options) {
   return holds(safety) && (safety.method == "bounded" || !findUnboundedLoop(program, options).isValid());
 }
 
-/// Checks a program without threads. The explicit-state search handles what no formula can express, and also computes
-/// coverage and stuck loops.
+/// Checks a program without threads, by solver-based methods where they apply. The explicit-state search handles programs that they cannot encode, and also computes coverage and finds endless loops.
 static ProgramAnswers checkWithoutThreads(const Program &program, const SourceMgr &sources,
                                           const ProgramOptions &options, ThreadOptions searching,
                                           const Budget &budget) {
@@ -43,8 +41,7 @@ static ProgramAnswers checkWithoutThreads(const Program &program, const SourceMg
     searching.isSafetyDecided = [] { return true; };
   ProgramAnswers result;
   if (needsSearch || searching.wantsCoverage || searching.wantsStuck) {
-    // Keep the search short if the built-in reader's version is available, whose methods decide a long run more
-    // cheaply.
+    // Limit the search of Clang's version if the built-in reader's version can take over. The methods for that version decide a long-running program more cheaply.
     bool hasFasterReading =
         program.clangBytecode && program.secondReading && program.trustsSecondReading(Program::Evidence::Proof);
     Budget share;
@@ -127,7 +124,7 @@ static ProgramAnswers checkWithThreads(const Program &program, const SourceMgr &
   return result;
 }
 
-/// Turns each goal that holds into an unknown one, unless an `allow` comment covers the doubt.
+/// Changes the verdict of each goal that holds to unknown, with the doubt as its reason. Does nothing if the source suppresses the doubt with a `// tenon: allow` comment.
 static void weigh(const Doubt &doubt, const Program &program, const SourceMgr &sources, ProgramAnswers &result) {
   if (program.allows(doubt.kind, doubt.range) || none_of(result.answers, holds))
     return;
@@ -164,8 +161,7 @@ static ProgramAnswers checkReading(const Program &program, const SourceMgr &sour
   return result;
 }
 
-/// Briefly searches the other reader's version of the program for a fault. Both versions have the same schedules, and
-/// differ only in faults that a single run shows, so a short search suffices.
+/// Briefly searches for a fault in `other`, the version of the program from the reader (Clang or built-in) that did not give the verdict. A short search suffices, since both versions have the same thread schedules and differ only in faults that a single run shows.
 static std::optional<Answer> findFaultOfOtherReading(const Program &program, const Program &other,
                                                      const SourceMgr &sources, ThreadOptions searching,
                                                      const Budget &budget) {
@@ -190,7 +186,7 @@ ProgramAnswers checkGoals(const Program &program, const SourceMgr &sources, cons
     Answer &safety = result.answers.front();
     const Program &byClang = program.clangBytecode ? program : *program.secondReading;
     const Program &other = isBySearch(safety) && program.readingToSearch().clangBytecode ? builtIn : byClang;
-    // Skip this if undefined behavior is ignored, since the two readers continue differently after it.
+    // If undefined behavior is ignored, skip the second search: the two readers' versions behave differently after such behavior.
     if (options.threads.checkUndefined && safety.verdict != Verdict::Violated)
       safety = findFaultOfOtherReading(program, other, sources, options.threads, budget).value_or(safety);
     // Take the coverage from the built-in reader, which alone keeps all statements and uncalled functions.

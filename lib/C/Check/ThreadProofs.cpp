@@ -10,7 +10,6 @@ using namespace llvm;
 
 namespace tenon::seq {
 
-/// The work that the explicit-state search gets before the provers' first turn.
 static constexpr Work WorkOfOpening = 4000 * WorkPerMillisecond;
 
 /// Runs the explicit-state search with the inputs that a prover found, to reproduce and report a violation of `safety`.
@@ -46,7 +45,7 @@ ProgramAnswers searchAndProve(const Program &program, const SourceMgr &sources, 
       decided = provers->runRoundsUpTo(round);
   };
 
-  // The provers' work doubles in each round, and the search's work between rounds quadruples.
+  // Alternate between the search and the provers. With each turn, the provers' work doubles and the search's work quadruples.
   Work spent = 0;
   unsigned rounds = 0;
   Budget taking;

@@ -54,7 +54,7 @@ const DIType *FunctionTranslator::declaredTypeOf(llvm::Value *value) {
   return load ? declaredTypeAt(load->getPointerOperand(), load->getType()) : nullptr;
 }
 
-/// Returns true for an exchange or compare-exchange that may operate on a struct, which Clang treats as an integer.
+/// Returns true for an atomic exchange or compare-exchange whose operand may be a struct with uninitialized padding. Clang emits such a struct as an integer.
 bool FunctionTranslator::mayExchangePadding(User *user) {
   auto *update = dyn_cast<AtomicRMWInst>(user);
   if (update ? update->getOperation() != AtomicRMWInst::Xchg : !isa<AtomicCmpXchgInst>(user))
@@ -79,7 +79,7 @@ bool FunctionTranslator::isOnlyCopied(LoadInst &load) {
   });
 }
 
-/// Cuts the run off and returns true if the pointer refers to a variable that no file defines.
+/// If the pointer refers to a global variable that no file defines, emits an instruction that ends the run as unsupported, and returns true.
 bool FunctionTranslator::cutOffIfUndefined(llvm::Value *pointer) {
   auto *global = dyn_cast<GlobalVariable>(pointer->stripInBoundsOffsets());
   if (!global || translator.valueOf(global).kind != bytecode::Value::Kind::PlatformDependent)
@@ -101,8 +101,7 @@ static bool leadsIntoBytes(const llvm::Value *pointer) {
          leadsIntoBytes(path->getPointerOperand());
 }
 
-/// Emits an alignment check for an access into a byte array. Newer versions of Clang omit theirs, since they know the
-/// array's alignment.
+/// Emits an alignment check for an access into a byte array. Newer versions of Clang omit their own sanitizer check there, since they know the array's alignment.
 void FunctionTranslator::expectAlignment(llvm::Instruction &access, Register pointer) {
   Type *type = getLoadStoreType(&access);
   Align natural = translator.layout.getABITypeAlign(type);
@@ -119,8 +118,7 @@ void FunctionTranslator::beginAtomic(AtomicOrdering order) {
                                                                                            : MemoryOrder::Relaxed);
 }
 
-/// Handles a memory order that is passed to libatomic at run time. An empty atomic section notifies the search if it is
-/// weak.
+/// Emits a run-time test of a memory order that is passed to libatomic. If the order is weaker than `seq_cst`, an empty relaxed atomic section tells the search that the program uses weak memory.
 void FunctionTranslator::noteMemoryOrder(Operand order) {
   Label end = writer.newLabel();
   Register sequential = writer.constant(static_cast<int64_t>(AtomicOrderingCABI::seq_cst));
@@ -164,8 +162,7 @@ void FunctionTranslator::load(LoadInst &load) {
   define(&load, loaded);
 }
 
-/// Emits a cast that tells the machine the pointee type of a stored pointer. A heap block is named after the first such
-/// type.
+/// Emits a Cast that tells the interpreter the pointee type of a pointer that is being stored. Reports use the first such type of a heap block to name its members, as in `heap1.next`.
 Register FunctionTranslator::noteType(StoreInst &store, Register pointer) {
   Target target = targetOf(store.getPointerOperand());
   const DIType *pointee = DebugTypes::pointeeOf(DebugTypes::scalarAt(target.type, target.byte));
@@ -286,8 +283,7 @@ std::optional<Register> FunctionTranslator::computeUpdatedValue(AtomicRMWInst &u
   }
 }
 
-/// Returns true for an exchange or an `and` with 0 whose result is unused. Libraries older than C11 store this way,
-/// even to uninitialized memory.
+/// Returns true if an atomic read-modify-write acts as a plain store: an exchange, or an `and` with 0, whose result is unused. Libraries older than C11 write atomic stores like that, even to uninitialized memory.
 static bool onlyStores(const AtomicRMWInst &update) {
   const auto *mask = dyn_cast<ConstantInt>(update.getValOperand());
   bool isUnused = all_of(update.users(), [](const User *user) { return isa<IntToPtrInst>(user) && user->use_empty(); });
@@ -320,8 +316,7 @@ void FunctionTranslator::update(AtomicRMWInst &update) {
 
 //===-- Addresses ---------------------------------------------------------===//
 
-/// Returns the size of the member array that a GEP indexes, or else 0. The last member also gives 0, since programs
-/// allocate it longer than declared.
+/// If a GEP indexes an array that is a struct member, returns the array's size in bytes, and otherwise 0 (no bound). The struct's last member also gives 0, since programs allocate it longer than declared.
 static int64_t boundOfMember(GetElementPtrInst &path, const DataLayout &layout) {
   auto *array = dyn_cast<ArrayType>(path.getSourceElementType());
   auto *member = dyn_cast<GetElementPtrInst>(path.getPointerOperand());
@@ -345,13 +340,12 @@ static bool escapes(const llvm::Value *pointer) {
   });
 }
 
-/// Returns the size of a row of a multidimensional array that decays to a pointer, or else 0. `&rows[0][0]` gets no
-/// bound, since programs use it to traverse all rows.
+/// If a GEP decays one row of a multidimensional array to a pointer, as `rows[i]` does, returns the row's size in bytes, and otherwise 0 (no bound). `&rows[0][0]` gives 0, since programs use it to traverse all rows.
 static int64_t boundOfRow(GetElementPtrInst &path, const DataLayout &layout) {
   auto *row = dyn_cast<ArrayType>(path.getSourceElementType());
   auto *outer = dyn_cast<GEPOperator>(path.getPointerOperand());
   bool isRow = row && outer && outer->getSourceElementType()->isArrayTy() && outer->getResultElementType() == row;
-  // `memset(rows[0], 0, sizeof rows)` also traverses all rows, so it gets no bound.
+  // Do not bound a pointer that is passed to a call such as `memset(rows[0], 0, sizeof rows)`, which covers all rows.
   auto isCopiedOrFilled = [](const User *user) {
     const auto *call = dyn_cast<CallBase>(user);
     return call && (isa<MemIntrinsic>(call) || call->getCalledOperand()->getName().starts_with("mem"));
@@ -360,8 +354,7 @@ static int64_t boundOfRow(GetElementPtrInst &path, const DataLayout &layout) {
   return isRow && path.getName().starts_with("arraydecay") ? static_cast<int64_t>(layout.getTypeAllocSize(row)) : 0;
 }
 
-/// Limits a string pointer to its row of a global array. Clang folds such an address into a constant, which loses the
-/// difference between `rows[0]` and `&rows[0][0]`, but a string must stay within its row in either case.
+/// Bounds a constant pointer into a global array such as `char rows[4][8]` to its row, for a call that writes a string. Clang's constant folding makes `rows[0]` and `&rows[0][0]` look alike, but a string must stay within its row in either case.
 Register FunctionTranslator::limitToRow(llvm::Value *text) {
   APInt offset(64, 0);
   auto *global = dyn_cast<GlobalVariable>(text->stripAndAccumulateConstantOffsets(translator.layout, offset, true));
@@ -386,8 +379,7 @@ static bool takesBytes(const llvm::Function &callee, unsigned position) {
   if (callee.isDeclaration())
     return callee.isIntrinsic() || callee.getName().starts_with("mem") ||
            is_contained({"bzero", "bcmp", "read", "write", "fwrite", "_ZNSo5writeEPKcl"}, callee.getName());
-  // Take the type from the variable that the parameter is copied to, since positions may differ from those in the
-  // source.
+  // Take the parameter's type from the local variable that it is copied to, since an LLVM argument's position may differ from the source parameter's.
   auto isCopiedToBytes = [](User *user) {
     auto *copy = dyn_cast<StoreInst>(user);
     return copy && any_of(findDVRDeclares(copy->getPointerOperand()),
@@ -431,8 +423,7 @@ Register FunctionTranslator::passPointer(CallBase &call, unsigned position) {
                                 .type = translator.types.pointer()});
 }
 
-/// Returns the size of a scalar member whose address escapes, or else 0. The last member is exempt, since it may be
-/// allocated longer than declared. So is an unnamed struct, which only Clang's calling convention creates.
+/// If a GEP selects a scalar struct member whose address escapes, returns the member's size in bytes, and otherwise 0 (no bound). The last member gives 0, since it may be allocated longer than declared. So do the members of an unnamed LLVM struct, which only Clang's calling convention creates.
 static int64_t boundOfScalar(GetElementPtrInst &path, const DataLayout &layout) {
   auto *record = dyn_cast<StructType>(path.getSourceElementType());
   if (!record || record->isLiteral() || path.getNumIndices() != 2 || path.getResultElementType()->isAggregateType() ||
@@ -459,8 +450,7 @@ static bool isAccessed(const llvm::Value *pointer) {
   });
 }
 
-/// Checks that an index is below the array's length. Clang's own check allows the length where it only takes an
-/// address, as for `a[i]++`.
+/// Emits a check that an accessed index does not equal the array's length. Clang's own bounds check accepts that index wherever Clang only computes an address, as for `a[i]++`.
 void FunctionTranslator::checkIndex(GetElementPtrInst &path) {
   auto *array = dyn_cast<ArrayType>(path.getSourceElementType());
   if (!isOwn || !array || array->getNumElements() <= 1 || path.getNumIndices() != 2 ||
@@ -482,9 +472,7 @@ static bool leadsIntoArray(const GetElementPtrInst &member) {
   });
 }
 
-/// Translates a GEP. Pointer arithmetic must stay within its object. Selecting a member or going back from one is not
-/// checked, since the struct need not exist, as at the head of an intrusive list. But indexing an array member of NULL
-/// fails.
+/// Translates a GEP. Pointer arithmetic must stay within its object. Selecting a member, or subtracting its offset as `container_of` does, is not checked, since the struct need not exist, as at the head of an intrusive list. But indexing an array member of NULL fails.
 void FunctionTranslator::translateGep(GetElementPtrInst &path) {
   Register pointer = registerOf(path.getPointerOperand());
   auto toMember = [&](int64_t bytes, int64_t bound) {
@@ -494,7 +482,7 @@ void FunctionTranslator::translateGep(GetElementPtrInst &path) {
   const DIType *element = DebugTypes::scalarAt(target.type, target.byte);
   bool isText =
       element && element->getSizeInBits() == 8 && isa<LoadInst>(path.getPointerOperand()) && target.type == element;
-  // Recognize source-level arithmetic by name, since Clang omits `inbounds` with `-fwrapv` and for `void *`.
+  // Recognize the source's pointer arithmetic by the name that Clang gives the GEP. The `inbounds` flag is missing with `-fwrapv` and for `void *`.
   bool isInSource = any_of(std::array{"add.ptr", "incdec.ptr", "arrayidx"},
                            [&](StringRef name) { return path.getName().starts_with(name); });
   // Compiler-generated constructors get no member bounds, since they copy several members at once.

@@ -21,7 +21,7 @@ struct RecordDump {
   StringRef layout;      ///< The LLVM type, and a line for each bit field of nonzero width.
 };
 
-/// Maps a struct and the offset of one of its units to that unit's distance in bytes from the start of its run.
+/// Maps a struct and the offset of a bit field storage unit in it to the distance in bytes from the start of the unit's run of adjacent bit fields.
 using DistancesInRuns = DenseMap<std::pair<StructType *, uint64_t>, int64_t>;
 
 } // namespace
@@ -38,7 +38,7 @@ static std::string typeNameOf(const RecordDump &record) {
   return name;
 }
 
-/// Returns the offset of each bit field's unit, in declaration order.
+/// Returns the byte offset of each bit field's storage unit, in declaration order.
 static std::vector<int64_t> unitsOf(const RecordDump &record) {
   std::vector<int64_t> units;
   for (StringRef rest : drop_begin(split(record.layout, " StorageOffset:")))
@@ -56,13 +56,13 @@ static std::vector<RecordDump> recordsWithSeveralUnits(StringRef layouts) {
   return records;
 }
 
-/// Returns, for each bit field of nonzero width, whether it begins a run.
+/// Returns, for each bit field of nonzero width, whether it is the first in a run of adjacent bit fields.
 static std::vector<bool> beginningsOfRuns(const RecordDump &record) {
   SmallVector<StringRef> lines(split(record.declaration, '\n'));
   std::vector<bool> beginnings;
   bool isInRun = false;
   for (auto [i, line] : enumerate(lines)) {
-    // Direct members have one character before the dash. A bit field's width is the first child of its node.
+    // In the syntax tree dump, the line of a direct member starts with `|-FieldDecl` or `` `-FieldDecl ``. A bit field's width is the first child of that node.
     if (!line.substr(1).starts_with("-FieldDecl "))
       continue;
     bool hasBits = i + 2 < lines.size() && lines[i + 1].substr(3).starts_with("-ConstantExpr ") &&
@@ -77,8 +77,7 @@ static std::vector<bool> beginningsOfRuns(const RecordDump &record) {
 static void addDistances(const RecordDump &record, LLVMContext &context, DistancesInRuns &distances) {
   std::vector<int64_t> units = unitsOf(record);
   std::vector<bool> beginnings = beginningsOfRuns(record);
-  // A `consteval` initializer looks like a width. If the counts disagree, treat the whole struct as one run, which
-  // misses no race.
+  // The dump shows a `consteval` initializer like a bit field width, which can make the two counts differ. Then treat all bit fields of the struct as one run, so that no race is missed.
   if (beginnings.size() != units.size())
     beginnings.assign(units.size(), false);
   StructType *type = StructType::getTypeByName(context, typeNameOf(record));
@@ -91,8 +90,7 @@ static void addDistances(const RecordDump &record, LLVMContext &context, Distanc
   }
 }
 
-/// Returns the distance in bytes from the start of a run to the unit at `pointer`, or 0 if that is not a later unit of
-/// a run.
+/// If `pointer` addresses a bit field storage unit, returns its distance in bytes from the start of its run of adjacent bit fields. Otherwise returns 0.
 static int64_t distanceInRun(llvm::Value *pointer, const DistancesInRuns &distances, const DataLayout &layout) {
   while (auto *conversion = dyn_cast<BitCastOperator>(pointer))
     pointer = conversion->getOperand(0);
@@ -107,8 +105,7 @@ static int64_t distanceInRun(llvm::Value *pointer, const DistancesInRuns &distan
   return distances.lookup({record, layout.getStructLayout(record)->getElementOffset(position)});
 }
 
-/// Adds an access to the first byte of the run. A store writes that byte back unchanged, as it does for neighboring bit
-/// fields.
+/// Inserts a load of the first byte of the bit field run, which lies `distance` bytes before the address of `access`. If `access` is a store, that byte is also written back unchanged.
 static void touchStartOfRun(llvm::Instruction &access, int64_t distance) {
   IRBuilder<> builder(&access);
   llvm::Value *start = builder.Insert(GetElementPtrInst::Create(

@@ -29,7 +29,7 @@ SmallVector<Operand, 4> FunctionTranslator::argumentsOf(CallBase &call, size_t f
   return arguments;
 }
 
-/// Stores the arguments from `first` on in a new object, laid out like the x86-64 stack. The caller releases it.
+/// Stores the arguments from `first` on in a new object, laid out like the x86-64 stack. The caller must release that object.
 Register FunctionTranslator::passVariadic(CallBase &call, size_t first) {
   SmallVector<int64_t> offsets, sizes;
   uint64_t end = 0;
@@ -53,8 +53,7 @@ Register FunctionTranslator::passVariadic(CallBase &call, size_t first) {
   return area;
 }
 
-/// Loads a result with several parts from the result slots, and clears them so that stale values do not distinguish
-/// states.
+/// Loads a call result that needs several registers from the thread-local result slots. Clears the slots, so that stale values do not make equal states differ.
 void FunctionTranslator::loadMultiPartResult(CallBase &call) {
   Registers results;
   for (auto [i, part] : enumerate(partsOf(call.getType()))) {
@@ -76,8 +75,7 @@ static std::string describeMismatch(StringRef symbol) {
   return "a call of `" + demangledName(symbol) + "` with the wrong types";
 }
 
-/// Returns true if a call and a definition differ at most in scalar types, which the machine can check. It cannot model
-/// mismatched structs, vectors or variadic arguments.
+/// Returns true if the signatures of a call and its callee differ at most in scalar types, which the interpreter checks at run time. Mismatched structs, vectors or variadic arguments are not supported.
 static bool differsOnlyInScalars(const CallBase &call, const llvm::Function &callee) {
   auto areAlike = [](llvm::Type *one, llvm::Type *other) {
     auto isScalar = [](llvm::Type *type) { return type->isIntOrPtrTy() || type->isFloatingPointTy(); };
@@ -99,7 +97,7 @@ static bool differsOnlyInScalars(const CallBase &call, const llvm::Function &cal
   return call.use_empty() || areAlike(call.getType(), callee.getReturnType());
 }
 
-/// Returns true unless the callee takes memory orders and this call passes `memory_order_seq_cst` for all of them.
+/// Returns false only if the callee has `std::memory_order` parameters, and this call passes `memory_order_seq_cst` for all of them.
 static bool mayAskForWeakOrder(const CallBase &call, const llvm::Function &callee) {
   size_t orders = std::min<size_t>(countMemoryOrders(callee), call.arg_size());
   return orders == 0 || any_of(drop_begin(call.args(), call.arg_size() - orders), [](const llvm::Use &argument) {
@@ -149,14 +147,12 @@ static std::optional<StringRef> literalAt(llvm::Value *pointer) {
   return text && text->isCString() ? std::optional(text->getAsCString()) : std::nullopt;
 }
 
-/// Returns true if a library call must compute its result. An input function always must, so that it can fail, unless
-/// its result is unused and the user allows unchecked input.
+/// Returns true if a library call must compute its result. A function such as `scanf` must do so even if the result is unused, so that the read can fail, unless the user allows unchecked input.
 bool FunctionTranslator::needsResult(CallBase &call, StringRef function) const {
   return !call.use_empty() || (readsStandardInput(function) && !program.allows(Warning::UncheckedInput, writer.range));
 }
 
-/// Emits a call of the `printf` or `scanf` family, ignoring any stream before the argument `first`. A literal format
-/// becomes a specialized function, so that values which are only printed are not stored.
+/// Emits a call of the `printf` or `scanf` family. `first` is 1 if the call has a leading stream, which `arguments` omits. A literal format becomes a specialized function, so that values which are only printed are not stored.
 void FunctionTranslator::callFormatted(CallBase &call, StringRef name, size_t first,
                                        SmallVector<Operand, 4> arguments) {
   size_t position = first + positionOfFormat(name);
@@ -204,8 +200,7 @@ bool FunctionTranslator::callVerifierFunction(CallBase &call, StringRef name) {
   return true;
 }
 
-/// Returns true if the real library would call back into the program, such as its own `malloc` or a stream manipulator,
-/// which the model does not do.
+/// Returns true if the real library function would call code of the program, such as the program's own `malloc` or a stream manipulator. Tenon's model of the function makes no such call.
 static bool callsProgramBack(CallBase &call, StringRef symbol, const ProgramTranslator &translator) {
   auto definesOne = [&](ArrayRef<StringRef> names) {
     return any_of(names, [&](StringRef name) { return translator.linkage.definitionOf(name); });
@@ -228,8 +223,7 @@ static bool callsProgramBack(CallBase &call, StringRef symbol, const ProgramTran
          !StringRef(demangledName(call.getArgOperand(1)->getName())).starts_with("std::");
 }
 
-/// Returns true if a call and its model agree on which values are floating-point. These use separate registers, so a
-/// wrong prototype loses them.
+/// Returns true if a call and Tenon's model of its callee agree on which arguments and results are floating-point. The ABI passes those in separate registers, so a wrong prototype would lose their values.
 static bool agreesOnFloats(const CallBase &call, ArrayRef<Operand> arguments, const LibraryLinker::Callee &model) {
   for (auto [argument, parameter] : zip(arguments, model.parameters))
     if (argument.type.isFloat != parameter.isFloat)
@@ -237,8 +231,7 @@ static bool agreesOnFloats(const CallBase &call, ArrayRef<Operand> arguments, co
   return call.use_empty() || !model.result || model.result->isFloat == call.getType()->isFloatingPointTy();
 }
 
-/// Returns the program's own unsized `operator delete` if `symbol` is the sized one, which only forwards to it.
-/// Otherwise returns null.
+/// If `symbol` is a sized `operator delete`, returns the program's own unsized version, to which the library's sized one forwards. Otherwise returns null.
 static llvm::Function *replacedPlainDelete(StringRef symbol, ProgramTranslator &translator) {
   if (symbol != "_ZdlPvm" && symbol != "_ZdaPvm")
     return nullptr;
@@ -260,7 +253,7 @@ bool FunctionTranslator::callSanitizerCheck(CallBase &call, StringRef symbol) {
     writer.emit({.code = Code::ExpectFunction, .from = {registerOf(call.getArgOperand(0))}, .constant = number(1)});
     return true;
   }
-  // An access detects a null pointer by itself. Objects passed to a system header were already checked at the call.
+  // A load or store detects a null pointer by itself, so it needs only the alignment check. Skip other checks inside system headers, since their objects were checked at the user's call.
   bool isAccess = number(3);
   if (isAccess ? number(1) > 1 : isOwn)
     writer.emit({.code = Code::ExpectObject,
@@ -276,7 +269,7 @@ void FunctionTranslator::checkStatus(llvm::Value *status) {
     writer.callLibrary(CheckStatusFunction, operandOf(status));
 }
 
-/// Returns the allocation form of this `operator new` or `operator delete`.
+/// Returns the AllocationForm (array or not, aligned or not) of an `operator new` or `operator delete`.
 static int64_t formOf(StringRef symbol) {
   std::string name = demangledName(symbol, /*withParameters=*/true);
   return (name.contains("[]") ? bytecode::NewArray : bytecode::New) |
@@ -340,7 +333,7 @@ void FunctionTranslator::callExternal(CallBase &call, StringRef symbol) {
   }
   if (isOwn && !arguments.empty() && writesString(external.function))
     arguments.front().in = limitToRow(call.getArgOperand(0));
-  // Run the argument check, except in SV-COMP tasks, where an allocation that a sanitizer would report simply fails.
+  // If the library has a function `__before_f` that validates the arguments of `f`, call it first. Skip it in SV-COMP tasks, where an allocation that a sanitizer would report simply fails.
   if (std::string test = "__before_" + external.function;
       !program.isSvCompTask && LibraryLinker::hasFunction(test, libraryExtension()))
     writer.callLibrary(test, arguments);
@@ -377,7 +370,7 @@ void FunctionTranslator::call(CallBase &call) {
     return callAssembler(call);
   endLaterMembers(call);
   llvm::Function *callee = translator.linkage.calleeOf(call);
-  // Keep a header's own wait function if it could call a system function that the program replaces.
+  // Replace a blocking function from the libstdc++ headers with Tenon's model, unless the program redefines a system function that the original could call.
   bool isReplacedWait = callee && !translator.replacesSystemFunction && !waitFunctionFor(callee->getName()).empty();
   if (StringRef model = callee ? debugModeFunctionFor(callee->getName(), source.getName()) : ""; !model.empty())
     defineCallResult(call, writer.callLibrary(model, argumentsOf(call, 0, call.arg_size()), !call.use_empty()));

@@ -11,7 +11,7 @@ using namespace llvm;
 
 namespace tenon::seq::bitcode {
 
-/// glibc's macros for cleanup handlers use `setjmp` or destructors. This header has them call Tenon's library instead.
+/// A wrapper for pthread.h that makes the macros for cleanup handlers call Tenon's library. glibc's macros use `setjmp` or destructors.
 static constexpr StringLiteral PthreadHeader = R"c(
 #include_next <pthread.h>
 #undef pthread_cleanup_push
@@ -41,15 +41,15 @@ static constexpr StringLiteral AssertHeader = R"c(
 
 static constexpr const char *BitcodeFlags[] = {
     "-c", "-emit-llvm", "-O0", "-g", "-fstandalone-debug", "-Xclang", "-disable-llvm-passes",
-    // The record layouts reveal the runs of bit fields (BitFieldRuns.h).
+    // The record layouts show which bit fields are adjacent, and so share a memory location (BitFieldRuns.h).
     "-Xclang", "-fdump-record-layouts-simple",
-    // Value names identify bit field accesses and the two branches of a condition.
+    // The translator relies on LLVM value names to recognize bit field accesses and the two branches of a condition.
     "-fno-discard-value-names",
     // Without optimization, Clang emits lifetime markers for locals only with this flag.
     "-Xclang", "-fsanitize-address-use-after-scope",
-    // These checks are rewritten for the machine (SanitizerChecks.h).
+    // Ask for UBSan's checks, which SanitizerChecks.h then adapts to Tenon's interpreter.
     "-fsanitize=alignment,array-bounds,bool,enum,nonnull-attribute,null,returns-nonnull-attribute,shift,vla-bound",
-    // Keep these calls, since the program may define the functions, or the calls may read out of bounds.
+    // Keep Clang from folding calls of these functions, since the program may define them, or a call may read out of bounds.
     "-fno-builtin-memset", "-fno-builtin-memcpy", "-fno-builtin-memmove", "-fno-builtin-memcmp", "-fno-builtin-memchr",
     "-fno-builtin-bcmp",
     // Tenon prints the source line of a diagnostic itself.
@@ -74,8 +74,7 @@ static bool hasSizedDelete(const TranslationUnit &unit) {
   return !is_contained({"98", "03", "0x", "11"}, unit.standard().take_back(2));
 }
 
-/// Returns Clang's memory limit, which is about what the budget has left. A few macros can otherwise make it use all
-/// memory.
+/// Returns the memory limit for the Clang process, which is about what the budget has left. Without a limit, a few nested macros can make Clang use all memory.
 static size_t memoryOfClang(const Budget &budget) {
   constexpr size_t Least = size_t(512) << 20, Most = size_t(64) << 30;
   size_t bytes = Most;
@@ -93,7 +92,7 @@ ClangProcess::ClangProcess(const ClangInstallation &clang, const Budget &budget,
 
 Expected<ProgramOutput> ClangProcess::runOn(const TranslationUnit &unit, std::vector<std::string> arguments) {
   arguments.insert(arguments.begin(), clang.path);
-  // After a crash, Clang would leave a copy of the program in TMPDIR.
+  // `-fno-crash-diagnostics` keeps a crashing Clang from leaving a copy of the program in TMPDIR.
   append_range(arguments, std::array{"-w", "-D__NO_CTYPE", "-fno-crash-diagnostics"});
   if (unit.isCxx()) {
     // Allow narrowing a variable in braces, which GCC only warns about.
@@ -104,7 +103,7 @@ Expected<ProgramOutput> ClangProcess::runOn(const TranslationUnit &unit, std::ve
     // The debug mode of libstdc++ checks iterators. The user's flags come later, and can turn it off.
     arguments.emplace_back("-D_GLIBCXX_DEBUG");
   } else {
-    // Keep these as warnings, as they are in GCC 12 and Clang 14.
+    // Accept the old-style C that newer versions of Clang reject. GCC 12 and Clang 14 only warn about it.
     append_range(arguments,
                  std::array{"-xc", "-fcommon", "-Wno-error=implicit-function-declaration", "-Wno-error=implicit-int",
                             "-Wno-error=int-conversion", "-Wno-error=incompatible-pointer-types",
@@ -114,7 +113,7 @@ Expected<ProgramOutput> ClangProcess::runOn(const TranslationUnit &unit, std::ve
     if (isRelease && given == CancelsNdebug)
       continue;
     std::string flag = withDraftName(given);
-    // Bypass the driver, which would use an adjacent precompiled header that was built with other macros.
+    // Pass `-include` through `-Xclang`, since the driver would pick up an adjacent precompiled header that was built with other macros.
     if (flag.starts_with("-include"))
       arguments.emplace_back("-Xclang");
     auto [kind, header] = StringRef(flag).split('"');
@@ -122,13 +121,11 @@ Expected<ProgramOutput> ClangProcess::runOn(const TranslationUnit &unit, std::ve
       arguments.push_back(flag);
       continue;
     }
-    // Include the header through a stub, since Clang would search Tenon's working directory first, unlike the project's
-    // build.
+    // Include a forced header through a stub file. Otherwise Clang would look for it in Tenon's working directory first, which the project's build does not do.
     std::string name = ".forced" + std::to_string(arguments.size());
     arguments.push_back(kind.str() + folder.write(name, ("#include \"" + header + "\n").str()));
   }
-  // Assertions make libstdc++ check indices and keep all of std::string in its headers. This comes last so that no flag
-  // overrides it.
+  // `_GLIBCXX_ASSERTIONS` makes libstdc++ check indices and keep all of std::string in its headers. It comes last so that no user flag overrides it.
   if (unit.isCxx())
     arguments.emplace_back("-D_GLIBCXX_ASSERTIONS");
   // Prefix a path that Clang would mistake for a flag or a response file.
@@ -200,7 +197,7 @@ Expected<Compilation> ClangProcess::compile(const TranslationUnit &unit,
                                             const std::map<std::string, std::string> &texts) {
   std::vector<std::string> arguments(std::begin(BitcodeFlags), std::end(BitcodeFlags));
   append_range(arguments, std::array<std::string, 2>{"-o", pathOfOutput(BitcodeOutput)});
-  // Disable these built-ins, whose result types Clang would know without their header, unlike GCC.
+  // Disable the built-ins for which Clang, unlike GCC, knows the result type even if their header is not included.
   for (const NeededHeader &needed : NeededHeaders)
     arguments.push_back(("-fno-builtin-" + needed.function).str());
   append_range(arguments, std::array<std::string, 4>{"-MMD", "-MTunit", "-MF" + pathOfOutput(RuleOutput),

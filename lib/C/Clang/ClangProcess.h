@@ -11,7 +11,7 @@
 
 namespace tenon::seq::bitcode {
 
-/// A dependent-library name that marks a module in which NDEBUG would have disabled some assertions.
+/// The name that Tenon's assert.h adds to a module's `llvm.dependent-libraries` metadata if NDEBUG was defined when the header was included.
 constexpr llvm::StringLiteral NdebugMarker = "tenon-ndebug";
 
 /// Clang's output for one file.
@@ -40,7 +40,7 @@ public:
 
 private:
   void addReplacements(const std::map<std::string, std::string> &texts, std::vector<std::string> &arguments);
-  /// Runs Clang with these arguments, the flags that say how the unit is read, and its path. The exit code is 0 or 1.
+  /// Runs Clang on a unit, with `arguments` followed by the unit's language and preprocessor flags. Returns an error unless Clang exits with 0, or with 1 and a message.
   llvm::Expected<ProgramOutput> runOn(const TranslationUnit &unit, std::vector<std::string> arguments);
 
   const ClangInstallation &clang;

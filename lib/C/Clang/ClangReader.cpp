@@ -74,14 +74,13 @@ private:
 
 } // namespace
 
-/// Returns the replacement text that Clang gets for this file under any of its names, or null.
+/// Returns the text that Clang reads in place of this file, or null. Paths are compared after resolving links.
 static std::string *replacementOf(const std::string &path, std::map<std::string, std::string> &texts) {
   auto found = find_if(texts, [&](const auto &entry) { return realPathOf(entry.first) == realPathOf(path); });
   return found == texts.end() ? nullptr : &found->second;
 }
 
-/// Registers a source file. If Clang must read another text in its place, adds that to `texts`. Returns true if it
-/// added one.
+/// Adds a file to the source map. If Clang must read a text other than the file on disk, such as an editor's buffer, adds that text to `texts`. Returns true if `texts` has grown.
 bool ModuleLoader::addSource(const std::string &path, std::map<std::string, std::string> &texts) {
   std::optional<std::string> given = request.overlay ? request.overlay(path) : std::nullopt;
   ErrorOr<std::unique_ptr<MemoryBuffer>> saved = readInput(path);
@@ -89,7 +88,7 @@ bool ModuleLoader::addSource(const std::string &path, std::map<std::string, std:
     return false;
   StringRef text = given ? *given : (*saved)->getBuffer();
   sources.add(path, text);
-  // Clang also needs a decoded copy, since it cannot read UTF-16 and counts a byte order mark in its columns.
+  // Clang also gets a decoded copy of a file with a byte order mark, since it cannot read UTF-16 and counts the mark in its columns.
   bool isOther = (given && (!saved || *given != (*saved)->getBuffer())) || savedEncodingOf(path) != FileEncoding::Bytes;
   return isOther && !replacementOf(path, texts) && texts.try_emplace(path, text).second;
 }
@@ -103,7 +102,7 @@ Error ModuleLoader::overrideDefinitions(const TranslationUnit &unit, std::map<st
     if (!definition)
       break;
     if (request.overlay && request.overlay(definition->path) && addSource(definition->path, texts))
-      continue; // Clang has not seen the right text of that file yet.
+      continue; // List the definitions again, now with the overlay's text of that file.
     if (auto saved = readInput(definition->path); saved && !replacementOf(definition->path, texts))
       texts.try_emplace(definition->path, (*saved)->getBuffer());
     if (std::string *text = replacementOf(definition->path, texts); !text || !renameDefinition(*definition, *text))
@@ -123,7 +122,7 @@ std::optional<ModuleLoader::Candidate> ModuleLoader::compileExactly(const Transl
   for (const std::string &path : request.overlaidFiles)
     addSource(path, texts);
   Compilation compilation;
-  // Recompile until no new replacement text turns up, since only compiling reveals which headers the unit includes.
+  // Recompile as long as some included header turns out to need a replacement text. Only compiling reveals which headers the unit includes.
   for (bool hasNewTexts = true; std::exchange(hasNewTexts, false);) {
     Error error = overrideDefinitions(unit, texts);
     if (!error)
@@ -150,8 +149,7 @@ std::optional<ModuleLoader::Candidate> ModuleLoader::compileExactly(const Transl
   return result;
 }
 
-/// Compiles a unit. If it is invalid in the default standard, retries with an older one, which its real build must then
-/// use.
+/// Compiles a unit. If the user named no language standard and the default one gives errors, retries with C17 or C++17, assuming that the real build uses an older standard.
 std::optional<ModuleLoader::Candidate> ModuleLoader::compile(const TranslationUnit &unit) {
   std::optional<Candidate> usual = compileExactly(unit);
   if (!usual || usual->module || unit.origin == TranslationUnit::Standard::Given)
@@ -200,8 +198,7 @@ bool ModuleLoader::link(Candidate &compiled) {
   return !clash;
 }
 
-/// Returns true if a definition is weak or tentative. Clang 14 gives a weak constant ODR linkage, but no comdat, unlike
-/// a template. The type information of the standard exceptions has no comdat either, and is excluded.
+/// Returns true if another file may override this definition, because it is weak or tentative. Clang 14 marks a weak constant as `weak_odr` without a comdat, whereas a template has a comdat. The type information of the standard exceptions (`_ZT…`) looks like such a constant, and is excluded.
 static bool isReplaceable(const GlobalValue &value) {
   // An inline-only body needs a real definition if its address is taken.
   if (const auto *function = dyn_cast<llvm::Function>(&value); function && function->hasAvailableExternallyLinkage())
@@ -210,15 +207,14 @@ static bool isReplaceable(const GlobalValue &value) {
          (value.hasWeakODRLinkage() && !value.hasComdat() && !value.getName().starts_with("_ZT"));
 }
 
-/// Links the project file that defines a name, and returns whether there is one. Returns nothing after errors.
+/// Finds the project file that defines a symbol and links it. Returns whether such a file exists, or nothing after errors.
 std::optional<bool> ModuleLoader::findDefinition(const GlobalValue &missing) {
   Candidate *definer = nullptr, *broken = nullptr;
-  // Search harder for a weak name. Overlooking another definition is reported as missing, but a weak one would silently
-  // stay.
+  // For a weak symbol, try every file that mentions it. An overlooked definition of an undefined symbol gets reported, but an overlooked override would silently leave the weak definition in use.
   bool isWeak = isReplaceable(missing);
   std::vector<TranslationUnit> units = request.definersOf(identifierOf(missing.getName()), isWeak);
   size_t likely = isModelled(missing.getName()) && !isWeak ? 0 : units.size();
-  // Also try the companions of the linked files, since a macro may have generated the name or the definition.
+  // Also try the sources named like the included headers (`a.c` for `a.h`), since a macro may have generated the symbol's name or definition.
   if (!isModelled(missing.getName()))
     append_range(units,
                  request.companionsOf(linkedFiles, likely == 0 || isWeak ? identifierOf(missing.getName()) : ""));
@@ -248,8 +244,7 @@ std::optional<bool> ModuleLoader::findDefinition(const GlobalValue &missing) {
     // A file with a `main` of its own belongs to another program.
     if (!defines(missing.getName()) || defines("main") || &candidate == definer)
       continue;
-    // Do not link a file that replaces a modeled function. It may be another test's mock, and the user could not remove
-    // it.
+    // Do not link a file that defines a function which Tenon's library models. The file may be another test's mock, and the user would have no way to exclude it.
     if (isModelled(missing.getName()) && missing.isDeclaration()) {
       candidate.replaced = demangledName(missing.getName());
       continue;
@@ -266,7 +261,7 @@ std::optional<bool> ModuleLoader::findDefinition(const GlobalValue &missing) {
     }
     definer = definer ? definer : &candidate;
   }
-  // Report a candidate that fails to compile, since it may hold the real definition and the other only a mock.
+  // Report the errors of a candidate file that fails to compile. It may hold the real definition, while the candidate that does compile may be a mock.
   if (broken) {
     link(*broken);
     if (definer)
@@ -283,8 +278,7 @@ std::optional<bool> ModuleLoader::findDefinition(const GlobalValue &missing) {
   return link(*definer) ? std::optional(true) : std::nullopt;
 }
 
-/// Checks that the program really contains each named file and its `main`. The unit chosen for a named file may omit
-/// that file or have another `main`, and a verdict would then be about another program.
+/// Checks that each file that the user named is really part of the program, and that one of them has its `main`. The unit chosen for a named file may skip its `#include` or have another `main`, and the verdict would then be about a different program.
 bool ModuleLoader::checkNamedFiles() {
   auto isAmong = [](StringRef path, ArrayRef<std::string> files) {
     return any_of(files, [real = realPathOf(path)](StringRef file) { return realPathOf(file) == real; });

@@ -26,7 +26,7 @@ public:
   using Label = uint32_t;
 
   CodeWriter(ProgramTranslator &translator, FunctionId function);
-  /// Resolves the labels of all jumps, and records the function's routine.
+  /// Resolves the labels of all jumps, and records the function's entry address and register count.
   void finish();
 
   Register newRegister() { return registers++; }
@@ -35,7 +35,7 @@ public:
   bool isPlaced(Label label) const { return labels[label] != None; }
   bytecode::Address here() const { return static_cast<bytecode::Address>(translator.code.instructions.size()); }
 
-  /// Appends an instruction, whose `target` is a Label.
+  /// Appends an instruction. Its `target` must be a Label, which finish() replaces with an address.
   void emit(bytecode::Instruction instruction);
   /// Appends an instruction, and returns a new register with its result.
   Register emitWithResult(bytecode::Instruction instruction);
@@ -45,11 +45,10 @@ public:
   void jumpUnless(Register condition, Label target) {
     emit({.code = Code::Branch, .target = target, .from = {condition}});
   }
-  /// Emits an instruction that cuts off every run, because the described feature is not modelled.
+  /// Emits an instruction that ends any run that reaches it as unsupported. `description` names the unsupported feature.
   void cutOff(const llvm::Twine &description);
 
-  /// Emits an operator, with wrapping arithmetic. A comparison gives a truth value, and any other operator its
-  /// operands' type.
+  /// Emits an operator, with wrapping arithmetic. The result is a truth value for a comparison, and otherwise has `type`.
   Register compute(Op op, ScalarType type, llvm::ArrayRef<Register> operands);
   Register convert(Operand value, ScalarType to, bytecode::Narrowing narrowing = bytecode::Narrowing::Rounds);
   Register choose(Register condition, Register ifTrue, Register ifFalse);
@@ -61,14 +60,13 @@ public:
   void store(Register pointer, Part part, Register value);
   Register primitive(ThreadPrimitive which, bytecode::MemoryOrder order = bytecode::MemoryOrder::Sequential);
 
-  /// Emits a call, converting the arguments to the parameter types. Extra arguments are dropped, and missing ones are
-  /// platform-dependent.
+  /// Emits a call, converting the arguments to the parameter types. Extra arguments are dropped, and a missing one gets an unknown, platform-dependent value.
   Operand call(const LibraryLinker::Callee &callee, llvm::ArrayRef<Operand> arguments, bool isUsed);
   /// Emits a call of a library function, which must exist.
   Operand callLibrary(llvm::StringRef name, llvm::ArrayRef<Operand> arguments, bool isUsed = true);
 
   llvm::SMRange range;     ///< The source range of the instructions emitted next.
-  StmtId statement = None; ///< The statement that those instructions belong to.
+  StmtId statement = None; ///< The statement that the instructions emitted next belong to.
 
 private:
   ProgramTranslator &translator;

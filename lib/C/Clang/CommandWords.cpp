@@ -42,7 +42,7 @@ static std::vector<std::string> splitAsShell(StringRef line) {
 Expected<std::vector<std::string>> splitCommand(const std::optional<std::vector<std::string>> &arguments,
                                                 StringRef line, StringRef folder) {
   BumpPtrAllocator memory;
-  // Undo CMake's doubling of escaped dollar signs, which is meant for its build tools.
+  // CMake writes an escaped dollar sign as `\$$` for its build tools. Turn that back into `\$`.
   std::vector<std::string> given = arguments ? *arguments : splitAsShell(join(split(line, "\\$$"), "\\$"));
   auto words = to_vector(map_range(given, std::mem_fn(&std::string::c_str)));
   if (Error error =

@@ -128,9 +128,7 @@ int __wait_for_word(void *base, int *word, int expected, int is_timed) {
 void __wake_all_at(int *word) { __futex_wake(word, 0, 2147483647); }
 long __nanoseconds(void) { return __clock(1800000000000000000, 100000000000000, 8589934591000000000); }
 )c"
-    // Maps and sets. The header node is the parent of the root, and links to the root and the first and last nodes. The
-    // model does not balance the tree. Real balancing may change any link, so each modification writes the root link
-    // and each iterator step reads it. They then race whenever they can in libstdc++.
+    // Maps and sets. The tree's header node is the parent of the root, and links to the root and the first and last nodes. The model does not balance the tree. Since real balancing may change any link, each modification writes the root link and each iterator step reads it. So the model has a race wherever libstdc++ could have one.
     R"c(
 void **__outermost(void **node, int side) { while (node[side]) node = node[side]; return node; }
 void **__neighbor(void **node, int side) {
@@ -244,7 +242,7 @@ void __needs_buckets(float *policy, size_t buckets, size_t size, size_t added) {
   __results[2] = more;
 }
 )c"
-    // Streams. Only the standard ones exist, since constructing any other cuts the run off.
+    // I/O streams. Only the standard streams are modeled. Constructing any other stream ends the run as unsupported.
     R"c(
 void *__print(char *stream) { char *within = stream + 1; /* NULL and a dead object have no bytes. */ return stream; }
 void *__print_text(void *stream, char *text) { return strlen(text), __print(stream); }

@@ -1,8 +1,9 @@
 //===- CxxLockLibrary.cpp - The rules of C++ for its locks ----------------===//
 //
-// POSIX lets a thread try a mutex that it holds, and take a read lock twice. In C++, a thread that owns a mutex in any
-// mode must not request it again, unless the mutex is recursive. So where the headers of libstdc++ call the pthreads
-// function `f`, they get `__cxx_f` if there is one. The models follow the conventions of CxxLibrary.cpp.
+// POSIX lets a thread call `trylock` on a mutex that it holds, and take a read lock twice. In C++, a thread that owns a
+// mutex in any mode must not request it again, unless the mutex is recursive. So a call of the pthreads function `f`
+// from the libstdc++ headers is redirected to the stricter model `__cxx_f`, if that exists. The models follow the
+// conventions of CxxLibrary.cpp.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,7 +14,7 @@ using namespace llvm;
 
 namespace tenon::seq::bitcode {
 
-/// Each model checks ownership in the same atomic section as the pthreads call, so that the check adds no step.
+/// The C source of the stricter lock functions. Each checks ownership in the same atomic section as its pthreads call, so that the check adds no scheduling point.
 const StringLiteral CxxLockFunctions = R"c(
 void __locked_again(void) { __misuse("this thread already owns the mutex, so C++ forbids it to lock or try it again"); }
 void __begin_locking(int *m) {

@@ -4,12 +4,13 @@
 // and follow the conventions of CxxLibrary.cpp.
 //
 // libstdc++ keeps the iterators of a container in lists, under a lock. Threads that only read a container would then
-// depend on each other, and states would differ in the order of the lists. So here an iterator only holds a mark, which
-// is the address of the second byte of its container. The lists exist only while a header holds the lock to go through
-// them, and are built by searching the memory for the marks.
+// depend on each other, and states would differ in the order of the lists. So here an iterator only stores a marker:
+// the address of its container plus 1. When header code takes the lock to traverse the lists, they are built
+// temporarily, by scanning memory for these markers.
 //
-// All of this happens in quiet sections, so it neither races nor gives the scheduler more choices. A thread that builds
-// the lists writes the container's version, and all other operations read it. That orders them for the search.
+// All of this runs between `__begin_quiet` and `__end_quiet`, where accesses do not race and threads do not switch. A
+// thread that builds the lists writes the container's version field, and all other operations read that field, so the
+// search treats them as dependent.
 //
 //===----------------------------------------------------------------------===//
 
@@ -86,8 +87,7 @@ int __is_apart_or_below(void *less, char *a, char *b) {
   return __gap(a, b) < 0 || __gap(a, b) > __extent(a);
 }
 )c"
-    // The iterator lists. A header requests the mutexes of one or two containers, and then locks them. All containers
-    // share one mutex.
+    // The lists of a container's iterators. The libstdc++ headers request the mutexes of one or two containers, and then lock them. In the model, all containers share one mutex.
     R"c(
 void *__mutex_of_iterator(void) { return __locked_containers; }
 void *__mutex_of_container(void **container) {
@@ -170,8 +170,7 @@ void __swap_iterators(void **a, void **b) {
   __unlock_containers();
 }
 )c"
-    // Error reports. The headers fill in a report, whose first `int` gets the index of its message in their
-    // enumeration.
+    // Error reports. The libstdc++ headers fill in a report object. The model stores the message's ID, a `_Debug_msg_id`, in the object's first `int`.
     R"c(
 void *__begin_report(void) { return *(int *)__debug_report = -1, __debug_report; }
 void *__set_message(int *report, int message) { return *report = message, report; }
@@ -228,8 +227,7 @@ static constexpr std::pair<StringLiteral, StringLiteral> DebugModeNames[] = {
     {"16_Error_formatter8_M_errorE", "__explain_report"},
 };
 
-/// Returns the rest of a mangled name after this namespace, also for lambdas in its functions, or an empty string if
-/// the name is not in it.
+/// Returns the part of a mangled name that follows the mangled namespace `space`, or an empty string if the symbol is not in that namespace. Lambdas inside the namespace's functions count as being in it.
 static StringRef nameWithin(StringRef space, StringRef symbol) {
   symbol = symbol.starts_with("_Z") ? symbol.ltrim("_ZNK") : "";
   return symbol.consume_front(space) ? symbol : "";

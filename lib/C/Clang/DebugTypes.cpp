@@ -63,12 +63,12 @@ std::optional<int64_t> DebugTypes::startOfLaterParts(const DICompositeType &reco
   std::optional<int64_t> start;
   int64_t lastInUse = -1;
   bool isFound = false;
-  // The parts are in the order of their declarations, which need not be that of their offsets.
+  // Members and bases are listed in declaration order, which may differ from the order of their offsets.
   for (const DIDerivedType *part : partsOf(record)) {
     if (part->isArtificial())
       continue;
     auto offset = static_cast<int64_t>(part->getOffsetInBits() / 8);
-    // An empty member that shares its offset is addressed like a base class.
+    // An empty member that overlaps another is addressed without a member GEP, like a base class, so it matches even if `isMember` is false.
     bool isDestroyed = offset == byte && (isMember || part->getTag() == dwarf::DW_TAG_inheritance || !takesRoom(part));
     if (isDestroyed || !isFound || offset <= lastInUse) {
       isFound |= isDestroyed;
@@ -184,7 +184,7 @@ TypeId DebugTypes::translateRecord(const DICompositeType &record) {
   for (const DIDerivedType *part : parts) {
     bool isShown = !part->isArtificial() && (sources.has(part->getFile()) || !part->getName().starts_with("_"));
     TypeId type = layoutOf(part->getBaseType());
-    // Hide references and the internal pointers of containers by giving them the truth type, which traces never show.
+    // Hide references and the internal pointers of containers from traces, by giving them the type ScalarType::truth(), which traces never show.
     const DIType *own = withoutSynonyms(part->getBaseType());
     bool isInner =
         !isShown && (parts.size() > 1 || isOfDebugMode) && program.types[type].kind == ObjectType::Kind::Scalar;
@@ -192,7 +192,7 @@ TypeId DebugTypes::translateRecord(const DICompositeType &record) {
       type = scalar(ScalarType::truth(), part->isBitField() ? 1 : program.types[type].bytes);
     bool sharesBytes = part->isBitField() || record.getTag() == dwarf::DW_TAG_union_type ||
                        (mayFillPadding && program.types[type].kind == ObjectType::Kind::Struct);
-    // Give an unnamed member no location, since its first line may also declare one of its own members.
+    // Give an unnamed member, such as an anonymous union, no source location. Its first line may also declare one of its inner members.
     SMRange name = part->getName().empty() ? SMRange() : sources.lineAt(part->getFile(), part->getLine());
     members.push_back({isShown ? part->getName().str() : "", type, 0, static_cast<int64_t>(part->getOffsetInBits() / 8),
                        name, sharesBytes});

@@ -1,7 +1,7 @@
 //===- DebugTypes.h - The types of the source, from debug information -----===//
 //
-// The machine runs a program without types. They serve only to name bytes in reports, as in `queue.head` or
-// `heap1.next`.
+// The interpreter's memory is untyped. Source types are needed only to name locations in reports, as in `queue.head`
+// or `heap1.next`.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,12 +20,11 @@ class DebugTypes {
 public:
   DebugTypes(Program &program, SourceMap &sources);
 
-  /// Returns the layout of a type, with at least one byte. A union is treated as its largest member, and the members of
-  /// system classes are unnamed.
+  /// Translates a debug type into an object type of at least one byte. A union is treated as its largest member, and the members of system classes get no names.
   TypeId layoutOf(const llvm::DIType *type);
-  /// Returns the type of an array of `count` bytes, with at least one.
+  /// Returns the type of a byte array of length `count`, or of length 1 if `count` is smaller.
   TypeId bytes(int64_t count) { return arrayOf(character, std::max<int64_t>(count, 1)); }
-  /// Returns the one type of all pointers, since the machine ignores pointee types.
+  /// Returns the type that is used for all pointers, since the interpreter ignores pointee types.
   ScalarType pointer() const { return ScalarType::pointer(character); }
 
   /// Returns the scalar type that begins at a byte offset in an array of `type`, or null if that is uncertain.
@@ -34,8 +33,7 @@ public:
   static const llvm::DIType *pointeeOf(const llvm::DIType *type);
   /// Returns true if a class or one of its bases has a data member or a vtable.
   static bool holdsData(const llvm::DICompositeType &record);
-  /// Returns the offset of the members and bases that are declared after the one at `byte` (the last one, if several
-  /// start there). All bytes of the class from that offset on belong to such later parts.
+  /// Returns the offset from which a class holds only members and bases that are declared after the one at offset `byte`, or nothing if there are none. If several start at `byte`, the last of them counts.
   static std::optional<int64_t> startOfLaterParts(const llvm::DICompositeType &record, int64_t byte, bool isMember);
 
 private:

@@ -1,9 +1,9 @@
 //===- ExceptionLibrary.cpp - Models of the C++ exception runtime ---------===//
 //
 // The models follow the conventions of SystemLibrary.cpp. An exception has a header with its type, its destructor and a
-// reference count. The throw in progress, each active handler and each `std::exception_ptr` hold a reference, and point
-// to the header. The header is a separate block, so that no index of the program reaches it. Clang looks for a thrown
-// pointer 32 bytes after what a landing pad receives, so the header stores it there.
+// reference count. The throw in progress, each active handler and each `std::exception_ptr` hold a counted pointer to
+// the header. The header is a separate heap block, so that an out-of-bounds access of the program cannot reach it. If
+// the thrown value is a pointer, Clang's landing pad code reads it at offset 32 of the header, so it is stored there.
 //
 //===----------------------------------------------------------------------===//
 
@@ -181,8 +181,7 @@ static constexpr StandardException StandardExceptions[] = {
     {"system_error", "runtime_error", true, "generic"},
 };
 
-/// The models for `error_category`. libstdc++ does not define `name`, `message` and `portable_condition` in this class.
-/// Here they stand for the virtual functions of the standard categories.
+/// Maps the members of `error_category` to their models. libstdc++ does not define `name`, `message` and `portable_condition` in this class. Tenon uses these symbols in the vtable of the standard categories.
 static constexpr NamePattern CategoryNames[] = {
     {"std::_V2::error_category::~error_category(", "__nothing"},
     {"std::_V2::error_category::name(", "__name_of_category"},
@@ -276,7 +275,7 @@ std::unique_ptr<Module> makeStandardTypes(LLVMContext &context) {
   };
   Type *none = Type::getVoidTy(context), *number = Type::getInt32Ty(context), *truth = Type::getInt1Ty(context);
   std::string member = "_ZNKSt3_V214error_category";
-  // The null entries are never called: nothing destroys a standard category, or asks it for an old-ABI string.
+  // The null vtable entries are never called: nothing destroys a standard error category, or asks it for an old-ABI string.
   Constant *table =
       defineRow(symbolOfCategory("any"),
                 {null, describe("NSt3_V214error_categoryE", "17__class", null), null, null,

@@ -1,8 +1,8 @@
 //===- Exceptions.cpp - Throwing and catching -----------------------------===//
 //
-// This follows the Itanium C++ ABI, "Exception Handling". The library keeps the exception that is in flight, and first
-// looks for a handler, since no destructor runs without one. Then the machine finds the next landing pad, and the pad
-// asks the library which of its clauses fits.
+// This follows the Itanium C++ ABI, "Exception Handling". Tenon's library stores the exception in flight. It first
+// checks that some handler catches the exception, since no destructor runs otherwise. Then the interpreter unwinds to
+// the next landing pad, whose code asks the library which of the pad's clauses matches.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,8 +12,7 @@ using namespace llvm;
 
 namespace tenon::seq::bitcode {
 
-/// Emits the Catch instructions of an `invoke`, which must directly follow its call. In unoptimized code, a landing pad
-/// has no `phi`.
+/// Emits the Catch instructions of an `invoke`. They must directly follow the call instruction. No `phi` moves are needed, since a landing pad has none in unoptimized code.
 void FunctionTranslator::addHandler(CallBase &call) {
   auto *invoke = dyn_cast<InvokeInst>(&call);
   if (!invoke)
@@ -27,8 +26,7 @@ void FunctionTranslator::addHandler(CallBase &call) {
         {.code = Code::Catch, .target = target, .constant = pad.isFilter(i) ? -1 : selectorOf(pad.getClause(i))});
 }
 
-/// Emits the unwinding for an exception that the library has just raised. It uses a separate call, so that a Catch can
-/// follow.
+/// Emits the stack unwinding for an exception that a library function has just raised. The unwinding is done by calling a helper function, because a Catch instruction must follow a call.
 void FunctionTranslator::throwFrom(CallBase &call) {
   writer.callLibrary("__find_handler", {}, /*isUsed=*/false);
   addHandler(call);
@@ -36,7 +34,7 @@ void FunctionTranslator::throwFrom(CallBase &call) {
   addHandler(call);
 }
 
-/// Returns the nonzero selector for a `type_info` object, or -1 for NULL, which matches any type.
+/// Returns the landing pad selector that identifies a `type_info` object, which is never 0. Returns -1 for NULL, which means `catch (...)`.
 int64_t FunctionTranslator::selectorOf(llvm::Value *type) {
   bytecode::Value description = translator.valueOf(cast<Constant>(type));
   return description.isAddress() ? int64_t{description.object()} : -1;

@@ -31,7 +31,7 @@ struct StreamFunction {
 
 } // namespace
 
-/// The functions that take a stream. Their models have no such parameter, since only the standard streams exist.
+/// The library functions that take a `FILE *`. Their models omit that parameter, since only the standard streams are supported.
 static constexpr StreamFunction StreamFunctions[] = {
     {"fprintf", 0, "__use_output", "printf"},
     {"vfprintf", 0, "__use_output", "vprintf"},

@@ -10,30 +10,28 @@
 
 namespace tenon::seq::bitcode {
 
-/// Returns the library code that only programs read by Clang need, from the files named `…Library.cpp`.
+/// Returns the part of Tenon's C library that only programs read by Clang need. Its source is in the files of this folder whose names end in `Library.cpp`.
 const LibraryExtension &libraryExtension();
 extern const llvm::StringLiteral SystemFunctions, SystemVariables, FileFunctions, FileVariables, CxxFunctions,
     CxxVariables, ExceptionFunctions, ExceptionVariables;
 extern const llvm::StringLiteral WaitFunctions, WaitVariables, SurroundingsFunctions, SurroundingsVariables;
-/// A prefix of demangled names, in which `%` matches any text, and the library function that models them.
+/// A pattern for the start of a demangled name, in which `%` matches any text, and the library function that models the matching symbols.
 using NamePattern = std::pair<llvm::StringLiteral, llvm::StringLiteral>;
 /// Returns the function of the first pattern that matches a mangled name, or an empty string.
 llvm::StringRef functionByPattern(llvm::StringRef symbol, llvm::ArrayRef<NamePattern> patterns);
-/// Returns the model in WaitLibrary.cpp for a symbol, or an empty string. A model also replaces a definition in a
-/// header.
+/// Returns the name of the function in WaitLibrary.cpp that models a symbol, or an empty string. The model is used even if a header defines the symbol.
 llvm::StringRef waitFunctionFor(llvm::StringRef symbol);
-/// Limits libstdc++'s spinning before a sleep to one attempt, if this is the function that spins.
+/// If `function` is libstdc++'s `__atomic_spin`, patches it to spin only once before the thread sleeps.
 void shortenSpinning(llvm::Function &function);
 /// Returns the model in CxxLibrary.cpp for a mangled name, or an empty string.
 llvm::StringRef cxxFunctionFor(llvm::StringRef symbol);
 
 extern const llvm::StringLiteral DebugModeFunctions, DebugModeVariables, CxxLockFunctions;
-/// Returns the model in DebugModeLibrary.cpp for a symbol in this caller, or an empty string. A model also replaces a
-/// definition.
+/// Returns the name of the function in DebugModeLibrary.cpp that models `symbol` when `caller` calls it, or an empty string. The model is used even if a header defines the symbol.
 llvm::StringRef debugModeFunctionFor(llvm::StringRef symbol, llvm::StringRef caller);
-/// Returns true if the function only does bookkeeping for libstdc++'s debug mode, and so must be a quiet section.
+/// Returns true if the function only does bookkeeping for libstdc++'s debug mode. It must then run without thread switches and race checks (ThreadPrimitive::BeginQuiet).
 bool isDebugModeBookkeeping(const llvm::Function &function);
-/// Returns the model in CxxLockLibrary.cpp for a symbol in this caller, or an empty string.
+/// Returns the name of the function in CxxLockLibrary.cpp that replaces `symbol` when `caller` calls it, or an empty string.
 std::string cxxLockFunctionFor(llvm::StringRef symbol, llvm::StringRef caller);
 
 struct External {
@@ -51,14 +49,14 @@ External externalFor(llvm::StringRef symbol);
 std::optional<External> exceptionFunctionFor(llvm::StringRef symbol);
 /// Creates a module with the `type_info` objects and vtables of libstdc++'s exception classes.
 std::unique_ptr<llvm::Module> makeStandardTypes(llvm::LLVMContext &context);
-/// Returns the index of the format argument of a function with External::hasFormat.
+/// Returns the index of the format argument of a function such as `printf` or `snprintf`.
 size_t positionOfFormat(llvm::StringRef function);
 
-/// Returns the opcode for a function such as `assume`, which a program may call without defining it.
+/// Returns Code::Assume or Code::Assert for names such as `assume` and `__VERIFIER_assert`, which a program may call without defining them.
 std::optional<bytecode::Code> assertOrAssumeCodeOf(llvm::StringRef name);
 /// Returns true if Tenon has a model for calls of this function when no file defines it.
 bool isModelled(llvm::StringRef symbol);
-/// Describes an unmodelled call, as the subject of a sentence.
+/// Describes a call of a function that has no model, as a noun phrase such as "the call of `f`, which has no body,".
 std::string describeMissing(llvm::StringRef symbol);
 
 } // namespace tenon::seq::bitcode

@@ -1,7 +1,7 @@
-//===- FileLibrary.cpp - Pipes and event counters -------------------------===//
+//===- FileLibrary.cpp - Models of pipes and eventfd ----------------------===//
 //
-// Threads use these two kinds of files to wake each other. The models follow the conventions of SystemLibrary.cpp. A
-// descriptor refers to a channel, which holds its bytes or its count, and the number of its open ends.
+// Threads use pipes and event counters to wake each other. The models follow the conventions of SystemLibrary.cpp. A
+// file descriptor refers to a record that holds the pipe's bytes or the counter's value, and the number of open ends.
 //
 //===----------------------------------------------------------------------===//
 

@@ -19,7 +19,7 @@ FunctionTranslator::FunctionTranslator(ProgramTranslator &translator, llvm::Func
 
 //===-- Values ------------------------------------------------------------===//
 
-/// Returns no parts for a type that the machine cannot hold. Any instruction with such a value cuts the run off.
+/// Splits a type into register-sized scalars. The result is empty if registers cannot hold the type, and an instruction with such a value ends the run as unsupported.
 Parts FunctionTranslator::partsOf(llvm::Type *type) const {
   return bitcode::partsOf(type, translator).value_or(Parts());
 }
@@ -47,7 +47,7 @@ FunctionTranslator::Registers FunctionTranslator::registersOf(llvm::Value *value
   return entry->second;
 }
 
-/// Returns the register of a value with one part. For a bit field, this emits the check that it is initialized.
+/// Returns the register of a value that fits into a single one. For a bit field, also emits the check that it is initialized.
 Register FunctionTranslator::registerOf(llvm::Value *value) {
   Register in = registersOf(value).front();
   if (!partlyInitialized.contains(value))
@@ -67,11 +67,11 @@ Register FunctionTranslator::resultSlots() {
   return writer.emitValue(bytecode::Value::pointer(translator.library.variable("__results") + 1));
 }
 
-/// Gives the instructions emitted next the source location of this one.
+/// Uses the source location of `instruction` for the bytecode that is emitted next.
 void FunctionTranslator::setSourceLocation(const llvm::Instruction &instruction) {
   SourceMap::PhraseLocation spot =
       isOwn ? translator.sources.phraseLocationOf(instruction.getDebugLoc()) : SourceMap::PhraseLocation();
-  // For a member call, use the whole phrase, since Clang's location is that of the name after the dot.
+  // For a call such as `a.f()`, use the range of the whole statement or condition, since Clang's location points after the dot.
   bool isMemberCall = isa<CallBase>(instruction) && spot.rest.Start != spot.phrase.Start &&
                       StringRef(".>").contains(spot.rest.Start.getPointer()[-1]);
   writer.range = isMemberCall ? spot.phrase : spot.rest;
@@ -96,15 +96,13 @@ static bool isUndefinedConstant(const llvm::Value *value) {
   return isa<PoisonValue>(value) && value->getType()->isSingleValueType() && !value->getType()->isVectorTy();
 }
 
-/// Returns an instruction's scope, or null. Branches are ignored, since they may have the enclosing scope while jumping
-/// into an inner one.
+/// Returns an instruction's debug scope, or null. A branch gives null, since it may carry the enclosing scope although it jumps into an inner one.
 static const DIScope *scopeOf(const llvm::Instruction &instruction) {
   const DebugLoc &place = instruction.getDebugLoc();
   return !isa<DbgInfoIntrinsic, BranchInst>(instruction) && place && place.getLine() ? place->getScope() : nullptr;
 }
 
-/// Returns the scope of the first instruction that has one, from this block on. Returns null if a conditional branch
-/// comes first.
+/// Returns the first debug scope among the instructions that execute from the start of `block`. Returns null if a conditional branch comes first.
 static const DIScope *firstScopeFrom(const BasicBlock *block) {
   for (SmallPtrSet<const BasicBlock *, 4> seen; block && seen.insert(block).second; block = block->getSingleSuccessor())
     for (const llvm::Instruction &instruction : *block)
@@ -133,7 +131,7 @@ void FunctionTranslator::goTo(BasicBlock *from, BasicBlock *to, bool isLast) {
 
   Label label = labels.lookup(to);
   if (!writer.isPlaced(label)) {
-    // An empty block keeps its jump, so that two nested loops never share their head.
+    // Omit a jump to the next block, unless the current block would become empty. Two nested loops could then have the same head address.
     if (!isLast || to != from->getNextNode() || writer.here() == startOfBlock)
       writer.emit({.code = Code::Jump, .target = label});
     return;
@@ -164,8 +162,7 @@ void FunctionTranslator::branch(BranchInst &branch) {
     return goTo(branch.getParent(), first, /*isLast=*/true);
   BasicBlock *second = branch.getSuccessor(1);
   Register condition = registerOf(branch.getCondition());
-  // Locate the branch at its condition, which a trace shows if this branch decides it and no macro generated the
-  // statement.
+  // Give the branch the source location of its condition. A trace shows the outcome only if this branch decides the whole condition of an `if` or a loop that no macro generated.
   if (auto *test = dyn_cast<llvm::Instruction>(branch.getCondition()); test && test->getDebugLoc())
     setSourceLocation(*test);
   bool decides = writer.statement != None && sideOf(first) && sideOf(second) && sideOf(first) != sideOf(second) &&
@@ -218,8 +215,7 @@ void FunctionTranslator::select(SelectInst &choice) {
 
 void FunctionTranslator::translateReturn(ReturnInst &exit) {
   Registers results = exit.getReturnValue() ? registersOf(exit.getReturnValue()) : Registers();
-  // Check the exit status, unless `main` has several `return` statements, each of which checked the value that it
-  // stored.
+  // Check the exit status that `main` returns. If `main` has several `return` statements, the status comes from the return slot, and each store to that slot has already been checked.
   auto *stored = dyn_cast_or_null<LoadInst>(exit.getReturnValue());
   if (endsProgram && results.size() == 1 && !(stored && isReturnSlot(stored->getPointerOperand())))
     checkStatus(exit.getReturnValue());
@@ -249,7 +245,7 @@ void FunctionTranslator::translate(llvm::Instruction &instruction) {
   case llvm::Instruction::PHI:
     return;
   case llvm::Instruction::Fence:
-    // Emit an empty atomic section to notify the search of a weak fence between threads.
+    // For a fence between threads that is weaker than `seq_cst`, emit an empty atomic section, which tells the search that the program uses weak memory.
     if (auto &fence = cast<FenceInst>(instruction);
         fence.getOrdering() != AtomicOrdering::SequentiallyConsistent && fence.getSyncScopeID() == SyncScope::System) {
       beginAtomic(fence.getOrdering());
@@ -317,8 +313,7 @@ void FunctionTranslator::translate(llvm::Instruction &instruction) {
 
 //===-- The whole ---------------------------------------------------------===//
 
-/// Declares the parameters, which occupy the first registers. A trace shows them when they are copied into their
-/// variables.
+/// Declares the parameters, which occupy the first registers. They are unnamed, so a trace shows an argument only when it is stored into the parameter's local variable.
 void FunctionTranslator::addParameters() {
   auto add = [&](ScalarType type) {
     VarId parameter = addTemporary(type.bytes());
@@ -338,7 +333,7 @@ void FunctionTranslator::addParameters() {
     program.functions[id].result = result.front().type;
 }
 
-/// Emits the assertion that an SV-COMP function such as `reach_error` stands for, regardless of its body.
+/// Emits the assertion that SV-COMP's rules attach to a function such as `reach_error`, regardless of its body.
 void FunctionTranslator::addSvCompAssertion() {
   bool isError = is_contained({"reach_error", "__VERIFIER_error", "__assert_fail"}, source.getName());
   if (isError || (source.getName() == "__VERIFIER_assert" && source.arg_size() == 1))

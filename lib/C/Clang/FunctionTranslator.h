@@ -28,15 +28,14 @@ private:
   using Label = CodeWriter::Label;
   struct Local {
     VarId variable = None;
-    Register in = None; ///< Holds the value if `isInRegister`, and otherwise a pointer to the object.
+    Register in = None; ///< A register with the value if `isInRegister`, and otherwise with its address.
     const llvm::DIType *type = nullptr;
     bool isInRegister = false;
-    bool hasLifetimeMarkers = false; ///< True if `llvm.lifetime` intrinsics delimit its lifetime, instead of the call.
-    /// The block with which the local dies if Clang gives it no lifetime intrinsics, as for a compound literal or a
-    /// variable that a jump may bypass.
+    bool hasLifetimeMarkers = false; ///< True if `llvm.lifetime` intrinsics, not the call, delimit the lifetime.
+    /// The source block at whose end the local's lifetime ends. Set only if Clang emits no lifetime intrinsics for the local, as for a compound literal or a variable that a jump may bypass.
     const llvm::DIScope *block = nullptr;
   };
-  /// What a pointer points to, as far as the declarations tell.
+  /// Where a pointer points according to the source's declarations: a type, and a byte offset into it.
   struct Target {
     const llvm::DIType *type = nullptr;
     int64_t byte = 0;
@@ -155,8 +154,8 @@ private:
       partlyInitialized; ///< The values that hold bit fields, some of which may be uninitialized.
   llvm::MapVector<llvm::Value *, Local> locals;
   llvm::DenseMap<llvm::BasicBlock *, Label> labels;
-  llvm::DenseMap<const char *, StmtId> statements; ///< Keyed by their start in the source.
-  const llvm::DIScope *scope = nullptr; ///< The scope of the last instruction in this basic block that has one.
+  llvm::DenseMap<const char *, StmtId> statements; ///< Each statement, by the address of its source text.
+  const llvm::DIScope *scope = nullptr; ///< The latest debug scope seen in the current basic block.
   Register variadic = None;             ///< Points to the variadic arguments.
 };
 

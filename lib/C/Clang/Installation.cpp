@@ -105,7 +105,7 @@ std::optional<std::string> defaultStandardOf(StringRef compiler, bool isCxx) {
       expectedToStdOptional(askForMacro(*path, isCxx ? "__cplusplus" : "__STDC_VERSION__", isCxx)).value_or(0);
   if (version == 0)
     return std::nullopt;
-  // Round up, since a draft's version number is below that of its standard.
+  // Choose the first standard whose version number is not lower, since a draft has a lower number than its final standard.
   for (auto [published, year] : isCxx ? ArrayRef(OfCxx) : ArrayRef(OfC))
     if (version <= published)
       return ((isCxx ? "gnu++" : "gnu") + year).str();

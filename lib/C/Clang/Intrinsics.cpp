@@ -39,14 +39,13 @@ static bool mayFuse(const llvm::Function &function) {
          function.getFnAttribute("target-features").getValueAsString().contains("+fma");
 }
 
-/// Returns true if everything computed from `result` is discarded when `number` is 0. For `__builtin_ffs` and
-/// `__builtin_ctzg`, Clang always counts the bits, and then selects another value.
+/// Returns true if everything computed from `result` is discarded when `number` is 0. For example, for `__builtin_ffs` and `__builtin_ctzg`, Clang counts the zero bits unconditionally, and a `select` then replaces the count if `number` is 0.
 static bool isUnusedForZero(const llvm::Value *result, const llvm::Value *number) {
   return !result->use_empty() && all_of(result->users(), [&](const User *user) {
     const auto *choice = dyn_cast<SelectInst>(user);
     if (!choice)
       return isa<CastInst, BinaryOperator>(user) && isUnusedForZero(user, number);
-    // Clang has folded the test if the number is a constant.
+    // If `number` is a constant, Clang has already folded `number == 0` into a constant condition.
     if (const auto *known = dyn_cast<ConstantInt>(choice->getCondition()))
       return known->isOne() && choice->getTrueValue() != result;
     const auto *test = dyn_cast<ICmpInst>(choice->getCondition());
@@ -79,7 +78,7 @@ void FunctionTranslator::callNumeric(IntrinsicInst &call) {
   if (!LibraryLinker::hasFunction(function, libraryExtension()))
     return writer.cutOff("`" + name + "`");
 
-  // Clear the flag that makes an operand of 0 undefined, if the result is unused in that case.
+  // Clear the `is_zero_poison` argument of `cttz` and `ctlz` if the result is discarded for an operand of 0.
   if (is_contained({Intrinsic::cttz, Intrinsic::ctlz}, call.getIntrinsicID()) &&
       isUnusedForZero(&call, call.getArgOperand(0)))
     arguments[1].in = writer.constant(0);

@@ -135,8 +135,7 @@ std::string identifierOf(StringRef symbol) {
       plain += letter;
     depth -= letter == '>' || letter == ']';
   }
-  // Reduce any operator to `operator`, since its spelling may have blanks. For a vtable, use the last word of its
-  // class.
+  // Reduce any operator's name to `operator`, since the source may spell it with spaces. For `vtable for Foo`, return `Foo`.
   StringRef last = StringRef(plain).substr(StringRef(plain).find_last_of(":~") + 1);
   StringRef word = last.take_while([](char letter) { return isAlnum(letter) || letter == '_'; });
   return (word == "operator" ? word : last.substr(last.rfind(' ') + 1)).str();

@@ -10,7 +10,7 @@
 
 namespace tenon::seq::bitcode {
 
-/// Resolves names among modules as a linker does, but leaves the modules as they are.
+/// Resolves symbols among LLVM modules as a linker does, without merging or changing the modules.
 class Linkage {
 public:
   /// Two conflicting definitions of one name, neither of which overrides the other.
@@ -41,13 +41,12 @@ private:
   llvm::StringMap<llvm::GlobalValue *> definitions;
 };
 
-/// Returns the strength of a definition, where a higher rank overrides a lower one. From low to high: a copy, weak,
-/// tentative, regular.
+/// Returns the strength of a definition, where a higher number overrides a lower one: 0 for a declaration or an inline-only body, 1 for weak, 2 for tentative, and 3 for a regular definition.
 int linkageStrengthOf(const llvm::GlobalValue &value);
 /// Returns the qualified C++ name of a symbol, optionally with its parameter types.
 std::string demangledName(llvm::StringRef symbol, bool withParameters = false);
 bool isConstructorOrDestructor(llvm::StringRef symbol);
-/// Returns the identifier by which the source defines a symbol.
+/// Returns a symbol's unqualified name as the source spells it, such as `push` for `ns::Stack<int>::push(int)`.
 std::string identifierOf(llvm::StringRef symbol);
 
 } // namespace tenon::seq::bitcode

@@ -17,7 +17,7 @@ static const DILocalVariable *declarationOf(llvm::Value *storage) {
   return nullptr;
 }
 
-/// Returns the nested source block that contains a variable or a compound literal, or null.
+/// Returns the lexical block in which a variable or a compound literal is declared, or null if that is the function's outermost block.
 static const DIScope *blockOf(AllocaInst &slot) {
   const DILocalScope *scope = nullptr;
   if (const DILocalVariable *declared = declarationOf(&slot))
@@ -103,8 +103,7 @@ void FunctionTranslator::beginLifetime(const Local &local, AllocaInst &slot) {
   writer.emit(std::move(made));
 }
 
-/// Returns true if a pointer is the function's return slot. Clang allocates that first, and keeps it for a struct, or
-/// for a scalar with several `return` statements. A struct variable that every `return` names also lives there.
+/// Returns true if a pointer is the `alloca` for the function's return value. Clang emits that `alloca` first, and keeps it if the result is a struct or there are several `return` statements. A struct variable that every `return` names is stored there too.
 bool FunctionTranslator::isReturnSlot(llvm::Value *pointer) {
   if (pointer != &source.front().front() || source.getReturnType()->isVoidTy() || !source.getSubprogram())
     return false;
@@ -151,8 +150,7 @@ void FunctionTranslator::addLocals() {
     }
 }
 
-/// Translates a dynamic `alloca`. An object is identified by its variable and call depth, so each `alloca` can have
-/// only one live block per call.
+/// Translates a dynamic `alloca`. The search identifies a local object by its variable and call depth, so a second live block from the same `alloca` in one call is unsupported.
 void FunctionTranslator::allocate(AllocaInst &slot) {
   const Local &local = *localAt(&slot);
   if (slot.isStaticAlloca() || local.isInRegister)
@@ -175,7 +173,7 @@ void FunctionTranslator::translateLifetimeMarker(IntrinsicInst &mark) {
     writer.emit({.code = Code::Release, .from = {registerOf(pointer)}});
 }
 
-/// Releases the variable-length arrays of the source block in which the stack was saved.
+/// Translates `llvm.stackrestore`, by releasing the variable-length arrays of the source block that has the matching `llvm.stacksave`.
 void FunctionTranslator::restoreStack(IntrinsicInst &restore) {
   const DIScope *block = nullptr;
   if (auto *saved = dyn_cast<LoadInst>(restore.getArgOperand(0)))
@@ -196,8 +194,7 @@ bool FunctionTranslator::isNestedIn(const DIScope *inner, const DIScope *block) 
   return block && inner;
 }
 
-/// Ends the lifetimes of the unmarked locals whose blocks are left. No instruction marks their start, so each is
-/// recreated at once.
+/// Ends the lifetimes of the locals without lifetime intrinsics whose blocks are left. Each is recreated at once, uninitialized, since no instruction marks where its next lifetime starts.
 void FunctionTranslator::leaveScopes(const DIScope *from, const DIScope *to) {
   if (from == to)
     return;
@@ -224,8 +221,7 @@ void FunctionTranslator::endTemporaryLifetime(CallBase &call) {
   beginLifetime(*local, *slot);
 }
 
-/// When a destructor destroys a member or base, makes those declared after it uninitialized. Destruction runs in
-/// reverse order, and also covers members without a destructor.
+/// If `call` destroys a member or base within a destructor, makes all members declared after that one uninitialized. Members are destroyed in reverse order, so these are already dead, even if they have no destructor.
 void FunctionTranslator::endLaterMembers(CallBase &call) {
   StringRef callee = call.getCalledOperand()->getName();
   const DISubprogram *debug = source.getSubprogram();
@@ -234,7 +230,7 @@ void FunctionTranslator::endLaterMembers(CallBase &call) {
       !source.getName().ends_with("D2Ev") || call.arg_empty() ||
       !(callee.ends_with("D1Ev") || callee.ends_with("D2Ev")))
     return;
-  // Recognize Clang's implicit destructor calls by their location: the closing brace, like the return.
+  // Continue only for a destructor call that Clang has generated. Such a call has the same source location as the function's return: the closing brace.
   if (none_of(source, [&](const BasicBlock &block) {
         const DebugLoc &end = block.getTerminator()->getDebugLoc(), &place = call.getDebugLoc();
         return isa<ReturnInst>(block.getTerminator()) && end && place && end.getLine() == place.getLine() &&

@@ -14,7 +14,7 @@ static ScalarType withoutSign(ScalarType type) {
   return {type.width, false};
 }
 
-/// Emits a bitwise operator or a shift. On the bytes around a bit field, it tracks which bits are uninitialized.
+/// Emits a bitwise operator, a shift or a division. If the left operand is the loaded storage of bit fields, the instruction tracks which bits are uninitialized.
 Register FunctionTranslator::computeBits(BinaryOperator &operation, Op op, bool isUnsigned) {
   llvm::Value *left = operation.getOperand(0);
   bool isPartial = partlyInitialized.contains(left) && operation.getName().starts_with("bf.");
@@ -107,8 +107,7 @@ void FunctionTranslator::compute(BinaryOperator &operation) {
   }
 }
 
-/// Translates a 128-bit operation. Only packing and comparing are supported, since programs mostly use 128 bits to swap
-/// a pointer with a counter.
+/// Translates an operation on 128-bit integers. Only bitwise logic, equality, and packing or unpacking the two halves are supported, since programs mostly use 128 bits to exchange a pointer and a counter atomically.
 void FunctionTranslator::compute128Bit(llvm::Instruction &operation) {
   constexpr ScalarType Half = ScalarType::wide();
   Registers a = registersOf(operation.getOperand(0)),
@@ -207,13 +206,13 @@ void FunctionTranslator::convert(CastInst &cast) {
   case CastInst::FPToUI:
     return define(&cast, writer.convert({writer.convert(given, withoutSign(to)), withoutSign(to)}, to));
   case CastInst::PtrToInt:
-    // The conversion drops a pointer's member bounds, since the integer may reach the whole object.
+    // Always emit this conversion, because it removes a pointer's restriction to one struct member. The integer may be used to reach the whole object.
     return define(
         &cast,
         writer.emitWithResult(
             {.code = Code::Compute, .op = Op::Convert, .from = {given.in}, .type = to, .operandType = given.type}));
   case CastInst::Trunc:
-    // Do not mask a `bool` byte. It is already 0 or 1, and a plain test for 0 avoids making an input concrete.
+    // Truncate to one bit with `& 1`, except for a `bool` byte, which is already 0 or 1. The mask would force the search to pick a concrete value for a symbolic input.
     if (to.width == 1 && given.type.width != 8)
       given.in = writer.compute(Op::BitAnd, given.type, {given.in, writer.constant(1)});
     [[fallthrough]];

@@ -24,12 +24,12 @@ struct Part {
 };
 using Parts = llvm::SmallVector<Part, 2>;
 
-/// The maximum number of parts in a value.
+/// The maximum number of registers that one LLVM value may occupy.
 constexpr size_t MostParts = 8;
 
-/// Returns the parts of a type, which are empty for `void`. Returns nothing if the machine cannot hold the type.
+/// Splits a type into register-sized scalars, of which `void` has none. Returns nothing if registers cannot hold the type.
 std::optional<Parts> partsOf(llvm::Type *type, const ProgramTranslator &translator);
-/// Splits a constant into one scalar for each part.
+/// Splits a constant into scalar constants, one for each register that it occupies.
 llvm::SmallVector<llvm::Constant *, 2> scalarsOf(llvm::Constant *constant);
 /// Returns the byte offset of an element of a struct, an array or a vector.
 int64_t offsetOfElement(llvm::Type *whole, unsigned position, const llvm::DataLayout &layout);

@@ -17,16 +17,15 @@ namespace tenon::seq::bitcode {
 
 struct SourcePhrase {
   llvm::StringRef text;
-  bool isInControlHeader = false; ///< True if it is in the parentheses of an `if`, a loop or a `switch`.
+  bool isInControlHeader = false; ///< True inside the parentheses of an `if`, a loop or a `switch`.
 };
 
 class Phrases {
 public:
-  /// Splits a text, which must outlive this object. The time is linear, times the nesting depth of initializers.
+  /// Splits a text into simple statements and conditions. The text must outlive this object. Takes time proportional to its length times the nesting depth of initializers.
   explicit Phrases(llvm::StringRef text);
 
-  /// Returns the phrase that contains `point`, or else the next one. A closing brace is a phrase, since destructors run
-  /// there.
+  /// Returns the statement or condition that contains `point`, or else the next one. A closing brace counts as a statement, since destructors run there.
   SourcePhrase around(const char *point) const;
 
 private:

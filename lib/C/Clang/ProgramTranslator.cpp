@@ -25,10 +25,10 @@ static bytecode::Value platformDependentValue(Gap::Kind why) {
 }
 
 static bool definesModelled(const Linkage &linkage) {
-  // Ignore the functions of SurroundingsLibrary.cpp, which no modeled part of libstdc++ calls.
+  // Redefinitions of the functions in SurroundingsLibrary.cpp do not count, since no modeled part of libstdc++ calls them.
   static const LibraryExtension Surroundings(SurroundingsFunctions, "");
   return any_of(linkage.modules(), [](const std::unique_ptr<Module> &module) {
-    // Ignore inline functions, which are only copies of the library's.
+    // Inline functions do not count, since they are only copies of the library's own definitions.
     return any_of(module->global_values(), [](const GlobalValue &value) {
       return !value.isDeclarationForLinker() && (value.hasExternalLinkage() || value.hasWeakAnyLinkage()) &&
              value.getValueType()->isFunctionTy() && !externalFor(value.getName()).function.empty() &&
@@ -85,7 +85,7 @@ size_t countMemoryOrders(const llvm::Function &function) {
   return count;
 }
 
-/// Returns true for the libstdc++ functions that reveal a reference count without guaranteeing synchronization.
+/// Returns true for the libstdc++ functions, such as `shared_ptr::use_count`, that expose a reference count without guaranteeing synchronization.
 static bool revealsUseCount(const DISubprogram &function) {
   return is_contained({"use_count", "unique", "expired", "lock", "__exchange_and_add", "__exchange_and_add_dispatch"},
                       function.getName());
@@ -112,8 +112,7 @@ FunctionId ProgramTranslator::functionFor(llvm::Function *function) {
   return entry->second;
 }
 
-/// Returns the ID for a function whose address is taken. An external function gets a thunk, so that it is always called
-/// directly.
+/// Returns the ID for a function whose address is taken. A function without a definition gets a thunk, because library models can only be called directly.
 FunctionId ProgramTranslator::addressedFunction(llvm::Function *function) {
   if (function->isDeclaration()) {
     auto isSame = [&](GlobalValue *other) { return other->isDeclaration() && other->getName() == function->getName(); };
@@ -135,8 +134,7 @@ FunctionId ProgramTranslator::addressedFunction(llvm::Function *function) {
   return functionFor(function);
 }
 
-/// The model of `pthread_exit` does not unwind the stack, so look for an `invoke` among the direct and indirect
-/// callers.
+/// Looks for an `invoke` in the chain of callers of `function`, whose landing pad could run a destructor. The model of `pthread_exit` does not unwind the stack, and would skip it.
 bool ProgramTranslator::mayHaveCleanups(llvm::Function *function) const {
   SetVector<llvm::Function *> callers;
   callers.insert(function);
@@ -195,8 +193,7 @@ bytecode::Value ProgramTranslator::addressOf(GlobalValue *named) {
   if (auto *function = dyn_cast<llvm::Function>(global)) {
     if (!function->hasExternalWeakLinkage() || isModelled(function->getName()))
       return {addressedFunction(function), ValueKind::Function};
-    // A missing thread-local initializer (`_ZTH`) is null, since only another file could define it. Other weak names
-    // may come from a library.
+    // An undefined weak thread-local initializer (`_ZTH…`) is null, since only a file of the program could define it. Any other undefined weak function may come from a library, so its address is unknown.
     return function->getName().starts_with("_ZTH") ? bytecode::Value() : platformDependentValue(Gap::Kind::Foreign);
   }
   auto *variable = dyn_cast<GlobalVariable>(global);
@@ -315,7 +312,7 @@ void ProgramTranslator::addEntry(ArrayRef<std::string> arguments) {
   };
   for_each(linkage.constructors(), call);
   Register status = call(main);
-  // Check the exit status here if the program calls `main` itself. Otherwise each `return` has checked it.
+  // If the program also calls `main` itself, check the exit status here. Otherwise each `return` in `main` checks it.
   writer.range = program.functions[own].range;
   if (checksStatus && !main->use_empty() && main->getReturnType()->isIntegerTy(32) &&
       !program.allows(Warning::ExitStatus, writer.range))
@@ -350,8 +347,7 @@ std::unique_ptr<Program> ProgramTranslator::run(ArrayRef<std::string> arguments)
   code = compile(program, bytecode::Purpose::Search, std::move(code));
   for (auto &[variable, own] : storage)
     code.storage[variable] = std::move(own);
-  // Treat `__guessed_truth` as non-library code. The search keeps numbers concrete for the library's tests, but first
-  // lets other tests take both branches. The library calls this function where an exact value would cost too much.
+  // Mark `__guessed_truth` as non-library code. If library code branches on an abstracted number, the search makes that number concrete, whereas other code first takes both branches. The library tests numbers through this function where concrete values would cost too much.
   for (Function &function : program.functions)
     if (function.isLibrary && function.name == "__guessed_truth") {
       function.isLibrary = false;

@@ -18,8 +18,7 @@ size_t countMemoryOrders(const llvm::Function &function);
 /// use, so code that `main` cannot reach costs nothing.
 class ProgramTranslator {
 public:
-  /// `diagnostics` knows the program's `allow` comments, and must outlive the program. `libraryDiagnostics` stays
-  /// empty.
+  /// `diagnostics` holds the program's `// tenon: allow` comments, and must outlive the program. `libraryDiagnostics` receives errors in Tenon's own library, of which there should be none.
   ProgramTranslator(const Linkage &linkage, SourceMap &sources, const DiagnosticEngine &diagnostics,
                     DiagnosticEngine &libraryDiagnostics);
 
@@ -28,14 +27,13 @@ public:
 
   /// Returns the ID of a function, which must be a definition.
   FunctionId functionFor(llvm::Function *function);
-  /// Returns the value of a constant number or address. It is of Kind::PlatformDependent if it depends on the platform
-  /// or a missing file.
+  /// Returns the value of a constant number or address. Its kind is PlatformDependent if the value depends on the platform, or on a symbol that no file defines.
   bytecode::Value valueOf(llvm::Constant *constant);
   /// Adds a variable, which reports show only if it has a name. `type` may be null.
   VarId addVariable(llvm::StringRef name, const llvm::DIType *type, int64_t bytes, int64_t alignment);
   /// Records an unmodelled feature, and returns the `constant` for its Unsupported instruction.
   int64_t addUnsupported(const llvm::Twine &description);
-  /// Returns a function that only unwinds the stack.
+  /// Returns the ID of a generated function whose only instruction is Unwind.
   FunctionId unwinder() const { return unwinderId; }
   /// Returns true if calling `pthread_exit` from this function could skip a destructor.
   bool mayHaveCleanups(llvm::Function *function) const;

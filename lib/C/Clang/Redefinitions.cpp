@@ -44,8 +44,7 @@ static void skipLiteral(StringRef &rest) {
   rest = rest.substr(place + 1);
 }
 
-/// Returns the terminator of the raw string that is still open after this line, or an empty string. `end` is that
-/// terminator before the line. The line has no comments.
+/// Returns the terminator, such as `)x"`, of the raw string literal that is still open after this line, or an empty string if none is. `end` is the result for the previous line. The line must have no comments.
 static std::string endOfRawString(StringRef line, std::string end) {
   while (line.contains(end)) {
     line = line.substr(line.find(end) + end.size());
@@ -73,7 +72,7 @@ std::optional<Redefinition> firstRedefinition(StringRef preprocessed,
   std::string path, rawEnd;
   unsigned number = 0;
   for (StringRef line : split(preprocessed, '\n')) {
-    // Do not count lines within a raw string, since Clang adds as many empty lines after it.
+    // Do not count the lines within a raw string literal, since Clang's output repeats their number as empty lines after the literal.
     number += rawEnd.empty();
     if (!rawEnd.empty() || !line.starts_with("#")) {
       rawEnd = endOfRawString(line, rawEnd);

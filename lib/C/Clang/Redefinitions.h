@@ -1,8 +1,8 @@
 //===- Redefinitions.h - How -D overrides a #define -----------------------===//
 //
-// In a compiler, a `#define` overrides a `-D` option. In Tenon, the option wins. To get that from Clang, its
-// preprocessor lists the definitions that it reaches, and the overridden ones are renamed. This happens one at a time,
-// since each can change which later `#if` branches are taken.
+// In a compiler, a `#define` overrides a `-D` option. In Tenon, the option wins. To get that behavior from Clang, Tenon
+// has its preprocessor list the `#define`s that it reaches, and renames the overridden macros in a copy of the source.
+// They are renamed one at a time, since each renaming can change which later `#if` branches are taken.
 //
 //===----------------------------------------------------------------------===//
 
@@ -20,12 +20,11 @@ namespace tenon::seq::bitcode {
 struct Redefinition {
   std::string path, name;
   unsigned line = 0; ///< The line of the macro's name, counted from 1.
-  /// True if it was renamed, but is reached again after an `#undef`, where it would have to take effect.
+  /// True if this `#define` was already renamed, but is now reached after an `#undef` of the macro, where it should take effect.
   bool isReachedAfterUndef = false;
 };
 
-/// Returns the first definition of one of these macros in the output of `-E -dD` that needs attention. It either must
-/// be renamed, since no `#undef` precedes it, or was renamed although one does.
+/// Scans the output of `clang -E -dD` for the first `#define` of one of `macros` that is in the wrong state: either it is not renamed yet and no `#undef` precedes it, or it is renamed although an `#undef` precedes it.
 std::optional<Redefinition> firstRedefinition(llvm::StringRef preprocessed,
                                               const std::map<std::string, std::string> &macros);
 

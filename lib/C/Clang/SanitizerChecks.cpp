@@ -26,7 +26,7 @@ static void makePlain(WithOverflowInst &checked) {
   checked.eraseFromParent();
 }
 
-/// Removes an instruction that only a removed check used.
+/// Erases a sanitizer instruction that has no uses left, and then its operands if they become unused too.
 static void removeIfUnused(Value *value) {
   auto *instruction = dyn_cast_or_null<Instruction>(value);
   if (!instruction || !instruction->use_empty() ||
@@ -56,7 +56,7 @@ static void callBefore(Instruction &next, const Twine &name, ArrayRef<Value *> a
       ->setDebugLoc(std::move(place));
 }
 
-/// Returns a field of the constant that describes a check to its handler.
+/// Returns a field of the static data, such as the source location or the type, that a UBSan handler call gets as its first argument.
 static Constant *dataOf(CallBase &report, unsigned position) {
   auto *data = cast<GlobalVariable>(report.getArgOperand(0)->stripPointerCasts());
   return data->getInitializer()->getAggregateElement(position);
@@ -105,7 +105,7 @@ static void addExpectation(StringRef kind, CallBase &report, BranchInst &branch)
     expect(ExpectObject, {pointer, number(uint64_t(1) << fieldOf(2)), number(!testsOnlyAlignment), number(isAccess)});
 }
 
-/// Rewrites one check. The block of its report has a single predecessor, which branches there if the check fails.
+/// Rewrites one sanitizer check. `report` is the call of the UBSan handler. Its block has a single predecessor, which branches there if the check fails.
 static void simplify(StringRef kind, CallBase &report) {
   BasicBlock &block = *report.getParent();
   auto &branch = *cast<BranchInst>(block.getSinglePredecessor()->getTerminator());
@@ -122,7 +122,7 @@ static void simplify(StringRef kind, CallBase &report) {
   block.eraseFromParent();
 }
 
-/// Returns true if a branch only skips a check, for a null pointer or a function without a type hash.
+/// Returns true if a branch only jumps over a sanitizer check, as Clang does for a null pointer or a function without a type hash.
 static bool skipsCheck(const BranchInst &branch) {
   if (!branch.isConditional() || !branch.hasMetadata(LLVMContext::MD_nosanitize))
     return false;

@@ -1,13 +1,13 @@
 //===- SanitizerChecks.h - The checks that Clang inserts ------------------===//
 //
-// Bitcode has lost the types that decide whether much of the source is defined, so Clang is asked for the checks of
-// UndefinedBehaviorSanitizer. They are written for a processor, and are made fit for the machine here:
+// Bitcode lacks the source types that are needed to detect much undefined behavior, so Clang is asked to insert the
+// checks of UndefinedBehaviorSanitizer. They are meant for native code, and are adapted here to Tenon's interpreter:
 //
-//   - A check of signed arithmetic only keeps Clang from computing `5 * 1000000000` itself. The machine finds an
-//     overflow without it.
-//   - A check of a pointer computes with its address, which the machine does not have. It becomes one call of a
-//     function named `__ubsan_expect_…`.
-//   - Any other check stays, and calls `__ubsan_report_…` of the library without arguments.
+//   - A signed overflow check is removed, since the interpreter detects overflow itself. It is requested only to keep
+//     Clang from folding expressions such as `5 * 1000000000`.
+//   - A pointer check uses numeric addresses, which the interpreter does not have. It becomes one call of a function
+//     named `__ubsan_expect_…`.
+//   - Any other check stays, and on failure calls the library's `__ubsan_report_…` without arguments.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,16 +18,16 @@
 
 namespace tenon::seq::bitcode {
 
-/// Checks a pointer. Arguments: pointer, alignment, whether it must not be null, whether it is accessed.
+/// The pseudo-function that checks a pointer. Its arguments are the pointer, the alignment, whether null is an error, and whether the check is for a load or store.
 constexpr llvm::StringLiteral ExpectObject = "__ubsan_expect_object";
-/// Checks an indirect call. Arguments: pointer, the hash of the type that it is called as.
+/// The pseudo-function that checks an indirect call. Its arguments are the function pointer and the hash of the expected function type.
 constexpr llvm::StringLiteral ExpectFunction = "__ubsan_expect_function";
 /// The library function that checks a downcast. Arguments: pointer, the `type_info` of the target class.
 constexpr llvm::StringLiteral ExpectClass = "__ubsan_expect_class";
-/// Like ExpectClass, for any other use of an object with a vtable. Only the user's own code is checked.
+/// Like CheckDowncastName, but checks the dynamic type for any other use of a polymorphic object. Only the user's own code is checked.
 constexpr llvm::StringLiteral ExpectUse = "__ubsan_expect_use";
 
-/// Rewrites all checks of a module, in linear time.
+/// Rewrites all UBSan checks of a module into the forms that the interpreter supports, in linear time.
 void simplifySanitizerChecks(llvm::Module &module);
 
 /// Returns Clang's hash of a function's type, or 0 if there is none.

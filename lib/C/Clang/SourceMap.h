@@ -24,8 +24,7 @@ class SourceMap {
 public:
   explicit SourceMap(llvm::SourceMgr &sources) : sources(sources) {}
 
-  /// Adds a file, unless it is already known under any name. Reports show its path relative to the working directory if
-  /// it lies below that.
+  /// Adds a file, unless it is already known under any name. If the file is inside the working directory, reports show its relative path.
   void add(llvm::StringRef path, llvm::StringRef text);
   bool has(const llvm::DIFile *file) { return fileOf(file) != nullptr; }
 
@@ -36,10 +35,10 @@ public:
 
   struct PhraseLocation {
     llvm::SMRange phrase; ///< The enclosing simple statement or condition.
-    llvm::SMRange rest;   ///< The part of `phrase` from the exact location on.
+    llvm::SMRange rest; ///< The part of `phrase` from the debug location's column to the end.
   };
   PhraseLocation phraseLocationOf(const llvm::DILocation *location);
-  /// Returns true if a phrase from phraseLocationOf() is in the parentheses of an `if` or a loop.
+  /// Returns true if a range from phraseLocationOf() is in the parentheses of an `if`, a loop or a `switch`.
   bool isCondition(llvm::SMRange phrase) const { return conditions.contains(phrase.Start.getPointer()); }
 
 private:

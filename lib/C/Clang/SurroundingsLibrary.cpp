@@ -1,8 +1,8 @@
 //===- SurroundingsLibrary.cpp - Calendar, environment and scheduler ------===//
 //
-// The models follow the conventions of SystemLibrary.cpp. A search keeps a time or the number of processors symbolic
-// for as long as no branch or index depends on it. So these functions compute with such numbers, but test them only
-// where their intervals decide the test.
+// The models follow the conventions of SystemLibrary.cpp. The search keeps the current time and the number of
+// processors symbolic, as intervals, until a branch or an index depends on them. So these models do arithmetic on such
+// numbers, but branch on them only where the intervals already decide the outcome.
 //
 //===----------------------------------------------------------------------===//
 
@@ -25,7 +25,7 @@ _Thread_local size_t __affinity[WORDS_OF_CPUS];
 )c";
 
 const llvm::StringLiteral SurroundingsFunctions =
-    // The environment, which is also `envp`. It starts with the variables of any login, and accesses to it can race.
+    // The environment variables, which `main` also gets as `envp`. Initially they are HOME, PATH and a few others that any login has. Accesses to them can race.
     R"c(
 char **__setting(char *name, size_t length) {
   if (environ != __settings) __unsupported();
@@ -204,8 +204,7 @@ char *asctime(int *t) { return asctime_r(t, __date); }
 char *ctime_r(long *time, char *to) { long fields[7]; return asctime_r(localtime_r(time, (int *)fields), to); }
 char *ctime(long *time) { return asctime(localtime(time)); }
 )c"
-    // Scheduling requests, which do not affect the runs. A thread can read back its own settings. Any other query is
-    // supported only until some thread makes a request, since new threads inherit the settings.
+    // CPU affinity and scheduling policies, which do not affect the interleavings. A thread can read back its own settings. Any other query is supported only until some thread changes a setting, since new threads inherit the settings.
     R"c(
 int __is_caller(unsigned long thread) {
   __begin(); int id = __find(thread, 0), exists = __exists[id], is_caller = id == __number_of(__self()); __end();

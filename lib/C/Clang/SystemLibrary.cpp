@@ -1,9 +1,11 @@
 //===- SystemLibrary.cpp - Models of what glibc's headers call ------------===//
 //
-// The models are written in C like those of lib/C/Read/CLibrary.cpp and CThreadLibrary.cpp, and may call them. A
-// program that calls `f` gets `__system_f` if there is one, because glibc's types or macros need another version. An
-// intrinsic such as `llvm.ctpop` is `__llvm_ctpop`, whose operands are sign-extended from `bits` bits. If there is a
-// function `__before_f`, it is called first with the arguments of `f`.
+// The models are written in C like those of lib/C/Read/CLibrary.cpp and CThreadLibrary.cpp, and may call them. Three
+// prefixes have a meaning:
+//
+//   - `__system_f` replaces the model of `f` where glibc's types or macros need a different version.
+//   - `__llvm_ctpop` and the like model intrinsics such as `llvm.ctpop`. Operands are sign-extended from `bits` bits.
+//   - `__before_f` is called before `f`, with the same arguments.
 //
 //===----------------------------------------------------------------------===//
 
@@ -138,8 +140,7 @@ int clock_nanosleep(int clock, int flags, long *time) {
   return *time < 0 || !__thread_is_time(time) ? EINVAL : __pause(1);
 }
 )c"
-    // Futexes. The futex word belongs to the program, so its sleepers are counted in a table, whose entries are free
-    // when they have none. Private and shared calls do not interact, so private ones are keyed by the next byte.
+    // Futexes. The futex word belongs to the program, so a separate table counts the threads that sleep on each word. An entry without sleepers is free. Private and shared futex calls do not interact, so private ones use the word's address plus 1 as their key.
     R"c(
 int __futex_place(char *word) {
   int free_place = FUTEXES;
@@ -341,7 +342,7 @@ unsigned ntohl(unsigned x) { return htonl(x); }
 unsigned short htons(unsigned short x) { return __llvm_bswap(16, x); }
 unsigned short ntohs(unsigned short x) { return htons(x); }
 )c"
-    // Processors and signals. No signal ever arrives, since a call that sends one cuts the run off.
+    // Processors and signals. No signal is ever delivered, since a call that sends one ends the run as unsupported.
     R"c(
 int __count_processors(int are_configured) {
   __begin();
@@ -389,7 +390,7 @@ int sigaction(int number, void **action, void *old) {
 }
 void *signal(int number, void *handler) { if (__is_used()) __unsupported(); char action[ACTION]; return sigaction(number, (void *)action, 0), (void *)0; }
 )c"
-    // Output. A format that is not a literal takes its arguments from the object that the variadic call created.
+    // Output. If a format is not a string literal, its arguments are read from a buffer that the variadic call has filled.
     R"c(
 void __use_stream(char *stream) { if (stream != stdin && stream != stdout && stream != stderr) __fail("this is no stream"); }
 void __use_any_streams(char *stream) { if (stream) __use_stream(stream); }

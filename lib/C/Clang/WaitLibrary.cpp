@@ -87,8 +87,7 @@ void __count_down(int *count, long units) {
 void __await_latch(int *count) { __pause(0); __begin(); __await(!*count, BARRIER, count, 0); __end(); }
 void __arrive_at_latch(int *count, long units) { __count_down(count, units); __await_latch(count); }
 )c"
-    // Barriers. A barrier stores its thread count, followed by a pointer to zeroed memory. libstdc++ uses that memory
-    // as a tree indexed by thread hash. The model stores the arrivals and the phase there, which increases by 2.
+    // Barriers. A barrier stores its thread count, followed by a pointer to zeroed memory, which libstdc++ uses as a tree indexed by thread hash. The model uses that memory for the number of arrivals and the current phase. The phase advances in steps of 2.
     R"c(
 int __arrive_at_barrier(long *barrier, unsigned char phase) {
   enum { ARRIVALS, OPEN_PHASE };
@@ -101,8 +100,7 @@ int __arrive_at_barrier(long *barrier, unsigned char phase) {
   return is_last;
 }
 )c"
-    // Atomic waits. A thread in `atomic::wait` sleeps at the atomic's address, so that notifying another atomic does
-    // not wake it. From GCC 16 on, the call passes a record with the old value and its size, which is 0 for a struct.
+    // Atomic waits. A thread in `atomic::wait` sleeps on the atomic's address, so that notifying a different atomic does not wake the thread. From GCC 16 on, libstdc++ passes a record with the old value and its size. The size is 0 if the value is a struct.
     R"c(
 int __needs_proxy(char *record) { enum { SIZE_OF_VALUE = 32 }; if (!record[SIZE_OF_VALUE]) __unsupported(); return 0; }
 void __await_change(char *atomic, char *record) {
@@ -118,8 +116,7 @@ void __await_change(char *atomic, char *record) {
 int __are_same_pointers(void **a, void **b) { return *a == *b; /* The headers would compare their bytes. */ }
 void __notify(int *atomic, int wakes_all) { __futex_wake(atomic, 0, wakes_all ? 2147483647 : 1); }
 )c"
-    // Older headers first request the waiter pool for the address, and then watch its notification count unless the
-    // atomic is an `int`. The model has a single pool, and each thread remembers its address.
+    // Before GCC 16, libstdc++ first looks up the waiter pool for the atomic's address, and then waits on the pool's notification counter unless the atomic is an `int`. The model has a single pool, and each thread remembers the address that it looked up.
     R"c(
 char *__pool_for(char *atomic) {
   enum { CACHE_LINE = 64 };

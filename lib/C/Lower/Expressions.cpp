@@ -28,8 +28,7 @@ std::vector<Value> Translator::values(llvm::ArrayRef<ExprId> ids) {
   return all;
 }
 
-/// Translates a conditionally evaluated operand without side effects. It needs no branch, since only its checks depend
-/// on `isEvaluated`.
+/// Translates an operand without side effects that is evaluated only if `isEvaluated` holds, such as the `b` of `a && b`. No branch is needed: the condition just guards the operand's error checks.
 Value Translator::valueIf(const ExprRef &isEvaluated, ExprId id) {
   llvm::SaveAndRestore within(writer.guard, andOf(writer.guard, isEvaluated));
   return isEvaluated->isConstantBool(false) ? Value() : value(id);
@@ -107,7 +106,7 @@ Value Translator::assign(const Expr &node, bool isUsed) {
   std::vector<Value> operands = values(llvm::to_vector(llvm::reverse(node.operands)));
   Value now = isUsed ? writer.snapshot(operands.back()) : operands.back(), before;
   bool givesOld = isUsed && node.isPostfix;
-  // The result of `x++` is the value that was just read. Reading `x` again could see another thread's store.
+  // Take the result of `x++` from the read that computed `x + 1`. Reading `x` again could see another thread's store.
   if (givesOld)
     before = writer.snapshot(lastRead);
   if (operands.size() == 1) {
@@ -120,8 +119,7 @@ Value Translator::assign(const Expr &node, bool isUsed) {
   return givesOld ? before : now;
 }
 
-/// Translates an atomic compound assignment. The target's address and the right side are evaluated first, and only the
-/// read and the write are atomic.
+/// Translates an assignment. For a compound one such as `x += y`, the target's address and `y` are evaluated first. If `x` is atomic, only its read and write then form the atomic section.
 Value Translator::update(const Expr &node, bool isUsed) {
   auto withoutConversions = [&](ExprId id) -> const Expr & {
     while (program.expr(id).op == Op::Convert || (program.expr(id).op == Op::NotEqual && program.expr(id).isImplicit))
@@ -202,8 +200,7 @@ Value Translator::applyOperator(ExprId id, llvm::ArrayRef<Value> operands) {
   }
 }
 
-/// Converts a value. Encoded pointers are not real addresses, so only small values, which point to no object, may be
-/// converted to or from integers.
+/// Converts a value. Pointers are encoded as numbers that differ from real addresses. So a conversion between a pointer and an integer is checked to involve only a 32-bit value, which points to no object.
 Value Translator::convert(const Value &given, ScalarType from, ScalarType to) {
   if ((from.isPointer() && to.isPointer()) || (isThreadId(given) && to.width == 64))
     return given;

@@ -1,8 +1,8 @@
-//===- FixpointFacts.h - The facts that the translation iterates to a fixpoint -===//
+//===- FixpointFacts.h - Facts that are iterated to a fixpoint ------------===//
 //
-// The translation is its own static analysis. It starts from the best case: no loop changes anything, no pointer has a
-// target, no index varies and threads share nothing. It records where the program contradicts that, and is repeated
-// until a fixpoint is reached. The facts only grow, and only the last translation is used.
+// The translation into the IR doubles as a static analysis. It starts from the most optimistic facts: no loop changes
+// anything, no pointer has a target, all indices are constant, and threads share nothing. Each pass records where the
+// program contradicts the facts, and passes are repeated until nothing changes. Only the last pass's output is used.
 //
 //===----------------------------------------------------------------------===//
 
@@ -26,7 +26,7 @@ struct Value {
   Targets targets = {};
 };
 
-/// Identifies a stack of calls and of iterations of unrolled loops. The entry function has context 0.
+/// A calling context: the ID of a stack of inlined calls and unrolled loop iterations. The entry function has context 0.
 using Context = uint32_t;
 
 /// Storage for a number, a flag or an array of these. It becomes an IR variable unless constants can replace all its
@@ -39,9 +39,9 @@ struct Slot {
   std::optional<std::vector<Rational>> initial = {};
   Targets targets = {};
   bool isRead = false;
-  bool isArbitrary = false;           ///< True if it starts with arbitrary values.
-  bool isShared = false;              ///< True if several threads use it.
-  bool isConcurrentlyWritten = false; ///< True if one thread may write it while another uses it.
+  bool isArbitrary = false; ///< True if the slot starts with arbitrary values.
+  bool isShared = false; ///< True if several threads use the slot.
+  bool isConcurrentlyWritten = false; ///< True if one thread may write the slot while another uses it.
 };
 
 struct Loop {
@@ -50,9 +50,9 @@ struct Loop {
   std::set<const Slot *> changed = {};
 };
 
-/// A variable or an allocation, in one context.
+/// The memory of one variable or allocation site in one calling context. It consists of cells, each of which holds one number or pointer.
 struct Object {
-  /// The values of some cells, and whether they are initialized.
+  /// The slots for one cell (a scalar element), or for an array of all cells: the value, and a flag for being initialized.
   struct Contents {
     Slot value, isSet;
   };
@@ -61,14 +61,14 @@ struct Object {
   const Variable *variable = nullptr; ///< The variable, or null on the heap.
   TypeId layout = None;               ///< The type, or None for a scalar variable.
   bool isStatic = false;
-  std::vector<Loop *> loops; ///< The loops that create it anew in each iteration, innermost last.
-  int64_t capacity = 1;      ///< An upper bound on its number of cells.
-  Slot extent;               ///< Its number of cells while it is live, and otherwise -1.
+  std::vector<Loop *> loops; ///< The loops that recreate the object in each iteration, innermost last.
+  int64_t capacity = 1; ///< An upper bound on the number of cells (scalar elements).
+  Slot extent; ///< The number of cells (scalar elements) while the object is live, else -1.
 
-  bool isIndexed = false;            ///< True if some access has a non-constant cell index.
-  std::map<int64_t, Contents> cells; ///< The cells that are used, unless `isIndexed`.
-  std::optional<Contents> row;       ///< All cells as arrays, if `isIndexed`.
-  Slot initializedPrefix;            ///< The length of a prefix of `row` that is initialized, whatever its flags say.
+  bool isIndexed = false; ///< True if some access uses a non-constant index into the object.
+  std::map<int64_t, Contents> cells; ///< The slots of each used scalar element, unless `isIndexed`.
+  std::optional<Contents> row; ///< The array slots for all scalar elements, if `isIndexed`.
+  Slot initializedPrefix; ///< How many leading elements of `arrayContents` are initialized, regardless of their flags.
 };
 
 struct FixpointFacts {
@@ -76,7 +76,7 @@ struct FixpointFacts {
   template <typename Member> void note(std::set<Member> &set, std::type_identity_t<Member> member) {
     hasChanged |= set.insert(member).second;
   }
-  /// Returns the context of a call (`round` is 0) or of a loop iteration (counted from 1) within `outer`.
+  /// Returns the calling context for an inlined call (`iteration` is 0) or an unrolled loop iteration (counted from 1) at `site` within `outer`.
   Context within(Context outer, uint32_t site, uint32_t round = 0) {
     return contexts.try_emplace({outer, site, round}, contexts.size() + 1).first->second;
   }

@@ -1,7 +1,7 @@
 //===- Formulas.h - Expressions that cannot fail --------------------------===//
 //
-// The translation checks for errors in separate statements. So these builders can simplify freely, and drop an operand
-// whenever a constant decides the result.
+// Builders for IR expressions. The translation from C emits error checks, as for a division by 0, as separate
+// statements. So the builders can simplify freely, and drop an operand whenever a constant decides the result.
 //
 //===----------------------------------------------------------------------===//
 
@@ -33,7 +33,7 @@ ExprRef notOf(const ExprRef &condition);
 ExprRef andOf(const ExprRef &a, const ExprRef &b);
 ExprRef orOf(const ExprRef &a, const ExprRef &b);
 
-/// Convert between conditions and numbers, which represent all C values here. Each undoes the other.
+/// Convert between Boolean conditions and the numbers 0 and 1. The translation represents every C value as a number.
 ExprRef asNumber(const ExprRef &condition);
 ExprRef asCondition(const ExprRef &value);
 

@@ -81,7 +81,7 @@ ExprRef Integers::shiftRightFloor(const Bounded &value, unsigned times) {
 
 ExprRef Integers::wrap(Bounded value, ScalarType type) {
   ExprRef isInside = fits(value, type);
-  // Outside loops, arbitrary numbers often wrap around, so model that even when optimistic. 64-bit sizes seldom do.
+  // Outside loops, inputs often make numbers wrap around, so model wraparound there even in an optimistic translation, which otherwise treats it as an error. 64-bit values seldom wrap.
   bool isLikely = slots.loops.empty() && type.width < ScalarType::wide().width;
   if ((isLikely ? isInside : writer.checkOrReturn(isInside))->isConstantBool(true))
     return value.expr;
@@ -166,7 +166,7 @@ ExprRef Integers::combineBits(const Expr &node, const Bounded &a, const Bounded 
   } else if (a.low >= 0 && a.high <= 1 && b.low >= 0 && b.high <= 1) {
     common = asNumber(andOf(asCondition(a.expr), asCondition(b.expr)));
   } else {
-    // The remainder does not change the value, but tells the solver the number of bits.
+    // Take `b` modulo 2^width. That does not change its value, but tells the solver how many bits the `&` needs.
     ExprRef size = number(powerOfTwo(node.type.width));
     common = compute(ir::Op::BitAnd, a.expr, compute(ir::Op::Remainder, b.expr, size));
   }

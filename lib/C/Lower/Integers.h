@@ -21,14 +21,14 @@ public:
   Integers(const Program &program, StepWriter &writer, const Slots &slots)
       : program(program), writer(writer), slots(slots) {}
 
-  /// Returns the constant for a bit pattern from the program's tables.
+  /// Returns the IR constant for a C constant of this type, given as its bit pattern.
   ExprRef constant(ScalarType type, int64_t bits) const;
   ExprRef input(InputId id, ScalarType type);
-  /// Tells the provers that a value lies within its type.
+  /// Emits the assumption that a value lies in the range of its type, which the provers would not know otherwise.
   void assumeWithin(const ExprRef &value, ScalarType type);
   ExprRef convert(const ExprRef &value, ScalarType from, ScalarType to);
   ExprRef complement(const ExprRef &value, ScalarType type) const;
-  /// Applies an operator from Add to ShiftRight, or Negate as `0 - b`.
+  /// Translates a binary arithmetic, bitwise or shift operator. For a negation, pass 0 as `a`.
   ExprRef apply(const Expr &node, const ExprRef &a, const ExprRef &b);
 
 private:

@@ -1,4 +1,4 @@
-//===- Objects.cpp - The cells of variables and allocations ---------------===//
+//===- Objects.cpp - Storing C objects in IR variables --------------------===//
 
 #include "Objects.h"
 
@@ -64,7 +64,7 @@ const ObjectType *Objects::structOf(const Object &object) const {
   return inner && inner->kind == ObjectType::Kind::Struct ? inner : nullptr;
 }
 
-/// Creates the slots for one cell of an object, or for the array of all its cells if `cell` is empty.
+/// Creates the slots for an object's scalar element number `cell`, or array slots for all elements if `cell` is empty.
 Object::Contents Objects::contentsFor(const Object &object, std::optional<int64_t> cell) const {
   const Variable *variable = object.variable;
   Slot value{nameOf(object)};
@@ -155,8 +155,7 @@ void Objects::markInitialized(Object &object, const ExprRef &index, const ExprRe
   writer.flow.join(std::move(others));
 }
 
-/// Adds targets to a slot's points-to set. All iterations of a loop share the slots of an object created in it, so the
-/// loop must be unrolled if a pointer to that object outlives its iteration.
+/// Adds objects to the points-to set of a slot of `holder`. If a target is created in a loop and `holder` outlives the iteration, requests that the loop be unrolled. Otherwise the objects of all iterations would share the same slots.
 void Objects::noteTargets(const Object &holder, Slot &slot, const Targets &targets) {
   for (int64_t target : targets) {
     facts.note(slot.targets, target);

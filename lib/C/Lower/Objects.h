@@ -1,4 +1,4 @@
-//===- Objects.h - The cells of variables and allocations -----------------===//
+//===- Objects.h - Storing C objects in IR variables ----------------------===//
 
 #ifndef TENON_LIB_C_LOWER_OBJECTS_H
 #define TENON_LIB_C_LOWER_OBJECTS_H
@@ -7,13 +7,13 @@
 
 namespace tenon::seq::lowering {
 
-/// The value of a cell, and whether it is initialized.
+/// The value of a cell (one scalar element of an object), and the condition under which it is initialized.
 struct CellContent {
   Value value = {};
   ExprRef isSet = ir::truth(true);
 };
 
-/// Stores the cells of objects in slots. A cell holds a value of its own type. The caller must ensure that cells exist.
+/// Maps the cells (scalar elements) of C objects to slots, which become IR variables. A cell holds a value of its declared type. The caller must check that accessed cells are in bounds.
 class Objects {
 public:
   Objects(const Program &program, FixpointFacts &facts, StepWriter &writer, Slots &slots, Integers &integers)
@@ -28,14 +28,14 @@ public:
   /// Returns the object's element type if that is a struct, and otherwise null.
   const ObjectType *structOf(const Object &object) const;
 
-  /// Begins the lifetime of an object, with uninitialized cells.
+  /// Begins the lifetime of an object with `count` uninitialized scalar elements.
   void create(Object &object, const ExprRef &count);
   void destroy(Object &object);
   CellContent get(Object &object, const ExprRef &cell);
   void put(Object &object, const ExprRef &cell, const CellContent &held);
-  /// Gives all cells one value.
+  /// Sets all scalar elements of an object to the same value.
   void fill(Object &object, const ExprRef &value);
-  /// Gives the values of an input to a variable that has not been used yet.
+  /// Fills a variable with arbitrary values from `input`. The variable must not have been used yet.
   void makeArbitrary(Object &object, InputId input);
 
 private:
@@ -43,9 +43,9 @@ private:
   Object describe(int64_t id, const Variable *variable, TypeId layout) const;
   Object::Contents contentsFor(const Object &object, std::optional<int64_t> cell) const;
   Object::Contents &arrayContentsOf(Object &object);
-  /// Returns the storage of a cell, and its index there if the storage is an array.
+  /// Returns the slots that store an object's scalar element number `cell`, and the index into them if they are arrays.
   std::pair<Object::Contents &, ExprRef> locate(Object &object, const ExprRef &cell);
-  /// Returns true if the cells of an array are expected to be initialized in ascending order.
+  /// Returns true if the translation optimistically assumes that the array's elements are initialized in ascending order.
   bool isInitializedInOrder(const Object &object) const { return writer.options.isOptimistic && !structOf(object); }
   void markInitialized(Object &object, const ExprRef &index, const ExprRef &isSet);
   void noteTargets(const Object &holder, Slot &slot, const Targets &targets);

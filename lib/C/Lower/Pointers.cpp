@@ -13,12 +13,12 @@ static ExprRef cellIn(int64_t object, const Value &pointer) {
   return differenceOf(pointer.expr, number(pointerTo(object)));
 }
 
-/// Returns the condition that a pointer lies in the address range of an object. Pointers further away are not tracked.
+/// Returns the condition that an encoded pointer lies in the range of numbers reserved for an object, which includes a margin for out-of-bounds offsets.
 static ExprRef belongsTo(int64_t object, const Value &pointer) {
   return isBetween(cellIn(object, pointer), -2 * MostCells, 2 * MostCells);
 }
 
-/// Returns the condition that `count` cells from `cell` have exactly this type and lie within one member.
+/// Returns the condition that `count` scalar elements from index `cell` on have exactly this type and lie within one struct member.
 ExprRef Pointers::isInMember(TypeId layout, const ExprRef &cell, ScalarType type, const ExprRef &count) const {
   const ObjectType &inner = program.types[program.innermost(layout)];
   if (inner.kind != ObjectType::Kind::Struct)
@@ -111,7 +111,7 @@ ExprRef Pointers::isArrayOf(TypeId layout, const ExprRef &cell, TypeId element, 
   ExprRef isInAny = ir::truth(false);
   for (const ObjectType::Member &member : inner.members) {
     ExprRef own = differenceOf(position, number(member.cell));
-    // Only an array member has an extra cell for its one-past-the-end address.
+    // A pointer may step one past the end of a member only if the member is an array, since only arrays are followed by a spare element.
     const ObjectType &type = program.types[member.type];
     int64_t room = type.cells - (isStep && type.kind != ObjectType::Kind::Array);
     ExprRef isInside = andOf(isAtMost(number(0), own), isAtMost(sumOf(own, count), number(room)));
@@ -121,8 +121,7 @@ ExprRef Pointers::isArrayOf(TypeId layout, const ExprRef &cell, TypeId element, 
   return isInAny;
 }
 
-/// The check fails for a pointer that was cast to a type which its object lacks, or that steps out of a member. Such a
-/// pointer moves by bytes, which cells cannot express.
+/// The check fails if the pointer was cast to a type that its object does not contain, or if it leaves a struct member. Such a pointer moves by bytes, which the translation's typed memory cannot express.
 void Pointers::checkIsArray(const Value &pointer, TypeId element, const ExprRef &cells, bool isStep) {
   if (!program.mayHaveInvalidStructs() && !isStep)
     return;
@@ -153,8 +152,7 @@ ExprRef Pointers::isPastArrayEnd(TypeId layout, const ExprRef &cell) const {
   return isAny;
 }
 
-/// Checks that the order of two pointers is exact. The end cell of an array in a struct may have the same real address
-/// as the next cell.
+/// Emits a check that comparing the encoded pointers gives the same order as their real addresses would. The encoding puts a spare element after an array member, so the array's end and the next member differ although their real addresses may be equal.
 void Pointers::checkOrdered(const Value &low, const Value &high) {
   for (int64_t target : low.targets)
     if (const Object &object = objects.objectWithNumber(target);
@@ -260,7 +258,7 @@ Flow Pointers::fillWhole(const Value &pointer, int64_t byte, const ExprRef &coun
   Flow done;
   for (const Place &place : placesOf(pointer, std::nullopt, count, /*isWrite=*/true)) {
     Object &object = *place.object;
-    // Do not fill a contested object in one step, since other threads may see it partly filled.
+    // Do not fill an object in one step if threads access it concurrently, since they may see it partly filled.
     bool isWatched =
         object.row
             ? object.row->value.isConcurrentlyWritten

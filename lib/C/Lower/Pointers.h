@@ -16,7 +16,7 @@ inline Value addressOf(const Object &object) {
   return {number(object.address), {objectOf(object.address)}};
 }
 
-/// Returns a pointer moved by `cells`, without any check.
+/// Returns a pointer advanced by `cells` scalar elements, without any bounds check.
 inline Value movedBy(const Value &pointer, const ExprRef &cells) {
   return {sumOf(pointer.expr, cells), pointer.targets};
 }
@@ -26,8 +26,7 @@ public:
   Pointers(const Program &program, StepWriter &writer, Slots &slots, Integers &integers, Objects &objects)
       : program(program), writer(writer), slots(slots), integers(integers), objects(objects) {}
 
-  /// Returns true if an access that matches no cell leads to ERROR. After a cast, such an access may be valid C, which
-  /// only the machine can run.
+  /// Returns true if an access that hits no scalar element of the right type must lead to ERROR. In a program with pointer casts or member arrays, such an access may be valid C that the translation cannot model, so it is then always checked.
   bool checksBounds() const {
     return program.mayAccessRawBytes() || writer.options.checkBounds || writer.options.checkUndefined;
   }
@@ -38,25 +37,25 @@ public:
   ExprRef distance(const Value &a, const Value &b);
   /// Checks that the equality of two pointers does not depend on where their objects are placed.
   void checkComparable(const Value &a, const Value &b);
-  /// Checks that the cells between `pointer` and `pointer + cells` form an array of `element`. `cells` may be negative.
+  /// Emits a check that the `cells` scalar elements from `pointer` on form an array of the type `element`. `cells` may be negative.
   void checkIsArray(const Value &pointer, TypeId element, const ExprRef &cells, bool isStep = false);
 
-  // These implement the seq::Primitives of the same names.
+  // The translations of seq::Primitive's Allocate, Free and Extent.
   Value allocate(Object &object, const ExprRef &count);
   void free(const Value &pointer);
   ExprRef extent(const Value &pointer);
 
-  /// Checks that a Fill or a Copy stays within an object, and within one member if it has a scalar type.
+  /// Emits a check that `count` scalar elements from `pointer` on lie within one object. If `type` is given, they must also have that type and lie within one member.
   void checkSpan(const Value &pointer, std::optional<ScalarType> type, const ExprRef &count, bool isWrite);
-  /// Performs a Fill on the paths where it sets a whole object to equal values, and returns their flow.
+  /// Handles the case that a `memset` covers a whole object, by one assignment. Returns the paths on which that case applies. The current flow keeps the other paths.
   Flow fillWhole(const Value &pointer, int64_t byte, const ExprRef &count);
 
 private:
-  /// One case of an access.
+  /// One possible target of an access through a pointer, with the condition under which the access goes there.
   struct Place {
     Object *object;
     ExprRef cell;
-    ScalarType type; ///< The cell's type, whose signedness may differ from that of the access.
+    ScalarType type; ///< The element's declared type, whose signedness may differ from the access's.
     ExprRef condition;
   };
 
@@ -65,8 +64,7 @@ private:
   void checkOrdered(const Value &low, const Value &high);
   ExprRef isInMember(TypeId layout, const ExprRef &cell, ScalarType type, const ExprRef &count) const;
   std::vector<Place> placesOf(const Value &pointer, std::optional<ScalarType> type, const ExprRef &count, bool isWrite);
-  /// Calls StepWriter::checkOrReturn() on the condition that some place applies. Returns true if that is now certain,
-  /// so that the last place needs no condition.
+  /// If `isRequired` or the translation is optimistic, emits a check that the access hits one of `places`. Returns true if a hit is now certain, so that the last target needs no condition.
   bool expectSomePlace(llvm::ArrayRef<Place> places, bool isRequired);
 
   const Program &program;

@@ -7,10 +7,9 @@
 
 namespace tenon::seq::lowering {
 
-/// The maximum number of cells for which a Fill or a Copy is unrolled.
 static constexpr int64_t MostCopiedCells = 128;
 
-/// Visits the cells of a Fill or a Copy, in ascending order if `goesUp` holds and otherwise in descending order.
+/// Calls `visitCell` for the scalar elements that a `memset` or `memmove` covers, in ascending order if `goesUp` holds and otherwise in descending order. A short constant range is unrolled, and any other becomes a loop.
 void Translator::forEachCell(const Expr &node, const ExprRef &count, const ExprRef &goesUp,
                              llvm::function_ref<void(const ExprRef &, ScalarType)> visitCell) {
   if (!writer.isReached())
@@ -44,7 +43,7 @@ void Translator::forEachCell(const Expr &node, const ExprRef &count, const ExprR
   writer.flow = std::move(finished);
 }
 
-/// Returns the number of cells in the whole elements that fit into `bytes`.
+/// Returns the number of scalars (cells) in as many whole values of the type `element` as fit into `bytes`.
 ExprRef Translator::cellsIn(const ExprRef &bytes, TypeId element) {
   const ObjectType &type = program.types[program.innermost(element)];
   return writer.nameIfCompound(
@@ -56,7 +55,7 @@ ExprRef Translator::bytesIn(const ExprRef &cells, TypeId element) const {
   return productOf(type.cells == 1 ? cells : compute(ir::Op::Divide, cells, number(type.cells)), number(type.bytes));
 }
 
-/// Returns the number of cells of a Fill or a Copy, and checks that it covers whole elements.
+/// Converts the byte count of a `memset` or `memmove` to a number of scalars (cells), and checks that it covers whole array elements.
 ExprRef Translator::countOf(const Expr &node, const ExprRef &bytes) {
   if (int64_t size = program.types[program.innermost(node.type.pointee)].bytes; size != 1)
     writer.check(isEqual(compute(ir::Op::Remainder, bytes, number(size)), number(0)));
@@ -64,8 +63,7 @@ ExprRef Translator::countOf(const Expr &node, const ExprRef &bytes) {
 }
 
 Value Translator::allocate(const Expr &node, const ExprRef &bytes, bool hasZeros) {
-  // Check for a block too large to model. Only an input-dependent size may simply fail, since that input also has
-  // smaller values.
+  // Go to ERROR if the block is too large for the translation, but might be allocated in reality. If the size depends on input, just let the allocation fail, since smaller values of that input cover its success.
   if (knownValueOf(bytes) || !program.takesInput())
     writer.check(notOf(isBetween(bytes, program.largestBlock(node.type.pointee) + 1, ImpossibleBlockSize - 1)));
   Object &object = objects.allocation(context, node.type.pointee);

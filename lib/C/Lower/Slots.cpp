@@ -29,8 +29,7 @@ ir::VariableRef Slots::variableOf(const Slot &slot) {
   return known = variable;
 }
 
-/// Records an access, and marks the slot as shared or contested. A thread is translated at its start, which is in no
-/// loop, so the accesses that its ancestors have made so far cannot be concurrent with it.
+/// Records an access, and marks the slot as shared or concurrently written if another thread has used it. A thread is translated at the call that starts it, which is never in a loop. So the accesses recorded so far for its ancestors happen before its start, and are not concurrent.
 void Slots::noteUse(Slot &slot, bool isWrite) {
   std::map<uint32_t, bool> &units = uses[&slot].units;
   for (auto [unit, hasWritten] : units) {

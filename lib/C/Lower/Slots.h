@@ -9,7 +9,7 @@
 
 namespace tenon::seq::lowering {
 
-/// Reads and writes slots. Propagates constants, omits needless stores, and records which loops and threads use a slot.
+/// Reads and writes slots, the storage locations that may become IR variables. Propagates constants, omits stores that are never read, and records which loops and threads use each slot.
 class Slots {
 public:
   Slots(FixpointFacts &facts, StepWriter &writer) : facts(facts), writer(writer) {}
@@ -21,12 +21,12 @@ public:
   ir::VariableRef variableOf(const Slot &slot);
 
   std::vector<Loop *> loops;           ///< The enclosing loops, except unrolled ones.
-  std::vector<uint32_t> ancestorUnits; ///< The units that started the current one, directly or not.
+  std::vector<uint32_t> ancestorUnits; ///< The threads (IR units) that started the current one, directly or indirectly.
 
 private:
   struct Uses {
     ir::VariableRef variable;
-    std::map<uint32_t, bool> units; ///< The units that have used the slot so far, each with whether it wrote.
+    std::map<uint32_t, bool> units; ///< For each thread that has used the slot so far, whether it wrote.
   };
 
   void noteUse(Slot &slot, bool isWrite);

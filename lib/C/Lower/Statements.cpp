@@ -99,7 +99,7 @@ void Translator::executeLoop(StmtId id) {
   Exit broken{liveObjects.size()};
   bool isAtomic = writer.flow.atomicDepth != 0;
   if (isAtomic || facts.unrolled.contains(id)) {
-    // One extra copy is needed to evaluate the condition that ends the loop.
+    // Unroll one iteration more than the limit, to evaluate the condition that ends the loop.
     for (uint32_t round = 1; round <= MostCopies + 1 && writer.isReached(); ++round) {
       llvm::SaveAndRestore within(context, facts.within(context, id, round));
       executeIteration(program.stmt(id), broken);

@@ -8,7 +8,7 @@
 
 namespace tenon::seq::lowering {
 
-/// The second state of each unit, which has no steps.
+/// The index of each automaton's final state, which has no outgoing steps.
 static constexpr uint32_t HaltedState = 1;
 
 ExprRef Flow::constantIn(const Slot &slot) const {
@@ -145,7 +145,7 @@ Flow StepWriter::branch(const ExprRef &condition) {
   return other;
 }
 
-/// A cut within an atomic section lets other threads interleave. That is sound, since it only adds runs.
+/// Ending a step inside an atomic section lets other threads interleave there. That is sound, since it only adds runs.
 uint32_t StepWriter::endSteps(llvm::SMRange loop) {
   if (!isReached())
     return HaltedState;
@@ -164,8 +164,7 @@ void StepWriter::jumpTo(uint32_t state) {
     states()[way.from].transitions.push_back({ir::atomic({}, std::move(way.statements)), state});
 }
 
-/// The unfinished steps are kept, because they may fail or write what other threads read. A step inside an atomic
-/// section is disabled, so that no thread sees half of the section.
+/// The steps under construction are still emitted, because they may fail or write what other threads read. But a step that halts inside an atomic section is disabled, so that no thread sees half of the section.
 void StepWriter::halt(Flow ended) {
   std::swap(flow, ended);
   if (flow.atomicDepth != 0)

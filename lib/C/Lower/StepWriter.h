@@ -1,7 +1,8 @@
 //===- StepWriter.h - Grouping statements into automaton steps ------------===//
 //
-// Steps are as long as possible, because the provers need an invariant for each state. A step ends at a loop head,
-// before its second input, before its second access that another thread could observe, and where paths become too many.
+// A step is one transition of the generated automaton. Steps are as long as possible, because the provers need an
+// invariant for each state between them. A step ends at a loop head, before its second input, before its second access
+// that another thread could observe, and where it has branched into too many paths.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,7 +15,7 @@
 
 namespace tenon::seq::lowering {
 
-/// The unfinished steps that lead to one program point, one for each path. There are none if it is unreachable.
+/// The control-flow paths that reach one program point, each as an automaton step under construction. There are no paths if the point is unreachable.
 struct Flow {
   struct StepPath {
     uint32_t from = 0;
@@ -26,7 +27,7 @@ struct Flow {
   void join(Flow other);
 
   std::vector<StepPath> paths;
-  llvm::DenseMap<const Slot *, ExprRef> constants{}; ///< A slot that is not listed still has its initial value.
+  llvm::DenseMap<const Slot *, ExprRef> constants{}; ///< Null if a slot is not constant. Unlisted slots have their initial values.
   bool hasInput = false, hasAccess = false;
   unsigned atomicDepth = 0;    ///< The number of open atomic sections.
   bool hasMixedDepths = false; ///< True if the paths disagree on `atomicDepth`.
@@ -39,10 +40,10 @@ public:
   bool isReached() const { return !flow.paths.empty() && !result.obstacle; }
   /// Returns true if a thread may have been started by now.
   bool hasThreads() const { return result.units.size() > 1; }
-  /// Abandons the translation because of the construct at `place`.
+  /// Abandons the translation. `what` describes the unsupported construct, which is at `currentSourceRange`.
   void abandonTranslation(llvm::StringRef what);
 
-  /// Begins a unit at its initial state, with the constants of the current flow.
+  /// Begins the automaton (IR unit) of a new thread, at its initial state. The constants known so far stay known.
   void beginUnit(std::string name);
   void finishUnit();
 
@@ -52,24 +53,23 @@ public:
   /// Returns an expression that keeps the current value of `value` across later stores.
   ExprRef snapshot(const ExprRef &value);
   Value snapshot(const Value &value) { return {snapshot(value.expr), value.targets}; }
-  /// Returns an equal expression that is cheap to duplicate.
+  /// Stores an expression in a temporary unless it is a single variable or constant, so that the result is cheap to duplicate.
   ExprRef nameIfCompound(const ExprRef &value) { return value->operands.empty() ? value : snapshot(value); }
   ExprRef receive(InputChannel intake);
 
   /// Makes the step go to ERROR unless the condition holds.
   void check(const ExprRef &condition);
-  /// Checks a condition that only an optimistic translation relies on, and records that it did.
+  /// Emits a check of a condition that valid C may violate, but that the optimistic translation assumes. Sets Translation::usesOptimism.
   void checkOptimistically(const ExprRef &condition);
-  /// Checks the condition if `isRequired` or if the translation is optimistic, and then returns true. Otherwise returns
-  /// the condition.
+  /// If `isRequired` or the translation is optimistic, emits a check of the condition and returns the constant `true`. Otherwise returns the condition itself, and the caller must model both cases.
   ExprRef checkOrReturn(const ExprRef &condition, bool isRequired = false);
   /// Enables the step only if the condition holds.
   void assume(const ExprRef &condition);
 
-  /// Continues on the paths where the condition holds, and returns the flow in which it does not.
+  /// Splits the current paths on a condition. Keeps the paths on which it holds, and returns the others.
   Flow branch(const ExprRef &condition);
   Flow takeFlow() { return std::exchange(flow, {}); }
-  /// Ends the unfinished steps in a new state, continues from there, and returns that state.
+  /// Ends all steps under construction in a new automaton state, continues from that state, and returns it.
   uint32_t endSteps(llvm::SMRange loop = {});
   void jumpTo(uint32_t state);
   /// Ends the thread on the paths of this flow.
@@ -77,15 +77,15 @@ public:
 
   void beginAtomic();
   void endAtomic();
-  /// Treats what follows as one access, however many slots it uses.
+  /// Begins a new memory access of the source. It counts as one access for interleaving, however many slots it uses.
   void beginAccess() { isAccessNew = true; }
-  /// Notes that the current access uses a contested slot.
+  /// Records that the current access uses a slot that another thread may access concurrently. Ends the step first if it already has such an access.
   void noteConcurrentAccess();
 
   const TranslationOptions &options;
   Flow flow;
   uint32_t unit = 0;
-  ExprRef guard = ir::truth(true); ///< Checks and assumptions count only where this holds.
+  ExprRef guard = ir::truth(true); ///< The condition under which emitted checks and assumptions apply.
   llvm::SMRange place;             ///< The innermost statement or call that the user has written.
 
 private:

@@ -1,8 +1,8 @@
 //===- Threads.cpp - Threads and atomic sections --------------------------===//
 //
-// Each thread that may start is an IR unit, which waits for a shared flag. Joins, mutexes and the rest are library
-// code, whose atomic sections become single steps. The library's tables split into a few variables, because each
-// thread's number is a constant that no other thread ever has.
+// Each thread that may start becomes an IR unit, which waits until its creator sets a shared flag. Joins, mutexes and
+// the rest are library code, whose atomic sections become single steps. Each thread has a unique constant number, so
+// the library's per-thread tables are indexed by constants, and turn into a few scalar variables.
 //
 //===----------------------------------------------------------------------===//
 
@@ -33,8 +33,7 @@ Slot &Translator::sleepSlot() {
   return entry->second;
 }
 
-/// Translates a wait on a condition variable. Any wait may wake spuriously, so the thread need not block. It only
-/// records where it waits, for hasSleepers().
+/// Translates a wait on a condition variable. Any wait may wake spuriously, so the thread need not block. It only records the variable that it waits on, for hasWaiters().
 void Translator::sleep(const Value &object, const Value &mutex) {
   std::optional<int64_t> place = knownValueOf(object.expr), lock = knownValueOf(mutex.expr);
   if (lock == 0)
@@ -42,7 +41,7 @@ void Translator::sleep(const Value &object, const Value &mutex) {
   facts.hasChanged |= place && lock && !facts.mutexes.contains(*place);
   if (!place || !lock || facts.mutexes.try_emplace(*place, *lock).first->second != *lock)
     return writer.abandonTranslation("the wait with a varying condition variable or mutex");
-  // Decline a non-global condition variable. Only the search can check that it outlives the waits of woken threads.
+  // Give up on a condition variable that is not global. Only the explicit-state search can check that such a variable is not destroyed while a woken thread is still inside its wait.
   if (int64_t id = objectOf(*place); id < 1 || id > std::ssize(program.variables))
     return writer.abandonTranslation("the wait for a condition variable that is not global");
   writer.beginAccess();
@@ -75,7 +74,7 @@ Value Translator::callThrough(const Expr &node, llvm::ArrayRef<Value> operands) 
   }
   FunctionId function = program.addressTakenFunctions[static_cast<size_t>(position)];
   const Function &callee = program.functions[function];
-  // Leave calls with a mismatched signature to the machine. Only a callee without parameters may ignore its arguments.
+  // Give up on a call with a mismatched signature, which only the interpreter can run. Only a callee without parameters may ignore its arguments.
   bool hasOtherParameters = !callee.parameters.empty() && callee.parameters.size() != operands.size() - 1;
   if (hasOtherParameters ||
       ((!node.isDiscarded || callee.result.value_or(node.type).isStruct) && callee.result != node.type))
@@ -152,7 +151,7 @@ static bool mayLoseLock(const Program &program) {
   return llvm::any_of(program.exprs, handlesLock) || llvm::any_of(program.variables, isLocalLock);
 }
 
-/// Checks that a lock is not initialized twice. Declines the program if any other lifetime error of a lock is possible.
+/// Emits a check that a lock is not initialized twice. Abandons the translation if the program may copy, overwrite or destroy a lock, since those errors are not modeled.
 void Translator::checkLockLifetime(const Expr &node) {
   if (mayLoseLock(program))
     return writer.abandonTranslation("a lock that is copied or overwritten, or that is not global,");

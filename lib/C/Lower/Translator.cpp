@@ -21,7 +21,7 @@ Translation translate(const Program &program, const TranslationOptions &options,
     nodes += translator.size();
     if (!std::exchange(facts.hasChanged, false))
       return result.obstacle ? declined(*result.obstacle) : result;
-    // Unrolling a loop changes the contexts of its objects, so discard all other facts.
+    // Unrolling a loop changes the calling contexts that identify its objects. So keep only the set of unrolled loops, and discard all other facts.
     if (facts.unrolled.size() != unrolled)
       facts.unrolled = std::exchange(facts, {}).unrolled;
   }
@@ -77,8 +77,7 @@ Value Translator::invoke(FunctionId function, llvm::ArrayRef<Value> arguments, R
   own.returned.liveObjects = liveObjects.size();
   llvm::SaveAndRestore within(frame, &own);
   for (auto [parameter, argument] : llvm::zip(callee.parameters, arguments)) {
-    // Other parameters become variables, which an invariant can name. A variable would hide that a value is constant or
-    // Boolean.
+    // Substitute a constant or Boolean argument directly if the parameter is never assigned, since a variable would hide that property. Any other parameter becomes a variable, which invariants can mention.
     if (!isAssigned[parameter] && (argument.expr->constant || argument.expr->op == ir::Op::ToInt)) {
       own.arguments[parameter] = writer.snapshot(argument);
       continue;

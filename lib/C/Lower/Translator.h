@@ -1,7 +1,7 @@
 //===- Translator.h - One pass of the translation from C to the IR --------===//
 //
-// The translator mirrors the machine (C/Machine/Machine.h), with symbolic expressions in place of values. Each call is
-// inlined, so that constants and points-to sets are tracked separately for each call.
+// The translator follows the structure of the interpreter (C/Machine/Machine.h), with symbolic expressions in place of
+// values. Each call is inlined, so that constants and points-to sets are tracked separately for each call.
 //
 //===----------------------------------------------------------------------===//
 
@@ -23,10 +23,10 @@ public:
 private:
   /// Where a `break`, `continue`, `return` or `goto` leads.
   struct Exit {
-    size_t liveObjects = 0; ///< The number of local objects that are still live there.
+    size_t liveObjects = 0; ///< The number of local objects that are still live at the jump's target.
     Flow flow = {};
   };
-  /// What the caller does with the result of a function. An Optional one is 0 if it is missing.
+  /// How the caller uses a function's result. If the function returns no value, that is an error for Required, and gives an arbitrary value for Optional.
   enum class Result { Dropped, Optional, Required };
   /// An inlined call.
   struct Frame {
@@ -35,16 +35,16 @@ private:
     Result result = Result::Dropped;
     std::map<VarId, Object *> locals = {};
     std::map<VarId, Value> arguments = {}; ///< The values of the parameters that are never assigned.
-    std::map<StmtId, Exit> labels = {};    ///< The labels that lie ahead in the enclosing blocks.
+    std::map<StmtId, Exit> labels = {}; ///< The `goto` targets not yet reached in the enclosing blocks.
     Exit returned = {};
     Exit *broken = nullptr, *continued = nullptr;
   };
 
   struct Thread {
     int64_t number = 1;
-    Context context = 0; ///< The context of the thread's thread-local variables.
+    Context context = 0; ///< The calling context that owns this thread's thread-local variables.
     std::map<VarId, Object *> locals = {};
-    bool hasRoutineName = false; ///< True once its unit is named after its start routine.
+    bool hasRoutineName = false; ///< True once the thread's IR unit is named after its start routine.
   };
 
   // Translator.cpp
@@ -61,7 +61,7 @@ private:
   void executeIf(const Stmt &statement);
   void executeLoop(StmtId id);
   void executeIteration(const Stmt &loop, Exit &broken);
-  /// Builds a loop whose body is the steps that `round` writes.
+  /// Emits a loop. The callback `iteration` emits the steps of its body.
   void repeat(Loop &loop, llvm::function_ref<void()> round);
   void declare(const Stmt &statement);
   void release(size_t remaining);
@@ -71,7 +71,7 @@ private:
   /// Translates an expression. The result is valid until the next store.
   Value value(ExprId id, bool isUsed = true);
   ExprRef condition(ExprId id) { return asCondition(value(id).expr); }
-  /// Continues on the paths where a condition holds, and returns the flow in which it does not.
+  /// Translates a condition and splits the current paths on it. Keeps the paths on which it holds, and returns the others.
   Flow test(ExprId id);
   bool hasEffects(ExprId id);
   std::vector<Value> values(llvm::ArrayRef<ExprId> ids);
@@ -102,8 +102,7 @@ private:
   // Threads.cpp
   /// Requests that all enclosing loops be unrolled.
   void unrollEnclosingLoops();
-  /// Returns the ID of a thread. It is tainted with a library table as its target, so that any arithmetic on it is
-  /// detected.
+  /// Returns the ID of a thread. The value gets a dummy points-to target as a taint, so that isThreadId() can detect any arithmetic on the ID.
   Value threadIdValue(int64_t number);
   bool isThreadId(const Value &given) const { return given.targets.contains(threadIdTarget); }
   Value callThrough(const Expr &node, llvm::ArrayRef<Value> operands);
@@ -129,10 +128,10 @@ private:
   Frame *frame = nullptr;
   Context context = 0;
   std::vector<Object *> liveObjects; ///< The live local objects that pointers may refer to, newest last.
-  std::vector<bool> isAssigned;      ///< Indexed by variable.
+  std::vector<bool> isAssigned; ///< For each variable, whether the program has an assignment to it.
   llvm::DenseMap<ExprId, bool> effects;
-  std::map<ExprId, Value> evaluated; ///< The operands of the compound assignment being translated.
-  Value lastRead;                    ///< The result of the latest read of a variable or a cell.
+  std::map<ExprId, Value> evaluated; ///< The already evaluated operands of the current compound assignment.
+  Value lastRead; ///< The result of the latest read from a variable or from memory.
   uint64_t nodes = 0;
   int64_t threadIdTarget = 0;
 };

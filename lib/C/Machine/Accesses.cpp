@@ -97,7 +97,7 @@ Value Machine::offset(const Instruction &now) {
 
 Value Machine::member(const Instruction &now) {
   Value pointer = move(now, now.constant);
-  // If the element lies outside its member array, keep the old bounds so that accessing its members fails too.
+  // For `s.items[i].x` with `i` out of range, keep the bounds of `items`, so that the access to `x` fails too.
   bool isOutside =
       now.isChecked && pointer.end && (pointer.offset() < pointer.begin || pointer.offset() >= pointer.end);
   if (!pointer.isAddress() || isOutside)
@@ -112,8 +112,7 @@ Value Machine::member(const Instruction &now) {
   return pointer;
 }
 
-/// Returns true if the pointer's bounds may come from a member array of this element type. The heap block's type cannot
-/// decide that, since it is only that of the first pointer to the block.
+/// Returns true if some struct in the program has an array member of this element type whose size matches the pointer's bounds. A heap block's own type cannot answer that, since it is just the type of the first pointer to the block.
 static bool mayBeInArrayOf(const Program &program, TypeId element, Value pointer, ObjectFacts facts) {
   int64_t bytes = pointer.end - pointer.begin;
   bool mayBeOpen = facts.variable == None && pointer.end == facts.bytes;
@@ -126,8 +125,7 @@ static bool mayBeInArrayOf(const Program &program, TypeId element, Value pointer
   return any_of(program.types, [&](const ObjectType &type) { return any_of(type.members, isSuchArray); });
 }
 
-/// Executes a Cast. A pointer into a member array loses its bounds when it is cast to an enclosing or neighboring
-/// struct. A Cast with a `size` removes only bounds that cover a single scalar of that size.
+/// Executes a Cast. A pointer that is bounded to an array member loses its bounds when it is cast to an enclosing or neighboring struct type. If the instruction has a `size`, it only removes bounds of exactly that size, which belong to a scalar member.
 Value Machine::cast(const Instruction &now) {
   Value pointer = operand(0);
   if (pointer.kind != Kind::Pointer)
@@ -239,7 +237,7 @@ bool Machine::fillOrCopy(const Instruction &now) {
   Value to = pointerAt(0), from = now.code == Code::Copy ? pointerAt(1) : Value{number(1)};
   if (!checkAccess(to, count, /*isWrite=*/true))
     return true;
-  // Cut off a fill of unsigned cells with a byte above 127, since a mathematical integer would read it as negative.
+  // With mathematical integers, end the run as unsupported if `memset` fills unsigned elements with a byte above 127, since they would read back as negative.
   if (now.code == Code::Fill && program.isMath && from.bits > INT8_MAX)
     if (ObjectFacts facts = factsOf(to, /*isAccess=*/false);
         facts.layout != None ? hasUnsigned(program, facts.layout)

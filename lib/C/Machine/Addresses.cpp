@@ -63,14 +63,13 @@ std::optional<bool> Machine::areEqual(Value a, Value b) {
     return value.isAddress() || is_contained({Kind::Function, Kind::Thread, Kind::Handle}, value.kind);
   };
   auto isThread = [](Value value) { return value.kind == Kind::Thread || value.kind == Kind::Handle; };
-  // Addresses and, on Linux, pthread IDs differ from all small numbers. A kernel thread ID is only known to be
-  // positive, and the ID of a thread that is gone may have been of either kind.
+  // An address or a Linux `pthread_t` differs from every small number. A kernel thread ID is only known to be positive. The ID of a thread that no longer exists may be a kernel ID too.
   if (isKnown(a) && b.kind == Kind::Number &&
       b.bits < (a.isKernelThreadId() || a == Value{0, Kind::Thread} ? 1 : LeastAddress))
     return false;
   if (!isKnown(a) || !isKnown(b))
     return std::nullopt;
-  // A new thread may have reused the ID of one that is gone.
+  // The result is unknown if one thread no longer exists, since a new thread may have reused its ID.
   if (isThread(a) && isThread(b) && (a.kind != b.kind || a == Value{0, Kind::Thread} || b == Value{0, Kind::Thread}))
     return std::nullopt;
   return a == b;
@@ -111,7 +110,7 @@ std::optional<Value> Machine::computeOnAddress(const Instruction &now, Value a, 
     bool isKept = now.type.width == now.operandType.width || (now.type.width == 64 && a.kind == Kind::Thread);
     return isKept ? std::optional(a) : std::nullopt;
   }
-  // An object may start just after the first page, so an offset of -Page or less may wrap around.
+  // An object may start right after the first page of memory, so an offset of -PageBytes or less may wrap around address 0.
   constexpr int64_t Page = 4096;
   bool isOrder = now.op >= Op::Less && now.op <= Op::GreaterEqual;
   if (a.isAddress() && b.isAddress() && (isOrder || now.op == Op::Subtract)) {
@@ -120,7 +119,7 @@ std::optional<Value> Machine::computeOnAddress(const Instruction &now, Value a, 
     if (a.object() == b.object() && a.kind == b.kind)
       return Value{isOrder ? compareValues(now.op, a.bits, b.bits) : a.bits - b.bits};
     ObjectFacts x = factsOf(a, /*isAccess=*/false), y = factsOf(b, /*isAccess=*/false);
-    // One variable may begin where another ends, which a strict comparison would show.
+    // One variable may begin exactly where the other ends. The two addresses are then equal, which neither order of the objects accounts for.
     bool mayTouch = x.variable != None && y.variable != None &&
                     (now.op == Op::Less || now.op == Op::GreaterEqual ? a.offset() == x.bytes && b.offset() == 0
                                                                       : b.offset() == y.bytes && a.offset() == 0);

@@ -1,8 +1,8 @@
 //===- BitFields.cpp - Partially initialized bytes ------------------------===//
 //
 // A compiler stores a bit field by loading the bytes around it, masking them and storing them again. The neighboring
-// bits may be uninitialized, and must stay so. So these operators track which bits are uninitialized. A
-// compare-exchange of a struct meets such bits in its padding.
+// bits may be uninitialized, and must stay so. So the operators in this file track which bits are uninitialized. A
+// compare-exchange on a struct with padding needs the same tracking.
 //
 //===----------------------------------------------------------------------===//
 

@@ -15,7 +15,7 @@ using namespace llvm;
 
 namespace tenon::seq::bytecode {
 
-/// The function that a constant of a pointer type points to, or None.
+/// Returns the function that an encoded pointer constant points to, or None.
 static FunctionId pointedFunction(const Program &program, int64_t bits) {
   auto position = static_cast<uint64_t>(-1 - objectOf(bits));
   return cellOf(bits) == 0 && position < program.addressTakenFunctions.size() ? program.addressTakenFunctions[position]
@@ -97,13 +97,12 @@ private:
 
   bool isLocal(VarId id) const { return id != None && program.variables[id].function != None; }
   bool isInRegister(VarId id) const { return isLocal(id) && !program.variables[id].isObject(); }
-  /// Returns the node at a site, or the mutant that replaces it.
+  /// Returns the expression `site`, or its replacement if a mutation has changed it.
   const Expr &nodeAt(ExprId site) const {
     auto mutant = mutants.find(site);
     return program.expr(mutant == mutants.end() ? site : mutant->second);
   }
-  /// Returns the type in which the machine computes. Mathematical integers are represented as wide ones that never
-  /// overflow.
+  /// Returns the type in which the interpreter computes values of `type`. With mathematical integers, every integer type becomes a 64-bit one, whose results grow into big integers instead of overflowing.
   ScalarType computed(ScalarType type) const {
     return program.isMath && type.width > 1 && !type.isPointer() ? ScalarType::wide() : type;
   }
@@ -122,7 +121,7 @@ private:
       emit({.code = Code::ExpectObject, .from = {pointer}, .size = alignment});
   }
 
-  /// Emits the address that a node reads or writes. `way` holds its index or pointer operand, if it has one.
+  /// Emits the address that a node reads or writes. `addressOperands` holds the node's index or pointer operand, if it has one.
   Register pointerOf(const Expr &node, ArrayRef<ExprId> way) {
     if (node.op == Op::Load || node.op == Op::Store) {
       Register pointer = value(way.front());
@@ -138,7 +137,7 @@ private:
                     .operandType = computed(nodeAt(way.front()).type)});
   }
 
-  /// Converts a count of cells to a count of elements of a non-array type.
+  /// Emits the division that converts a number of scalars (cells) into a number of values of the type `element`, such as structs.
   Register elementsOf(Register cells, const ObjectType &element) {
     if (element.cells == 1)
       return cells;
@@ -163,7 +162,7 @@ private:
                       .constant = byte,
                       .size = pointee.kind == ObjectType::Kind::Array ? pointee.bytes : 0});
     }
-    // For a variable-length row, the index has already been multiplied by the row's number of cells.
+    // If the pointee is a variable-length array, the index has already been multiplied by that array's number of scalars.
     const ObjectType &step = pointee.cells ? pointee : program.types[program.innermost(node.type.pointee)];
     Register index = value(node.operands[1]);
     return produce({.code = Code::Offset,
@@ -203,8 +202,7 @@ private:
     return converts ? withoutConversions(node.operands[0]) : id;
   }
 
-  /// Returns the source of an assignment that only copies one byte, or null. That byte may be uninitialized, since C
-  /// allows copying any object bytewise, including its padding.
+  /// If an assignment only copies one byte, as in `*to = *from` on `char`, returns its right side, and otherwise null. That byte may be uninitialized, since C allows copying any object bytewise, including its padding.
   const Expr *copiedByte(const Expr &assignment) const {
     const Expr &source = program.expr(withoutConversions(assignment.operands[0]));
     bool isCopy = program.hasPointerCasts && assignment.type.width == 8 && source.type.width == 8 &&
@@ -215,8 +213,7 @@ private:
     return isCopy ? &source : nullptr;
   }
 
-  /// Compiles an assignment. A compound one evaluates the target's address once, and the right side between that and
-  /// the read.
+  /// Compiles an assignment. A compound one such as `*p += y` evaluates `p` once, then `y`, and only then reads `*p`.
   Register assign(const Expr &node) {
     SaveAndRestore outer(evaluated);
     SaveAndRestore copying(copied, copiedByte(node));
@@ -283,8 +280,7 @@ private:
                      .constant = node.constant,
                      .type = computed(node.type),
                      .operandType = computed(from)};
-    // Check that ordered pointers share an object, as C requires. Programs with threads are exempt, since they sort
-    // locks by address.
+    // Compile `p < q` as `p - q < 0`, which checks that both point into the same object, as C requires. Programs with threads are exempt, since they sort locks by address.
     if (!from.isPointer() || node.op < Op::Less || node.op > Op::GreaterEqual || program.startsThreads)
       return apply(std::move(made), node.operands);
     made.from = {apply({.code = Code::Distance, .constant = 1}, node.operands), constant(0)};
@@ -401,8 +397,7 @@ private:
     return translate(nodeAt(site));
   }
 
-  /// Returns an expression's value if it is constant in a search. This folds the tests by which the library skips
-  /// unobserved work, such as formatting the digits of `printf`.
+  /// When compiling for a search, returns an expression's value if it is constant there. This folds the conditions under which the library skips work that only test runs need, such as formatting the digits of `printf`.
   std::optional<int64_t> knownValue(ExprId id) const {
     const Expr &node = program.expr(id);
     if (purpose != Purpose::Search)
@@ -487,7 +482,7 @@ private:
     bool isTested = source.expr != None && knownValue(source.expr).value_or(0) == 0;
     LabelId head = newLabel();
     SaveAndRestore outerEnd(loopEnd, newLabel()), outerNext(loopNext, newLabel());
-    // Emit a jump so that this loop's head, which identifies it, differs from that of an enclosing loop.
+    // Emit a jump to the next instruction, so that this loop's head gets a different address from an enclosing loop's. Loops are identified by that address.
     jump(head);
     place(head);
     if (isTested && !source.isDoWhile)

@@ -9,7 +9,7 @@ using support::endian::read64le, support::endian::write64le;
 
 namespace tenon::seq::bytecode {
 
-/// The tags of eight bytes of a number, and of a pointer.
+/// The eight byte tags of a stored 64-bit number, and of a stored pointer, each packed into one word.
 static constexpr uint64_t NumberTags = 0x0101010101010101, PointerTags = 0x0f0e0d0c0b0a0908;
 
 static uint64_t maskOfBytes(unsigned size) {
@@ -35,8 +35,7 @@ void FlatMemory::reset() {
   isOverBudget = false;
 }
 
-/// Accounts for memory that is about to be allocated. The budget is checked only once per megabyte, since that costs a
-/// system call.
+/// Accounts for memory that is about to be allocated. The budget is checked only once per tuning::BytesPerRunMemoryCheck, since a check costs a system call.
 void FlatMemory::grow(size_t bytes) {
   constexpr size_t Portion = size_t(1) << 20;
   bytesSinceCheck += bytes;

@@ -20,18 +20,17 @@ class FlatMemory {
 public:
   static constexpr int NoByte = -1;
 
-  /// `onOutOfMemory` is called if the budget allows no further growth. The current access still completes, unless it is
-  /// a fill or a copy.
+  /// `onOutOfMemory` is called if the memory budget allows no further growth. A read or write in progress still completes, but a fill or a copy stops early.
   FlatMemory(const Program &program, const Bytecode &code, PieceTable &pieces, const Budget &budget,
              std::function<void()> onOutOfMemory);
 
   /// Removes all objects except the global variables, and restores their initial values.
   void reset();
-  /// Creates an object filled with `byte`, or uninitialized for NoByte. Object IDs are never reused.
+  /// Creates an object filled with `byte`, which may be UninitializedByte. Object IDs are never reused.
   Value create(ObjectFacts facts, int byte);
   void destroy(ObjectId id);
   ObjectFacts factsOf(ObjectId id) const { return objects[id].facts; }
-  /// Returns true if a limit is reached that keeps a runaway program from using all of the host's memory.
+  /// Returns true if the run has exceeded the memory budget, or the fixed limits on objects and bytes that stop a runaway program.
   bool isExhausted() const { return isOverBudget || objects.size() > (1U << 21) || pageBytes > (size_t(1) << 30); }
 
   // The accessed bytes must lie within a live object.
@@ -42,7 +41,7 @@ public:
 
 private:
   static constexpr int64_t PageSize = 1024;
-  /// The kind of value that a byte belongs to. The byte's position in that value is added to PointerTag and OtherTag.
+  /// The kind of value that a byte belongs to. Byte i of a pointer has the tag PointerTag + i, and byte i of a value in the side table has SideTableTag + i.
   enum Tag : uint8_t { UnsetTag, NumberTag, PointerTag = MaxValueBytes, OtherTag = 2 * MaxValueBytes };
 
   struct Object {
@@ -53,7 +52,7 @@ private:
     llvm::SmallVector<std::unique_ptr<uint8_t[]>, 1> pages = {};
     int64_t pageSize() const { return std::min(facts.bytes, PageSize); }
   };
-  /// The addresses of a byte and its tag, and the room that is left in their page.
+  /// Pointers to a byte and to its tag, and the number of bytes from there to the end of the page.
   struct Span {
     uint8_t *bytes, *tags;
     int64_t room;
@@ -76,12 +75,12 @@ private:
   PieceTable &pieces;
   const Budget &budget;
   std::function<void()> onOutOfMemory;
-  size_t bytesSinceCheck = 0; ///< The growth since the budget was last checked.
+  size_t bytesSinceCheck = 0; ///< The bytes allocated since the memory budget was last checked.
   bool isOverBudget = false;
   llvm::SmallVector<Object, 0> objects;
   size_t globals = 0, pageBytes = 0;
   std::vector<ObjectId> usedGlobals;
-  /// The side table, keyed by the bits of a pointer to a value's first byte, which has OtherTag.
+  /// The values that are neither numbers nor plain pointers, such as bounded pointers and thread IDs. The key is the encoded address of a value's first byte.
   llvm::DenseMap<uint64_t, Stored> others;
   std::vector<uint8_t> copiedBytes, copiedTags;
 };

@@ -115,7 +115,7 @@ void Machine::call(const Instruction &now) {
     for (size_t i = 0; i < now.from.size(); ++i)
       registers[frame.base + i] = operand(i);
   } else {
-    // Convert all arguments before passing any, since converting one may narrow an input that another is a copy of.
+    // Convert all arguments once before passing any. Converting a symbolic input makes it concrete, which also changes other arguments that are copies of that input.
     ArrayRef<ScalarType> given = code.signatures[now.constant];
     ArrayRef<VarId> parameters = program.functions[callee].parameters;
     std::optional<ScalarType> result = program.functions[callee].result;
@@ -173,8 +173,7 @@ Value Machine::handledType(int64_t position) {
   return {};
 }
 
-/// Unwinds the stack to the next handler, which the library has ensured exists. Unwinding through a library function is
-/// unsupported, since it cannot clean up after a callback that throws.
+/// Unwinds the stack to the next exception handler. The library has already checked that one exists. Unwinding through a library function is unsupported, since the library cannot clean up after a callback that throws.
 void Machine::unwind() {
   auto handlerOf = [&](Frame frame) {
     const Instruction &next = code.instructions[frame.at + 1];
@@ -208,7 +207,7 @@ Value Machine::readVariable(const Instruction &now) {
     Value given = readUninitialized({}, now.type, variable.name.empty() ? "what is read" : "`" + variable.name + "`");
     own[now.from[0]] = given;
   }
-  // A one-byte variable may hold an unconverted byte of another value.
+  // A one-byte variable may hold a byte that was copied from another value, and is still in its memory representation.
   return now.type.width == 8 ? toRegisterValue(operand(0), now) : operand(0);
 }
 

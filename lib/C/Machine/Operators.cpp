@@ -126,14 +126,14 @@ Value Machine::computeOnNonNumbers(const Instruction &now) {
   bool mayBeLazy = computesLazily || operand(0).kind != Kind::Number || operand(last).kind != Kind::Number;
   if (std::optional<Value> result = mayBeLazy ? computeLazily(now) : std::nullopt)
     return *result;
-  // Keep a Handle abstract, since areEqual() can compare it.
+  // Make the operands concrete, except for the abstract ID of a symmetric thread, which areEqual() can compare as it is.
   auto plain = [&](size_t position) {
     return operand(position).kind == Kind::Handle ? operand(position) : decide(operand(position));
   };
   Value a = plain(0), b = plain(last);
   auto isReal = [](Value value) { return value.kind == Kind::Number || exceedsDouble(value); };
   if (hasLongDouble(now) && program.clangBytecode && isReal(a) && isReal(b)) {
-    // The library widens only numbers that it parsed with `double` precision, so the exact `long double` is unknown.
+    // If library code converts a `double` to `long double`, it has parsed the number with only `double` precision, so the exact value is unknown.
     if (now.operandType.width <= 64 && program.functions[now.function].isLibrary)
       return {static_cast<int64_t>(Gap::Kind::Bytes), Kind::PlatformDependent};
     errno = 0;

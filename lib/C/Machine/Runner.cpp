@@ -29,7 +29,7 @@ private:
   void endByBudget();
   void spend(int64_t bytes);
   Value create(ObjectFacts facts, int byte);
-  /// Returns the fill byte for new memory that is not given arbitrary values.
+  /// Returns the fill byte for new memory: 0 in a test run that ignores uninitialized reads, and otherwise the marker for uninitialized bytes.
   int blank() const { return options.checkUnset || !options.input ? FlatMemory::NoByte : 0; }
   InputId inputOfDeclaration(const Instruction &now) const;
   Value fromNumber(const Number &given, ScalarType type);
@@ -63,7 +63,7 @@ private:
     noteGap(Gap::Kind::Address);
     return a < b;
   }
-  /// Records a Gap, and stops a test run, since a test must not pass because of platform-dependent behavior.
+  /// Records that the run depends on the platform. Also stops a test run, since a test must not pass because of platform-dependent behavior.
   void noteGap(Gap::Kind kind) override {
     lastGap = {kind, where()};
     if (options.input)
@@ -238,7 +238,7 @@ bool Runner::SingleRun::copy(Value to, Value from, int64_t count) {
   return true;
 }
 
-/// Returns the input that initializes a variable without an initializer if undefined behavior is ignored, or else None.
+/// If uninitialized reads are not errors, returns the input that supplies the arbitrary value of a variable declared without an initializer. Otherwise returns None.
 InputId Runner::SingleRun::inputOfDeclaration(const Instruction &now) const {
   return options.checkUnset || now.statement == None ? None : program.stmt(now.statement).input;
 }
@@ -366,9 +366,7 @@ Value Runner::SingleRun::perform(const Instruction &now) {
   }
 }
 
-/// Checks the call against the bound and the stack limit, which distinguishes runaway recursion from deep recursion. An
-/// unoptimized call with an argument takes at least 32 bytes. Large arrays in only a few calls never count as an
-/// overflow.
+/// Checks a call against the recursion bound and the stack size, so that only runaway recursion counts as a stack overflow. An unoptimized frame with an argument takes at least 32 bytes. A shallow call stack never counts as an overflow, however large its arrays are.
 bool Runner::SingleRun::enter(FunctionId callee, const Frame &frame) {
   constexpr size_t FewCalls = 10'000, LeastFrame = 32;
   auto isOfCallee = [&](const Frame &open) { return code.instructions[open.at].function == callee; };
@@ -387,7 +385,7 @@ bool Runner::SingleRun::enter(FunctionId callee, const Frame &frame) {
 
 //===-- Observers ----------------------------------------------------------===//
 
-/// Reports a store to the observer. It is named after a cell only if it has that cell's offset and type.
+/// Reports a store to the observer. The report names a variable only if the store matches one of its scalar elements in offset and type.
 void Runner::SingleRun::tellStore(Value pointer) {
   ObjectFacts facts = memory.factsOf(pointer.object());
   int64_t cell = facts.layout == None ? 0 : program.cellAtByte(facts.layout, pointer.offset());

@@ -21,7 +21,7 @@ Value inMemory(Value value, ScalarType type, bool isMath) {
 void PieceTable::split(Value value, unsigned size, Pieces &pieces) const {
   if (value.kind == Value::Kind::Pieces)
     return pieces.append(of(value));
-  // A mathematical integer may not fit into `size` bytes, and then has no numeric bytes.
+  // A mathematical integer that does not fit into `size` bytes cannot be split into numeric bytes. It is split like a pointer instead.
   bool hasBytes = value.kind == Value::Kind::Number && (isIntN(8 * size, value.bits) || isUIntN(8 * size, value.bits));
   for (unsigned i = 0; i < size; ++i)
     if (hasBytes)

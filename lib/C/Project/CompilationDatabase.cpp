@@ -28,7 +28,7 @@ static std::string joinedPath(StringRef folder, StringRef path) {
   return std::string(whole);
 }
 
-/// Returns the leading words of a command: any launchers, followed by the compiler.
+/// Returns the leading words of a command: any launchers such as `ccache`, followed by the compiler.
 static ArrayRef<std::string> programsOf(ArrayRef<std::string> words) {
   return words.take_until([](StringRef word) { return word.find_first_of("-@$`") == 0 || isCFile(word); });
 }
@@ -40,8 +40,7 @@ static bool compilesCxx(ArrayRef<std::string> words) {
          is_contained(words, "--driver-mode=g++");
 }
 
-/// Returns true if a word hides flags or the end of the command, so that it would take a shell or an unread file to
-/// interpret.
+/// Returns true if a word of a compile command may hide further flags, because interpreting it takes a shell or another file, as with `$CFLAGS`, `&&` or `@file`.
 static bool hidesFlags(StringRef word) {
   bool setsEnvironment = !word.starts_with("-") && word.contains("PATH=");
   return isResponseFile(word) || word.starts_with("#") || is_contained({"&&", "||", ";"}, word) || setsEnvironment ||
@@ -56,7 +55,7 @@ static bool isUsualCompiler(StringRef path) {
          (target.empty() || matchesHost(target));
 }
 
-/// Returns the compiler or target of a command, unless it is known to have the host's types and macros.
+/// Returns the name of a command's compiler or target if it may be a cross-compilation, with other types and macros than the host's.
 static std::optional<std::string> foreignToolOf(ArrayRef<std::string> words) {
   if (ArrayRef<std::string> programs = programsOf(words); !programs.empty() && !isUsualCompiler(programs.back()))
     return sys::path::filename(programs.back()).str();
@@ -100,8 +99,7 @@ static Expected<TranslationUnit> unitOfEntry(const json::Value &entry, StringRef
   return unit;
 }
 
-/// Returns a file's text, or an empty string on an error. Unlike readInput(), this does not record the file as a
-/// dependency of the result.
+/// Returns a file's text, or an empty string on an error. Unlike readInput(), this does not record the file as an input that the check depends on.
 static std::string skimmedText(StringRef path) {
   ErrorOr<std::unique_ptr<MemoryBuffer>> saved = MemoryBuffer::getFile(path);
   ErrorOr<DecodedText> decoded = saved ? decodedText((*saved)->getBuffer()) : saved.getError();
@@ -144,8 +142,7 @@ void CompilationDatabase::findIncludedSources() {
         const TranslationUnit &owner = *owners.try_emplace(real, &unit).first->second;
         if (owner.flags != unit.flags)
           doubts[real].emplace_back(SeveralCommands);
-        // Skip an included source that has its own command, as when a test includes it. Other programs use that
-        // command.
+        // Do not attribute an included source to this unit if the source has its own compile command, as when a test includes it. Other programs use that command.
         if (realPathOf(owner.path) != real && !is_contained(own, real))
           own.push_back(real);
       }
@@ -282,7 +279,7 @@ std::vector<TranslationUnit> CompilationDatabase::companionsOf(ArrayRef<std::str
     stems.insert(sys::path::stem(header));
   std::vector<TranslationUnit> found =
       unitsWithSource([&](StringRef source) { return stems.contains(sys::path::stem(source)); });
-  // A single-header library keeps its definitions in the header, so add the sources that may enable them.
+  // A single-header library has its definitions in the header, so also add the sources that mention the header. One of them may enable the definitions with a macro.
   if (!name.empty())
     for (StringRef header : headers)
       if (known.insert(header).second && seemsToDefine(header, name))

@@ -24,7 +24,7 @@ struct FlagWithValue {
 
 } // namespace
 
-/// The flags that take a value, either attached or as the next word. A name must precede any of its prefixes.
+/// The flags that take a value, either attached or as the next word. The first prefix match wins, so `-include-pch` must precede `-include`.
 static constexpr FlagWithValue FlagsWithValues[] = {
     {"-D", FlagWithValue::Use::Text},
     {"-U", FlagWithValue::Use::Text},
@@ -123,7 +123,7 @@ static bool redirectsSymbol(StringRef words) {
   return words.contains("-wrap") || words.contains("-defsym");
 }
 
-/// Returns true if a word that Clang does not get is a flag that may change the program.
+/// Returns true if a flag that is not passed to Clang may still change the program's behavior.
 static bool mayMatter(StringRef word) {
   if (word.starts_with("-O"))
     return word != "-O0";
@@ -155,7 +155,7 @@ size_t lengthOfCompilerFlag(ArrayRef<StringRef> words) {
 
 /// Normalizes flags: replaces long names with short ones, and unwraps flags that are forwarded, as with `-Wp,`.
 static SmallVector<StringRef> inUsualSpelling(ArrayRef<StringRef> words) {
-  // GCC also accepts prefixes of these names, so each must precede any longer name that starts with it.
+  // GCC also accepts abbreviations of these long flags. The first match wins, so `--include` must precede `--include-directory`.
   constexpr std::pair<StringLiteral, StringLiteral> LongNames[] = {
       {"--define-macro", "-D"},      {"--undefine-macro", "-U"},  {"--include", "-include"},
       {"--include-directory", "-I"}, {"--imacros", "-imacros"},   {"--language", "-x"},
@@ -170,7 +170,7 @@ static SmallVector<StringRef> inUsualSpelling(ArrayRef<StringRef> words) {
       passedOn.push_back(word);
     else if (word.consume_front("-Wp,"))
       word.split(passedOn, ',');
-    else if (word == "-ftrapv") // Tenon reports overflow anyway, so only cancel an earlier `-fwrapv`.
+    else if (word == "-ftrapv") // Tenon reports overflow anyway, so `-ftrapv` only cancels `-fwrapv`.
       usual.push_back("-fno-wrapv");
     else if (known != std::end(LongNames) && !value.empty())
       usual.append({known->second, value});
@@ -192,7 +192,7 @@ std::vector<std::string> meaningfulFlags(ArrayRef<StringRef> given, StringRef fo
     length =
         words.front() == "-o" ? std::min<size_t>(words.size(), 2) : std::max<size_t>(lengthOfCompilerFlag(words), 1);
     const FlagWithValue *flag = flagWithValue(words.front());
-    // Map only `__FILE__`, since reports need the real paths in the debug information.
+    // Reduce `-ffile-prefix-map` to its effect on `__FILE__`, since reports need the real paths in the debug information.
     if (StringRef mapping = words.front(); mapping.consume_front("-ffile-prefix-map="))
       kept.push_back("-fmacro-prefix-map=" + mapping.str());
     else if (!flag && (isMeaningful(words.front()) || mayMatter(words.front())))

@@ -11,7 +11,7 @@ using namespace llvm;
 
 namespace tenon::seq {
 
-/// Returns a path in quotes, relative to the working directory if it lies below that.
+/// Returns a path in quotes. A path inside the working directory is made relative.
 static std::string quotedPath(StringRef path) {
   path.consume_front(realPathOf(".") + "/");
   return ("'" + path + "'").str();
@@ -29,8 +29,7 @@ std::vector<TranslationUnit> FileChoice::withUserFlags(std::vector<TranslationUn
   return units;
 }
 
-/// Adds the project's source folders to a unit's include path. A library finds the headers beside its sources without a
-/// flag, but its test does not. They are searched after the `-I` folders, and only for quoted names.
+/// Adds the project's source folders to a unit's include path, after its `-I` folders and only for `#include "…"`. A library's sources find the headers next to them without a flag, but a test in another folder does not.
 static void addSourceFolders(TranslationUnit &unit, const CompilationDatabase &database) {
   std::vector<std::string> folders;
   for (StringRef flag : unit.flags)

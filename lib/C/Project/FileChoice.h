@@ -18,10 +18,9 @@ public:
   FileChoice(CompilationDatabase database, std::function<TranslationUnit(TranslationUnit)> complete)
       : database(std::move(database)), complete(std::move(complete)) {}
 
-  /// Adds the units of the named files to a request, and installs callbacks to find more. This object must outlive the
-  /// request's use.
+  /// Adds the units of the user's named files to a request, and installs the callbacks that find further files in the database. This object must stay alive as long as the request is used.
   void configureRequest(ClangRequest &request);
-  /// Describes the choice, as clauses that each begin with a semicolon.
+  /// Describes which files were chosen and which flags were guessed, as clauses that each begin with a semicolon.
   std::string describe() const;
 
   std::vector<std::string> doubts; ///< One sentence for each file that may be wrong or missing.

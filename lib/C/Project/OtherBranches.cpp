@@ -20,8 +20,7 @@ static bool isReserved(StringRef name) {
   return name.size() > 1 && name[0] == '_' && (name[1] == '_' || isUpper(name[1]));
 }
 
-/// Returns the macro that a `#define` defines, or null if it is reserved. A reserved one such as `_GNU_SOURCE`
-/// configures the system headers, which may redefine it.
+/// Returns the macro that a `#define` defines, or null for other directives and for reserved names. A reserved macro such as `_GNU_SOURCE` configures the system headers, which may redefine it.
 static const MacroName *ownMacroOf(const FollowedDirective &directive) {
   bool isOwn = !directive.outcome && !directive.names.empty() && !isReserved(directive.names.front().name);
   return isOwn ? &directive.names.front() : nullptr;
@@ -35,8 +34,7 @@ bool dependsOnCompiler(const FollowedDirectives &directives) {
 
 namespace {
 
-/// A text of directives for Clang's preprocessor, whose output has a numbered marker for each name that Clang defines
-/// differently.
+/// Builds a test input for Clang's preprocessor from the directives that the built-in reader followed. Its output has a numbered marker for each macro that Clang defines differently.
 class BranchProbe {
 public:
   explicit BranchProbe(const FollowedDirectives &directives);
@@ -79,19 +77,17 @@ std::string BranchProbe::markOf(const MacroName &tested) {
   return (Mark + Twine(marked.size() - 1) + "\"\n").str();
 }
 
-/// Adds the inclusion of a standard header. The program's own macros are undefined around it, to detect whether the
-/// header defines them too.
+/// Appends an `#include` of a standard header to the probe. The program's own macros are undefined around it, to detect whether the header defines them too.
 void BranchProbe::addInclusion(const FollowedDirective &inclusion) {
   for (StringRef name : make_first_range(own))
     text += formatv("#pragma push_macro(\"{0}\")\n#undef {0}\n", name);
-  // Guard the inclusion, since the built-in reader also knows headers that this system lacks.
+  // Guard the `#include` with `__has_include`, since the built-in reader also accepts headers that this system lacks.
   text += formatv("#if __has_include({0})\n#include {0}\n#endif\n", StringRef(inclusion.text).split(' ').second);
   for (auto [name, macro] : own)
     text += formatv("#ifdef {0}\n{1}#endif\n#pragma pop_macro(\"{0}\")\n", name, markOf(*macro));
 }
 
-/// Adds a condition. Only the first marker is reported, so the likeliest causes come first. A name that only the
-/// compiler defines is marked whatever the outcome, since its value may vary between compilers.
+/// Appends an `#if` to the probe, with a marker for each tested macro in the branch that the built-in reader did not take. Only the first marker is reported, so the likeliest causes come first. A macro that only Clang defines is marked in either branch, since its value may vary between compilers.
 void BranchProbe::addCondition(const FollowedDirective &condition) {
   for (const MacroName &tested : condition.names)
     text +=
@@ -116,7 +112,7 @@ Expected<const MacroName *> findBranchChangingMacro(const TranslationUnit &unit,
   Expected<PreprocessedText> result = preprocessWithClang(unit, probe.text, budget);
   if (!result)
     return result.takeError();
-  // Ignore errors if there is a marker, since after it Clang processes directives that it would never really reach.
+  // Ignore Clang's errors if the output has a marker. After a differing macro, the probe contains directives that Clang would never reach in the real program.
   const MacroName *blamed = probe.firstBlamedIn(result->text);
   if (!blamed && !result->errors.empty())
     return problem(result->errors);

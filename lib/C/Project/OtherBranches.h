@@ -8,20 +8,17 @@
 
 namespace tenon::seq {
 
-/// Returns true if a condition tests a name, or a standard header follows a definition. Otherwise a compiler's macros
-/// cannot change which code is read.
+/// Returns true if a real compiler's macros could change which code is read: some `#if` tests a macro, or a standard header is included after a `#define` of the program.
 bool dependsOnCompiler(const FollowedDirectives &directives);
 
-/// Has Clang replay the directives with the unit's flags. Returns the first name that Clang defines differently where
-/// that can change the code, or null. Returns an error if Clang gave no answer.
+/// Has Clang's preprocessor replay the directives that the built-in reader followed, with the unit's flags. Returns the first macro that Clang defines differently in a way that can change the code, or null. Returns an error if Clang gave no answer.
 llvm::Expected<const MacroName *> findBranchChangingMacro(const TranslationUnit &unit,
                                                           const FollowedDirectives &directives, const Budget &budget);
 
-/// A fallback for findBranchChangingMacro() without a compiler. Returns the first name that is tested and never
-/// defined, or null. With `onlyReserved`, it must be a name that C reserves for compilers.
+/// A fallback for findBranchChangingMacro() that needs no compiler. Returns the first macro that an `#if` tests but the program never defines, or null. With `onlyReserved`, only names that C reserves for compilers count.
 const MacroName *guessBranchChangingMacro(llvm::ArrayRef<FollowedDirectives> files, bool onlyReserved);
 
-/// Returns the first name that a condition tests and that Tenon defines in place of a compiler, or null.
+/// Returns the first macro that an `#if` tests and that the built-in reader predefines on behalf of a compiler or system header, or null.
 const MacroName *firstStandardMacro(llvm::ArrayRef<FollowedDirectives> files);
 
 } // namespace tenon::seq

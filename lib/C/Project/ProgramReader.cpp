@@ -36,8 +36,7 @@ std::optional<std::string> ProgramReader::reasonForClang(ArrayRef<std::string> f
   return options.reader == Reader::Clang ? std::optional("--reader=clang") : std::nullopt;
 }
 
-/// Adds the default language standard of the unit's compiler. If that cannot be queried, guesses it from the system's
-/// compiler.
+/// Adds a `-std=` flag with the default language standard of the unit's compiler. If that compiler cannot be queried, guesses the standard from the system's `cc` or `c++`.
 void ProgramReader::addDefaultStandard(TranslationUnit &unit) {
   auto ask = [&](const std::string &compiler) {
     auto [entry, isNew] = defaultStandards.try_emplace({compiler, unit.isCxx()});
@@ -64,8 +63,7 @@ TranslationUnit ProgramReader::addUserFlags(TranslationUnit unit) {
   if (options.homeFolder)
     append_range(folders, meaningfulFlags({"-iquote", *options.homeFolder}, ""));
   unit.flags.insert(unit.flags.begin(), folders.begin(), folders.end());
-  // Assume `-fno-common` unless the database overrides it. Otherwise every file would be searched for each tentative
-  // definition.
+  // Assume `-fno-common` unless the database's flags override it. With `-fcommon`, each global variable without an initializer would start a search of all files for a stronger definition.
   if (!options.database.empty())
     unit.flags.insert(unit.flags.begin(), "-fno-common");
   // The project's own assertions are checked too, even if its database is that of a release build.
@@ -127,7 +125,7 @@ Program *ProgramReader::readByClang(const ClangInstallation &clang, ArrayRef<std
     for (const std::string &doubt : project->doubts)
       byClang->diagnostics.remark(Warning::UncertainFile, program->functions[program->entry].range, doubt);
   }
-  // Keep the goals the same with either reader.
+  // If the built-in reader saw threads, mark Clang's version as having threads too, so that both readers give the same list of goals.
   program->hasThreads |= any_of(frontend.files(), std::mem_fn(&ast::CFile::hasThreads));
   return program;
 }
@@ -140,8 +138,7 @@ static Expected<ClangInstallation> clangFor(ArrayRef<std::string> files) {
   return findClang();
 }
 
-/// Returns the first macro that Clang defines differently from the built-in reader where that can change the code, or
-/// null.
+/// Returns the first macro that Clang defines differently from the built-in reader, in a way that can change which code is read. Returns null if there is none.
 Expected<const MacroName *> ProgramReader::findDivergentMacro(ArrayRef<std::string> files, const Budget &budget) {
   for (auto [file, directives] : zip(files, frontend.followedDirectives())) {
     if (!dependsOnCompiler(directives))
@@ -153,8 +150,7 @@ Expected<const MacroName *> ProgramReader::findDivergentMacro(ArrayRef<std::stri
   return nullptr;
 }
 
-/// Finds a call of `strdup` under a strict standard. The headers then do not declare it, so a compiler truncates its
-/// result to `int`. It is the only nonstandard function of the built-in library that returns a pointer.
+/// Finds a call of `strdup` under a strict standard such as `-std=c11`. The headers then do not declare `strdup`, so a compiler truncates its result to `int`. No other nonstandard function of the built-in library returns a pointer.
 static std::optional<MacroName> findHiddenDeclaration(const Program &program, const TranslationUnit &unit) {
   if (unit.standard().empty() || unit.standard().starts_with("gnu"))
     return std::nullopt;
@@ -170,13 +166,13 @@ std::optional<Doubt> ProgramReader::findReaderMismatch(ArrayRef<std::string> fil
   const MacroName *macro = nullptr;
   bool hasFailed = errorToBool(findDivergentMacro(files, budget).moveInto(macro));
   bool hasClang = hasFailed && !errorToBool(clangFor(files).takeError());
-  // Without Clang, suspect only reserved names, so that not every `#ifdef DEBUG` causes a doubt.
+  // If Clang gave no answer, guess which macro differs. If Clang is not installed, suspect only reserved names, so that not every `#ifdef DEBUG` makes the verdict unknown.
   if (hasFailed)
     macro = guessBranchChangingMacro(frontend.followedDirectives(), /*onlyReserved=*/!hasClang);
   std::optional<MacroName> strictness = findHiddenDeclaration(frontend.program(), {files.front(), options.flags});
   if (!macro && strictness)
     macro = &*strictness;
-  // Clang may have failed on a flag that changes the standard macros, so suspect those too.
+  // Clang may have failed because of a flag that changes the predefined macros, so also suspect any tested macro that the built-in reader predefines.
   if (!macro && hasClang)
     macro = firstStandardMacro(frontend.followedDirectives());
   if (!macro || frontend.program().allows(Warning::CompilerMacro, macro->place))
@@ -187,8 +183,7 @@ std::optional<Doubt> ProgramReader::findReaderMismatch(ArrayRef<std::string> fil
                    (macro->origin == MacroName::Origin::Missing ? "" : " in another way or not at all")};
 }
 
-/// Has Clang read a program that the built-in reader accepted, and keeps that reader's warnings. Returns null if Clang
-/// is missing or rejects the program.
+/// Reads a program again with Clang after the built-in reader has accepted it, and keeps the built-in reader's warnings. Returns null if Clang is missing or rejects the program.
 Program *ProgramReader::rereadWithClang(ArrayRef<std::string> files, const Budget &budget) {
   std::optional<ClangInstallation> clang = expectedToStdOptional(clangFor(files));
   Program *program = clang ? readByClang(*clang, files, "", budget) : nullptr;
@@ -201,13 +196,12 @@ Program *ProgramReader::rereadWithClang(ArrayRef<std::string> files, const Budge
   return program;
 }
 
-/// Whether the program has input, or uses `rand`.
+/// Returns true if the program reads input or calls `rand`, so that deciding it may take a symbolic proof.
 static bool needsProofs(const Program &program) {
   return program.hasInput() || any_of(program.inputs, [](const Input &one) { return one.most.has_value(); });
 }
 
-/// Chooses the primary reading of a program that the built-in reader accepted. That reader's version stays primary if
-/// it is needed, or if Clang rejects the text, as when headers or `main` are missing.
+/// Chooses between Clang's and the built-in reader's version of a program that the built-in reader has accepted. The built-in version is kept if the options or a symbolic proof need it, or if Clang rejects the text, as when headers or `main` are missing.
 const Program *ProgramReader::chooseReading(ArrayRef<std::string> files, const Budget &budget) {
   Program &own = frontend.program();
   bool mayHandOver = options.reader == Reader::Auto && !options.needsTrees && !options.isMath &&
@@ -236,7 +230,7 @@ const Program *ProgramReader::chooseReading(ArrayRef<std::string> files, const B
   }
   secondaryClang = std::move(byClang);
   readerNote.clear();
-  // Do not use Clang's version if the program has an arbitrary string, whose placeholder Clang treats as a pointer.
+  // Do not keep Clang's version as a second one if the program has an arbitrary string input, since Clang reads its placeholder as an ordinary pointer.
   if (!is_contained(map_range(own.stmts, std::mem_fn(&Stmt::kind)), StmtKind::ArbitraryString))
     own.secondReading = other;
   if (doubt)
@@ -255,8 +249,7 @@ static std::optional<std::pair<std::string, unsigned>> lineOf(const Diagnostic &
                    sources.FindLineNumber(diagnostic.range.Start, buffer));
 }
 
-/// Tries Clang after the built-in reader reported errors, which may be real or only limits of that reader. The original
-/// errors are kept if Clang rejects the same line or names no line, or if only Clang requires a `main`.
+/// Tries Clang after the built-in reader has reported errors, which may be real or may only show that reader's limits. If Clang fails too, the built-in reader's errors are shown when Clang rejects the same line, names no line, or misses `main`.
 const Program *ProgramReader::retryWithClang(ArrayRef<std::string> files, const Budget &budget) {
   DiagnosticEngine &own = frontend.diagnosticEngine();
   std::vector<Diagnostic> errors = own.reported();
@@ -271,7 +264,7 @@ const Program *ProgramReader::retryWithClang(ArrayRef<std::string> files, const 
   Expected<ClangInstallation> clang = clangFor(files);
   if (!clang) {
     if (options.overlay) {
-      // Omit the remark in an editor, where every typo would trigger it.
+      // In an editor, do not suggest installing Clang, since every typo would trigger that remark.
       consumeError(clang.takeError());
       return nullptr;
     }

@@ -8,14 +8,14 @@ using namespace llvm;
 
 namespace tenon::seq {
 
-/// Returns a doubt at this location, unless it is in the library or an `allow` comment covers it.
+/// Returns a Doubt (a reason to distrust a proof) at this location, unless the location is in the library or has a `// tenon: allow` comment.
 static std::optional<Doubt> doubtAt(const Program &program, SMRange place, StringRef reason) {
   if (!place.isValid() || program.allows(Warning::IgnoredConstruct, place))
     return std::nullopt;
   return Doubt{Warning::IgnoredConstruct, place, reason.str()};
 }
 
-/// Returns a doubt for the first node in the user's code that satisfies `test`.
+/// Returns a Doubt (a reason to distrust a proof) at the first expression in the user's code that satisfies `test`.
 static std::optional<Doubt> findNode(const Program &program, function_ref<bool(const Expr &)> test, StringRef reason) {
   for (const Expr &node : program.exprs)
     if (node.source.range.isValid() && test(node))
@@ -48,7 +48,6 @@ static std::optional<Doubt> findEffectUnderNdebug(const CFrontend &frontend) {
   return std::nullopt;
 }
 
-/// The recursion depth to assume when estimating the stack usage of a recursive function.
 static constexpr int64_t DeepRecursion = 1024;
 
 static std::optional<Doubt> findLargeFrame(const Program &program) {
@@ -76,8 +75,7 @@ static bool leadsIntoPart(const Program &program, const Expr &pointer) {
   return row.op == Op::Offset && !row.isMember && program.types[row.type.pointee].kind == ObjectType::Kind::Array;
 }
 
-/// Finds a pointer into a member or row that may leave it unnoticed. That requires arithmetic on some stored pointer of
-/// the same type.
+/// Finds a pointer to a scalar member or an array row that is stored or passed on. The built-in reader would not notice if it later left that member or row. Such a pointer counts only if the program does arithmetic on some stored pointer of the same type.
 static std::optional<Doubt> findUnboundedPointer(const Program &program) {
   std::set<TypeId> moved;
   for (const Expr &node : program.exprs)

@@ -11,9 +11,7 @@ namespace tenon::seq {
 /// it.
 std::optional<Doubt> findIgnoredConstruct(CFrontend &frontend);
 
-/// Returns the result of findIgnoredConstruct(), or else the first construct in which the built-in reader would miss a
-/// fault that Clang's reading shows, unless the user allows it. The time is linear in the program, times the depth of
-/// its expressions and calls.
+/// Returns the result of findIgnoredConstruct(), or else the first construct in which only Clang's version of the program could show a fault. Constructs with a `// tenon: allow` comment are skipped. The time is the program's size times the depth of its expressions and calls.
 std::optional<Doubt> findUncheckedConstruct(CFrontend &frontend);
 
 } // namespace tenon::seq

@@ -12,8 +12,7 @@ namespace tenon::seq {
 
 namespace {
 
-/// Lists the inputs that a run reads. Once the given values are used up, a long run reads zeros, which are only
-/// counted.
+/// Records the input values that a run reads. A long run reads zeros once the given values are used up, so zeros beyond a limit are counted instead of listed.
 struct TakenInputs final : RunObserver {
   explicit TakenInputs(const Program &program) : program(program) {}
 
@@ -40,8 +39,7 @@ public:
         constants.push_back(node.constant);
   }
 
-  /// Draws the values of an input: either one repeated value, which a long loop's condition needs, or a new value for
-  /// each read.
+  /// Draws random values for the successive reads of an input. Half of the time, all reads get the same value, since a long loop may need its condition to stay true.
   std::vector<Number> valuesFor(const Input &input, uint32_t size) {
     constexpr uint32_t LongestRow = 4096;
     bool repeats = random() % 2 == 0;

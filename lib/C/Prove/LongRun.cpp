@@ -18,8 +18,7 @@ std::optional<Answer> decideByLongRun(const Program &program, const SourceMgr &s
     return std::nullopt;
   RunOptions running = unboundedRun(options);
   running.maxSteps = MostSteps;
-  // Always detect uninitialized reads. If undefined behavior is ignored, they act as inputs, so one run decides
-  // nothing.
+  // Always stop at an uninitialized read. If undefined behavior is ignored, such a read acts as an input, and a single run cannot decide the program.
   running.checkUnset = true;
   Outcome outcome = Runner(program, budget).run({}, running);
   bool hasEnded =

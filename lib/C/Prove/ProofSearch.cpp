@@ -9,7 +9,7 @@ using namespace llvm;
 
 namespace tenon::seq {
 
-/// Returns true if the threads have too many combinations of locations. The provers need an invariant for each.
+/// Returns true if the threads have too many combinations of control locations. The provers need an invariant for each combination.
 static bool hasTooManyPlaces(const Translation &translation) {
   constexpr double MostPlaces = 50'000;
   double places = 1;
@@ -43,7 +43,7 @@ Answer ProofSearch::answerFromProof(const ProgramSystem &system, const ProgramAn
     answer.reason = "proved without a bound";
   if (found.invariant)
     answer.evidence = InvariantReport{describeLoopInvariants(system, *found.invariant, sources)};
-  // With ProgramCheckOptions::wantInvariant, the invariant has already passed certifyInvariant().
+  // Certification was requested through ProgramCheckOptions::wantInvariant, so the prover has already run certifyInvariant() on its invariant.
   if (options.certify)
     answer.certified = answer.trustsTranslation = true;
   return answer;

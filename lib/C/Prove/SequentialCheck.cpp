@@ -18,7 +18,7 @@ static bool hasOwnLoops(const Program &program) {
 
 static Answer checkInTurns(const Program &program, const SourceMgr &sources, const BoundedOptions &options,
                            bool hasTimeLimit, const Budget &budget) {
-  // The bounded check cannot be paused, so it restarts later if this first turn is too short.
+  // Give the bounded check a short time limit first. It cannot be paused, so if it times out, it is run again from the start after the other methods.
   constexpr double SecondsOfFirstTurn = 1.5;
   Budget firstTurn;
   firstTurn.inherit(budget);

@@ -62,7 +62,7 @@ std::optional<TranslatedSystem> TranslatedSystem::of(const Translation &translat
     std::optional<tenon::Program> thread = lowerUnit(unit, model, *system.terms);
     if (!thread)
       return std::nullopt;
-    // A step synchronizes only with the environment, which uses no variables, so it need not be split into halves.
+    // A step synchronizes only with the environment, which uses no variables. So drop `halves`, the form of the step that is split at the synchronization.
     for (ProgramTransition &transition : thread->transitions)
       transition.action.halves.clear();
     system.components.push_back(std::move(*thread));

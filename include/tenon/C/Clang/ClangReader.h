@@ -2,8 +2,8 @@
 //
 // The alternative to the built-in C reader (docs/c-projects.md). The user's Clang compiles each file to unoptimized
 // bitcode, and everything reachable from `main` is translated into the bytecode of Machine.h. Names and source
-// locations come from the debug information. A function that no file defines comes from Tenon's library, or else cuts
-// off the runs that call it.
+// locations come from the debug information. A function that no file defines comes from Tenon's library. If that lacks
+// it too, the runs that call it end as unsupported.
 //
 //===----------------------------------------------------------------------===//
 
@@ -50,20 +50,19 @@ struct ClangRequest {
   /// Optional. May return a text to read in place of one of the program's files.
   std::function<std::optional<std::string>(llvm::StringRef path)> overlay = {};
   std::vector<std::string> overlaidFiles = {}; ///< Files to look up in the overlay even if they are system headers.
-  /// Optional. Return the files that seem to define a missing identifier, and the source files that belong to the
-  /// program's headers. The file that really defines the name is added to the program.
+  /// Optional callbacks that propose files which may define a missing symbol. The first returns the files that seem to define `name`, and the second the sources that belong to these headers (`a.c` for `a.h`). The file that really defines the symbol is added to the program.
   std::function<std::vector<TranslationUnit>(llvm::StringRef name, bool allMentions)> definersOf = {};
   std::function<std::vector<TranslationUnit>(llvm::ArrayRef<std::string> headers, llvm::StringRef name)> companionsOf =
       {};
-  /// The files that the user named. Each must be a unit or be included by one, and one of them must define `main`.
+  /// The files that the user named. Each must be a translation unit or be included by one. One of the files must define `main`.
   std::vector<std::string> namedFiles = {};
   /// Optional. Called for each file that might define a missing name, even if only under other flags.
   std::function<void(llvm::StringRef path)> onCandidate = {};
-  /// Optional. Called for each unit of the program, as it was compiled.
+  /// Optional. Called for each translation unit that is linked into the program, with the flags that it was compiled with.
   std::function<void(const TranslationUnit &unit)> onUnit = {};
-  /// Optional. Called for each file that is added to the program.
+  /// Optional. Called for each file that is added to the program because it defines a missing symbol.
   std::function<void(llvm::StringRef path)> onAddition = {};
-  /// Optional. Called for each file that is left out although it defines a name that Tenon models.
+  /// Optional. Called for each file that is not linked although it defines a needed function, because Tenon's library has a model of that function.
   std::function<void(llvm::StringRef path, llvm::StringRef name)> onOmission = {};
 };
 

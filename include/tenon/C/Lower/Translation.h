@@ -23,11 +23,11 @@ struct TranslationOptions {
   bool isOptimistic = false;
 };
 
-/// A point at which a unit reads an input, by receiving a number from a dedicated channel.
+/// A point at which a thread reads an input. In the IR, the thread receives a number from a channel used only there.
 struct InputChannel {
   InputId input = None; ///< The input, or None for a choice that the thread library makes.
   ScalarType type;
-  /// If set, the received number is ignored, and the input's values are the initial contents of this array.
+  /// Set if the input is a whole array. Its values are then the arbitrary initial contents of this variable, and the received number is ignored.
   ir::VariableRef array = {};
 };
 
@@ -46,7 +46,7 @@ struct Translation {
   std::optional<Untranslatable> obstacle;  ///< Why the translation failed, if it did. There are then no units.
 };
 
-/// Translates a program. The worst-case time is its size with all calls inlined, times the number of loops.
+/// Translates a C program into IR automata, one for each thread. In the worst case, the time is the program's size with all calls inlined, times the number of loops.
 Translation translate(const Program &program, const TranslationOptions &options, const Budget &budget);
 
 /// The least and the greatest value that an input of a type can have.

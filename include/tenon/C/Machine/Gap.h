@@ -10,6 +10,7 @@
 
 namespace tenon::seq {
 
+/// A reason why some runs of a C program were not explored, with its source location.
 struct Gap {
   enum class Kind : uint8_t {
     Threads,
@@ -21,23 +22,23 @@ struct Gap {
     Time,
     Bytes, ///< The bytes of a `long double` or of a mathematical integer are needed.
     Library,
-    Races, ///< One instruction accesses several values that threads race for.
+    Races, ///< One instruction accesses several values, each of which has a data race.
     Section,
     Width,
     Result,    ///< A function returned nothing, or a different type than its caller expects.
     Size,      ///< A block is too large for Tenon, but perhaps not for the platform.
     Unmodeled, ///< A function or a construct is not modelled.
-    Foreign,   ///< No file of the program defines a variable.
+    Foreign, ///< The program uses a variable that none of its files defines.
     Stack,
-    LiveLockBytes,   ///< The private bytes of a live lock or similar object are needed.
-    CopiedLockBytes, ///< The private bytes of a copy of such an object are needed.
+    LiveLockBytes, ///< The program reads the internal bytes of a live lock or similar object.
+    CopiedLockBytes, ///< The program reads the internal bytes of a copy of a lock or similar object.
   };
   Kind kind = Kind::Threads;
   llvm::SMRange range;
-  std::string unsupportedFeature = {}; ///< What is not modelled, as the subject of a sentence.
+  std::string unsupportedFeature = {}; ///< What is not modelled, as a noun phrase such as "the operation on a vector".
 };
 
-/// Returns a clause that describes the gap. `at` is empty, or like " at prog.c:3:10".
+/// Returns a clause for messages that says why runs were missed. `at` is empty, or a location such as " at prog.c:3:10".
 std::string describeGap(const Gap &gap, const std::string &at);
 
 } // namespace tenon::seq

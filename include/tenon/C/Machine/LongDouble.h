@@ -1,8 +1,8 @@
 //===- tenon/C/Machine/LongDouble.h - The 80-bit long double of x86-64 ----===//
 //
-// In a program that Clang has read, `long double` has its full precision. A value that equals a `double` is kept as
-// that `double`. Any other is of Kind::Extended, in registers as in memory. It has its significand in `bits`, its sign
-// and exponent in `begin`, and an `end` of 1.
+// In a program that Clang has read, `long double` has its full precision. A value that equals a `double` is stored as
+// that `double`. Any other has Value::Kind::LongDouble, in registers as in memory. Its significand is in `bits`, its
+// sign and exponent are in `boundsBegin`, and `boundsEnd` is 1.
 //
 //===----------------------------------------------------------------------===//
 
@@ -22,7 +22,7 @@ inline bool exceedsDouble(Value value) {
   return value.kind == Value::Kind::Extended && value.end;
 }
 
-/// The `constant` of an Op::Convert from `long double` to `double`.
+/// How a conversion from `long double` to `double` treats lost precision. It is stored in the instruction's `constant`.
 enum class Narrowing : uint8_t {
   Rounds,
   Exact,      ///< The result is platform-dependent unless it equals the operand.

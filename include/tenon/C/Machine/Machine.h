@@ -62,13 +62,13 @@ public:
   llvm::ArrayRef<Frame> calls() const { return frames; }
   const Instruction &instruction() const { return code.instructions[frames.back().at]; }
   Value operand(size_t position) const { return own[running->from[position]]; }
-  /// Returns the innermost call or instruction outside the library, or else the innermost of all.
+  /// Returns the address of the current instruction or, inside the library, of the user's call that led there. If no frame has user code, returns the current instruction.
   Address site() const;
   llvm::SMRange where() const { return frames.empty() ? llvm::SMRange() : code.instructions[site()].range; }
-  /// Returns the integer that a Number or Big value of this type represents.
+  /// Returns the integer that a value of the kind Number or BigInteger represents in this type.
   llvm::DynamicAPInt integerOf(Value value, ScalarType type) const;
 
-  /// The machine takes only names and types from the program, never statements or expressions.
+  /// The interpreter takes only names and types from this program. It executes `code`, never the program's statements or expressions.
   const Program &program;
   Bytecode code;
   std::vector<uint8_t> visited; ///< Nonzero for each instruction that has been executed.
@@ -77,7 +77,7 @@ protected:
   using Kind = Value::Kind;
   enum class Fault : uint8_t { Assertion, OutOfBounds, Undefined };
 
-  /// Runs at most `most` instructions, until `isOver` is set. Returns how many it ran.
+  /// Runs at most `most` instructions, or until `isRunOver` is set. Returns how many it ran.
   uint64_t run(uint64_t most);
   /// Allocates the registers for a call, after those of the current frame.
   Frame newFrame(FunctionId function);
@@ -85,33 +85,33 @@ protected:
   void finish(Value result);
   void undefined(const char *what, const llvm::Twine &detail = "");
   void cut(Gap::Kind kind);
-  /// Returns an operand as a number. This may make a nondeterministic choice, or cut the run off.
+  /// Returns an operand as a concrete number. A symbolic operand causes a nondeterministic choice, and one without a numeric value, such as an address, ends the run with a Gap.
   int64_t number(size_t position) {
     return operand(position).kind == Kind::Number ? operand(position).bits : asNumber(position);
   }
   /// Applies the instruction's operator to two numbers. For a unary operator, pass the operand twice.
   Value computeNumbers(const Instruction &now, int64_t a, int64_t b);
   Value load(Value pointer, const Instruction &as);
-  /// Returns the name that messages use for an object, or for its cell at `offset`.
+  /// Returns the name that messages use for an object or, given a byte `offset`, for the element or member there.
   std::string nameOf(ObjectFacts facts, std::optional<int64_t> offset = std::nullopt) const;
   /// Returns true if the bytes at `pointer` may be accessed. Otherwise reports a fault, if that check is enabled.
   bool checkAccess(Value pointer, int64_t size, bool isWrite);
-  /// Fills each cell of a variable with a value of an input. Pointers become NULL.
+  /// Fills each scalar element of a variable with a value of the input `id`. Pointers become NULL.
   void fillWithInputs(Value pointer, VarId variable, InputId id);
   Value valueOf(const llvm::DynamicAPInt &integer);
-  /// Returns the number of the thread in an operand, as ThreadPrimitive::Number does.
+  /// Returns the index of the thread whose ID is in an operand, or a number above all indices if that thread no longer exists. A plain number is returned unchanged.
   int64_t threadNumberAt(size_t position);
   void reportMisuse();
-  /// Executes ThreadPrimitive::Life.
+  /// Reports a lock or similar object that is initialized twice, or used through a copy.
   void checkLockLifetime();
-  /// Explains why the current Primitive::Free must not free this live block. Returns an empty string if it may.
+  /// Explains why the current `free` or `delete` does not match how this live block was allocated. Returns an empty string if it matches.
   std::string describeWrongRelease(ObjectFacts block);
-  /// Clears the tables that Big and Pieces values refer to.
+  /// Clears the tables that values of the kinds BigInteger and Pieces refer to.
   void clearValueTables();
 
   // Memory. Pointers refer to live objects, and all accesses are in bounds. A value has at most MaxValueBytes bytes.
   virtual ObjectFacts factsOf(Value pointer, bool isAccess) = 0;
-  /// Returns the object's alignment. Unlike factsOf(), this does not depend on whether the object is live.
+  /// Returns the object's alignment. Unlike objectInfoOf(), this does not depend on whether the object is live.
   virtual int64_t alignmentOf(Value pointer) = 0;
   virtual Value read(Value pointer, unsigned size) = 0;
   virtual void write(Value pointer, unsigned size, Value value) = 0;
@@ -124,10 +124,9 @@ protected:
   virtual void destroy(Value pointer) = 0;
   /// Destroys the local objects of all frames beyond the first `calls`. Only a search runs programs that unwind.
   virtual void destroyLocalsAbove(size_t /*calls*/) {}
-  /// Notes that the program uses the pointer as a pointer to this type.
+  /// Records that the program uses the pointer as a pointer to this type, so that reports can name the members of a heap block.
   virtual void noteType(Value /*pointer*/, TypeId) {}
-  /// Returns a value for an uninitialized read, which has already been reported if that check is enabled. `pointer` is
-  /// NULL for a register.
+  /// Returns the value that a read of uninitialized memory gives, and reports the read if that check is enabled. `pointer` is NULL for a variable in a register.
   virtual Value readUninitialized(Value pointer, ScalarType type, const std::string &name) = 0;
 
   // Platform-dependent behavior.
@@ -135,17 +134,17 @@ protected:
   virtual bool isAddressReused(Value a, Value b) = 0;
   /// Decides whether the first of two live objects has the lower address.
   virtual bool hasLowerAddress(ObjectId a, ObjectId b) = 0;
-  /// Notes that the run continues along only one of several possible paths.
+  /// Records that some possible continuations of the run are not explored.
   virtual void noteGap(Gap::Kind kind) = 0;
 
   // Inputs, control and threads.
   virtual Value input(InputId id, ScalarType type, uint64_t element) = 0;
-  /// Executes Forget, Unknown, Count and Thread, and the primitives for the input and output of a test.
+  /// Executes the instructions that differ between a single run and a search: MakeUninitialized, UnknownConstant, CountIteration, Thread, and the primitives for a test's input and output.
   virtual Value perform(const Instruction &now) = 0;
   /// Returns true if the call may begin. The new frame already holds its arguments.
   virtual bool enter(FunctionId callee, const Frame &frame) = 0;
   virtual void repeat() {}
-  /// Returns true if the instruction should run. Called before each instruction while `callsWatchHook` is set.
+  /// Called before each instruction while `isInstructionHookOn` is set. Returns true if the instruction should run.
   virtual bool watch(const Instruction &now) = 0;
   virtual void report(Fault fault, const char *what, const llvm::Twine &detail) = 0;
   virtual void stop(Stop why) = 0;
@@ -155,7 +154,7 @@ protected:
   virtual Value decide(Value value) { return value; }
   /// Returns the result of an operator, if it can be computed without making the operands concrete.
   virtual std::optional<Value> computeLazily(const Instruction & /*now*/) { return std::nullopt; }
-  /// Adapts a loaded value to the type that it is read as.
+  /// Lets a search convert a loaded abstract value to the type that the program reads it as.
   virtual Value adaptLoadedValue(Value value, ScalarType /*type*/) { return value; }
   virtual bool isTrue() { return number(0) != 0; }
   virtual Value prepareForStore(Value value) { return value; }
@@ -165,7 +164,7 @@ protected:
   bool computesLazily = false; ///< If true, computeLazily() and prepareForStore() are also called for concrete numbers.
   std::vector<Frame> frames;
   std::vector<Value> registers;
-  /// The current instruction. It and the registers `own` belong to the innermost frame.
+  /// The instruction that is being executed, and the registers of the innermost frame.
   const Instruction *running = nullptr;
   Value *own = nullptr;
   PieceTable pieces;

@@ -9,31 +9,31 @@
 
 namespace tenon::seq::bytecode {
 
-using ObjectId = uint32_t; ///< The object of the global variable v has the number v + 1.
+using ObjectId = uint32_t; ///< The number of a memory object. The global variable with the ID v has the number v + 1.
 
 struct Value {
   enum class Kind : uint8_t {
-    Initial, ///< The location still has its initial value. Never in a register.
+    Initial, ///< Marks a memory location that still has its initial value. Never occurs in a register.
     /// A number or NULL. A floating-point number is a `double` in a register, and has its own format in memory.
     Number,
     Pointer,  ///< An object and a byte offset. It stays a Pointer when it is converted to a `long`.
     Dangling, ///< A pointer to a dead object, whose ID may have been reused.
     Function, ///< A pointer to the function `bits`.
-    Thread,   ///< The ID of the thread `bits`, or of a thread that is gone if `bits` is 0.
+    Thread, ///< The ID of the thread with the index `bits`. If `bits` is 0, the thread no longer exists.
     Unset,
     /// A partially initialized byte. `bits` holds the known bits, and above them a mask of the uninitialized ones.
     Partial,
     Pieces,            ///< Bytes of several values, or a part of one value. `bits` is an index into a PieceTable.
     Big,               ///< A mathematical integer beyond 64 bits. `bits` is an index into a table of the machine.
-    Extended,          ///< A `long double` in memory has the bits of a `double`, unless it needs more (LongDouble.h).
+    Extended, ///< A `long double` in memory, or one that is too precise for a `double` (LongDouble.h).
     PlatformDependent, ///< A platform-dependent number, which can be copied. `bits` holds the Gap::Kind that says why.
-    // The remaining kinds occur only in a search.
+    // The remaining kinds occur only in a state-space search.
     Arbitrary, ///< An input that is known only up to an interval. `bits` is the index of the interval.
-    Ignored,   ///< A number that the search has abstracted away. `bits` is its origin.
-    Forgotten, ///< A value that was dropped because only the output depends on it.
+    Ignored, ///< A number that the search has abstracted to an interval. `bits` identifies where it was computed.
+    Forgotten, ///< A value that the search dropped because it affects only printed output.
     Handle,    ///< The ID of any one of several symmetric threads.
     Argument,  ///< The pointer that one of several symmetric threads was started with.
-    Row,       ///< `bits` refers to a row of a StateStore.
+    Row, ///< `bits` refers to a sequence of values (a row) in the search's StateStore.
   };
   static constexpr unsigned OffsetBits = 36, BoundBits = 28;
   /// The largest distance from the start of its object that a pointer can represent.
@@ -41,14 +41,14 @@ struct Value {
 
   int64_t bits = 0;
   Kind kind : 8 = Kind::Number;
-  /// The offsets that a pointer into an array member of a struct may access. For other pointers, `end` is 0.
+  /// The range of byte offsets that a pointer into a struct member may access. `boundsEnd` is 0 if the pointer may access its whole object.
   uint64_t begin : BoundBits = 0;
   uint64_t end : BoundBits = 0;
 
   static Value pointer(ObjectId object, int64_t offset = 0) {
     return {(int64_t(object) << OffsetBits) + offset, Kind::Pointer};
   }
-  /// Returns true for a kernel thread ID, which differs from the pthreads ID and is marked by a `begin` of 1.
+  /// Returns true for a kernel thread ID, as opposed to a `pthread_t`. A kernel ID is marked by a `boundsBegin` of 1.
   bool isKernelThreadId() const { return kind == Kind::Thread && begin; }
   bool isAddress() const { return kind == Kind::Pointer || kind == Kind::Dangling; }
   ObjectId object() const { return static_cast<ObjectId>(((bits >> (OffsetBits - 1)) + 1) >> 1); }
@@ -80,7 +80,7 @@ inline int64_t lowBytes(int64_t bits, unsigned size) {
 /// Converts a register value to its representation in memory. Mathematical integers are not truncated.
 Value inMemory(Value value, ScalarType type, bool isMath);
 
-/// The byte at `position` of a value with `size` bytes. Numbers and Unset are always split into one-byte values.
+/// One byte of a value: the byte at `position` of `sourceValue`, which has `size` bytes. Numbers and uninitialized values are instead split into separate one-byte values.
 struct Piece {
   Value whole;
   uint8_t size = 1, position = 0;
@@ -99,7 +99,7 @@ public:
   }
   /// Returns the pieces of a value of Kind::Pieces.
   const Pieces &of(Value value) const { return *all[value.bits]; }
-  /// Applies `replacement` to a value, or to each value that it contains pieces of.
+  /// Applies `replacement` to a value. If the value consists of bytes of other values, applies it to each of those, and joins the bytes again.
   Value rewrite(Value value, llvm::function_ref<Value(Value)> replacement);
   void clear();
 

@@ -26,8 +26,7 @@ public:
   bool lists(llvm::StringRef path) const;
   /// Returns the unit that contains this file, or else the nearest unit in the same language.
   const TranslationUnit &nearestTo(llvm::StringRef path) const;
-  /// Returns the unit to compile for a file. An included source gets the including unit, whose parts may share macros
-  /// and static names. Any other file without a command gets the flags of the nearest unit, and the `-I` flags of all.
+  /// Returns the translation unit to compile for a file. If a listed file includes the source, that is the including unit, since they may share macros and static names. Any other unlisted file gets the flags of the nearest unit, plus the `-I` flags of all units.
   TranslationUnit unitFor(llvm::StringRef path) const;
   /// Returns the folders of all sources, in the order of the commands.
   std::vector<std::string> sourceFolders() const;
@@ -40,14 +39,14 @@ public:
   std::vector<TranslationUnit> companionsOf(llvm::ArrayRef<std::string> headers, llvm::StringRef name) const;
 
   std::vector<std::string> missingFiles; ///< Files that the database lists but that do not exist.
-  /// The reasons why a file's flags may be wrong, by real path. Each is a phrase that follows the file name.
+  /// For each real path, the reasons why that file's flags may be wrong. Each reason continues a sentence that starts with the file name.
   llvm::StringMap<std::vector<std::string>> doubts;
 
 private:
   void findIncludedSources();
   std::vector<TranslationUnit> unitsWithSource(llvm::function_ref<bool(llvm::StringRef)> isWanted) const;
 
-  /// The units, with symbolic links resolved only in their folders: a linked file finds its headers next to the link.
+  /// The translation units. Symbolic links are resolved in their folders but not in their file names, since a compiler looks for headers next to the link.
   std::vector<TranslationUnit> units;
   /// For each unit, the real paths of its file and of the included sources that have no command of their own.
   std::vector<std::vector<std::string>> sources;

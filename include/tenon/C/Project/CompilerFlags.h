@@ -1,8 +1,8 @@
 //===- tenon/C/Project/CompilerFlags.h - The flags of gcc and clang -------===//
 //
 // A command line or a compilation database may contain any flag, even one that loads a plugin or writes a file. So
-// Clang gets only an allowlist of flags that change the meaning of the source. A second list has the harmless flags,
-// and any other flag adds a Doubt to the program.
+// Clang gets only an allowlist of flags that change the meaning of the source. Flags on a second list are harmless, and
+// are ignored. Any other flag is dropped and recorded as a Doubt, which turns the verdict *holds* into *unknown*.
 //
 //===----------------------------------------------------------------------===//
 
@@ -29,7 +29,7 @@ std::vector<std::string> meaningfulFlags(llvm::ArrayRef<llvm::StringRef> words, 
 /// Returns true if a flag from meaningfulFlags() is passed on to Clang.
 bool isPassedOn(llvm::StringRef flag);
 
-/// Returns substrings of the macro names that a dropped flag defines, or nothing if the flag also has other effects.
+/// For a flag that Clang does not get, returns parts of the macro names that the flag defines, such as `__OPTIMIZE_` for `-O2`. The result is empty if the flag may also have other effects.
 llvm::SmallVector<llvm::StringRef> macrosOfFlag(llvm::StringRef flag);
 
 /// Returns true if a word tells the compiler to read more flags from a file.

@@ -1,7 +1,8 @@
 //===- tenon/C/Project/ProgramReader.h - Clang or the built-in reader -----===//
 //
-// Clang reads a program if it is installed, unless a patch or a proof for arbitrary input needs the syntax trees of the
-// built-in reader. Where that reader would miss a fault, it hands over to Clang or adds a Doubt (docs/c-projects.md).
+// A program is read by Clang if Clang is installed, unless a repair or a proof for arbitrary input needs the syntax
+// trees of the built-in reader. If the built-in reader would miss a fault, Clang is used instead, or a Doubt is
+// recorded, which turns the verdict *holds* into *unknown* (docs/c-projects.md).
 //
 //===----------------------------------------------------------------------===//
 
@@ -24,7 +25,7 @@ struct ReaderOptions {
   std::vector<std::string> arguments = {};        ///< The program's `argv`.
   bool isMath = false;     ///< True for mathematical integers, which only the built-in reader supports.
   bool needsTrees = false; ///< If true, the built-in reader is used whenever it accepts the files, as for a repair.
-  /// The folder in which the file is meant to be, if it is elsewhere. Its headers are also looked up there.
+  /// The folder that the file belongs in, if it is read from somewhere else. Its headers are also looked up in this folder.
   std::optional<std::string> homeFolder = {};
   /// Optional. May return a text to read in place of a file.
   std::function<std::optional<std::string>(llvm::StringRef path)> overlay = {};
@@ -80,7 +81,7 @@ private:
 
   CFrontend frontend;
   std::unique_ptr<ClangResult> byClang;
-  std::unique_ptr<ClangResult> secondaryClang; ///< Clang's result, if it serves only as the second reading.
+  std::unique_ptr<ClangResult> secondaryClang; ///< Clang's result, if the built-in reader's version is the primary one.
   std::string readerNote;
   bool hasSyntaxTrees = false;
   std::map<std::pair<std::string, bool>, std::optional<std::string>> defaultStandards; ///< By compiler and language.

@@ -9,8 +9,7 @@
 
 namespace tenon::seq {
 
-/// Runs the engines for programs with data on the optimistic and the full translation in turn, with a larger work limit
-/// in each round.
+/// Tries to prove a C program safe without a loop bound. Runs the provers in turn on two translations into the IR: a simpler, optimistic one that treats rare behavior such as wraparound as an error, and the full one. Each attempt doubles the work limit.
 class ProofSearch {
 public:
   /// Runs the program on these inputs, and returns its violation, if any.
@@ -19,9 +18,9 @@ public:
   ProofSearch(const Program &program, const llvm::SourceMgr &sources, const BoundedOptions &options, Replay replay,
               const Budget &budget);
 
-  /// Runs rounds until one decides, or until `last` have run in total. The first takes a few seconds at most.
+  /// Makes proof attempts with growing work limits, until one gives a verdict or `last` attempts have been made over all calls. The first attempt takes a few seconds at most.
   std::optional<Answer> runRoundsUpTo(unsigned last);
-  /// Returns a sentence that says why no round has decided.
+  /// Returns a sentence that says why no proof attempt has given a verdict.
   std::string whyUndecided() const;
 
 private:
