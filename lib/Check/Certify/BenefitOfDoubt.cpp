@@ -12,7 +12,8 @@ namespace {
 
 struct DoubtfulAtoms {
   using Op = TemporalFormula::Op;
-  /// Two rewritings of a formula: `best` resolves each unknown atom in the formula's favor, and `worst` against it.
+  /// Two rewritings of a formula. An atom whose value is unknown beyond the bound is resolved in the formula's favor in
+  /// `optimistic`, and against the formula in `pessimistic`.
   struct Readings {
     TemporalFormulaRef best, worst;
   };

@@ -14,8 +14,8 @@ namespace tenon {
 
 namespace {
 
-/// Checks a set of states against the commands. Functions that take a set also take the level at which it begins,
-/// counted from the root.
+/// Checks that a set of states is an inductive invariant of guarded commands. Functions that take a decision diagram
+/// node (a `Set`) also take its level, counted from the root.
 class CommandCertifier {
 public:
   CommandCertifier(const CommandSystem &system, const StateDiagram &diagram, bool isDeadlock, const Budget &budget)
@@ -28,7 +28,7 @@ private:
   using Set = SimpleMdd::Set;
   static constexpr Set None = SimpleMdd::None;
   enum Kind : uint32_t { Having = SimpleMdd::FirstFreeKind, Assigned, Stuck };
-  /// A set, partitioned by the value of a term.
+  /// A set of states, partitioned by the value that a term has in them.
   using Cases = std::map<Rational, Set>;
 
   struct Write {
@@ -57,13 +57,13 @@ private:
   SimpleMdd sets;
   uint32_t depth, nesting = 0;
   std::vector<uint32_t> levelOf;
-  std::vector<std::vector<Rule>> rulesFrom; ///< The rules by the first level that they read or write.
+  std::vector<std::vector<Rule>> rulesFrom; ///< The rules, grouped by the topmost diagram level that they read or write.
   std::map<std::pair<Term, Set>, Cases> known;
 };
 
 } // namespace
 
-/// Converts the diagram to a set. Returns None if it does not match the system's cells.
+/// Converts the given StateDiagram to a SimpleMdd set. Returns None if its levels do not match the state variables.
 SimpleMdd::Set CommandCertifier::read() {
   levelOf.assign(system.cells.size(), depth);
   std::vector<Set> below{SimpleMdd::Leaf};
@@ -82,13 +82,13 @@ SimpleMdd::Set CommandCertifier::read() {
   return depth != levelOf.size() || is_contained(levelOf, depth) ? None : below.front();
 }
 
-/// Adds the rule of a command, with its writes ordered so that few cells are read after they have been written.
+/// Adds the rule of a command, with its writes ordered so that few variables are read after they have been written.
 void CommandCertifier::addRule(const Command &command) {
   uint32_t first = depth - 1;
   for (uint32_t cell : variablesOf(command.guard))
     first = std::min(first, levelOf[cell]);
   std::vector<Write> open;
-  DenseMap<uint32_t, unsigned> readers; // How many remaining writes of other cells read each cell.
+  DenseMap<uint32_t, unsigned> readers; // For each variable, the number of remaining writes to other variables that read it.
   for (auto [cell, value] : command.writes) {
     open.push_back({cell, value});
     first = std::min(first, levelOf[cell]);
@@ -108,8 +108,8 @@ void CommandCertifier::addRule(const Command &command) {
   }
 }
 
-/// With `Having`, returns the states of the set in which the cell has the value. With `Assigned`, returns all its
-/// states with the cell set to the value.
+/// With `RestrictToValue`, returns the states of the set in which the variable `cell` has the value. With `AssignValue`,
+/// returns all states of the set with that variable set to the value.
 SimpleMdd::Set CommandCertifier::atCell(Kind kind, uint32_t cell, uint32_t value, uint32_t level, Set set) {
   return sets.memoized({kind, cell, value, set}, [&] {
     if (level != levelOf[cell])
@@ -169,8 +169,8 @@ SimpleMdd::Set CommandCertifier::where(Term condition, uint32_t level, Set set) 
   return holds == cases.end() ? None : holds->second;
 }
 
-/// Returns the image of a set under simultaneous writes. A cell is written at once if no later write reads it, and
-/// otherwise after those writes, which takes one image for each combination of values.
+/// Returns the image of a set under simultaneous assignments. A variable that a later assignment reads is written last,
+/// which takes one image for each combination of values. Other variables are written at once.
 SimpleMdd::Set CommandCertifier::image(ArrayRef<Write> writes, uint32_t level, Set set) {
   if (writes.empty() || set == None)
     return set;
@@ -186,7 +186,8 @@ SimpleMdd::Set CommandCertifier::image(ArrayRef<Write> writes, uint32_t level, S
   return write.isReadLater ? all : image(writes.drop_front(), level, all);
 }
 
-/// Checks the commands that begin at the level or below, and returns the states in which none of them is enabled.
+/// Checks that the set is closed under the commands whose topmost variable is at `level` or below, and updates
+/// `isRefuted`. Returns the states in which none of these commands is enabled.
 SimpleMdd::Set CommandCertifier::stuck(uint32_t level, Set set) {
   return level == depth ? set : sets.memoized({Stuck, set, None, None}, [&] {
     Set left = sets.map(set, [&](uint32_t, Set rest) { return stuck(level + 1, rest); });

@@ -28,11 +28,12 @@ private:
   using Tuple = std::vector<StateId>;
   using Labels = llvm::ArrayRef<LabelId>;
 
-  /// A label with all components that have it, or the silent steps of one component.
+  /// A synchronization rule: either a label and all components that take part in it, or the silent steps of one
+  /// component.
   struct Rule {
     LabelId label;
     bool isLow;
-    /// For each level, the participating components: their positions in the level's tuples, with their actions.
+    /// For each diagram level, the participating components, as pairs of an index into the level's tuples and an action.
     std::map<uint32_t, std::vector<std::pair<uint32_t, Action>>> holders = {};
     bool endsAbove(uint32_t level) const { return level > holders.rbegin()->first; }
   };
@@ -60,14 +61,14 @@ private:
   const StateDiagram &diagram;
   SimpleMdd sets;
   uint32_t depth, queries = 0;
-  bool seesError = false; ///< True if ERROR counts as a successor. The given set never contains it.
-  std::vector<std::pair<uint32_t, uint32_t>> places; ///< The level of each component, and its position there.
+  bool seesError = false; ///< True if images include states in which a component is in ERROR. The claimed set has no such state.
+  std::vector<std::pair<uint32_t, uint32_t>> places; ///< For each component, its diagram level and its index in that level's tuples.
   std::vector<std::vector<Tuple>> tuples;
   std::vector<std::map<Tuple, uint32_t>> values;
   std::vector<Rule> rules;
-  std::vector<std::vector<uint32_t>> rulesFrom; ///< The rules by the first level that takes part in them.
+  std::vector<std::vector<uint32_t>> rulesFrom; ///< The indices of the rules, grouped by the topmost level that takes part in them.
   llvm::DenseMap<std::tuple<uint32_t, uint32_t, uint32_t>, Successors> known;
-  Set all = None, quiet = None; ///< The given states, and those of them in which rules of low priority may fire.
+  Set all = None, quiet = None; ///< The states of the given diagram, and the subset in which no rule of high priority is enabled.
 };
 
 } // namespace
@@ -76,7 +77,7 @@ private:
 // Reading
 //===----------------------------------------------------------------------===//
 
-/// Converts the diagram to the set `all`. Returns false if it does not match the network.
+/// Converts the given diagram to the set `claimedStates`. Returns false if the diagram does not match the network.
 bool DiagramCertifier::read() {
   places.assign(network.components.size(), {depth, 0});
   tuples.resize(depth);
@@ -165,7 +166,7 @@ DiagramCertifier::Successors DiagramCertifier::successors(uint32_t rule, uint32_
   for (auto [position, action] : holders->second) {
     const Lts &lts = *network.components[diagram.levels[level].components[position]].lts;
     for (const Tuple &tuple : std::exchange(targets, {}))
-      if (tuple[position] != ErrorState) // An earlier image of the same sweep may have added ERROR.
+      if (tuple[position] != ErrorState) // Applying an earlier rule may already have added a state with ERROR.
         for (const Transition &t : lts.successors(tuple[position], action))
           targets.emplace_back(tuple)[position] = t.target;
   }
@@ -229,8 +230,8 @@ SimpleMdd::Set DiagramCertifier::stuck(Set set, llvm::function_ref<bool(const Ru
   return visit(visit, 0, set);
 }
 
-/// Extends the set by one image under each rule in turn. Rules of low priority fire only from `calm`. In a backward
-/// sweep, the other rules fire only from `within`.
+/// Extends the set by its image (or preimage, for `BackwardSweep`) under each rule in turn. Rules of low priority fire
+/// only from the states `allowingLowPriority`. Going backward, the other rules fire only from the states `within`.
 SimpleMdd::Set DiagramCertifier::sweep(Kind direction, uint32_t level, Set set, Set within, Set calm) {
   if (level == depth)
     return set;
@@ -261,7 +262,8 @@ SimpleMdd::Set DiagramCertifier::closure(Kind direction, Set set, Set within) {
 
 bool DiagramCertifier::mayRest(Set dead) {
   RestRule rest = network.restRule();
-  // Whether in each dead state, one of the listed components has one of the standings listed with it (RestRule).
+  // Whether every state in `dead` satisfies a clause of the RestRule: one of the listed components has one of the
+  // statuses (such as ended or idle) that are listed with it.
   auto isCovered = [&](llvm::ArrayRef<std::pair<uint32_t, unsigned>> cover) {
     uint32_t query = ++queries;
     auto uncovered = [&](auto &self, uint32_t level, Set node) -> Set {
@@ -313,8 +315,8 @@ SimpleMdd::Set DiagramCertifier::enabling(Set set, Labels labels) {
   return found;
 }
 
-/// Whether all terminal sets within `closed`, which no step leaves, meet the requirement. `isTerminal` says that
-/// `closed` is itself one terminal set.
+/// Whether all terminal sets within `closed`, a set of states that no step leaves, meet the requirement. `isTerminal`
+/// says that `closed` is itself one terminal set.
 bool DiagramCertifier::isMet(const ProgressRequirement &requirement, Set closed, bool isTerminal) {
   auto avoiding = [&](Set set, Set targets) {
     return isTerminal ? (targets == None ? set : None) : sets.subtract(set, closure(Backward, targets, set));

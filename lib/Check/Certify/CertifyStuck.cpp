@@ -10,20 +10,20 @@ namespace tenon {
 
 namespace {
 
-/// The steps that can unblock a thread, among the configurations reachable from the first. Crashes and spurious wakeups
-/// do not count.
+/// The reversed graph of the configurations that are reachable from configuration 0, for finding those from which a
+/// thread can still be unblocked. Crashes and spurious wakeups are left out.
 class WaysOut {
 public:
   WaysOut(ConfigurationGraph &graph, size_t count, const ThreadRoles &threads);
 
   /// Returns the configurations from which a thread can make progress within the bound.
   std::vector<bool> freeing(uint32_t thread) const { return reachableNodes(previous, getsOn[thread]); }
-  /// If the thread can make progress beyond the bound from `state`, marks all configurations that reach `state` in
-  /// `isFree`. An undecided case counts as progress if `isLenient`. Returns false if the budget ends.
+  /// If the thread can be unblocked by exceeding the bound from `state`, sets `isFree` for all configurations that reach
+  /// `state`. With `isLenient`, an undecided case counts as unblocked. Returns false if the budget ends.
   bool addBeyondBound(uint32_t thread, uint32_t state, bool isLenient, std::vector<bool> &isFree,
                       const Budget &budget) const;
-  /// Returns the configuration at the bound from which the search has looked beyond it: the least one reachable from
-  /// the first configuration.
+  /// Returns the least reachable configuration that has a step cut off by the bound. The search that is being certified
+  /// has analyzed the runs beyond the bound from this same configuration.
   std::optional<uint32_t> askedAbout() const;
 
   std::vector<uint32_t> atBound; ///< The configurations with a step that the bound cuts off.

@@ -16,12 +16,13 @@ public:
   std::optional<bool> allSatisfy();
 
 private:
-  /// A node of `anything` with truth values for the subformulas. Atom 0 comes before the first step of a violating run.
+  /// A node of `universalGraph` with a truth value for each subformula. Tableau state 0 is the start, and its successors
+  /// are those in which the whole formula is false.
   struct Atom {
     uint32_t node;
     FlatFormula::Values values;
-    Rows next = {}; ///< The successor atoms for each letter.
-    /// The mark of each state with this atom: Unseen, Finished, or its 1-based position on the stack `open`.
+    Rows next = {}; ///< The successor tableau states for each letter.
+    /// For each LTS state paired with this tableau state: Unseen, Finished, or its 1-based position on the SCC stack.
     std::vector<uint32_t> marks = {};
   };
   struct Pair {
@@ -44,10 +45,10 @@ private:
   unsigned threadCount;
   llvm::BitVector strong;
   std::map<LabelId, size_t> letters{{LabelTable::Tau, 0}};
-  std::vector<size_t> letterOf;          ///< The letter of each action.
-  std::vector<ThreadRoles::Role> roleOf; ///< The role of each action.
+  std::vector<size_t> letterOf; ///< Letter 0 is for all labels that the formula does not name.
+  std::vector<ThreadRoles::Role> roleOf; ///< For each action, the threads that it moves and enables.
   std::vector<Atom> atoms;
-  Rows atomsAt; ///< The atoms of each node.
+  Rows atomsAt; ///< The tableau states for each node of `universalGraph`.
   uint64_t markCount = 0;
 };
 
@@ -74,7 +75,7 @@ FairRuns::FairRuns(const Network &network, const ThreadRoles &threads, const Fla
     }
 }
 
-/// Builds the tables of an atom when it is first reached. Returns false if memory is short.
+/// Builds the successor table and the marks of a tableau state when it is first reached. Returns false if memory is short.
 bool FairRuns::prepare(uint32_t number) {
   constexpr uint64_t MaxMarks = uint64_t(1) << 28;
   Atom &atom = atoms[number];
@@ -92,7 +93,7 @@ bool FairRuns::prepare(uint32_t number) {
   return true;
 }
 
-/// Visits the successors of a pair. A state without transitions gets a silent self-loop.
+/// Visits the successors of a product state. An LTS state without transitions gets a silent self-loop.
 void FairRuns::forEachStep(Pair from, llvm::function_ref<void(const ThreadRoles::Role &, Pair)> visit) const {
   const Rows &next = atoms[from.atom].next;
   for (const Transition &t : lts.successors(from.state))
@@ -103,8 +104,8 @@ void FairRuns::forEachStep(Pair from, llvm::function_ref<void(const ThreadRoles:
       visit({}, {from.state, atom});
 }
 
-/// Whether a run can stay in an SCC so that every until is fulfilled, and no thread waits forever. Each step from a
-/// member must lead to a member or to a finished pair.
+/// Whether a run can stay in an SCC so that every until is fulfilled, and no thread waits forever. Each step from the SCC
+/// must stay inside it, or lead to a product state that is marked Finished.
 bool FairRuns::hasFairRun(llvm::ArrayRef<Pair> component) {
   if (component.front().atom == 0 || !letsUntilsArrive(component))
     return false;
@@ -137,8 +138,8 @@ bool FairRuns::letsUntilsArrive(llvm::ArrayRef<Pair> component) const {
   return true;
 }
 
-/// Like hasFairRun(), but for any set of pairs and with strong fairness. A run that never moves a strongly fair thread
-/// must end up in states where that thread is disabled.
+/// Like hasFairRun(), but for any set of product states, and with strong fairness. A run that never moves a strongly fair
+/// thread must eventually stay in states where that thread is disabled.
 bool FairRuns::hasStronglyFairRun(llvm::ArrayRef<Pair> pairs) {
   std::map<std::pair<StateId, uint32_t>, uint32_t> numbers;
   for (Pair pair : pairs)

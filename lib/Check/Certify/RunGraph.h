@@ -78,7 +78,6 @@ struct RunGraph {
 std::set<unsigned> waitingThreads(ConfigurationGraph &graph, uint32_t configuration, LabelId rule,
                                   const ThreadRoles &threads);
 
-/// How many steps a graph may have for each node that it may have, on average.
 constexpr size_t MaxStepsPerNode = 20;
 
 /// After a step into ERROR, any steps follow.
@@ -90,7 +89,7 @@ struct RunGraphOptions {
   /// is over. With `haveCeased`, it is over from the start.
   const ThreadRoles *ceasing = nullptr;
   bool haveCeased = false;
-  size_t limit = 0; ///< On nodes; on steps, that many times MaxStepsPerNode.
+  size_t limit = 0; ///< The maximum number of nodes. The limit on steps is tuning::MaxCertifierStepsPerNode times as large.
 };
 
 class RunGraphBuilder {

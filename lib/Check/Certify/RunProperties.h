@@ -2,7 +2,7 @@
 //
 // For the independent checker: nothing here is shared with the translation of formulas to automata or with the searches
 // for accepting cycles. All of it is exponential in the formula's temporal operators in the worst case. Limits are on
-// nodes; the number of steps looked at may be MaxStepsPerNode times as large.
+// nodes; the number of steps looked at may be tuning::MaxCertifierStepsPerNode times as large.
 //
 //===----------------------------------------------------------------------===//
 

@@ -16,10 +16,11 @@ namespace tenon {
 class SimpleMdd {
 public:
   using Set = uint32_t;
-  static constexpr Set None = 0, Leaf = 1; ///< The empty set, and the set of the empty vector.
-  using Branch = std::pair<uint32_t, Set>; ///< A first element, and the set of suffixes that may follow it.
+  static constexpr Set None = 0, Leaf = 1; ///< The terminal nodes: `None` is the empty set, and `Leaf` contains only the empty vector.
+  using Branch = std::pair<uint32_t, Set>; ///< An edge of a node: the first element of some vectors, and the set of their suffixes.
   using Branches = llvm::SmallVector<Branch, 4>;
-  /// A cache key: the kind of an operation and its operands. Callers may define kinds from FirstFreeKind on.
+  /// The key of the operation cache: an operation and its operands. Callers may number their own operations from
+  /// FirstCustomOperation on.
   using Key = std::tuple<uint32_t, Set, Set, Set>;
   enum Kind : uint32_t { Union, Intersection, Difference, FirstFreeKind };
 
@@ -33,7 +34,7 @@ public:
     return branch != all[set].end() && branch->first == value ? branch->second : None;
   }
 
-  /// Returns the set with these branches. They may come in any order, and several may have the same first element.
+  /// Returns the node with these edges. The edges may come in any order, and those with equal values are united.
   Set make(Branches given) {
     llvm::sort(given);
     Branches joined;
@@ -62,7 +63,7 @@ public:
     return results[key] = result;
   }
 
-  /// Returns the set in which the suffixes `rest` of each first element `value` are replaced by `change(value, rest)`.
+  /// Returns the node in which each edge `(value, child)` of `set` is replaced by `(value, change(value, child))`.
   template <typename Change> Set map(Set set, Change change) {
     Branches changed(branches(set));
     for (Branch &branch : changed)

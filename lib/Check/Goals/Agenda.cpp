@@ -11,8 +11,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The checker for later questions. It is replaced after a turn that was too short, since it may have cached the end of
-/// that turn as a limit.
+/// The checker that gives later questions their background turns. It is recreated after a turn runs out of work, because
+/// its caches may have recorded that as a permanent limit.
 struct Agenda::Guest {
   explicit Guest(Checker &host) : lowering(host.lowering.sibling(budget)), checker(lowering, host.options) {
     constexpr double SpareMemory = 0.5;
@@ -58,8 +58,8 @@ std::vector<Answer> Agenda::answer(const Entry &entry, Checker &checker) const {
 }
 
 std::vector<Answer> Agenda::answerAll() {
-  // Later questions get turns only if a user waits for the answers. They get none in a model with controllers, because
-  // those that a guest builds would be missing from the report.
+  // Later questions get background turns only if a user waits for the answers. They get none in a model with controllers,
+  // because a controller that the background checker synthesizes would be missing from the report.
   std::optional<Budget::Interludes> interludes;
   if (host.options.review && host.lowering.theModel().specs.empty() && !host.options.engines->isOnCluster)
     interludes.emplace(host.lowering.theBudget(), [this](Work work) { runDueTurns(work); });
@@ -119,7 +119,8 @@ void Agenda::runDueTurns(Work work) {
   notifyOfDelay();
 }
 
-/// Returns the first unanswered later question among those whose next turn is the shortest, or null.
+/// Returns the unanswered later question with the smallest work allowance for its next turn, or null. Ties go to the
+/// earliest question.
 Agenda::Entry *Agenda::nextGuest() {
   Entry *best = nullptr;
   for (Entry &entry : drop_begin(entries, currentIndex + 1))
@@ -145,7 +146,7 @@ void Agenda::giveTurn(Entry &entry, Work allowance) {
   guest->spent = 0;
   guest->allowance = allowance;
 
-  // The host may be paused in a helper thread with a small stack, so run the guest on a large one.
+  // The main checker may be paused in a helper thread with a small stack, so use a new thread with a large stack.
   std::vector<Answer> answers;
   auto ask = [&] { answers = answer(entry, guest->checker); };
   if (!threadWithLargeStack(ask))
@@ -178,8 +179,8 @@ void Agenda::storeAnswers(Entry &entry, std::vector<Answer> answers) {
   hasNewAnswers = true;
 }
 
-/// Stores the answers to the current question. Parts that a guest has already answered replace their counterparts in
-/// `answers`, and are not sent to the listener again.
+/// Stores the answers to the current question. Default checks that were already answered in the background keep those
+/// earlier answers, and are not sent to the listener again.
 void Agenda::storeMergedAnswers(std::vector<Answer> answers) {
   std::vector<Answer> unheard;
   ArrayRef<Entry> parts = ArrayRef(entries).drop_front(currentIndex + 1).take_while(std::mem_fn(&Entry::isPart));

@@ -1,8 +1,8 @@
 //===- Agenda.h - Fair scheduling of the questions of a run ---------------===//
 //
-// Questions are answered in order. While one takes long, the later ones get a share of its work, so that none starves
-// behind a search that never ends. The current question (the *host*) pauses inside Budget::spend(), and loses no
-// progress. A later one (a *guest*) runs in a separate checker, and restarts with more work if its turn was too short.
+// Questions are answered in order. While one takes long, the later ones get short turns in the background, so that none
+// starves behind a search that never ends. The current question pauses inside Budget::spend(), and loses no progress. A
+// later question runs in a separate checker, and restarts with more work if its turn was too short.
 //
 //===----------------------------------------------------------------------===//
 
@@ -21,18 +21,19 @@ public:
   Agenda(Checker &host, Checker::Listener listener);
   ~Agenda();
 
-  /// Adds a question. If it asks for the default checks, their parts are added too.
+  /// Adds a question. If it asks for the default checks of a system with data, also adds an entry for the deadlock check and
+  /// for each invariant, so that these can run in the background.
   void add(const Question &question, std::optional<DefinitionRef> definition);
   /// Answers all questions, and returns the answers in the order of the questions.
   std::vector<Answer> answerAll();
   /// Whether answerAll() has skipped a question that the listener does not want.
   bool hasSkippedQuestions() const { return hasSkipped; }
 
-  /// Visits the unanswered questions about the same system that follow the current one or are parts of it, until
-  /// `visit` returns false.
+  /// Visits the unanswered questions about the current system that come after the current question, including its
+  /// individual default checks. Stops when `visit` returns false.
   void forEachLater(llvm::function_ref<bool(const Question &)> visit) const;
-  /// Names the later questions that need no turns, because the current search answers them too. Replaces the previous
-  /// list.
+  /// Sets the later questions that the current search answers too, so that they need no background turns. Replaces the
+  /// previous list.
   void setCoveredQuestions(llvm::ArrayRef<const Question *> questions);
   /// Answers a later question now. The question must be known to be violated, so that its search ends.
   void answerNow(const Question &question);
@@ -41,8 +42,8 @@ private:
   struct Entry {
     Question question;
     std::optional<DefinitionRef> definition;
-    /// True if this is one of the default checks of the last entry that is not a part. Only a violation counts as its
-    /// answer.
+    /// True if this entry is one of the default checks (deadlock or an invariant) of a preceding question. Its background
+    /// result is kept only if it is a violation.
     bool isPart = false;
     std::optional<std::vector<Answer>> answers = {};
     Work turn = FirstTurn; ///< The work allowed for the question's next turn.
@@ -69,7 +70,7 @@ private:
   std::vector<const Question *> coveredQuestions;
   std::unique_ptr<Guest> guest;
   Work hostWork = 0, guestWork = 0;
-  Work nextTurnDue = 0; ///< No turn is due until `hostWork` reaches this.
+  Work nextTurnDue = 0; ///< No background turn starts until `foregroundWork` reaches this amount.
   bool hasSkipped = false;
   bool hasNewAnswers = false; ///< True if an answer has arrived since the last call of Listener::onDelay.
 };

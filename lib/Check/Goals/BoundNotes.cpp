@@ -1,4 +1,4 @@
-//===- BoundNotes.cpp - Whether a verdict rests on a bound ----------------===//
+//===- BoundNotes.cpp - Whether a verdict depends on a bound --------------===//
 
 #include "tenon/Check/Goals/Checker.h"
 #include "tenon/Lower/ProgramLowering.h"
@@ -8,12 +8,12 @@ using namespace llvm;
 namespace tenon {
 
 namespace {
-/// Caches for each system the verdict on the claim that its bound cuts off no step.
+/// Caches the result of checkBoundUnreached() for each system name.
 struct BoundVerdicts : StringMap<Verdict> {};
 } // namespace
 
-/// Returns Holds if the system's bound never cuts off a step. Only explicit-state searches learn that as a side effect.
-/// The other methods need this extra search, which nearly always ends after a few states.
+/// Returns Holds if the system's `bound` never cuts off a step. Explicit-state searches find that out as a side effect.
+/// Other methods need this extra search, which nearly always ends after a few states.
 static Verdict isNeverMet(const SystemModel &system, Work spent, Lowering &lowering, const CheckOptions &options) {
   Verdict &known = lowering.memo<BoundVerdicts>().try_emplace(system.name, Verdict::Unknown).first->second;
   if (known != Verdict::Unknown)
@@ -29,8 +29,8 @@ static Verdict isNeverMet(const SystemModel &system, Work spent, Lowering &lower
   return known = decide(task, *options.engines, share).verdict();
 }
 
-/// Returns the system whose steps must all have been seen for this verdict, or null. For a violated comparison, that is
-/// the side that lacks a matching step.
+/// Returns the system that had to be explored completely for this verdict, or null if there is none. For a violated
+/// refinement or simulation, that is the system that lacks a matching step.
 static const SystemModel *searchedWhole(const Answer &result, const Question &question, const Model &model) {
   if (result.vacuous || result.verdict == Verdict::Unknown)
     return nullptr;
@@ -47,7 +47,8 @@ void Checker::noteBound(const Question &question) {
     const SystemModel *system = searchedWhole(result, question, lowering.theModel());
     if (!system || !system->hasBound())
       continue;
-    // These searches omit failing steps, and so would miss a step that exceeds both a range and the bound.
+    // Reachability and race searches drop the steps that lead to ERROR. So they would miss a step that exceeds both a
+    // variable's range and the bound.
     if ((result.kind == CheckKind::Reachability || result.kind == CheckKind::Race) && result.hitsBound == false)
       result.hitsBound.reset();
     Verdict isIdle = !result.hitsBound || system->name != question.system

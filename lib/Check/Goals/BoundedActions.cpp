@@ -60,11 +60,12 @@ static DenseSet<LabelId> boundedActionsOf(const ComponentModel &component, Lower
   if (!recurring)
     return {};
   DenseSet<LabelId> done = transitionLabelsOf(*lts, /*isProperty=*/false), bounded;
-  // Add the plain labels, since an action in a step with shared variables has been lowered to a call.
+  // Also add the untagged form of each label, because lowering turns an action that accesses shared variables into a call.
   for (DenseSet<LabelId> *labels : {&done, &*recurring})
     for (LabelId label : DenseSet<LabelId>(*labels))
       labels->insert(lowering.theModel().labels->plain(label));
-  // If some action of the component recurs, one that never happens is probably a bug, so it does not count as bounded.
+  // If the component has an action that recurs, then an action that never occurs is probably a bug. So do not count such
+  // an action as finitely occurring.
   bool staysActive = any_of(component.alphabet, [&](LabelId label) { return recurring->contains(label); });
   for (LabelId label : component.alphabet)
     if (!recurring->contains(label) && (done.contains(label) || !staysActive))
@@ -81,7 +82,7 @@ DenseSet<LabelId> boundedActions(const SystemModel &system, Lowering &lowering) 
     auto [own, isNew] = known.try_emplace(leaf.component);
     if (isNew)
       own->second = boundedActionsOf(*leaf.component, lowering);
-    // Relabelling can merge a bounded action with one that recurs.
+    // Relabelling can give a finitely occurring action the same label as one that recurs.
     DenseSet<LabelId> bounded, others;
     for (LabelId label : leaf.component->alphabet)
       for (LabelId image : labelsInSystem(label, leaf, *lowering.theModel().labels))

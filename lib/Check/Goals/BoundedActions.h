@@ -1,4 +1,4 @@
-//===- BoundedActions.h - Actions that are meant to cease -----------------===//
+//===- BoundedActions.h - Actions that occur only finitely often ----------===//
 
 #ifndef TENON_LIB_CHECK_GOALS_BOUNDEDACTIONS_H
 #define TENON_LIB_CHECK_GOALS_BOUNDEDACTIONS_H

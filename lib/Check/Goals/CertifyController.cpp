@@ -21,9 +21,9 @@ static LtsRef withoutRest(const LtsRef &lts) {
   return std::make_shared<const Lts>(builder.build(lts->name()));
 }
 
-/// Returns the controller with a transition to ERROR for each action that it blocks but must allow. In a state that
-/// waits only for disturbances, it must allow every action. A state without transitions gets a self-loop on `rest`, if
-/// the alphabet has that label.
+/// Returns the controller with a transition to ERROR for each uncontrollable action that it blocks. In a state that
+/// waits only for disturbances, every blocked action leads to ERROR. A state without transitions gets a self-loop on
+/// `stopLabel`, if the alphabet has that label.
 static LtsRef answerableController(const Lts &controller, const ControlProblem &problem, const Alphabet &alphabet,
                                    LabelId rest) {
   const Alphabet &own = controller.alphabet();
@@ -34,7 +34,8 @@ static LtsRef answerableController(const Lts &controller, const ControlProblem &
   for (Action action = 1; action <= own.size(); ++action)
     images[action] = *alphabet.find(own.label(action));
   std::optional<Action> resting = alphabet.find(rest);
-  // If the plant has silent steps, the controller may be waiting for one, although its transitions do not show them.
+  // If the plant has silent steps, the controller may be waiting for one of them. The controller's own transitions do not
+  // show silent steps.
   bool hasTau = any_of(problem.plant.components, [](const Component &c) { return c.lts->hasTau(); });
   std::vector<size_t> rowStart{0};
   std::vector<Transition> transitions;
@@ -56,7 +57,7 @@ static LtsRef answerableController(const Lts &controller, const ControlProblem &
                                                           std::move(transitions), std::nullopt, LtsBuilder::Keep::All));
 }
 
-/// Returns a process that allows `rest` only directly after a marked action. `marked` includes `rest` itself.
+/// Returns a process that allows `stopLabel` only directly after an action in `marked`, which includes `stopLabel`.
 static LtsRef restWhenMarked(const Alphabet &alphabet, ArrayRef<LabelId> marked, LabelId rest) {
   LtsBuilder builder(alphabet.table());
   builder.reserveStates(2);
@@ -66,8 +67,8 @@ static LtsRef restWhenMarked(const Alphabet &alphabet, ArrayRef<LabelId> marked,
   return std::make_shared<const Lts>(builder.build("marked"));
 }
 
-/// Whether the closed loop of plant and controller has a cycle that misses a required goal. The loop must be free of
-/// ERROR, and its last components must be the fluents. Returns nullopt if the budget ends.
+/// Whether the composition `loop` of plant and controller has a cycle that misses a liveness or Büchi goal. `loop` must
+/// be free of ERROR, and its last components must be the fluents. Returns nullopt if the budget ends.
 static std::optional<bool> hasLosingCycle(const Network &loop, const ControlProblem &problem, const Budget &budget) {
   LazyProduct product(loop, budget);
   std::vector<std::vector<Transition>> rows(1);
@@ -101,8 +102,9 @@ static std::optional<bool> hasLosingCycle(const Network &loop, const ControlProb
          any_of(problem.liveness, [&](const StateCondition &goal) { return canAvoid(where(goal), assumed); });
 }
 
-/// Whether a run of the closed loop, given without the fluents, violates the goal. Uses the LTL search only for a small
-/// game with few fluents and conditions, since the automaton is exponential in those. Otherwise uses hasLosingCycle().
+/// Whether some run of plant and controller (`loop`, without the fluents) violates the goal. Uses LTL model checking only
+/// for a small game with few fluents and conditions, since the automaton is exponential in their number. Otherwise uses
+/// hasLosingCycle().
 static std::optional<bool> missesGoal(Network loop, const ControlTask &task, unsigned jobs, const Budget &budget) {
   constexpr size_t MaxFormulaParts = 12, MaxFormulaStates = 200'000;
   const ControlProblem &problem = task.problem;
@@ -134,7 +136,7 @@ std::string findControllerFlaw(const ControlTask &task, const Lts &controller, u
   loop.components.resize(loop.components.size() - problem.fluents.size());
   for (Component &component : loop.components)
     component.lts = withoutRest(component.lts);
-  // Extend each run that may end with an action that no model can name.
+  // Let each run that may legally end continue forever with an artificial action, which no model can name.
   LabelId rest = loop.table->intern("<rest>");
   ProgressRequirement marked{false, {}, task.spec.marking.labels};
   if (problem.mayEndMarked) {
@@ -145,7 +147,7 @@ std::string findControllerFlaw(const ControlTask &task, const Lts &controller, u
   loop.components.push_back(
       {controller.name(), answerableController(controller, problem, Alphabet(loop.table, labels), rest)});
 
-  // The game solver has enumerated these states, so the direct search can handle them too.
+  // The game solver has already enumerated the states of plant and controller, so a search without reductions will do.
 
   auto unfinished = [&](Budget::Limit limit) { return limit == Budget::Limit::None ? "" : budget.describe(limit); };
   if (problem.marking) {

@@ -84,11 +84,12 @@ std::vector<std::optional<DefinitionRef>> Checker::targets() const {
   for (const CompositeModel &composite : model.composites) {
     StringSet<> own;
     collectUses(*composite.body, own);
-    own.erase(composite.name.text); // A composite that uses only itself is still a target.
+    own.erase(composite.name.text); // A composite that only its own definition refers to still gets the default checks.
     for (const auto &name : own)
       used.insert(name.getKey());
   }
-  // Skip controllers, which have their own verdict, and games and safety goals, which need not be free of ERROR.
+  // Skip controllers, which get a separate verdict. Also skip control games and the safety goals of controller specs, which
+  // may legitimately reach ERROR.
   for (const CompositeModel &composite : model.composites)
     if (composite.control != ControlKind::None && any_of(model.composites, std::mem_fn(&CompositeModel::hasVerdict)))
       used.insert(composite.name.text);
@@ -118,8 +119,8 @@ static DenseSet<const char *> componentsOfFirstGoal(Lowering &lowering) {
   return places;
 }
 
-/// Lowers all definitions, to find errors even in those that no target needs. Returns false after an error. Does
-/// nothing for LTSA and MTSA models, since those tools compile only what the target needs.
+/// Lowers all definitions, to find errors even in those that no check needs. Returns false after an error. Does nothing for
+/// LTSA and MTSA models, since those tools compile only the system that is checked.
 bool Checker::compileEverything() {
   Activity activity("translating", &lowering.theDiagnostics().sourceManager());
   if (compilesCleanly || lowering.language().ltsa || !lowering.theModel().specs.empty())
@@ -129,9 +130,8 @@ bool Checker::compileEverything() {
   StringSet<> used;
   for (const CompositeModel &composite : model.composites)
     collectUses(*composite.body, used);
-  // Lower the outermost composites first, since that covers the ones nested in them. After an error it does not, and
-  // lowering every level of nesting takes cubic time. So only a few nested composites are then searched for more
-  // errors.
+  // Lower the outermost composites first, which also lowers the composites nested in them unless there is an error. After
+  // an error, try only a few nested composites for further errors, since lowering every level of nesting takes cubic time.
   int retries = 20;
   for (bool isUsed : {false, true})
     for (const DefinitionRef &definition : model.definitions)
@@ -150,7 +150,7 @@ bool Checker::compileEverything() {
 Lowered<Network> Checker::networkOf(std::optional<DefinitionRef> definition) {
   if (!definition)
     return lowering.defaultNetwork();
-  // If the target is itself a property, LTSA checks only its components, and so ignores the modifier.
+  // If the checked composite has the `property` modifier, LTSA checks only its components, and so ignores the modifier.
   if (definition->kind == DefinitionKind::Composite && !lowering.language().ltsa &&
       lowering.theModel().composites[definition->index].modifiers.property) {
     LoweredLts whole = lowering.lts(*definition);
@@ -177,8 +177,8 @@ Lowered<Network> Checker::networkWithProperty(const Question &question, std::opt
   }
   DefinitionRef property = *lowering.theModel().findDefinition(question.property);
   LoweredLts monitor = lowering.property(property, *network);
-  // A deterministic property neither blocks nor moves by itself. Any other could change what priority allows, so the
-  // system is composed first.
+  // A deterministic property neither blocks the system nor moves by itself. A nondeterministic one could change which steps
+  // priority allows, so compose the system first.
   if (monitor && network->priority && !monitor->isDeterministic()) {
     LoweredLts whole = lowering.lts(*definition);
     monitor = whole ? lowering.property(property, network.emplace(networkOfOne(whole))) : whole;
@@ -218,7 +218,7 @@ std::string Checker::limitReason(const Task &task, const Finding &finding) const
   if (finding.limit == Budget::Limit::Cancelled || finding.engine != question.method.engine ||
       options.engines->isOnCluster)
     return reason;
-  // A goal's `using` overrides --method, so the advice must name the right one.
+  // A goal's `using` overrides --method, so the advice must mention whichever of the two chose the method.
   bool isNamedByGoal = question.goal && question.method.isRequired;
   return reason +
          (isNamedByGoal ? ", the goal may need less without `using`" : optionAdvice(", --method=auto may need less"));
@@ -300,7 +300,7 @@ Answer Checker::safetyResult(const Task &task, const Finding &whole, bool isDead
       result.reason = limitReason(task, finding);
     } else {
       result.verdict = Verdict::Holds;
-      // If no component has ERROR, the search ends at the first deadlock, so its counts belong to the deadlock check.
+      // If no component has ERROR, the search ends at the first deadlock, so its statistics belong to the deadlock check.
       result.hasCountsOfOtherGoal =
           search->deadlock && none_of(network.components, [](const Component &c) { return c.lts->hasError(); });
       result.components = finding.proofParts.components;
@@ -570,12 +570,12 @@ CheckKind Checker::kindOf(const Question &question) const {
                                                                                           : CheckKind::Progress;
 }
 
-/// Returns why a system cannot be a side of a comparison, or an empty string. Comparisons work on transition systems,
-/// so they ignore acceptance.
+/// Returns why a system cannot take part in a refinement or simulation check, or an empty string. These checks work on
+/// transition systems, so they ignore accepting states.
 static std::string whyNotCompared(const SystemModel &side, Lowering &lowering) {
   constexpr FeatureSet Compared = FeaturesOfParts | FeatureSet{Feature::Initially, Feature::Bound, Feature::Acceptance};
   std::string why = whyDeclined(featuresOf(side), Compared);
-  if (why.empty()) // Other components could change what this side observes.
+  if (why.empty()) // Other components could change a buffer that this system peeks into.
     why = whyPeeksOutside(side, lowering.theModel());
   return why.empty() ? whyUnbounded(side, lowering) : why;
 }
@@ -641,7 +641,7 @@ void Checker::dispatch(const Question &question, std::optional<DefinitionRef> de
   checkLivenessGoal(question, definition);
 }
 
-/// Passes to the reviewer a safety formula that was decided without a search of its system.
+/// Reviews the answer about a safety formula that a compositional engine has decided without searching the whole system.
 static void reviewUnsearched(Answer &result, const Question &asked, Reviewer &review, Lowering &lowering) {
   Lowered<Network> network = lowering.networkNamed(asked.system);
   if (!network)
@@ -671,7 +671,8 @@ void Checker::checkFromSource(const Question &question, std::optional<Definition
     lowering.theDiagnostics().error(question.range(), toString(finding.takeError()));
     return;
   }
-  // A part of `check S;` falls back to `auto`, because no engine that reads the source handles all of its parts.
+  // If the engine declines one check of a combined goal `check S;`, fall back to `auto`. No engine with Input::Source handles
+  // all of those checks.
   if (!finding && question.method.isRequired && !(question.goal && question.goal->isPart))
     return addUnknown(question, kind, "", engine->refusal(finding.takeError()));
   if (!finding)
@@ -704,7 +705,7 @@ void Checker::checkContract(Question question, std::optional<DefinitionRef> defi
       continue;
     if (options.review && !report->whyVacuous.empty())
       result.setVacuous(report->whyVacuous);
-    // A single premise is the contract itself, and is shown like any search.
+    // If the proof has just one premise, that premise is the contract itself. Report it like an ordinary search.
     if (report->premises.size() == 1 && !report->unmetAssumption) {
       result.statistics = report->premises.front().statistics;
       result.searched = result.verdict != Verdict::Unknown || result.statistics.depth > 0;
@@ -721,8 +722,8 @@ void Checker::fallBack(Question question, std::optional<DefinitionRef> definitio
     results.front().notes.push_back(std::move(why));
 }
 
-/// Sets SafetyAim::impliedByProperties if the task asks about ERROR or a property of the unmodified system. Skips
-/// unreviewed checks, such as the many within a repair.
+/// Sets SafetyAim::impliedByProperties if the task asks about ERROR or a property of the unmodified system. Does nothing
+/// for internal checks whose results no user sees, such as the many within a repair.
 static void noteAsWritten(Task &task, const CheckOptions &options) {
   const Question &question = *task.question;
   bool isPlain = !question.aim || question.aim == Goal::Kind::ErrorFree || question.aim == Goal::Kind::Satisfies;
@@ -745,8 +746,7 @@ void Checker::checkSafetyGoal(const Question &question, std::optional<Definition
     network = isDeadlock ? networkOf(definition) : networkWithProperty(question, definition);
   if (!network && !programs) {
     const LoweringFailure &failure = programs.failure().isLimit() ? programs.failure() : network.failure();
-    // Fall back, so that a goal that names its method is still answered when its components have grown too large for
-    // it.
+    // If the components are too large for the method that the goal names, still answer the goal, with `auto`.
     if (question.goal && question.method.isRequired && failure.hasTooManyStates())
       return fallBack(question, definition, question.method.engine->refusal(createStringError(failure.reason)));
     return addLimit(question, failure);
@@ -779,7 +779,7 @@ void Checker::checkDefaults(const Question &question, std::optional<DefinitionRe
         definition->kind == DefinitionKind::Composite ? model.composites[definition->index].name.range : SMRange();
     lowering.theDiagnostics().error(where, "'" + question.system + "' is composed of nothing");
   };
-  // DEFAULT omits the library components that nobody calls, so it may be empty.
+  // The implicit composition DEFAULT omits library components that are never called, so it may be empty.
   if (const SystemModel *system = definition ? nullptr : model.findSystem(question.system);
       system && system->leaves.empty())
     return reportEmpty();

@@ -22,7 +22,7 @@ struct NamesOfSide : ValueNames {
   SetVector<LabelId> actions = {}; ///< The labels that are not followed by arguments or a message.
 
   bool has(LabelId label) const { return signatures.contains(label) || actions.contains(label); }
-  /// Whether the label names a message of this side that fails before its values are computed, such as `c.undefined`.
+  /// Whether the label is that of a message whose values could not be computed, such as `c.undefined`.
   bool isFailedMessage(LabelId label) const {
     std::optional<ChannelNames::Suffix> suffix = channels->suffixOf(label);
     return suffix && suffix->isFailedMessage();
@@ -43,8 +43,8 @@ static bool isVisible(LabelId rule, const ProgramSystem &programs) {
   return rule != LabelTable::Tau && programs.visible(rule) != LabelTable::Tau;
 }
 
-/// Returns the actions that a system does without arguments. A component that only synchronizes with another's step
-/// with arguments does not count.
+/// Returns the actions that a system does without arguments. An action is left out if it only synchronizes with another
+/// component's step that has arguments.
 static DenseSet<LabelId> bareActionsOf(const ProgramSystem &programs) {
   DenseMap<LabelId, const Program *> ownerOfRule;
   for (const Program &program : programs.components)
@@ -89,8 +89,8 @@ static bool isWholeNumber(DataType type) {
   return type.is(DataType::Kind::Int) || type.is(DataType::Kind::Range) || type.is(DataType::Kind::Bits);
 }
 
-/// Whether equal labels mean equal values, and a specification on the right recognizes each label of the left as a
-/// value. Neither holds for reals, since a decimal point looks like the dot between two values.
+/// Whether values of the two types can be compared by their labels: equal labels mean equal values, and a specification
+/// on the right knows each enumeration member of the left. False for reals, since `1.5` looks like the two values 1 and 5.
 static bool areSpelledAlike(DataType left, DataType right, ComparisonKind kind) {
   if (left.isEnum() && right.isEnum())
     return kind != ComparisonKind::Specification ||
@@ -99,7 +99,7 @@ static bool areSpelledAlike(DataType left, DataType right, ComparisonKind kind) 
          (left == right && none_of(left.scalars(), [](DataType type) { return type.is(DataType::Kind::Real); }));
 }
 
-/// Returns the first name that has a signature on the left and one on the right that fail `areAlike`.
+/// Returns the first name whose signatures in the two systems do not satisfy `areAlike`.
 static std::optional<LabelId>
 findNameSpelledUnlike(const ValueNames &left, const ValueNames &right,
                       function_ref<bool(const LabelSignature &, const LabelSignature &)> areAlike) {
@@ -129,7 +129,7 @@ static bool isTruthValue(const PathPart &part) {
   return part.text() == "true" || part.text() == "false";
 }
 
-/// Whether the label parts after a name spell exactly one value of the signature.
+/// Whether the parts of a label after its name denote exactly one value of the signature, as `1.true` does for (int, bool).
 static bool spellValue(LabelPath parts, const LabelSignature &signature) {
   return std::ranges::equal(parts, scalarsIn(signature), [](const PathPart &part, DataType type) {
     return type.isEnum()                 ? type.find(part.text()).has_value()
@@ -149,8 +149,9 @@ static bool resembleValues(LabelPath parts, const LabelSignature &signature, boo
   return true;
 }
 
-/// Describes a label that only `side` has, and that resembles a value of one of the other side's names without being
-/// one. A label that is itself followed by values is never such a value. Returns an empty string if there is none.
+/// Describes a label of `side` that `other` lacks, and that looks like a value of one of `other`'s names but is none, such
+/// as `pay.1.2` if `pay` has one argument there. A name that has values of its own never counts as a value. Returns an empty
+/// string if there is no such label.
 static std::string whyLabelIsNoValue(const NamesOfSide &side, const NamesOfSide &other, const LabelTable &labels) {
   for (LabelId label : side.all()) {
     bool isPlain = !side.signatures.contains(label);
@@ -183,8 +184,8 @@ static std::string whyValuesMayBeMissed(const NamesOfSide &left, const NamesOfSi
 // The steps whose labels change
 //===----------------------------------------------------------------------===//
 
-/// Returns the names that are followed by values on this side. Adds its other labels that begin with a step's name to
-/// `nonValueLabels`.
+/// Returns the names that are followed by values in the labels of `side`. Labels that continue a step's name with something
+/// else, such as `pay.done`, are added to `nonValueLabels`.
 static DenseSet<LabelId> namesWithValues(const NamesOfSide &side, const NamesOfSide &other, const LabelTable &labels,
                                          DenseSet<LabelId> &nonValueLabels) {
   DenseSet<LabelId> names;
@@ -230,7 +231,7 @@ static Lowered<ComparedSteps> comparedSteps(const NamesOfSide &left, const Names
     return steps;
   };
   named.stepsToStripRight = meetingBareNames(right, left, valuesOnLeft);
-  if (kind != ComparisonKind::Specification) // The bare name of a specification matches all values anyway.
+  if (kind != ComparisonKind::Specification) // In a specification, a name without values matches all values anyway.
     named.stepsToStripLeft = meetingBareNames(left, right, valuesOnRight);
   named.whyInexact = whyValuesMayBeMissed(left, right, kind, labels);
   return named;

@@ -9,12 +9,14 @@
 
 namespace tenon {
 
-/// Describes how the labels of two compared systems (the *sides*) must change before their values can be compared.
+/// Describes how the labels of two compared systems (the left and right *side*) must change, so that the arguments of their
+/// steps can be compared.
 struct ComparedSteps {
-  /// For each side, the visible step names whose labels lack their arguments, although the other side has values for
-  /// the same name.
+  /// For each side, the visible steps whose arguments must be added to their labels (`pay` becomes `pay.1`), because the
+  /// other side has values after the same name.
   llvm::DenseSet<LabelId> left, right;
-  /// The reverse: these steps have their arguments in their labels, and the other side has only the bare name.
+  /// For each side, the steps whose arguments must be removed from their labels (`pay.1` becomes `pay`), because the other
+  /// side has the name only without values.
   llvm::DenseSet<LabelId> stepsToStripLeft = {}, stepsToStripRight = {};
   /// The labels that start with a step's name but continue with something other than its arguments, such as `pay.done`.
   llvm::DenseSet<LabelId> nonValueLabels = {};
@@ -24,17 +26,18 @@ struct ComparedSteps {
   bool empty() const { return left.empty() && right.empty() && stepsToStripLeft.empty() && stepsToStripRight.empty(); }
   /// Returns the behavior with the arguments removed from the labels of these steps.
   Lts withoutArguments(Lts behavior, const llvm::DenseSet<LabelId> &steps) const;
-  /// Adds all `occurring` values of the right side's steps to its alphabet, including those that it never uses.
+  /// Adds to the alphabet each label in `occurring` that is one of `stepsToExtendRight` with arguments, such as `pay.1`,
+  /// even if the behavior never uses that label.
   Lts withValuesInAlphabet(Lts behavior, const Alphabet &occurring) const;
 
 private:
-  /// Returns the step among `steps` of which the label is a value, if any.
+  /// Returns the step in `steps` such that `label` is that step with arguments, if any. For `pay.1`, that is `pay`.
   std::optional<LabelId> stepOf(LabelId label, const llvm::DenseSet<LabelId> &steps, const LabelTable &labels) const;
 };
 
-/// Determines which step arguments a comparison counts. Values count only if both sides spell them alike, and otherwise
-/// `whyInexact` is set. This lowers the sides only if one has values, and visits no state. It fails if a side cannot be
-/// lowered, if equal values could have different labels, or if just one side has a name both with and without values.
+/// Determines which step arguments a comparison of two systems takes into account. Sets `whyInexact` unless both systems
+/// write values in labels the same way. Lowers the systems only if one has values, and visits no state. Fails if a system
+/// cannot be lowered, if equal values could have different labels, or if just one has a name both with and without values.
 Lowered<ComparedSteps> comparedSteps(const ComparedSystem &left, const ComparedSystem &right, ComparisonKind kind);
 
 } // namespace tenon

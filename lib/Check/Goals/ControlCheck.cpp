@@ -15,8 +15,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Returns a function that maps a state of the plant to the names of its components' local processes, such as
-/// `LEVEL_3`. That function returns nothing unless all of them have names.
+/// Returns a function that maps a state of the plant to the names of the local processes that its components are in, such
+/// as `LEVEL_3`. That function returns an empty list if some component's state has no name.
 static auto localsOfPlant(const Network &plant, Lowering &lowering) {
   constexpr StateId MaxNamedStates = 10'000;
   std::vector<std::vector<std::string>> names;
@@ -68,8 +68,8 @@ static void reportController(const ControlTask &task, Lowering &lowering, uint64
 
 namespace {
 
-/// Unfolds the beginning of a play into a tree. A position that is reached repeatedly is shown once, and then referred
-/// to by a number.
+/// Unfolds the beginning of the environment's winning strategy into a tree. A position that is reached repeatedly is shown
+/// once, and then referred to by a number.
 class PlayUnfolder {
 public:
   PlayUnfolder(const CounterStrategy &play, const ControlProblem &problem)
@@ -156,7 +156,7 @@ static Answer openControlQuestion(const CompositeModel &composite) {
   return result;
 }
 
-/// Certifies a solution. Returns why it cannot be trusted, or an empty string if it is certified.
+/// Certifies the result of controller synthesis. Returns why it cannot be trusted, or an empty string if it is certified.
 static std::string doubtAbout(const ControlTask &task, unsigned jobs, const Budget &budget) {
   const Synthesis &solution = *task.solution;
   if (solution.controller) {

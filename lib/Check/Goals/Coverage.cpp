@@ -43,7 +43,8 @@ public:
 private:
   void listDefinitions(const SystemModel &system);
   void skip(StringRef definition);
-  /// Returns why the search is incomplete. Empty if it has seen all states, or if no gaps remain.
+  /// Explores the system and records the code that runs. Returns why the search is incomplete, or an empty string if it has
+  /// seen all states or covered all code.
   std::string search(const SystemModel &system, const Network *prioritized);
   void note(const reference::Step &step);
   std::vector<Coverage::Gap> gaps() const;
@@ -171,8 +172,8 @@ std::vector<Coverage::Gap> CoverageSearch::gaps() const {
 }
 
 Coverage CoverageSearch::finish() {
-  // Skip each process that another one runs in sequence. Its states are merged into the caller's, and have no source
-  // positions.
+  // Exclude each process that is called sequentially, like `P` in `P;Q`. Its states are merged into those of the caller, and
+  // have no source positions.
   for (size_t before = SIZE_MAX; std::exchange(before, skipped.size()) != skipped.size();)
     for (const ast::Definition *definition : model.source.definitions) {
       const auto *process = dyn_cast<ast::ProcessDefinition>(definition);

@@ -12,11 +12,11 @@
 
 namespace tenon {
 
-/// The source positions at which something has run.
+/// The start positions, in the source text, of the statements and actions that have been executed.
 using CoveredPositions = std::set<const char *>;
 
 /// Returns the coverage gaps of a process, component or function, without line numbers. A top-level function that never
-/// ran has none, since constants and conditions may use it. The time is O(size of the definition × log places).
+/// ran has none, since constants and conditions may use it. The time is O(size of the definition × log covered positions).
 std::vector<Coverage::Gap> gapsOf(const ast::Definition &definition, const CoveredPositions &places);
 
 /// Adds the names of the processes that a process runs in sequence, as in `P;Q`.

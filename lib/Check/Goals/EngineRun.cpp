@@ -85,13 +85,13 @@ void EngineRun::run(bool canWait) {
         [&](const ErrorInfoBase &error) { hindrance = error.message(); });
   });
   if (result) {
-    result->notes.clear(); // The notes describe a technique that the user has not asked about.
+    result->notes.clear(); // Drop the notes of a secondary engine, since they describe a technique that the user has not asked for.
     result->input = input;
   }
   lock.lock();
   --turnSync.runningCount;
   seconds += sinceResumed.seconds();
-  // A result that was found after the allowance was used up does not count yet.
+  // If the engine has exceeded its allowed work, discard the result. The engine is restarted in a later turn.
   state = spent > allowance ? State::Waiting : State::Ended;
   if (hasEnded()) {
     finding = std::move(result);

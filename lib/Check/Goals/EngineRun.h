@@ -20,8 +20,8 @@ struct TurnSync {
   unsigned runningCount = 0;        ///< The number of engines that are running and not paused.
 };
 
-/// One run of an engine, divided into turns. Between turns it waits inside Budget::spend(), so it keeps its state. If
-/// no thread can be started, it instead restarts whenever its allowance has doubled.
+/// One execution of an engine, divided into turns. Between turns, the engine's thread waits inside Budget::spend(), and so
+/// keeps its state. If no thread can be started, the engine instead restarts whenever its total allowed work has doubled.
 class EngineRun {
 public:
   /// The engine stops with Limit::Memory when the whole process uses more than `share` of the memory.
@@ -44,13 +44,13 @@ public:
 
   const Turn turn;
   const Task task;
-  /// Owns the system that `task` points to, if it was built for the schedule.
+  /// Owns the system that `task` points to, if the scheduler has built or copied that system for this engine.
   Finding::DerivedSystem input;
   std::function<void()> prepare; ///< If set, resume() calls this before the first turn.
   SearchProgress progress;
   double seconds = 0;             ///< The total time of the engine's turns, for the log.
-  std::optional<Finding> finding; ///< Set when the engine ends, unless it met an obstacle.
-  std::string obstacle;           ///< The obstacle that the engine met, if any.
+  std::optional<Finding> finding; ///< Set when the engine ends, unless it has declined the task.
+  std::string obstacle; ///< Why the engine has declined the task while running. Empty if it has not.
   std::string internalError;      ///< The message of the engine's InternalError, if any.
 
 private:

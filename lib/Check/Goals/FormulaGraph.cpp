@@ -64,8 +64,8 @@ bool FormulaExplorer::allowsPasses() {
   return *ignoresOthers;
 }
 
-/// Whether a partial graph has a violation. Returns false for a formula that depends on steps that it does not name,
-/// since a prefix may then look bad only because the part lacks its continuations.
+/// Whether a partial state graph violates the formula. Returns false if the formula depends on steps that it does not name,
+/// since a prefix may then look bad only because its continuations have not been explored.
 bool FormulaExplorer::hasViolation(const LivenessSystem &part) {
   if (!allowsPasses())
     return false;
@@ -82,16 +82,16 @@ bool FormulaExplorer::hasViolation(const LivenessSystem &part) {
 Lowered<LivenessSystem> FormulaExplorer::growingGraph() {
   auto isViolated = [this](const LivenessSystem &part) { return hasViolation(part); };
   return graphFor(question, view, lowering, options, isViolated, [&](const LivenessSystem &reduced) {
-    // Omit the graph if there are no conditions. It could add an `X` for the initial choice, a step that the reductions
-    // keep anyway.
+    // Pass no graph if the formula has no state predicates. With a graph, FormulaOverValues could prefix `X` to skip the choice
+    // of initial values, which is needless here because the reductions keep that step.
     FormulaOverValues known(formula, reduced.network, view.conditions.empty() ? nullptr : reduced.graph.get(),
                             lowering);
     return dependsOnOtherSteps({known.model, *known.formula}, reduced.network, budget) == false;
   });
 }
 
-/// Searches for a violation on the fly, and returns the part of the graph that contains it. Without a violation, the
-/// part is a single placeholder state, but its alphabet still lists the system's actions.
+/// Searches for a violation on the fly, and returns the subgraph that contains it. Without a violation, the result has a
+/// single placeholder state, but its alphabet still lists the system's actions.
 Lowered<LivenessSystem> FormulaExplorer::searchOnTheFly(const TemporalFormula &asked, RunSearch &search) {
   GraphOptions own = view;
   if (allowsPasses())
@@ -127,7 +127,6 @@ bool FormulaExplorer::mayBeVacuous(const LivenessSystem &part) {
 }
 
 Lowered<LivenessSystem> FormulaExplorer::run() {
-  // Building this many states costs about as much as running the reduction passes.
   constexpr uint64_t FewStates = uint64_t(1) << 11;
   const SystemModel &system = *lowering.theModel().findSystem(question.system);
   bool needsGraph = system.hasBound() || view.crashesAreSpurious || any_of(system.leaves, [](const SystemLeaf &leaf) {
@@ -143,7 +142,7 @@ Lowered<LivenessSystem> FormulaExplorer::run() {
   if (!part)
     return part;
   if (search.isFound) {
-    // Prefer the whole graph if it is small. It has shorter counterexamples, and a diagnosis can follow them in it.
+    // Prefer the whole graph if it is small. It has shorter counterexamples, and the diagnosis of a violation can explore it.
     Lowered<LivenessSystem> whole = wholeGraph(opening);
     part->searched = search.statistics;
     return whole ? whole : part;

@@ -1,4 +1,4 @@
-//===- FormulaOverSteps.cpp - A formula for steps that are not known yet --===//
+//===- FormulaOverSteps.cpp - A formula over abstract step labels ---------===//
 
 #include "FormulaOverSteps.h"
 
@@ -92,8 +92,8 @@ bool ignoresOtherSteps(const Model &model, const TemporalFormula &formula, const
   glance.inherit(budget);
   glance.limitWork(Schedule().breakEvenWork);
   return all_of(conjunctsOf(formula), [&](const TemporalFormula &conjunct) {
-    // A formula with conditions first observes the initial state, so unnamed steps only stutter. That cannot matter
-    // without actions or `X`.
+    // A formula with state predicates first observes the initial state, so steps that it does not name only repeat a state
+    // (stutter). Stuttering cannot affect a formula without actions or `X`.
     size_t conditions = FormulaOverSteps(model, conjunct).conditions.size();
     if (conditions != 0 && !speaksOfSteps(&conjunct))
       return true;

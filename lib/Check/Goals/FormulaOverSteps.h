@@ -1,4 +1,4 @@
-//===- FormulaOverSteps.h - A formula for steps that are not known yet ----===//
+//===- FormulaOverSteps.h - A formula over abstract step labels -----------===//
 
 #ifndef TENON_LIB_CHECK_GOALS_FORMULAOVERSTEPS_H
 #define TENON_LIB_CHECK_GOALS_FORMULAOVERSTEPS_H
@@ -7,12 +7,12 @@
 
 namespace tenon {
 
-/// A formula rewritten over abstract labels, one for each kind of step that it can distinguish in any system. Unlike
-/// FormulaOverValues, it needs no state graph.
+/// A formula rewritten over abstract labels: one for each class of steps that the formula can distinguish, such as `c.1` and
+/// any other value of `c`. Unlike FormulaOverValues, it needs no state graph.
 class FormulaOverSteps {
 public:
-  /// Each fluent with a condition gets one label that starts it and one that ends it. With `combines`, there is also a
-  /// label for each kind of step with each valuation of the conditions, so there must be few of these.
+  /// Each fluent that is defined by a state predicate gets one label that starts it and one that ends it. With `combines`, each
+  /// class of steps also gets a label for each valuation of the predicates, so there must be few predicates.
   FormulaOverSteps(const Model &source, const TemporalFormula &written, bool combines = false);
 
   /// Returns the abstract label of a step, or tau if the formula does not name the step.
@@ -22,7 +22,7 @@ public:
 
   Model model{std::make_shared<LabelTable>()};
   TemporalFormulaRef formula;
-  std::vector<uint32_t> conditions; ///< The fluents that have a condition, in the order of fluentsOf().
+  std::vector<uint32_t> conditions; ///< The fluents that are defined by a state predicate, in the order of fluentsOf().
 
 private:
   LabelId addLabel(VisibleStepLabel step);
@@ -34,7 +34,7 @@ private:
   unsigned labelCount = 0;
 };
 
-/// Whether the formula is invariant under steps that it does not name and that change none of its conditions.
+/// Whether the formula's truth is unaffected by steps that it does not name and that change none of its state predicates.
 /// Conservatively returns false if that cannot be decided quickly.
 bool ignoresOtherSteps(const Model &model, const TemporalFormula &formula, const Budget &budget);
 

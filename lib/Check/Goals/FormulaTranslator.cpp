@@ -40,7 +40,7 @@ private:
 
   const StepAlphabet &steps;
   LazyProduct product;
-  std::vector<Letter> letters; ///< The letter of each action of the product.
+  std::vector<Letter> letters; ///< The formula's letter for each action of the product.
   std::vector<BitVector> valuations;
   DenseMap<BitVector, uint32_t> numbers;
   DenseSet<std::pair<StateId, uint32_t>> seen;
@@ -92,8 +92,8 @@ static std::unique_ptr<FluentValuations> valuationsOfProjection(const Network &n
   return ValuationSearch(projection.network, steps, budget).advance(work);
 }
 
-/// Calls `translate` while searching for the reachable valuations. If the search ends first, aborts that call and makes
-/// another, which can use them.
+/// Calls `translate`, interleaved with a search for the reachable fluent valuations. If the search ends first, aborts the
+/// translation and calls `translate` again, so that it can use the valuations.
 void FormulaTranslator::raceWithValuationSearch(function_ref<void(const Budget &)> translate) {
   StepAlphabet steps(model, formula, &occurring);
   if (!reachableValuations && steps.trackedCount() > 1 && !network.components.empty()) {
@@ -140,8 +140,8 @@ std::optional<BuchiAutomaton> FormulaTranslator::adaptToFairness(std::optional<B
   return bad && !bad->isEmpty() && choice == Choice::Fair ? limitDeterministic(*bad, budget) : std::move(bad);
 }
 
-/// The automaton accepts runs with unreachable valuations, because an empty automaton would mean that the formula holds
-/// in every system.
+/// The automaton also accepts runs with unreachable fluent valuations. Otherwise it could be empty for this network alone,
+/// and callers take an empty automaton to mean that the formula holds in every system.
 std::optional<BuchiAutomaton> FormulaTranslator::violations(Choice choice) {
   return adaptToFairness(automaton(/*negate=*/true, /*acceptsStrays=*/true), choice);
 }

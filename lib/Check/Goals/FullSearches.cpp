@@ -16,8 +16,8 @@ static bool needsAllStates(const Task &task) {
          (task.question->aim == Goal::Kind::Reaches) == (task.question->expectation == Expectation::Violated);
 }
 
-/// Returns a key for the state space of a task: two searches with equal keys store the same states. The property can
-/// add states of its own, or keep more variables live.
+/// Returns a key for the state space of a task: two searches with equal keys store the same states. `withProperty` includes
+/// the property, which can add monitor states or keep more variables live.
 static std::string statesSearchedBy(const Task &task, bool withProperty) {
   const Question &question = *task.question;
   if (!task.programs)
@@ -46,7 +46,8 @@ static Finding decideKeepingViolation(Task task, const EngineTable &engines, con
   auto *evidence = std::get_if<ProgramEvidence>(&finding.found);
   if (!isViolated || !evidence || evidence->verdict != Verdict::Unknown)
     return finding;
-  // Stay undecided if only a turn or a short preliminary search has ended, since those are repeated with more work.
+  // Keep the verdict Unknown if only a background turn or a short preliminary search has hit its limit, since the check is
+  // then repeated with more work.
   Budget::Limit limit = budget.exceeded();
   if (limit == Budget::Limit::States || (limit == Budget::Limit::None && task.maxStates != 0))
     return finding;

@@ -26,7 +26,8 @@ bool impliesErrorCheck(const Question &question, Lowering &lowering) {
       diagnostics.allows(Warning::UncheckedError, {}))
     return false;
   return none_of(goals, [&](const Goal *goal) {
-    // A goal that will not be answered counts only if it expects a violation that ERROR can cause, as in `refines`.
+    // If the user's question replaces the file's goals, they are not answered. One of them then suppresses the implicit check only if it expects a violation
+    // that ERROR can cause, as in `refines`.
     bool isToFail = goal->expectation == Goal::Expectation::Violated;
     return ((question.goal || isToFail) && asksForSafety(goal->kind, goal->property.text, model)) ||
            (isToFail && goal->kind == Goal::Kind::Refines) ||

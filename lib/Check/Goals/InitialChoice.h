@@ -2,7 +2,7 @@
 //
 // A transition system has one initial state, so it needs a silent step to choose the values of variables without an
 // initializer. That step does not exist in the source. A state graph takes it once, before all other steps. A formula
-// with conditions observes the initial state at that step, and any other formula has to skip it.
+// with state predicates sees the initial state at that step, and any other formula has to skip the step.
 //
 //===----------------------------------------------------------------------===//
 

@@ -23,10 +23,10 @@ static bool addsStates(const Monitor &monitor) {
   return monitor.program.locations.size() > 1;
 }
 
-/// Caches what long searches have proved about one system. A small system is instead searched again for each goal, so
-/// that each goal has its own counts and invariant.
+/// Caches what long searches have proved about one system. A small system is instead searched again for each goal, so that
+/// each goal has its own statistics and invariant.
 struct Checker::SystemProofs {
-  /// The engines and the method that found these proofs. A question with other ones discards the cache.
+  /// The engine table and the method that found these proofs. A question with a different table or method discards the cache.
   std::shared_ptr<const EngineTable> engines;
   const Engine *method = nullptr;
   std::optional<Finding> noError = {}, noDeadlock = {};
@@ -34,7 +34,8 @@ struct Checker::SystemProofs {
   StringSet<> violated{};  ///< The properties known to be violated. They would end a joint search early.
   bool hasGivenUp = false; ///< True if a joint search has failed, so that each goal is searched by itself.
 
-  /// Keeps the finding of a task if it is the proof of a long search. It also proves the questions in `watching`.
+  /// Caches the finding of a task if it is a proof that took a long search. It is also cached as the proof of the questions in
+  /// `watching`, whose monitors took part in that search.
   void keep(Finding finding, const Task &task, ArrayRef<const Question *> watching) {
     auto *evidence = std::get_if<ProgramEvidence>(&finding.found);
     if (finding.verdict() != Verdict::Holds || !evidence || evidence->invariant || evidence->hasFewStates)
@@ -92,7 +93,7 @@ Checker::LaterGoals Checker::laterGoals(const Task &task, const SystemProofs &pr
   return later;
 }
 
-/// Whether the network of the question has the same answer as its programs.
+/// Whether the question can be lowered to a network of LTSs that has the same verdict as its programs.
 static bool hasEqualNetwork(const Question &question, const ProgramSystem &system, Lowering &lowering) {
   const Model &model = lowering.theModel();
   bool isProcess =
@@ -166,15 +167,15 @@ Finding Checker::decideJointly(const Task &task, StringRef variant) {
 std::optional<Finding> Checker::decideWithLaterGoals(const Task &task, SystemProofs &proofs) {
   constexpr uint64_t FewStates = 20'000;
   const Engine *named = task.question->method.engine, *search = options.engines->explicitStateEngine();
-  // Threads usually keep an `int` within small bounds, so the explicit-state search handles them despite its objection.
+  // The explicit-state search declines unbounded integers. Use it for threads anyway, whose integers usually stay small.
   bool hasFewNumbers = hasThreads(*task.programs) && FiniteStates::canEnumerate(*task.programs);
   if (task.question->expectation == Expectation::Violated || proofs.violated.contains(task.question->property) ||
       !search || !(search->whyUnsupported(task).empty() || hasFewNumbers) ||
       (named && named != &options.engines->direct() && named->input != Engine::Input::Programs))
     return std::nullopt;
 
-  // Look for only one later monitor, since every goal of a small system gets here and must not lower them all. A later
-  // deadlock goal matters only with a bound, because otherwise every search detects deadlocks anyway.
+  // Lower at most one later monitor here, since every goal of a small system runs this test. A later deadlock goal needs a
+  // joint search only if the system has a `bound`, because otherwise every search detects deadlocks anyway.
   if (LaterGoals first = laterGoals(task, proofs, 1);
       first.monitors.empty() && !(first.hasDeadlock && task.programs->bound))
     return std::nullopt;
@@ -196,8 +197,8 @@ std::optional<Finding> Checker::decideWithLaterGoals(const Task &task, SystemPro
   return finding;
 }
 
-/// Returns the indices of the monitors that may have caused a violation of their product. Empty if the system itself
-/// has failed.
+/// Given a violation of the product of the monitors, returns the indices of the monitors that may have caused it. Empty if
+/// the system itself has reached ERROR or a deadlock.
 static SmallVector<size_t, 2> suspectsOf(const Finding &finding, ArrayRef<Monitor> monitors) {
   const std::optional<Run> &run = std::get<ProgramEvidence>(finding.found).counterexample;
   if (monitors.empty() || !run || run->trace.empty())
@@ -233,8 +234,8 @@ std::optional<Finding> Checker::searchJointly(const Task &task, LaterGoals &late
   agenda->setCoveredQuestions(later.questions);
   Finding finding = decide(joint);
 
-  // Another engine has answered only the current goal: it got that goal's network, or looked for deadlock without the
-  // monitors.
+  // A secondary engine has answered only the current goal. It either got the network for that goal alone, or looked for
+  // deadlock without the monitors.
   if (finding.input.network || (finding.input.programs && aim.wantDeadlock))
     return finding;
 
@@ -253,8 +254,8 @@ std::optional<Finding> Checker::searchJointly(const Task &task, LaterGoals &late
   }
 
   bool hasForeignStates = any_of(later.monitors, addsStates);
-  // Give up if the memory ran out, unless the later monitors have multiplied the states. Then a search for one goal may
-  // still fit.
+  // If memory ran out, a search for the current goal alone would run out too, so return Unknown. The exception is if the
+  // later monitors have multiplied the states.
   if (finding.cost.statesInMemory != 0 && !hasForeignStates && finding.verdict() == Verdict::Unknown) {
     proofs.hasGivenUp = true;
     return finding;

@@ -35,8 +35,8 @@ Answer Checker::programResult(const Task &task, const Finding &finding, std::opt
   const SystemModel &data = *lowering.theModel().findSystem(question.system);
   bool isDeadlock = task.safety().wantDeadlock;
   uint64_t few = options.engines->schedule().smallSystemStates;
-  // The direct method shows labels even if only the whole system is small, and its components are not. The work is
-  // limited, since a component may have a label for each value of a container.
+  // With the direct method, convert to labels even if the components are large in isolation, provided that the whole system
+  // is small. Limit the work, since a component may have a label for each value of a container.
   constexpr Work MostWorkOfParts = 200 * WorkPerMillisecond;
   auto isSmall = [&] {
     if (hasLongLists(task.programs->variables) && staysWhole(data.name, lowering, few))

@@ -60,10 +60,11 @@ bool allowsSomeAction(const ComparedSystem &side) {
 
 namespace {
 
-/// A breadth-first search of the pairs of a state of the guide and one of the network.
+/// Explores the states of a large network that the traces of a small LTS (the *guide*) reach, by a breadth-first search of
+/// pairs of their states.
 class GuidedSearch {
 public:
-  /// Fills in the transitions of a state, with the actions of the alphabet. Returns false on failure.
+  /// Computes the transitions of a network state, as actions of the search's alphabet. Returns false on failure.
   using Expander = function_ref<bool(StateId, std::vector<Transition> &)>;
 
   GuidedSearch(const Alphabet &alphabet, Expander expander, const Lts &leader, const Budget &budget)
@@ -89,7 +90,7 @@ public:
 private:
   static constexpr Work WorkOfStep = 50;
 
-  /// Adds a pair to the worklist, unless the network is in ERROR. So no pair equals a reserved key of the set.
+  /// Adds a pair of states to the worklist, unless the network is in ERROR. Skipping ERROR also avoids DenseSet's reserved keys.
   void visit(StateId lead, StateId state) {
     meter.count(WorkOfStep);
     if (state != ErrorState)
@@ -135,7 +136,7 @@ private:
   Expander rowOf;
   LtsBuilder part;
   WorkMeter meter;
-  /// Maps each action of the guide to the part's action with the same label, or to tau if there is none.
+  /// Maps each action of the guide to the network's action with the same label, or to tau if there is none.
   std::vector<Action> sharedActions;
   DenseMap<StateId, std::vector<Transition>> rows;
   SetVector<std::pair<StateId, StateId>> pairs;
@@ -159,7 +160,7 @@ std::optional<Lts> partReachedBy(const Network &network, const Lts &guide, const
   return GuidedSearch(alphabet, expand, guide, budget).run(network.name);
 }
 
-/// Like partReachedBy(), but uses the steps of programs. Returns nullopt if a step has too many values.
+/// Like subgraphReachedByTraces(), but computes successors from programs. Returns nullopt if a step has too many values.
 static std::optional<Lts> partOfPrograms(const ComparedSystem &side, const Alphabet &alphabet, const Lts &guide) {
   std::unique_ptr<StateSpace> space = spaceOf(side.name, side.lowering, {});
   if (!space)
@@ -177,7 +178,8 @@ std::optional<Lts> specificationReachedBy(const ComparedSystem &specification, c
                                           const ChannelNames &channels, uint64_t few) {
   Lowering &lowering = specification.lowering;
   std::optional<Alphabet> watched = specificationAlphabet(specification.name, system.alphabet(), lowering);
-  // Give up if a label stands for all values of a channel, since only the composed specification expands such labels.
+  // Give up if the specification names a channel without a value, like `c` for all of `c.0`, `c.1`, …. Such labels are expanded
+  // only when the specification is composed.
   if (!watched || channels.expandChannels(watched->labels(), system.alphabet()) != watched->labels())
     return std::nullopt;
   if (const SystemModel *data = lowering.theModel().findSystem(specification.name);

@@ -35,7 +35,7 @@ namespace tenon {
 static constexpr const char *ReachesError =
     "no violation was found, but the system can reach ERROR; `check errorfree` shows how";
 
-/// Returns the system as liveness checks observe it. LTSA ignores the target's outermost hiding, so its mode does too.
+/// In LTSA mode, removes the outermost hiding from the system, because LTSA ignores that hiding in liveness checks.
 static LivenessSystem watched(LivenessSystem system, const LanguageOptions &language) {
   if (language.ltsa)
     system.network.hiding.reset();
@@ -78,8 +78,8 @@ static ProgressSearch violatedBy(const SafetySearch &faults, size_t requirementC
   return search;
 }
 
-/// Returns the actions that the default progress test requires to recur. In a protocol, messages and calls are exempt,
-/// since nobody expects all their values to occur. Bounded actions are exempt too, unless there is a deadlock.
+/// Returns the actions that the default progress test requires to recur. If usesProtocolFeatures(), messages and calls are
+/// exempt, since nobody expects all their values to occur. So are finitelyOccurringActions(), unless there is a deadlock.
 static std::vector<LabelId> recurringByDefault(StringRef name, const Alphabet &occurring, bool hasDeadlock,
                                                Lowering &lowering) {
   std::vector<LabelId> labels = occurring.labels();
@@ -117,7 +117,8 @@ static std::vector<ProgressRequirement> requirementsOf(ArrayRef<const ProgressTe
   return requirements;
 }
 
-/// Adds a note if the user named a method other than the direct one, which alone implements this search.
+/// Adds a note that the user's method was not used, unless it is the direct one. Only the direct engine supports bounds and
+/// spurious wakeups in liveness checks.
 static void noteDirectSearch(Finding &finding, const Engine *method, const EngineTable &engines) {
   if (method && method != &engines.direct())
     finding.notes.push_back(method->refusal(createStringError("it does not know of bounds and spurious wakeups")));
@@ -176,8 +177,8 @@ void Checker::checkProgress(const Question &question, const LivenessSystem &whol
     method = nullptr;
   if (isExplored && !hasDeadlock)
     method = direct;
-  // Limit the default test if the safety search did not explore the whole product, since nobody has asked for that
-  // test.
+  // The user has not asked for the default progress test. So limit its states, unless the safety search has already explored
+  // the whole product.
   constexpr uint64_t PatientStates = uint64_t(1) << 20;
   task.maxStates = tests.empty() && !isExplored ? PatientStates : 0;
   Finding finding =
@@ -287,7 +288,7 @@ Answer Checker::progressResult(const LivenessSystem &system, const ProgressRequi
 // Temporal formulas
 //===----------------------------------------------------------------------===//
 
-/// If an obstacle has prevented the certificate, adds a note on it to the answer and returns true.
+/// If an unsupported feature has prevented certification, adds a note about it to the answer and returns true.
 static bool notesObstacle(Answer &result, const FormulaCertificate &certificate) {
   if (!certificate.obstacle.empty())
     result.notes.push_back("not certified: " + certificate.obstacle.str());
@@ -302,7 +303,7 @@ void Checker::explainViolation(Answer &result, const LivenessSystem &system, con
     if (auto found = certificateOfViolation(system.network, question, run, lowering.theBudget());
         !notesObstacle(result, found))
       setCertified(result, found.result);
-  // Unroll the cycle twice and describe the second iteration, from which on the values of fluents repeat.
+  // Unroll the cycle twice and describe the second iteration, because the values of fluents are periodic only from there on.
   std::vector<LabelId> labels;
   for (const Step &step : concat<const Step>(run.prefix.steps, run.cycle, run.cycle))
     labels.push_back(step.label);
@@ -326,7 +327,7 @@ void Checker::explainViolation(Answer &result, const LivenessSystem &system, con
   system.removeArtificialSteps(counterexample);
 }
 
-/// Returns the conditions of a formula's fluents, or nullopt if the system lacks a variable that they name.
+/// Returns the state predicates that define a formula's fluents, or nullopt if the system lacks a variable that they name.
 static std::optional<std::vector<ir::ExprRef>> conditionsOf(const TemporalFormula &formula, StringRef system,
                                                             const Model &model, DiagnosticEngine &diagnostics) {
   std::vector<ir::ExprRef> conditions;
@@ -345,15 +346,15 @@ static std::optional<std::vector<ir::ExprRef>> conditionsOf(const TemporalFormul
   return conditions;
 }
 
-/// Whether the graph is too large for the reference interpreter. When certifying, only a graph that is too large is
-/// reduced.
+/// Whether the state graph is too large for the reference interpreter. A reduced graph counts as too large, because with
+/// --certify only such graphs are reduced.
 static bool isBeyondInterpreter(const LivenessSystem &system) {
   return system.isReduced() ||
          (system.graph && system.network.components.front().lts->stateCount() > MaxCertifiedConfigurations);
 }
 
-/// Reports an error and returns true if the system has an `unfair` statement, which fair choice would force to run.
-/// Remarks on `weak` and `strong`, which fair choice ignores.
+/// For a check under fair choice: reports an error and returns true if the system has an `unfair` statement, which fair choice
+/// would force to run. Also remarks that `weak` and `strong` have no effect.
 static bool refusesUnfair(const Question &question, StringRef property, Lowering &lowering) {
   const SystemModel *data = lowering.theModel().findSystem(question.system);
   for (const SystemLeaf &leaf : data ? ArrayRef(data->leaves) : ArrayRef<SystemLeaf>())
@@ -383,7 +384,8 @@ static bool needsGraphForFairChoice(const Question &question, const Lowering &lo
                   }));
 }
 
-/// Returns the network of the components if that can answer the question, and otherwise the state graph.
+/// Lowers the system for checking a formula: to the network of the components' LTSs if that suffices, and otherwise to one
+/// state graph.
 static Lowered<LivenessSystem> systemForFormula(const Question &asked, const TemporalFormula &formula,
                                                 const std::vector<ir::ExprRef> &conditions,
                                                 function_ref<Lowered<Network>()> parts, Lowering &lowering,
@@ -397,8 +399,8 @@ static Lowered<LivenessSystem> systemForFormula(const Question &asked, const Tem
   Lowered<Network> network = parts();
   if (!network)
     return network.failure();
-  // In a network, each component chooses its initial values at any time between other steps, so a formula cannot skip
-  // that choice.
+  // In a network, each component chooses its initial values by a silent step, which may interleave with the steps of other
+  // components. A formula cannot skip those steps with `X`, so use a state graph.
   if (hasData && noticesInitialChoice(formula, *network, lowering))
     return graphForFormula(asked, formula, conditions, lowering, options);
   LivenessSystem live = watched(LivenessSystem(std::move(*network)), lowering.language());
@@ -449,9 +451,9 @@ static bool allRunsCount(const Question &question, const SystemModel &system) {
   return (question.meaning.fair == Choice::Fair || question.meaning.fair == Choice::Weak) && !system.hasBound();
 }
 
-/// Returns the question with the fairness under which the formula is checked. A safety formula defaults to fair choice,
-/// which has more methods. Its verdict is the same as under weak fairness, unless a run may stop before an enabled
-/// step.
+/// Returns the question with the fairness under which the formula is checked. A safety formula defaults to fair choice, which
+/// more engines support. That gives the same verdict as weak fairness, unless a statement is marked `unfair`, `weak` or
+/// `strong`, so that a run may stop although a step is enabled.
 static Question withFairness(Question question, const TemporalFormula &formula, const Model &model) {
   const SystemModel *data = model.findSystem(question.system);
   auto mayRest = [](const SystemLeaf &leaf) {
@@ -489,7 +491,8 @@ void Checker::checkFormula(const Question &given, const AssertionModel &assertio
       return safetyResult(task, decide(task), /*isDeadlock=*/false);
     });
   };
-  // The graph gives a more detailed answer, but lacks the reductions of a safety search. So only small systems use it.
+  // An invariant can be checked on the state graph, which gives a more detailed answer, or by a safety search, which has more
+  // reductions. So use the graph only for small systems.
   auto isLarge = [&] {
     Lowered<Answer> glance = askInvariant(/*isGlance=*/true);
     return glance && glance->verdict == Verdict::Unknown && glance->reachesError != true;
@@ -499,7 +502,7 @@ void Checker::checkFormula(const Question &given, const AssertionModel &assertio
     Lowered<Answer> result = askInvariant(/*isGlance=*/false);
     if (!result)
       return addLimit(asked, CheckKind::Ltl, assertion.name.text, result.failure());
-    // If the engines for safety have given up, the graph may still decide.
+    // If the safety engines have given up, the state graph may still decide the formula.
     if (result->verdict != Verdict::Unknown || !obstacle.empty() || result->reachesError == true ||
         lowering.theBudget().exceeded() != Budget::Limit::None)
       return add(asked, std::move(*result));
@@ -550,7 +553,7 @@ void Checker::checkFormula(const Question &given, const AssertionModel &assertio
   } else {
     result.verdict = Verdict::Holds;
   }
-  // The graph lacks the states after cut steps, in which an invariant has to hold, too.
+  // An invariant must also hold just after a step that the bound cuts off. The graph lacks those states, so search them too.
   if (result.verdict == Verdict::Holds && invariant.formula && !conditions->empty() && source->hasBound()) {
     Lowered<Answer> afterCuts = askInvariant(/*isGlance=*/false);
     if (!afterCuts)
@@ -609,8 +612,8 @@ static AssertionModel assertionOf(ArrayRef<const ProgressTest *> tests, StringRe
   return assertion;
 }
 
-/// Whether a partial graph violates every test. Returns false if the part lacks an action of a test, which the review
-/// would report as a typo.
+/// Whether a partial state graph violates every progress test. Returns false if the graph lacks an action of a test, because
+/// the reviewer would then report that action as a typo.
 static bool violatesAll(const LivenessSystem &part, ArrayRef<const ProgressTest *> tests, const Lowering &lowering) {
   Alphabet occurring = part.network.visibleAlphabet();
   std::vector<ProgressRequirement> requirements =
@@ -657,7 +660,7 @@ void Checker::checkDataLiveness(const Question &question, std::optional<Definiti
   const SystemModel &data = *model.findSystem(question.system);
   Verdict deadlock = results[0].verdict;
   bool isUnsafe = results[1].verdict == Verdict::Violated;
-  // If only a search can show that the data is finite, run it only if the file has progress tests or assertions.
+  // If the types do not show that the data is finite, a search may. Run that search only for progress tests or assertions.
   std::string byTypes = whyInfinite(data);
   bool isAsked = !model.progressTests.empty() || !model.assertions.empty();
   std::string obstacle = isAsked ? whyUnbounded(data, lowering) : byTypes;
@@ -666,7 +669,8 @@ void Checker::checkDataLiveness(const Question &question, std::optional<Definiti
   bool isFinite = obstacle.empty(), needsGraph = view.crashesAreSpurious || needsGraphForFairChoice(question, lowering);
   bool hasParts = !needsGraph && (known || (isFinite && usesComponentLts(question, lowering, options)));
 
-  // Without progress tests, nobody has asked for the graph, so limit its size in proportion to the safety search.
+  // Without progress tests, only the default checks need the state graph. So limit its size to a multiple of the states that
+  // the safety search has visited.
   constexpr uint64_t PatientStates = uint64_t(1) << 21, StatesOfMergedState = 4, LeastWorkOfState = 50;
   Lowered<LivenessSystem> graph;
   if (isFinite && !hasParts && (!isUnsafe || !model.progressTests.empty())) {
@@ -704,7 +708,8 @@ static bool hasVariablesOf(const AssertionModel &assertion, StringRef system, Lo
   return conditionsOf(*assertion.formula, system, lowering.theModel(), unheard).has_value();
 }
 
-/// Reports an assertion whose variables no checked system has, since the default checks would skip it everywhere.
+/// Reports an error if none of the checked systems has the assertion's variables, since the default checks would then never
+/// check the assertion.
 static void refuseIfUnfit(const AssertionModel &assertion, ArrayRef<std::optional<DefinitionRef>> systems,
                           Lowering &lowering) {
   for (const std::optional<DefinitionRef> &system : systems)
@@ -724,7 +729,7 @@ void Checker::checkLiveness(const Question &question, const std::optional<Livene
   const Model &model = lowering.theModel();
   const SystemModel *data = model.findSystem(question.system);
   auto check = [&](const AssertionModel &assertion) {
-    // A formula builds its own graph, so it may be checked even without `system`.
+    // checkFormula() can build its own state graph, so a formula may be checked even if `system` is empty.
     bool takesFormulas =
         system || (data && (!whyUnbounded(*data, lowering).empty() || !usesComponentLts(question, lowering, options)));
     bool isSettled = std::get<SafetySearch>(known.found).error && known.engine != &options.engines->direct();

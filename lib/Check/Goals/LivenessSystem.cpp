@@ -167,7 +167,7 @@ Lowered<LivenessSystem> graphFor(const Question &question, GraphOptions view, Lo
     return std::nullopt;
 
   const char *obstacle = nullptr;
-  // The reduced graph is freed before the whole one is built.
+  // This scope frees the reduced graph before the unreduced one is built.
   {
     Lowered<LivenessSystem> large = build(StepPasses::all(options.engines->allowsPartialOrder), UINT64_MAX);
     if (!large || !large->isReduced() || large->isPart())

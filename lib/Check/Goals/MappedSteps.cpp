@@ -8,11 +8,11 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The number of the empty set of specification states. Number 0 is the set before the initial values are chosen.
+/// The ID of the empty set of specification states. ID 0 is the start set, before the initial values are chosen.
 static constexpr uint32_t Lost = 1;
 
-/// The subset construction on the specification. The *image* of a state is the values of its mapped variables. All
-/// states of a set have the same image.
+/// The on-demand subset construction over the states of the specification. All states in one subset agree on the values of the
+/// mapped variables.
 class MappedSteps::SubsetConstruction {
 public:
   SubsetConstruction(const CompiledSteps &steps, ArrayRef<Term> targets, const Budget &budget)
@@ -34,7 +34,7 @@ public:
           reached.insert(next);
     };
     for_each(*sets[set], follow);
-    // Close the set under the steps that keep the image, since those need no step of the system.
+    // Close the set under specification steps that leave the mapped variables unchanged, since those need no step of the system.
     Set first(reached.begin(), reached.end());
     llvm::sort(first);
     auto [closure, isNew] = closures.try_emplace(std::move(first));

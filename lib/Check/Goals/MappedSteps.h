@@ -23,8 +23,8 @@ namespace tenon {
 /// larger than the system. A state with the empty set leads to ERROR. Only one thread may search the product.
 class MappedSteps final : public NextState {
 public:
-  /// `values` and `targets` are the two sides of the mapping. The specification cannot match a system state in which
-  /// `isDefined` is false. All arguments except these two lists must outlive this object.
+  /// The mapping equates `values`, terms over the system, with `targets`, terms over the specification. No specification state
+  /// matches a system state in which `mappingDefinedCondition` is false. All arguments except these two lists must outlive this object.
   MappedSteps(const CompiledSteps &system, llvm::ArrayRef<Term> values, Term isDefined,
               const CompiledSteps &specification, llvm::ArrayRef<Term> targets, const Budget &budget);
   ~MappedSteps() override;
@@ -34,9 +34,10 @@ public:
   bool mayRest(const uint64_t *) const override { return true; }
   Work workOfState() const override { return 4 * system.workOfState(); }
 
-  /// Whether the budget ended while the specification was explored, so that an empty set is inconclusive.
+  /// Whether the budget ended while the specification was explored. If so, a violation that the search finds may be spurious.
   bool isCutShort() const;
-  /// Projects a path to ERROR onto the system. If the specification cannot follow, the result ends in a regular state.
+  /// Projects a product path that leads to ERROR onto the system. If the cause is that the specification has no matching step,
+  /// the result ends in an ordinary system state.
   static StatePath pathOfSystem(StatePath path);
 
 private:

@@ -25,8 +25,8 @@ struct MappedSide {
   Term isDefined = programs.terms->boolean(true); ///< The condition that all mapped values are defined.
 };
 
-/// The compiled steps of a side, and the scalars of its mapped values. Only the first `places` elements of a list are
-/// compared. The length is compared too, so a value that fits differs from every other value.
+/// The compiled steps of the system or the specification, and the scalars of its mapped values. Of a list, only the length and
+/// the first `maxComparedElements` elements are compared. That is exact for lists of up to that length.
 struct CompiledSide {
   CompiledSide(const MappedSide &side, const Goal &goal, StateRoom room, unsigned places)
       : steps(side.programs, planOf(side.programs, room), /*stopsAtViolation=*/false), terms(*side.programs.terms),
@@ -67,7 +67,7 @@ struct CompiledSide {
   Term fits = terms.boolean(true);
 };
 
-/// A search of the product of both sides. It also stops at a mapped list that has more elements than are compared.
+/// A search of the product of system and specification. It also stops if a mapped list has more elements than are compared.
 struct MappedSearch {
   struct Room {
     ListRoom system, specification;
@@ -86,7 +86,7 @@ struct MappedSearch {
                  ? search.path()
                  : std::nullopt) {}
 
-  /// Enlarges `room` and returns true if the search may have lacked space for a list.
+  /// If the search may have lacked space for a list, enlarges the capacities in `room` and returns true.
   bool grows(Room &room) const {
     if (room.system.growIfOutgrown(system.steps) || room.specification.growIfOutgrown(specification.steps))
       return true;

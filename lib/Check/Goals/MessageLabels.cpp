@@ -1,4 +1,4 @@
-//===- MessageLabels.cpp - Labels that spell a value as code does ---------===//
+//===- MessageLabels.cpp - Finding labels that match no message -----------===//
 
 #include "MessageLabels.h"
 
@@ -50,7 +50,7 @@ static bool isPartOfMessage(LabelPath parts, const ChannelModel &channel) {
   return channel.message && parts.size() < channel.message->scalars.size() && areOtherValues(parts, channel);
 }
 
-/// Explains the labels of a channel, with its least message as an example unless that is very long.
+/// Returns advice on how a channel's labels are written. The label of its least message is the example, unless that is very long.
 static std::string adviceOnLabels(LabelPath name, const ChannelModel &channel) {
   constexpr size_t MaxShown = 16;
   std::string advice = "a label has all single values of a message, even those that are not in use";
@@ -73,8 +73,8 @@ std::vector<ChannelModel> stepsAsChannels(const ComponentModel &component, const
     if (none_of(steps, isSame))
       steps.emplace_back(step).message = signature;
   };
-  // Walk the code as it was before the passes, which remove dead code. There, only the last word of a step's label is
-  // known.
+  // Walk the IR as it was before the passes, which remove dead code. In that IR only the last word of a step's label is known,
+  // so match steps by that word.
   auto note = [&](const ir::Stmt &s) {
     if (s.kind != ir::Stmt::Kind::Action || !s.name || !s.name->signature || s.name->signature->parameters.empty())
       return;
@@ -88,8 +88,8 @@ std::vector<ChannelModel> stepsAsChannels(const ComponentModel &component, const
   return steps;
 }
 
-/// Whether a property or formula may observe named steps. Their labels matter only then, since steps do not
-/// synchronize.
+/// Whether a property or formula may observe the named steps of components. Named steps do not synchronize, so their labels
+/// matter only in that case.
 static bool watchesSteps(const Question &question, const SystemModel &system, const Model &model) {
   const ObserverModel *observer = model.findObserver(question.property);
   bool isAboutStates = question.aim && (question.property.empty() || (observer && !observer->conditions.empty()));
@@ -133,7 +133,8 @@ public:
   }
 
 private:
-  /// Records the steps whose labels lack their arguments. Returns false after an error.
+  /// Fills `stepsWithoutValueLabels` for one instance. Reports an error and returns false if the system renames or hides a
+  /// single value of a step.
   bool checkSteps(const SystemLeaf &leaf) {
     LabelTable &labels = *model.labels;
     for (const ChannelModel &step : stepsAsChannels(*leaf.component, labels)) {
@@ -189,7 +190,7 @@ private:
     for (const Participant &participant : participantsOf(definition, lowering))
       if (!participant.leaf.component)
         for (const Participant::Part &part : participant.parts)
-          for (LabelId label : labelsInSystem(part.written, participant.leaf, *model.labels)) // With the value.
+          for (LabelId label : labelsInSystem(part.written, participant.leaf, *model.labels)) // `part.written` includes the value, as in `c.1`.
             check(label, [&] { return placeOfAction(participant, part.written, model); });
   }
 
@@ -201,7 +202,7 @@ private:
       report(model.labels->path(label), suffix->parts.size(), *suffix->channel, place());
   }
 
-  /// Reports a label that matches no message. Its last `values` parts were meant as the message.
+  /// Reports a label that matches no message of the channel. `values` is the number of label parts after the channel's name.
   void report(LabelPath label, size_t values, const ChannelModel &channel, SMRange place) {
     reported.insert(&channel);
     std::string name = sourceName(label.drop_back(values));
@@ -217,7 +218,7 @@ private:
   const ChannelNames &channels;
   DenseSet<LabelId> actions;
   DenseSet<const ChannelModel *> reported;
-  /// The steps whose labels lack their arguments, by their names in the system.
+  /// The named steps whose labels omit their arguments (`pay` instead of `pay.1`), keyed by their names in the system.
   DenseMap<LabelId, ChannelModel> stepsWithBareLabels;
   bool hasReportedStep = false;
 };

@@ -16,8 +16,8 @@ static void addDefinitionsNamed(StringRef name, const Model &model, std::vector<
       nodes.emplace_back(definition);
 }
 
-/// Returns the names in these nodes and in all functions that they call. This needs the syntax tree, because a checked
-/// condition has constants in place of the variables that its system lacks.
+/// Returns the names in these syntax nodes and in all functions that they call. The IR of a condition would not do, because
+/// variables that its system lacks have been replaced by constants there.
 static StringSet<> namesReadBy(std::vector<ast::Node> pending, const Model &model) {
   StringSet<> names, called;
   auto note = [&](ast::Node node) {

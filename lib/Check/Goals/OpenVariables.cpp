@@ -50,7 +50,7 @@ struct SharedUse {
 };
 using SharedUses = std::map<std::string, SharedUse>;
 
-/// A variable that components other than the two sides can access.
+/// A shared variable that components other than the two compared systems can access.
 struct OpenVariable {
   const VariableModel *model;
   bool isSeen;    ///< True if the variable's values are compared.
@@ -59,33 +59,33 @@ struct OpenVariable {
   ProgramVariable declared() const { return variableOf(model->name, model->type); }
 };
 
-/// One step of the environment. It is enabled if the variables have the values `before`, and stores the values `after`.
+/// One step of the environment. It is enabled if the variables have the `requiredValues`, and it writes the `storedValues`.
 struct OutsideStep {
   using Values = std::vector<std::pair<const OpenVariable *, DataValue>>;
   Values before, after;
 };
 
-/// An `initially` or `bound` of one side that reads only open variables. The other side lacks it if it does not use
-/// them.
+/// An `initially` or `bound` condition of one compared system that reads only variables which other components can access. It
+/// does not apply to the other compared system if that does not use the variables.
 struct OpenRestriction {
   const Restriction *source;
-  Term isFalse; ///< The negated condition, over the variables of the side that has the restriction.
+  Term isFalse; ///< Over the variables of the system that has the restriction.
   std::vector<VariableId> ids = {};
-  std::vector<const OpenVariable *> variables = {}; ///< One for each of the `ids`.
+  std::vector<const OpenVariable *> variables = {}; ///< The variable for each of the `variableIds`.
 };
 
-/// The open restrictions of one side that the other lacks.
+/// The restrictions (`initially` or `bound`) of one compared system that read variables which the other system does not use.
 struct LackingRestrictions {
   std::vector<OpenRestriction> ofTypes; ///< Implicit restrictions, which only keep an initial value within its type.
-  const Restriction *partly = nullptr;  ///< A restriction in the source, if the side uses only some of its variables.
-  const Restriction *wholly = nullptr;  ///< A restriction in the source, if the side uses none of its variables.
+  const Restriction *partly = nullptr; ///< A user-written restriction of whose variables the other system uses only some, or null.
+  const Restriction *wholly = nullptr; ///< A user-written restriction of whose variables the other system uses none, or null.
 };
 
-/// How the two sides, and the components that run beside them, use shared variables.
+/// How the two compared systems (index 0 and 1), and the components that run in parallel with them, use shared variables.
 struct Surroundings {
   std::vector<const SystemLeaf *> threads[2];
   SharedUses own[2], beside[2];
-  SharedUses elsewhere; ///< The usesOfOtherComponents(), if each side is a single thread.
+  SharedUses elsewhere; ///< The result of usesOfOtherComponents(). Empty unless each compared system is a single thread.
 
   bool areSingle() const { return threads[0].size() == 1 && threads[1].size() == 1; }
 };
@@ -160,8 +160,8 @@ std::vector<const SystemModel *> compositionsOf(const Model &model) {
   return systems;
 }
 
-/// Returns the components that some composite or spawning parent runs beside a definition, including further copies of
-/// it. `own` has the definition's threads.
+/// Returns the components that a composite or a spawning parent runs in parallel with a definition, including the definition's
+/// own further instances. `own` lists the definition's threads.
 static ComponentSet neighborsOf(StringRef definition, ArrayRef<const SystemLeaf *> own, const Model &model) {
   ComponentSet others;
   for (const SystemModel *system : compositionsOf(model)) {
@@ -170,7 +170,8 @@ static ComponentSet neighborsOf(StringRef definition, ArrayRef<const SystemLeaf 
     for (const SystemLeaf *leaf : threads)
       if (const void *copy = copyAround(*leaf, definition, *system))
         copies.insert(copy);
-    // Among several copies, the first one with the same arguments is the definition itself.
+    // If the definition has several instances, treat the first with the same arguments as the compared one, and the others as its
+    // neighbors.
     auto self = find_if(threads, [&](const SystemLeaf *leaf) {
       return own.size() == 1 && leaf->component == own.front()->component && copyAround(*leaf, definition, *system);
     });
@@ -181,7 +182,7 @@ static ComponentSet neighborsOf(StringRef definition, ArrayRef<const SystemLeaf 
   return others;
 }
 
-/// Returns the components that run beside a process, other than the `watched` threads with which it is compared.
+/// Returns the components that run in parallel with an FSP process, except the `watched` threads with which it is compared.
 static ComponentSet neighborsOfProcess(StringRef process, ArrayRef<const SystemLeaf *> watched, const Model &model) {
   ComponentSet others;
   for (const SystemModel *system : compositionsOf(model)) {
@@ -202,8 +203,8 @@ static ComponentSet neighborsOfProcess(StringRef process, ArrayRef<const SystemL
   return others;
 }
 
-/// Returns how all components other than the compared ones use shared variables. A single thread is not a whole system,
-/// so any of them may be meant to run beside it.
+/// Returns how all components other than the compared ones use shared variables. A compared single thread is not a whole
+/// system, so any other component may be meant to run in parallel with it.
 static SharedUses usesOfOtherComponents(ArrayRef<const ComparedSystem *> sides, ArrayRef<const SystemLeaf *> compared) {
   SharedUses uses;
   for (const ComparedSystem *side : sides)
@@ -238,7 +239,8 @@ static Surroundings surroundingsOf(const ComparedSystem &left, const ComparedSys
   }
   if (own[0].empty() && own[1].empty() && !isRestricted)
     return around;
-  // A process that is composed with the other side's threads observes them, so those threads are not its environment.
+  // An FSP process that is composed with the threads of the other compared system only observes them. So those threads do not
+  // count as its environment.
   for (size_t i : {0, 1}) {
     const Model &model = sides[i]->lowering.theModel();
     beside[i] = sharedUsesOf(threads[i].empty() ? neighborsOfProcess(sides[i]->name, threads[1 - i], model)
@@ -250,7 +252,7 @@ static Surroundings surroundingsOf(const ComparedSystem &left, const ComparedSys
   return around;
 }
 
-/// Returns any column of the variable that the source calls `root`, or null.
+/// Returns any of the scalars or arrays (columns) into which the source variable `root` is split, or null if `uses` has none.
 static const VariableModel *findColumnOf(StringRef root, const SharedUses &uses) {
   for (const SharedUse &use : make_second_range(uses))
     if (use.variable && use.variable->written.root == root)
@@ -274,7 +276,7 @@ static std::vector<OpenVariable> openVariablesOf(const Surroundings &around, boo
       }
     bool isCommon = use.variable && findColumnOf(use.variable->written.root, own[0]) &&
                     findColumnOf(use.variable->written.root, own[1]);
-    // As with actions, a variable is not compared if it does not concern one of the sides.
+    // As with actions, compare a variable only if it is relevant to both compared systems.
     bool concernsLeft = own[0].contains(name) || beside[0].contains(name);
     bool concernsRight = own[1].contains(name) || beside[1].contains(name);
     bool concernsBoth =
@@ -302,8 +304,8 @@ static bool haveSameValues(DataType a, DataType b) {
          std::ranges::equal(a.alternatives(), b.alternatives(), haveSameValues);
 }
 
-/// Describes an open variable that two files declare with different types, or returns an empty string. Only its columns
-/// are compared, and these would have different meanings.
+/// Describes a shared variable that other components can access and that two files declare with different types, or returns an
+/// empty string. The comparison sees only the variable's scalars, which would have different meanings.
 static std::string whyTypesDiffer(const Surroundings &around) {
   const SharedUses *others[] = {&around.beside[0], &around.beside[1], &around.elsewhere};
   for (size_t i : {0, 1})
@@ -322,8 +324,8 @@ static std::string whyTypesDiffer(const Surroundings &around) {
   return {};
 }
 
-/// Describes a bound that reads a variable which only other components change, and which the side therefore treats as a
-/// constant. Empty if there is none.
+/// Describes a `bound` that reads a variable which only other components change, so that the compared system treats the variable
+/// as a constant. Returns an empty string if there is none.
 static std::string whyBoundsMove(const ComparedSystem &left, const ComparedSystem &right, const Surroundings &around) {
   std::vector<const VariableModel *> changed;
   for (const SharedUses *others : {&around.beside[0], &around.beside[1], &around.elsewhere})
@@ -339,8 +341,8 @@ static std::string whyBoundsMove(const ComparedSystem &left, const ComparedSyste
   return {};
 }
 
-/// Describes a channel of both sides whose messages are not compared, because it counts as shared without being
-/// declared so. Empty if there is none.
+/// Describes a channel that both compared systems use, but whose messages are not compared, because it is treated as shared
+/// without being declared `shared`. Returns an empty string if there is none.
 static std::string whyMessagesAreLost(const Model &model, const Surroundings &around, ArrayRef<OpenVariable> open) {
   auto isSeen = [&](StringRef name) {
     return any_of(open, [&](const OpenVariable &one) { return one.isSeen && one.model->written.root == name; });
@@ -388,8 +390,8 @@ static bool isLeastValue(DataType type, ArrayRef<Rational> scalars) {
   return equal(type.leastValue(), scalars.take_front(type.scalarCount()));
 }
 
-/// Whether the leading scalars are a canonical value of the type: unused slots have their least value, and a sorted set
-/// ascends.
+/// Whether the leading scalars encode a value of the type canonically: unused slots have their least value, and the elements of
+/// a sorted set ascend.
 static bool isValueOf(DataType type, ArrayRef<Rational> scalars) {
   if (type.isFlat() || type.isSet())
     return true;
@@ -414,7 +416,8 @@ static bool isValueOf(DataType type, ArrayRef<Rational> scalars) {
   return true;
 }
 
-/// Whether each variable whose columns are all present has a canonical value. Code cannot store any other value.
+/// Whether each structured variable has a canonical value, the only kind that code can store. Skips a variable unless `values`
+/// has all of its parts (columns).
 static bool areValues(const OutsideStep::Values &values) {
   StringMap<std::vector<const OutsideStep::Values::value_type *>> byVariable;
   for (const auto &entry : values)
@@ -441,8 +444,8 @@ static OutsideStep::Values valuesAfter(const OutsideStep &step) {
   return values;
 }
 
-/// Adds the steps that store to the columns of one variable that is not compared. If it has too many values, each step
-/// changes one column, which overapproximates the values. Returns false if there are still too many steps.
+/// Adds the environment steps that write one variable whose value is not compared. `columns` are the variable's parts. If it has
+/// too many values, each step writes one part, which overapproximates the values. Returns false if there are still too many steps.
 static bool addUnseenStores(ArrayRef<const OpenVariable *> columns, size_t most, std::vector<OutsideStep> &steps) {
   DataType type = columns.front()->model->written.type;
   bool changesWhole = columns.size() == 1 || type.mayHaveUnusedSlots() || type.is(DataType::Kind::Queue);
@@ -499,8 +502,8 @@ static std::string describeOutsideStep(const OutsideStep &step) {
   return "others see " + describe(step.before) + (step.after.empty() ? "" : " and set " + describe(step.after));
 }
 
-/// Returns the ID of an open variable in a system. If the system does not use the variable, adds it with a provider
-/// component.
+/// Returns the ID of a shared variable in a system. If the system does not use the variable, adds it, together with a passive
+/// component (its *provider*) that holds it.
 static Expected<VariableId> provide(const OpenVariable &open, ProgramSystem &system) {
   ProgramVariable variable = open.declared();
   for (auto [id, known] : enumerate(system.variables)) {
@@ -525,7 +528,7 @@ static Expected<VariableId> provide(const OpenVariable &open, ProgramSystem &sys
   return static_cast<VariableId>(system.variables.size() - 1);
 }
 
-/// Adds each step of the environment as an action in which the providers of its variables take part.
+/// Adds each step of the environment as an action of the passive components that hold the step's variables.
 static Error addOutsideSteps(ProgramSystem &system, ArrayRef<OpenVariable> open, ArrayRef<OutsideStep> steps) {
   TermContext &terms = *system.terms;
   DenseMap<const OpenVariable *, VariableId> ids;
@@ -578,8 +581,8 @@ static Lowered<ProgramSystem> programsOfSide(const ComparedSystem &side, const C
   return system;
 }
 
-/// Returns the side's restrictions that read only open variables. Their terms belong to `programs`, which must come
-/// from programsOfSide().
+/// Returns the `initially` and `bound` conditions of a compared system that read only variables in `open`. Their terms belong to
+/// `programs`, which must come from programsOfSide().
 static Lowered<std::vector<OpenRestriction>>
 openRestrictionsOf(const ComparedSystem &side, const ProgramSystem &programs, ArrayRef<OpenVariable> open) {
   const SystemModel *system = open.empty() ? nullptr : side.lowering.theModel().findSystem(side.name);
@@ -602,7 +605,7 @@ openRestrictionsOf(const ComparedSystem &side, const ProgramSystem &programs, Ar
   return all;
 }
 
-/// Whether `values` covers all variables of a restriction and makes it false.
+/// Whether `values` assigns all variables of a restriction, and makes the restriction false.
 static bool rulesOut(const OpenRestriction &restriction, const OutsideStep::Values &values) {
   DenseMap<VariableId, const DataValue *> known;
   for (auto [id, variable] : zip_equal(restriction.ids, restriction.variables))
@@ -613,7 +616,7 @@ static bool rulesOut(const OpenRestriction &restriction, const OutsideStep::Valu
          isTrue(evaluate(restriction.isFalse, [&](VariableId id) { return *known.at(id); }).scalar());
 }
 
-/// Removes the initial states that a restriction rules out. The system must already have all open variables.
+/// Removes the initial states that violate a restriction. The system must already contain the restriction's variables.
 static Error restrictStarts(ProgramSystem &system, const OpenRestriction &restriction) {
   std::optional<std::vector<OutsideStep::Values>> all = valuationsOf(restriction.variables, MaxOutsideSteps);
   if (!all)
@@ -646,8 +649,8 @@ static bool hasVariable(const ProgramSystem &system, const OpenVariable *open) {
   });
 }
 
-/// Classifies the other side's restrictions that have a variable which `system` does not use. Those from the source are
-/// not applied to `system`, because the other side may read a constant where this one has a variable.
+/// Classifies the restrictions of the other compared system that read a variable which `system` does not use. User-written ones
+/// are not applied to `system`, because the other system may read a constant where `system` has a variable.
 static LackingRestrictions restrictionsBeyond(const ProgramSystem &system, ArrayRef<OpenRestriction> ofOther) {
   LackingRestrictions lacking;
   auto isUsed = [&](const OpenVariable *open) { return hasVariable(system, open); };
@@ -720,7 +723,7 @@ static Expected<Answer> compareBesideOthers(const ComparedSystem &left, const Co
     return problem(watcher.failure().reason);
   Expected<Answer> answer = compare(system, watcher);
   bool isSymmetric = kind == ComparisonKind::Equivalence;
-  // The violation may be spurious: without the restriction, the environment can show values that are impossible.
+  // The violation may be spurious: a system that lacks the other's restriction lets the environment see impossible values.
   if (answer && answer->verdict == Verdict::Violated && (leftLacks.wholly || (isSymmetric && rightLacks.wholly)))
     return leftLacks.wholly ? problemOfLacking(*leftLacks.wholly, left) : problemOfLacking(*rightLacks.wholly, right);
   return answer;
@@ -755,8 +758,8 @@ void compareInEnvironment(Answer &result, const ComparedSystem &left, const Comp
     leaveUndecided(result, whyInexact + ", but " + toString(std::move(error)));
     return false;
   };
-  // Arguments usually only distinguish steps. But they can make a step match an action or message of the other side,
-  // which can undo a violation.
+  // Adding arguments to labels usually only tells more steps apart. But it can also make a step match an action or message of the
+  // other system, which can turn Violated into Holds.
   bool mayMatchMore =
       named && (named->left != named->right || !named->stepsToStripLeft.empty() || !named->stepsToStripRight.empty());
   const std::string valuesCount = "the values of steps and messages count";

@@ -23,8 +23,8 @@ struct OutgrownParts {
 };
 } // namespace
 
-/// Whether searching the whole system is cheaper than lowering its components, each of which accepts every value in
-/// isolation. Alternates between the two with growing limits, until one finishes.
+/// Whether searching the whole system is cheaper than building the LTS of each component, which in isolation must accept every
+/// input value. Tries both alternately with growing limits, until one finishes.
 static bool partsOutgrowWhole(const SystemModel &data, Lowering &lowering) {
   constexpr uint64_t FirstTransitions = 100'000, Growth = 4, SpeedOfSearch = 8;
   bool areSmall = data.leaves.size() < 2 || lowering.hasSmallParts(data, FirstTransitions);
@@ -69,8 +69,8 @@ bool shouldUsePrograms(const Question &question, Lowering &lowering) {
     if (bool wantsPrograms = engine->input == Engine::Input::Programs;
         wantsPrograms || getsNetwork(*engine, *data, lowering))
       return wantsPrograms;
-  // Use a network if the property names a value that a buffer or operation lacks. `verify` accepts that, and
-  // addMonitor() does not.
+  // Use a network if the property names a value that a buffer or operation lacks. The command `verify` allows such a property,
+  // but addMonitor() would reject it.
   std::optional<DefinitionRef> property = model.findDefinition(question.property);
   if (!property || !question.method.isExplicitAuto || !data->hasProvidersOrBuffers || !whyNotExplicit(*data).empty())
     return true;

@@ -33,10 +33,10 @@ public:
   uint32_t distance(uint32_t cell, uint32_t from, uint32_t to) override;
 
   ProgramRun runAlong(const Path &path);
-  /// Converts a run to a path through the same states. Returns nullopt if that takes more than the `most` work, or if
-  /// the initial values do not fit into one choice.
+  /// Converts a run of the programs to a Walkable path through the same states. Returns nullopt if that takes more than `most` work,
+  /// or if there are too many initial states to encode one in a single Move::choice.
   std::optional<Path> pathOf(const ProgramRun &run, Work most);
-  /// Converts a path of unreduced compiled steps. Returns nullopt unless it leads to a fault within the budget.
+  /// Converts a path of unreduced CompiledSteps to a Walkable path. Returns nullopt unless it reaches a fault within the budget.
   std::optional<Path> pathOf(const CompiledSteps &steps, const StatePath &packed);
   /// Returns the largest number of choices that any rule has had so far.
   uint64_t mostChoices() const { return widest; }
@@ -67,7 +67,7 @@ private:
   DenseMap<uint64_t, uint32_t> ruleOfName;
   FiniteStates::UnstoredState now{initialPlace(system), {}}, next;
   std::vector<FiniteStates::Offer> offers;
-  std::vector<uint32_t> offered{Start}; ///< The rule of each offer.
+  std::vector<uint32_t> offered{Start}; ///< The rule of each entry of `enabledSteps`.
   std::vector<DataValue> inputs;        ///< The inputs of the last step.
 };
 
@@ -135,8 +135,8 @@ uint64_t WalkedPrograms::choices(uint32_t rule) {
   return rule == Start ? states.initialCount() : countValues(offerOf(rule)->inputs);
 }
 
-/// Tries consecutive choices from `choice` on, until the offer admits the inputs. Returns false if none of the first
-/// few does.
+/// Chooses input values for a step, by trying the choice numbers from `choice` on until the step's guard accepts them. Returns
+/// false if none of the first few is accepted.
 bool WalkedPrograms::chooseInputs(const FiniteStates::Offer &offer, uint64_t choice) {
   constexpr uint64_t MaxTries = 64;
   for (uint64_t i = 0; i < MaxTries; ++i) {
@@ -202,8 +202,8 @@ bool WalkedPrograms::apply(Move move) {
   return true;
 }
 
-/// Returns the distance between two values of a cell. Locations are only equal or different. For numbers, it is the
-/// difference, capped because a large one says no more than a small one.
+/// Returns the distance between two values of one element of the state vector. For locations it is 0 or 1. For numbers it is the
+/// difference, with a cap, because very large differences are no more informative.
 uint32_t WalkedPrograms::distance(uint32_t cell, uint32_t from, uint32_t to) {
   constexpr uint32_t Far = 16;
   return cell <= now.place.size() ? from != to : std::min({from - to, to - from, Far});
@@ -363,14 +363,15 @@ std::optional<Walkable::Path> ProgramWalks::Walks::steer(Work until) {
   return std::nullopt;
 }
 
-/// Alternates between biased and steered walks. The biased ones find most of their faults early, so their share falls.
+/// Alternates between biased random walks (Walker) and walks that seek new combinations of values (SteeredWalks). The biased walks
+/// find most of their faults early, so their share of the work falls over time.
 std::optional<Walkable::Path> ProgramWalks::Walks::search(Work until, bool stopsWhenStale) {
   constexpr Work BiasedTurn = 20 * WorkPerMillisecond, GreatestLead = 7;
   for (Work lead = 0; system.work() < until; lead = std::min(lead + 1, GreatestLead)) {
     Work before = system.work(), end = std::min(until, before + BiasedTurn);
     if (walker.run(end, stopsWhenStale))
       return walker.path();
-    // The biased walks find nothing new. They may only be stuck at a bottleneck, so the steered ones get a last turn.
+    // The biased walks have stopped finding anything new. They may just be stuck at a bottleneck, so give the steered walks a last turn.
     if (system.work() < end)
       return steer(std::min(until, 2 * system.work()));
     if (std::optional<Walkable::Path> path = steer(std::min(until, system.work() + lead * (system.work() - before))))

@@ -46,7 +46,8 @@ static std::vector<std::string> wordOf(const Run &run) {
   return word;
 }
 
-/// Replaces a counterexample that has only labels by a run of the system with that trace, if there is one.
+/// Replaces the counterexample `word`, which has only labels, by `run`, a run of the system with the same trace. Does nothing
+/// without a `run`.
 static void replaceWord(Run &word, std::optional<Run> run) {
   if (!run)
     return;
@@ -112,8 +113,8 @@ static Run runOfSystem(const Finding &finding, const Network *watched) {
                            std::move(system));
 }
 
-/// Builds the answer for a run that an engine has found. It compares the run with the specification as if it were the
-/// whole system, so that the reason is worded as for a small system.
+/// Builds the refinement answer for a violating run that an engine has found. Compares that single run with the specification, so
+/// that the reason has the same wording as for a small system.
 static Answer answerAboutRun(Run run, const Question &question, Lowering &lowering) {
   LtsBuilder builder(lowering.theModel().labels);
   StateId last = builder.addState();
@@ -229,7 +230,8 @@ void Checker::checkRefines(const Question &question) {
     if (Error error = compare(left, right).moveInto(result))
       return addUnknown(question, CheckKind::Refinement, "", toString(std::move(error)));
   }
-  // Look for a run only in a reviewed answer. Nobody reads the others, such as those about candidates for a repair.
+  // Look for a run with the counterexample's trace only if a user will see the answer. Internal checks, such as those of repair
+  // candidates, need none.
   if (std::optional<Run> &run = result->counterexample; options.review && run && !run->network && !run->programs)
     replaceWord(*run, findRunWithTrace(wordOf(*run), run->ending == Run::Ending::Error, question.system, lowering));
   compareInEnvironment(*result, {lowering, question.system}, {lowering, question.property}, compare,

@@ -11,7 +11,7 @@ namespace tenon {
 
 namespace {
 
-/// What a worker reports after each portion of its work.
+/// The message that a worker process sends to its parent at regular intervals of work.
 struct WorkerNews {
   Work counted = 0; ///< The total work that the worker has counted so far.
   std::string progress;

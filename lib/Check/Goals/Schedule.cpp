@@ -63,7 +63,8 @@ bool polish(Finding &finding, const Task &task, const Budget &budget) {
          (!search->deadlock || canReplayTo(*network, search->deadlock->trace, ReplayOutcome::Deadlock));
 }
 
-/// Returns which of ERROR and deadlock remain undecided, out of those `wanted`, after a finding for the aim `asked`.
+/// Returns the aim `wanted` without the faults (ERROR, deadlock) that the finding has decided. `asked` is the aim of the search that
+/// produced the finding.
 SafetyAim openAfter(const Finding &finding, const SafetyAim &asked, SafetyAim wanted) {
   const auto &search = std::get<SafetySearch>(finding.found);
   bool isComplete = finding.limit == Limit::None, isOver = wanted.stopAtFirst && (search.error || search.deadlock);
@@ -91,16 +92,16 @@ void inheritAsHost(Budget &own, const Budget &budget, const Task &task) {
     own.setMaxStates(std::min(task.maxStatesOfPrimary, budget.stateLimit()));
 }
 
-/// Returns Finding::Cost::statesInMemory for the primary engine. The user's limit on states does not count as a lack of
-/// memory.
+/// Returns Finding::Cost::statesAtMemoryLimit for the primary engine. Reaching the user's limit on states does not count as running
+/// out of memory.
 uint64_t statesInMemoryOf(const Finding &finding, const SearchProgress &last, const Task &task, const Budget &budget) {
   bool isAtLimit =
       task.maxStatesOfPrimary == 0 && budget.stateLimit() != UINT64_MAX && lastShortage() == Shortage::States;
   return finding.limit == Limit::Memory && last.text.empty() && !isAtLimit ? last.states : 0;
 }
 
-/// One run of the schedule. The *host* is the primary engine, usually the direct search, and runs in the calling
-/// thread. The other engines are the *contestants*. They get rounds of turns while the host waits in Budget::spend().
+/// Runs the schedule of the method `auto` for one task. The *primary* engine, usually the direct search, runs in the calling thread.
+/// At intervals it waits in Budget::spend() for a round, in which each *secondary* engine gets one turn.
 class Tournament {
 public:
   /// `failed` is an engine that has already tried the task, and so gets no turn. It may be null.
@@ -110,13 +111,11 @@ public:
     turnSync.onProgress = [this] { showProgress(); };
   }
 
-  /// Runs the schedule. Fails if the host meets an obstacle, or if any engine has an InternalError.
+  /// Runs the schedule. Fails if the primary engine turns out to be inapplicable, or if any engine has an InternalError.
   Expected<Finding> run();
 
 private:
-  /// A lower bound on the work that the direct search needs for one state.
   static constexpr double WorkOfState = 100;
-  /// While the direct search runs, the other engines stop once the process uses this share of the memory.
   static constexpr double SpareMemory = 0.5;
 
   Expected<Finding> contest();
@@ -159,13 +158,13 @@ private:
   const Budget &budget;
   const ScheduleLog &log;
   const Engine *host, *excluded;
-  /// The number of states that symmetry is expected to merge into one (Scheduling::onSymmetry).
+  /// The factor by which symmetry reduction is expected to shrink the state space (Scheduling::onSymmetry).
   double mergedStates = 1;
-  /// The number of terms before the search. The other engines do not get the primary engine's later terms, which depend
-  /// on thread timing.
+  /// The number of terms in the programs' TermContext before the search. Secondary engines see only these terms, because those that the
+  /// primary engine creates later depend on thread timing.
   size_t termCount;
   std::shared_ptr<const Network> parts;
-  Work loweringWork = schedule.firstRound; ///< The work limit of the next attempt to lower `parts`.
+  Work loweringWork = schedule.firstRound; ///< The work limit of the next attempt to build `loweredNetwork`.
   double contestantsMemory = 0;
   SearchProgress hostProgress;
   Work hostWork = 0, totalWork = 0;
@@ -174,8 +173,8 @@ private:
   Work clock = 0;       ///< The total work of all rounds since the engines last started.
   double reachable = 0; ///< A lower bound on the number of states of the system.
   bool isOpening = true, isHopeless = false;
-  /// The direct search does not report an ERROR while it still looks for a deadlock, or vice versa. So it is stopped
-  /// once, when the system turns out to be large and a restart is still cheap.
+  /// Whether the primary engine has to be stopped and restarted. A direct search for both ERROR and deadlock reports neither until it
+  /// ends. So it is stopped once to report what it has found, when the system turns out to be large and a restart is still cheap.
   enum class Halt { Needless, Due, Now } halt = Halt::Needless;
   std::optional<Finding> winner, uncertified, earlierFinding;
   /// A verdict that a secondary engine has found, but without its run or certificate.
@@ -219,7 +218,7 @@ std::string Tournament::obstacleOf(const Turn &turn, const Task &own) const {
     return "it runs already";
   if (host->handlesInfiniteStates() && (task.maxStates != 0 || task.maxSets != 0))
     return "only a short look is wanted";
-  // Random walks may still run on threads. They need no bounds, and find faults that are too deep for a search or a
+  // Allow random walks on programs with threads. Walks need no bounds on the data, and find faults that are too deep for a search or a
   // solver.
   bool walksThreads = turn.onlyRefutes && own.programs && hasThreads(*own.programs);
   if (host->handlesInfiniteStates() && engine.input != Engine::Input::Programs && !walksThreads)
@@ -270,8 +269,8 @@ void Tournament::enter(const Turn &turn, Task own) {
     };
 }
 
-/// Tries to lower the components to LTSs, with about a third of the work of the rounds. This runs between rounds,
-/// because lowering changes the label table.
+/// Tries to lower the components to LTSs, spending about a third as much work as the scheduling rounds have had. Call this only
+/// between rounds, because lowering changes the label table.
 void Tournament::lowerParts() {
   constexpr unsigned Growth = 4;
   if (!task.lowerParts || parts || clock < 2 * loweringWork || Growth * loweringWork > schedule.lastResortWork)
@@ -298,8 +297,8 @@ bool Tournament::awaitsHandover(const EngineRun &contestant) const {
   });
 }
 
-/// Restarts each engine whose predecessor (Turn::follows) has ended, with that one's handover. Removes such engines if
-/// a violation is known, since they can only prove. Runs between rounds.
+/// Restarts each engine whose TurnPolicy::predecessor has ended, and passes it the predecessor's result. If a violation is known,
+/// removes the dependent engines instead, since they can only prove. Runs between rounds.
 void Tournament::handOver() {
   bool isRefuted = unconfirmed && unconfirmed->verdict == Verdict::Violated;
   std::list<EngineRun> leaving;
@@ -346,7 +345,7 @@ bool Tournament::isLarge() const {
           hostWork > (host->handlesInfiniteStates() ? schedule.headStartWork : schedule.breakEvenWork));
 }
 
-/// Returns the work that the direct search is known to need.
+/// Returns a lower bound on the total work that the primary engine needs.
 double Tournament::need() const {
   double known = workOfStates(task.programs ? reachable / std::max(schedule.reductionFactor, mergedStates) : reachable);
   if (task.maxStates != 0)
@@ -374,8 +373,8 @@ bool Tournament::isRoundDue() const {
   return double(nextClock()) <= std::min(allowed, double(hostWork) * lead());
 }
 
-/// Whether an engine's finding can end the schedule. A proof that lacks a required certificate cannot, since certifying
-/// it state by state takes longer than the direct search.
+/// Whether an engine's finding can end the schedule. A proof that lacks a required certificate cannot, since certifying it state by
+/// state would take longer than letting the direct search finish.
 bool Tournament::mayWin(const EngineRun &contestant) const {
   const std::optional<Finding> &finding = contestant.finding;
   if (winner || !finding || !isDecisive(*finding))
@@ -393,10 +392,10 @@ double Tournament::weightOf(const EngineRun &contestant) const {
   double fading = std::sqrt(std::min(1.0, double(schedule.breakEvenWork) / double(clock)));
   if (host->handlesInfiniteStates())
     return contestant.turn.onlyRefutes ? fading : 1;
-  // Random walks of programs learn from earlier walks, so they keep their full share if the direct search is hopeless.
+  // Random walks of programs learn from earlier walks, so they keep their full share if the direct search is unlikely to finish.
   if (contestant.turn.onlyRefutes)
     return task.programs && isHopeless ? 1 : fading;
-  // Several last-resort engines run at a time, and get about one share together.
+  // There are several last-resort engines, so give each at most a third of a share.
   if (isLastResort(contestant.turn))
     return std::sqrt(std::min(1.0, double(schedule.breakEvenWork) / double(contestant.workAllowed() + 1))) / 3;
   bool leads = contestant.progress.reachable == reachable && workOfStates(reachable) > double(hostWork);
@@ -412,7 +411,8 @@ void Tournament::logRound(Work round) const {
   });
 }
 
-/// Records what an engine that has not won the round has found: a state count, an error, or an unconfirmed verdict.
+/// Records what an engine has found in a turn that did not decide the task: a state count, an internal error, an uncertified proof
+/// or an unconfirmed verdict.
 void Tournament::takeNews(const EngineRun &contestant) {
   reachable = std::max(reachable, contestant.progress.reachable);
   if (internalError.empty())
@@ -498,8 +498,8 @@ bool Tournament::hostMayGoOn(Work work) {
     log.write([] { return "the system is large, so the search stops to hand over a fault that it may have found"; });
     return false;
   }
-  // Start no round during the opening, or while the primary engine reports text instead of counts. It is then planning
-  // its search or improving its answer.
+  // Give the secondary engines no turns during the primary engine's head start, or while it reports progress as text instead of state
+  // counts. Text means that it is planning its search or improving its answer.
   if ((isOpening && !isLarge() && hostWork <= schedule.headStartWork) ||
       (!hostProgress.text.empty() && !host->handlesInfiniteStates()))
     return true;
@@ -511,16 +511,16 @@ bool Tournament::hostMayGoOn(Work work) {
     });
     enter(SpareMemory);
   }
-  // A winner counts only once the system is known to be large, so that the direct search answers small systems.
+  // Accept a secondary engine's verdict only once the system is known to be large, so that the direct search answers small systems.
   auto isOver = [this] { return (winner && isLarge()) || !internalError.empty(); };
   while (!isOver() && !contestants.empty() && isRoundDue() && budget.exceeded() == Limit::None)
     playRound();
   return !isOver();
 }
 
-/// Continues the other engines after the primary one has reached a limit, with the memory that it has freed. A limit on
-/// states is meant to keep the check short. With such a limit, they get only the work that they would have had beside
-/// the primary engine, or enough for an easy proof about data.
+/// Continues the secondary engines after the primary engine has reached a limit, and lets them use the memory that it has freed. A
+/// user's limit on states is meant to keep the check short. With such a limit, the secondary engines get only the work that they
+/// would have had alongside the primary engine, or enough for an easy proof about data.
 void Tournament::goOnWithoutHost(Limit limit) {
   bool lacksMemory =
       limit == Limit::Memory && (!isOpening || isLarge() || task.maxStatesOfPrimary != 0 || task.programs);
@@ -528,7 +528,7 @@ void Tournament::goOnWithoutHost(Limit limit) {
     return;
   isHopeless = true;
   auto isShortEnough = [&] {
-    // Cap the primary engine's work by its state limit, so that compiling and planning do not count.
+    // Count the primary engine's work only up to what its allowed states could cost, which leaves out compiling and planning.
     constexpr double WorkOfSlowState = 20'000;
     double searched = std::min(double(hostWork), double(budget.stateLimit()) * WorkOfSlowState);
     Work least = hasSuitedRival() ? schedule.lastResortWork : task.programs ? schedule.breakEvenWork : 0;
@@ -544,7 +544,7 @@ void Tournament::goOnWithoutHost(Limit limit) {
     ;
 }
 
-/// Adds how far each engine has got to an undecided finding of the primary engine.
+/// Adds the progress of each engine to the primary engine's undecided finding.
 void Tournament::explainUnknown(Finding &finding) const {
   finding.attempts = attempts();
   auto *evidence = std::get_if<ProgramEvidence>(&finding.found);
@@ -609,7 +609,7 @@ Expected<Finding> Tournament::contest() {
   return finding;
 }
 
-/// Removes from the task's aim what a finding has decided. Returns true if nothing is left.
+/// Removes from the task's aim the faults (ERROR, deadlock) that a finding has decided. Returns true if none remains.
 bool Tournament::settles(Finding &finding, const SafetyAim &asked) {
   SafetyAim &aim = task.safety();
   SafetyAim open = openAfter(finding, asked, aim);
@@ -660,7 +660,7 @@ Expected<Finding> Tournament::run() {
   }
 }
 
-/// Runs only the engine that the user named. Unlike in the schedule, it is also asked for its counts.
+/// Runs only the engine that the user named. Unlike in the schedule, the engine is also asked to count the unreduced states.
 Expected<Finding> runAlone(const Engine &engine, Task task, const Budget &budget) {
   task.scheduling.role = Scheduling::Role::Chosen;
   Work spent = 0;
@@ -680,7 +680,7 @@ Expected<Finding> runAlone(const Engine &engine, Task task, const Budget &budget
     return finding;
   finding->cost.work = spent;
   finding->cost.statesInMemory = statesInMemoryOf(*finding, last, task, budget);
-  // A search of a network has its counts in its result, so it needs only a progress text.
+  // The result of a network search already has its state counts, so add only a textual progress report.
   std::string progress = task.programs ? describeProgress(last) : last.text;
   if (finding->limit != Limit::None && !progress.empty() && finding->reason.empty())
     finding->attempts = {{engine.name.str(), progress}};
@@ -706,21 +706,21 @@ Finding undecidedFinding(const Task &task, const Engine &engine, std::string rea
   return finding;
 }
 
-/// Turns an InternalError into an undecided finding. An obstacle stays an error.
+/// Turns an InternalError into a finding with the verdict Unknown. Other errors are passed on.
 Expected<Finding> unlessMistaken(Expected<Finding> attempt, const Task &task, const Engine &engine) {
   if (!attempt.errorIsA<InternalError>())
     return attempt;
   return undecidedFinding(task, engine, toString(attempt.takeError()));
 }
 
-/// Runs the schedule. The primary engine is the first one without a Turn that takes the task. For each form of system,
-/// the last such engine has no obstacle, but it may decline a feature.
+/// Runs the schedule. The primary engine is the first one without a TurnPolicy that takes the task. For each form of system, the last
+/// such engine takes every task, unless the task uses a feature that it does not support.
 Finding followSchedule(const Task &task, const Engine *failed, const Budget &budget, const ScheduleLog &log) {
   for (const Engine &host : task.engines->engines()) {
     if (is_contained(map_range(task.engines->schedule().turns, std::mem_fn(&Turn::engine)), &host))
       continue;
     if (std::string obstacle = host.whyUnsupported(task, /*isInSchedule=*/true); !obstacle.empty()) {
-      // Do not log an engine that merely reads another form of system.
+      // Log only the refusals of engines for programs. It is no news that an engine needs a different form of system.
       if (task.programs && host.input == Engine::Input::Programs)
         log.write([&] { return formatv("{0} does not begin: {1}", host.title(), obstacle).str(); });
       continue;
@@ -735,7 +735,7 @@ Finding followSchedule(const Task &task, const Engine *failed, const Budget &bud
                           "no method handles " + featuresOf(task, Engine::Input::Programs).describe());
 }
 
-/// Runs the named engine, and falls back to the schedule if it has an obstacle.
+/// Runs the named engine, and falls back to the schedule if that engine declines the task.
 Finding followMethod(const Task &task, const Engine &method, const Budget &budget, const ScheduleLog &log) {
   log.write([&] { return method.title().str() + " runs alone, because it was asked for"; });
   Expected<Finding> attempt = unlessMistaken(runAlone(method, task, budget), task, method);

@@ -30,8 +30,8 @@ template <typename Search, typename Part> static bool goesOnAfter(Search &total,
   return total.limit == Budget::Limit::None;
 }
 
-/// Projects the network onto `seen`, within what remains of a state limit that several projections share. On failure,
-/// returns nullopt and records the reason in `total`.
+/// Projects the network onto the labels `seen`. Several projections share the limit `maxStates`, and `total` has the states used so far.
+/// On failure, returns nullopt and records the reason in `total`.
 template <typename Search>
 static std::optional<ProjectedNetwork> projectFor(Search &total, const Network &network, ArrayRef<LabelId> seen,
                                                   uint64_t maxStates, const Budget &budget) {
@@ -53,9 +53,9 @@ static Network startingAt(Network network, ArrayRef<StateId> states, std::vector
   return network;
 }
 
-/// Records a terminal set of a reduced system as a violation. The set's run must be a run of the network, and `seen`
-/// has the labels that were looked for. If few states can follow that run, a whole terminal set of the network replaces
-/// the set.
+/// Records a terminal set of a reduced or projected system as a progress violation. `set.run` must be a run of the original network,
+/// and `seen` has the labels that the search looked for. If few states are reachable after that run, records a complete terminal set
+/// of the original network instead.
 static void listViolation(ProgressSearch &result, TerminalSet set, ArrayRef<LabelId> seen, const Network &network,
                           const ProgressRequirement &requirement, const Budget &budget) {
   constexpr uint64_t QuickStates = uint64_t(1) << 16;
@@ -82,8 +82,8 @@ static void listViolation(ProgressSearch &result, TerminalSet set, ArrayRef<Labe
   result.sets.push_back(std::move(set));
 }
 
-/// Splits a requirement about every label into several, since observing all labels at once would leave nothing to hide.
-/// Each label is grouped by the component with the smallest alphabet that has it.
+/// Splits a requirement that all labels recur into several, since a projection onto all labels would hide nothing. Each label goes to
+/// the group of the component with the smallest alphabet that contains it.
 static std::vector<ProgressRequirement> partsOf(const ProgressRequirement &requirement, const Network &network) {
   if (!requirement.every || requirement.labels.empty())
     return {requirement};
@@ -207,7 +207,8 @@ static AcceptanceSearch searchViolation(Network network, const BuchiAutomaton &v
 static Expected<AcceptanceSearch> searchConjuncts(const Network &network, const FormulaQuestion &question,
                                                   const LivenessOptions &options, const Budget &budget) {
   AcceptanceSearch result;
-  // Look for ERROR first. The observer can end the reduced search before an ERROR that the direct search would find.
+  // Search for ERROR separately first. The formula's automaton could end the reduced search before it meets an ERROR that the direct
+  // search would report.
   if (options.partialOrder && any_of(network.components, [](const Component &c) { return c.lts->hasError(); })) {
     SafetySearch safety = searchReduced(network, {.wantDeadlock = false, .jobs = options.jobs}, budget);
     result.reachesError = goesOnAfter(result, safety) && safety.error;
@@ -236,7 +237,7 @@ static Expected<AcceptanceSearch> searchConjuncts(const Network &network, const 
   return result;
 }
 
-/// Collapses the steps at the end of a run in which only the observer moves into a cycle of one such step.
+/// If a run ends with steps in which only the formula's automaton moves, replaces them by a cycle of one such step.
 static Lasso withoutRests(const Lasso &source) {
   auto isRest = [](const Step &step) { return step.movers.empty(); };
   Lasso run = source;
@@ -405,8 +406,8 @@ private:
     return run(task, share);
   }
 
-  /// Wraps a liveness search in a finding. A reducing engine declines if ERROR is reachable, since it cannot tell the
-  /// steps after ERROR from those concurrent with it.
+  /// Wraps the result of a liveness search in a finding. An engine with reductions declines if ERROR is reachable, since it cannot tell
+  /// the steps after ERROR from the steps that are concurrent with it.
   template <typename Search> Expected<Finding> conclude(Search search) const {
     if (search.reachesError && technique != Technique::Direct)
       return problem("the system can reach ERROR");
@@ -425,7 +426,6 @@ private:
       finding.notes = std::move(reduced.notes);
       search = std::move(reduced);
     } else if (options.distributedSearch) {
-      // A liveness search also keeps a number for each state, and stacks that may hold most states.
       constexpr size_t LivenessFactor = 3;
       search = options.distributedSearch(network, how, budget);
       finding.cost.exceedsOneProcess =

@@ -36,8 +36,7 @@ struct SourceCertifier::ReachabilityTarget {
   reference::SystemOptions options;
   bool countsError = false;
 
-  /// Whether a state is one of those sought. With `isSure`, cases that the language manual leaves unspecified do not
-  /// count.
+  /// Whether a state belongs to the target. With `ignoresUnspecified`, behavior that the language manual leaves unspecified does not count.
   bool isIn(const reference::Expansion &state, bool isSure) const {
     if (!state.choices.empty())
       return false;
@@ -79,8 +78,7 @@ std::optional<SourceCertifier::ReachabilityTarget> SourceCertifier::targetOf(con
   return sought.options.property ? std::optional(sought) : std::nullopt;
 }
 
-/// Replays a run in the interpreter. Returns nullopt if the run has no steps of programs, or if the interpreter gives
-/// up.
+/// Replays a run in the reference interpreter. Returns nullopt if the run does not come from programs, or if the interpreter gives up.
 std::optional<reference::Replay> SourceCertifier::replay(const Run &run, reference::SystemOptions options) const {
   if (!run.programs)
     return std::nullopt;
@@ -98,8 +96,8 @@ bool SourceCertifier::mayBeReplayable(const Answer &answer) const {
   return !followed || followed->outcome == reference::Replay::Outcome::Followed;
 }
 
-/// Whether the interpreter reaches what is sought, or nullopt if its search is incomplete. With `isSure`, cases that
-/// the language manual leaves unspecified do not count.
+/// Whether the reference interpreter reaches the target, or nullopt if its search is incomplete. With `ignoresUnspecified`, behavior
+/// that the language manual leaves unspecified does not count.
 std::optional<bool> SourceCertifier::isReached(const ReachabilityTarget &sought, bool isSure) const {
   std::unique_ptr<reference::System> source;
   if (errorToBool(createInterpreter(system, lowering, sought.options).moveInto(source)))
@@ -144,7 +142,7 @@ std::optional<bool> SourceCertifier::certifyStates(const Answer &answer) const {
           claimsRun && answer.counterexample ? replay(*answer.counterexample, sought->options) : std::nullopt) {
     if (followed->outcome != reference::Replay::Outcome::Followed)
       return false;
-    // The environment might have sent a value that the interpreter has not tried.
+    // The interpreter has not tried all input values in this state, so it cannot confirm that the state is a deadlock.
     if (answer.kind == CheckKind::Deadlock &&
         any_of(followed->ends, [](const reference::Expansion &end) { return end.isPartial && end.mayBeDeadlock; }))
       return std::nullopt;

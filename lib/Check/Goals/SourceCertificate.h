@@ -21,14 +21,14 @@ public:
   SourceCertifier(const SystemModel &system, const Question &question, Lowering &lowering, const CheckOptions &options);
 
   // Defined in SourceCertificate.cpp.
-  /// Checks a user-visible answer about deadlock, safety, an invariant or a target. If the answer has a run, replays it
-  /// in linear time. Otherwise visits all states.
+  /// Checks an answer about deadlock, safety, races, an invariant or a `reaches` target with the reference interpreter. If the answer
+  /// has a run, replays it in linear time. Otherwise visits all states.
   std::optional<bool> certifyStates(const Answer &answer) const;
-  /// Checks an answer about the mapping of the goal, by visiting the states of both sides.
+  /// Checks an answer about a refinement mapping, by visiting the states of the system and the specification.
   std::optional<bool> certifyMapping(const Answer &answer) const;
 
-  // SourceGraph.cpp. These replay the counterexample, if any, and then decide the question again on the interpreter's
-  // state graph. `occurring` has the labels of the translated system.
+  // Defined in SourceGraph.cpp. The next three functions replay the counterexample, if any, and then decide the question again on the
+  // reference interpreter's state graph. `occurring` has the labels of the translated system.
   std::optional<bool> certifyProgress(const Answer &answer, const ProgressRequirement &requirement,
                                       const Alphabet &occurring) const;
   /// Certifies an answer about an assertion, whose formula the interpreter reads from the syntax tree.

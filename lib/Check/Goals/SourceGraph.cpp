@@ -15,13 +15,13 @@ namespace tenon {
 
 /// The interpreter's state graph, in the same form as lowerToGraph() builds for the translated system.
 struct SourceCertifier::Graph : SystemGraph {
-  /// True if the graph has no late choice of an initial value, and no failing step, whose label is unspecified. A
-  /// formula may observe both, so only an exact graph can contradict an answer.
+  /// True if the graph has no deferred choice of an initial value, and no step to ERROR, whose label is unspecified. A formula may
+  /// observe both kinds of step, so only an exact graph can contradict an answer.
   bool isExact = true;
-  /// The messages of each channel, from both the interpreter and the translation. The interpreter assigns them to
-  /// channels.
+  /// The message labels of each channel, such as `c.0` and `c.1` for `c`. The labels come from both the interpreter and the translation,
+  /// but the interpreter decides which channel they belong to.
   ChannelValues values;
-  bool beginsWithChoice = false; ///< True if the first step only chooses initial values, and shows no conditions.
+  bool beginsWithChoice = false; ///< True if the first step only chooses initial values, and the formula has no state predicates to observe it.
 };
 
 namespace {
@@ -32,8 +32,8 @@ public:
       : states(std::move(states)), leaves(leaves), occurring(occurring), labels(*occurring.table()),
         builder(occurring.table()) {}
 
-  /// Builds the graph. If `errorIsHarmless`, ERROR is replaced by a state that loops on every action. With a
-  /// `fairness`, a state in which it forces no step gets a self-loop.
+  /// Builds the graph. If `errorIsHarmless`, ERROR is replaced by a state that loops on every action. If `fairness` is set, a state gets
+  /// a self-loop if that fairness forces none of its steps.
   SystemGraph build(size_t conditions, bool errorIsHarmless, std::optional<Choice> fairness);
 
   std::vector<StateId> order; ///< The interpreter's number for each state of the graph. Set by build().
@@ -52,7 +52,7 @@ private:
   LtsBuilder builder;
   SystemGraph graph;
   std::map<std::vector<uint32_t>, LabelId> rules, changes;
-  /// The thread number of each fairness constraint. They follow the numbers of the instances.
+  /// Each fairness constraint is treated as an extra thread. These thread numbers start at `instanceCount`.
   std::map<reference::FairnessConstraint, uint32_t> duties;
 };
 
@@ -211,7 +211,7 @@ std::optional<SourceCertifier::Graph> SourceCertifier::graphOf(const Answer &ans
   };
   if (reference::explore(*source, maxStates, lowering.theBudget(), visit) != reference::ExploreResult::All)
     return std::nullopt;
-  // ERROR keeps a progress test from holding, but does not violate it.
+  // Reaching ERROR prevents the verdict Holds for a progress test, but does not count as a violation.
   bool errorIsHarmless = answer.kind == CheckKind::Progress && answer.verdict == Verdict::Violated;
   // The default progress test asks only what is possible, so it assumes no fairness.
   std::optional<Choice> fairness;
@@ -244,7 +244,7 @@ std::optional<bool> SourceCertifier::certifyProgress(const Answer &answer, const
   if (!graph)
     return std::nullopt;
   ProgressRequirement asked = requirement;
-  // The default test lists every label by itself, and names no channel.
+  // Read a named progress test from the source. The default test needs no such lookup, since it lists each label and names no channel.
   if (!asked.every) {
     std::vector<reference::Progress> tests;
     if (errorToBool(reference::progressTestsNamed({answer.property}, sourceOf(lowering)).moveInto(tests)))
@@ -268,8 +268,8 @@ std::optional<bool> SourceCertifier::certifyStuck(const Answer &answer) const {
   std::optional<Graph> graph = graphOf(answer, none);
   if (!graph)
     return std::nullopt;
-  // The interpreter sees only some runs beyond a bound. So it can show that a thread is unblocked there, but not that
-  // it stays stuck.
+  // The interpreter explores only some of the runs beyond a bound. So it can show that a thread is unblocked there, but not that the
+  // thread stays stuck.
   ThreadRoles threads = graph->threads;
   threads.freedBeyond = [&](StateId s, const BitVector &waiting, const Budget &budget) {
     std::optional<ThreadRoles::FreedThreads> freed = graph->threads.freedBeyond(s, waiting, budget);
@@ -280,7 +280,7 @@ std::optional<bool> SourceCertifier::certifyStuck(const Answer &answer) const {
 
 namespace {
 
-/// A formula of the interpreter, rewritten over the labels of its graph.
+/// A formula as the reference interpreter has read it, rewritten over the labels of the interpreter's state graph.
 class FormulaOverSource {
 public:
   FormulaOverSource(const reference::Formula &source, const SystemGraph &graph, const ChannelValues &values)
@@ -348,8 +348,8 @@ private:
 
 } // namespace
 
-/// Reads an assertion's formula from the source. An assertion without a definition stands for the progress tests of
-/// that name.
+/// Reads an assertion's formula from the source. If the assertion was generated from progress tests, builds the formula from the tests
+/// with its name.
 static Expected<reference::Formula> formulaInSource(const AssertionModel &assertion, Lowering &lowering) {
   const Model &model = lowering.theModel();
   if (const auto *definition = dyn_cast_or_null<ast::FormulaDefinition>(definitionAt(assertion.name.range, model)))

@@ -74,7 +74,7 @@ static std::optional<reference::Process> translateForSource(Lowering &lowering, 
   return lts ? std::optional(sourceProcessOf(*lts)) : std::nullopt;
 }
 
-/// Passes on the evaluated defaults of parameters, as is done for constants, since `-D` can change them.
+/// Gives the reference interpreter the evaluated default values of parameters. Like constants, they can be overridden with `-D`.
 static void addParameterDefaults(const Model &model, reference::Source &source) {
   auto add = [&](SMRange name, const Value &value) {
     source.defaults[name.Start.getPointer()] = wordsOfValue(value, *model.labels);

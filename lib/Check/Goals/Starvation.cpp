@@ -13,14 +13,14 @@ namespace {
 struct StarvationSearch {
   using Op = TemporalFormula::Op;
 
-  /// Whether the run satisfies the formula under one more operator, `[]` or `<>`.
+  /// Whether the run satisfies `[]formula` or `<>formula`, as `outer` says.
   bool isTrue(const TemporalFormula &formula, Op outer) const {
     auto inner = std::make_shared<TemporalFormula>(formula);
     return satisfies(model, {outer, {}, 0, inner, nullptr}, prefix, cycle);
   }
 
-  /// Collects the eventualities that the run misses in a subformula, unless that has the value `isWanted` at all times.
-  /// `isDue` is true below an operator that requires something eventually.
+  /// Adds to `missedNames` the actions and fluents of a subformula that are required eventually but absent from the cycle. Skips a subformula
+  /// that always has the desired value `isPositive`. `isUnderEventuality` is true below an operator such as `<>`.
   void visit(const TemporalFormula &formula, bool isWanted, bool isDue) {
     if (isWanted ? isTrue(formula, Op::Always) : !isTrue(formula, Op::Eventually))
       return;

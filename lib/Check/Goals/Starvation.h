@@ -8,8 +8,8 @@
 
 namespace tenon {
 
-/// Returns, in label order, the actions and fluents that the violated parts of a formula require eventually, and that
-/// never occur on the run's cycle. The time is O(length of the run × size of the formula × its depth).
+/// Returns the actions and fluents that starve in a lasso, sorted by label: a violated subformula requires them eventually, but they never
+/// occur on the cycle. The time is O(length of the run × size of the formula × its depth).
 std::vector<std::string> missedEventualities(const Lasso &run, const TemporalFormula &formula, const Model &model);
 
 } // namespace tenon

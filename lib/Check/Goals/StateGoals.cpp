@@ -52,13 +52,13 @@ Answer *Checker::askWithMonitor(const Question &question, std::optional<Definiti
   dispatch(question, definition);
   if (results.size() == before || !results.back().counterexample)
     return results.size() == before ? nullptr : &results.back();
-  // A compositional rule observes variables through added probe components, so its run is not a run of the system.
+  // A compositional rule observes variables through extra components (probes), so its counterexample is not a run of the system itself.
   const Model &model = lowering.theModel();
   bool isProbed = results.back().counterexample->network && model.findObserver(question.property);
   if (!isProbed)
     removeMonitor(results.back(), definition);
-  // Search the programs for the run. Only they distinguish an action that leads to ERROR from one that fails before it
-  // completes.
+  // Find the counterexample again by searching the programs. Unlike a network, they distinguish an action that leads to ERROR from one that
+  // fails before it completes.
   const Run &run = *results.back().counterexample;
   if (!isProbed && !(run.network && run.ending == Run::Ending::Error && model.hasData(question.system)))
     return &results.back();
@@ -83,7 +83,7 @@ void Checker::removeMonitor(Answer &result, std::optional<DefinitionRef> definit
   if (run.network) {
     Network own = *run.network;
     own.components.erase(own.components.begin());
-    // Prefer the original network, since the search may have used one without failing steps, or the composed product.
+    // Prefer the original network. The search may have used a copy without the steps to ERROR, or the composed product.
     if (std::optional<Network> written = networkOf(definition);
         written && std::ranges::equal(written->components, own.components, {}, &Component::name, &Component::name) &&
         written->priority.has_value() == own.priority.has_value())
@@ -135,7 +135,7 @@ void Checker::recheckIgnoringErrors(const Question &question, std::optional<Defi
   Answer &result = results.back();
   result.kind = CheckKind::Invariant;
   result.seconds += seconds;
-  if (result.hitsBound == false) // A step that exceeds both a range and the bound was blocked as a failing step.
+  if (result.hitsBound == false) // A step that exceeds both a variable's range and the bound was removed with the other steps to ERROR, and so went unnoticed.
     result.hitsBound.reset();
   if (result.counterexample)
     removeMonitor(result, definition);

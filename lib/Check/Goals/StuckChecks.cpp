@@ -32,8 +32,8 @@ static Answer proofOfNoStuckThread(StringRef method, SearchStatistics statistics
   return result;
 }
 
-/// Tries a proof by saturation while the state graph is being built. `part` is the graph so far. Saturation gets little
-/// work, unless it finds that the graph will have far more states.
+/// Tries to prove by saturation that no thread gets stuck, while the state graph is being built. `part` is the graph so far. Saturation gets
+/// little work, unless it finds that the graph will have far more states.
 static std::optional<Answer> proofBySaturation(const SystemModel &system, const LivenessSystem &part,
                                                Lowering &lowering, const EngineTable &engines) {
   constexpr double WorkOfTransition = 200, LeastShare = 0.3, WorkOfUnreducedState = 10;
@@ -55,8 +55,8 @@ static bool spawnsThreads(const SystemModel &system) {
   return any_of(system.leaves, [](const SystemLeaf &leaf) { return leaf.parent.has_value(); });
 }
 
-/// Allows a graph's FSP processes to stop anywhere, and its server components to stop once their clients have ended, as
-/// the deadlock check does (docs/semantics.md, Idle states).
+/// Marks some waiting threads as not stuck, as the deadlock check does (docs/semantics.md, Idle states): an FSP process may stop anywhere,
+/// and a server component may stop once its clients have ended.
 static void excuseServers(LivenessSystem &system, const SystemModel &data) {
   const Component &whole = system.network.components.front();
   std::vector<RestProfile> profiles;
@@ -95,9 +95,9 @@ static bool hasOptionalSteps(const Program &program) {
   });
 }
 
-/// Whether deadlock freedom implies that no thread gets stuck. If all runs are finite, a stuck thread leads to a state
-/// without steps. That is a deadlock, since a thread with an end may not stop earlier. A step that a bound cuts off
-/// would hide the deadlock, and so would an optional step.
+/// Whether deadlock freedom implies that no thread gets stuck. That holds if all threads have acyclic code with an end: a stuck thread then
+/// leads to a state without steps, which is a deadlock because the thread has not ended. A `bound`, a crash or a spurious wakeup could hide
+/// that deadlock, so these must be absent.
 static bool getsStuckOnlyInDeadlock(const SystemModel &system, Lowering &lowering) {
   Lowered<ProgramSystem> programs = lowerSystem(system, lowering, {.keepsChoices = true});
   return programs && !programs->bound && all_of(programs->components, [](const Program &program) {
@@ -114,8 +114,8 @@ void Checker::checkDefaultStuck(const Question &question, std::optional<Definiti
     return safety == Verdict::Violated ? addUnknown(question, CheckKind::Stuck, "", SkippedForErrorReason)
                                        : checkStuck(question, definition);
 
-  // A composition gets LTSA's default checks, and this result is shown only if it finds a problem that they miss. With
-  // only plain actions and channels, it is skipped for unbounded data, like LTSA's default progress test.
+  // A composition gets LTSA's default checks, so show the stuck-thread result only if it reveals a problem that those miss. For a system with
+  // only plain actions and channels, skip the check if the data is unbounded, like the default progress test.
   if (deadlock != Verdict::Holds || safety != Verdict::Holds ||
       (!isProtocol(lowering.theModel(), question.system) && !whyUnbounded(*data, lowering).empty()))
     return;
@@ -128,7 +128,7 @@ void Checker::checkDefaultStuck(const Question &question, std::optional<Definiti
 void Checker::checkStuck(const Question &question, std::optional<DefinitionRef> definition) {
   const SystemModel *data = lowering.theModel().findSystem(question.system);
   const Engine *named = question.method.engine;
-  // A known deadlock is only a fallback. A small system is still searched, which finds the nearest stuck thread.
+  // Use a known deadlock as the counterexample only as a fallback. A small system is still searched, to find the shortest run to a stuck thread.
   std::optional<Answer> byDeadlock =
       data && !named && !options.certify ? stuckInKnownDeadlock(*data, lowering) : std::nullopt;
   if (std::string obstacle = data ? whyUnbounded(*data, lowering) : ""; !obstacle.empty()) {
@@ -157,8 +157,8 @@ void Checker::checkStuck(const Question &question, std::optional<DefinitionRef> 
             options.engines->saturateThreads(*data, lowering, lowering.theBudget()))
       return add(question, proofOfNoStuckThread(SaturationMethod, std::move(*counts), std::nullopt));
 
-  // Build a large graph only if there is no known deadlock and no proof by symmetry. Saturation then takes turns with
-  // it.
+  // Build a large state graph only if no deadlock is known and the proof by symmetry fails. A proof by saturation is then tried repeatedly while
+  // the graph grows.
   std::optional<Answer> proof;
   bool isLarge = false;
   auto isDecided = [&] {

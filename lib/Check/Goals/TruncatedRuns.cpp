@@ -35,7 +35,8 @@ TemporalFormulaRef TruncatedFormula::weakenedAtom(const TemporalFormula &atom, b
   return isWanted ? applied(Op::Or, same, isBeyond) : applied(Op::And, same, applied(Op::Not, isBeyond));
 }
 
-/// Rewrites a subformula for the weak view. `isWanted` is true if it is under an even number of negations.
+/// Rewrites a subformula so that the unknown part of a run beyond the bound cannot violate the whole formula. `isPositive` is true under an even
+/// number of negations.
 TemporalFormulaRef TruncatedFormula::weakened(const TemporalFormula &formula, bool isWanted,
                                               const Alphabet &occurring) {
   using Op = TemporalFormula::Op;

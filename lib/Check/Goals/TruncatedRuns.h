@@ -23,11 +23,10 @@ public:
   /// The time is linear in the shared nodes of the formula. The model must outlive this.
   TruncatedFormula(const Model &model, const TemporalFormula &written, LabelId beyondLabel, const Alphabet &occurring);
 
-  /// Returns the rewritten formula, which agrees with the original on each run without `beyondLabel`. An action that
-  /// does not occur stays false beyond the bound, and a fluent that cannot change keeps its value.
+  /// Returns the rewritten formula, which agrees with the original on each run without `boundExceededLabel`. An action that never occurs stays
+  /// false beyond the bound, and a fluent that cannot change keeps its value.
   const TemporalFormula &formula() const { return *root; }
-  /// Takes a run that violates formula(). If it exceeds the bound, returns its shortest violating prefix, and otherwise
-  /// the run itself.
+  /// Shortens a run that violates formula(). If the run exceeds the bound, returns its shortest violating prefix. Otherwise returns it unchanged.
   Lasso truncateAtBound(Lasso run) const;
 
 private:

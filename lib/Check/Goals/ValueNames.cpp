@@ -28,8 +28,8 @@ ValueNames valueNamesOf(StringRef system, const Lowering &lowering) {
       known.push_back(std::move(signature));
     return true;
   };
-  // This table includes renamed single values, but keeps only one of several channels with the same name. The loop over
-  // the instances adds the others.
+  // channels.all() includes renamed single values, but keeps only one of several channels with the same name. The loop over the instances below
+  // adds the other channels.
   for (const auto &[name, channel] : channels.all())
     add(name, *channel);
   const SystemModel *data = model.findSystem(system);

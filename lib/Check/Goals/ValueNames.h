@@ -9,8 +9,8 @@
 
 namespace tenon {
 
-/// The types of the scalars that follow a name in its labels, in order. A type that hasFlattenedLabel() is not split.
-/// Never empty.
+/// The types of the values that follow an action's name in its labels, such as (int, bool) for `pay.1.true`. Structured types are split into
+/// scalars, unless hasFlattenedLabel() holds. Never empty.
 using LabelSignature = std::vector<DataType>;
 
 /// The visible steps, channels and operations of a system that carry values. They are taken from the source, so dead
@@ -18,7 +18,7 @@ using LabelSignature = std::vector<DataType>;
 struct ValueNames {
   llvm::MapVector<LabelId, std::vector<LabelSignature>> signatures; ///< The distinct signatures of each name.
   llvm::DenseSet<LabelId> steps;                                    ///< The names in `signatures` that belong to steps.
-  llvm::DenseSet<LabelId> stepsWithBareLabels;                      ///< The steps whose labels lack their arguments.
+  llvm::DenseSet<LabelId> stepsWithBareLabels; ///< The steps whose labels omit their arguments (`pay` instead of `pay.1`).
 };
 
 /// Collects the names that carry values, without lowering. The time is linear in the steps and channels of all

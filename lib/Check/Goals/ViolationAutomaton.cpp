@@ -15,8 +15,8 @@ ViolationAutomaton::ViolationAutomaton(const FormulaOverSteps &over, LivenessSte
   addUntils(negation, seen);
 }
 
-/// Maps the values of the conditions to the tableau's tracked bits. Each condition has its own labels, and so its own
-/// bit, without negation.
+/// Converts the truth values of the formula's state predicates to the tableau's vector of fluent bits. Each predicate has labels of its own, so it
+/// gets a separate, non-negated bit.
 BitVector ViolationAutomaton::trackedConditions(const BitVector &conditions) const {
   BitVector tracked(alphabet.trackedCount());
   for (size_t i = 0; i < over.conditions.size(); ++i)
@@ -37,8 +37,8 @@ std::optional<RunAutomaton::StepKind> ViolationAutomaton::kindOf(Action action) 
   if (isWeak) {
     ThreadRoles::Role role = steps.roleOf(named);
     kind.served = dutiesOf(role.moves);
-    // An eager step hides which other threads are enabled. So it leaves the duties of all other threads pending, even
-    // of those that appear later.
+    // At an eager step, the reduction has omitted the steps of the other threads, so any of them may be enabled. Hence leave the acceptance conditions
+    // of all other threads pending, even of threads that appear later.
     kind.due = named.isEager ? ~dutiesOfUntils : dutiesOf(role.due);
   }
   return hasTooManyDuties() ? std::nullopt : std::optional(kind);
@@ -60,7 +60,7 @@ std::optional<std::vector<RunAutomaton::Move>> ViolationAutomaton::movesOf(uint3
   return moves;
 }
 
-/// Assigns a duty bit to each until subformula, from the highest bit down.
+/// Assigns an acceptance bit to each until subformula, from the highest bit down.
 void ViolationAutomaton::addUntils(LtlId formula, DenseSet<LtlId> &seen) {
   if (pool[formula].isSafety || !seen.insert(formula).second)
     return;

@@ -10,9 +10,8 @@
 
 namespace tenon {
 
-/// An automaton that accepts the runs that violate a formula, and with `isWeak` only the weakly fair ones. Each thread
-/// and each until subformula needs one acceptance condition (a *duty*), and the judge gives up if there are more than
-/// 64. The arguments must outlive it.
+/// An automaton that accepts the runs that violate a formula, and with `usesWeakFairness` only the weakly fair ones. Each thread and each until subformula
+/// needs one acceptance condition, and the automaton gives up if there are more than 64. The constructor's arguments must outlive it.
 class ViolationAutomaton final : public RunAutomaton {
 public:
   ViolationAutomaton(const FormulaOverSteps &over, LivenessSteps &steps, bool isWeak, const Budget &budget);
@@ -36,7 +35,7 @@ private:
   LtlPool pool;
   LtlId negation;
   Tableau tableau;
-  /// The bit of each thread. Threads get the lowest bits, in order of appearance.
+  /// The index of each thread's acceptance bit. Threads get the lowest bits, in order of appearance.
   llvm::DenseMap<unsigned, unsigned> threads;
   llvm::DenseMap<LtlId, Duties> untils;
   Duties dutiesOfUntils = 0;

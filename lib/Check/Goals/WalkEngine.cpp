@@ -84,7 +84,7 @@ private:
   Expected<Finding> walkPrograms(const Task &task, const WalkOptions &how, const Budget &budget) const {
     const ProgramSystem &system = *task.programs;
     bool isDeadlock = task.safety().wantDeadlock;
-    // Charge for compiling in advance. Both kinds of walk compile the steps, and one does so lazily, which takes
+    // Charge in advance for compiling the system's steps. Both the biased and the steered walks compile them, and one kind does so lazily, which takes
     // longer.
     constexpr Work Compilations = 4, Trifle = 50 * WorkPerMillisecond;
     if (Work compiling = Compilations * workOfCompiling(system); task.runsBesideOthers() && compiling > Trifle)

@@ -15,8 +15,8 @@ inline bool isPropertyOrConstraint(const SystemLeaf &leaf) {
   return leaf.isProperty || leaf.kind == DefinitionKind::Constraint;
 }
 
-/// Visits the labels of the formulas, fluents, progress tests and properties that a question asks of a system, and of
-/// the properties within that system. Nothing is composed.
+/// Visits each label that is named by the formulas, fluents, progress tests and properties of a question, or by the properties within its system.
+/// Composes nothing.
 void forEachWatchedLabel(const Question &question, const SystemModel &system, Lowering &lowering, LabelVisitor visit);
 void forEachLabelOf(const AssertionModel &assertion, Lowering &lowering, LabelVisitor visit);
 

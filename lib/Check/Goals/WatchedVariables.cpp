@@ -34,8 +34,7 @@ private:
     const VariableModel *variable;
   };
 
-  /// Returns the name in the source. A record is split into one variable for each member, such as `r.x`, and all are
-  /// named `r`.
+  /// Returns the variable's name in the source. A record `r` is split into one variable for each member, such as `r.x`, and the result is `r` for all.
   static std::string nameOf(const VariableModel &variable) { return variable.name.substr(0, variable.name.find('.')); }
 
   void addVariables(const SystemLeaf &leaf) {
@@ -49,7 +48,7 @@ private:
           variables.try_emplace(owner + nameOf(variable), Owned{&leaf, &variable});
   }
 
-  /// Whether the rest of a label can name a member, an element or a value of a variable of this type.
+  /// Whether `rest`, the label parts after a variable's name, could denote a member, an element or a value of a variable of this type.
   static bool canFollow(const DataType &type, LabelPath rest) {
     if (!type.isScalar() || rest.empty())
       return true;
@@ -84,7 +83,7 @@ private:
         entry->second = participantsOf(definition, lowering);
       return any_of(entry->second, [&](const Participant &participant) { return hasAction(participant, name); });
     };
-    // Without participants, as when the budget has ended, the actions are unknown, so assume that the name is one.
+    // If the system's instances could not be listed, as when the budget has ended, its actions are unknown. Then assume that the name is an action.
     return isIn(system.name) || participants[system.name].empty() ||
            any_of(model.definitions, [&](const DefinitionRef &other) { return isIn(model.definitionName(other)); });
   }
@@ -128,7 +127,7 @@ private:
   Lowering &lowering;
   const Model &model;
   bool isReached = false;
-  StringMap<Owned> variables; ///< The system's variables, each under every label that could be meant to name it.
+  StringMap<Owned> variables; ///< The system's variables, each under every label that a user might write for it, such as `x` and `Comp.x`.
   StringMap<std::vector<Participant>> participants;
   DenseSet<const VariableModel *> reported;
 };

@@ -25,14 +25,15 @@ constexpr size_t MaxCertifiedConfigurations = 20000;
 std::optional<bool> certifyAbsence(const Network &network, ReplayOutcome outcome, const Budget &budget,
                                    uint64_t maxMoves = UINT64_MAX);
 
-/// What a progress search has reported for one of its requirements.
+/// The result that a progress search has reported for one requirement, as input to the independent checker.
 struct ProgressClaim {
   const ProgressRequirement &requirement;
   /// The reported terminal sets. A search may report only some of those that violate the requirement.
   std::vector<const TerminalSet *> sets;
   /// The total number of terminal sets that violate the requirement, or nullopt if no number is claimed.
   std::optional<uint64_t> count;
-  /// The thread roles. If they change the terminal sets, the claim is about the sets that searchStarvation() describes.
+  /// Says which threads take each step. If bounds or spurious wakeups change the terminal sets, the claim is about the
+  /// sets that searchStarvation() describes.
   const ThreadRoles *threads = nullptr;
 };
 
@@ -53,14 +54,14 @@ struct FormulaQuestion {
   Choice choice = Choice::Fair;
   /// True if only finite prefixes are checked, whether or not they extend to an infinite run.
   bool byPrefix = false;
-  const ThreadRoles *threads = nullptr; ///< Required for Choice::Weak, bounds and spurious wakeups.
+  const ThreadRoles *threads = nullptr; ///< Says which threads take each step. Required for Choice::Weak, bounds and spurious wakeups.
 };
 
 /// Checks whether the formula holds:
-/// - With fair choice, it must hold with probability 1. Spurious wakeups either all go on forever or all cease.
+/// - With fair choice, it must hold with probability 1. Spurious wakeups either all recur forever or all cease.
 /// - With weak fairness, it must hold for each run that is fair to all threads.
 /// - Otherwise it must hold for every infinite run.
-/// - With `byPrefix`, every finite run must have a continuation that satisfies it.
+/// - With `checksOnlyPrefixes`, every finite run must have a continuation that satisfies it.
 ///
 /// Under both kinds of fairness, a run that ends continues with silent steps. A run into ERROR must satisfy the formula
 /// whatever follows, and a run that exceeds a bound must not have violated it by then. Returns nullopt if the network

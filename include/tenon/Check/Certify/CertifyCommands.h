@@ -8,9 +8,9 @@
 
 namespace tenon {
 
-/// Checks that `set` is an inductive invariant: it contains the initial states, is closed under all commands, and
-/// contains no deadlock (if `isDeadlock`) or no violation (otherwise). Each level of the diagram stands for one cell
-/// instead of components, and its values are 32-bit numbers instead of states.
+/// Checks that `set` is an inductive invariant: it contains the initial states, is closed under all guarded commands,
+/// and contains no deadlock (if `isDeadlock`) or no violation (otherwise). Here, each level of the diagram holds one
+/// scalar state variable, and its values are 32-bit numbers.
 ///
 /// The check shares only the commands with the search. It partitions the set by the values of a command's terms, and
 /// computes one image for each part. Returns nullopt if the budget ends or a term is very deep.

@@ -18,13 +18,13 @@ namespace tenon {
 struct StateDiagram {
   struct Level {
     std::vector<uint32_t> components; ///< The components of this level. Each component belongs to exactly one level.
-    /// The values of this level. Each assigns a state to each of its components.
+    /// The values that edges of this level can carry. Each value lists one state for each of the level's `components`.
     std::vector<std::vector<StateId>> values;
-    /// The edges of each node: a value, and a node of the next level, which is 0 after the last one.
+    /// The edges of each node, as pairs of an index into `values` and a node of the next level (0 at the last level).
     std::vector<std::vector<std::pair<uint32_t, uint32_t>>> nodes;
   };
   std::vector<Level> levels;
-  /// A state of a terminal set, if one is known. It only makes the check of progress faster.
+  /// A network state that lies in some terminal set, or empty. This hint only speeds up the check of progress.
   std::vector<StateId> terminalSetState = {};
 };
 

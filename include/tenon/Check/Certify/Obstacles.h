@@ -13,7 +13,7 @@ struct FormulaCertificate {
   llvm::StringRef obstacle = {};
 };
 
-/// These are like certifyFormula() and certifyViolation(), but also say why there is no result.
+/// Like certifyFormula() and certifyViolation(), but the result also names an unsupported feature that prevented the check.
 FormulaCertificate certificateOfFormula(const Network &network, const FormulaQuestion &question, const Budget &budget);
 FormulaCertificate certificateOfViolation(const Network &network, const FormulaQuestion &question, const Lasso &run,
                                           const Budget &budget);

@@ -44,14 +44,14 @@ enum class CheckKind {
   Race
 };
 
-/// What a goal in the model expects; without an expectation a goal should hold.
+/// The verdict that a goal's `expect` clause names. With None, the goal should hold.
 enum class Expectation { None, Holds, Violated, Vacuous };
 
 /// A terminal set of states that lacks the actions that a progress test requires.
 struct TerminalSetReport {
   Run run; ///< A trace into the set and a cycle within it. There is no cycle if the run ends there.
   std::vector<std::string> actions; ///< All actions that occur in the set, in label order.
-  std::vector<std::string> missing; ///< One of these actions should occur; for the default test, all should.
+  std::vector<std::string> missing; ///< The test requires one of these actions to occur. The default test requires all of them.
   uint64_t states = 0;
 };
 
@@ -60,7 +60,7 @@ struct AutomatonReport {
   std::string name;
   uint64_t states = 0;
   uint64_t transitions = 0;
-  std::vector<std::string> alphabet; ///< In label order.
+  std::vector<std::string> alphabet; ///< The automaton's actions, sorted by label.
   std::string source;                ///< The automaton as a complete FSP definition.
 };
 
@@ -74,7 +74,7 @@ struct AssumptionReport {
 /// The result of computing or checking a component's interface (Interface/InterfaceGoals.h).
 struct InterfaceReport {
   enum class Outcome {
-    NotBegun, ///< The search for an interface could not begin.
+    NotBegun, ///< The computation of an interface could not start.
     Unknown,
     All,   ///< Every environment is safe.
     None,  ///< No environment is safe.
@@ -90,7 +90,7 @@ struct InterfaceReport {
   /// Whether the interface allows every safe environment.
   Permissive permissive = Permissive::NotBegun;
   std::vector<std::string> alphabet;                 ///< The actions that an environment sees, in label order.
-  std::vector<std::string> internal;                 ///< The other actions of the component and the property.
+  std::vector<std::string> internal; ///< The actions of the component and the property that an environment does not see.
   std::optional<std::vector<std::string>> allowed;   ///< A shortest word that a given interface wrongly allows.
   std::optional<std::vector<std::string>> forbidden; ///< A shortest word that a given interface wrongly forbids.
   /// A predicate of the may and must abstractions, with the program location that it belongs to.
@@ -98,21 +98,21 @@ struct InterfaceReport {
     std::string place, condition;
   };
   std::vector<Predicate> predicates;
-  /// If the may and must method ends undecided, these are the largest interface known to be safe, and the smallest
-  /// known to be permissive.
+  /// If the may/must abstraction method ends undecided: the largest interface that is known to be safe, and the smallest
+  /// interface that is known to be permissive.
   std::optional<AutomatonReport> bestSafe, bestPermissive;
   std::optional<std::vector<std::string>> difference; ///< A shortest word that only bestPermissive allows.
 };
 
 /// A node in a tree of actions: one action, and the subtrees of what can follow it.
 struct ActionTree {
-  std::string action; ///< `ERROR` or `END` for the state reached; `…` where the rest is left out.
+  std::string action; ///< An action, `ERROR` or `END` for a final state, or `…` where the tree is truncated.
   std::vector<ActionTree> then;
 };
 
-/// One change that repairs a component, and what led to it.
+/// One edit in the repair of a component, with the error trace that prompted it.
 struct RepairStepReport {
-  std::string trigger;    ///< `membership query`, `equivalence query`, or `check` where copies were repaired together.
+  std::string trigger; ///< What found the error trace: `membership query`, `equivalence query`, or `check` if several copies were repaired together.
   std::string trace;      ///< The component's part of the error trace, as source.
   std::string constraint; ///< The inserted constraint. Empty if traces were removed instead.
   std::string location;   ///< Where the constraint was inserted, or where the trace ended.
@@ -121,9 +121,9 @@ struct RepairStepReport {
 enum class RepairOutcome {
   Verified,     ///< The property holds without a repair.
   Repaired,     ///< The property holds after the repair.
-  Trivial,      ///< The repair gives up too much, such as all executions that accept.
-  Diverges,     ///< The exact removal of traces would not end.
-  Unrepairable, ///< The method has no repair, as when the rest violates the property without the component.
+  Trivial, ///< The repair removes too much behavior, such as all accepting executions.
+  Diverges, ///< Removing the error traces one by one (the `exact` method) would not terminate.
+  Unrepairable, ///< The method finds no repair, for example because the other components alone violate the property.
   Unknown,
 };
 
@@ -135,10 +135,10 @@ struct RepairReport {
   uint64_t states = 0;    ///< The number of states of the component, after the repair if there is one.
   std::string source;     ///< The whole repaired file. Empty if there is no repair.
   std::string diff;       ///< The repair as a unified diff.
-  std::string assumption; ///< The assumption that the proof rests on, as source; empty if there is none.
+  std::string assumption; ///< The assumption of the assume-guarantee proof, as source text. Empty if there is none.
   std::vector<RepairStepReport> steps;
-  /// Describes the side effects of the repair: goals that held before and do not any more, actions that nobody does any
-  /// more, deadlocks that were not there, constraints that stay false. It may also say that they are not known.
+  /// Sentences on the side effects of the repair: goals that no longer hold, actions that no longer occur, new deadlocks,
+  /// and constraints that are always false. A sentence may also say that the side effects are unknown.
   std::vector<std::string> costs;
   std::vector<std::string> remarks; ///< Further remarks on how the repair was made.
   std::vector<std::string> cycle;   ///< If the outcome is Diverges, the steps that the error traces repeat.
@@ -146,16 +146,16 @@ struct RepairReport {
     std::string source, diff;
     std::vector<std::string> changes, costs; ///< User-visible descriptions.
     std::string difference = {};         ///< Describes a shortest run that distinguishes this repair from the best one.
-    std::optional<RepairKind> kind = {}; ///< Unset for a mutation.
+    std::optional<RepairKind> kind = {}; ///< Unset if the repair was found by mutating the code, as in repair by contract.
     std::vector<std::string> grounds = {}; ///< Sentences on what is proved about the repair, or why it is a guess.
     std::vector<unsigned> lines = {};      ///< The 1-based line of each change in the faulty text, or 0 if unknown.
   };
-  std::vector<Alternative> alternatives;   ///< The best comes first, and is the repair itself.
-  std::vector<std::string> details;        ///< Methods and counts, for --verbose.
+  std::vector<Alternative> alternatives; ///< The candidate repairs, best first. The first is the one in `source` and `diff`.
+  std::vector<std::string> details; ///< Lines about the methods used and their statistics, for --verbose.
   std::vector<std::string> diagnosis = {}; ///< Without a repair, these sentences say where the failure becomes certain.
 };
 
-/// A controller, or why there is none (ControlCheck.h).
+/// The result of controller synthesis: a controller, or the reason why none exists (ControlCheck.h).
 struct ControlReport {
   std::optional<AutomatonReport> automaton;
   bool isMostPermissive = false;
@@ -163,21 +163,22 @@ struct ControlReport {
 
   struct Position {
     std::string turn;  ///< `environment`, `controller`, `blocked`, `deadlock` or `error`.
-    std::string state; ///< The local processes of the plant, if they are known.
-    std::vector<std::pair<std::string, uint32_t>> moves; ///< Each is an action and the position after it.
+    std::string state; ///< The names of the local processes that the plant's components are in. Empty if unknown.
+    std::vector<std::pair<std::string, uint32_t>> moves; ///< The outgoing moves, as pairs of an action and the index of the next position.
   };
-  std::vector<Position> play; ///< The environment's winning strategy: its first positions, breadth first.
+  std::vector<Position> play; ///< The first positions of the environment's winning strategy, in breadth-first order.
   uint64_t positionCount = 0;
-  std::vector<std::string> goalsToDrop, actionsToControl; ///< Either change would make a controller exist.
+  std::vector<std::string> goalsToDrop, actionsToControl; ///< A controller would exist without these goals, or if these actions were controllable.
 };
 
 /// The terminal sets that violate a progress test.
 struct TerminalSets {
-  std::vector<TerminalSetReport> listed; ///< The shortest trace comes first, and is the counterexample.
-  uint64_t count = 0;                    ///< How many there are, also those that are not listed.
+  std::vector<TerminalSetReport> listed; ///< Sorted by trace length. The first set supplies the answer's counterexample.
+  uint64_t count = 0; ///< The total number of violating sets, including those that are not listed.
 };
 
-/// The invariant of a proof with data: what holds at each program location. It may differ between invocations.
+/// The inductive invariant that proves a system with data: what holds at each program location. It may differ between
+/// invocations of Tenon.
 struct InvariantReport {
   std::vector<std::string> lines;
 };
@@ -189,10 +190,10 @@ struct BoundExceededReport {
 
 /// A proof by contracts, which may be incomplete (Contracts/ContractEngine.h).
 struct ContractReport {
-  /// The premise that some identical copies of a definition satisfy a contract. The last premise has no copies, and
-  /// states that the guarantees imply the goal.
+  /// One proof obligation: that the identical instances (`copies`) of a definition satisfy a contract. The last premise
+  /// has no instances, and states that all guarantees together imply the goal.
   struct Premise {
-    std::string subject; ///< The definition with its arguments, or else the system.
+    std::string subject; ///< The definition with its arguments, or the system's name for the last premise.
     std::vector<std::string> copies, assumptions, guarantees;
     Verdict verdict = Verdict::Unknown;
     SearchStatistics statistics;
@@ -203,15 +204,15 @@ struct ContractReport {
     std::vector<std::string> followed = {};
     std::vector<std::string> assumedConditions = {}, guaranteedConditions = {}; ///< The texts of bracketed conditions.
   };
-  /// A step that one part may take, and that a clause of another part or the goal forbids.
+  /// A step of one component that violates an assumption of another component, or violates the goal.
   struct UnmetAssumption {
     std::string mover;                   ///< The part that takes the step. Empty if the clause is false initially.
     std::vector<std::string> guarantees; ///< The guarantees that allow the step. Empty if the part has no contract.
     std::string assumingPart;            ///< The part that assumes the clause. Empty if the clause is the goal.
     std::string clause;
-    std::vector<std::string> before, after; ///< Values, as in `x = 1`.
+    std::vector<std::string> before, after; ///< The values of variables before and after the step, as in `x = 1`.
   };
-  /// A dependency: `part` makes an assumption about actions in which the part `on` participates.
+  /// Records that `part` makes an assumption about actions in which `dependsOnPart` participates.
   struct Dependency {
     std::string part, assumption, on;
   };
@@ -224,30 +225,30 @@ struct ContractReport {
   std::string whyVacuous;                 ///< Set if a contract, checked by itself, holds vacuously.
 };
 
-/// The sizes that a verdict covers, if the goal was asked for all values of a constant (--every).
+/// The system sizes that a verdict covers, if the goal was asked for all values of a constant such as N (--every).
 struct SizeReport {
   Sizes asked;
-  bool isProved = false;                   ///< True if the goal holds at all sizes in `asked`.
+  bool isProved = false; ///< True if the goal holds at all of the `requestedSizes`.
   std::optional<int32_t> checkedUpTo = {}; ///< The goal was checked, and holds, at each size up to this one.
   std::optional<int32_t> at = {};          ///< The smallest size at which the goal is violated.
-  unsigned members = 0;                    ///< The number of identical threads in each view of the proof.
+  unsigned members = 0; ///< The number of identical threads in each view (projected state) of the view abstraction.
   uint64_t views = 0;
   std::vector<std::string> grounds = {};  ///< Sentences on what the proof relies on.
-  std::shared_ptr<const void> store = {}; ///< Owns the data that a counterexample at another size refers to.
+  std::shared_ptr<const void> store = {}; ///< Keeps alive the data that a counterexample for a different system size points into.
 };
 
 /// How far an engine got before it stopped without a verdict.
 struct Attempt {
   std::string engine;
-  std::string progress; ///< In words, such as "120000 states to depth 9".
+  std::string progress; ///< A user-visible text, such as "120000 states to depth 9".
 };
 
 /// A verdict that was found, but counts as Unknown because its certificate or its run is missing.
 struct Unconfirmed {
   Verdict verdict = Verdict::Holds;
-  std::string missingEvidence; ///< What is missing, as a clause that can follow "but".
+  std::string missingEvidence; ///< A clause that says what is missing and can follow "but", such as "was not certified: …".
 
-  /// Returns the reason for Unknown, with the given words for the two verdicts.
+  /// Returns the text that explains the Unknown verdict. `holds` and `violated` are the phrases for the found verdict.
   std::string reason(const char *holds = "it holds", const char *violated = "it is violated") const {
     return (verdict == Verdict::Holds ? holds : violated) + (", but " + missingEvidence);
   }
@@ -266,40 +267,42 @@ struct Answer {
   std::string system;
   std::string property;               ///< Empty if `kind` already identifies the check.
   std::string method;                 ///< The name of the method in reports. Empty for the direct search.
-  std::string engine;                 ///< The engine that answered, if several could. It may change from run to run.
+  std::string engine; ///< The name of the engine that answered, if the method has several. It may differ between runs.
   const Engine *answeredBy = nullptr; ///< The engine that answered, which the EngineTable owns. May be null.
-  /// The name of `answeredBy` if it reads networks. A copy, since answers outlive the table.
+  /// The name of the engine `answeredBy` if that engine works on networks of LTSs, and otherwise empty. The name is
+  /// copied because answers outlive the EngineTable.
   std::string networkEngine;
-  bool isAboutPrograms = false;   ///< The system was given to the engines as programs.
+  bool isAboutPrograms = false; ///< True if the engines got the system as programs with variables, and not as a network of LTSs.
   bool hitLoweringLimit = false;  ///< True if the verdict is Unknown because lowering reached a limit.
   bool isDefaultProperty = false; ///< True if the default checks chose `property`, which is not part of `system`.
-  std::string fairness; ///< The fairness of a formula: `weak`, or the goal's word after `fair`. Otherwise empty.
+  std::string fairness; ///< For a formula, the fairness to show in reports: `weak`, `on` or `off`. Empty if none is shown.
   Verdict verdict = Verdict::Unknown;
   Expectation expectation = Expectation::None;
   std::string reason;                ///< The reason for Unknown, or an optional remark on Violated.
   std::optional<Run> counterexample; ///< For a Reachability goal that holds, the witness run.
-  /// A simulation counterexample (what only one side can do), or a game's play.
+  /// A counterexample to simulation (a tree of actions that only one system can do), or the environment's winning
+  /// strategy in a control game.
   std::optional<std::vector<ActionTree>> tree;
   /// The evidence that is specific to one kind of answer.
   std::variant<std::monostate, TerminalSets, InvariantReport, InterfaceReport, RepairReport, ControlReport,
                ContractReport, BoundExceededReport>
       evidence;
-  /// The assumptions of an assume-guarantee proof. The one about the most sides comes first.
+  /// The assumptions of an assume-guarantee proof. The assumption about the largest part of the system comes first.
   std::vector<AssumptionReport> assumptions;
   std::vector<std::string> components; ///< The components that the proof used, if it did not need all of them.
   std::vector<Attempt> attempts;       ///< How far each engine got, if the verdict is Unknown.
   std::optional<uint64_t> iterations;  ///< The number of assumptions that an assume-guarantee rule has conjectured.
-  std::optional<uint64_t> membershipQueries;  ///< Set by learning methods.
-  std::optional<uint64_t> equivalenceQueries; ///< Set by learning methods.
-  std::optional<uint64_t> satVariables;       ///< Set by rules that use SAT.
-  std::optional<uint64_t> satClauses;         ///< Set by rules that use SAT.
+  std::optional<uint64_t> membershipQueries; ///< The number of membership queries, if the method learns an automaton.
+  std::optional<uint64_t> equivalenceQueries; ///< The number of equivalence queries, if the method learns an automaton.
+  std::optional<uint64_t> satVariables; ///< The number of SAT variables, if an assume-guarantee rule has used a SAT solver.
+  std::optional<uint64_t> satClauses; ///< The number of SAT clauses, if an assume-guarantee rule has used a SAT solver.
   std::vector<std::string> notes; ///< User-visible: which techniques the method used, or why it did not apply.
   SearchStatistics statistics;
   bool searched = false;             ///< True if `statistics` is meaningful.
   bool hasCountsOfOtherGoal = false; ///< True if `statistics` come from another goal's search, so reports hide them.
   /// Whether the system's `bound` cuts off a step. Unset if the search cannot tell.
   std::optional<bool> hitsBound = {};
-  /// The qualified names of variables that the search has seen change. It need not list all.
+  /// The qualified names of variables whose value changed during the search. The list may be incomplete.
   std::vector<std::string> changedVariables = {};
   std::optional<bool> certified; ///< With --certify: whether the independent check agreed.
   /// True if certification started from the translation of components or C, and not from the source.
@@ -311,13 +314,13 @@ struct Answer {
 
   /// For a deadlock check, whether some run ends in ERROR. Unset if the search did not find out.
   std::optional<bool> reachesError;
-  std::optional<Unconfirmed> unconfirmed = {}; ///< If set, `reason` is derived from this.
+  std::optional<Unconfirmed> unconfirmed = {}; ///< Set if a found verdict was downgraded to Unknown. `reason` then has its text.
   std::vector<std::string> verboseNotes = {};  ///< Notes that are shown only with --verbose.
   std::optional<SizeReport> every = {};        ///< Set if the goal was asked for all values of a constant.
   /// The location of the goal, or else of the system's definition. For a C program, that of its entry function.
   SourcePlace source = {};
 
-  /// These return the evidence if it is of that kind, and otherwise null or an empty list.
+  /// Each of these accessors returns `evidence` if it has the matching type, and otherwise null or an empty list.
   const InvariantReport *invariant() const { return std::get_if<InvariantReport>(&evidence); }
   const InterfaceReport *interface() const { return std::get_if<InterfaceReport>(&evidence); }
   const RepairReport *repair() const { return std::get_if<RepairReport>(&evidence); }
@@ -340,7 +343,7 @@ struct Answer {
   }
 };
 
-/// The remark on a system that is free of deadlock and can reach ERROR.
+/// The remark on a verdict that holds, such as deadlock freedom, although the system can reach ERROR.
 constexpr const char *EndsInErrorRemark = "but some runs end in ERROR";
 
 /// Returns the remark for a verdict whose run is missing. `limit` is a sentence that names the exhausted resource.

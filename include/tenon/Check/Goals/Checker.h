@@ -25,14 +25,14 @@ public:
 
   /// Callbacks that observe a run(). Each may be empty.
   struct Listener {
-    /// Called once for each result as soon as it is known, possibly before those of earlier goals. Not called for the
-    /// verdicts on controllers that no goal asks for, which are known last but come first in the returned results.
+    /// Called once for each result as soon as it is known, possibly before the results of earlier goals. Not called for
+    /// controllers that no goal asks about. Their verdicts are computed last, but come first in the results of run().
     llvm::function_ref<void(const Question &, llvm::ArrayRef<Answer>)> onAnswers;
-    /// Called if the run takes long and has found results since the last call. Each undecided question appears as
-    /// Unknown.
+    /// Called when checking has taken long and new results have arrived since the last call. The argument has an Unknown
+    /// placeholder for each question that is still undecided.
     llvm::function_ref<void(llvm::ArrayRef<Answer>)> onDelay;
-    /// Called for each question before any is answered, with an Unknown placeholder. onAnswers later gets the same
-    /// object.
+    /// Called for each question before any is answered, with an Unknown placeholder answer. onAnswers later gets the same
+    /// Question object.
     llvm::function_ref<void(const Question &, const Answer &)> onQuestion;
     /// Selects the questions to answer. If empty, all are answered.
     llvm::function_ref<bool(const Question &)> wants = {};
@@ -40,19 +40,20 @@ public:
     /// argument is the question's results so far, of which the last may lack its run. Each call supersedes the previous
     /// one, and onAnswers supersedes all. If this callback is set, a result may lack its run when the budget ends.
     llvm::function_ref<void(const Question &, llvm::ArrayRef<Answer>)> onViolation = {};
-    /// How much of each run is stored. With Run::Detail::Ends, reading the omitted steps needs the source text.
+    /// How much of each counterexample is stored. Run::Detail::Ends omits the middle of a long run, and reading the omitted
+    /// steps then needs the source text.
     Run::Detail detail = Run::Detail::Whole;
   };
 
   /// Answers one question. The default checks and a family of progress tests have several results.
   std::vector<Answer> ask(const Question &question);
-  /// Answers the goals of the model. Without goals, it runs the default checks: deadlock, safety, progress and
-  /// assertions of every composite that no other uses, or of the composition DEFAULT of all processes if there is no
-  /// composite. If `system` names a definition, that one gets the default checks instead.
+  /// Answers the goals of the model. A model without goals gets the default checks (deadlock, safety, progress and
+  /// assertions) for each top-level composite, or for the composition DEFAULT of all processes if it has no composite. If
+  /// `system` names a definition, only that definition gets the default checks.
   std::vector<Answer> run(llvm::StringRef system, Listener listener);
   std::vector<Answer> run(llvm::StringRef system = "") { return run(system, {}); }
-  /// Returns true, and reports errors, if run() would reject the model because its checks would ignore a requirement or
-  /// a restriction. Does no search.
+  /// Returns true, and reports errors, if run() would reject the model because no check would use one of its requirements
+  /// or restrictions, such as an invariant. Does no search.
   bool rejectsGoals(llvm::StringRef system = "");
   /// Reports the errors and warnings of run() without answering the goals.
   void diagnose();
@@ -63,18 +64,19 @@ private:
 
   static constexpr const char *SkippedForErrorReason =
       "not searched, because the system can reach ERROR; see its safety";
-  /// The state limit of the default checks for a system that can reach ERROR. A race that corrupts data leads to very
-  /// many states, which all disappear once it is fixed.
+  /// The state limit of the default checks for a system that can reach ERROR. A race that corrupts data can cause very many
+  /// states, and exploring them is pointless until the race is fixed.
   static constexpr uint64_t MaxStatesIfErrorReached = 20'000;
-  /// Returns the definitions that get the default checks. Nullopt stands for DEFAULT.
+  /// Returns the definitions that get the default checks. Nullopt means DEFAULT, the composition of all processes.
   std::vector<std::optional<DefinitionRef>> targets() const;
   bool compileEverything();
-  /// Returns the verdicts on the controllers that other checks needed, plus those on all controllers or on `wanted`.
+  /// Returns the verdicts on the controllers that other checks have synthesized. Also checks all other controllers if
+  /// `wantsAll`, and otherwise the one named `wanted`.
   std::vector<Answer> checkControllers(bool wantsAll, llvm::StringRef wanted);
 
   /// Returns a placeholder: an Unknown answer of the question's kind.
   Answer placeholderFor(const Question &question) const;
-  /// Calls answer() for each part of a combined goal, and for each property of the default checks.
+  /// Calls answer() for each part of a combined goal such as `check S;`, and for each property of the default checks.
   std::vector<Answer> answerAllParts(const Question &question, std::optional<DefinitionRef> definition);
   /// Answers one question. `definition` identifies its system, since a name alone can be ambiguous.
   std::vector<Answer> answer(const Question &question, std::optional<DefinitionRef> definition);
@@ -82,7 +84,7 @@ private:
   /// Answers with an engine that does its own lowering (Engine::Input::Source).
   void checkFromSource(const Question &question, std::optional<DefinitionRef> definition);
   void checkContract(Question question, std::optional<DefinitionRef> definition);
-  /// Passes a question on to the method `auto`, and notes why.
+  /// Answers a question with the method `auto` instead of its own method, and adds `why` to the notes of the answer.
   void fallBack(Question question, std::optional<DefinitionRef> definition, std::string why);
   void checkDefaults(const Question &question, std::optional<DefinitionRef> definition);
   void checkDataDefaults(const Question &question, std::optional<DefinitionRef> definition);
@@ -97,15 +99,15 @@ private:
   Finding decide(const Task &task, const Engine *method) const;
   /// Decides the task with the method that its question names.
   Finding decide(const Task &task) const { return decide(task, task.question->method.engine); }
-  /// Builds and certifies the answer about deadlock (if `isDeadlock`) or about ERROR from a finding.
+  /// Builds and certifies the answer about deadlock (if `isDeadlock`) or about ERROR from an engine's finding.
   Answer safetyResult(const Task &task, const Finding &finding, bool isDeadlock) const;
   /// Records in `result` the deciding engine and its cost, or else how far each engine got.
   void recordEngine(Answer &result, const Finding &finding) const;
   /// Explains why a search ended without an answer, and what to try.
   std::string limitReason(const Task &task, const Finding &finding) const;
 
-  /// Records the answer of the independent check. Nullopt means that it gave none, because the system is too large or
-  /// because the budget ended. In the latter case, Holds becomes Unknown.
+  /// Records the result of the independent checker in `result`. Nullopt means that the system was too large or that the
+  /// budget ended. If the budget ended, Holds becomes Unknown.
   void setCertified(Answer &result, std::optional<bool> certified) const;
   /// Checks a certified result about components against the reference interpreter, or notes that this was not possible.
   void certifyInSource(Answer &result, const Question &question) const;
@@ -118,16 +120,18 @@ private:
 
   // EarlyVerdicts.cpp
   Run::Detail detailFor(const Question &question) const;
-  /// Tells the listener that the question has a violation of this kind, whose run is not built yet.
+  /// Tells the listener that the question is violated, before the counterexample is built.
   void announceViolation(const Question &question, CheckKind kind, llvm::StringRef property = "") const;
-  /// Announces a deadlock or error that a search has found, if it settles the question.
+  /// Tells the listener about a deadlock or ERROR that a search has found, if that is certain to violate the question.
   void announceFault(const Question &question, bool isDeadlock) const;
-  /// Sets SafetyAim::onViolation, for a task whose programs are those of its question.
+  /// Makes engines announce a violation to the listener early, through SafetyAim::onViolation. The task's programs must be
+  /// the system of its question.
   void setViolationCallback(Task &task) const;
 
   // RefinementGoals.cpp
   void checkRefines(const Question &question);
-  /// Decides `refines` without composing the one side that is large. There is no result if both have to be composed.
+  /// Decides `refines` without composing the larger system, if exactly one of the two is large. Returns nullopt if both
+  /// have to be composed.
   std::optional<Answer> refinesOnTheFly(const Question &question);
   /// Decides `refines` with the schedule of engines, by treating the specification as a safety property.
   std::optional<Answer> refinesAsSafety(const Question &question);
@@ -140,21 +144,21 @@ private:
   void noteBound(const Question &question);
 
   // LabelledRuns.cpp
-  /// Like safetyResult(), but for programs. If the user's model uses labels such as `put.1`, the counterexample is
-  /// converted to them, provided that this is cheap.
+  /// Like makeSafetyAnswer(), but for a search of programs. If the user's model uses labels such as `put.1`, the
+  /// counterexample is converted to them, provided that this is cheap.
   Answer programResult(const Task &task, const Finding &finding, std::optional<DefinitionRef> definition);
 
   // StateGoals.cpp
   /// Calls dispatch(), with the pre- and postprocessing that invariants, reachability targets and `errorfree` need.
   void checkQuestion(const Question &question, std::optional<DefinitionRef> definition);
-  /// Answers a question about an invariant or a target, and removes the monitor from its run. Returns null after an
-  /// error.
+  /// Answers a question about an invariant or a `reaches` target, and removes the monitor from the counterexample. Returns
+  /// null after an error.
   Answer *askWithMonitor(const Question &question, std::optional<DefinitionRef> definition);
   /// Projects the run of a result onto the system, removing the monitor that encoded the question.
   void removeMonitor(Answer &result, std::optional<DefinitionRef> definition);
   void checkInvariant(const Question &question, std::optional<DefinitionRef> definition);
-  /// If the last result is an invariant that is violated only by a run to ERROR, checks it again with the failing steps
-  /// blocked, and replaces the result. `maxStates` is as in Task.
+  /// If the last result says that an invariant is violated, but only by a run to ERROR, checks the invariant again without
+  /// the steps to ERROR, and replaces the result. `maxStates` is as in Task.
   void recheckIgnoringErrors(const Question &question, std::optional<DefinitionRef> definition, uint64_t maxStates);
   void checkDefaultInvariants(const Question &question, std::optional<DefinitionRef> definition);
   void checkReaches(const Question &question, std::optional<DefinitionRef> definition);
@@ -169,19 +173,19 @@ private:
   /// Calls decide() for the task's programs, enumerating their initial states if needed. Caches what the search proves
   /// about other goals.
   Finding decidePrograms(Task task, ProgramSystem &programs, std::optional<DefinitionRef> definition);
-  /// Decides a task with a search that is shared among goals. Only tasks with the same `variant` of a system have the
-  /// same states.
+  /// Decides a task, sharing searches and cached proofs with other goals about the same system. `variant` names a modified
+  /// form of the system, such as "without failures". Only tasks with equal variants share anything.
   Finding decideJointly(const Task &task, llvm::StringRef variant = "");
-  /// What earlier searches have proved about one system.
+  /// A cache of what earlier searches have proved about one system.
   struct SystemProofs;
   /// The later goals that can share the current search.
   struct LaterGoals;
-  /// Searches with the monitors of later goals added, unless the system is small. Returns nullopt if the task is still
-  /// undecided.
+  /// Decides the task together with later goals, by adding their monitors to one search. A short separate search comes
+  /// first, and answers small systems. Returns nullopt if the task is still undecided.
   std::optional<Finding> decideWithLaterGoals(const Task &task, SystemProofs &proofs);
   /// Returns the later goals that can be checked on the states of this task, with at most `most` monitors.
   LaterGoals laterGoals(const Task &task, const SystemProofs &proofs, size_t most = SIZE_MAX);
-  /// Searches for the task and all `later` goals at once. When a later goal is violated, drops it and restarts.
+  /// Checks the task and all `later` goals in one search. When a later goal is violated, drops that goal and restarts.
   std::optional<Finding> searchJointly(const Task &task, LaterGoals &later, SystemProofs &proofs);
 
   // LivenessChecks.cpp
@@ -190,15 +194,15 @@ private:
   /// system, `obstacle` says why.
   void checkLiveness(const Question &question, const std::optional<LivenessSystem> &system, const Finding &known,
                      const std::string &obstacle);
-  /// Runs the default liveness checks of a system with data, whose deadlock and safety results come first in `results`.
-  /// `known` is given if those were searched on its network.
+  /// Runs the default liveness checks of a system with data. `results` must begin with its deadlock and safety results.
+  /// `known` is the finding for those two if they were decided on a network of LTSs, and otherwise null.
   void checkDataLiveness(const Question &question, std::optional<DefinitionRef> definition,
                          const Finding *known = nullptr);
   /// Checks all `tests` in one search. If there are none, it checks the default test.
   void checkProgress(const Question &question, const LivenessSystem &system, llvm::ArrayRef<const ProgressTest *> tests,
                      const Finding *known = nullptr);
-  /// Checks a temporal formula. `parts` builds the network of the components, and is not called if a state graph is
-  /// needed or better.
+  /// Checks a temporal formula. The callback `parts` builds the network of the components' LTSs. It is not called if one
+  /// state graph of the whole system is needed or cheaper.
   void checkFormula(const Question &question, const AssertionModel &assertion,
                     llvm::function_ref<Lowered<Network>()> parts);
   void explainViolation(Answer &result, const LivenessSystem &system, const FormulaQuestion &question, Lasso run) const;
@@ -212,8 +216,8 @@ private:
 
   // StuckChecks.cpp
   void checkStuck(const Question &question, std::optional<DefinitionRef> definition);
-  /// Checks for stuck threads, as the last default check of a system with components. Its deadlock and safety results
-  /// come first in `results`.
+  /// Checks for stuck threads, as the last default check of a system with components. `results` must begin with the system's
+  /// deadlock and safety results.
   void checkDefaultStuck(const Question &question, std::optional<DefinitionRef> definition);
 
   Lowering &lowering;
@@ -225,7 +229,7 @@ private:
   Agenda *agenda = nullptr;            ///< Non-null during run().
   /// Measures the time since the previous result.
   Stopwatch stopwatch;
-  /// How much of each run is stored. Set from the listener of run().
+  /// How much of each counterexample is stored. run() copies this from its listener.
   Run::Detail detail = Run::Detail::Whole;
   /// The listener's onViolation, bound to the current question. May be empty.
   std::function<void(llvm::ArrayRef<Answer>)> onViolation;

@@ -13,8 +13,8 @@
 namespace tenon {
 
 struct Coverage {
-  /// A part of the source that no run has reached. The code inside it, or after it in a chain of actions, is not listed
-  /// separately.
+  /// A piece of source code that no run has executed. Code nested in it, or following it in a chain such as `a -> b -> P`,
+  /// is not listed separately.
   struct Gap {
     enum class Kind { Statement, Function, Alternative, Action };
     Kind kind = Kind::Statement;

@@ -11,7 +11,7 @@
 
 namespace tenon {
 
-/// The copies of a definition that have the same arguments in one system.
+/// Represents all instances of a definition that have the same arguments in one system.
 struct DefinitionUse {
   std::string system;
   std::vector<Value> arguments; ///< One value for each parameter.

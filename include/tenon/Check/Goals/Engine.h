@@ -27,83 +27,86 @@ class Reviewer;
 class Worker;
 struct SystemModel;
 
-/// Converts a state limit into a work limit, for engines that do not enumerate states: the work allowed per state.
+/// The work allowed for each state of Task::maxStates. Engines that do not enumerate states use this factor to convert a
+/// state limit into a work limit.
 constexpr Work WorkPerLimitState = 200;
 
-/// The run that should come with a violation of programs.
+/// The kind of counterexample that an engine should deliver when programs are violated.
 enum class WantedRun {
-  None,  ///< Only a proof matters, so the run may be missing.
-  Any,   ///< The run only has to identify what is violated.
-  Short, ///< The run is for people, so it is worth a second search.
+  None, ///< The caller needs only the verdict, so the counterexample may be missing.
+  Any, ///< The counterexample only has to identify what is violated.
+  Short, ///< Users will read the counterexample, so a short one is worth a second search.
 };
 
 /// When the explicit-state search of programs turns on its reduction passes.
 enum class ReductionStart {
-  AfterOpening, ///< An unreduced search comes first, which answers a small system.
-  Early,        ///< That search may be cut short, because an earlier one has shown that the system is not small.
-  AtOnce,       ///< The passes run from the start, even for a small system or a certificate.
+  AfterOpening, ///< A search without reductions comes first, and suffices for a small system.
+  Early, ///< The search without reductions may be cut short, because the system is already known not to be small.
+  AtOnce, ///< Reductions are used from the start, even for a small system or when a certificate is wanted.
 };
 
 /// Asks whether the system can reach ERROR or a deadlock.
 struct SafetyAim {
-  /// These are as in SafetyOptions. A task on programs normally sets only one of the first two. If it sets both, it
-  /// asks for deadlock, and the explicit-state search also stops at a violation of the monitor.
+  /// The faults to look for, and whether to stop at the first, as in SafetyOptions. A task on programs normally wants only
+  /// one kind. If it wants both, it asks about deadlock, and the explicit-state search also stops if the monitor fails.
   bool wantError = true, wantDeadlock = false, stopAtFirst = false;
   /// How much of a long counterexample an engine has to describe.
   Run::Detail detail = Run::Detail::Whole;
-  /// If set, the task's system cannot reach ERROR if the question's original system cannot, and satisfies the
-  /// properties with these names. Reset this when you use the aim for another system.
+  /// If set, an engine may prove that the task's system cannot reach ERROR indirectly: by proving that the question's
+  /// original system cannot reach ERROR and satisfies the named properties. Reset this when reusing the aim for another system.
   std::optional<std::vector<std::string>> impliedByProperties = {};
 
-  // The remaining members concern only programs.
+  // The remaining members apply only to tasks on programs (Task::programs).
   WantedRun wantedRun = WantedRun::Short;
   ReductionStart reductionStart = ReductionStart::AfterOpening;
   /// True if the engine should set ProgramEvidence::hitsBound.
   bool reportsBoundHit = false;
   /// True if ProgramEvidence::invariant is wanted, even if that takes a second search of a small system.
   bool showsInvariant = false;
-  /// If set, an engine calls this as soon as it knows that the programs are violated, before it builds the run. If it
-  /// returns true, the run may be missing when the budget ends.
+  /// If set, an engine calls this as soon as it knows that the programs are violated, before it builds the counterexample.
+  /// If the callback returns true, the counterexample may be missing when the budget ends.
   std::function<bool(const ProgramSystem &)> onViolation = {};
 };
 
-/// Asks whether every terminal set meets the requirements.
+/// The aim of a progress check: every terminal set (bottom SCC) must meet these requirements.
 using ProgressAim = llvm::ArrayRef<ProgressRequirement>;
 
-/// Asks whether a run violates the formula. `monitor` is set if bad prefixes decide it, and `violations` otherwise.
+/// Asks whether some run violates a formula. `monitor` is set if bad prefixes decide the formula, and
+/// `violationAutomaton` otherwise.
 struct FormulaAim {
   FormulaQuestion question;
   LtsRef monitor = nullptr;
   std::shared_ptr<const BuchiAutomaton> violations = nullptr;
 };
 
-/// How much effort goes into checking a verdict with independent code. The order is that of growing effort.
+/// How much effort goes into checking a verdict with independent code. The enumerators are in order of increasing effort.
 enum class Certification {
   None,
   IfAffordable, ///< A proof without Finding::certificate may remain uncertified if the system is large.
   Required,     ///< A proof should come with Finding::certificate, since otherwise every state must be visited.
 };
 
-/// What an engine is told about the circumstances in which it runs. decide() fills this in.
+/// Tells an engine how it is being scheduled, such as alone or in turns with others. decide() fills this in.
 struct Scheduling {
   enum class Role {
     /// The engine runs first. If it gives up, others may follow.
     Primary,
-    /// The engine takes turns with others, one of which searches the whole system. It need not do so itself, and may
-    /// run indefinitely, since their answer stops it.
+    /// The engine takes turns with the primary engine, which searches the whole system. So it need not fall back on a full
+    /// search, and may run indefinitely, since it is stopped once another engine answers.
     Secondary,
     /// The caller has chosen the engine, and it runs alone. It should count the states and transitions of the unreduced
     /// system, even at extra cost.
     Chosen,
   };
   Role role = Role::Primary;
-  /// If set, the work after a fault is found, such as shortening its run, is charged to this budget and not to a turn.
+  /// If set, the work after a fault is found, such as shortening the counterexample, is charged to this budget. The engine
+  /// then need not wait for further turns.
   const Budget *shorteningBudget = nullptr;
-  /// If set, the primary engine calls this with the number of states that it expects symmetry to merge into one.
+  /// If set, the primary engine calls this with the factor by which it expects symmetry reduction to shrink the state space.
   std::function<void(double states)> onSymmetry = {};
-  /// Starts a worker process. It is set for an engine that needsProcess(), if the host has workers. See runInWorker().
+  /// Starts a worker process. It is set for an engine that needsWorkerProcess(), if the host has workers. See runInWorker().
   std::function<std::unique_ptr<Worker>(llvm::function_ref<std::string()>)> startWorker = {};
-  /// The Finding::handover of the engine that this one depends on (Turn::follows), once that engine has ended.
+  /// The Finding::resultForDependents of this engine's predecessor (TurnPolicy::predecessor), once that has ended.
   std::any handover = {};
 };
 
@@ -112,24 +115,25 @@ struct Task {
   std::variant<SafetyAim, ProgressAim, FormulaAim> aim;
   const Network *network = nullptr; ///< The system as a network, or null. The property, if any, is the first component.
   const ProgramSystem *programs = nullptr; ///< The system as programs, or null. The property is their monitor.
-  /// The origin of the task. Both are null for a system that is not in the model, such as a premise of a rule.
+  /// The question that the task comes from, and its model's lowering. Both are null for a system that is not in the model,
+  /// such as a premise of an assume-guarantee rule.
   const Question *question = nullptr;
   Lowering *lowering = nullptr;
   unsigned jobs = 1;
   Certification certification = Certification::None;
-  /// The engine gives up with Budget::Limit::States at about this many states, or sets of states. 0 means no limit.
+  /// The engine gives up with Budget::Limit::States at about this many explicit or symbolic states. 0 means no limit.
   uint64_t maxStates = 0, maxSets = 0;
   /// If nonzero, the primary engine (which runs first) stops with Budget::Limit::Memory at this many states. The others
   /// continue.
   uint64_t maxStatesOfPrimary = 0;
   /// The table of engines, for an engine that has subtasks. decide() sets it.
   const EngineTable *engines = nullptr;
-  /// Lowers the question of `programs` to a network, if that takes no more than about the given work. The engines that
-  /// need one LTS per component then run on it. No engine is running during the call.
+  /// Lowers the task's system and property to a network of LTSs, unless that takes more than about the given work. The
+  /// engines that need one LTS per component then run on that network. No engine is running during the call.
   std::function<std::optional<Network>(Work)> lowerParts = {};
   Scheduling scheduling = {};
 
-  /// Returns the aim, which must be a SafetyAim. That of a task on programs always is.
+  /// Returns `aim`, which must hold a SafetyAim. A task on programs always has one.
   SafetyAim &safety() { return std::get<SafetyAim>(aim); }
   const SafetyAim &safety() const { return std::get<SafetyAim>(aim); }
   bool certifies() const { return certification != Certification::None; }
@@ -137,10 +141,10 @@ struct Task {
   bool wantsCounts() const { return scheduling.role == Scheduling::Role::Chosen; }
 };
 
-/// The result of an engine, which the checker turns into an Answer. A search of a network gives the result type that
-/// matches the aim, and other engines give evidence (Evidence.h). An engine that could not lower the system says why.
+/// The result of an engine, which the checker turns into an Answer. Its member `result` holds the search result for the
+/// task's aim if a network was searched, evidence (Evidence.h) from any other engine, or the failure to lower the system.
 struct Finding {
-  /// What a proof about a network rests on, if it did not need the whole system. The members are as in Answer.
+  /// The components and assumptions that a proof about a network has used, if it did not need the whole system.
   struct ProofParts {
     std::vector<std::string> components = {};
     std::vector<AssumptionReport> assumptions = {};
@@ -148,16 +152,16 @@ struct Finding {
   /// The time and memory that the task has taken.
   struct Cost {
     Work work = 0; ///< The total work of all engines. decide() sets it.
-    /// The number of states that the primary engine had stored if it ran out of memory. decide() sets it.
+    /// If the primary engine ran out of memory, the number of states that it had stored. Otherwise 0. decide() sets this.
     uint64_t statesInMemory = 0;
     /// True if the search was distributed, and this process alone lacks the memory for a liveness search of the same
     /// states.
     bool exceedsOneProcess = false;
   };
-  /// The first of two searches that have decided ERROR and deadlock separately.
+  /// If ERROR and deadlock were decided by two separate searches, this describes the first search.
   struct EarlierSearch {
     std::shared_ptr<const Finding> finding;
-    bool isAboutDeadlock; ///< False if it has decided ERROR.
+    bool isAboutDeadlock; ///< True if the earlier search has decided deadlock, and false if it has decided ERROR.
   };
   /// A system that was derived from the task's programs. At most one member is set.
   struct DerivedSystem {
@@ -172,32 +176,32 @@ struct Finding {
   std::vector<std::string> notes = {}; ///< User-visible: which techniques were used, or why a method does not apply.
   const Engine *engine = nullptr;      ///< The engine that found this. The schedule sets it.
   bool needsShortening = false;        ///< True if the traces may be needlessly long, so that decide() shortens them.
-  /// Certifies everything that the search claims to hold, from evidence that it has kept and with independent code.
-  /// Returns nullopt if the budget ends. If this is empty, the checker has the interpreter visit all states.
+  /// If set, this function certifies everything that the search claims to hold, with independent code and from evidence
+  /// that the search has kept. It returns nullopt if the budget ends. If unset, certification visits all states.
   std::function<std::optional<bool>(const Budget &)> certificate = {};
   ProofParts proofParts = {};
   std::vector<Attempt> attempts = {}; ///< How far each engine has got, if none has decided the task.
-  /// Why the engine gave up by itself with Budget::Limit::States. Reports show this instead of the limit.
+  /// The explanation if the engine gave up on its own, with Budget::Limit::States. Reports show it instead of the limit.
   std::string reason = {};
   Cost cost = {};
-  std::optional<EarlierSearch> earlier = {}; ///< If set, its trace is also copied into `found`.
-  DerivedSystem input = {};                  ///< The system that the engine has read, unless that is the task's own.
-  /// Data for other code in the engine's own library, such as facts for the engines that depend on it (Turn::follows).
+  std::optional<EarlierSearch> earlier = {}; ///< If set, the counterexample of the earlier search is also copied into `result`.
+  DerivedSystem input = {}; ///< The system that the engine has worked on, if that differs from the task's system.
+  /// Data for other code in the engine's own library, such as facts for the engines that name it as TurnPolicy::predecessor.
   std::any handover = {};
 
-  /// Returns the finding that has the engine, counts and certificate for deadlock (if `isDeadlock`) or for ERROR.
+  /// Returns the finding that has decided deadlock (if `isDeadlock`) or ERROR: either this one, or that of `earlierSearch`.
   const Finding &about(bool isDeadlock) const {
     return earlier && earlier->isAboutDeadlock == isDeadlock ? *earlier->finding : *this;
   }
 
-  /// Returns the part that all kinds of evidence share, or null for the search of a network.
+  /// Returns `result` as a Claim, the base of all evidence types. Null if `result` is not evidence, as after a network search.
   const Claim *claim() const;
   /// Returns Violated if any fault was found, Holds if the search is complete, and otherwise Unknown.
   Verdict verdict() const;
 };
 
-/// An engine has detected a bug in Tenon. Unlike an obstacle, this does not pass the task on to other engines, whose
-/// answer would hide the bug.
+/// The error for a bug in Tenon that an engine has detected. Unlike other errors of an engine, it does not pass the task on
+/// to the next engine, whose answer would hide the bug.
 class InternalError : public llvm::ErrorInfo<InternalError> {
 public:
   explicit InternalError(std::string sentence) : text(std::move(sentence)) {}
@@ -210,8 +214,8 @@ private:
   std::string text;
 };
 
-/// An obstacle caused by the user's input, such as a split that puts the whole system on one side. It is reported as an
-/// error if the goal names the engine.
+/// The error for an engine that cannot proceed because of the user's input, such as a partition that puts all components
+/// into one group. It becomes a diagnostic if the goal names the engine.
 class UnsuitableSystem : public llvm::ErrorInfo<UnsuitableSystem, llvm::StringError> {
 public:
   explicit UnsuitableSystem(const llvm::Twine &clause) : ErrorInfo(clause, llvm::inconvertibleErrorCode()) {}
@@ -235,15 +239,15 @@ public:
   virtual std::string obstacleInSchedule(const Task &task) const { return obstacle(task); }
   /// Returns the features that the engine supports for this task. It declines all others.
   virtual FeatureSet features(const Task &) const { return {}; }
-  /// Returns obstacle() or obstacleInSchedule(), or else a clause about unsupported features. The engine takes the task
-  /// only if the result is empty.
+  /// Returns why the engine cannot take the task: the result of obstacle() or obstacleInSchedule(), or else a clause about
+  /// unsupported features. Empty if the engine can take the task.
   std::string whyUnsupported(const Task &task, bool isInSchedule = false) const;
-  /// Answers a task for which whyUnsupported() is empty. Fails with an obstacle that shows only during the run, or with
-  /// an InternalError.
+  /// Answers a task for which whyUnsupported() is empty. Fails if the engine turns out to be inapplicable only while it runs,
+  /// or with an InternalError.
   virtual llvm::Expected<Finding> run(const Task &task, const Budget &budget) const = 0;
   /// Calls run(), but fails if whyUnsupported() is not empty.
   llvm::Expected<Finding> attempt(const Task &task, const Budget &budget) const;
-  /// Whether an engine for networks also reads programs, where the default would lower a system to them.
+  /// Whether this engine, whose input is a network, also accepts a system with data in the form of programs.
   virtual bool alsoReadsPrograms() const { return false; }
   /// Whether choosing this engine turns on the reduction passes when programs are searched or turned into a graph.
   virtual bool usesReductions() const { return false; }
@@ -251,12 +255,12 @@ public:
   virtual bool needsComponentLts() const { return false; }
   /// Whether the engine has work that cannot be paused or may crash. It does that work through runInWorker().
   virtual bool needsProcess() const { return false; }
-  /// Whether the engine searches systems that may have infinitely many states. If it runs first, only engines for
-  /// programs take turns with it. Each gets as much work as it does, and they continue if it gives up.
+  /// Whether the engine searches systems that may have infinitely many states. If it is the primary engine, only engines for
+  /// programs take turns with it. Each of them gets as much work as the primary engine, and continues if that gives up.
   virtual bool handlesInfiniteStates() const { return false; }
   /// Returns the name that reports use for the engine.
   virtual llvm::StringRef title() const { return name; }
-  /// Turns an obstacle into a user-visible sentence.
+  /// Formats the reason why the engine declined a task as "the NAME method does not apply: REASON".
   std::string refusal(llvm::Error obstacle) const;
   /// Returns the InternalError for a trace of this engine that does not replay.
   llvm::Error replayError() const;
@@ -266,54 +270,55 @@ public:
   const Input input;
 };
 
-/// Returns the features of a task in the form that an engine with this input reads. A network has none, because its
-/// lowering has already handled or declined them.
+/// Returns the language features that a task uses, in the form of system that `input` selects. The result is empty for a
+/// network, because lowering to a network has already handled or rejected all features.
 FeatureSet featuresOf(const Task &task, Engine::Input input);
 
 /// Whether a run of programs was replayed without a problem and, unless `isDeadlock`, ends in a violation.
 bool isConfirmedByReplay(const ProgramRun &run, bool isDeadlock);
 
-/// How the method `auto` schedules an engine beside the direct search. All engines get the same share of a scheduling
-/// round, except that the one that has covered the most states gets twice as much.
+/// How the method `auto` schedules a secondary engine, which takes turns with the direct search. All such engines get equal
+/// shares of a scheduling round, except that the engine that has covered the most states gets a double share.
 struct Turn {
   /// True if the engine cannot prove anything and finds most bugs early, so that its share shrinks with each round.
   bool onlyRefutes = false;
-  /// If set, this tells whether the engine suits a task. If it does not, the engine is a last resort, and waits until
-  /// the direct search is known to need Schedule::lastResortWork.
+  /// If set, tells whether the engine is likely to do well on a task. If not, the engine is a last resort: it gets no turns
+  /// until the direct search is known to need more work than Schedule::lastResortThreshold.
   bool (*suitsTask)(const Task &) = nullptr;
-  /// If set, the engine only proves, and benefits from the Finding::handover of this other engine. It waits for that up
-  /// to Schedule::handoverWaitWork, and restarts when it arrives. It drops out if the other engine meets an obstacle.
+  /// If set, this engine can only prove, and uses the Finding::resultForDependents of the predecessor. It gets no turns until
+  /// the predecessor has ended or has had Schedule::maxPredecessorWaitWork, and restarts with the predecessor's result. It is dropped if the
+  /// predecessor turns out to be inapplicable.
   const Engine *follows = nullptr;
   const Engine *engine = nullptr;
 };
 
-/// The parameters of the method `auto`. The direct search runs first, and at intervals the other engines get a round of
-/// turns, each round larger than the last. If both ERROR and deadlock are asked for, all engines restart when one of
-/// the two is settled, and once when the system turns out to be large.
+/// The parameters of the method `auto`. The direct search runs first, and pauses at intervals for a round in which each other
+/// engine gets one turn. The rounds grow over time. If both ERROR and deadlock are asked for, all engines restart when one of
+/// the two is decided, and once when the system turns out to be large.
 struct Schedule {
   /// The direct search alone answers a system with at most this many states.
   uint64_t smallSystemStates = SmallSystemStates;
-  /// The first round starts once `smallSystemStates` is exceeded, or after this much work.
+  /// The direct search runs alone until it has used this much work, or has exceeded `smallSystemStates`.
   Work headStartWork = 150 * WorkPerMillisecond;
   Work firstRound = 10 * WorkPerMillisecond;
-  /// If the direct search is known to need this much work, the other engines together get the same amount. Their work
-  /// grows with the power 3/4 of that need, so their relative cost falls: a half at 5 seconds, a quarter at 80.
+  /// If the direct search is known to need this much work, the other engines together get the same amount. If it needs W,
+  /// their work grows as W^(3/4), so their relative cost falls: to a half at 5 seconds, and to a quarter at 80.
   Work breakEvenWork = 300 * WorkPerMillisecond;
   /// The upper bound on the work of the other engines, as a multiple of the direct search's work.
   unsigned maxWorkRatio = 12;
-  /// The search of programs looks hopeless when it is known to need this much work.
+  /// Once the primary search is known to need more than this work, it is unlikely to finish, and last-resort engines start.
   Work lastResortWork = 3000 * WorkPerMillisecond;
-  /// The other engines' initial share of the work of a search of programs, which its reductions make hard to beat. The
-  /// share grows with the needed work, up to a half when the search looks hopeless.
+  /// For programs, the initial ratio of the other engines' work to that of the explicit-state search, which is hard to beat.
+  /// The ratio grows with the work that the search is known to need, and reaches a half at `lastResortThreshold`.
   double initialShare = 0.1;
-  /// The factor by which the reductions may shrink the number of states that other engines have found.
+  /// The assumed factor by which the reductions of the explicit-state search shrink a state count from another engine.
   double reductionFactor = 1000;
-  /// How much work an engine waits for the engine that it depends on (Turn::follows).
+  /// An engine gets no turns until its predecessor (TurnPolicy::predecessor) has ended or has had this much work.
   Work handoverWaitWork = 1000 * WorkPerMillisecond;
   std::vector<Turn> turns = {}; ///< The engines that take turns. If two decide in the same round, the earlier one wins.
 };
 
-/// All engines, and the schedule. The table of the product is in Workspace/Engines.h.
+/// The registry of all engines, with the schedule of the method `auto`. Workspace/Engines.h builds the standard table.
 class EngineTable {
 public:
   explicit EngineTable(Schedule given = {}) : plan(std::move(given)) {}
@@ -323,7 +328,7 @@ public:
   auto engines() const { return llvm::make_pointee_range(allEngines); }
   /// Returns the explicit-state search of programs, which is the first engine for programs, or null.
   const Engine *explicitStateEngine() const;
-  /// Returns the first engine, which takes every task on a network and finds shortest runs.
+  /// Returns the direct search, which is the first engine. It takes every task on a network, and finds shortest runs.
   const Engine &direct() const { return *allEngines.front(); }
   const Schedule &schedule() const { return plan; }
   /// Returns the Answer::method for an answer of this engine.
@@ -336,17 +341,16 @@ public:
   /// Checks that the constraints of a system's monitor are well formed, and reports those that are not. This needs a
   /// solver, so a higher library supplies it; see checkMonitorConstraints().
   bool (*checkConstraints)(const ProgramSystem &, DiagnosticEngine &, const Budget &) = nullptr;
-  /// Creates the reviewer of a checker. The arguments outlive it. A higher library supplies this; see makeReview(). If
-  /// it is null, there are no warnings and no result is vacuous.
+  /// Creates the reviewer of a checker. The arguments outlive the reviewer. A higher library supplies this function; see
+  /// makeReview(). If it is null, there are no warnings and no result is vacuous.
   std::unique_ptr<Reviewer> (*makeReviewer)(Lowering &, const CheckOptions &) = nullptr;
-  /// Proves symbolically that no thread gets stuck. A higher library supplies this; see saturateThreads().
+  /// Proves symbolically that no thread gets stuck. A higher library supplies this; see Saturation/SaturationEngine.h.
   std::optional<SearchStatistics> (*saturateThreads)(const SystemModel &, Lowering &, const Budget &) = nullptr;
-  /// Whether the state graph of a system with data may use partial-order reduction. The checker builds it, not an
-  /// engine.
+  /// Whether partial-order reduction may be used for the state graphs that the checker itself builds of systems with data.
   bool allowsPartialOrder = true;
-  /// Whether that graph may use symmetry reduction.
+  /// Whether symmetry reduction may be used for the state graphs that the checker itself builds of systems with data.
   bool allowsSymmetry = true;
-  /// Whether several machines share the direct search, which then takes the place of `auto`.
+  /// Whether the direct search is distributed over several machines. If so, it is the default method instead of `auto`.
   bool isOnCluster = false;
 
 private:
@@ -354,10 +358,9 @@ private:
   Schedule plan;
 };
 
-/// Answers a task with the engine `method`, or with the schedule if that is null or has an obstacle. The primary
-/// engine, which plays the role of the direct search, is the first one without a Turn that can take the task. For
-/// programs with finite data, that is the explicit-state search. Naming an engine for programs also selects this
-/// schedule.
+/// Answers a task with the engine `method`, or with the schedule if `method` is null or cannot take the task. The schedule's
+/// primary engine is the first one without a TurnPolicy that can take the task: the direct search for a network, and the
+/// explicit-state search for programs with finite data. Naming an engine for programs also selects the schedule.
 ///
 /// Each engine waits for its next turn in its own thread, and up to Task::jobs engines run at a time. The result does
 /// not depend on the number of jobs or on any clock, unless the budget ends or runInWorker() charges processor time. On

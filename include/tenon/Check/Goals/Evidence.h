@@ -19,7 +19,7 @@ struct Claim {
   std::optional<Run> counterexample;
   std::optional<bool> certified; ///< Set if the engine had to certify the claim itself, while it still held the proof.
   std::vector<std::string> notes;
-  std::optional<Unconfirmed> unconfirmed = {}; ///< If set, `reason` is derived from this.
+  std::optional<Unconfirmed> unconfirmed = {}; ///< Set if a found verdict was downgraded to Unknown. `reason` then has its text.
 };
 
 /// The result of checking whether programs reach ERROR or a deadlock.
@@ -29,7 +29,7 @@ struct ProgramEvidence : Claim {
   SearchStatistics statistics;
   /// True if `statistics` is meaningful.
   bool searched = false;
-  bool hasFewStates = false; ///< True if an unreduced search has visited all states, and could describe them.
+  bool hasFewStates = false; ///< True if the system is so small that a search without reductions has visited all states, and could list them.
   std::optional<bool> reachesError;
   /// True if the programs without their monitor were also proved to reach neither ERROR nor a deadlock.
   bool isErrorAndDeadlockFree = false;
@@ -42,8 +42,8 @@ struct ProgramEvidence : Claim {
 
 /// The outcome of an assume-guarantee rule.
 struct RuleEvidence : Claim {
-  llvm::StringRef rule; ///< The rule's name, or `assumption` if given assumptions about data were checked.
-  /// True if the claim is that the property simulates the system. A violation then has a `tree`.
+  llvm::StringRef rule; ///< The name of the assume-guarantee rule, or `assumption` if the user's assumptions about data were checked.
+  /// True if the claim is that the property simulates the system. A violation then has a `counterexampleTree`.
   bool isSimulation = false;
   std::optional<std::vector<ActionTree>> tree;
   std::vector<AssumptionReport> assumptions;
@@ -58,8 +58,8 @@ struct InterfaceEvidence : Claim {
   std::optional<uint64_t> membershipQueries, equivalenceQueries;
 };
 
-/// These convert evidence into an answer about a system and a property. For programs, the checker fills in the names,
-/// because one search can answer several questions.
+/// Each overload converts an engine's evidence into an answer. The one for programs leaves the names of the system and the
+/// property to the checker, because one search can answer several questions.
 Answer answerFrom(ProgramEvidence evidence);
 Answer answerFrom(RuleEvidence evidence, llvm::StringRef system, llvm::StringRef property);
 Answer answerFrom(InterfaceEvidence evidence, llvm::StringRef system, llvm::StringRef property);

@@ -9,19 +9,18 @@
 
 namespace tenon {
 
-/// A formula and its fluents, rewritten over a system's actual labels. These include the values of messages, and say
-/// which conditions a step changes.
+/// A formula and its fluents, rewritten over the labels of one lowered system. Those labels include the values of messages,
+/// and record which state predicates a step changes.
 class FormulaOverValues {
 public:
-  /// `graph` is null unless the network was built from a state graph. The fluents with conditions are in the same order
-  /// as the graph's conditions.
+  /// `graph` is null unless the network was built from a state graph. The graph's conditions (state predicates) must be in the
+  /// same order as the fluents that they define.
   FormulaOverValues(const TemporalFormula &source, const Network &network, const SystemGraph *graph,
                     const Lowering &lowering);
 
-  /// Returns the labels of the system that stand for these actions.
+  /// Returns the system's labels that match these actions of the formula, such as `c.0` and `c.1` for the channel `c`.
   std::vector<LabelId> expand(llvm::ArrayRef<LabelId> labels) const;
 
-  /// The visible labels of the network.
   Alphabet occurring;
   Model model;
   TemporalFormulaRef formula;

@@ -21,8 +21,8 @@ namespace tenon {
 /// the budget ends.
 class FormulaTranslator {
 public:
-  /// The arguments must outlive this object. The network is searched only once a translation has used the work
-  /// `headStart`.
+  /// The arguments must outlive this object. The search for reachable fluent valuations starts only once a translation has
+  /// used `workBeforeValuationSearch`.
   FormulaTranslator(const Network &network, const Model &model, const TemporalFormula &formula, const Budget &budget,
                     Work headStart = 20 * WorkPerMillisecond)
       : network(network), model(model), formula(formula), budget(budget), headStart(headStart),
@@ -30,15 +30,15 @@ public:
 
   /// Returns the monitor of bad prefixes, as safetyMonitor() does.
   std::optional<Lts> monitor();
-  /// Returns the automaton of the violating runs, in the form that the search needs for this kind of choice.
+  /// Returns the automaton that accepts the violating runs. For Choice::Fair, it is limit-deterministic.
   std::optional<BuchiAutomaton> violations(Choice choice);
 
   struct Reducible {
     BuchiAutomaton violations;
-    /// Unless this is set, a reduction may add and remove the steps outside of the automaton's alphabet.
+    /// If false, a reduction may add and remove the steps outside the automaton's alphabet without changing the verdict.
     bool dependsOnOtherSteps;
   };
-  /// Like violations(), but for a search that reduces the network.
+  /// Like violationAutomaton(), but also tells whether a reduction may ignore the steps that the formula does not name.
   std::optional<Reducible> reducibleViolations(Choice choice);
 
   /// Whether the automata have only the combinations of fluents that the network reaches.

@@ -13,8 +13,8 @@ inline bool keepsLtsaDefaults(const Question &question, const Model &model) {
   return !question.aim && model.components.empty();
 }
 
-/// Whether the question's system must also be searched for ERROR, because no goal asks for that and no comment turns
-/// the check off. Among the goals about one system, this is true only for the first, and for the first with `every`.
+/// Whether an implicit search for ERROR must accompany this question, because no goal checks its system for ERROR and no
+/// source comment turns that check off. True only for the first goal about a system, and for its first goal with `every`.
 bool impliesErrorCheck(const Question &question, Lowering &lowering);
 
 } // namespace tenon

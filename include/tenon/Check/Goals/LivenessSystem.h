@@ -10,7 +10,7 @@
 
 namespace tenon {
 
-/// The network on which a question about liveness is answered.
+/// A system lowered for a liveness check: a network of LTSs, or a single state graph, with the threads that take each step.
 struct LivenessSystem {
   explicit LivenessSystem(Network plain) : network(std::move(plain)) {}
   explicit LivenessSystem(std::shared_ptr<const SystemGraph> whole)
@@ -22,21 +22,22 @@ struct LivenessSystem {
   bool isPart() const { return graph && graph->isPart; }
   /// Returns the visible labels, except the one that marks steps cut off by a bound.
   Alphabet actions() const;
-  /// Describes a lasso of `network` as a run in source terms, with the same number of steps until
-  /// removeArtificialSteps() is called. If `stuck` names threads, the run says where they are.
+  /// Converts a lasso of `network` to a run in the terms of the source. The run has the same steps as the lasso until
+  /// removeArtificialSteps() is called. If `stuck` names threads, the run also shows where they are blocked.
   Run runAlong(Lasso lasso, Run::Detail detail, const llvm::BitVector &stuck = {}) const;
-  /// Removes from such a run the steps that exist only in the graph, such as the choice of initial values.
+  /// Removes from a result of runFromLasso() the steps that exist only in the graph, such as the choice of initial values.
   void removeArtificialSteps(Run &run) const;
-  /// Sets the answer's method to `reduced` if the graph or the search was reduced, or adds `refusal` as a note.
+  /// Sets the answer's method to `reduced` if the graph or the search was reduced, and otherwise adds `whyNotReduced` as a note.
+  /// Also sets Answer::hitsBound if the graph is complete.
   void noteReduction(Answer &answer) const;
-  /// Adds a note to a proof that was certified on a reduced graph alone.
+  /// If a proof was certified only on a reduced graph, adds a note that the certificate trusts the reductions.
   void qualifyCertificate(Answer &answer) const;
 
   Network network;
   ThreadRoles threads;
   std::shared_ptr<const SystemGraph> graph;
   std::optional<SearchStatistics> searched; ///< The statistics of an on-the-fly search, if there was one.
-  /// If the on-the-fly search found no violation, the limit that it reached, or None for a proof.
+  /// Set if an on-the-fly search found no violation: the limit that stopped the search, or None if it proved the formula.
   std::optional<Budget::Limit> onTheFlyLimit;
   /// True if the on-the-fly search used partial-order reduction, even if the graph does not.
   bool isSearchReduced = false;
@@ -56,21 +57,22 @@ std::vector<std::string> sortedTexts(const LabelTable &table, llvm::ArrayRef<Lab
 /// Wraps a network in a LivenessSystem, or passes on its lowering failure.
 Lowered<LivenessSystem> livenessSystemOf(Lowered<Network> network);
 
-/// Whether a question about labels alone should be answered on the LTSs of the components. True for processes, for a
-/// method that needs those LTSs, and if they are small.
+/// Whether a liveness question about actions should be answered on the components' LTSs instead of one state graph. True for
+/// FSP processes, for a method that needs those LTSs, and if the LTSs are small.
 bool usesComponentLts(const Question &question, Lowering &lowering, const CheckOptions &options);
 
 /// Builds the state graph of a question's system with exactly the given settings.
 Lowered<LivenessSystem> graphWithOptions(const Question &question, const GraphOptions &view, Lowering &lowering);
 
-/// The size of a graph whose certification takes a few seconds. Larger graphs may be reduced despite --certify.
+/// The number of states of a graph whose certification takes a few seconds. Larger graphs may be reduced despite --certify.
 constexpr uint64_t MaxCertifiedGraph = uint64_t(1) << 22;
 
-/// Builds the state graph of a system with finite data. The graph is unreduced if the system is small, can be certified
-/// unreduced, or is asked about with a method without reductions. Otherwise it is reduced, unless the reduced graph has
-/// ERROR or fails `acceptsSubgraph`. With the default method, building a large graph stops early once a part satisfies
-/// `isViolated`. Before reducing, this calls `isSettled`, and returns no graph if the question was decided in another
-/// way.
+/// Builds the state graph of a system with finite data. The graph is unreduced if the system is small, if it can be
+/// certified unreduced, or if the chosen method has no reductions. A reduced graph that has ERROR is also rebuilt unreduced.
+/// Each callback may be empty:
+/// - `isViolated`: with the default method, building stops early once this accepts the partial graph.
+/// - `acceptsSubgraph`: if this rejects the reduced graph, the unreduced graph is built.
+/// - `isSettled`: called before a large graph is reduced. If it returns true, the question is decided and no graph is built.
 Lowered<LivenessSystem> graphFor(const Question &question, GraphOptions view, Lowering &lowering,
                                  const CheckOptions &options,
                                  llvm::function_ref<bool(const LivenessSystem &)> isViolated = {},

@@ -9,16 +9,16 @@ namespace tenon {
 
 // The table of engines is open, so a method is known by the name that users write after `using` or --method.
 
-/// Follows the schedule of the engine table.
+/// The default method, in which the engines take turns as the engine table's Schedule says.
 constexpr llvm::StringLiteral AutoMethod = "auto";
-/// Visits all states.
+/// The method that visits all states, without reductions.
 constexpr llvm::StringLiteral DirectMethod = "direct";
-/// Skips states by partial-order and symmetry reduction.
+/// The method that skips states by partial-order and symmetry reduction.
 constexpr llvm::StringLiteral ReducedMethod = "reduced";
-/// Proves goals by contracts, and also checks each contract by itself.
+/// The method that proves goals by assume-guarantee contracts, and also checks each contract by itself.
 constexpr llvm::StringLiteral ContractsMethod = "contracts";
 
-/// These find an interface, except for the last, which checks one that the user has written.
+/// The methods for interface goals. The first three compute an interface, and `given` checks one that the user has written.
 constexpr llvm::StringLiteral ConstructMethod = "construct", LearnMethod = "learn", MayMustMethod = "maymust",
                               GivenMethod = "given";
 

@@ -20,8 +20,8 @@ llvm::StringSet<> namesReadBy(llvm::StringRef observer, const Model &model);
 /// Returns the names that occur in the bounds of a system, and in the functions that they call.
 llvm::StringSet<> namesReadByBounds(const SystemModel &system, const Model &model);
 
-/// Returns an explanation if a bound of the system, or the `observer`, names one of the shared variables `ofOthers`
-/// that the system itself does not use. Otherwise the result is empty. `observer` may be empty.
+/// Returns an explanation if a bound of the system, or the `observer`, reads a shared variable that only other components use.
+/// Otherwise returns an empty string. `ofOthers` lists the variables of the other components. `observer` may be empty.
 std::string whyConditionsDependOnOthers(const SystemModel &system, llvm::StringRef observer,
                                         llvm::ArrayRef<const VariableModel *> ofOthers, const Model &model);
 

@@ -19,18 +19,17 @@ struct SemanticOptions {
   /// probability (Fair); all infinite runs (Arbitrary); or those that are weakly fair to each thread (Weak). If unset,
   /// Question::fairnessIn() chooses by the system.
   std::optional<Choice> fair = {};
-  /// When a property's constraints are evaluated, in a system with data.
+  /// Determines at which moments the data constraints of a property are evaluated.
   ConstraintReading reading = ConstraintReading::Urgent;
 };
 
 /// The choice of engine for a question. The default is `auto`, which follows the schedule of the engine table.
 struct Method {
   const Engine *engine = nullptr;
-  /// True if `auto` was requested by `verify` or by name. The schedule is the same, but reports then name the method if
-  /// a system of processes can be divided, and show the runs of small components by their labels.
+  /// True if `auto` was requested by name or by the command `verify`. The schedule is the same, but reports then name the method if
+  /// a system of processes can be decomposed, and counterexamples of small components use labels such as `put.1`.
   bool isExplicitAuto = false;
-  /// True if the question itself names the engine. A rule must then give its own proof, and no other engine may answer
-  /// instead.
+  /// True if the question itself names the engine. That engine must then give its own proof, and no other may answer instead.
   bool isRequired = false;
 };
 
@@ -46,17 +45,17 @@ struct CheckOptions {
   uint64_t maxCertifiedMoves = UINT64_MAX;
   /// True if the results are shown to a user, and should be reviewed (Reviewer.h).
   bool review = true;
-  /// True if the default checks look for stuck threads even without `review`.
+  /// True if the default checks look for stuck threads even if `reviewsResults` is false.
   bool seeksStuckThreads = false;
   /// True if every definition gets the default checks, in place of the model's goals.
   bool each = false;
   /// True if the report shows Answer::invariant(). An explicit-state search must revisit all states for that.
   bool showsInvariants = true;
-  /// The sizes (--every) for the goals that name none of their own.
+  /// The system sizes from --every, for the goals that have no `every` clause of their own.
   std::optional<Sizes> every = {};
 };
 
-/// A question about one system of a model. All names are the source's.
+/// A question about one system of a model, such as whether it is free of deadlock. All names are as written in the source.
 struct Question {
   /// Creates a question with the method and semantics of the options.
   Question(const CheckOptions &options, llvm::StringRef system, std::optional<Goal::Kind> aim = std::nullopt,
@@ -69,7 +68,7 @@ struct Question {
   bool isAboutClosedSystem() const {
     return aim != Goal::Kind::Interface && aim != Goal::Kind::Simulates && aim != Goal::Kind::Contract;
   }
-  /// Whether a run to ERROR is left to another goal of the same `check S;`, or of the default checks.
+  /// Whether another check reports runs to ERROR, so that this question may ignore them. True within `check S;` and the default checks.
   bool leavesErrorToSafety() const { return !aim || (goal && goal->isPart); }
   /// Returns the fairness that the goal or the options name. The default is weak fairness for a system with a
   /// component, and fair choice for one of FSP processes.
@@ -77,7 +76,7 @@ struct Question {
     return meaning.fair.value_or(model.hasData(system) ? Choice::Weak : Choice::Fair);
   }
   llvm::SMRange range() const { return goal ? goal->range : llvm::SMRange(); }
-  /// Returns the property's observer, bound to the system, or null if Sema has not bound one.
+  /// Returns the property's observer with its variables resolved in this system, or null if semantic analysis has bound none.
   std::shared_ptr<const BoundObserver> observer() const { return goal ? goal->observer : nullptr; }
 
   std::string system;
@@ -86,10 +85,10 @@ struct Question {
   Method method;
   SemanticOptions meaning;
   Expectation expectation = Expectation::None;
-  LtsRef assumption = nullptr; ///< A user-supplied assumption, which a rule uses instead of searching for one.
+  LtsRef assumption = nullptr; ///< The user's assumption, which an assume-guarantee rule uses instead of searching for one. May be null.
   const Goal *goal = nullptr;  ///< The goal in the source that asks this, or null.
   bool replacesGoals = false;  ///< True if the user asks this instead of the file's goals.
-  /// If the user tells `auto` how to divide the system, these are the names of the components on each side.
+  /// If the user tells `auto` how to divide the system, the names of the components in each group.
   std::vector<std::vector<std::string>> sides;
 };
 

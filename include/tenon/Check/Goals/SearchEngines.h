@@ -20,8 +20,8 @@ struct SearchOptions {
   bool compress = true; ///< Whether stored states are compressed (SafetyOptions::compress).
   /// If set, replaces searchSafety() with a search that is distributed over several processes.
   std::function<SafetySearch(const Network &, const SafetyOptions &, const Budget &)> distributedSearch = {};
-  /// The distributed search of compiled steps. If set, the direct engine leaves programs to their explicit-state
-  /// search.
+  /// Searches programs on several processes. If this is set, the direct engine also takes programs, and delegates them to the
+  /// explicit-state engine.
   DistributedSearch sharedSteps = {};
 };
 
@@ -33,11 +33,11 @@ std::unique_ptr<Engine> reducedEngine(SearchOptions options = {});
 /// Creates the engine that uses searchCompositional() for safety, and projections for liveness.
 std::unique_ptr<Engine> compositionalEngine(SearchOptions options = {});
 
-/// Returns the obstacle that an engine for networks reports for a task without a network.
+/// Returns why a task has no network of LTSs. An engine that needs a network gives this as its reason for declining.
 std::string whyNoNetwork(const Task &task);
 
-/// Calls `searchError` to look for ERROR in the network, with a formula's monitor added as the last component. Fails if
-/// the monitor depends on steps outside its alphabet. The result is inconclusive if the system itself reaches ERROR.
+/// Searches for a bad prefix of a formula: adds the formula's `monitor` to the network as the last component, and calls `searchError`.
+/// Fails if the monitor depends on steps outside its alphabet. The result is inconclusive if the system itself reaches ERROR.
 llvm::Expected<AcceptanceSearch> searchBadPrefix(Network network, const Lts &monitor,
                                                  llvm::function_ref<SafetySearch(const Network &)> searchError);
 
@@ -55,7 +55,7 @@ bool needsEndComponents(const FormulaQuestion &question);
 Finding decideFormula(const Network &network, const FormulaQuestion &question, const Budget &budget,
                       llvm::function_ref<Finding(FormulaAim)> search);
 
-/// Splits a formula into conjuncts. Each names fewer labels, so that more can be hidden.
+/// Splits a formula into conjuncts, as `[](a && b)` into `[]a` and `[]b`. Each names fewer labels, so a reduction can hide more actions.
 std::vector<TemporalFormula> conjunctsOf(const TemporalFormula &formula);
 
 } // namespace tenon

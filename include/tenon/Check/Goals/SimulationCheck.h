@@ -12,7 +12,7 @@
 
 namespace tenon {
 
-/// One side of a comparison: a definition, or DEFAULT, with the lowering of its model.
+/// One of two compared systems: a definition, or the implicit composition DEFAULT, with the lowering of its model.
 struct ComparedSystem {
   Lowering &lowering;
   llvm::StringRef name;

@@ -21,7 +21,8 @@ std::optional<reference::Replay> replayInSource(const SystemModel &system, Lower
                                                 reference::SystemOptions options = {},
                                                 llvm::function_ref<void(const reference::Step &)> onStep = {});
 
-/// Returns the instances (leaves) that the reference interpreter needs for a definition, with or without data.
+/// Returns a definition flattened to its process and component instances, as the reference interpreter needs it. This also works for
+/// definitions without data.
 std::optional<SystemModel> sourceLeavesOf(llvm::StringRef name, Lowering &lowering);
 
 /// Finds the parts of the source that none of these runs exercises, in time linear in their lengths.

@@ -16,13 +16,13 @@
 
 namespace tenon {
 
-/// Creates the reference interpreter for the definition from which `system` was built. It does not use the leaves of
-/// `system`.
+/// Creates the reference interpreter for the definition from which `system` was built. The interpreter composes that definition itself,
+/// and does not use `system.leaves`.
 llvm::Expected<std::unique_ptr<reference::System>> createInterpreter(const SystemModel &system, Lowering &lowering,
                                                                      reference::SystemOptions options = {});
 
-/// Returns the definition or goal for SystemOptions::property, or null. `goal`, if not null, is the goal about the
-/// property.
+/// Returns the syntax node of the named property, for SystemOptions::property: its definition, or else its `reaches` goal. Null if there
+/// is none. `goal` is the goal about the property, or null to look that up.
 const ast::Definition *propertyInSource(llvm::StringRef property, const Goal *goal, const Model &model);
 
 /// Finds the variables of the source among those of a translated system.
@@ -32,7 +32,7 @@ public:
 
   /// Returns the variable that holds this scalar, in O(log variables), or nullopt if the translation has dropped it.
   std::optional<VariableId> find(const reference::Slot &slot) const;
-  /// Returns the value of that scalar among `values`, or null.
+  /// Returns the value in `values` of the source scalar `slot`, or null if the translation has dropped it.
   const Rational *valueIn(llvm::ArrayRef<DataValue> values, const reference::Slot &slot) const;
 
 private:
