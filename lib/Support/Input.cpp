@@ -19,7 +19,7 @@ struct SavedForm {
 };
 
 struct SavedForms {
-  /// Recursive, because a thread that runs out of memory while holding it then writes the report.
+  /// Recursive, because a thread that runs out of memory while holding this mutex locks it again to write the final report.
   std::recursive_mutex mutex;
   std::map<std::string, SavedForm> byPath;
 };

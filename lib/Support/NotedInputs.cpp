@@ -19,7 +19,7 @@ namespace tenon {
 namespace {
 
 struct NotedInputs {
-  /// Recursive, because a thread that runs out of memory while holding it then writes the report.
+  /// Recursive, because a thread that runs out of memory while holding this mutex locks it again to write the final report.
   std::recursive_mutex mutex;
   std::map<sys::fs::UniqueID, std::string> paths;
   /// The stamp of each input, keyed by real path, because an editor may save a file by replacing it.

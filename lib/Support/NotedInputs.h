@@ -7,7 +7,7 @@
 
 namespace tenon {
 
-/// Whether `path` is a recorded input file that has been written or replaced since noteInput() first saw it.
+/// Whether `path` is a recorded input file that has been written or replaced since recordInputFile() first saw it.
 bool hasChangedSinceNoted(llvm::StringRef path);
 
 } // namespace tenon

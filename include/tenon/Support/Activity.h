@@ -38,8 +38,7 @@ public:
 
   /// Adds work to the current activity, for the log. Budget::spend() calls this.
   static void count(Work work);
-  /// Logs, for each activity, the processor time, the counted work, and the longest time between two counts. The times
-  /// are those of the whole process, so they are accurate only with one job.
+  /// Logs, for each activity, the processor time, the counted work, and the longest time between two calls of countWork(). The times are those of the whole process, so they are accurate only with one thread.
   static void logTotals();
 
 private:

@@ -26,10 +26,7 @@ enum class Decoding {
   /// The mode for sources, which may be written back. Only a byte order mark selects an encoding. Bytes that are not
   /// UTF-8 are kept, as a C compiler keeps them. encodedText() restores every byte.
   Exact,
-  /// The mode for logs and submissions, which are only read. The result is always valid UTF-8, as with toValidUtf8().
-  /// UTF-16
-  /// needs no byte order mark if it begins with ASCII, and may be truncated. Any line may begin with a mark, as in
-  /// concatenated files.
+  /// The mode for logs and submissions, which are only read. The result is always valid UTF-8, as with toValidUtf8(). UTF-16 needs no byte order mark if it begins with ASCII, and may be truncated. Any line may begin with a byte order mark, as in concatenated files.
   Lenient
 };
 

@@ -22,7 +22,7 @@ FileEncoding savedEncodingOf(llvm::StringRef path);
 
 /// Records that this process reads a file, so that no output overwrites it (Output.h). Any thread may call this.
 void noteInput(llvm::StringRef path);
-/// Whether noteInput() has recorded the file, under this or any other name.
+/// Whether recordInputFile() has recorded the file, under this or any other name.
 bool isInput(llvm::StringRef path);
 /// Returns one name for each recorded input file, in alphabetical order.
 std::vector<std::string> inputPaths();

@@ -33,7 +33,7 @@ public:
   void append(const T &element) {
     auto fresh = static_cast<uint32_t>(values.size());
     uint32_t &number = numberOfHash.try_emplace(hashOf(element), fresh).first->second;
-    if (number == fresh || !(values[number] == element)) { // A collision only costs a second copy.
+    if (number == fresh || !(values[number] == element)) { // After a hash collision, the element is just stored a second time.
       number = fresh;
       values.push_back(element);
     }

@@ -17,7 +17,7 @@
 
 namespace tenon {
 
-/// A name or a decimal number. It does not own its text.
+/// One dot-separated part of a label: a name or a decimal number. It does not own its text.
 class PathPart {
 public:
   explicit PathPart(llvm::StringRef text);

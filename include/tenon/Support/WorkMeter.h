@@ -12,9 +12,9 @@
 
 namespace tenon {
 
-/// How a WorkMeter counts. All amounts but `unit` are in the meter's units.
+/// The options of a WorkMeter. `workPerUnit` converts the units that the caller counts to Work, and all other amounts are in the caller's units.
 struct MeterOptions {
-  Work unit = 1;                               ///< The work that one unit stands for.
+  Work unit = 1; ///< The Work that is charged to the budget for each counted unit.
   uint64_t batchSize = WorkPerMillisecond / 4; ///< The batch size: the budget is polled after this many units.
   uint64_t firstBatch = batchSize;             ///< The size of the first batch.
   uint64_t most = UINT64_MAX;                  ///< The meter stops with Limit::States after this many units.
@@ -23,8 +23,7 @@ struct MeterOptions {
   bool chargesRemainder = true;
 };
 
-/// Accumulates work, and charges it to a budget in batches. The first limit that it sees stops it permanently. When it
-/// polls the budget depends only on the counted amounts. A meter belongs to one thread.
+/// Accumulates work, and charges it to a budget in batches. Once it sees that a limit is reached, it stays stopped. The points at which it polls the budget depend only on the counted amounts, so they are deterministic. A meter belongs to one thread.
 class WorkMeter {
 public:
   static constexpr uint64_t Endless = UINT64_MAX;
@@ -45,14 +44,14 @@ public:
 
   /// Charges the current batch even if it is not full, and returns whether the caller may continue.
   bool poll();
-  /// Charges the last batch when the work is done. A limit does not stop the meter then, so the result stays valid.
+  /// Charges the remaining units to the budget when the work is done. This never stops the meter, so a finished result stays valid even if the budget runs out.
   void settle() { chargeBatch(); }
 
   /// Whether the meter has stopped permanently or is paused.
   bool isStopped() const { return nextPoll == 0; }
   /// Returns the limit that stopped the meter permanently, or None during a pause.
   Budget::Limit limit() const { return reached; }
-  /// Stops the meter permanently with this limit, unless it is None or the meter already has one.
+  /// Stops the meter permanently, and records `limit` as the reason. Does nothing if `limit` is None or a reason is already recorded.
   void stop(Budget::Limit limit);
   /// Resumes the meter, and pauses it again after `share` units.
   void allow(uint64_t share);

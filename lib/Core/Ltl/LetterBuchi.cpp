@@ -183,7 +183,6 @@ static std::optional<std::vector<BitVector>> directSimulation(const LetterBuchi 
 }
 
 bool reduceBySimulation(LetterBuchi &automaton, const Budget &budget) {
-  // Beyond this product of states squared and mean degree, simulation takes too long for what it gains.
   constexpr uint64_t MaxWork = uint64_t(1) << 22;
   for (StateId before = ~StateId(0); automaton.size() < before;) {
     reduceByBisimulation(automaton);

@@ -12,9 +12,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Conjunctions and disjunctions with more operands are not searched for operands that others imply.
 static constexpr size_t MaxAbsorbed = 128;
-/// Nor for operands that contradict each other.
 static constexpr size_t MaxContradicted = 16;
 
 LtlPool::LtlPool(const StepAlphabet &alphabet) : steps(alphabet) {

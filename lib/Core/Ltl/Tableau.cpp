@@ -35,16 +35,14 @@ Tableau::PendingId Tableau::internPending(const LtlClause &pending) {
   return entry->second;
 }
 
-/// Returns true if the current step fulfills an until: some way to progress it drops the until, and requires only
-/// formulas that are in `next` anyway.
+/// Returns true if the current step fulfills the formula `until`: one of its successor clauses no longer contains it, and has only formulas that are in `next` anyway.
 bool Tableau::isFulfilled(LtlId until, const LtlClause &next) {
   return any_of(progression.progress(until), [&](const LtlClause &choice) {
     return !is_contained(choice, until) && std::includes(next.begin(), next.end(), choice.begin(), choice.end());
   });
 }
 
-/// Returns the moves from a clause for the step that `progression` is set to. A move is omitted if another one subsumes
-/// it, with a subset of its formulas and of its pending untils.
+/// Returns the successors of a clause for the step last passed to `progression.setStep()`. A successor is omitted if another one subsumes it, by having a subset of its formulas and a subset of its pending until formulas.
 std::vector<Tableau::Move> Tableau::moves(const LtlClause &clause) {
   std::vector<Move> all;
   for (LtlClause &next : progression.progress(clause, false)) {

@@ -10,7 +10,6 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Limits on the search for typos, beyond which it would take too long to be useful.
 static constexpr size_t MaxLabels = 20000, MaxNames = 2000, MaxResembling = 100;
 
 /// Returns true if the names differ only by a swap of two adjacent letters.

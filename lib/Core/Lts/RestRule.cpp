@@ -16,8 +16,7 @@ RestProfile restProfileOf(const Lts &lts) {
   return profile;
 }
 
-/// Groups the leaves that share inner labels into servers, and returns a cover for each server. Its leaves wait for
-/// each other, which is a deadlock unless one of them offers an action to the outside.
+/// Groups the leaves that share RestProfile::serverInternalLabels into servers, and returns for each server the clause that one of its leaves offers an action to the outside. Otherwise its leaves only wait for each other, which is a deadlock.
 static llvm::DenseMap<unsigned, RestRule::Cover> serversOf(llvm::ArrayRef<RestProfile> leaves) {
   llvm::IntEqClasses groups(leaves.size());
   llvm::DenseMap<LabelId, uint32_t> firstWith;

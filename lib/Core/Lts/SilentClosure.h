@@ -7,14 +7,12 @@
 
 namespace tenon {
 
-/// A set of nodes that is closed under silent edges. One object serves many searches, each of which takes time linear
-/// in the edges of its result. That spares the weak algorithms the saturated graph, whose size can be cubic.
+/// Computes the tau closure of a set of nodes, in time linear in the edges of the result. One object is reused for many searches. Weak bisimulation algorithms use it instead of saturating the graph with weak steps, which can have cubic size.
 class SilentClosure {
 public:
   explicit SilentClosure(const TauGraph &graph) : graph(graph), isMember(graph.nodeCount()) {}
 
-  /// Sets the closure to the nodes that the seeds reach silently. Skips nodes below `least`, since in a contracted
-  /// graph no silent edge leads to a higher node.
+  /// Sets the closure to the nodes that the seeds reach silently, skipping nodes numbered below `least`. No other node is lost that way, because silent edges never lead to a higher number once silent cycles are contracted.
   llvm::ArrayRef<uint32_t> forwardFrom(llvm::ArrayRef<uint32_t> seeds, uint32_t least = 0) {
     return search(seeds, least, [&](uint32_t node) { return graph.silentEdges(node); });
   }

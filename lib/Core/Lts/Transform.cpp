@@ -95,7 +95,7 @@ Lts completedProperty(const Lts &lts) {
   return builder.build(lts.name(), LtsBuilder::Keep::All);
 }
 
-/// Returns true if a subset counts as idle: some member is idle, and every member without a silent step may rest.
+/// Returns true if a state of the subset construction counts as idle: some member is idle, and every member without a silent step is a valid end state.
 static bool isIdleSubset(const Lts &lts, llvm::ArrayRef<StateId> subset) {
   return llvm::any_of(subset, [&](StateId s) { return lts.isIdle(s); }) &&
          llvm::all_of(subset, [&](StateId s) { return lts.mayRest(s) || !lts.successors(s, TauAction).empty(); });

@@ -29,8 +29,7 @@ void WeakSplitter::reportDifferences() {
   touchedNodes.clear();
 }
 
-/// Calls `visit` with tau and with each action that has a weak step into `targets`, along with a set of seeds. The
-/// sources of these weak steps are exactly the nodes that reach a seed silently.
+/// Calls `visit(action, seeds)` for tau and for each action with a weak step into `targets`. A node has such a weak step exactly if it silently reaches one of the nodes in `seeds`.
 void WeakSplitter::forEachActionInto(ArrayRef<uint32_t> targets, Visitor visit) {
   SmallVector<Action> actions;
   for (uint32_t node : sourcesOf(targets))
@@ -57,8 +56,7 @@ ArrayRef<uint32_t> WeakSplitter::sourcesOf(ArrayRef<uint32_t> seeds) {
 
 void WeakSplitter::splitBy(ArrayRef<uint32_t> targets) {
   forEachActionInto(targets, [&](Action action, ArrayRef<uint32_t> seeds) {
-    // Skip the search if the action had the same seeds last time. A rare action often leads from the same few nodes
-    // into many blocks.
+    // Skip the backward search if the last one for this action began at the same nodes. That is common for a rare action, which leads from the same few nodes into many blocks.
     if (equal(lastSeedsOf[action], seeds))
       return;
     lastSeedsOf[action] = seeds;
@@ -92,9 +90,7 @@ template <typename Test> bool WeakSplitter::reachesSilently(uint32_t start, Reac
   return isFound;
 }
 
-/// Separates the nodes with a weak step into the largest of the parts from those without. Only nodes that reach a
-/// smaller part are tested. The others already agree, because the members of a block agree on reaching the union of the
-/// parts.
+/// Uses the largest part of a split block as a splitter: separates the nodes with a weak step into that part from those without. Only nodes that also reach a smaller part are tested. The remaining nodes need no test, because all members of a block agree on whether they reach the union of the parts.
 void WeakSplitter::splitByLargest(ArrayRef<uint32_t> parts) {
   std::vector<uint32_t> smaller, reaching;
   for (uint32_t part : parts.drop_back())

@@ -22,19 +22,18 @@ namespace tenon {
 
 class WeakSplitter {
 public:
-  /// The graph must be contracted, and the partition must have one block.
+  /// The graph's silent cycles must be contracted, and the partition must have one block.
   WeakSplitter(const TauGraph &graph, RoundPartition &partition, WorkMeter &meter);
 
   /// Records the parts into which a block was split, with the largest last.
   void recordSplit(llvm::ArrayRef<uint32_t> parts) { splits.emplace_back(parts); }
-  /// Reports changes to the partition, so that its next split() separates the nodes that differ in a weak step into a
-  /// block. The reports are incomplete if the meter stops.
+  /// Finds the nodes that differ in having a weak step into some block, and reports them to the partition, whose next split() separates them. The reports are incomplete if the work meter stops.
   void reportDifferences();
 
 private:
-  /// A cache of the answers to one question about nodes. Advancing the epoch clears it.
+  /// Caches for each node whether it silently reaches a node with some property. Incrementing `epoch` clears the cache.
   struct ReachabilityCache {
-    std::vector<uint64_t> stamps; ///< Twice the epoch of a node's answer, plus the answer.
+    std::vector<uint64_t> stamps; ///< For each node, 2 * (the epoch in which it was tested) + (1 if the answer was yes).
     uint64_t epoch = 1;
   };
   using Visitor = llvm::function_ref<void(Action, llvm::ArrayRef<uint32_t> seeds)>;
@@ -51,7 +50,7 @@ private:
   WorkMeter &meter;
   SilentClosure closure;
   std::vector<llvm::SmallVector<uint32_t, 2>> splits;
-  /// For each action, the seeds of the current and of the previous backward search.
+  /// For each action, the start nodes of the current and of the previous backward search.
   std::vector<std::vector<uint32_t>> seedsOf, lastSeedsOf;
   ReachabilityCache reachesBlock, hasStepToBlock;
 

@@ -56,8 +56,7 @@ Term ArrayElements::of(Term array, Term index) {
   if (Term found = known.lookup({array, index}))
     return found;
   Term element = terms.select(array, index);
-  // Leave a select with a variable index from an array with binders as it is. An engine that supports binders supports
-  // such a select too, and shares the array's code among all indices.
+  // Do not rewrite `array[index]` if the index is not constant and the array term has binders (quantifiers or loops). An engine that supports binders can evaluate the select itself, with one copy of the array's code for all indices.
   if (element->op() == TermOp::Select && (isConstant(index) || !array->hasBinders())) {
     Term rest = element->operand(0), at = element->operand(1);
     if (rest->op() == TermOp::Fill)

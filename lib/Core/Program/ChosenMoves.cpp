@@ -14,8 +14,7 @@ namespace tenon {
 
 namespace {
 
-/// One mover's part in a move, independent of whether choices are expanded: its component, its original transition and
-/// its chosen values.
+/// One component's part in a move, in a form that does not depend on whether choices are expanded: the component, the index of its unexpanded transition, and the chosen values.
 struct ChosenPart {
   uint32_t component, origin;
   std::vector<int64_t> chosen;
@@ -95,15 +94,14 @@ ProgramRun translateRun(const ProgramSystem &to, const ProgramSystem &from, Prog
   return run;
 }
 
-/// The chosen value that marks a placeholder. No search gives a real choice this value.
+/// The value in ProgramTransition::chosenValues that marks a placeholder transition. No search gives a real choice this value.
 static constexpr int64_t ValueOfStandIn = INT64_MIN + 1;
 
 bool isPlaceholder(const ProgramTransition &transition) {
   return is_contained(transition.chosen, ValueOfStandIn);
 }
 
-/// Returns a placeholder for the omitted copies of a transition, which is ready whenever any copy is. It is needed
-/// because a synchronization partner can fail only together with a ready transition.
+/// Returns a placeholder for the omitted copies of a transition with choices, which is enabled whenever any copy is enabled or would fail. Without it, the failures of synchronization partners would be lost, because a blocked step cannot fail.
 static ProgramTransition standInFor(ProgramTransition transition, TermContext &terms) {
   ProgramAction &action = transition.action;
   if (action.choices.empty())

@@ -22,7 +22,7 @@ struct DecisiveReader {
 
 } // namespace
 
-/// Adds the reads of a binder's iterations. For an Exists that holds, only the first witness counts.
+/// Records the variables that the iterations of a quantifier, sum or other binder read. For an Exists that holds, only the first witness counts.
 void DecisiveReader::addRounds(Term binder) {
   if (binder->op() == TermOp::Tabulate)
     return values.forEach(binder->operand(0), Integer(0), Integer(static_cast<int64_t>(binder->sort().length) - 1),

@@ -4,7 +4,6 @@
 
 namespace tenon {
 
-/// The least length at which a row is shared. Copying a shorter row is just as cheap.
 static constexpr size_t LeastSharedLength = 16;
 
 Elements::Elements(std::vector<Rational> numbers) {
@@ -14,7 +13,7 @@ Elements::Elements(std::vector<Rational> numbers) {
     shared = std::make_shared<std::vector<Rational>>(std::move(numbers));
 }
 
-/// Copies a row. If edits have made an unshared row long, the copy gets shared storage.
+/// If the unshared numbers of `other` have grown to tuning::MinSharedElementsLength, the copy puts them into shared storage.
 Elements::Elements(const Elements &other) : Elements(other.own) {
   if (other.shared)
     shared = other.shared;

@@ -62,8 +62,7 @@ private:
 
 } // namespace
 
-/// Expands and simplifies the terms of an action. Its failure causes keep their binders, because they are only ever
-/// evaluated.
+/// Expands and simplifies the terms of an action. ProgramAction::failureCauses keep their binders, because they are only evaluated on concrete states.
 void ProgramExpander::expandTerms(ProgramAction &action, bool isCopy) {
   if (!isCopy && none_of(action.terms(), [&](Term term) { return isToBeExpanded(term, options); }))
     return;
@@ -78,8 +77,7 @@ void ProgramExpander::expandTerms(ProgramAction &action, bool isCopy) {
       *condition = nullptr;
 }
 
-/// Appends to `list` a copy of the transition for each combination of values of the choices left in `action`. The
-/// earlier choices have already been replaced by the values in `chosen`.
+/// Appends to `list` a copy of the transition for each combination of values of the choices left in `action`. The earlier choices have already been replaced by `chosenValues`.
 void ProgramExpander::addCopies(const ProgramTransition &transition, ProgramAction action,
                                 std::vector<ProgramTransition> &list) {
   constexpr Work WorkOfCopy = 4000;
@@ -138,8 +136,7 @@ void ProgramExpander::expand(MutableArrayRef<ProgramVariable> variables) {
   }
 }
 
-/// Each iteration continues from the previous one as if its test had held, which keeps counters constant. A chain of
-/// conditionals then selects the values at the first test that fails.
+/// Each iteration is unrolled as if all earlier loop tests had held, so that loop counters stay constants. A chain of if-then-else terms then selects the values at the first test that fails.
 std::vector<Term> unrollLoop(Term loop, TermContext &terms, function_ref<Term(Term)> simplified,
                              function_ref<bool()> allowsRound) {
   LoopParts parts(loop);
@@ -236,8 +233,7 @@ struct ExpansionCounter {
                                           : valuesOf(term->operand(0), term->operand(1), term->operand(2));
   }
 
-  /// Returns the number of combinations of values of the term's free indices. The indices of one loop change together,
-  /// so they count once.
+  /// Returns the number of combinations of values of the bound variables that are free in the term. The loop-carried variables of one loop change together, so they count as one.
   double copiesOf(Term term) const {
     double count = 1;
     SmallPtrSet<Term, 2> loops;

@@ -108,8 +108,7 @@ static std::string textOfElement(const DataValue &value, const Rational &element
   return printValue({value.sort.kind == SortKind::Array ? value.sort.elementSort() : value.sort, {element}}, type);
 }
 
-/// Returns the label parts for a message in columns (MessageColumns.h). The unused elements of a list are all equal, so
-/// their text is formatted only once, and a column may end after the first of them.
+/// Returns the label parts for a message whose long lists are passed as arrays (MessageColumns.h). The unused elements of a list are all equal, so their text is formatted only once, and an array may omit all but the first of them.
 static PathBuffer pathOfColumns(const MessageType &type, llvm::ArrayRef<DataValue> message,
                                 llvm::function_ref<PathPart(llvm::StringRef)> partOf) {
   PathBuffer path;

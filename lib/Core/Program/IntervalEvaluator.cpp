@@ -47,7 +47,7 @@ Term IntervalEvaluator::foldedVariable(Term variable) {
                                       : terms.number(sort, *bounds.low);
 }
 
-/// Tells the simplifier the ranges of the variables in a term that is not folded.
+/// Stores the current interval of each variable of `term` in `variables`, where the RangeSimplifier reads it. This is for terms that are not constant-folded.
 void IntervalEvaluator::recordRanges(Term term) {
   if (!term->hasVariables() || !recorded.insert(term).second)
     return;
@@ -60,14 +60,14 @@ void IntervalEvaluator::recordRanges(Term term) {
 Term IntervalEvaluator::foldedOperator(Term term) {
   TermOp op = term->op();
   if (!unrolling && (isBinder(op) || op == TermOp::Loop)) {
-    // With constants in place of its variables, the term's constructor would run the loop.
+    // Do not substitute constants into a binder or loop, because rebuilding the term would then execute all its iterations.
     recordRanges(term);
     return term;
   }
   SmallVector<Term, 4> operands;
   for (Term operand : term->operands())
     operands.push_back(folded(operand));
-  // A rebuilt term is folded again, because it may have new parts, such as the only instance of a binder.
+  // Fold a rebuilt term again, because rebuilding may create new subterms, for example by replacing a quantifier over one value by its body.
   if (term->operands() != ArrayRef<Term>(operands))
     return folded(terms.make(op, operands, term->sort()));
 
@@ -84,7 +84,7 @@ Term IntervalEvaluator::foldedOperator(Term term) {
   return unrolls ? unrolled(term) : foldedElement(term);
 }
 
-/// Bounds an element by the intervals at the positions that its index can have, unless that may lie outside the array.
+/// Evaluates `array[index]` to the hull of the elements that the index can select. Returns a constant if that is one value, and otherwise makes the simplifier assume the interval. Does nothing if the index may be out of bounds.
 Term IntervalEvaluator::foldedElement(Term select) {
   Term array = select->operand(0);
   ValueInterval positions = intervalOf(select->operand(1));

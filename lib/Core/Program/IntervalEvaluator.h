@@ -13,10 +13,10 @@
 
 namespace tenon {
 
-/// Evaluates the terms of one edge. It caches the results for shared subterms.
+/// Evaluates the guards and updates of one IntervalEdge on intervals. It caches the results for shared subterms.
 class IntervalEvaluator {
 public:
-  /// Returns the intervals of a variable, or null if only its range in the table is known.
+  /// Returns the current intervals of a variable, or null if only its declared range is known.
   using VariableReader = llvm::function_ref<const ElementIntervals *(VariableId)>;
 
   /// The evaluator overwrites the range in `variables` of each variable for which `read` returns intervals.
@@ -24,7 +24,7 @@ public:
                     std::optional<IntervalUnrolling> unrolling)
       : variables(variables), read(read), terms(terms), unrolling(unrolling), ranges(variables, terms) {}
 
-  /// Lets later results assume these bounds of a number, or a condition. Both return false if that is impossible.
+  /// Makes later evaluations assume that `number` lies within `bounds`, or that `condition` holds. Both overloads return false if the assumption is unsatisfiable.
   bool assume(Term number, const TermBounds &bounds);
   bool assume(Term condition);
   ElementIntervals valuesOf(Term term) { return elementsOf(ranges.simplified(folded(term))); }
@@ -37,7 +37,7 @@ private:
   Term foldedElement(Term select);
   Term unrolled(Term term);
 
-  // These take terms that have been folded and simplified.
+  // The following functions expect terms that have been constant-folded and simplified.
   ValueInterval intervalOf(Term term);
   ElementIntervals elementsOf(Term term);
   ElementIntervals elementsOfArray(Term array);

@@ -17,9 +17,7 @@ IntervalEdge IntervalEdge::of(const SystemStep &step, size_t target) {
   return edge;
 }
 
-/// Returns the widened form of an interval that has grown in this many iterations. The first growths are exact, since
-/// many variables have few values. A bound then moves to the next threshold, later to the outermost, and last to its
-/// limit. It stays exact while there is no threshold beyond it.
+/// Widens an interval that has grown `growths` times. The first few times it stays exact, since many variables have few values. After that, a bound jumps to the next threshold, later to the outermost threshold, and finally to the variable's limit. Before that last stage, a bound with no threshold beyond it stays exact.
 static ValueInterval widened(ValueInterval values, unsigned growths,
                              const IntervalFixpoint::TrackedVariable &variable) {
   constexpr unsigned ExactGrowths = 2, GrowthsToNextThreshold = 10, MaxGrowths = 12;
@@ -56,7 +54,7 @@ void IntervalFixpoint::track(TrackedVariable variable) {
   tracked.push_back(std::move(variable));
 }
 
-/// Adds values to one slot of a node that has been reached, and schedules the node if they are new.
+/// Joins `values` into one tracked variable at a node that has been reached, and puts the node on the worklist if an interval grows.
 void IntervalFixpoint::merge(size_t node, unsigned slot, const ElementIntervals &values, bool widens) {
   Node &state = nodes.at(node);
   bool hasGrown = state.values[slot].combine(values, [&](ElementIntervals::Element &known, ValueInterval more) {
@@ -92,7 +90,7 @@ void IntervalFixpoint::follow(size_t node, size_t position, const IntervalEdge &
   Node &source = nodes.at(node);
   SmallVector<unsigned, 4> &used = source.usedSlots[position];
   used.clear();
-  // A self-loop matters only to an observer, and to the variables that have not reached their limits.
+  // On a self-loop, skip the updates of variables whose intervals already span their limits, unless an observer needs to see them.
   bool onlyAddsValues = edge.target == node && !observe;
   auto updates = filter_to_vector<4>(edge.updates, [&](SystemStep::Update update) {
     auto slot = slots.find(update.variable);

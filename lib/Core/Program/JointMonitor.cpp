@@ -142,7 +142,7 @@ std::optional<ProgramSystem> withJointMonitor(ProgramSystem system, ArrayRef<Mon
   if (!product)
     return std::nullopt;
   system.monitor = Monitor{std::move(*product)};
-  system.reading = ConstraintReading::Interleaved; // onlyWatches() excludes urgent constraints.
+  system.reading = ConstraintReading::Interleaved; // isPassiveMonitor() excludes urgent constraints.
   return system;
 }
 

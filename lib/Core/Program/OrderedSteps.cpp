@@ -14,12 +14,10 @@
 namespace tenon {
 namespace {
 
-/// Symbolically executes the partners of a step: all first halves in order, then all second halves
-/// (ProgramAction::halves). The resulting terms are over the variables before the step.
+/// Symbolically executes the components (partners) of one synchronized step. All of them first run their code before the synchronization, in order, and then their code after it (ProgramAction::halves). The resulting terms are over the variables before the step.
 class HalfRunner {
 public:
-  /// With `outlastsFailures`, execution continues past a partner that fails, and `guard` is the condition that no
-  /// partner blocks. Otherwise `guard` also requires that no partner fails.
+  /// With `continuesPastFailures`, execution continues after a partner fails, and `guard` is the condition that no partner blocks. Otherwise `guard` also requires that no partner fails.
   HalfRunner(const ProgramSystem &system, llvm::ArrayRef<std::pair<uint32_t, uint32_t>> movers, bool outlastsFailures)
       : guard(system.terms->boolean(true)), system(system), terms(*system.terms), outlastsFailures(outlastsFailures) {
     for (auto mover : movers)
@@ -53,8 +51,7 @@ public:
     Delivery delivery;
   };
 
-  /// Rewrites a partner's term to one over the variables before the step, by substituting the values stored before each
-  /// of its halves. A null term becomes `true`.
+  /// Rewrites a term of one partner so that it refers to the variables before the whole step, by substituting the values that were stored before the partner's first or second half began. A null term becomes `true`.
   Term seenBy(const Partner &partner, Term term, llvm::ArrayRef<Term> received = {}) {
     if (!term)
       return terms.boolean(true);
@@ -78,8 +75,7 @@ private:
     return found != stored.end() ? found->second : terms.variable(id, system.variables[id].sort);
   }
 
-  /// Adds a partner's conditions to the step: it fails where `defined` is false, and otherwise blocks until `awaited`
-  /// holds. Neither applies where `isExcused` holds.
+  /// Adds a partner's conditions to the step: the partner fails where `defined` is false, and otherwise blocks until `awaited` holds. Where `isExcused` holds, it does neither.
   void test(Partner &partner, Term isExcused, Term defined, Term awaited, Delivery delivery) {
     Term fails = terms.andOf({terms.notOf(isExcused), terms.notOf(defined)});
     if (!outlastsFailures) {
@@ -152,7 +148,7 @@ private:
 
 } // namespace
 
-/// Strengthens the step's guard, so that each mover with an event accepts the step's message.
+/// Strengthens the step's guard, so that each component that joins the step by an event accepts the values of the message.
 static void requirePickedValues(SystemStep &step, const ProgramSystem &system) {
   TermContext &terms = *system.terms;
   for (auto mover : step.movers)
@@ -163,7 +159,7 @@ static void requirePickedValues(SystemStep &step, const ProgramSystem &system) {
 }
 
 std::vector<SystemStep> stepsInOrder(const ProgramSystem &system, const Place &place, const StepMovers &movers) {
-  HalfRunner run(system, movers, /*outlastsFailures=*/false);
+  HalfRunner run(system, movers, /*continuesPastFailures=*/false);
   SystemStep common;
   common.guard = run.guard;
   common.inputs = run.inputs;
@@ -175,7 +171,7 @@ std::vector<SystemStep> stepsInOrder(const ProgramSystem &system, const Place &p
     steps.front().target[mover.first] = transitionAt(system, mover).to;
   for (auto [id, value] : run.values)
     steps.front().updates.push_back({id, value});
-  Term nobodyWaits = run.failures.empty() ? nullptr : HalfRunner(system, movers, /*outlastsFailures=*/true).guard;
+  Term nobodyWaits = run.failures.empty() ? nullptr : HalfRunner(system, movers, /*continuesPastFailures=*/true).guard;
   for (const HalfRunner::Failure &failure : run.failures) {
     SystemStep &step = steps.emplace_back(common);
     step.guard = system.terms->andOf({failure.condition, nobodyWaits});
@@ -196,7 +192,7 @@ ProgramAction actionWithin(const ProgramSystem &system, const SystemStep &step, 
   const ProgramAction &alone = transitionAt(system, step.movers[position]).action;
   if (llvm::all_of(step.movers, [&](auto mover) { return transitionAt(system, mover).action.halves.empty(); }))
     return alone;
-  HalfRunner run(system, step.movers, /*outlastsFailures=*/false);
+  HalfRunner run(system, step.movers, /*continuesPastFailures=*/false);
   ProgramAction action = alone.general();
   action.rewrite([&](Term term) { return run.seenBy(run.partners[position], term); });
   return action;

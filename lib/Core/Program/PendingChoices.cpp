@@ -27,7 +27,7 @@ const ProgramAction &PendingChoices::actionOf(uint32_t component, const ProgramT
   return entry->second;
 }
 
-/// Returns the step input that stands for a choice. It has bounds only if both fit into 32 bits.
+/// Returns the step input that replaces a nondeterministic choice. The input has bounds only if both fit into 32 bits.
 static StepInput inputFor(const StepChoice &choice, Term name, ArrayRef<ProgramVariable> variables) {
   TermBounds own = boundsOf(choice.index, variables);
   StepInput input{name, own.low ? own.low : boundsOf(choice.low, variables).low,

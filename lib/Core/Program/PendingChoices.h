@@ -1,7 +1,6 @@
 //===- PendingChoices.h - The choices of a step under construction --------===//
 //
-// Two instances of a component have the same index variables, and may both choose in one step. So each gets its own
-// indices while the step is assembled. Only afterward is it known which input numbers are free for them.
+// Two instances of a component use the same index variables for their nondeterministic choices, and both may choose in one step. So each instance gets separate index variables while the step is assembled. These become inputs of the step at the end, when it is known which input numbers are unused.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,11 +17,10 @@ class PendingChoices {
 public:
   explicit PendingChoices(const ProgramSystem &system) : system(system) {}
 
-  /// Returns the action of a transition, with the component's own indices and with the bounds of its choices in its
-  /// conditions.
+  /// Returns the action of a transition with its choices renamed to index variables that only this component uses. The bounds of the choices are added to the action's conditions.
   const ProgramAction &actionOf(uint32_t component, const ProgramTransition &transition);
 
-  /// Turns the movers' indices into the last inputs of a step that was built from results of actionOf().
+  /// Replaces the index variables that actionOf() has introduced by new inputs, appended to `step.inputs`.
   void turnIntoInputs(SystemStep &step) const;
 
 private:

@@ -86,8 +86,7 @@ RestProfile tenon::restProfileOf(const ProgramSystem &system, uint32_t component
       profile.awaited.push_back(action.label);
       profile.needsIdleState |= action.isOperation() || system.buffered.contains(action.label);
     }
-  // A component that waits for a shared variable may not rest just because the others have ended. Model this by
-  // awaiting tau, which is in no alphabet.
+  // A component that waits for a shared variable is deadlocked even if all other components have ended. To express that, make it await tau, which is in no alphabet.
   if (llvm::any_of(program.transitions, std::mem_fn(&ProgramTransition::isAccess)))
     profile.awaited.push_back(LabelTable::Tau);
   return profile;
@@ -143,8 +142,7 @@ bool tenon::leadsSteps(const ProgramSystem &system, uint32_t component, const Pr
     return !isSharedChannel(system, action.label);
   if (action.kind != ActionKind::Event || action.label == LabelTable::Tau)
     return true;
-  // An event is led by the first component that has it, unless its label is a channel, in which case the communication
-  // leads.
+  // Attribute an event's step to the first component with that label, so that the step is generated once. If the label is a channel, the step is attributed to the communication instead.
   for (auto [i, other] : llvm::enumerate(system.components))
     if (has(other.channels, action.label) || (i < component && has(other.events, action.label)))
       return false;
@@ -233,7 +231,7 @@ private:
   }
   Term negated(Term a) const { return a == truth ? never : a == never ? truth : terms.notOf(a); }
 
-  /// begins() is the condition that the action reaches its communication. isReady() also holds if it fails before that.
+  /// canBegin() is the condition that the action reaches its communication. isReady() also holds if the action fails before that.
   Term begins(const ProgramAction &action) const { return both(orTrue(action.defined), orTrue(action.guard)); }
   Term isReady(const ProgramAction &action) const {
     return either(negated(orTrue(action.defined)), orTrue(action.guard));
@@ -247,7 +245,7 @@ private:
     return transition.action.kind == ActionKind::Event && transition.action.label == label;
   }
 
-  /// Returns the condition under which an event does not block the step.
+  /// Returns the condition under which a component's event does not block the step: the event is enabled or fails, and accepts the step's message.
   Term joins(const ProgramAction &event, const SystemStep &step) const {
     if (step.delivery != Delivery::Whole)
       return event.acceptsUndefined ? isReady(event) : never;
@@ -356,8 +354,7 @@ private:
     return conditionAfter(terms.andOf(ranges), step, system);
   }
 
-  /// Adds the steps in which the monitor detects a violation in the state after a step that the bound cuts. These steps
-  /// store nothing, since that state may have no encoding.
+  /// Adds the steps in which the monitor detects a violation in the result of a step that the `bound` prunes. The added steps store nothing, since a state outside the bound may have no encoding.
   void testCutStep(const SystemStep &step, Term isCut) {
     if (isCut == never || leadsToError(step))
       return;
@@ -420,8 +417,7 @@ private:
     failure.target[component] = ErrorLocation;
   }
 
-  /// Adds a part's conditions and stores to the step, given the values that it receives. With `hasBegun`, its
-  /// conditions before the communication are already in the guard.
+  /// Adds one component's conditions and stores to the step, given the values that the component receives. With `hasBegun`, its conditions before the communication are already in the guard.
   void finish(SystemStep &step, const Part &part, llvm::ArrayRef<Term> inputs, bool hasBegun = false) {
     const ProgramAction &action = actionOf(part);
     Term defined = given(action.definedAfter, inputs);
@@ -522,8 +518,7 @@ private:
            !llvm::is_contained(llvm::make_first_range(step.movers), component);
   }
 
-  /// Adds the step for each combination of transitions with which the monitor and the components that have the label as
-  /// an event can join it. Then adds its failing variants.
+  /// Adds a copy of the step for each combination of transitions by which the monitor and the other components synchronize on `label`. Then adds the step's failing variants.
   void addJoint(LabelId label, const SystemStep &step) {
     std::vector<SystemStep> joint{step};
     for (uint32_t i = 0; i < system.components.size() && !joint.empty(); ++i) {
@@ -569,8 +564,7 @@ private:
     }
   }
 
-  /// Returns true if the order of the partners may matter, because a mover or an event that could join has
-  /// ProgramAction::halves.
+  /// Returns true if the execution order of the synchronizing components may matter, because one of their actions uses shared variables and is split into ProgramAction::halves.
   bool needsOrder(LabelId label, const SystemStep &step) const {
     auto hasHalves = [&](const ProgramTransition &t) { return isEvent(t, label) && !t.action.halves.empty(); };
     for (uint32_t i = 0; i < system.components.size(); ++i)
@@ -579,8 +573,7 @@ private:
     return llvm::any_of(step.movers, [&](auto mover) { return !transitionAt(system, mover).action.halves.empty(); });
   }
 
-  /// Adds the step for each combination of events with which the other components can join it, and for each distinct
-  /// order of the partners.
+  /// Adds a copy of the step for each combination of transitions by which the other components synchronize on `label`, and for each distinct execution order of the components.
   void addOrdered(LabelId label, const SystemStep &step) {
     for (uint32_t i = 0; i < system.components.size(); ++i) {
       if (!follows(i, label, step))

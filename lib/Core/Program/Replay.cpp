@@ -80,8 +80,7 @@ public:
         (transitionOf(move.movers.back()).breach || transitionOf(move.movers.back()).testsCutSteps))
       breach = &transitionOf(move.movers.pop_back_val());
     bool isWatched = !move.movers.empty() && move.movers.back().first == monitorNumber();
-    // The monitor takes no part in a step that exceeds the bound or a range. That is known only after the step, so try
-    // it without the monitor first.
+    // The monitor takes no part in a step that exceeds the bound or a range. That is known only after executing the step, so execute it without the monitor first.
     if (system.bound && !isWatched && !breach) {
       Interpreter unseen(system, state, next);
       unseen.ignoresMonitor = true;
@@ -181,7 +180,7 @@ private:
   // The move
   //===--------------------------------------------------------------------===//
 
-  /// Instantiates each mover's choices with the last inputs of the move, and removes these inputs.
+  /// Substitutes the last inputs of the move for the nondeterministic choices of its transitions, and removes these inputs.
   Reason choose(ConcreteMove &move) {
     size_t count = choiceCountOf(system, move.movers);
     if (move.inputs.size() < count)
@@ -250,8 +249,7 @@ private:
     return llvm::is_contained(llvm::ArrayRef(next.place).take_front(monitorNumber()), ErrorLocation);
   }
 
-  /// Returns true if the executed move has exceeded the bound or, failing that, a range. The move is then undone, and
-  /// may send a component to ERROR instead.
+  /// Returns true if the move just executed violates the `bound`, or else takes a value out of its range. The move is then undone, and may send a component to ERROR instead.
   bool isTurnedAway(const ConcreteMove &move) {
     if (hasFailedComponent(system, next.place))
       return false;
@@ -279,8 +277,7 @@ private:
     return {};
   }
 
-  /// Takes the monitor's test on the state after a step that the bound cuts. The step itself is undone, so only the
-  /// monitor moves.
+  /// Lets the monitor test the result of a step that the `bound` prunes. The step itself is undone, so only the monitor moves.
   Reason takeTestAfterCut() {
     Term test = testAfterCut(*breach, *system.terms);
     auto isInRange = [&](VariableId id) {
@@ -328,8 +325,7 @@ private:
     return {};
   }
 
-  /// Executes a store, and returns false if the value is out of range. Under a bound, ProgramAction::fits checks the
-  /// range instead.
+  /// Executes a store, and returns false if the value is out of range. In a system with a `bound`, ProgramAction::staysInRange checks the range instead.
   bool store(const ProgramAction::Store &where, DataValue value, DataValue &target) const {
     if (!system.bound && !fits(system.variables[where.variable], where.index != nullptr, value))
       return false;
@@ -366,8 +362,7 @@ private:
                : "";
   }
 
-  /// Executes the parts after the first `count`, which have the label as an event, and checks that no required partner
-  /// is missing. The monitor is such a partner too (Definition 9 of the paper cited in Program.h).
+  /// Executes the transitions in `parts` after the first `count`, which synchronize on the move's label by events. Checks that every component with that label takes part, and the monitor too (Definition 9 of the paper cited in Program.h).
   Reason follow(llvm::ArrayRef<Mover> parts, size_t count) {
     for (const Mover &mover : parts.drop_front(count)) {
       if (!hasEvent(mover.first))
@@ -467,8 +462,7 @@ private:
       storeAll(turn, half);
   }
 
-  /// Runs the first halves of all partners, and then their second halves. A called operation is atomic, so it runs
-  /// completely in the first pass.
+  /// Runs the code before the synchronization for all partners, and then the code after it (ProgramAction::halves). A called operation is atomic, so it runs completely in the first pass.
   void runHalves(llvm::ArrayRef<Mover> partners, llvm::ArrayRef<DataValue> inputs) {
     std::vector<Turn> unfinished;
     for (const Mover &mover : partners) {
@@ -492,8 +486,7 @@ private:
       runSecondHalf(turn);
   }
 
-  /// Executes a move whose partners access the same shared variables. The first `count` parts communicate. Every
-  /// partner must be among the parts, even if one of them fails.
+  /// Executes a move whose synchronizing components access the same shared variables. The first `count` of `parts` are the sender and the receiver. `parts` must list all these components, even if one of them fails.
   Reason runInOrder(llvm::ArrayRef<Mover> parts, size_t count, llvm::ArrayRef<DataValue> inputs) {
     llvm::ArrayRef<Mover> partners = parts.take_while([&](const Mover &m) { return m.first != monitorNumber(); });
     for (uint32_t number = 0; number < monitorNumber(); ++number)
@@ -523,8 +516,8 @@ private:
   bool failed = false;
   const ProgramTransition *breach = nullptr;
   bool ignoresMonitor = false, isCut = false;
-  std::optional<Mover> culprit; ///< The first partner that has failed in one of its halves.
-  bool waits = false;           ///< True if some partner blocks in one of its halves.
+  std::optional<Mover> culprit; ///< The first synchronizing component that has failed while the halves ran.
+  bool waits = false; ///< True if some synchronizing component has blocked while the halves ran.
 };
 
 } // namespace
@@ -554,8 +547,7 @@ bool tenon::isInitialValuation(const ProgramSystem &system, llvm::ArrayRef<DataV
 // Runs
 //===----------------------------------------------------------------------===//
 
-/// Returns true if the place is a violation: a component is in ERROR, or all components accept and the monitor rejects
-/// (F = F_M × B_P in Definition 9 of the paper cited in Program.h).
+/// Returns true if this tuple of locations is a violation: a component is in ERROR, or all components accept and the monitor rejects (F = F_M × B_P in Definition 9 of the paper cited in Program.h).
 static bool endsBadly(const ProgramSystem &system, const Place &place) {
   size_t accepting = 0;
   for (size_t i = 0; i < system.components.size(); ++i) {

@@ -7,8 +7,7 @@
 
 namespace tenon {
 
-/// A set of terms of one context that is free to create, because it marks them in a thread-local table by their ids. A
-/// thread can use only one such set at a time.
+/// A visited set for the terms of one TermContext. Creating it costs nothing, because it marks the terms in a thread-local table indexed by term id. So a thread can use only one such set at a time.
 class SeenTerms {
 public:
   SeenTerms() { ++table.generation; }

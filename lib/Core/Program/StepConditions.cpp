@@ -60,7 +60,7 @@ std::vector<ProgramVariable> withoutRanges(std::vector<ProgramVariable> variable
 
 namespace {
 
-/// Reads the elements of arrays through the stores into them, so that no engine has to build these arrays.
+/// Simplifies each `store(a, i, v)[j]` in a term to `j == i ? v : a[j]`, so that no engine has to build the intermediate arrays.
 struct StoreReader {
   Term read(Term term) {
     if (term->operands().empty())

@@ -30,7 +30,7 @@ CarriedValue carriedBy(Term result) {
   return LoopParts(result->operand(0)).values[positionOfResult(result)];
 }
 
-/// Returns the indices that a binder or a loop binds, and none for any other term.
+/// Returns the index variables that a binder (such as a quantifier) or a loop binds. Returns none for any other term.
 static SmallVector<Term, 8> indicesOf(Term term) {
   SmallVector<Term, 8> indices;
   if (isBinder(term->op()))
@@ -40,8 +40,7 @@ static SmallVector<Term, 8> indicesOf(Term term) {
   return indices;
 }
 
-/// Returns true if this operand of a binder or a loop is in the scope of its indices: it is an index, or is evaluated
-/// in each iteration.
+/// Returns true if the operand at `position` of a binder or a loop is in the scope of the bound variables: it is one of these variables, or is evaluated in each iteration.
 static bool isWithinRounds(TermOp op, size_t position) {
   if (op == TermOp::Loop)
     return position < FirstCarried || (position - FirstCarried) % OperandsOfCarried != 1;
@@ -52,8 +51,7 @@ bool bindsIndex(Term term, size_t position, Term index) {
   return is_contained(indicesOf(term), index) && isWithinRounds(term->op(), position);
 }
 
-/// Folds a binder or a loop result without variables and free indices to a constant, if that takes few iterations.
-/// Otherwise returns it unchanged.
+/// Evaluates a closed binder or loop result (one without free variables) to a constant, if that takes few iterations. Otherwise returns the term unchanged.
 static Term foldedBinder(Term binder, TermContext &terms) {
   constexpr uint64_t FewRounds = 1 << 17;
   if (binder->hasVariables() || !binder->freeIndices().empty() || hasMark(binder, OrderMark::Sorts) ||
@@ -124,8 +122,7 @@ Term TermContext::resultOf(Term loop, Term position) {
   return foldedBinder(unfolded(TermOp::Result, {loop, position}, value.index->sort()), *this);
 }
 
-/// Renames the bound indices of a binder that are in `taken`, to avoid capture. Returns the same term if there are
-/// none.
+/// Alpha-renames those bound variables of a binder that occur in `taken`, to avoid capture. Returns the same term if none does.
 Term TermContext::withIndicesOtherThan(Term binder, ArrayRef<Term> taken) {
   SmallVector<Term, 8> own = indicesOf(binder), old, fresh;
   copy_if(own, std::back_inserter(old), [&](Term index) { return is_contained(taken, index); });
@@ -166,7 +163,7 @@ public:
   }
 
 private:
-  /// Instantiates an operand of a binder, except for the `hidden` indices, which the binder shadows.
+  /// Instantiates an operand of a binder, except for the index variables in `hidden`, which the binder shadows.
   Term withoutHidden(Term operand, ArrayRef<Term> hidden) {
     SmallVector<Term, 8> visible, theirValues;
     for (auto [index, value] : zip(indices, values))
@@ -206,8 +203,7 @@ Term TermContext::instantiate(Term term, Term index, Term value) {
 }
 
 void TermContext::instantiate(MutableArrayRef<Term> terms, ArrayRef<Term> indices, ArrayRef<Term> values) {
-  // Cache pure renamings across calls. Each path through a `choose` renames its index in the same way, in terms that
-  // share most of their subterms.
+  // Cache renamings of an index variable across calls. All paths through a `choose` rename its index in the same way, and their terms share most subterms.
   bool renames = values.size() == 1 && is_contained({TermOp::Variable, TermOp::Index}, values.front()->op());
   Instantiation instantiation(*this, indices, values,
                               renames ? &storage->renamings[{indices.front(), values.front()}] : nullptr);

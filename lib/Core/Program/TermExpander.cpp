@@ -64,8 +64,7 @@ std::vector<TermExpander::Instance> TermExpander::instancesOf(Term binder) {
   return instances;
 }
 
-/// Combines the instances into the one that Minimum, Maximum or First selects. Splitting them in halves keeps the term
-/// shallow.
+/// Builds the term that picks among the instances of a Minimum, Maximum or First binder. It recurses on halves, which keeps the term shallow.
 TermExpander::Instance TermExpander::selectInstance(TermOp op, ArrayRef<Instance> instances) {
   if (instances.size() == 1 || !spendWork(WorkOfNewTerm * instances.size()))
     return instances.front();

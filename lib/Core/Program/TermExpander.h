@@ -11,7 +11,7 @@
 
 namespace tenon {
 
-/// Replaces binders by their instances. After its first failure it does no more work, and its results are meaningless.
+/// Replaces binders, such as quantifiers and sums, by terms with one instance of the body for each index value. After its first failure it does no more work, and its results are meaningless.
 class TermExpander {
 public:
   TermExpander(llvm::ArrayRef<ProgramVariable> variables, TermContext &terms, const Budget &budget,
@@ -22,7 +22,7 @@ public:
   Term expanded(Term term);
   /// Returns the values that an index may have, and subtracts their number from `allowance`. Empty after a failure.
   SmallDomain valuesOf(Term index, Term low, Term high, uint64_t &allowance);
-  /// Spends `work` and the work for the new terms. Returns true if there has been no failure.
+  /// Charges `work` to the budget, plus the cost of the terms created since the last call. Returns true if there has been no failure.
   bool spendWork(Work work);
 
   TermContext &terms;
@@ -31,7 +31,7 @@ public:
   std::optional<ExpansionFailure> failure;
 
 private:
-  /// The filter and the body of a binder for one value, or the combination of several values.
+  /// A binder's filter and body for one index value, or the result of combining several such instances.
   struct Instance {
     Term counts, value;
   };
@@ -58,8 +58,7 @@ inline bool isToBeExpanded(Term term, const ExpansionOptions &options) {
   return term && options.binders && (term->hasBinders() || (options.arithmetic && term->hasWideArithmetic()));
 }
 
-/// Returns an equivalent term without wide arithmetic, given operands that have none and stay within these bounds.
-/// Returns null if the bounds are too wide.
+/// Rewrites a power, shift or bitwise operator to plain arithmetic. Its operands must already be plain, and lie within `left` and `right`. Returns null if these bounds are too wide.
 Term withoutWideArithmetic(Term term, const TermBounds &left, const TermBounds &right, TermContext &terms);
 
 } // namespace tenon

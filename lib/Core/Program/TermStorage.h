@@ -95,13 +95,13 @@ public:
   void adopt(std::shared_ptr<const TermContext> from, size_t count);
 
   Term truths[2] = {}; ///< `false` and `true`, once they have been created.
-  /// The results of instantiate(), by an index and the variable or other index that has replaced it.
+  /// Caches instantiate() for renamings. The key is an index variable, and the variable that replaces it.
   std::map<std::pair<Term, Term>, TermInstances> renamings;
 
 private:
   void summarize(TermNode &node);
 
-  std::shared_ptr<const TermContext> origin; ///< The context that owns the adopted terms.
+  std::shared_ptr<const TermContext> origin; ///< The TermContext that owns the terms added by adopt().
   llvm::BumpPtrAllocator allocator;
   std::deque<Rational> constants;
   std::forward_list<IndexRange> ranges;

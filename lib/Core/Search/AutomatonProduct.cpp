@@ -36,7 +36,7 @@ bool AutomatonProduct::expand(StateId state) {
 }
 
 std::optional<AutomatonProduct::Pair> AutomatonProduct::initial() {
-  // Store the successors of the zero vector. They are the initial states, which may be too many to generate twice.
+  // Store the successors of the all-zero start vector. They are the model's initial states, which may be too many to generate twice.
   limit = numberedStates.storeRows(1, UINT64_MAX);
   if (limit != Budget::Limit::None)
     return std::nullopt;

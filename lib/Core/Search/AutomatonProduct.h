@@ -30,15 +30,14 @@ public:
     numberedStates.storeActions();
   }
 
-  /// Return the initial pair, and the edges of a pair. Both set `limit` if they fail. The edges are valid until the
-  /// next call.
+  /// initial() returns the initial product state, and edgesOf() the edges of a product state, valid until the next call. On failure, both set `limit` and return nullopt.
   std::optional<Pair> initial();
   std::optional<llvm::ArrayRef<Edge>> edgesOf(Pair pair);
-  /// Returns the mark of a pair, which is initially 0. The reference is valid until the next call of any function.
+  /// Returns the word that the search may use to mark a product state, which is initially 0. The reference is valid until the next call of any member function.
   uint32_t &markOf(Pair pair) {
     return pair.automaton + 1 < recordWidth ? recordOf(pair.state)[pair.automaton + 1] : otherMarks[pair.key()];
   }
-  /// Returns the subgraph of the zero vector and these states, which may repeat.
+  /// Returns the subgraph with the system's initial state (the zero vector) and these states, which may contain duplicates.
   StateGraph subgraphOf(llvm::ArrayRef<StateId> members);
 
   NumberedProduct<0> &states() { return numberedStates; }
@@ -49,7 +48,6 @@ public:
   bool reachesError = false;
 
 private:
-  /// The maximum number of words in a record, so that it fits into a cache line.
   static constexpr size_t MaxWidth = 16;
   static constexpr uint32_t IsExpanded = uint32_t(1) << 31;
   using Moves = std::vector<RunAutomaton::Move>;
@@ -70,12 +68,12 @@ private:
   RunSearchOptions options;
   const Budget &budget;
   NumberedProduct<0> numberedStates;
-  /// For each state, a word with IsExpanded and its valuation plus 1, followed by the marks of its first pairs.
+  /// A record for each system state. Its first word has the flag IsExpanded and the state's valuation plus 1. The other words are the search marks of its pairs with the first few automaton states.
   PageBuffer records;
   size_t recordWidth = 1, capacity = 0;
   llvm::DenseMap<uint64_t, uint32_t> otherMarks;
   uint64_t expandedCount = 0;
-  std::vector<std::optional<RunAutomaton::StepKind>> kinds; ///< The cached kind of each action.
+  std::vector<std::optional<RunAutomaton::StepKind>> kinds; ///< Caches RunAutomaton::kindOf() for each action.
   /// The cached moves of each automaton state, by letter and valuation.
   std::vector<llvm::DenseMap<uint64_t, Moves>> moves{1};
   std::vector<Edge> edges;

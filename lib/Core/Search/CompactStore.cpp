@@ -7,8 +7,6 @@
 
 namespace tenon::detail {
 
-/// Keys of up to this many bits are stored as they are. Shortening them would save too little to pay for the encoding,
-/// or for rebuilding the table as the codes grow.
 constexpr unsigned ShortKeyBits = 32;
 
 CompactStore::CompactStore(const Product &product, unsigned workers)
@@ -47,8 +45,7 @@ llvm::ArrayRef<uint64_t> CompactStore::Worker::drain(SuccessorBuffer &buffer) {
 /// Returns the shortened keys under which the table stores these states.
 llvm::ArrayRef<uint64_t> CompactStore::Worker::shortenKeys(llvm::ArrayRef<uint64_t> whole) {
   shortKeys.resize_for_overwrite(whole.size());
-  // The root of a tree is a pair of numbers. Number the pairs in growing squares (a pairing function), so that two
-  // small numbers give a short key.
+  // A compressed state is the pair of numbers in its root node. Map the pair to one number with a pairing function, so that two small numbers give a short key.
   auto count = [](uint64_t root) {
     uint64_t left = static_cast<uint32_t>(root), right = root >> 32, side = std::max(left, right);
     return side * side + side + left - right;

@@ -1,9 +1,6 @@
 //===- CompactStore.h - A state store without state numbers ---------------===//
 //
-// A store for an Explorer whose visitor needs neither state numbers nor transitions. A state is identified by a key:
-// its vector if that is one word, its code (VectorCodes.h) if it has a few, or else the root of its tree. Full keys are
-// kept only until their states are expanded, and then only an entry in a LevelTable remains. The key of the initial
-// state is 0.
+// A store for an Explorer whose visitor needs neither state numbers nor transitions. A state is identified by a 64-bit key: its vector if that is one word, its code (VectorCodes.h) if it has a few words, or else its root under tree compression. Full keys are kept only until their states are expanded, and then only an entry in a LevelTable remains. The key of the initial state is 0.
 //
 //===----------------------------------------------------------------------===//
 
@@ -36,13 +33,13 @@ public:
     Room stage(SuccessorBuffer &buffer, size_t first, const Budget &budget) {
       return tree ? tree->stage(buffer, first, budget) : Room::Enough;
     }
-    /// Compresses the staged successors. This must succeed before drain().
+    /// Applies tree compression, if it is used, to the successors passed to stage(). This must succeed before drain().
     Room compress(SuccessorBuffer &buffer, const Budget &budget) {
       return tree ? tree->compress(buffer, budget) : Room::Enough;
     }
     /// Returns the keys of the staged successors other than ERROR, valid until the next call. Empties the buffer.
     llvm::ArrayRef<uint64_t> drain(SuccessorBuffer &buffer);
-    /// Sets `isTaken[i]` to whether a state is of this level and has not been taken before.
+    /// Sets `isTaken[i]` to whether `candidates[i]` was first found at the breadth-first level `ownLevel`. A state is reported only once, so this also serves as a visited set.
     void take(llvm::ArrayRef<uint64_t> candidates, size_t ownLevel, uint8_t *isTaken) {
       store.table.take(shortenKeys(candidates), ownLevel, isTaken);
     }
@@ -79,13 +76,13 @@ public:
   }
   /// Makes the states found since the last call the current level.
   void beginLevel();
-  /// Releases the keys of these states of a worker, which must not be asked for again.
+  /// Frees the keys that a worker has found at the positions from `first` up to `last`. state() must not be called for them again.
   void releaseKeys(unsigned worker, size_t first, size_t last);
   /// Returns how many successors to insert at once. With several threads the batches are larger, so that they seldom
   /// lock.
   size_t batchSize() const { return queues.size() == 1 ? 512 : 8192; }
 
-  /// Returns true if the search has ended, as if out of memory, because the vectors are too varied for codes.
+  /// Returns true if VectorCodes could not encode all state vectors in 64 bits. The search then ends as if out of memory.
   bool isExhausted() const { return codes && codes->isExhausted(); }
 
   /// Returns the peak memory use.

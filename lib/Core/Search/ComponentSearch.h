@@ -194,7 +194,6 @@ private:
   static constexpr uint64_t CheckInterval = 4096;
   /// Rows are stored only after so many visits: a small search is fast as it is.
   static constexpr uint64_t StoreFrom = 8 * CheckInterval;
-  /// Where the search may stop early, so many rows are stored for each visit, which limits the work done in vain.
   static constexpr uint64_t RowsForVisit = 16;
 
   /// A state on the path and how many of its successors wait on the stack of pending ones.

@@ -1,8 +1,6 @@
 //===- Compositional.cpp - Verdicts by compositional minimization ---------===//
 //
-// No order of composition suits all systems, so several strategies take turns. Whenever one cannot continue within its
-// size cap, the product of its remaining groups is searched directly for about as long. There all groups restrain each
-// other, so this search often finishes even where the product of any two is too large.
+// No order of composition suits all systems, so several strategies take turns. Whenever one cannot continue within its size cap, the product of its remaining groups (minimized subsystems) is searched directly for about as long. In that product all groups constrain each other, so the search often finishes even where the product of any two is too large.
 //
 //===----------------------------------------------------------------------===//
 
@@ -27,8 +25,6 @@ namespace {
 std::unique_ptr<CompositionalReducer> takeTurns(GroupBuilder &builder, llvm::ArrayRef<Strategy> strategies,
                                                 uint64_t maxStates,
                                                 llvm::function_ref<bool(CompositionalReducer &)> step) {
-  // The first strategy gets a head start, because most systems are easy for any strategy and should not pay for
-  // several.
   constexpr Work HeadStart = 10 * WorkPerMillisecond;
   struct Runner {
     Strategy strategy;
@@ -70,8 +66,7 @@ std::unique_ptr<CompositionalReducer> takeTurns(GroupBuilder &builder, llvm::Arr
   return nullptr;
 }
 
-/// Returns a network whose components are the reducer's groups. An end or divergence mark that is not shared becomes a
-/// silent self-loop, so that it still rules out a deadlock.
+/// Returns a network whose components are the reducer's current groups. The artificial actions for termination and divergence (see CommonAlphabet) become silent self-loops where they do not synchronize, so that they still rule out a deadlock.
 Network networkOf(const CompositionalReducer &reducer, GroupBuilder &builder) {
   const Alphabet &numbers = builder.common.alphabet();
   Network network;
@@ -101,8 +96,7 @@ Network networkOf(const CompositionalReducer &reducer, GroupBuilder &builder) {
   return network;
 }
 
-/// Searches the product of the groups directly, with a state limit derived from the strategy's cap. Each goal that the
-/// search decides is removed from `builder.activeGoals`.
+/// Searches the product of the reducer's groups without further minimization, with a state limit derived from Strategy::maxProductSize. Each goal that the search decides is removed from `builder.activeGoals`.
 void searchGroups(const CompositionalReducer &reducer, GroupBuilder &builder, const SafetyOptions &options,
                   SafetySearch &result) {
   ReductionGoals &activeGoals = builder.activeGoals;
@@ -172,8 +166,7 @@ void keepShorter(SafetySearch &result) {
     result.deadlock.reset();
 }
 
-/// Lifts a lasso of the last group in `history`, which contains all components, to a lasso of the components. The cycle
-/// is repeated until the components return to an earlier state.
+/// Expands a lasso of the fully composed and minimized system (the last group in `history`) to a lasso of the original components. The cycle is repeated until the components return to an earlier state.
 std::optional<Lasso> liftLasso(const CommonAlphabet &common, llvm::ArrayRef<GroupRef> history, const Lasso &run,
                                const Budget &budget) {
   WorkMeter meter(budget);
@@ -217,7 +210,7 @@ std::optional<Lasso> liftLasso(const CommonAlphabet &common, llvm::ArrayRef<Grou
   return result;
 }
 
-/// Converts the LTS of the final group back to the network's labels. Its marks become silent steps, idle states or END.
+/// Converts the LTS of the fully composed system back to the network's labels. The artificial actions for divergence and termination become silent steps, idle states or END.
 Lts projectionOf(const CommonAlphabet &common, const Lts &whole) {
   const Network &network = common.network();
   LtsBuilder builder(network.table);
@@ -269,7 +262,7 @@ SafetySearch searchCompositional(const Network &network, const SafetyOptions &op
                                  llvm::ArrayRef<Strategy> strategies, const Budget &budget,
                                  CompositionalStatistics *statistics) {
   SafetySearch result = reduceAndSearch(CommonAlphabet(network), options, goals, strategies, budget, statistics);
-  // The end mark can encode only one clause of the RestRule, so search for deadlocks again for each further clause.
+  // The end mark (CommonAlphabet::endMark()) can encode only one clause of the condition for valid end states. So search for deadlocks again for each further clause.
   RestRule rule = network.restRule();
   goals.error = false;
   for (const RestRule::Cover &cover : rule.covers()) {

@@ -15,8 +15,7 @@ namespace tenon::detail {
 // CommonAlphabet
 //===----------------------------------------------------------------------===//
 
-/// The actions are named by their numbers in a private label table, so that the marks add no labels to the network's
-/// table.
+/// The actions are named by their numbers in a private label table, so that the end and divergence marks add no labels to the network's table.
 CommonAlphabet::CommonAlphabet(const Network &source, RestRule::Cover cover)
     : net(source), rule(source.restRule()), cover(std::move(cover)) {
   names = net.rules();
@@ -104,7 +103,7 @@ GroupRef GroupBuilder::leaf(uint32_t component) {
 
 namespace {
 
-/// Builds the reachable product of the parts of a group, relabelled and restrained.
+/// Builds the reachable, relabelled product of a group's two parts, without the steps that neighboring groups never allow.
 class PairProduct {
 public:
   PairProduct(const Group &group, const PairSteps &pairSteps, size_t sizeLimit, WorkMeter &workMeter)
@@ -150,8 +149,7 @@ private:
   std::vector<NeighborConstraint::Places> places; ///< For each state, the abstract states that the neighbors may be in.
 };
 
-/// Computes `places` as a fixpoint: a state is expanded again whenever its set of places has grown. Returns false at a
-/// limit.
+/// Computes `neighborStates` as a fixpoint: a product state is expanded again whenever its set of abstract neighbor states has grown. Returns false if a limit is reached.
 bool PairProduct::findPlaces(NeighborConstraint &restraint) {
   places = {restraint.initial()};
   std::vector<NeighborConstraint::Places> expandedWith{0};

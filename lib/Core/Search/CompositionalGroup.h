@@ -1,9 +1,6 @@
-//===- CompositionalGroup.h - Composed and minimized groups of components -===//
+//===- CompositionalGroup.h - Composed and minimized subsystems -----------===//
 //
-// All LTSs here are over one alphabet: the labels of the network, and two marks. The *end mark* is a self-loop on a
-// component's END and idle states. It synchronizes like a label that all components with such states share, so a group
-// offers it when all of these rest. The *divergence mark* is a self-loop on states that move silently forever, and
-// silently to nowhere else. It never synchronizes.
+// All LTSs here are over one alphabet: the labels of the network, and two artificial actions called marks. The *end mark* is a self-loop on a component's END and idle states. All components with such states synchronize on it, so a group offers it when all of them are in such a state. The *divergence mark* is a self-loop on states that are on a silent cycle which no silent step leaves. It never synchronizes.
 //
 //===----------------------------------------------------------------------===//
 
@@ -29,18 +26,16 @@ namespace tenon::detail {
 struct ReductionGoals {
   bool deadlock = true;
   bool error = true;
-  /// If not empty: the actions that are never hidden. Infinite runs are then preserved, so every silent cycle is
-  /// marked.
+  /// The actions that must never be hidden. If there are any, minimization also preserves infinite runs, by putting the divergence mark on every silent cycle.
   llvm::BitVector seen = {};
 
   bool keepsInfiniteRuns() const { return !seen.empty(); }
 };
 
-/// The labels and components of a network as the reduction sees them.
+/// One alphabet for all components of a network during compositional minimization. It has the network's labels and two artificial actions, which mark valid end states and divergence.
 class CommonAlphabet {
 public:
-  /// With a cover (RestRule.h), the end mark does not synchronize, so a group offers it when one of its members has the
-  /// status that the cover asks for.
+  /// If `clause` is given (see RestRule.h), the end mark does not synchronize. A group then offers it when one of its components has the status that the clause lists.
   explicit CommonAlphabet(const Network &source, RestRule::Cover cover = {});
 
   const Network &network() const { return net; }
@@ -48,12 +43,12 @@ public:
   Action endMark() const { return labelCount + 1; }
   Action divergenceMark() const { return labelCount + 2; }
   Action actionCount() const { return labelCount + 3; } ///< The number of all actions, including tau.
-  /// Returns the network's label for an action that is not a mark.
+  /// Returns the network's label for an action other than endMark() and divergenceMark().
   LabelId label(Action action) const { return names.label(action); }
   std::optional<Action> action(LabelId label) const { return names.find(label); }
   /// Returns a component over this alphabet, not minimized.
   Lts component(uint32_t index) const;
-  /// Returns the actions of a component, including the end mark if it shares that.
+  /// Returns the alphabet of a component, including endMark() if the component synchronizes on it.
   std::vector<Action> labelsOf(uint32_t index) const;
 
 private:
@@ -61,7 +56,7 @@ private:
 
   const Network &net;
   Alphabet names;   ///< The network's alphabet.
-  Alphabet actions; ///< The same actions with numbers as names, and the marks.
+  Alphabet actions; ///< The actions of `networkAlphabet`, named by their numbers, followed by the two marks.
   Action labelCount;
   RestRule rule;
   RestRule::Cover cover;
@@ -83,18 +78,18 @@ inline uint64_t hashForSums(uint64_t value) {
   return value ^ value >> 32;
 }
 
-/// The replacement for a label that can no longer happen.
+/// The pseudo-action to which a label is mapped once it is known to be impossible.
 constexpr Action Blocked = ~Action(0);
 
-/// How a composition relabels one label of its parts.
+/// How one label is renamed when two groups of components are composed.
 struct LabelMapping {
   Action label;
-  Action newLabel; ///< The label itself, tau, Blocked, or a label that no other group can distinguish from it.
-  bool isShared;   ///< True if both parts have the label.
+  Action newLabel; ///< The label itself, tau, Blocked, or another label that has the same effect on all remaining groups.
+  bool isShared; ///< True if both composed groups have the label, and so synchronize on it.
   friend bool operator==(const LabelMapping &, const LabelMapping &) = default;
 };
 
-/// A component as it is, or one or two groups that have been composed, relabelled and minimized.
+/// A node of the composition tree: either one original component, or the result of composing, relabelling and minimizing one or two groups (its *parts*).
 struct Group {
   struct Label {
     Action action;
@@ -105,12 +100,12 @@ struct Group {
   std::optional<uint32_t> component;
   std::shared_ptr<const Group> left, right;
   std::vector<LabelMapping> labelMappings;
-  std::vector<Label> labels; ///< Sorted. Includes the end mark if that is shared.
+  std::vector<Label> labels; ///< The group's alphabet, sorted. Includes the end mark if the group synchronizes on it.
   Lts lts;
   bool hasError = false;
   bool hasStableState = false;
-  bool isRestrained = false; ///< True if it lacks steps of its parts that the other groups never allow.
-  /// Where infinite runs are preserved: the state of `lts` for each pairOf() states of the parts.
+  bool isRestrained = false; ///< True if steps were dropped from the product because neighboring groups never allow them.
+  /// Maps each pair of states of `left` and `right` (see packStatePair()) to its state in `lts`. Filled only if infinite runs are preserved.
   llvm::DenseMap<uint64_t, StateId> stateOf;
 
   size_t size() const { return lts.stateCount() + lts.transitionCount(); }
@@ -119,7 +114,7 @@ struct Group {
 };
 using GroupRef = std::shared_ptr<const Group>;
 
-/// Generates the product steps of the two parts of one group at a time. A missing right part stays in state 0.
+/// Generates the steps of the product of a group's `left` and `right` parts, for the group given to selectGroup(). A missing right part stays in state 0.
 class PairSteps {
 public:
   explicit PairSteps(const CommonAlphabet &common);
@@ -127,8 +122,7 @@ public:
   void selectGroup(const Group &group);
 
   Action newLabel(Action action) const { return labelMappings[action].newLabel; }
-  /// Calls `emit(action, leftMoves, rightMoves, leftTarget, rightTarget)` with the actions as the parts call them.
-  /// ErrorState as one target means that the pair goes to ERROR. Returns how many transitions it has looked at.
+  /// Calls `emit(action, leftMoves, rightMoves, leftTarget, rightTarget)` for each step from the state pair (l, r), with the action before relabelling. If either target is ErrorState, the pair goes to ERROR. Returns the number of transitions examined.
   template <typename Emit> size_t expand(StateId l, StateId r, Emit emit) const {
     llvm::ArrayRef<Transition> leftRow = left->successors(l), rightRow;
     if (right)
@@ -162,7 +156,7 @@ private:
 /// The other groups that share labels with a group under construction.
 struct Neighbors {
   std::vector<const Group *> groups;
-  const llvm::BitVector *blocked = nullptr; ///< The actions whose transitions in these groups do not count.
+  const llvm::BitVector *blocked = nullptr; ///< The actions known to be impossible, whose transitions in these groups are ignored.
 };
 
 /// Builds groups by composing and minimizing.
@@ -171,8 +165,7 @@ public:
   GroupBuilder(const CommonAlphabet &alphabet, ReductionGoals goals, const Budget &budget);
 
   GroupRef leaf(uint32_t component);
-  /// Returns null if the budget runs out, or if the product has more than `cap` states and transitions. `right` may be
-  /// null. The `neighbors` restrain the product.
+  /// Composes, relabels and minimizes two groups, or only `left` if `right` is null. Steps that the `neighbors` never allow are dropped. Returns null if the budget runs out, or if the product has more than `cap` states and transitions.
   GroupRef combine(GroupRef left, GroupRef right, std::vector<LabelMapping> labelMappings, const Neighbors &neighbors,
                    size_t cap);
 
@@ -185,7 +178,7 @@ public:
       false; ///< True if a product had more states than the budget allows. Another order may still work.
 
 private:
-  /// These three set the group's LTS, and return false at a limit.
+  /// compose(), minimize() and applyQuotient() set the group's LTS, and return false if a limit is reached.
   bool compose(Group &group, const Neighbors &neighbors, size_t cap);
   bool minimize(Group &group);
   bool applyQuotient(Group &group, llvm::Expected<Partition> classes);

@@ -34,8 +34,7 @@ Components silentCyclesOf(const Lts &lts) {
   });
 }
 
-/// Contracts each silent cycle to one state, and gives it the divergence mark if no silent step leaves it. Otherwise
-/// the state is unstable anyway. If deadlock is not a goal, states that reach ERROR silently are replaced by ERROR.
+/// Contracts each silent cycle to one state. If no silent step leaves the cycle, that state gets a self-loop with the divergence mark, so that it does not look stable. If deadlock is not a goal, states that reach ERROR silently are replaced by ERROR.
 Lts contracted(const Lts &lts, const CommonAlphabet &common, const ReductionGoals &activeGoals) {
   Components cycles = silentCyclesOf(lts);
   std::vector<StateId> firstMember(cycles.count(), None), nextMember(lts.stateCount());
@@ -92,9 +91,7 @@ Lts withCyclesMarked(const Lts &lts, const CommonAlphabet &common) {
                               LtsBuilder::Keep::All);
 }
 
-/// Builds the normal form of Roscoe ("Model-checking CSP", 1994) by the subset construction. It preserves the traces
-/// and, if deadlock is a goal, the minimal acceptance sets (*offers*) after each trace. A subset has a silent step to a
-/// stable state for each offer, unless its only offer has all of its labels.
+/// Builds the normal form of Roscoe ("Model-checking CSP", 1994) by the subset construction. It preserves the traces and, if deadlock is a goal, the minimal acceptance sets after each trace. A subset has a silent step to a stable state for each acceptance set, unless its only one has all of its labels.
 class NormalForm {
 public:
   NormalForm(const Lts &source, const CommonAlphabet &alphabet, bool wantsDeadlock, const Budget &budget)
@@ -138,8 +135,7 @@ StateId NormalForm::stateOfClosure(llvm::ArrayRef<StateId> states) {
   return stateOf[set];
 }
 
-/// Returns the transitions of a subset, without the marks. If an action can lead to ERROR, its other targets are kept
-/// only if deadlock is a goal.
+/// Returns the transitions of a subset, except for the end and divergence marks. If an action can lead to ERROR, its other targets are kept only if deadlock is a goal.
 std::vector<Transition> NormalForm::stepsOf(Subsets::Id set) {
   llvm::ArrayRef<Subsets::Move> moves =
       subsets.movesOf(set).take_while([&](const Subsets::Move &move) { return move.action < common.endMark(); });
@@ -203,8 +199,7 @@ void NormalForm::addState(StateId state, llvm::ArrayRef<Transition> steps, llvm:
 
 } // namespace
 
-/// Replaces the group's LTS by its quotient. If infinite runs are preserved, each state keeps the number of its class,
-/// because RunRefiner must later reach given states.
+/// Replaces the group's LTS by its quotient under `classes`. If infinite runs are preserved, the new states are numbered like the classes, because RunRefiner must later find paths to particular states.
 bool GroupBuilder::applyQuotient(Group &group, llvm::Expected<Partition> classes) {
   std::optional<Partition> found = llvm::expectedToOptional(std::move(classes));
   if (!found)

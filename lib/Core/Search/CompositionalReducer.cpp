@@ -9,7 +9,6 @@
 
 namespace tenon::detail {
 
-/// If more than this many groups have a label, it links only the groups in adjacent slots.
 static constexpr size_t ManyHolders = 16;
 
 CompositionalReducer::CompositionalReducer(GroupBuilder &groupBuilder)
@@ -171,13 +170,12 @@ void CompositionalReducer::refreshStale() {
 // Order
 //===----------------------------------------------------------------------===//
 
-/// What two groups have in common: the labels that they share, and those that will become one.
+/// Measures how closely two groups are coupled, by the labels that they share or that their composition would merge.
 struct CompositionalReducer::Link {
   /// The strength of the link. A label in h groups adds 1/(h - 1)^2, so a global `reset` hardly counts.
   double weight = 0;
   double savedLabels = 0; ///< How many fewer labels the product has than the two groups together.
-  /// An upper bound on the product's transitions with shared labels, and their number if these labels were interleaved
-  /// instead.
+  /// An upper bound on the product's transitions with shared labels, and the number of transitions that these labels would have if they interleaved instead of synchronizing.
   double jointSteps = 0, boundSteps = 0;
 };
 
@@ -240,8 +238,7 @@ void CompositionalReducer::addCandidatesWith(uint32_t slot, bool onlyEarlier) {
   builder.meter.spend(work + 300 * links.size());
 }
 
-/// Rates all linked pairs of groups from scratch. A merge changes the ratings of other pairs a little, so this is
-/// repeated whenever its cost is small compared to the compositions.
+/// Scores all pairs of groups with related labels from scratch. Each composition changes the scores of other pairs a little, so this is repeated whenever its cost is small compared to that of the compositions.
 void CompositionalReducer::findCandidates() {
   Work before = builder.meter.spent();
   candidates.clear();
@@ -262,8 +259,7 @@ void CompositionalReducer::findCandidates() {
   workUntilRerating = 8 * (builder.meter.spent() - before);
 }
 
-/// Returns the groups that should restrain the product of two slots, those with the most shared labels first. A group
-/// that is far larger than the two would cost more than it saves, and is skipped.
+/// Returns the other groups that should constrain the product of two slots, those with the most shared labels first. A group that is far larger than the two would cost more than it saves, and is skipped.
 Neighbors CompositionalReducer::neighborsOf(uint32_t left, uint32_t right, llvm::ArrayRef<LabelMapping> labelMappings) {
   constexpr size_t MostNeighbors = 16;
   double product = double(slots[left].group->size()) * slots[right].group->lts.stateCount();
@@ -285,8 +281,7 @@ Neighbors CompositionalReducer::neighborsOf(uint32_t left, uint32_t right, llvm:
   return neighbors;
 }
 
-/// Composes two slots, or returns null if the product exceeds the cap. The result is cached for all copies of the
-/// reducer unless it was restrained, because another copy may have merged different labels.
+/// Composes the groups in two slots, or returns null if the product exceeds Strategy::maxProductSize. The result is cached for all copies of the reducer. A product that neighbors have constrained is not cached, because another copy may have merged different labels in the neighbors.
 GroupRef CompositionalReducer::tryCompose(uint32_t left, uint32_t right) {
   if (oversizedPairs.contains({left, right}))
     return nullptr;

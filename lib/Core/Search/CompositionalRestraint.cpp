@@ -56,7 +56,7 @@ void NeighborConstraint::add(const Group &neighbor, const llvm::BitVector &block
   for (uint32_t place = 0; place < cycles.count(); ++place) {
     all |= bitOf(place);
     closure[place] |= bitOf(place);
-    // Silent steps lead only to lower-numbered places, whose closures are already complete.
+    // Silent steps lead only to abstract states with lower numbers, whose closures are already complete.
     for (uint32_t lower = 0; lower < place; ++lower)
       if ((closure[place] & bitOf(lower)) != 0)
         closure[place] |= closure[lower];

@@ -16,19 +16,18 @@
 
 namespace tenon::detail {
 
-/// Small abstractions of the neighbors of a group. In each, the labels that the group lacks are silent, and each silent
-/// cycle is collapsed into one abstract state, a *place*. The neighbors are tracked separately, and not as a product.
+/// Tells which steps of a group its neighboring groups can allow, from a small abstraction of each neighbor. There, the labels that the group lacks are silent, and each silent cycle is collapsed into one abstract state. The neighbors are tracked separately, and not as a product.
 class NeighborConstraint {
 public:
-  /// Where the neighbors may be, with a bit for each place. It is closed under silent steps, and is never 0.
+  /// The abstract states that the neighbors may be in, with one bit for each. The set is closed under silent steps, and is never 0.
   using Places = uint64_t;
 
-  /// Abstracts the neighbors that restrict something and still fit into the 64 places, in time linear in their sizes.
+  /// Builds the abstractions, in time linear in the neighbors' sizes. A neighbor is skipped if it has only one abstract state, or if the total would exceed 64.
   NeighborConstraint(const Group &group, const Neighbors &neighbors, const CommonAlphabet &common, WorkMeter &meter);
 
   bool empty() const { return placeCount == 1; }
   Places initial() const { return start; }
-  /// Returns the places after an action, or 0 if some neighbor refuses it in all of its current places.
+  /// Returns the neighbors' abstract states after an action, or 0 if some neighbor refuses it in all of its states in `before`.
   Places after(Places before, Action action) {
     uint32_t index = action - firstAction;
     if (index >= effectOf.size() || effectOf[index] == 0)
@@ -41,15 +40,15 @@ public:
 
 private:
   struct Effect {
-    Places affectedPlaces = 0;                   ///< All places of the neighbors that have the action.
-    llvm::SmallVector<Places, 2> enablingPlaces; ///< For each such neighbor, the places where it can do the action.
-    llvm::SmallVector<std::pair<Places, Places>, 4> steps; ///< Pairs of one place and its successors.
+    Places affectedPlaces = 0; ///< All abstract states of the neighbors that have the action in their alphabet.
+    llvm::SmallVector<Places, 2> enablingPlaces; ///< For each neighbor with the action, the abstract states that enable it.
+    llvm::SmallVector<std::pair<Places, Places>, 4> steps; ///< Pairs of an abstract state and the set of its successors by the action.
     Places lastBefore = ~Places(0), lastAfter = 0;
   };
   void add(const Group &neighbor, const llvm::BitVector &blocked);
   static void apply(Effect &effect, Places before);
 
-  /// The first place belongs to no neighbor and is always set, so that a neighbor in ERROR can have no place.
+  /// The initial abstract states. Bit 0 belongs to no neighbor and is always set, so that the set is not 0 even if all neighbors are in ERROR, which has no bit.
   Places start = 1;
   unsigned placeCount = 1;
   Action firstAction = 0;

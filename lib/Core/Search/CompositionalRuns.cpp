@@ -1,7 +1,6 @@
 //===- CompositionalRuns.cpp - Expanding a run of groups to components ----===//
 //
-// The search of two parts need not know how their group was restrained. It follows labels that the other groups
-// perform, so it takes no step that was cut, and it ends only where another group refuses all that the parts offer.
+// The search of a group's two parts can ignore that neighbors have pruned the group's product. It follows only labels that the other groups perform in the run, so it takes no pruned step. And it ends only where another group refuses all that the parts offer.
 //
 //===----------------------------------------------------------------------===//
 
@@ -93,8 +92,7 @@ std::optional<std::vector<RunRefiner::Node>> RunRefiner::pathOfParts(const Group
           Action outside = steps.newLabel(a);
           if (outside != TauAction && outside != awaited)
             return;
-          // Advance if this step performs the awaited event. A silent step of a minimized part does not count as
-          // divergence, because it may not correspond to any step of a component.
+          // Count the group's next event as done if this step performs it. A silent step of a minimized part does not count as the divergence event, because it may not correspond to any step of a component.
           bool counts = outside == awaited || (awaited == common.divergenceMark() &&
                                                (a != TauAction || (leftMoves ? group.left : group.right)->component));
           work += 80;
@@ -108,9 +106,7 @@ std::optional<std::vector<RunRefiner::Node>> RunRefiner::pathOfParts(const Group
                            "Tenon, and --method=direct may still answer");
 }
 
-/// Distributes a path of the group's parts over the events of the run. Hidden steps concern no other group, so they are
-/// inserted just before this group's next event. The other events get the parts' own labels, which are equivalent for
-/// the other groups.
+/// Replaces the group's events in the run by the steps of its two parts along `path`. Hidden steps concern no other group, so they are inserted just before this group's next event. Existing events get back the labels that they had in the parts, which the other groups cannot tell apart.
 void RunRefiner::distributeToParts(const Group &group, llvm::ArrayRef<Node> path) {
   const std::vector<EventRef> &own = traceOf(&group).events;
   for (size_t i = 1; i < path.size(); ++i) {

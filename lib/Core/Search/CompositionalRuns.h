@@ -9,16 +9,14 @@
 
 namespace tenon::detail {
 
-/// Turns a run of groups into a run of the components. It splits the groups, the latest first, so that it always has a
-/// run of some intermediate network of the reduction. The run says which labels a group must do and how it must end,
-/// and a search of the group's two parts finds how they do that.
+/// Expands a run of minimized groups to a run of the original components. It undoes the compositions, the latest first. For each group, the current run says which labels the group must perform and how it must end, and a search of the product of its two parts finds matching steps.
 class RunRefiner {
 public:
   enum class Ending {
-    Error,    ///< A group that is in ERROR has a part in ERROR.
-    Deadlock, ///< Nothing can move.
-    Rest,     ///< Only the end mark is possible.
-    SameState ///< Each group is in the state that the run says. This needs Group::stateOf.
+    Error, ///< The run ends in ERROR, so each group in ERROR must have a part in ERROR.
+    Deadlock, ///< The run ends in a state where no step is possible.
+    Rest, ///< The run ends in a valid end state, where only the end mark is possible.
+    SameState ///< Each group ends in exactly the state that the given run ends in. This needs Group::stateOfPair.
   };
 
   /// `made` has all composed groups, in the order in which they replaced their parts.
@@ -26,7 +24,7 @@ public:
 
   /// Begins a run of these groups, which together have all components.
   void begin(llvm::ArrayRef<const Group *> groups);
-  /// Adds a step of some of these groups, given by index. The divergence mark stands for at least one hidden step.
+  /// Appends a step to the run, in which the groups with the indices `movers` go to `targets`. The action CommonAlphabet::divergenceMark() means at least one hidden step.
   void add(Action action, llvm::ArrayRef<uint32_t> movers, llvm::ArrayRef<StateId> targets);
   /// Returns the run of the components up to the first ERROR, or nullopt if the budget runs out.
   std::optional<SafetySearch::Finding> refine(Ending ending);
@@ -37,7 +35,7 @@ public:
 private:
   struct Event {
     Action action;
-    /// The targets of the components known so far to move.
+    /// The components that are known so far to move in this event, each with its target state.
     llvm::SmallVector<std::pair<uint32_t, StateId>, 2> targets = {};
   };
   using EventRef = std::list<Event>::iterator;
@@ -46,7 +44,7 @@ private:
     StateId first = Lts::initial(), last = Lts::initial();
     std::vector<EventRef> events;
   };
-  /// A state of two parts after `position` events of their group, and the step into it.
+  /// A search node: the states of a group's two parts after `completedEventCount` events of the group, and the step that led there.
   struct Node {
     StateId left, right;
     uint32_t position = 0;
@@ -67,7 +65,7 @@ private:
   PairSteps steps;
   std::vector<const Group *> topLevelGroups;
   std::list<Event> events;
-  /// The role of each group. The null key stands for any missing right part.
+  /// The events and the first and last state of each group in the run. The null key is used for any missing right part.
   llvm::DenseMap<const Group *, GroupTrace> groupTraces;
   std::vector<int> refusals; ///< For each action, the number of groups that refuse it at the end of the run.
 };

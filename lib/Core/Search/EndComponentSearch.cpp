@@ -30,7 +30,7 @@ public:
     if (isForced)
       forcedFrom[to].push_back(from);
   }
-  /// Excludes a state, because it has a forced step that leaves its candidate component.
+  /// Excludes a state from all end components, because it has a non-spurious step that leaves its candidate component.
   void mustLeave(uint32_t state) {
     if (!isOut[state])
       leaving.push_back(state);
@@ -200,14 +200,12 @@ private:
   std::vector<std::vector<uint32_t>> violating;
 };
 
-/// Returns true if a violating set may contain a step with this action. For a `conditional` requirement, its own labels
-/// are excluded. If that is null, spurious steps are.
+/// Returns true if an end component that violates a progress requirement may use this action. For a `conditional` requirement, the actions with its required labels are excluded. If `conditional` is null, spurious wakeups are excluded.
 bool StarvingSets::isAllowed(Action action, const ProgressRequirement *conditional) const {
   return conditional ? !is_contained(conditional->labels, product.visible(action)) : !roleByAction[action]->isSpurious;
 }
 
-/// Returns the visible labels of the steps from a set. A spurious step counts only if it is allowed and stays within
-/// the set.
+/// Returns the visible labels of the steps from a set of states. A spurious wakeup counts only if isAllowed() accepts it and it stays within the set.
 DenseSet<LabelId> StarvingSets::labelsIn(const StateSet &set, const ProgressRequirement *conditional) {
   BitVector actions(roleByAction.size());
   DenseSet<StateId> members(set.begin(), conditional ? set.end() : set.begin());
@@ -248,8 +246,7 @@ std::optional<uint32_t> StarvingSets::complete(const detail::ComponentView &comp
   }
   for (StateSet &set : endComponentsIn(component, [&](Action action) { return isAllowed(action, nullptr); }))
     judge(std::move(set), nullptr, [&](size_t number) { return !requirements[number].conditional; });
-  // Conditional requirements need end components that include spurious steps, since only these may make the condition
-  // recur.
+  // For a conditional requirement, look at end components that include spurious wakeups, because the condition may recur only through these.
   for (const ProgressRequirement &own : requirements)
     if (own.conditional)
       for (StateSet &set : endComponentsIn(component, [&](Action action) { return isAllowed(action, &own); }))

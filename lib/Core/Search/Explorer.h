@@ -96,14 +96,10 @@ private:
     return 128;
   }
   static constexpr size_t CheckInterval = 4096;
-  /// Slow states are checked more often.
   static constexpr Work WorkBetweenChecks = 20 * WorkPerMillisecond;
   Work workAtCheck = 0;
-  /// A search with fewer states ends its level before it stops at a limit on states.
   static constexpr size_t SmallSearch = 200'000;
-  /// Smaller levels are left to one thread.
   static constexpr size_t LevelForMany = 512;
-  /// A search of fewer states takes less time than it does to start the threads.
   static constexpr size_t StatesForMany = 8192;
 
   struct alignas(64) Worker {

@@ -14,8 +14,7 @@ Interpreter::Interpreter(const Network &network) : network(network), rest(networ
   for (auto [i, component] : llvm::enumerate(network.components))
     for (Action action = 1; action <= component.lts->alphabet().size(); ++action)
       owners[component.lts->alphabet().label(action)].emplace_back(i, action);
-  // Each label is looked for first in the component that has it and the fewest transitions per state. A property would
-  // be a bad choice, since it offers nearly everything.
+  // To find the enabled labels quickly, test each label first in the component with the fewest transitions per state among those that have it. A property automaton would be a bad choice, since it offers nearly everything.
   auto choicesOf = [&](auto owner) {
     const Lts &lts = *network.components[owner.first].lts;
     return lts.transitionCount() / std::max<size_t>(lts.stateCount(), 1);

@@ -57,9 +57,7 @@ inline void LevelTable::Segment::xorField(const Slot &slot, uint64_t bits) const
   llvm::support::endian::write64le(word, llvm::support::endian::read64le(word) ^ bits << at % 8);
 }
 
-/// Returns the home bucket and the remainder of a key. The hash is read as a fraction and multiplied by the number of
-/// buckets. The integer part is the bucket, and the remainder has just enough fractional bits to distinguish adjacent
-/// hashes.
+/// Returns the home bucket and the remainder of a key. The key's hash, as a fraction in [0, 1), is multiplied by the number of buckets. The integer part is the bucket, and the remainder is just enough fractional bits to distinguish adjacent hashes.
 inline LevelTable::Segment::Place LevelTable::Segment::placeOf(uint64_t key) const {
   Wide scaled = wideProduct(key * KeyFactor << (64 - keyBits), buckets);
   return {static_cast<uint64_t>(scaled >> 64), static_cast<uint64_t>(scaled) >> (64 - remainderBits)};
@@ -128,7 +126,7 @@ bool LevelTable::Segment::holds(uint64_t key) const {
   return slot.bucket ? slot.isFound && keyAt(place) == key : overflow.contains(key);
 }
 
-/// Chooses the layout with the fewest buckets in which `limit` entries fill at most 7/8 of the slots.
+/// Chooses the layout with the fewest buckets in which `maxCount` entries fill at most 7/8 of the slots.
 void LevelTable::Segment::chooseLayout() {
   for (unsigned homeBits = llvm::Log2_64(limit / MaxTags | 1);; ++homeBits) {
     keyBits = std::max(keyBits, homeBits + TagBits);

@@ -23,17 +23,16 @@ namespace tenon::detail {
 
 class LevelTable {
 public:
-  /// Keys may have more than `keyBits` bits, which costs time. A table that `isShared` lets threads insert at once.
+  /// `keyBits` is the expected key length. Longer keys work, but cost time. With `isShared`, several threads may insert concurrently.
   LevelTable(PagePool &source, unsigned keyBits, bool isShared);
 
   /// Inserts the keys, and sets `isNew[i]` to whether `keys[i]` is new. The level must never decrease between calls.
   /// Returns false if memory has run out; earlier entries are then still there.
   bool insert(llvm::ArrayRef<uint64_t> keys, uint64_t level, uint8_t *isNew, const Budget &budget);
-  /// Sets `isTaken[i]` to whether `keys[i]` is present with this level, which must not be 0. If so, resets its level to
-  /// 0.
+  /// Sets `isTaken[i]` to whether `keys[i]` is stored with this level, which must not be 0. The level of such a key is reset to 0, so that each key is reported only once.
   void take(llvm::ArrayRef<uint64_t> keys, uint64_t level, uint8_t *isTaken);
 
-  /// Returns the memory in use apart from the pool.
+  /// Returns the bytes in use, not counting the pages from the PagePool.
   size_t bytes() const;
   /// Returns the number of entries that fit.
   size_t capacity() const;
@@ -41,9 +40,7 @@ public:
 private:
   static constexpr unsigned SegmentBits = 6, Segments = 1 << SegmentBits;
 
-  /// A bucket is a cache line. It begins with a field for each entry: the remainder without its lowest byte, the number
-  /// of full buckets that the entry has passed, and the level. The lowest bytes follow as tags, which are compared all
-  /// at once, and the last byte counts the entries. The keys of a segment lack the bits that have chosen it.
+  /// One independently locked part of the hash table. Its keys omit the bits that selected the segment. Each bucket is a cache line, which begins with a bit field for each entry: the key's remainder without its lowest byte, the number of full buckets probed before this one, and the level. The lowest bytes follow as tags, which are compared all at once. The last byte counts the entries.
   struct Segment {
     struct Place {
       uint64_t home, remainder;
@@ -52,7 +49,7 @@ private:
     struct Slot {
       uint8_t *bucket;
       unsigned index;
-      uint64_t identity; ///< The field without the level.
+      uint64_t identity; ///< The entry's bit field without the level: the upper bits of the remainder, and the probe count.
       bool isFound;
     };
     uint8_t *bucketAt(uint64_t number) const;
@@ -72,7 +69,7 @@ private:
     uint64_t buckets = 0, fieldMask = 0;
     unsigned keyBits = 0, levelBits = 0, remainderBits = 1, fieldBits = 0, slotsPerBucket = 0;
     size_t count = 0, limit = 0;
-    llvm::DenseMap<uint64_t, uint64_t> overflow; ///< The levels of the few keys that found only full buckets.
+    llvm::DenseMap<uint64_t, uint64_t> overflow; ///< Maps the few keys that found only full buckets to their levels.
   };
   struct alignas(64) LockedSegment : Segment {
     std::mutex lock;

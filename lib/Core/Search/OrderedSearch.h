@@ -23,7 +23,7 @@
 
 namespace tenon::detail {
 
-/// Appends the successors of a state, which must depend on nothing else. Each thread works with a copy of its own.
+/// A function that appends the successors of a state to a buffer. They must depend only on the state. Each thread uses its own copy of the function.
 template <unsigned Words>
 using SuccessorFunction = std::function<void(Expander<Words> &, const uint64_t *, SuccessorBuffer &)>;
 
@@ -32,11 +32,10 @@ struct Frontier {
   std::deque<StateId> queue{0};
   std::vector<bool> seen{true};
   uint64_t found = 1, visited = 0, transitions = 0, depth = 0, levelEnd = 1;
-  double representedStates = 0; ///< If states represent others, about how many the visited states represent.
+  double representedStates = 0; ///< Under symmetry reduction, an estimate of how many concrete states the visited states represent.
 };
 
-/// Grows a table with `jobs` writers, none of which may use it meanwhile. Returns false on failure, after which the
-/// table is unusable.
+/// Grows a state table that `jobs` threads insert into. None of them may use it meanwhile. Returns false on failure, after which the table is unusable.
 template <unsigned Words> bool growTable(StateTable<Words> &table, unsigned jobs, const Budget &budget) {
   if (!table.beginGrowth(budget))
     return false;
@@ -51,11 +50,10 @@ template <unsigned Words> bool growTable(StateTable<Words> &table, unsigned jobs
   return grown == jobs;
 }
 
-/// Looks up the numbers of successors in batches, so that memory can be prefetched. Each writer of a table needs its
-/// own.
+/// Finds or inserts successor states in a state table, in batches so that memory can be prefetched. Each inserting thread needs its own object.
 class SuccessorLookup {
 public:
-  /// Sets `out` to the transitions in the buffer, if the table has room.
+  /// Inserts the buffer's successors into the table, and sets `out` to the transitions with their state numbers. Does nothing unless the result is Room::Enough.
   template <unsigned Words>
   Room run(StateTable<Words> &table, unsigned writer, const Budget &budget, SuccessorBuffer &buffer,
            std::vector<Transition> &out) {
@@ -99,7 +97,7 @@ template <unsigned Words> struct alignas(64) SuccessorJob {
 
 template <unsigned Words> class OrderedSearch {
 public:
-  /// The table must have a writer for each job.
+  /// The table `known` must have been created for `jobCount` inserting threads.
   OrderedSearch(const Product &source, StateTable<Words> &known, const Budget &limits, unsigned jobCount,
                 SuccessorFunction<Words> function)
       : product(source), table(known), budget(limits), jobs(jobCount), callerJob(source, 0, std::move(function)) {}
@@ -109,7 +107,6 @@ public:
   template <typename Visitor> Budget::Limit run(Frontier &frontier, Visitor visit);
 
 private:
-  /// The target number of successors in a block, chosen so that it stays in the cache.
   static constexpr size_t BlockSuccessors = 1024;
   static constexpr size_t BlocksForJob = 32;
   static constexpr size_t CheckInterval = 4096;
@@ -149,7 +146,7 @@ private:
   std::vector<Thread> threads;
 };
 
-/// Starts the worker threads. No block may be in progress, because the ring grows.
+/// Starts the worker threads. No block of states may be in progress, because the ring buffer of blocks is resized.
 template <unsigned Words> void OrderedSearch<Words>::startWorkers() {
   ring.resize(jobs * BlocksForJob);
   // Each thread makes its own copy of the successor function, which avoids false sharing.
@@ -160,8 +157,7 @@ template <unsigned Words> void OrderedSearch<Words>::startWorkers() {
   });
 }
 
-/// Hands out blocks. Waking a thread costs about as much as a block, so many are issued at once, and a single one wakes
-/// no thread.
+/// Cuts blocks of states from the queue, and offers them to the worker threads. Waking a thread costs about as much as expanding a block, so many blocks are issued at once, and a single block wakes no thread.
 template <unsigned Words> void OrderedSearch<Words>::issueBlocks(const Frontier &frontier) {
   size_t waiting = issuedBlocks - visitedBlocks, size = frontier.found - frontier.visited, end = issuedBlocks;
   if (waiting > ring.size() / 2 || size - statesInFlight < waiting * blockSize)

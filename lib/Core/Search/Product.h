@@ -23,7 +23,6 @@
 
 namespace tenon::detail {
 
-/// A search tells its budget of its work when so much has come together.
 constexpr Work WorkBatch = WorkPerMillisecond / 2;
 
 using tenon::SuccessorBuffer;

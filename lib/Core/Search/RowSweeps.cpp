@@ -10,7 +10,7 @@ inline bool RowSweeps::leadsTo(Row row, Mark value) const {
   return std::ranges::any_of(row, [&](StateId target) { return mark(target) == value; });
 }
 
-/// Replaces the mark of each state that has the mark `from` by `rule(s, row)`. Returns the number of changes.
+/// Visits each state `s` with the mark `from`, and sets its mark to `rule(s, successors)`. Returns the number of changes.
 template <typename Rule> uint64_t RowSweeps::sweep(Mark from, Rule rule) {
   hasGivenUp = hasGivenUp || work > MaxReadsPerRow * marks.size() || budget.exceeded() != Budget::Limit::None;
   if (hasGivenUp)
@@ -33,7 +33,7 @@ template <typename Rule> uint64_t RowSweeps::sweep(Mark from, Rule rule) {
       allChanged += changed;
     }
   });
-  // A skipped state counts as an eighth of a row that is read.
+  // Skipping a state is charged as an eighth of the work of reading its successor list.
   work += allRead + marks.size() / 8;
   return allChanged;
 }
@@ -44,8 +44,7 @@ template <typename Rule> void RowSweeps::sweepToFixpoint(Mark from, Rule rule) {
     backwards = !backwards;
 }
 
-/// Clears the dead ends, and all states that can reach a cleared state. A terminal set is closed under successors, so
-/// none of these is in a violating one.
+/// Clears (rules out) the states without successors, and all states that can reach a cleared state. A terminal SCC is closed under successors, so none of these states is in a violating one.
 void RowSweeps::clearPredecessors() {
   sweepToFixpoint(Uncleared,
                   [&](StateId, Row row) { return row.empty() || leadsTo(row, Cleared) ? Cleared : Uncleared; });
@@ -63,7 +62,7 @@ void RowSweeps::markReachable() {
   });
 }
 
-/// Clears the states that are not reachable from an accepting state through undecided states.
+/// Rules out the states that are not reachable from an accepting state through undecided states.
 void RowSweeps::keepAfterAccepting(StateTest isAccepting) {
   sweep(Uncleared, [&](StateId s, Row) { return isAccepting(s) ? Waiting : Uncleared; });
   markReachable();
@@ -71,7 +70,7 @@ void RowSweeps::keepAfterAccepting(StateTest isAccepting) {
   sweep(Reached, [](StateId, Row) { return Uncleared; });
 }
 
-/// Clears the states that cannot reach an accepting state through undecided states.
+/// Rules out the states that cannot reach an accepting state through undecided states.
 void RowSweeps::keepBeforeAccepting(StateTest isAccepting) {
   sweep(Uncleared, [&](StateId s, Row) { return isAccepting(s) ? Uncleared : Waiting; });
   sweepToFixpoint(Waiting, [&](StateId, Row row) { return leadsTo(row, Uncleared) ? Uncleared : Waiting; });
@@ -85,8 +84,7 @@ std::optional<StateId> RowSweeps::findUndecided() const {
   return std::nullopt;
 }
 
-/// Returns a random path from `start`, which is likely to enter a terminal set. Neither a dead end nor ERROR may be
-/// reachable from `start`.
+/// Returns a random path from `start`, which is likely to enter a terminal SCC. Neither ERROR nor a state without successors may be reachable from `start`.
 std::vector<StateId> RowSweeps::randomPath(StateId start) const {
   std::minstd_rand random(start);
   std::vector<StateId> path{start};
@@ -111,8 +109,7 @@ std::vector<StateId> RowSweeps::reachableStates(StateId start) {
   return members;
 }
 
-/// Repeatedly picks a pivot at the end of a random path. A terminal set that contains the pivot consists of its
-/// reachable states, and a second random path often suffices to show that this set is harmless.
+/// Repeatedly picks a pivot state at the end of a random path. If the pivot is in a terminal SCC, that SCC consists of the states reachable from it. A second random path from the pivot often shows enough of them for `isHarmless` to accept, without visiting them all.
 bool RowSweeps::clearTerminalSets(bool mayStop, SetTest isHarmless) {
   bool stops = sweep(Uncleared, [](StateId, Row row) { return row.empty() ? Cleared : Uncleared; }) != 0;
   if (stops && !mayStop)

@@ -7,31 +7,26 @@
 
 namespace tenon::detail {
 
-/// Proves liveness by parallel sweeps over the stored successor rows of all states. The sweeps clear the states that
-/// cannot be part of a violation. The work is linear because they give up in time, so false means only that no proof
-/// was found. An object answers only one question.
+/// Proves liveness by parallel passes (sweeps) over the stored successor lists of all states. Each sweep *clears* states, that is, rules them out of any violation. The sweeps give up after a linear amount of work, so a result of false means only that no proof was found. Use an object for only one query.
 class RowSweeps {
 public:
   using StateTest = llvm::function_ref<bool(StateId)>;
-  /// Returns true if a terminal set that contains these states (and no others, if `isWhole`) would be harmless.
+  /// Returns true if a terminal SCC that contains these states (and no others, if `isWhole`) would not violate the property.
   using SetTest = llvm::function_ref<bool(llvm::ArrayRef<StateId>, bool isWhole)>;
 
   RowSweeps(const StoredRows &source, const Budget &limits) : rows(source), budget(limits), marks(source.bound()) {}
 
-  /// Returns true if all terminal sets are harmless. States without steps are harmless if `mayStop`.
+  /// Returns true if `isHarmless` accepts every terminal SCC. A state without successors is accepted only if `mayStop`.
   bool clearTerminalSets(bool mayStop, SetTest isHarmless);
-  /// Returns true if no terminal set with a cycle has an accepting state. All jobs call the test.
+  /// Returns true if no terminal SCC with a cycle has an accepting state. `isAccepting` must be thread-safe.
   bool excludeAcceptingSets(StateTest isAccepting);
-  /// Returns true if no cycle has an accepting state. All jobs call the test.
+  /// Returns true if no cycle has an accepting state. `isAccepting` must be thread-safe.
   bool excludeAcceptingCycles(StateTest isAccepting);
 
 private:
   using Row = llvm::ArrayRef<StateId>;
-  /// A state is undecided (`Uncleared`) until it is `Cleared`. The other two marks are temporary, within a reachability
-  /// pass.
+  /// A state is `Undecided` until it is known to be in no violation (`Cleared`). `Waiting` and `Reached` are used only within a reachability pass.
   enum Mark : uint8_t { Uncleared, Cleared, Waiting, Reached };
-  /// The sweeps give up after reading each row this often on average, which takes about as long as the depth-first
-  /// search.
   static constexpr uint64_t MaxReadsPerRow = 32;
 
   Mark mark(StateId s) const { return s == ErrorState ? Cleared : marks[s].load(std::memory_order_relaxed); }

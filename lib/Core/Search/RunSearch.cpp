@@ -21,8 +21,7 @@ private:
   using Pair = detail::AutomatonProduct::Pair;
   using Edge = detail::AutomatonProduct::Edge;
   static constexpr Duties AllDuties = UINT64_MAX;
-  /// The mark of a pair whose component is complete. Any other visited pair is marked with its index in `active` plus
-  /// 1.
+  /// The mark of a product state whose SCC is complete. Any other visited product state is marked with its index in `sccStack` plus 1.
   static constexpr uint32_t Finished = UINT32_MAX;
 
   struct Frame {
@@ -31,8 +30,8 @@ private:
   /// The root of a strongly connected set on the search path.
   struct Root {
     uint32_t mark;
-    Duties entering; ///< The duties that the step into the set leaves pending.
-    Duties open;     ///< The duties that all steps within the set leave pending.
+    Duties entering; ///< The acceptance conditions that the edge into this SCC leaves pending.
+    Duties open; ///< The acceptance conditions that all edges within this SCC leave pending.
   };
 
   bool mayGoOn();
@@ -50,15 +49,14 @@ private:
   std::vector<Edge> pending;
   std::vector<Frame> frames;
   std::vector<Root> roots;
-  Duties neglected = AllDuties; ///< The duties that all recent steps of the search have left pending.
+  Duties neglected = AllDuties; ///< The acceptance conditions that all recent steps of the search have left pending.
   SearchStatistics counts;
   bool isFound = false;
 };
 
 } // namespace
 
-/// Returns false once a limit is reached. Periodically it charges the budget, and precomputes transitions in proportion
-/// to the pairs visited so far.
+/// Returns false once a limit is reached. Periodically charges the budget, and lets all threads precompute successor lists, in proportion to the product states visited so far.
 bool DutySearch::mayGoOn() {
   constexpr uint64_t CheckInterval = 4096, RowsForVisit = 16;
   if (!budget.allowsStates(counts.states) || active.size() + 1 == Finished)
@@ -76,8 +74,7 @@ bool DutySearch::mayGoOn() {
   return product.limit == Budget::Limit::None;
 }
 
-/// Merges the sets on the cycle that a step to the pair with this mark has closed. The step leaves the duties `open`
-/// pending.
+/// Merges the SCCs on the cycle that an edge to the product state with this mark has closed. `open` has the acceptance conditions that this edge leaves pending.
 void DutySearch::merge(uint32_t mark, Duties open) {
   for (; roots.back().mark > mark; roots.pop_back())
     open &= roots.back().entering & roots.back().open;
@@ -85,8 +82,7 @@ void DutySearch::merge(uint32_t mark, Duties open) {
   isFound |= roots.back().open == 0;
 }
 
-/// Pushes a new pair and its edges. The edge that serves the neglected duties best is tried first, so that threads move
-/// in turn. A fixed order would explore all states of the other threads before the last one moves.
+/// Pushes a new product state and its edges. The edge that best fulfills `neglectedDuties` is tried first, so that the model's threads move in turn. A fixed order would explore all states of the other threads before the last one moves.
 bool DutySearch::visit(Edge edge) {
   ++counts.states;
   std::optional<ArrayRef<Edge>> edges = mayGoOn() ? product.edgesOf(edge.target) : std::nullopt;
@@ -146,8 +142,7 @@ void DutySearch::search(Pair start) {
   }
 }
 
-/// Extends `path` by a short path whose last edge satisfies `isGoal`. Such an edge must be reachable through active
-/// pairs, and some unvisited pairs are tried as shortcuts. Returns false if a limit is reached.
+/// Extends `path` by a short path whose last edge satisfies `isGoal`. Such an edge must be reachable through the states on `sccStack`, and some unvisited states are tried as shortcuts. Returns false if a limit is reached.
 bool DutySearch::extend(std::vector<Edge> &path, function_ref<bool(const Edge &)> isGoal) {
   constexpr size_t MaxShortcuts = 20'000, CheckInterval = 4096;
   std::vector<Edge> queue{path.back()};
@@ -182,8 +177,7 @@ bool DutySearch::extend(std::vector<Edge> &path, function_ref<bool(const Edge &)
   return false;
 }
 
-/// Returns the states of an accepting lasso. It leads to the set that was found, then repeatedly to the nearest step
-/// that serves a pending duty, and finally back to the start of the cycle.
+/// Returns the states of an accepting lasso. It leads to the accepting SCC, then repeatedly to the nearest edge that fulfills a pending acceptance condition, and finally back to the start of the cycle.
 std::vector<StateId> DutySearch::statesOfRun(Pair start) {
   std::vector<Edge> path{{start, AllDuties}};
   if (!isInFoundSet(start) && !extend(path, [&](const Edge &edge) { return isInFoundSet(edge.target); }))

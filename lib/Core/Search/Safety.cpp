@@ -48,7 +48,7 @@ public:
     return !isTooLarge;
   }
 
-  /// The first level with a step to ERROR, and the first with a deadlock, or NotSighted.
+  /// The first breadth-first level with a step to ERROR, and the first with a deadlock, or NoLevel.
   std::atomic<size_t> error{NotSighted}, deadlock{NotSighted};
   bool isTooLarge = false;
 
@@ -124,7 +124,7 @@ public:
   TraceFinder(const Product &source, Levels &known, const Budget &limits)
       : product(source), budget(limits), reader(known, 0), expander(source), buffer(source.words()) {}
 
-  /// Fills in the paths to the faults that were found in these levels. Returns false if the budget runs out first.
+  /// Sets `result` to the paths to the ERROR and the deadlock that the search has found at these breadth-first levels. Returns false if the budget runs out first.
   bool find(size_t errorLevel, size_t deadlockLevel, FaultPaths &result);
 
 private:
@@ -179,8 +179,7 @@ bool TraceFinder<Levels, Words>::find(size_t errorLevel, size_t deadlockLevel, F
   return !isWantedFrom(0);
 }
 
-/// Expands the next group of `range`: records any wanted fault in it, and appends its successors as one group for each
-/// action. Returns false at a limit.
+/// Expands the next group of nodes in `range` (states with the same trace). Records an ERROR or deadlock there if one is sought, and appends the successors as one new group for each action. Returns false if a limit is reached.
 template <typename Levels, unsigned Words>
 bool TraceFinder<Levels, Words>::expandGroup(Range &range, size_t level, FaultPaths &result) {
   size_t first = nodes.size(), firstParent = range.next;
@@ -205,7 +204,7 @@ bool TraceFinder<Levels, Words>::expandGroup(Range &range, size_t level, FaultPa
       buffer.truncate(before);
     if (reader.stage(buffer, before, budget) != Room::Enough)
       return false;
-    // Until keepNew() runs, a node's `key` holds its index among the successors.
+    // Until keepNewNodes() runs, a node's `key` holds its index among the successors.
     for (size_t i = before; i < buffer.size(); ++i)
       if (!buffer.isError(i)) {
         size_t position = nodes.size() - range.end;
@@ -266,7 +265,7 @@ template <unsigned Words> CompactStore &levelsOf(Explorer<CompactStoreOf<Words>>
   return explorer.store();
 }
 
-/// Finds the paths to the faults in these levels. Returns false if the budget runs out first.
+/// Finds the paths to the ERROR and the deadlock at these breadth-first levels. Returns false if the budget runs out first.
 template <typename Store>
 bool findPaths(Explorer<Store> &explorer, size_t errorLevel, size_t deadlockLevel, const Budget &budget,
                FaultPaths &paths) {
@@ -321,8 +320,7 @@ std::optional<SafetySearch::Finding> Product::findingOf(const std::optional<Stat
   return finding;
 }
 
-/// The resumable search behind StateSearch. It stops at the first wanted fault, and also records the other kind. It
-/// pauses when a thread has used up its share of the transitions.
+/// The resumable search behind StateSearch. It stops at the first ERROR or deadlock that it is asked for, and also records a fault of the other kind. It pauses when a thread has used up its share of the transitions.
 template <typename Store> struct PortionedSearch {
   PortionedSearch(const Product &product, const SafetyOptions &options, const Budget &budget)
       : explorer(product, budget, options.jobs), wantsError(options.wantError), wantsDeadlock(options.wantDeadlock),

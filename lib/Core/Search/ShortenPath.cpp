@@ -18,7 +18,7 @@ namespace tenon {
 
 namespace {
 
-/// A path to a fault.
+/// A counterexample: a path to ERROR or a deadlock, with the hashes of its states.
 struct Route {
   Walkable::Path moves;
   std::vector<uint64_t> keys; ///< The hash of the state before each move, and of the final state.
@@ -37,15 +37,13 @@ void goAlong(Walkable &system, llvm::ArrayRef<Walkable::Move> moves) {
     system.take(move);
 }
 
-/// A best-first search for a shortcut from one state of a route, either to a fault or to a later state of the route.
+/// A best-first search for a shortcut from one state of a counterexample, either to a fault or to a later state of that counterexample.
 class ShortcutSearch {
 public:
-  /// Prepares a search from position `from` toward position `to`. The estimated distance counts `weight / 2` times, so
-  /// weight 0 gives a breadth-first search.
+  /// Prepares a search from position `from` of the counterexample toward position `to`. A node's cost is its depth plus `weight / 2` times its estimated distance, so weight 0 gives a breadth-first search.
   ShortcutSearch(Walkable &system, const Route &route, size_t from, size_t to, unsigned weight);
 
-  /// Searches until the system's work reaches `until`. Returns the shortest path to a fault found, or nullopt if it is
-  /// no shorter than the route.
+  /// Searches until the system's total work reaches `until`. Returns the shortest path to a fault that was found, or nullopt if it is no shorter than the given counterexample.
   std::optional<Walkable::Path> run(Work until);
   /// Returns true if the search was exhaustive, so that no better shortcut exists.
   bool isComplete() const { return isExact && open.empty(); }
@@ -69,7 +67,7 @@ private:
   llvm::DenseMap<uint64_t, uint32_t> onRoute, stepsTo;
   std::vector<Node> nodes;
   std::vector<Walkable::State> states;
-  /// A queue entry: a rank and a node. Ranks order by cost, and then by estimate.
+  /// An entry of the priority queue: a priority and a node index. Priorities compare by cost, and then by estimated distance.
   using Entry = std::pair<uint64_t, uint32_t>;
   std::priority_queue<Entry, std::vector<Entry>, std::greater<>> open;
   bool isExact = true;

@@ -18,7 +18,6 @@ static StateGraph expandedPart(StateGraph graph) {
 
 StateGraph exploreAll(const NextState &source, uint64_t maxStates, unsigned jobs, const Budget &budget,
                       uint64_t firstPart, function_ref<bool(StateGraph)> isEnough) {
-  // The partial graphs grow by this large factor, because checking them is wasted work if the property holds.
   constexpr uint64_t Growth = 16;
   detail::Product product(source);
   StateGraph graph;

@@ -91,7 +91,6 @@ private:
   StateTable<Words> table;
 };
 
-/// From this length on, in words, vectors are kept as trees: shorter ones have too little in common to pay for it.
 constexpr unsigned CompressFrom = 5;
 
 /// The leaves of a tree are the words of a vector; node i of n leaves joins the nodes or leaves 2i and

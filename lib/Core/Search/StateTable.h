@@ -169,7 +169,6 @@ public:
   }
 
 private:
-  /// A writer takes room for this many states at once where there are others.
   static constexpr size_t CreditBlock = 1024;
   static constexpr size_t FirstChunk = size_t(1) << 14; ///< In bytes.
 

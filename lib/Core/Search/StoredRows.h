@@ -1,8 +1,6 @@
 //===- StoredRows.h - Successor lists computed in parallel ----------------===//
 //
-// Stores the *row* (the list of successors) of each state. The arenas of the state table serve as the queue. In each
-// round the states without a row are cut into segments, which any thread may expand. Numbers and order differ from run
-// to run, but a state is always in a later round than the state that found it.
+// Stores the *row* (the list of successors) of each state. The state table's per-thread arenas serve as the queue. In each iteration the states without a row are cut into segments, which any thread may expand. Numbers and order differ from run to run, but a state is always expanded in a later iteration than the state that found it.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,13 +15,13 @@ namespace tenon::detail {
 
 class StoredRows {
 public:
-  /// The rows of states with consecutive numbers.
+  /// The successor lists of a range of states with consecutive numbers.
   struct Segment {
     StateId first, count;
-    uint32_t previousInSpan;  ///< The index of the previous segment of the same span plus 1, or 0.
-    uint32_t *data = nullptr; ///< The count + 1 offsets of the rows, followed by the targets.
+    uint32_t previousInSpan; ///< 1 + the index of the previous segment in the same range of state numbers (see `lastSegmentOfSpan`), or 0.
+    uint32_t *data = nullptr; ///< The count + 1 offsets of the successor lists, followed by their target states.
     llvm::ArrayRef<StateId> row(StateId s) const { return {data + data[s - first], data + data[s - first + 1]}; }
-    /// If actions are kept, they follow in the order of the targets.
+    /// Returns the actions of a state's transitions, in the order of row(). Valid only if hasActions().
     const Action *actions(StateId s) const { return data + data[s - first] + (data[count] - data[0]); }
   };
 
@@ -31,15 +29,13 @@ public:
 
   bool hasActions() const { return keepsActions; }
 
-  /// Stores rows until there are about `count`. Stops earlier if more than `maxStates` states are known, if memory gets
-  /// short, or if the rounds are too small for threads. `pay` is called before each round. If a limit is returned, the
-  /// rows must not be read.
+  /// Computes successor lists until about `count` states have one. Stops earlier if more than `maxStates` states are known, if memory gets short, or if the iterations have too few states to be worth threads. `pay` is called before each iteration to charge the budget. If a limit is returned, the lists must not be read.
   template <unsigned Words>
   Budget::Limit extend(const Product &product, StateTable<Words> &table, const SuccessorFunction<Words> &successors,
                        const Budget &budget, uint64_t count, uint64_t maxStates,
                        llvm::function_ref<Budget::Limit(const SearchProgress &)> pay);
 
-  /// Returns the segment of a state, or null if the state has no row.
+  /// Returns the segment that holds the successors of a state, or null if they are not stored.
   const Segment *find(StateId s) const {
     uint32_t next = s / Span < spans.size() ? spans[s / Span] : 0;
     for (; next != 0; next = segments[next - 1].previousInSpan)
@@ -47,7 +43,7 @@ public:
         return &segments[next - 1];
     return nullptr;
   }
-  /// Lets the jobs call a function for all segments, one round after the other.
+  /// Calls `function` for all segments in parallel. The segments of one iteration of extend() are finished before those of the next (or with `backwards`, the previous) begin.
   void forEach(bool backwards, llvm::function_ref<void(const Segment &)> function) const {
     for (size_t k = 1; k < rounds.size(); ++k) {
       size_t round = backwards ? rounds.size() - k : k, begin = rounds[round - 1], n = rounds[round] - begin;
@@ -59,18 +55,17 @@ public:
   uint64_t transitions() const { return sum(&JobData::transitions); }
   uint64_t bytes() const { return sum(&JobData::bytes); }
   bool reachesError() const { return sum(&JobData::errors) != 0; }
-  /// Returns an exclusive upper bound on the numbers of the states with a row.
+  /// Returns an exclusive upper bound on the numbers of the states whose successors are stored.
   size_t bound() const { return spans.size() * Span; }
 
 private:
-  /// No segment crosses a multiple of this number.
   static constexpr size_t Span = 128;
   static constexpr size_t StatesPerJobRound = 1024 * Span;
   static constexpr size_t PageLength = size_t(1) << 19;
 
   /// The data of one job.
   struct alignas(64) JobData {
-    uint64_t queued = 0; ///< The number of states of its arena that are in segments.
+    uint64_t queued = 0; ///< The number of states inserted by this thread that have been assigned to segments.
     uint64_t transitions = 0, errors = 0, bytes = 0;
     std::vector<Transition> found;
     std::vector<PageBuffer> pages;
@@ -103,8 +98,8 @@ private:
   bool keepsActions;
   std::vector<JobData> jobData;
   std::vector<Segment> segments;
-  std::vector<uint32_t> spans;   ///< For each span, the index of its last segment plus 1, or 0.
-  std::vector<size_t> rounds{0}; ///< The boundaries of the rounds in `segments`.
+  std::vector<uint32_t> spans; ///< For each span (tuning::StoredRowsSpanStates consecutive state numbers), 1 + the index of its last segment, or 0.
+  std::vector<size_t> rounds{0}; ///< For each iteration of extend(), the index in `segments` where it begins, followed by the end of the last.
 };
 
 template <unsigned Words> void StoredRows::beginRound(const StateTable<Words> &table) {
@@ -112,8 +107,7 @@ template <unsigned Words> void StoredRows::beginRound(const StateTable<Words> &t
     for (size_t end = std::min<size_t>(table.size(writer), share.queued + StatesPerJobRound); share.queued < end;) {
       StateId first = table.state(writer, share.queued),
               count = std::min<size_t>(end - share.queued, Span - first % Span);
-      // Shorten the segment until its state numbers are consecutive. With very long vectors, a chunk of the arena is
-      // shorter than a span.
+      // Shorten the segment until its state numbers are consecutive. With very long vectors, a chunk of the state table holds fewer states than a segment could.
       while (table.state(writer, share.queued + count - 1) != first + count - 1)
         --count;
       spans.resize(std::max(spans.size(), first / Span + 1));

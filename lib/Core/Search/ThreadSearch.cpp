@@ -91,16 +91,14 @@ private:
   bool hasStronglyFairPart(ArrayRef<StateId> members);
 
   const std::vector<bool> &accepting;
-  /// The network without its observer, for dueAt(): a thread counts as able to move even where the observer blocks it.
-  /// The observer's field comes last, so the product's state vectors are valid here too.
+  /// The network without its observer, for enabledThreadsAt(): a thread counts as enabled even where the observer blocks it. The observer's field comes last in a state vector, so the product's vectors are valid here too.
   Network unobserved;
   detail::Product bare;
   detail::Expander<0> expander;
   SuccessorBuffer buffer;
   BitVector isMember;
   bool hasFound = false;
-  /// Under strong fairness, the states that the cycle must stay within. `owed` has the strong threads that are able to
-  /// move in any of them.
+  /// Under strong fairness, the states that the cycle must stay within. `enabledStrongThreads` has the strongly fair threads that are enabled in any of them.
   std::vector<bool> fairPart;
   BitVector owed;
 };
@@ -114,9 +112,7 @@ BitVector FairCycles::dueAt(StateId s) {
   return due;
 }
 
-/// Returns true if the states contain an accepting cycle that is also strongly fair, and sets `fairPart`. If a strong
-/// thread never moves in a component, the states where it is able to are removed, and the rest is decomposed again
-/// (Emerson and Lei, "Modalities for Model Checking", 1987).
+/// Returns true if the states contain an accepting cycle that is also strongly fair, and sets `stronglyFairStates`. If a strongly fair thread never moves in an SCC, the states where it is enabled are removed, and the rest is decomposed again (Emerson and Lei, "Modalities for Model Checking", 1987).
 bool FairCycles::hasStronglyFairPart(ArrayRef<StateId> members) {
   struct Part {
     std::vector<StateId> states;
@@ -204,8 +200,7 @@ AcceptanceSearch FairCycles::run() {
 // Stuck threads
 //===----------------------------------------------------------------------===//
 
-/// Finds terminal sets with stuck threads. Each is tagged with its index in `sets` plus 2, because tag 1 marks a set
-/// that ends the search.
+/// Finds the terminal SCCs in which some thread is stuck. The ComponentSearch tag of each is its index in `stuckSets` plus 2, because tag 1 marks an SCC that ends the search.
 class StuckSets : public ThreadedProduct {
 public:
   using ThreadedProduct::ThreadedProduct;
@@ -229,8 +224,7 @@ private:
   uint64_t completed = 0;
 };
 
-/// Removes from `stuck` the threads that could be freed by the steps that the bound cuts in a terminal set. All states
-/// of the set reach each other, so it suffices to examine one.
+/// Removes from `stuck` the threads that could be unblocked by the steps that the `bound` prunes in a terminal SCC. All its `members` reach each other, so it suffices to examine one.
 void StuckSets::excuseAtBound(ArrayRef<StateId> members, BitVector &stuck) {
   const Lts &lts = *product.network().components.front().lts;
   std::optional<StateId> first;
@@ -245,8 +239,7 @@ void StuckSets::excuseAtBound(ArrayRef<StateId> members, BitVector &stuck) {
   }
   if (!first)
     return;
-  // A query that leaves a thread undecided is slow. So repeat it for such a thread only if the set will be reported
-  // anyway.
+  // A query about steps beyond the bound is slow if it has no definite answer. So for a thread that was undecided before, repeat the query only if another thread is stuck here, and the SCC will be reported anyway.
   BitVector askedLast = stuck;
   askedLast &= undecided;
   stuck.reset(askedLast);
@@ -322,8 +315,7 @@ AcceptanceSearch searchFairCycle(const Network &network, const std::vector<bool>
   return FairCycles(network, accepting, threads, budget, options).run();
 }
 
-/// Adds a component that allows crashes and spurious wakeups until a silent step forbids them forever, so that all
-/// terminal sets come after that step. The component also blocks the steps that the bound cuts.
+/// Adds a component that allows crashes and spurious wakeups until a silent step forbids them forever, so that all terminal SCCs come after that step. The component also blocks the steps that violate the `bound`.
 StuckSearch searchStuck(const Network &network, const ThreadRoles &threads, const Budget &budget,
                         const LivenessOptions &options) {
   LtsBuilder calm(network.table);

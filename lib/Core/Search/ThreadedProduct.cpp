@@ -21,8 +21,7 @@ StateId ThreadedProduct::appendPathTo(StateId from, function_ref<bool(StateId)> 
   return last;
 }
 
-/// Returns a cycle through `start` within its strongly connected component, on which each thread in `open` moves or is
-/// at some point unable to. The lasso's prefix is left empty.
+/// Returns a cycle through `start` within its strongly connected component, on which each thread in `open` moves or is disabled at some point. The lasso's prefix is left empty.
 Lasso ThreadedProduct::lassoThrough(StateId start, BitVector open, function_ref<BitVector(StateId)> dueAt) {
   auto isInside = [&](StateId s) {
     return s != ErrorState && components.tag(s) == components.tag(start) && (paths.allowed.empty() || paths.allowed[s]);

@@ -9,8 +9,7 @@
 
 namespace tenon {
 
-/// The base of all searches of ThreadSearch.h: the product with its strongly connected components, and the roles of its
-/// actions.
+/// The base class of the searches in ThreadSearch.h. It holds the network's product, its strongly connected components, and for each action the threads that take part in it.
 class ThreadedProduct {
 public:
   ThreadedProduct(const Network &network, const ThreadRoles &roles, const Budget &limits, const LivenessOptions &how)

@@ -14,8 +14,7 @@ VectorTree::VectorTree(unsigned wordsPerState, unsigned workerCount) : words(wor
     parts.push_back(std::make_unique<StateTable<1>>(1, workers));
 }
 
-/// Whether the leaves of the subtree with this content are the words of the vector. The root is the part after the
-/// last.
+/// Returns true if the tree node `part`, with this content, decompresses to the corresponding words of `vector`. For the root, pass `parts.size()` as `part`.
 bool VectorTree::unfoldsTo(size_t part, uint64_t content, const uint64_t *vector) const {
   if (part < words)
     return content == vector[part];
@@ -72,8 +71,7 @@ Room VectorTree::Worker::lookUp(size_t part, llvm::MutableArrayRef<Change> chang
   return Room::Enough;
 }
 
-/// Compresses a batch of successor vectors to keys. Only the parts in which a vector differs from its predecessor are
-/// looked up.
+/// Compresses a batch of successor vectors to keys. Only the tree nodes in which a vector differs from its parent state are looked up.
 Room VectorTree::Worker::compressBatch(const uint64_t *vectors, llvm::ArrayRef<uint32_t> origins,
                                        const Budget &budget) {
   size_t words = tree.words;

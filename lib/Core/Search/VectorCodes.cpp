@@ -40,7 +40,7 @@ uint64_t VectorCodes::add(Piece &piece, uint64_t value) {
     piece.codeBits |= uint64_t(1) << usedBits++;
   }
   piece.values.as<uint16_t>()[piece.count++] = value;
-  // Increment `last` as a counter that uses only the bits in `codeBits`.
+  // Increment `lastCode` as a counter that uses only the bits in `codeMask`.
   piece.last = (piece.last - piece.codeBits) & piece.codeBits;
   __atomic_store_n(&part, ~piece.last, __ATOMIC_RELEASE);
   return ~piece.last;

@@ -1,8 +1,6 @@
-//===- VectorCodes.h - Short codes for sparse vectors -----------*- C++ -*-===//
+//===- VectorCodes.h - Short codes for sparse state vectors ---------------===//
 //
-// Neighboring components reach few of the combinations of their states. So a state vector is cut into pieces, and the
-// values of each piece are numbered as they occur. A code consists of these numbers. A piece that needs one more bit
-// takes the lowest unused bit, so codes are short and never change.
+// Neighboring components reach few of the combinations of their states. So a state vector is cut into pieces of bits, and the values of each piece are numbered in order of first occurrence. A vector's code consists of the bits of these numbers. When a piece's number needs one more bit, it gets the lowest unused bit of the code, so codes are short and never change.
 //
 //===----------------------------------------------------------------------===//
 
@@ -27,10 +25,10 @@ public:
 
   /// Encodes `count` consecutive vectors.
   void encode(const uint64_t *vectors, size_t count, uint64_t *codes);
-  /// The last code that a thread has decoded.
+  /// A thread's cache for decode(): the last code that it has decoded, with the result.
   struct Decoded {
     uint64_t code = 0;
-    llvm::SmallVector<uint32_t, 32> numbers; ///< The number of each piece's value.
+    llvm::SmallVector<uint32_t, 32> numbers; ///< For each piece of the vector, the dictionary index of its value.
     llvm::SmallVector<uint64_t, 4> vector;
   };
   /// Returns the vector of a code, valid until the next call. This is fast if the code differs from the last one in few
@@ -38,7 +36,7 @@ public:
   const uint64_t *decode(uint64_t code, Decoded &last) const;
   /// Whether decode() gives this vector for a code. That is always true for the vector's code, unless isExhausted().
   bool decodesTo(uint64_t code, const uint64_t *vector) const;
-  /// Returns true if 64 bits or the memory did not suffice, so that codes are wrong.
+  /// Returns true if the codes have run out of their 64 bits or of memory. The results of encode() are then invalid.
   bool isExhausted() const { return exhausted; }
   size_t bytes() const;
 
@@ -46,15 +44,15 @@ private:
   struct Piece {
     unsigned word, shift;
     uint64_t mask;
-    /// For each value, the complement of its bits in the code, or 0 if the value has not occurred.
+    /// For each value of the piece, the bitwise complement of the code bits that represent it, or 0 if the value has not occurred.
     PageBuffer parts;
-    PageBuffer values; ///< The value for each number, in 16 bits.
+    PageBuffer values; ///< The piece's values in order of first occurrence, as 16-bit integers.
     uint64_t codeBits = 0, count = 0, last = 0;
   };
   uint64_t add(Piece &piece, uint64_t value);
 
   std::vector<Piece> pieces;
-  /// For each bit of a code, the piece that owns it, and the bit's weight in that piece's number.
+  /// For each bit of a code, the index of the piece that it belongs to, and its place value in that piece's dictionary index.
   std::array<std::pair<uint16_t, uint16_t>, 64> bitOwners;
   unsigned words, usedBits = 0;
   std::atomic<bool> exhausted{false};

@@ -1,8 +1,6 @@
-//===- Walk.cpp - Walks through a network ---------------------------------===//
+//===- Walk.cpp - Random walks through a network --------------------------===//
 //
-// The cells of a state are the local states of the components and of the observer. Each label is a rule, and so are the
-// silent steps of each component. A rule counts how many of its components do not offer it. These counts are updated
-// only for the components that have moved, and only when enabled() is called.
+// A state has a slot for the local state of each component and of the observer. Each label is a rule (a transition group), and so are the silent steps of each component. For each rule, a counter says how many of its components currently refuse it. The counters are updated only for the components that have moved, and only when enabledRules() is called.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,7 +16,7 @@ namespace {
 
 class WalkedNetwork final : public Walkable {
 public:
-  /// Sets up the rules. If the budget runs out meanwhile, goesOn() returns false, and no other method may be called.
+  /// Builds the table of rules. If the budget runs out meanwhile, isWithinBudget() returns false, and no other method may be called.
   WalkedNetwork(const Network &network, const Budget &budget);
 
   llvm::ArrayRef<uint32_t> enabled() override;
@@ -49,19 +47,19 @@ private:
     bool isLow = false, mayFail = false;
     bool isInert = true; ///< True if the rule never changes the state, like a Petri net transition that only tests.
     llvm::SmallVector<Holder, 2> holders = {};
-    /// The holders that can block the rule or change state by it, including the observer if it can.
+    /// The participants that can block the rule or change their state by it. This may include the observer.
     llvm::SmallVector<Holder, 2> active = {};
     llvm::SmallVector<uint32_t, 2> parts = {};
   };
   struct Readiness {
     uint32_t missing = 0;  ///< The number of components that do not offer the rule.
-    uint32_t position = 0; ///< The rule's index in its list in `ready`, if `missing` is 0.
+    uint32_t position = 0; ///< The rule's index in its list in `readyRules`, if `refusingCount` is 0.
   };
   struct Part {
     const Lts *lts;
-    std::vector<uint32_t> blocks = {}; ///< The rule of each action, or None if every state offers the action.
+    std::vector<uint32_t> blocks = {}; ///< For each action, the rule that this component can block by refusing it, or None if every state offers it.
     bool blocksAny = false;
-    StateId counted = 0; ///< The component's state at the last update of the `missing` counts.
+    StateId counted = 0; ///< The component's state at the last update of Readiness::refusingCount.
     StateId goal = ErrorState;
     std::vector<uint32_t> toGoal = {};
   };
@@ -94,7 +92,7 @@ private:
   std::vector<uint32_t> silentRule; ///< The rule for the silent steps of each component, or None.
   uint32_t stutter = None;          ///< The rule by which the observer stutters when the system cannot move.
   std::vector<Readiness> readiness;
-  /// The rules that all their components offer, indexed by Rule::isLow and Rule::isInert.
+  /// The rules that all their components offer, indexed by Rule::isLowPriority and Rule::keepsState.
   std::vector<uint32_t> ready[2][2];
   uint32_t failing = None;
   bool wantsError = false, wantsDeadlock = false;

@@ -15,7 +15,7 @@ void Walkable::addCells(size_t count) {
 void Walkable::write(uint32_t cell, uint32_t value) {
   cellHash ^= hashOf(cell, cells[cell]) ^ hashOf(cell, value);
   cells[cell] = value;
-  // Bound the list by replacing it with all cells. It would otherwise grow forever when paths are only replayed.
+  // Once the list of changed slots is long, replace it by a list of all slots. It would otherwise grow forever when paths are only replayed, since nothing clears it then.
   if (changedCells.size() >= 2 * cells.size()) {
     changedCells.resize(cells.size());
     std::iota(changedCells.begin(), changedCells.end(), 0);

@@ -8,7 +8,6 @@
 
 namespace tenon {
 
-/// The walks stop recording visited states once they have seen this many.
 static constexpr size_t FewWalkedStates = size_t(1) << 14;
 
 std::string WalkCounts::text() const {
@@ -34,8 +33,7 @@ void Walker::drawBias() {
   stretchSeed = random();
 }
 
-/// Returns the pseudo-random weight of a rule, part or word in the current stretch. Weights differ by orders of
-/// magnitude, so that one trait of a rule often outweighs all others.
+/// Returns the pseudo-random weight of a rule, a component or a word of a label in the current phase of the walk. Weights differ by orders of magnitude, so that one of them often dominates a rule's score.
 int64_t Walker::weightOf(uint64_t trait) const {
   uint64_t bits = splitMix64(stretchSeed + trait);
   return (static_cast<int64_t>(bits) >> 32) >> (bits & 7);
@@ -115,7 +113,6 @@ void Walker::noteRareValues(uint32_t rule) {
 }
 
 bool Walker::walk(size_t length) {
-  // A walk ends after this many consecutive tries that change nothing, because it is probably trapped.
   constexpr unsigned MaxIdleTries = 64;
   ++walkCounts.walks;
   currentPath.clear();

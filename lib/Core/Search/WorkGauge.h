@@ -1,8 +1,6 @@
-//===- WorkGauge.h - Deterministic work estimates for a generator ---------===//
+//===- WorkGauge.h - Deterministic work estimates -------------------------===//
 //
-// A generator's work for a state depends on its caches, and so on how the threads have divided the states. But the work
-// that a search charges to the budget must be deterministic. So one thread expands the first levels alone, and later
-// states are assumed to cost what the last of these did.
+// The work that a successor generator does for a state depends on its caches, and so on how the threads have divided the states. But the work that a search charges to the budget must be deterministic. So one thread expands the first breadth-first levels alone, and all later states are charged the average cost of the last states in that sample.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,8 +17,7 @@ public:
 
   /// Returns true while the gauge measures, during which only one thread may work.
   bool isMeasuring() const { return isSampling; }
-  /// Records, between two levels, that the generator has counted `work` for this many states so far. `other` is the
-  /// rest of the search's work.
+  /// Records, between two breadth-first levels, that the successor generator has spent `work` on `states` states so far. `other` is the rest of the search's work.
   void note(uint64_t states, Work work, Work other) {
     constexpr Work Warming = 20 * WorkPerMillisecond;
     if (!isSampling)
@@ -31,7 +28,7 @@ public:
     total = work + other;
     isSampling = total < 2 * Warming || latest.states < earlier.states + MinSampleStates;
   }
-  /// Estimates the generator's work for the first `states` states, which include those passed to note().
+  /// Estimates the successor generator's work for the first `states` states, which include those passed to recordSample().
   Work workOf(uint64_t states) const {
     if (latest.states < earlier.states + MinSampleStates)
       return latest.work;

@@ -10,9 +10,7 @@
 
 namespace tenon {
 
-/// The valuations that the tracked fluents of a StepAlphabet can have in some system, including the initial one. An LTL
-/// translation that is given these builds no states for other valuations. A sequence of steps *strays* if it leads to a
-/// valuation outside the set.
+/// The combinations of truth values that the tracked fluents of a StepAlphabet can have in one system, including the initial one. An LTL translation that is given this set builds no states for other valuations. A sequence of steps *strays* if it leads to a valuation outside the set.
 class FluentValuations {
 public:
   explicit FluentValuations(std::vector<llvm::BitVector> possible) : all(std::move(possible)) {}

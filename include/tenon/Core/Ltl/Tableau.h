@@ -8,20 +8,17 @@
 
 namespace tenon {
 
-/// A transition-based generalized Büchi automaton with initial state 0. A state is a clause together with the values of
-/// its fluents (Gastin and Oddoux, "Fast LTL to Büchi Automata Translation", 2001, §4). A run is accepted if each until
-/// is infinitely often not pending. Edges are built only on demand.
+/// A transition-based generalized Büchi automaton with initial state 0. A state is a clause (a conjunction of LTL formulas) together with the values of its fluents (Gastin and Oddoux, "Fast LTL to Büchi Automata Translation", 2001, §4). A run is accepted if no until formula stays pending forever. Edges are built only on demand.
 class Tableau {
 public:
-  /// The untils that an edge leaves unfulfilled, as an index into pendingSets().
+  /// Identifies the set of until formulas that an edge leaves unfulfilled, as an index into pendingSets().
   using PendingId = uint32_t;
   struct Edge {
     StateId target;
     PendingId pending;
   };
 
-  /// States do not store the `given` fluents, whose values the caller supplies after each step. The pool and the budget
-  /// must outlive this object.
+  /// The fluents in `given` are not stored in states, because the caller supplies their values after each step. The pool and the budget must outlive this object.
   Tableau(const LtlPool &pool, LtlId formula, const Budget &budget, llvm::BitVector given = llvm::BitVector());
 
   /// Returns the number of states built so far.
@@ -30,7 +27,7 @@ public:
   llvm::BitVector support(StateId state) const { return progression.support(states[state].clause); }
   /// Returns the values of the fluents in support() after a step.
   llvm::BitVector valuesAfter(StateId state, Letter letter) const;
-  /// Returns the edges for a step after which the fluents have these values, or nullopt if the budget runs out.
+  /// Returns the edges from `state` for a step with this letter, after which the fluents have `values`. Returns nullopt if the budget runs out.
   std::optional<std::vector<Edge>> edges(StateId state, Letter letter, const llvm::BitVector &values);
   /// Returns an edge to the state that accepts everything.
   Edge edgeAcceptingAll() { return {number({}, pool.alphabet().initialValues()), internPending({})}; }

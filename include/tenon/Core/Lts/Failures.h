@@ -7,10 +7,9 @@
 
 namespace tenon {
 
-/// The result of compareFailures(). If `refused` is not set, any difference is one of traces, as in compareLts().
+/// The result of compareFailures(). If `refusalSet` is not set, any difference is one of traces, as in compareLts().
 struct FailuresComparison : ComparisonResult {
-  /// A refusal set: after the trace, only the side that `leftHas` names can be in a stable state that refuses all these
-  /// actions. They are the actions of the other side's stable states, so the list is empty if that side has none there.
+  /// After the distinguishing trace, only one LTS (the left one if `leftHas`) can be in a stable state that refuses all these actions. They are the actions that the stable states of the other LTS offer there, so the list is empty if it has no stable state there.
   std::optional<std::vector<std::string>> refused;
 };
 

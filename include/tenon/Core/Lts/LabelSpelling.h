@@ -26,16 +26,14 @@ public:
 
   /// How likely it is that one name is a typo for another, the most likely first.
   enum class Likeness {
-    Typo,    ///< `aquire`, `gte`: a typing error.
-    Related, ///< `opened` and `open`, `ping` and `pong`: both may be words.
-    Faint,   ///< `pot` and `put`: names so short that many are this similar.
+    Typo, ///< A likely typing error, such as `aquire` for `acquire` or `gte` for `get`.
+    Related, ///< Similar names that may both be real words, such as `opened` and `open`, or `ping` and `pong`.
+    Faint, ///< Names so short that the similarity is probably chance, such as `pot` and `put`.
     None,
   };
-  /// Returns the labels and prefixes that differ from `path` by a letter or two in one part, the most likely first.
-  /// Each new part is compared with all names in the alphabet. Returns nothing if there are more than 2,000 names, or
-  /// once 100 parts have had a similar name.
+  /// Returns the labels and prefixes of the alphabet that differ from `path` by a letter or two in one dot-separated part, the most likely first. To bound the time, it finds nothing if the alphabet has more than 2,000 names, and stops looking up new parts once 100 parts have had a similar name.
   std::vector<std::pair<Likeness, llvm::StringRef>> respellings(LabelPath path) const;
-  /// Returns the first of respellings(), or an empty string if there is none or it is only Faint.
+  /// Returns the best of similarLabels(), or an empty string if there is none or it is only Likeness::Faint.
   llvm::StringRef nearest(LabelPath path) const;
 
   /// Returns "; did you mean 'X'?", or an empty string.
@@ -59,10 +57,9 @@ private:
   mutable llvm::StringMap<std::vector<std::pair<Likeness, llvm::StringRef>>> similarNames;
 };
 
-/// A likely typo: a label of `written` that matches nothing, but resembles one that `written` lacks. Matching nothing
-/// is not a mistake in itself, because one list of labels may be written for several processes.
+/// A likely typo in a list of labels from the source: a label that matches nothing in the alphabet, but resembles one that the list lacks. Matching nothing is not a mistake in itself, because one list may be used for several processes.
 struct LabelTypo {
-  size_t index; ///< The index of the label in `written`.
+  size_t index; ///< The index of the misspelled label in the list given to findLabelTypos().
   std::string meant;
 };
 std::vector<LabelTypo> findLabelTypos(llvm::ArrayRef<LabelId> written, const Alphabet &alphabet);

@@ -1,7 +1,6 @@
 //===- tenon/Core/Lts/Network.h - Parallel composition of LTSs ------------===//
 //
-// A Network is a composition that has not been carried out: component LTSs that synchronize on common labels, then
-// priority, then hiding (docs/semantics.md, Compositions).
+// A Network describes a parallel composition whose product has not been built. Its component LTSs synchronize on common labels, then priority is applied, then hiding (docs/semantics.md, Compositions).
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,15 +18,12 @@ struct ComponentOrigin;
 struct Component {
   std::string name; ///< The name in LTSA's notation, such as `x:S.P(2)`.
   LtsRef lts;
-  std::shared_ptr<const RestProfile> rest = {}; ///< The data for RestRule, or null if it follows from the LTS.
-  /// In a system with data, the meaning of the states (Lower/Finite/FiniteProgram.h).
+  std::shared_ptr<const RestProfile> rest = {}; ///< Where the component may stop without a deadlock. Null if that follows from the LTS.
+  /// For a component translated from a program with data, what its LTS states mean in that program (Lower/Finite/FiniteProgram.h).
   std::shared_ptr<const ComponentOrigin> origin = {};
 };
 
-/// An automaton that watches a network and takes part in every step, including silent ones. It is not a component, and
-/// may be nondeterministic. Action 0 (tau) of its LTS stands for every step whose label, after hiding, is not in its
-/// alphabet. It blocks any step for which it has no transition, and if it goes to ERROR, so does the network. Priority
-/// is applied before it sees a step.
+/// An automaton, possibly nondeterministic, that synchronizes with every step of a network, including silent ones. It takes its tau transitions (action 0) for all steps whose label, after hiding, is not in its alphabet. It blocks any step for which it has no transition, and if it goes to ERROR, so does the network. It is not one of the components, and priority is applied before it sees a step.
 struct Observer {
   std::string name;
   LtsRef lts;
@@ -36,10 +32,9 @@ struct Observer {
   bool stutters = false;
 };
 
-/// Components in parallel: an action happens when every component that has it in its alphabet can do it; tau
-/// interleaves. A component that moves to ERROR takes the whole to ERROR.
+/// A parallel composition of components. An action happens when every component that has it in its alphabet can do it, and tau steps interleave. If a component moves to ERROR, so does the network.
 ///
-/// Each label of the alphabets thus stands for one synchronization *rule*. Several rules may show the same label.
+/// Each label of the components' alphabets is called a synchronization *rule*. Several rules may appear to the outside as the same label.
 struct Network {
   std::string name;
   std::shared_ptr<LabelTable> table;
@@ -50,10 +45,10 @@ struct Network {
   /// is then a deadlock.
   bool ltsaEndRule = false;
   std::optional<Observer> observer = {};
-  /// The label of each rule that is not its own label. A rule that a nested composition hides maps to tau.
+  /// Maps each rule that appears under a different label to that label. A rule that a nested composition hides maps to tau.
   llvm::DenseMap<LabelId, LabelId> seenAs{};
 
-  /// Returns the label of a rule before the network's own hiding.
+  /// Returns the label under which a synchronization rule appears, before the network's own hiding.
   LabelId labelOf(LabelId rule) const {
     auto other = seenAs.find(rule);
     return other == seenAs.end() ? rule : other->second;
@@ -63,21 +58,20 @@ struct Network {
     LabelId label = labelOf(rule);
     return label != LabelTable::Tau && hiding && hiding->hides(label) ? LabelTable::Tau : label;
   }
-  /// Returns the name of a hidden rule before hiding, or an empty string for other rules and for tau.
+  /// Returns the name that a hidden synchronization rule had before hiding, or an empty string for a visible rule and for tau.
   std::string hiddenName(LabelId rule) const;
   /// Returns true if the network has priority, and the rule has low priority.
   bool isLow(LabelId rule) const { return priority && priority->isLow(labelOf(rule), table->text(labelOf(rule))); }
   /// Returns the labels of all components.
   Alphabet rules() const;
-  /// Returns labelOf() of all rules, without tau.
+  /// Returns the labels under which the synchronization rules appear before hiding (see labelOf()), without tau.
   Alphabet alphabet() const;
   /// Returns the labels of alphabet() that the network does not hide.
   Alphabet visibleAlphabet() const;
   RestRule restRule() const;
-  /// Prepares an LTS to run beside the components: each label is replaced by the rules that have it, if there are any.
+  /// Relabels an LTS so that it can synchronize with the components. Each label is replaced by the rules that labelOf() maps to it, and stays if there are none.
   LtsRef overRules(LtsRef lts) const;
-  /// Restricts a property over rules to the rules that it can observe: those that some component has and that the
-  /// network does not hide.
+  /// Removes from a property automaton, whose labels are synchronization rules, the rules that it cannot observe: those that no component has, and those that the network hides.
   LtsRef restrictToVisible(const Lts &property) const;
 };
 

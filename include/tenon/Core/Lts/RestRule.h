@@ -1,8 +1,6 @@
-//===- tenon/Core/Lts/RestRule.h - Telling valid end states from deadlocks -===//
+//===- tenon/Core/Lts/RestRule.h - Valid end states and deadlocks ---------===//
 //
-// This is the only place that decides whether a state without steps is a deadlock, or whether the system may *rest*
-// there (docs/semantics.md, Idle states). It knows neither transition systems nor programs, only a profile of each leaf
-// (a process or component of the composition) and the leaf's status in the state.
+// This is the only place that decides whether a state without steps is a deadlock or a valid end state, in which the system may *rest* (docs/semantics.md, Idle states). The decision needs only a profile of each leaf (a process or component of the composition) and the leaf's status in the state, so it works for both LTSs and programs.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,32 +15,29 @@
 
 namespace tenon {
 
-/// What RestRule needs to know about a leaf. The labels are synchronization rules, so a channel is one label.
+/// The facts about one process or component (a leaf) that RestRule needs to tell valid end states from deadlocks. The labels are synchronization rules, so a channel is one label.
 struct RestProfile {
   bool hasEnd = false;
   bool hasIdle = false;
-  /// True if the leaf uses a buffer or an operation, so that it may not rest just because others have ended.
+  /// True if the leaf uses a buffer or an operation. It may then stop only in an idle state or END, and not just because its partners have ended.
   bool needsIdleState = false;
-  bool endCounts = true;        ///< False for LTSA's reading of a process that is nothing but END.
-  std::vector<LabelId> labels;  ///< Once the leaf is at END, other leaves may rest while they wait for these labels.
+  bool endCounts = true; ///< True if END counts as termination. As in LTSA, it may not count for a process like `P = END.`
+  std::vector<LabelId> labels; ///< The leaf's alphabet. Once it is at END, waiting forever for these labels is no deadlock.
   std::vector<LabelId> awaited; ///< The labels that the leaf may wait for.
-  /// The awaited labels that are internal to a server, sorted. A server is a nested composition that hides them, and
-  /// whose processes have neither END nor idle states.
+  /// The subset of `awaitedLabels` that is hidden inside a server, sorted. A server is a nested composition whose processes have neither END nor idle states.
   std::vector<LabelId> inner;
-  /// For each state of a leaf in a server, true if the leaf offers an action to the outside there.
+  /// For a leaf in a server (see `serverInternalLabels`), whether each of its states offers an action to processes outside the server.
   std::vector<bool> offersOutside;
 };
 
-/// Returns the profile of a process that is not part of a server.
+/// Returns the profile of a plain process, that is, one without RestProfile::serverInternalLabels.
 RestProfile restProfileOf(const Lts &lts);
 
-/// The condition under which a system may rest, in conjunctive normal form: isPossible() holds, each leaf has an
-/// allowed() status, and in each cover (a clause) some leaf has the listed status. Building it takes time linear in the
-/// profiles and the covers.
+/// The condition under which a state without steps is a valid end state and not a deadlock. It is in conjunctive normal form: isSatisfiable() holds, each leaf has one of its allowedStatuses(), and in each clause some leaf has the listed status. Building it takes time linear in the profiles and the clauses.
 class RestRule {
 public:
   enum Standing : uint8_t { Busy = 1, AtEnd = 2, Idle = 4, Serving = 8 };
-  using Cover = std::vector<std::pair<uint32_t, Standing>>; ///< A disjunction of leaves with a status, sorted by leaf.
+  using Cover = std::vector<std::pair<uint32_t, Standing>>; ///< A disjunction of conditions "this leaf has this status", sorted by leaf.
 
   explicit RestRule(llvm::ArrayRef<RestProfile> leaves);
 
@@ -65,10 +60,10 @@ public:
   bool canEnd() const { return canRestAtAll && !endingLeaves.empty() && idleLeavesCanEnd; }
   /// Returns true if some leaf has an idle state.
   bool hasIdle() const { return hasIdleLeaf; }
-  /// Returns the statuses in which a leaf may rest, as a bit set.
+  /// Returns the statuses that a leaf may have in a valid end state, as a bit set.
   unsigned allowed(size_t leaf) const { return allowedStandings[leaf]; }
   bool constrains(size_t leaf) const { return (allowed(leaf) & Busy) == 0; }
-  /// Returns the covers. There are none unless several leaves have both END and idle states, or form a server.
+  /// Returns the clauses that span several leaves. There are none unless several leaves have both END and idle states, or form a server (see RestProfile::serverInternalLabels).
   const std::set<Cover> &covers() const { return remainingCovers; }
 
 private:

@@ -10,11 +10,10 @@
 
 namespace tenon {
 
-/// A predicate for the states that a comparison counts as stopped.
+/// A predicate that says whether an LTS counts as stopped in a state, for traceToNewStop().
 using StopTest = llvm::function_ref<bool(const Lts &, StateId)>;
 
-/// Finds a shortest trace after which `now` can stop, and `before` cannot. Both must have the same traces. The time is
-/// exponential in `before` in the worst case, and it fails when the budget ends.
+/// Finds a shortest trace after which the LTS `now` can be in a stopped state, and the LTS `before` cannot. Both must have the same traces. The time is exponential in `before` in the worst case. Fails if the budget runs out.
 llvm::Expected<std::optional<std::vector<std::string>>>
 traceToNewStop(const Lts &now, StopTest stopsNow, const Lts &before, StopTest stoppedBefore, const Budget &budget);
 

@@ -16,9 +16,7 @@
 
 namespace tenon {
 
-/// Sets of states that are closed under silent steps. They are built on demand, and numbered from 0 in order of first
-/// occurrence. To build the whole automaton, which may be exponentially large, call initial(), and then close() the
-/// targets of movesOf() for each id below size(). No function here checks a budget.
+/// The subset construction: sets of LTS states that are closed under silent steps, built on demand and numbered from 0. To build the whole automaton, which may be exponentially large, call initial(), and then closureOf() on the targets of movesOf() for each id below size(). No function here checks a budget.
 class Subsets {
 public:
   using Id = StateId;
@@ -27,7 +25,7 @@ public:
   enum class OnError {
     Absorb, ///< The set becomes ErrorState, which is not the id of a set.
     Keep,   ///< The set has ErrorState as its last member.
-    Drop,   ///< The set has only its other members. Silent steps to ERROR are then among its moves.
+    Drop, ///< ERROR is left out of the set, and movesOf() lists the silent steps to ERROR.
   };
 
   /// All steps of the members of a set with one action.
@@ -36,9 +34,9 @@ public:
     llvm::ArrayRef<StateId> targets; ///< Sorted, so ERROR is last. Never empty, and may have duplicates.
   };
 
-  /// What a closure has visited, for callers that count their work.
+  /// The states and steps that computing one tau closure has visited, for callers that count their work.
   struct ClosureCost {
-    llvm::ArrayRef<StateId> states; ///< Empty if ERROR absorbed the set before any silent step.
+    llvm::ArrayRef<StateId> states; ///< The visited states. Empty if OnError::Absorb ended the closure before any silent step.
     size_t silentSteps = 0;         ///< The number of silent steps, without those to ERROR.
   };
 
@@ -51,8 +49,7 @@ public:
   /// Makes reaching one of these states equivalent to reaching ERROR.
   void treatAsError(const llvm::BitVector &states);
 
-  /// Returns the closure of these states, which may repeat, under silent steps. It visits the silent steps of the
-  /// result, or up to all its steps if more than tau is silent, and sorts its members.
+  /// Returns the id of the tau closure of these states, which may contain duplicates. The cost is that of sorting the result and visiting its silent steps, or up to all its steps if other actions than tau are silent.
   Id close(llvm::ArrayRef<StateId> states);
   Id initial() { return close(Lts::initial()); }
   /// Returns the set that a visible action leads to, which is empty if no member has the action.
@@ -61,12 +58,12 @@ public:
   /// the next call.
   llvm::ArrayRef<Move> movesOf(Id set);
 
-  /// Returns the members in ascending order. They are valid until the next set is closed.
+  /// Returns the members of a set in ascending order. The array is valid until another set is built.
   llvm::ArrayRef<StateId> operator[](Id set) const { return sets[set]; }
   Id size() const { return sets.size(); }
   /// Returns true if `set` is ErrorState or contains it.
   bool hasError(Id set) const { return set == ErrorState || (!sets[set].empty() && sets[set].back() == ErrorState); }
-  /// Returns what the last call of close(), initial() or after() has visited. It is valid until the next such call.
+  /// Returns what the last call of closureOf(), initial() or successorSet() has visited. It is valid until the next such call.
   const ClosureCost &lastClosureCost() const { return effort; }
 
 private:
@@ -82,7 +79,7 @@ private:
 
   const Lts &lts;
   OnError onError;
-  llvm::BitVector silent;     ///< A flag for each action, up to the last silent one.
+  llvm::BitVector silent; ///< For each action up to the last silent one, whether it is silent.
   std::vector<Status> status; ///< The status of each state of the LTS.
   SetStore<StateId> sets;
 

@@ -9,13 +9,10 @@
 
 namespace tenon {
 
-/// Returns the array term with these elements, of which there must be at least one. It is built by stores into the
-/// array that already has most of them in place, so that a step does not appear to write those. All positions are
-/// treated alike, so no symmetry is hidden. Takes linear time.
+/// Returns an array term with these elements (at least one), in linear time. If most elements are already `a[i]` at position i, the term consists of stores into `a`, so that a step does not appear to write the unchanged ones. All positions are treated alike, which preserves symmetry.
 Term arrayOfElements(llvm::ArrayRef<Term> elements, TermContext &terms);
 
-/// Expresses an element of an array term by elements of variables, so that no engine has to build intermediate arrays.
-/// It looks through stores and conditionals, and caches the result for each array and index.
+/// Rewrites `array[index]` to a term that selects only from array variables, so that no engine has to build intermediate arrays. For example, `store(a, i, v)[j]` becomes `j == i ? v : a[j]`. Results are cached.
 class ArrayElements {
 public:
   explicit ArrayElements(TermContext &terms) : terms(terms) {}

@@ -9,10 +9,7 @@
 
 namespace tenon {
 
-/// Shrinks a program without changing its executions. It removes false constraints, unreachable locations and repeated
-/// transitions, and folds conditions that the ranges of the variables decide. The alphabet, the variables, the names of
-/// locations and the order of what is left stay. `variables` is the table that the actions speak of. The time is linear
-/// in the program, except for transitions of one location, which are compared with each other.
+/// Shrinks a program without changing its executions. It removes false constraints, unreachable locations and duplicate transitions, and folds conditions that the ranges of the variables decide. It keeps the alphabet, the variables, the names of locations and the order of the remaining items. `variables` is the table that the actions refer to. The time is linear, except that the transitions of one location are compared pairwise.
 Program cleaned(Program program, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms);
 
 /// The lower and upper bound of a term, each if known.
@@ -36,8 +33,7 @@ public:
   Term simplified(Term term);
   /// Like boundsOf(), but uses the cache.
   TermBounds bounds(Term term);
-  /// Lets later results assume these bounds of a number, or the comparisons in a conjunction. Both overloads return
-  /// false if no value remains.
+  /// Makes later simplifications assume that `number` lies within `limits`, or that the comparisons in the conjunction `condition` hold. Both overloads return false if the assumption is unsatisfiable.
   bool assume(Term number, const TermBounds &limits);
   bool assume(Term condition);
 

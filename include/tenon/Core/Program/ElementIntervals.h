@@ -18,7 +18,7 @@ struct ValueInterval {
   int64_t low = INT64_MIN, high = INT64_MAX;
 
   static ValueInterval none() { return {INT64_MAX, INT64_MIN}; }
-  /// Converts the bounds, and drops one that is not a 64-bit integer.
+  /// Converts the bounds of a term to an interval. A bound that is not a 64-bit integer becomes unbounded.
   static ValueInterval within(const TermBounds &bounds);
   TermBounds bounds() const;
 
@@ -38,7 +38,7 @@ public:
 
   /// Gives all elements the same interval.
   explicit ElementIntervals(ValueInterval values, int64_t length = 1) : segments{{length, {values}}} {}
-  /// Gives each element the interval of only its value.
+  /// Gives each element the singleton interval of its concrete value.
   explicit ElementIntervals(const DataValue &value);
 
   int64_t length() const { return segments.back().end; }
@@ -46,17 +46,16 @@ public:
   ValueInterval hull(ValueInterval positions = {}) const;
   /// Returns true if each element has only one value.
   bool isExact() const;
-  /// Returns these intervals for an array of the same length, and otherwise gives each of its elements their hull.
+  /// Returns a copy if `newLength` is the current length. Otherwise returns an array of `newLength` elements that all have the interval hull().
   ElementIntervals resized(int64_t newLength) const;
 
   /// Replaces the interval at one position, if the array has that position (a strong update).
   void replace(int64_t position, ValueInterval values);
-  /// Adds values to the intervals at those of the positions that the array has (a weak update).
+  /// Joins `values` into the interval of each element whose index lies in `positions` (a weak update).
   void add(ValueInterval positions, ValueInterval values);
   /// Adds the values of each element of `other`. Returns true if an interval has grown.
   bool join(const ElementIntervals &other);
-  /// Lets `update` change each element, given the interval at the same position of `other`, which must have the same
-  /// length. Returns true if an interval has changed.
+  /// Calls `update` on each element, together with the interval at the same position of `other`, which must have the same length. Returns true if an interval has changed.
   bool combine(const ElementIntervals &other, llvm::function_ref<void(Element &, ValueInterval)> update);
 
 private:

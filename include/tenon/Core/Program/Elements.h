@@ -12,8 +12,7 @@
 
 namespace tenon {
 
-/// A copy-on-write row of numbers. A trace has a state for each step, and would otherwise copy the full capacity of a
-/// long list each time. Copying a long row takes constant time, and so does comparing it with its copy.
+/// A copy-on-write vector of numbers. A trace has a state for each step, and would otherwise copy the full capacity of a long list each time. Copying a long vector takes constant time, and so does comparing it with its copy.
 class Elements {
 public:
   Elements() = default;
@@ -25,8 +24,7 @@ public:
   Elements &operator=(Elements &&) = default;
   ~Elements();
 
-  /// Unshares the row, and returns its numbers for editing. The reference is valid only until the row is copied, unless
-  /// all the numbers have come from edits.
+  /// Returns the numbers for modification, after copying them if their storage is shared. Copying this object invalidates the reference, unless the object began empty and was filled only through this function.
   std::vector<Rational> &edit();
 
   const std::vector<Rational> &all() const { return shared ? *shared : own; }
@@ -42,7 +40,7 @@ public:
   bool operator==(const Elements &other) const;
 
 private:
-  std::vector<Rational> own; ///< The numbers, unless `shared` is set.
+  std::vector<Rational> own; ///< The numbers, unless `sharedNumbers` is set.
   std::shared_ptr<std::vector<Rational>> shared;
 };
 

@@ -19,18 +19,17 @@ namespace tenon {
 
 struct ExpansionOptions {
   bool choices = true; ///< Replace each transition that has choices by a copy for each value.
-  bool binders = true; ///< Replace each binder by a term over its instances.
-  /// With `binders`, also rewrite the operators of TermNode::hasWideArithmetic() to sums, products, quotients and
-  /// cases.
+  bool binders = true; ///< Replace each binder, such as a quantifier or sum, by a term with one operand for each index value.
+  /// If `expandsBinders` is set too, rewrite powers, shifts and bitwise operators (TermNode::hasWideArithmetic()) to sums, products, quotients and case splits.
   bool arithmetic = false;
-  uint64_t maxCopies = uint64_t(1) << 20;    ///< The limit for all transitions together. A copy takes about a kilobyte.
-  uint64_t maxInstances = uint64_t(1) << 23; ///< The limit for all binders together.
+  uint64_t maxCopies = uint64_t(1) << 20; ///< The maximum number of transition copies in total. A copy takes about a kilobyte.
+  uint64_t maxInstances = uint64_t(1) << 23; ///< The maximum number of index values that all binders together are expanded for.
 };
 
 /// Why an expansion has failed.
 struct ExpansionFailure {
   enum class Kind : uint8_t {
-    Unbounded,  ///< The types give an index no bounds.
+    Unbounded, ///< The bound variable of a binder or choice has no finite range.
     TooMany,    ///< There would be more copies or instances than the options allow.
     Arithmetic, ///< The operands of a power or a bitwise operator have no small bounds.
     OutOfBudget,
@@ -39,20 +38,16 @@ struct ExpansionFailure {
   Budget::Limit limit = Budget::Limit::States; ///< For OutOfBudget, the limit that was reached.
   llvm::SMRange range = {};                    ///< The source of the transition or variable. Invalid for a single term.
 
-  /// Returns a clause for the user, which names the line if `sources` is not null.
+  /// Describes the failure as a clause of a message to the user, with the source line if `sources` is not null.
   std::string describe(const llvm::SourceMgr *sources, const Budget &budget) const;
 };
 
-/// Expands the binders of a term in place. After a failure of any overload, its first argument is unusable. An index
-/// takes the values that interval arithmetic allows, given the ranges of `variables`. The time is linear in the result,
-/// and is spent from the budget.
+/// Replaces the binders (quantifiers, sums, loops) in `term` by their instances. A bound variable takes the values that interval arithmetic allows, given the ranges of `variables`. The time is linear in the result, and is charged to the budget. If any overload fails, its first argument is left unusable.
 [[nodiscard]] std::optional<ExpansionFailure> expandBinders(Term &term, llvm::ArrayRef<ProgramVariable> variables,
                                                             TermContext &terms, const Budget &budget,
                                                             const ExpansionOptions &options = {});
 
-/// Expands a program in place, keeping its locations and its transitions without choices. Copies that can neither
-/// happen nor fail are left out. The others are ordered by their values, and record their ProgramTransition::origin.
-/// `variables` is the table that the actions refer to, which may be the program's own.
+/// Expands the binders and choices of a program in place. Each transition with choices becomes a copy for each combination of values, ordered by these values and with ProgramTransition::originalIndex set. Copies that can neither happen nor fail are left out, and locations are unchanged. `variables` is the table that the actions refer to, which may be the program's own.
 [[nodiscard]] std::optional<ExpansionFailure> expandBinders(Program &program, llvm::ArrayRef<ProgramVariable> variables,
                                                             TermContext &terms, const Budget &budget,
                                                             const ExpansionOptions &options = {});
@@ -61,9 +56,7 @@ struct ExpansionFailure {
 [[nodiscard]] std::optional<ExpansionFailure> expandBinders(ProgramSystem &system, const Budget &budget,
                                                             const ExpansionOptions &options = {});
 
-/// Unrolls a Loop, and returns its results as terms. `simplified` returns an equivalent term for each test and value,
-/// and unrolling stops at a test that becomes false. The results are meaningless once `allowsRound` has refused an
-/// iteration.
+/// Unrolls a TermOp::Loop, and returns a term for each loop-carried value after it. `simplified` is applied to each loop test and value, and unrolling stops at a test that simplifies to false. `allowsIteration` is called before each iteration. If it returns false, the results are meaningless.
 std::vector<Term> unrollLoop(Term loop, TermContext &terms, llvm::function_ref<Term(Term)> simplified,
                              llvm::function_ref<bool()> allowsRound);
 
@@ -76,7 +69,7 @@ struct ExpansionSize {
 };
 /// Estimates the size of the expansion, in time linear in the unexpanded system.
 ExpansionSize sizeOfExpansion(const ProgramSystem &system);
-/// Estimates the number of copies that the choices need if the variables have these narrower ranges.
+/// Estimates how many transition copies expanding the choices would create, if the variables had the ranges in `narrowed`.
 double countCopies(const ProgramSystem &system, llvm::ArrayRef<ProgramVariable> narrowed);
 
 /// Returns true if expandBinders() would change anything. Takes O(transitions) time.

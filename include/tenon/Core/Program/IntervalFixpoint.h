@@ -24,7 +24,7 @@
 
 namespace tenon {
 
-/// A guarded assignment. All its terms are over the variables before it.
+/// An edge of the analyzed graph: a guarded assignment, whose terms all refer to the values before the edge.
 struct IntervalEdge {
   size_t target = 0;
   llvm::SmallVector<std::pair<Term, TermBounds>, 0> assumedBounds = {}; ///< The bounds of inputs, indices or variables.
@@ -35,18 +35,17 @@ struct IntervalEdge {
   static IntervalEdge of(const SystemStep &step, size_t target);
 };
 
-/// Lets the analysis evaluate a binder, a loop or a copy of elements for each value of its index. That is more precise,
-/// but its cost grows with the number of values.
+/// Options that let the interval analysis unroll quantifiers, loops and array copies. That is more precise, but its cost grows with the number of index values.
 struct IntervalUnrolling {
   const Budget &budget;
-  uint64_t maxInstances; ///< A term that needs more instances than this is evaluated as a whole.
+  uint64_t maxInstances; ///< A term that would unroll to more instances than this is evaluated without unrolling.
 };
 
 class IntervalFixpoint {
 public:
   struct TrackedVariable {
     VariableId id;
-    /// The values at the start. If this has length 1 for an array, one interval stands for all its elements.
+    /// The variable's initial intervals. If an array has only one here, the analysis keeps one interval for all its elements.
     ElementIntervals initial;
     ValueInterval limits = {};            ///< Stored values are clamped to these limits, and widening ends there.
     std::vector<int64_t> thresholds = {}; ///< The bounds that widening tries first, in ascending order.
@@ -55,9 +54,9 @@ public:
     VariableId variable;
     ElementIntervals values;
   };
-  /// Returns the edges that leave a node. They must be the same each time, or else none, to abandon the analysis.
+  /// A callback that returns the outgoing edges of a node. It must return the same edges on each call, except that it may return none to abandon the analysis.
   using EdgesFrom = llvm::function_ref<llvm::ArrayRef<IntervalEdge>(size_t node)>;
-  /// Is called with the results of an edge that may be enabled, before they are added to its target.
+  /// A callback for each evaluation of an edge that may be enabled. It gets the intervals that the edge stores, before they are joined into the target node.
   using EdgeObserver = llvm::function_ref<void(size_t node, size_t edge, llvm::ArrayRef<Store> stores)>;
 
   /// A variable that is not tracked can have any value within its range in `variables`, at each edge.
@@ -74,17 +73,16 @@ public:
 
   /// Returns the values of a tracked variable at a node that has been reached.
   const ElementIntervals &valuesAt(size_t node, VariableId id) const { return nodes.at(node).values[slots.at(id)]; }
-  /// Returns the initial and the stored values of a tracked variable. They cover its values at all nodes, and are often
-  /// narrower than those, because the stores are taken before widening.
+  /// Returns the join of a tracked variable's initial value and of all values that edges store to it. This includes its values at all nodes, and is often narrower than valuesAt(), because it is not widened.
   const ElementIntervals &allValuesOf(VariableId id) const { return allValues[slots.at(id)]; }
 
 private:
-  /// The intervals of the tracked variables. A *slot* is an index into this, and into `tracked`.
+  /// The intervals of all tracked variables. A variable's index here and in `tracked` is called its *slot*.
   using Row = std::vector<ElementIntervals>;
   struct Node {
     Row values = {};
-    llvm::BitVector grown = {}; ///< The slots that have grown since the node's last visit began.
-    /// For each edge, the slots that its last evaluation has read or written.
+    llvm::BitVector grown = {}; ///< For each tracked variable, whether its intervals have grown since the node's last visit began.
+    /// For each outgoing edge, the tracked variables (by slot) that its last evaluation has read or written.
     std::vector<llvm::SmallVector<unsigned, 4>> usedSlots = {};
   };
 

@@ -1,8 +1,6 @@
 //===- tenon/Core/Program/Program.h - Communicating programs --------------===//
 //
-// Automata over reads, writes, assignments and constraints (Frenkel, Grumberg, Pasareanu and Sheinvald, "Assume,
-// guarantee or repair", 2022, Definition 3): finitely many locations, variables of unbounded domains. Both forms of
-// `component` lower to these; an FSP process lowers to one without variables.
+// A program is an automaton with finitely many locations and with variables of unbounded domains. Its transitions are reads, writes, assignments and constraints (Frenkel, Grumberg, Pasareanu and Sheinvald, "Assume, guarantee or repair", 2022, Definition 3). Both forms of `component` are lowered to programs, and an FSP process to one without variables.
 //
 //===----------------------------------------------------------------------===//
 
@@ -34,37 +32,35 @@ struct ProgramVariable {
   Term initial = nullptr;            ///< The initial value, or null for any value within the sort and the range.
   llvm::SMRange range;               ///< The source range of the declaration.
   uint32_t component = 0;            ///< The index of the component that owns it within a system.
-  DataType item = {};                ///< The type of the scalars or the sets that it holds.
-  /// True if declared `shared`. A single component lists these after its own variables, and in a system a memory
-  /// (SharedMemory.h) owns them.
+  DataType item = {}; ///< The source type of the variable's scalar or set, or of each element if it is an array.
+  /// True if declared `shared`. A single component lists such variables after its own. In a system they belong to a memory, which is a component without steps (SharedMemory.h).
   bool isShared = false;
   bool isScratch = false; ///< True for a temporary that is not part of the model's data, and is not shown to the user.
-  /// True if it is shared only to start or join threads. No use of it disables another, or changes another's effect.
+  /// True if the variable is shared only to start or join threads. Accesses to it are independent: none disables another, or changes another's effect.
   bool linksThreads = false;
-  std::optional<DataType> queues; ///< In the first variable of a shared channel, the type of all its queues.
-  /// The variable as declared in the source, or null if it is not declared there.
+  std::optional<DataType> queues; ///< For the first of the variables that store a shared channel, the type of all the channel's queues.
+  /// The declared variable, and the field within it, that this variable stores. Null if the source does not declare it.
   std::shared_ptr<const ColumnPath> written = {};
-  bool isLock = false; ///< True if it belongs to a lock or a condition variable, so a polling thread may change it.
+  bool isLock = false; ///< True if the variable is part of a lock or a condition variable, which even a busy-waiting thread may change.
 };
 
 /// The kind of a step. The last three kinds involve only one component, except for an event with a label.
 enum class ActionKind : uint8_t {
-  Read,       ///< `ch?x`, or an operation that is called
-  Write,      ///< `ch!e`, or a call
-  Assign,     ///< `x := e`, `a[i] := e`
-  Constraint, ///< `[e]`: nothing changes
-  Event,      ///< a plain label; `tau` for a step that does nothing
+  Read, ///< Receives `ch?x`, or executes an operation for a caller.
+  Write, ///< Sends `ch!e`, or calls an operation.
+  Assign, ///< Assigns, as in `x := e` or `a[i] := e`.
+  Constraint, ///< Tests a condition `[e]`, and changes nothing.
+  Event, ///< Performs a plain label, or `tau` for a step that does nothing.
 };
 
 /// In the terms of a step, the variable FirstInput + i is the i-th value that it receives.
 constexpr VariableId FirstInput = VariableId(1) << 29;
-/// In the second half of a step (ProgramAction::halves), the variable FirstResumed + v is the value that the partners
-/// have left in the shared variable v.
+/// In the code after a step's synchronization (ProgramAction::halves), the variable FirstResumed + v is the value of the shared variable v after the synchronizing components have written to it.
 constexpr VariableId FirstResumed = FirstInput - (VariableId(1) << 24);
 constexpr bool isResumed(VariableId id) {
   return id >= FirstResumed && id < FirstInput;
 }
-/// Returns the declared variable that an id refers to, in either half of a step.
+/// Returns v for the id FirstResumed + v, and any other id unchanged.
 constexpr VariableId declaredVariable(VariableId id) {
   return isResumed(id) ? id - FirstResumed : id;
 }
@@ -94,7 +90,7 @@ struct FailureCauses {
     llvm::SMRange range;
     Term value = nullptr; ///< For OutOfRange, the value that lies outside `low..high`.
     Rational low = {}, high = {};
-    llvm::StringRef detail = {}; ///< For Undefined, this may be the text of an ir::Op::Fail.
+    llvm::StringRef detail = {}; ///< For Kind::Undefined, the message of the ir::Op::Fail that caused the failure, if any.
   };
   std::vector<Cause> all;
 
@@ -106,7 +102,7 @@ struct StepChoice {
   Term index = nullptr;
   Term low = nullptr, high = nullptr; ///< The bounds. They may mention variables and earlier choices, but no inputs.
   std::string name = {};              ///< The name in traces. If it is empty, the choice is not shown.
-  /// The index is the position among the values of this type. If that is `int`, the index is the number itself.
+  /// The type of the chosen value. `index` is its position among the values of this type, or for `int` the number itself.
   DataType type = {};
 
   friend bool operator==(const StepChoice &a, const StepChoice &b) {
@@ -114,7 +110,7 @@ struct StepChoice {
   }
 };
 
-/// A fairness obligation (a *duty*): what one `weak` or `strong` statement requires for one combination of values.
+/// A fairness obligation (a *duty*): one `weak` or `strong` statement, with one combination of values, must not be ignored forever.
 struct FairnessDuty {
   llvm::SMLoc site;
   bool isStrong = false;
@@ -127,19 +123,16 @@ struct SharedAccess {
   std::shared_ptr<const ir::AccessSite> site;
   bool isWrite = false;
   Term condition = nullptr;
-  Term offset = nullptr;                ///< The position of its first scalar within the variable.
-  std::vector<StepChoice> indices = {}; ///< The access happens for each value of these, which are free in its terms.
+  Term offset = nullptr; ///< The position of the first accessed scalar within the variable.
+  std::vector<StepChoice> indices = {}; ///< Index variables that are free in `condition` and `offset`. The access happens for each of their values.
   friend bool operator==(const SharedAccess &, const SharedAccess &) = default;
 
   void rewrite(llvm::function_ref<Term(Term)> replacement);
 };
 
-/// The one kind of step that all engines read: a guard, assignments, at most one communication, assignments. Assigned
-/// values are substituted into the later parts of the step, so every term is over the variables before the step, and
-/// from the communication on also over the inputs. A condition that is null holds.
+/// The action of a transition, in the one form that all engines read: a guard, assignments, at most one communication, and more assignments. Assigned values are substituted into the later parts, so every term refers to the variables before the step, and from the communication on also to the inputs. A null condition is true.
 ///
-/// On either side of the communication, the step goes to ERROR where `defined` does not hold, and otherwise waits where
-/// `guard` does not. It does neither without its partners.
+/// Both before and after the communication, the step goes to ERROR where `defined` (or `definedAfter`) is false, and otherwise blocks where `guard` (or `guardAfter`) is false. It can fail only if its synchronization partners are ready.
 struct ProgramAction {
   ActionKind kind = ActionKind::Event;
   LabelId label = LabelTable::Tau; ///< The channel or operation of a Read or Write, or the label of an Event.
@@ -159,8 +152,7 @@ struct ProgramAction {
     friend bool operator==(const Store &, const Store &) = default;
   };
   std::vector<Store> stores; ///< The assignments, at most one for each variable. They happen simultaneously.
-  /// True if the action is more than a single read, write, assignment, constraint or event of the paper. Its conditions
-  /// then check the ranges of the variables. Otherwise a store outside a range goes to ERROR implicitly.
+  /// True if the action combines several reads, writes, assignments, constraints or events. Its conditions then include the range checks of the variables. In an elementary action, a store outside a range goes to ERROR implicitly.
   bool isCompound = false;
   bool acceptsUndefined = true; ///< True if an Event also synchronizes with a message that cannot be computed.
   bool blocksOutOfRange =
@@ -168,31 +160,23 @@ struct ProgramAction {
   /// The type of the message. It is null for a channel of numbers, whose value is a single term.
   std::shared_ptr<const MessageType> message;
   FailureCauses causes = {};
-  /// For a read of numbers, the input with only the bounds of the receiving variable, and not those of the channel.
+  /// For a read from a channel of numbers, the input with the range of the receiving variable alone, not narrowed to the channel's range.
   std::optional<StepInput> receiverBounds = {};
-  /// The action stands for one copy for each combination of values of these indices, which are free in its terms.
+  /// The nondeterministic choices, whose index variables are free in the action's terms. The action behaves like one copy for each combination of their values.
   std::vector<StepChoice> choices = {};
-  /// The step split at its communication or event, so that partners can access shared variables in between. The members
-  /// above apply only if no partner accesses the shared variables that the step uses. The first half has the conditions
-  /// and the stores to shared variables up to the communication. The second is the whole action without these stores,
-  /// and its later reads use the ids from FirstResumed on. An operation is atomic, so it has no halves. Each half has
-  /// the choices that are made up to its end.
+  /// The action split into the parts before and after its synchronization, so that partners can access shared variables in between. The members above are valid only if no partner accesses the shared variables that this action uses. The first half has the conditions and the stores to shared variables up to the synchronization. The second is the whole action without these stores, and its later reads use the ids from FirstResumed on. Each half has the choices made up to its end. An operation is atomic, so it has no halves.
   std::vector<ProgramAction> halves = {};
-  /// The types and scalars of the arguments of an action that `step` has named. They are only for display, so they are
-  /// not among terms(). Such an action is an Event, or a Write without a reader if the arguments are part of its
-  /// labels.
+  /// For an action named by a `step` statement, the types and the values of its arguments. They are only for display, so terms() omits them. The action is an Event, or a Write without a reader if the argument values are part of its labels.
   std::shared_ptr<const MessageType> signature = {};
   std::vector<Term> arguments = {};
   std::vector<FairnessDuty> duties = {};
-  /// In a system with a `bound`, the condition that no value leaves its range. Where one does, the conditions above let
-  /// the step run to its end, and it goes to ERROR unless the bound cuts it.
+  /// In a system with a `bound`, the condition that no value leaves its range. If it is false, the step still runs to its end, and then goes to ERROR unless its result violates the bound, which prunes the step.
   Term fits = nullptr;
-  /// The condition under which the step writes shared variables and reads none. It then does not count as spinning,
-  /// even if it changes nothing. Only a silent or named step has it, and here null means false.
+  /// The condition under which the step writes shared variables and reads none. Such a step does not count as busy-waiting, even if it changes nothing. Set only for silent and named steps. Unlike in other conditions, null means false.
   Term overwrites = nullptr;
-  std::vector<SharedAccess> accesses = {}; ///< The shared accesses. Their terms are not among terms().
+  std::vector<SharedAccess> accesses = {}; ///< The accesses to shared data, for finding data races. terms() omits their terms.
 
-  // The actions of the paper. `type` is the channel's.
+  // Constructors for the elementary actions. `type` is the type of the channel.
   static ProgramAction read(TermContext &terms, LabelId channel, const ProgramVariable &type,
                             llvm::ArrayRef<ProgramVariable> variables, VariableId target, Term index = nullptr);
   static ProgramAction write(LabelId channel, Term value);
@@ -201,15 +185,15 @@ struct ProgramAction {
 
   bool communicates() const { return kind == ActionKind::Read || kind == ActionKind::Write; }
   bool isOperation() const { return message && message->isOperation; }
-  /// Returns the form whose conditions, and whose stores to the component's own variables, are valid with any partner.
+  /// Returns the second of `halves`, or this action if it is not split. The conditions of the result, and its stores to the component's own variables, are valid whatever the synchronization partners write.
   const ProgramAction &general() const { return halves.empty() ? *this : halves.back(); }
   /// Returns all terms that are not null.
   llvm::SmallVector<Term, 4> terms() const;
   /// Returns the variables that terms() mention, without the inputs.
   std::vector<VariableId> variablesRead() const;
-  /// Returns the variables that the action stores to, even if only its partners can see the store.
+  /// Returns the variables that the action stores to, including intermediate stores that only its synchronization partners can see.
   std::vector<VariableId> variablesWritten() const;
-  /// Replaces each term, also in the causes, the halves and the bounds of the choices.
+  /// Replaces each term by `replacement(term)`, also in the failure causes, the halves and the bounds of the choices.
   void rewrite(llvm::function_ref<Term(Term)> replacement);
   /// Replaces each variable by another one of the same sort.
   void renumber(TermContext &context, llvm::function_ref<VariableId(VariableId)> newId);
@@ -237,39 +221,34 @@ struct ProgramTransition {
   /// if only the terms are known.
   std::string text;
   llvm::StringRef remark = {};  ///< A note that a trace shows beside the step, such as `lost`.
-  bool onlyPassesValue = false; ///< True if it only lets a value pass that does not concern its process.
+  bool onlyPassesValue = false; ///< True for an added self-loop that accepts the channel values which the process does not mention, so that it does not block them.
   bool isUnfair = false;        ///< True if it belongs to an `unfair` statement.
   bool isRestart = false;       ///< True if it is the step of `or restart`.
   /// After choices have been expanded (Expansion.h), the index of the original transition.
   std::optional<uint32_t> origin = {};
-  std::vector<int64_t> chosen = {}; ///< The values of the choices that this copy stands for.
-  /// Within a system, the components that own the shared variables that it uses, sorted.
+  std::vector<int64_t> chosen = {}; ///< In a copy made by expanding choices (Expansion.h), the values of these choices.
+  /// Within a system, the sorted indices of the components that own the shared variables which this transition uses.
   llvm::SmallVector<uint32_t, 1> memories = {};
   /// Notes that are shown in parentheses after the statement, such as `with i = 2`. The remark comes last.
   std::vector<std::string> traceNotes = {};
-  /// True if its component has `weak` or `strong`, so only the duties of its action count.
+  /// True if the component has `weak` or `strong` statements. Fairness then applies only to ProgramAction::fairnessDuties, and not to the component as a whole.
   bool hasOwnFairness = false;
-  /// A violation condition on steps. A monitor takes this transition together with any step that satisfies it, and
-  /// never by its action. The term is over two copies of the system's variables: first those after the step, then those
-  /// before.
+  /// For a monitor transition, the condition under which a step of the system violates an invariant with `old`. The monitor takes the transition together with any such step, and its action is ignored. The term is over two copies of the system's variables: first those after the step, then those before.
   Term breach = nullptr;
-  /// True if this is the test of an invariant or a target. The monitor also takes it together with a step that the
-  /// bound cuts, if it would be enabled after that step (testAfterCut() in StepConditions.h).
+  /// True for the monitor transition that tests an invariant or a target. It is also tested on the result of a step that the `bound` prunes (testAfterCut() in StepConditions.h).
   bool testsCutSteps = false;
   std::vector<std::string> namedTraceNotes =
-      {};                  ///< Like `traceNotes`, but by namedTextOf(). Empty unless that says more.
+      {}; ///< Like `traceNotes`, but with the names of record members. Empty if there is no difference.
   bool isSpurious = false; ///< True for a spurious wakeup, which ends a wait without a signal.
-  /// True for an incomplete step, which only gets as far as the synchronization with its partners, or a read after
-  /// that. Only the search for data races uses these.
+  /// True for an incomplete step, which stops at the synchronization with its partners, or at a read after that. Only the search for data races uses such steps.
   bool isPartialStep = false;
-  /// True for a named step or a call of a lock, in a program that may poll. Its label alone does not keep the thread
-  /// from counting as stuck.
+  /// True for a named step or a lock call in a program that may busy-wait. Unlike other labelled steps, it does not count as progress by itself, so a thread that only repeats it can be stuck.
   bool isQuiet = false;
 
   /// Returns `statement` followed by the `traceNotes`.
   std::string withTraceNotes(std::string statement) const;
   std::string shownText() const { return withTraceNotes(text); }
-  /// Returns true if it uses shared variables, and has no communication or event.
+  /// Returns true if the transition uses shared variables, and has no communication or event.
   bool isAccess() const { return action.label == LabelTable::Tau && !memories.empty(); }
 };
 
@@ -279,20 +258,18 @@ struct ProgramLocation {
   bool end = false; ///< True if the component has terminated successfully here.
   llvm::SMRange range;
   bool idle = false; ///< True if the component may wait here forever.
-  /// What the steps from here read before they block, fail or synchronize with a partner.
+  /// The shared data that the outgoing steps read before they block, fail or synchronize, for finding data races.
   std::vector<SharedAccess> reads = {};
   uint32_t point = 0; ///< Identifies the location across all programs that are lowered from one component.
 };
 
-/// How the source code of a synchronizing step uses shared variables. Its transitions cannot tell, because they are
-/// simplified, merged and dropped as if no partner interfered and all values stayed in range.
+/// The shared variables that the source code of a synchronizing step uses. This cannot be recovered from the step's transitions, which are simplified, merged and dropped as if no partner interfered and all values stayed in range.
 struct JointStep {
-  /// Why no partner may use these variables within the step.
+  /// The reason, if any, why a synchronization partner must not access this step's shared variables within the same step.
   enum class Obstacle : uint8_t {
     None,
     Range, ///< Under a `bound`, the step may continue with a value outside its range.
-    /// Only values that the step has stored bound its loops or actions, so it cannot be split into
-    /// ProgramAction::halves.
+    /// The step's loops or actions are bounded only by values that the step itself has stored, so it cannot be split into ProgramAction::halves.
     Control,
   };
 
@@ -302,12 +279,11 @@ struct JointStep {
   Obstacle obstacle;
   /// The shared variables that the step mentions, and those that it stores to, by the ids of its own component.
   std::vector<VariableId> named = {}, stored = {};
-  /// The variables that may temporarily leave their ranges within the step. The passes drop code that the ranges make
-  /// redundant, so a partner may depend on these although its step no longer mentions them.
+  /// The variables that may temporarily leave their ranges within the step. The IR passes delete code that the ranges make redundant, so a synchronization partner may depend on these variables even if its simplified step does not mention them.
   std::vector<VariableId> brieflyOutOfRange = {};
 };
 
-/// An automaton. Transitions are sorted by `from`, and as written within it.
+/// An automaton with variables. Its transitions are sorted by ProgramTransition::from, and otherwise are in the order of the source text.
 struct Program {
   std::string name;
   std::vector<ProgramVariable> variables;
@@ -319,9 +295,9 @@ struct Program {
   bool isLibrary = false;        ///< True for a component of the built-in library.
   bool isBuffer = false;         ///< True for the buffer of a channel. Its first variable counts the messages.
   std::string process = {};      ///< The name of the LTS that the program was made from, if any.
-  bool isShared = false;         ///< True for a memory: it has one idle location, and other programs use its variables.
+  bool isShared = false; ///< True for a memory: a program with one idle location that only owns shared variables.
   std::string shownName = {};    ///< The user-visible name, as in SystemLeaf. Empty if that is `name`.
-  bool isSpawned = false;        ///< True if it waits at `initial` until it is started, and never returns there.
+  bool isSpawned = false; ///< True for a spawned thread, which waits at `initial` until it is started, and never returns there.
   /// The synchronizing steps that use shared variables. They are checked and then dropped when a system is built.
   std::vector<JointStep> jointSteps = {};
   /// True if a loop of this component may busy-wait for another thread (see ComponentModel::mayPoll).
@@ -353,25 +329,23 @@ std::string printValue(const DataValue &value, DataType item);
 std::string describeAction(const ProgramAction &action, llvm::StringRef text, const LabelTable &labels,
                            llvm::function_ref<std::string(VariableId)> nameOf);
 
-/// Why the condition of an invariant or a target has its value in a state (Sema/DecisivePart.h).
+/// Explains why the condition of an invariant or a target is true or false in a state (Sema/DecisivePart.h).
 struct ConditionReason {
   llvm::SMRange range; ///< The part of the condition that decides its value.
   std::string text;
   bool isTrue = false;
   std::vector<std::string> indices;
-  std::vector<std::pair<VariableId, size_t>> reads = {}; ///< Variables and their elements, sorted.
-  llvm::StringRef failure = {}; ///< The text of a failure in the condition, like FailureCauses::Cause::detail.
+  std::vector<std::pair<VariableId, size_t>> reads = {}; ///< The variables and element positions that decide the condition's value, sorted.
+  llvm::StringRef failure = {}; ///< The error message if evaluating the condition fails, as in FailureCauses::Cause::detail.
 };
 
-/// A `property` or `observer` that watches a system. Its program has no variables of its own; its constraints are over
-/// the variables of the system (their ids), its other transitions are events named like channels or labels.
+/// A `property` or `observer` that watches a system. Its program has no variables of its own. Its constraints refer to the variables of the system, and its other transitions are events that are named like the system's channels or labels.
 struct Monitor {
   Program program;
-  bool partial = false; ///< True for an observer, which blocks what it does not list. A property goes to ERROR instead.
+  bool partial = false; ///< True for an observer, which blocks a watched step for which it has no transition. A property goes to ERROR instead.
   /// The monitor of an invariant or a target has one location, which it leaves only for ERROR, and it blocks nothing.
   enum class Role : uint8_t { Property, Invariant, Target } role = Role::Property;
-  /// For an invariant or a target, explains the constraint that begins at a source location. It may be empty, and it
-  /// refers to the model.
+  /// For an invariant or a target, explains the value of the constraint that begins at a source location. The function may be empty. It refers to the Model, and must not outlive it.
   std::function<std::optional<ConditionReason>(llvm::SMLoc, llvm::ArrayRef<ProgramVariable>, llvm::ArrayRef<DataValue>)>
       explain = {};
 };

@@ -26,19 +26,17 @@ struct SplitCondition {
 };
 SplitCondition splitBySharing(Term condition, llvm::ArrayRef<ProgramVariable> variables, TermContext &terms);
 
-/// Returns the memories that any of the movers uses, in ascending order.
+/// Returns the memories (components that own shared variables) that any of these transitions uses, in ascending order.
 llvm::SmallVector<uint32_t, 2> memoriesOf(const ProgramSystem &system,
                                           llvm::ArrayRef<std::pair<uint32_t, uint32_t>> movers);
 
-/// Returns the transitions of all components that use a memory. Takes a pass over the transitions of the system.
+/// Returns all transitions that use a shared variable owned by the component `memory`. Scans all transitions of the system.
 std::vector<const ProgramTransition *> usesOfMemory(const ProgramSystem &system, uint32_t memory);
 
-/// Returns for each location the variables of a component that may be read before they are written. A memory's
-/// variables are live if any step reads them. The bits of other components' variables are meaningless.
+/// Returns for each location of a component its variables that may be read before they are written. If the component owns shared variables, each is live if any step of the system reads it. The bits of other components' variables are meaningless.
 std::vector<llvm::BitVector> liveVariables(const ProgramSystem &system, uint32_t component);
 
-/// Returns the action of `step.movers[position]`, taking into account what its partners store within the step. Its
-/// terms are over its inputs and the variables before the step.
+/// Returns the action of `step.movers[position]`, rewritten to see the values that the other components store earlier in the same step. Its terms refer to its inputs and the variables before the step.
 ProgramAction actionWithin(const ProgramSystem &system, const SystemStep &step, size_t position);
 
 } // namespace tenon

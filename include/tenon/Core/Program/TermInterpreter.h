@@ -12,11 +12,10 @@
 
 namespace tenon {
 
-/// Evaluates terms lazily in one state. A subterm is computed once for each combination of values of the enclosing
-/// indices, up to the innermost one that it mentions. The recursion is as deep as the term.
+/// Evaluates terms lazily in one state. Inside nested binders, a subterm's value is cached in the innermost binder whose index it mentions, so loop-invariant subterms are computed only once. The recursion is as deep as the term.
 class TermInterpreter {
 public:
-  /// All binders together may run `maxRounds` iterations. `valueOf` must outlive the interpreter.
+  /// `maxIterations` limits the iterations of all binders and loops together. `valueOf` must outlive the interpreter.
   explicit TermInterpreter(llvm::function_ref<DataValue(VariableId)> valueOf, uint64_t maxRounds = UINT64_MAX)
       : valueOfVariable(valueOf), iterationsLeft(maxRounds) {}
 
@@ -35,7 +34,7 @@ private:
   struct Scope {
     Term index = nullptr;
     llvm::DenseMap<Term, Rational> known{};
-    DataValue array = {}; ///< The value of an index that is an array.
+    DataValue array = {}; ///< The current value of `index`, if it is a loop-carried array.
     llvm::DenseMap<Term, std::vector<DataValue>> results = decltype(results)(); ///< The results of each loop.
   };
 
@@ -48,7 +47,7 @@ private:
 
   llvm::function_ref<DataValue(VariableId)> valueOfVariable;
   std::vector<Scope> scopes{Scope()};
-  std::unordered_map<Term, DataValue> arrays; ///< The values of the arrays that need no interpreter.
+  std::unordered_map<Term, DataValue> arrays; ///< Caches the array terms that evaluate() can compute directly (see needsInterpreter()).
   uint64_t iterationsLeft;
   bool gaveUp = false;
 };

@@ -21,7 +21,7 @@ namespace tenon {
 /// Successors of one or more states, in the order they were generated.
 class SuccessorBuffer {
 public:
-  /// Marks the action of a move to ERROR; its vector is meaningless.
+  /// A bit that is set in the action of a transition to ERROR. The state vector of such a successor is meaningless.
   static constexpr uint32_t ErrorFlag = uint32_t(1) << 31;
 
   explicit SuccessorBuffer(unsigned words) : words(words) {}
@@ -32,7 +32,7 @@ public:
   Action action(size_t i) const { return actions[i] & ~ErrorFlag; }
   bool isError(size_t i) const { return actions[i] & ErrorFlag; }
 
-  /// Makes room for `more` successors; the next append()s up to that many do not check.
+  /// Makes room for `more` successors. append() does not check the capacity, so call this first.
   void reserve(size_t more) {
     if (count + more > actions.size()) {
       actions.resize((count + more) * 2);
@@ -47,7 +47,7 @@ public:
   void dropLast() { --count; }
   /// Keeps only the first `n` successors.
   void truncate(size_t n) { count = n; }
-  /// Puts successor `from` in the place of `to`, which comes before it.
+  /// Overwrites the successor at index `to` with the one at the higher index `from`.
   void move(size_t to, size_t from) {
     actions[to] = actions[from];
     std::copy_n(vectors.data() + from * words, words, vectors.data() + to * words);
@@ -55,7 +55,7 @@ public:
   void setAction(size_t i, Action action) { actions[i] = action; }
   void markError(size_t i) { actions[i] |= ErrorFlag; }
 
-  Work reductionWork = 0; ///< The work done by reductions. They add to it, and the search collects and resets it.
+  Work reductionWork = 0; ///< The work units that reductions have spent on these successors. The search collects and resets this.
 
 private:
   unsigned words;
@@ -64,19 +64,19 @@ private:
   std::vector<uint32_t> actions;
 };
 
-/// A system whose states are vectors of 64-bit words. The vector of the initial state is zero. Threads share it.
+/// An implicit transition system whose states are vectors of 64-bit words. The initial state is the zero vector. Several threads may share one object.
 class NextState {
 public:
   /// Computes successors. Each thread has its own, aligned so that no two share a cache line.
   class alignas(64) Generator {
   public:
     virtual ~Generator() = default;
-    /// Appends the successors of a state, by ascending actions. They depend on nothing but the state.
+    /// Appends the successors of a state to `out`, sorted by action. They must depend only on the state.
     virtual void expand(const uint64_t *state, SuccessorBuffer &out) = 0;
   };
 
   virtual ~NextState() = default;
-  /// Returns a vector in which the highest bit of each field is set. State stores split vectors only between fields.
+  /// Returns a bit mask over the state vector, in which the highest bit of each packed field is set. State stores split vectors only between fields.
   virtual llvm::ArrayRef<uint64_t> endsOfFields() const = 0;
   virtual std::unique_ptr<Generator> generator() const = 0;
   /// Returns true if this state is not a deadlock even if it has no successors.
@@ -85,14 +85,13 @@ public:
   virtual Work workOfState() const = 0;
 };
 
-/// A run from the initial state. Action i is taken in state i. After the last action comes a state, or else ERROR.
+/// A run from the initial state, in which `actions[i]` is taken in `states[i]`. If no state follows the last action, the run ends in ERROR.
 struct StatePath {
   std::vector<std::vector<uint64_t>> states;
   std::vector<Action> actions;
 };
 
-/// A resumable searchSafety() for a NextState. It stops at the first wanted fault, and ignores
-/// SafetyOptions::maxStates. The system and the budget must outlive it.
+/// A resumable searchSafety() for a NextState. It stops at the first ERROR or deadlock that the options ask for, and ignores SafetyOptions::maxStates. The system and the budget must outlive it.
 class StateSearch {
 public:
   enum class Status { Paused, Found, Exhausted, OutOfBudget };
@@ -100,12 +99,11 @@ public:
   StateSearch(const NextState &system, const SafetyOptions &options, const Budget &budget);
   ~StateSearch();
 
-  /// Continues the search for about this many transitions. Do not call it again after a result other than Paused. With
-  /// one job and a limit, it reports its work to the budget at each pause, and otherwise before each level.
+  /// Continues the search for about this many transitions. Do not call it again after a result other than Paused. A single-threaded search with a finite `transitions` charges its work to the budget when it pauses. Any other search charges it before each breadth-first level.
   Status advance(uint64_t transitions);
   /// Returns the counts so far. During a pause, they depend on thread timing.
   SearchStatistics statistics() const;
-  /// These two also report the kind of fault that the search is not looking for.
+  /// Return whether the search has met ERROR or a deadlock, even if it was not asked to look for that kind of fault.
   bool hasSeenError() const;
   bool hasSeenDeadlock() const;
   /// Returns the shortest run to the fault, with ties broken by the least actions, or nullopt if the budget runs out.

@@ -1,9 +1,6 @@
-//===- tenon/Core/Search/RunSearch.h - On-the-fly search for accepting runs -===//
+//===- tenon/Core/Search/RunSearch.h - Search for accepting runs ----------===//
 //
-// A depth-first search of the product of a system and an automaton, both built on the fly. A *duty* is an acceptance
-// condition: an until of a formula, or a thread that is able to move. Each step leaves some duties pending. A strongly
-// connected set has a fair and accepting run if no duty is pending at all of its steps (Couvreur, "On-the-Fly
-// Verification of Linear Temporal Logic", 1999).
+// A depth-first search of the product of a system and an automaton, both built on the fly. A *duty* is a generalized Büchi acceptance condition: an until formula that must be fulfilled, or an enabled thread that must move. Each step leaves some duties pending. An SCC has a fair and accepting run if no duty is pending on all of its steps (Couvreur, "On-the-Fly Verification of Linear Temporal Logic", 1999).
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,17 +12,16 @@
 
 namespace tenon {
 
-/// A set of up to 64 duties. The search tries those with higher bits first.
+/// A bit set of up to 64 acceptance conditions (duties), such as until formulas and fairness for threads. The search tries to fulfill those with higher bits first.
 using Duties = uint64_t;
 
-/// Interprets the steps and states of a system for the automaton, and gives the automaton's moves. The search caches
-/// each answer, and asks only while no other thread runs. A nullopt answer ends the search with Budget::Limit::States.
+/// The automaton that searchRun() composes with a system. It maps the system's actions to letters and its states to valuations, and gives its own moves for them. The search caches each answer, and calls it only while no other thread runs. A nullopt answer ends the search with Budget::Limit::States.
 class RunAutomaton {
 public:
   struct StepKind {
-    uint32_t letter = 0; ///< The automaton cannot tell steps with the same letter apart.
-    Duties due = 0; ///< Where this step is enabled, these duties stay pending on every step that does not serve them.
-    Duties served = 0; ///< The duties that this step serves.
+    uint32_t letter = 0; ///< The automaton's input letter for steps with this action.
+    Duties due = 0; ///< The fairness conditions that arise where this step is enabled. Any step from there that does not fulfill them leaves them pending.
+    Duties served = 0; ///< The fairness conditions that taking this step fulfills.
   };
   struct Move {
     uint32_t target;
@@ -41,14 +37,14 @@ public:
 };
 
 struct RunSearchOptions {
-  bool mayRest = false;          ///< If set, a run may stay forever where no duty is due, with steps of letter 0.
-  bool skipsSingleStart = false; ///< If set, the automaton skips the step from the zero vector if there is only one.
+  bool mayRest = false; ///< If set, a run may stutter forever, with letter 0, in a state where fairness requires no step.
+  bool skipsSingleStart = false; ///< If the all-zero start vector has only one successor, start the automaton there instead.
   unsigned jobs = 1;             ///< The number of threads, which does not affect the result.
 };
 
 struct RunSearch {
   bool isFound = false;
-  /// If a run was found, the subgraph of the zero vector and the run's states.
+  /// If a run was found, the subgraph with its states and the all-zero start vector.
   StateGraph part;
   bool reachesError = false;
   bool exploredAllStates = false; ///< True if the automaton has let the search expand every state of the system.
@@ -56,9 +52,7 @@ struct RunSearch {
   SearchStatistics statistics; ///< Counts pairs of a system state and an automaton state.
 };
 
-/// Looks for a run on which no duty stays pending forever, and stops at the first. The time is linear in the
-/// transitions of the visited pairs. It stores the states, 4 bytes for each pair, and its stacks. While memory is
-/// plentiful, all jobs also precompute transitions, at 8 bytes each.
+/// Looks for a fair and accepting run, that is, one on which no acceptance condition (duty) stays pending forever. Stops at the first. The time is linear in the transitions of the visited product states. It stores the system states, 4 bytes for each product state, and its stacks. While memory is plentiful, all threads also precompute transitions, at 8 bytes each.
 RunSearch searchRun(const NextState &source, RunAutomaton &judge, const RunSearchOptions &options,
                     const Budget &budget);
 

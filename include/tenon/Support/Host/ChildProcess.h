@@ -19,7 +19,7 @@
 namespace tenon {
 
 struct ChildOptions {
-  /// The program's descriptors from 1 to this number are pipes to Tenon. With 1, it shares Tenon's standard error.
+  /// The program's file descriptors from 1 to this number are pipes to Tenon. With 1, only standard output is captured, and the program shares Tenon's standard error.
   unsigned outputs = 1;
   size_t maxDataBytes = SIZE_MAX; ///< The memory limit for each process of the program, as with `ulimit -d`.
   /// If Tenon ends first, the program gets this long to end by itself, and as long again after SIGTERM.

@@ -40,12 +40,11 @@ size_t containerMemory(const std::string &root = "");
 /// The reason why a request for more memory or threads was refused.
 enum class Shortage { Unknown, Budget, States, Container, Allocation, Threads };
 
-/// Records the latest refusal. Workers (Worker.h) that are started after the first call share the record with their
-/// parent.
+/// Records why the latest request for memory or threads was refused. Worker processes (Worker.h) that are started after the first call share the record with their parent.
 void recordShortage(Shortage shortage);
 Shortage lastShortage();
 
-/// Returns a user-visible sentence about a refusal by the system.
+/// Returns a sentence for the user that says which limit of the system has refused memory or threads.
 std::string describeShortage(Shortage shortage);
 
 /// The process's memory use in bytes, as the system's limits count it. A value that cannot be read is 0.

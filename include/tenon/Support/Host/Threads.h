@@ -28,8 +28,7 @@ bool startWithLargeStack(const std::function<void()> &work);
 /// Like startWithLargeStack(), but the thread is joinable. Returns null if the system cannot create it.
 Thread threadWithLargeStack(const std::function<void()> &work);
 
-/// Runs `work`, and returns false if it throws. The solvers and the standard library throw when the system refuses
-/// memory or a thread. Only a host that must not end the process catches the exception.
+/// Runs `work`, and returns false if it throws. The solvers and the standard library throw when the system refuses memory or a thread. The exception is caught only in builds that must not end the process, such as the shared library.
 bool runCatchingExceptions(llvm::function_ref<void()> work);
 
 /// A watchdog thread that interrupts a solver when the budget runs out. Solvers have no callback for polling, and
@@ -38,7 +37,7 @@ class BudgetWatchdog {
 public:
   /// `interrupt` is called in another thread, several times if need be.
   BudgetWatchdog(const std::function<void()> &interrupt, const Budget &budget);
-  /// Returns false on a host without threads, where the work must poll the budget itself.
+  /// Returns false in a build without threads, where the solver's caller must poll the budget itself.
   bool isActive() const { return thread != nullptr; }
   /// Stops watching, and returns the limit that caused an interrupt, if any.
   Budget::Limit stop() {

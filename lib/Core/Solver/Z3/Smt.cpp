@@ -182,7 +182,6 @@ SmtAnswer SmtSolver::Engine::check(const z3::expr_vector &assumed, const Budget 
 
 void SmtSolver::Engine::countWork(const Budget &budget) {
   constexpr Work WorkOfCheck = 100'000;
-  // The simplex method counts each entry of a row that it changes, which is far cheaper than other steps.
   constexpr Work WorkOfLinearEffort = 160;
   Work unit = theory == SmtTheory::Linear ? WorkOfLinearEffort : WorkOfSmtEffort;
   z3::stats counts = solver.statistics();

@@ -39,8 +39,7 @@ static thread_local std::jmp_buf *wayBack = nullptr;
 
 namespace {
 
-/// Redirects Z3's calls of exit() and abort() to the two functions above, for the lifetime of this object. It has no
-/// effect where the system does not allow that.
+/// Redirects Z3's calls of exit() and abort() to exitOfZ3() and abortOfZ3(), for the lifetime of this object. It has no effect where the system does not allow that.
 class RedirectedExits {
 public:
   RedirectedExits() {
@@ -68,8 +67,7 @@ private:
 
 } // namespace
 
-/// Redirects the exits of a loaded object if it is Z3, and returns true in that case. Z3 is recognized by the address
-/// of its version string.
+/// If the loaded shared object is Z3, redirects its calls of exit() and abort(), and returns true. Z3 is recognized by the address of its version string.
 bool RedirectedExits::visit(const dl_phdr_info &object) {
   auto version = reinterpret_cast<uintptr_t>(Z3_get_full_version());
   const ElfW(Dyn) *tags = nullptr;

@@ -12,9 +12,9 @@
 
 namespace {
 
-/// The size classes match the blocks of glibc's malloc (24, 40, 56 bytes and so on), so they waste no space.
 constexpr size_t SizeClasses = 32, BytesPerClass = 128 * 1024;
 
+/// Returns the size class of an allocation. The classes match the blocks of glibc's malloc (24, 40, 56 bytes and so on), so they waste no space.
 constexpr size_t sizeClassOf(size_t bytes) {
   return bytes / 16 + size_t(bytes % 16 > 8);
 }

@@ -89,7 +89,7 @@ void installFailureHandlers() {
 
 [[noreturn]] static void runOutOfMemory() {
   recordShortage(Shortage::Allocation);
-  if (getpid() != supervised.process) // A worker just exits, since its parent may get the answer from another one.
+  if (getpid() != supervised.process) // A worker process just exits, since its parent may get the answer from another worker.
     _exit(static_cast<int>(ExitCode::Undecided));
   if (thread_local bool isReporting = false; std::exchange(isReporting, true)) {
     bool hasFailed = supervised.hasFailedGoal && supervised.hasFailedGoal();
