@@ -17,10 +17,10 @@ namespace tenon::seq::threads {
 
 namespace {
 
-/// Sorted addresses of one function.
+/// A set of instructions of one function, as sorted addresses.
 using Region = std::vector<Address>;
 
-/// An assignment that moves its variable by a constant, or divides it by one.
+/// An assignment that adds a constant to its variable or divides it by a constant, such as `i += 2` or `n /= 10`.
 struct Change {
   Address at = 0;
   int64_t stride = 0; ///< The amount added. A division counts as -1, since it lowers a positive number by at least 1.
@@ -29,7 +29,7 @@ struct Change {
   /// True for a signed division, which lowers only positive numbers and raises negative ones.
   bool needsPositive = false;
   bool isOnly = false;      ///< True if nothing else in the cycle writes the variable.
-  Address onlyGuard = None; ///< If set, the only branch that counts as a guard. It tests for a single value.
+  Address onlyGuard = None; ///< If set, the only branch that counts as a guard of the update. That branch is a test like `i != n`.
 };
 
 class LoopRanker {
@@ -38,7 +38,7 @@ public:
       : result{BitVector(code.instructions.size()), BitVector(code.instructions.size())}, code(code), program(program),
         checksOverflow(checksOverflow) {}
 
-  /// Classifies the cycles among these instructions.
+  /// Finds the cycles within `region`, and adds to `result` the loops for which no ranking function is found.
   void rank(const Region &region);
 
   UnboundedLoops result;
@@ -161,14 +161,14 @@ static Op negated(Op comparison) {
                                           : Op::Equal;
 }
 
-/// Returns true if this outcome of a branch shows that the change cannot move its variable past a limit.
+/// Returns true if this outcome of a branch shows that the update cannot move its variable past a limit, as `i < n` does for `i++`.
 bool LoopRanker::leavesRoom(Address branch, bool outcome, const Change &change, const Region &cycle) const {
   const Instruction &write = code.instructions[change.at], &test = sourceOf(code, code.instructions[branch], 0);
   if (test.code != Code::Compute || test.op < Op::Less || test.op > Op::NotEqual || test.operandType.isFloat)
     return false;
   auto readsVariable = [&](size_t side) {
     const Instruction &read = withoutConversions(sourceOf(code, test, side), write.type.width);
-    // After `n--`, a test of the old value shows that this very change has not wrapped around.
+    // In `while (n--)`, the test reads the old value of `n`, and still shows that this decrement has not wrapped around.
     auto overwrites = [&](const Instruction &now) { return now.to == write.to && !(change.isOnly && &now == &write); };
     return read.code == Code::Read && read.from.front() == write.to &&
            std::none_of(&read, &code.instructions[branch], overwrites);
@@ -210,8 +210,7 @@ bool LoopRanker::leavesRoom(Address branch, bool outcome, const Change &change, 
   return isStrict && std::abs(change.stride) == 1 && compared.code == Code::Read && !isWidened;
 }
 
-/// Returns true if every path from a write of the variable to this change passes a branch that satisfies leavesRoom().
-/// Then only the first change can wrap around.
+/// Returns true if every path from a write of the variable to this update passes a branch that satisfies branchBoundsUpdate(). Then the update can wrap around only the first time that it runs.
 bool LoopRanker::isGuarded(const Change &change, ArrayRef<Address> writes, const Region &cycle) const {
   SmallVector<Address> open;
   for (Address write : writes)

@@ -57,8 +57,7 @@ bool IgnoredNumbers::grow(Origin origin, const Interval &values) {
   return true;
 }
 
-/// Propagates changed intervals to their users until a fixpoint is reached. An interval that keeps growing, such as
-/// that of a running sum, is widened to its whole type.
+/// Propagates changed intervals to the instructions that use them, until a fixpoint is reached. An interval that keeps growing, such as that of a running sum, is widened to its whole type.
 void IgnoredNumbers::propagate(ArrayRef<Origin> changed) {
   constexpr unsigned MostGrowths = 4;
   SmallDenseMap<Origin, unsigned> growths;

@@ -15,7 +15,7 @@
 
 namespace tenon::seq::threads {
 
-/// The source of ignored numbers: an instruction for its results, or a start routine for its arguments.
+/// Identifies where an ignored (abstracted) number comes from: the instruction that computes it, or the start routine that gets it as a thread's argument.
 using Origin = uint32_t;
 
 class IgnoredNumbers {
@@ -33,24 +33,22 @@ public:
 
   /// Records that an origin without operands yields these values, of this type.
   void noteValues(Origin origin, ScalarType type, const Interval &values);
-  /// Record that an operand of the Compute instruction `at` has these values, or comes from the origin `source`.
+  /// These record that an operand of the Compute instruction `at` has these values, or comes from the origin `source`.
   void noteOperand(Origin at, size_t position, const Interval &values);
   void noteOperand(Origin at, size_t position, Origin source);
 
   /// Returns true if all values that an origin can ever yield also fit this type.
   bool fits(Origin origin, ScalarType type) const;
-  /// Returns the truth value that all of an origin's values so far have, if any. If that changes later, the origin is
-  /// kept.
+  /// Returns the truth value that all of an origin's values so far have, if there is one. If a later value contradicts that answer, the origin is made concrete.
   std::optional<bool> assumeTruthValue(Origin origin);
   /// Records that an assertion requires the origin's values to be true.
   void noteAsserted(Origin origin);
 
   /// Returns true if an operator or an assertion may fail on ignored numbers.
   bool hasPossibleFaults() const { return !possiblyFaulty.empty(); }
-  /// Makes the origins that may fail concrete, now and in the future.
+  /// Keeps concrete numbers for each instruction that may fail on ignored numbers, including those that are found later.
   void refinePossibleFaults();
-  /// Clears the possible faults, since they may stem from origins that are concrete by now. The restarted search finds
-  /// the remaining ones again, together with all intervals.
+  /// Forgets which instructions may fail, since the ignored numbers that suggested a failure may be concrete by now. The restarted search recomputes all intervals, and finds the remaining faults again.
   void clearPossibleFaults();
 
 private:

@@ -11,9 +11,7 @@ using namespace llvm;
 namespace tenon::seq::threads {
 
 static constexpr Work WorkOfInstruction = 15, WorkOfStep = 300, WorkOfThread = 100;
-/// The work charged per thread each time the threads of a state are sorted or compared.
 static constexpr Work WorkOfSorting = 250;
-/// After this much work, the search adds random walks, and stops postponing spurious steps.
 static constexpr Work ShortSearch = 300 * WorkPerMillisecond;
 
 InterleavingSearch::InterleavingSearch(StepMachine &machine, const SourceMgr &sources, const Budget &budget)
@@ -82,8 +80,7 @@ void InterleavingSearch::noteRaces(ArrayRef<NextSteps::Race> found, function_ref
   }
 }
 
-/// Computes the steps of a state, and records its violations. Returns false if the search must restart because earlier
-/// steps were too long or too abstract.
+/// Computes the steps of a state, and records its violations. Returns false if the search must restart, because earlier steps ran past an access that is now known to race, or were too abstract.
 bool InterleavingSearch::examine(Word state, ThreadId first, function_ref<std::vector<ScheduledStep>()> path) {
   ++examinedStates;
   if (machine.isSymmetric) {
@@ -120,7 +117,7 @@ bool InterleavingSearch::examine(Word state, ThreadId first, function_ref<std::v
     needsRestart = true;
     return false;
   }
-  // A sleeping thread may fail where the awake thread that it subsumes would not, so restart without subsumption.
+  // With sleeper subsumption, a sleeping thread represents an awake one too, but may fail where the awake one would not. So restart without the subsumption.
   if (fault && machine.stopPreferringSleepers()) {
     needsRestart = true;
     return false;
@@ -163,9 +160,7 @@ ArrayRef<Step> InterleavingSearch::faultFreeSteps(Word state, ThreadId thread, s
 /// Visits the successor states of a step. With symmetry reduction, the thread keeps running while its steps form a
 /// stubborn set by themselves, and the intermediate states are not stored.
 ///
-/// `mayWait` means that the thread has decremented a semaphore. If it then only takes a lock, it can instead wait until
-/// it can do both (Lipton, "Reduction: a method of proving properties of parallel programs", 1975). This requires the
-/// previous state to be fully expanded.
+/// `mayWait` means that the step has decremented a semaphore, from a fully expanded state. If the thread's next step only takes a lock, the two steps are merged into one that waits for both (Lipton, "Reduction: a method of proving properties of parallel programs", 1975).
 void InterleavingSearch::follow(const Step &step, size_t position, bool mayWait, size_t length, MergedSteps trail,
                                 function_ref<void(Word, MergedSteps)> visit) {
   trail.hasEffect |= step.hasEffect;
@@ -202,8 +197,7 @@ uint32_t InterleavingSearch::add(uint32_t parent, const Step &step, Step::Repeat
   uint32_t depth = nodes[parent].depth + 1;
   nodes.push_back({entry->first, parent, depth, entry->second, {step.thread, step.variant}});
   statistics.depth = std::max<uint64_t>(statistics.depth, depth);
-  // Charge a long run extra delays, so that an infinite run cannot starve the others. The first run may go further,
-  // since the stubborn sets learn the most from it.
+  // Lower the priority of a long run by extra delays, so that an infinite run cannot starve the others. The first run may go further, since the stubborn sets learn the most from it.
   constexpr uint32_t LongRun = 256, StatesOfReport = 4096;
   delays += depth >= LongRun && isPowerOf2_32(depth) && !(isInFirstRun && meter.spent() < ShortSearch / 3);
   frontier.resize(std::max(frontier.size(), delays + 1));
@@ -238,7 +232,7 @@ std::vector<ScheduledStep> InterleavingSearch::pathTo(uint32_t node) const {
   return turns;
 }
 
-/// Returns true if the search has since found the same state with more sleepers, so this node need not be expanded.
+/// Returns true if this node need not be expanded, because the search has since found a state that differs from it only in that more threads sleep on condition variables.
 bool InterleavingSearch::isSubsumedBySleepers(uint32_t node) {
   if (uint32_t other = subsumption.subsumerOf(node); other != None) {
     nodes[node].provisoTarget = provisoTargetOf(other);
@@ -263,8 +257,7 @@ size_t InterleavingSearch::takeSteps(uint32_t node, const StubbornSets::Stubborn
       machine.twins = twinsAhead = twins;
       follow(step, position, mayWait, 0, {}, [&](Word state, MergedSteps trail) {
         size_t delays = passedOver + (taken++ > 0) + step.isSpurious;
-        // When preferring sleepers, count only steps with effects as delays. A state is then expanded after those that
-        // differ from it only by having more sleepers.
+        // With sleeper subsumption, order the frontier only by the number of steps with visible effects. A state is then expanded after the states that subsume it, in which more threads sleep.
         uint32_t next = add(node, step, trail.repeats, state,
                             machine.prefersSleepers() && !isInFirstRun ? trail.hasEffect : delays);
         if (stubborn.key == position && !step.isSpurious && nodes[node].provisoTarget == node)
@@ -294,10 +287,7 @@ void InterleavingSearch::expand(uint32_t node) {
   needsRestart = machine.hasRefined;
 }
 
-/// Performs one random walk, which runs the thread with the highest priority. Half of the walks occasionally lower that
-/// priority (Burckhardt, Kothari, Musuvathi and Nagarakatte, "A randomized scheduler with probabilistic guarantees of
-/// finding bugs", 2010), and the others redraw all priorities instead. With `seeksEnd`, the walk may be long, unless it
-/// mostly revisits its own states.
+/// Performs one random walk, which always runs the thread with the highest priority. Half of the walks occasionally lower that thread's priority (Burckhardt, Kothari, Musuvathi and Nagarakatte, "A randomized scheduler with probabilistic guarantees of finding bugs", 2010), and the others redraw all priorities instead. With `seeksEnd`, the walk may be long, unless it mostly revisits its own states.
 void InterleavingSearch::walk(bool seeksEnd) {
   Work began = meter.spent();
   uint64_t length = uint64_t(64) << std::countr_zero(random() | 1U << 12) * 2, stay = uint64_t(1) << random() % 10;
@@ -329,14 +319,13 @@ void InterleavingSearch::walk(bool seeksEnd) {
     if (!keepsPriorities)
       priorities.clear();
   }
-  // A walk that has not terminated may have entered a trap, so look for stuck threads from there.
+  // A walk that has not terminated may be in a cycle that it cannot leave, so look for stuck threads from its last state.
   if (path.size() >= length && wantsStuck && !stuck && !deadlock && !needsRestart && hasExactGraph())
     findStuckAfter(state, std::move(path), /*most=*/length);
   workOfWalks += meter.spent() - began;
 }
 
-/// Trains the stubborn sets with random walks until these teach nothing new. This saves restarts, because a
-/// breadth-first proof would reach the end of the program only when it is nearly done.
+/// Runs random walks until the stubborn sets learn no new accesses from them. This saves restarts, because a breadth-first search sees the accesses at the end of the program only when it is nearly done.
 void InterleavingSearch::learnByWalks() {
   constexpr size_t IdleWalks = 8;
   for (size_t idle = 0; idle < IdleWalks && !needsRestart && meter.limit() == Budget::Limit::None;) {
@@ -364,7 +353,7 @@ void InterleavingSearch::advance(Work work) {
       restartAt = std::max(restartAt, Growth * nodes.size());
       if (learnsByWalks)
         learnByWalks();
-      // Forget the kinds of the sleepers, which may have differed only in runs that the reduced search omits.
+      // Forget whether the threads that sleep on each condition variable were identical. They may have differed only in runs that the reduced search omits.
       machine.forgetKinds();
       if (!needsRestart)
         restart();

@@ -3,7 +3,7 @@
 // States are explored in order of their *delays*: how often the scheduler has deviated from running one thread after
 // the other (Emmi, Qadeer and Rakamaric, "Delay-bounded scheduling", 2011). So the search reaches the end of a program
 // at once, and a counterexample has few context switches. A long search spends some of its work on random walks. A
-// proof that prefers sleepers (StepSleepers.cpp) goes breadth first after its first run.
+// search with sleeper subsumption (StepSleepers.cpp) goes breadth first after its first run.
 //
 //===----------------------------------------------------------------------===//
 
@@ -28,9 +28,9 @@ public:
   virtual ~SearchWatcher() = default;
   /// Called for each examined state, with the races that the user has not marked as intended.
   virtual void onStateExamined(Word state, NextSteps &nextSteps, llvm::ArrayRef<NextSteps::Race> races) = 0;
-  /// Called when threads can never make progress. Those that wait have a step in `nextSteps`.
+  /// Called for a trap: a set of states that no run leaves or ends in. Each blocked thread has a step in `nextSteps`.
   virtual void onTrapFound(Word state, const NextSteps &nextSteps, const Trap &trap) = 0;
-  /// Called when the program can end in this state, but would enter this trap if it did not.
+  /// Called when the program can exit in `state`, but would never leave the states of `trap` if it did not exit.
   virtual void abandoned(Word state, const NextSteps &nextSteps, const Trap &trap) = 0;
 };
 
@@ -40,35 +40,35 @@ public:
 
   /// Continues the search for about this much work, or until it is over.
   void advance(Work work);
-  /// Returns true if the search has ended, or has violated all wanted goals. An inexact search ends at a Gap.
+  /// Returns true if the search has ended, or has found violations of all wanted goals. An abstract search also ends once it has to skip some runs (a Gap).
   bool isOver() const;
 
   /// Restarts a complete search, after its machine was told to keep more numbers concrete.
   void reopen();
   /// Returns true if the search is complete, and would have found any stuck thread.
   bool decidesStuck() const { return isComplete && hasExactGraph() && !machine.gap; }
-  /// Returns true if the search is complete, and shows that the program has no trap although its graph is not exact.
+  /// Returns true if the search is complete and proves that no thread gets stuck, even though its graph over-approximates the program.
   bool excludesTraps() const;
   /// Returns the number of states examined since the machine was last refined.
   uint64_t examinedStateCount() const { return examinedStates; }
-  /// Returns the fraction of those states that had identical live threads.
+  /// Returns the fraction of the examined states that had identical live threads.
   double twinStateFraction() const { return double(statesWithTwins) / double(std::max<uint64_t>(examinedStates, 1)); }
 
   bool wantsFault = true, wantsRace = true, wantsDeadlock = true, wantsStuck = false;
   /// True if unreduced random walks train the stubborn sets before the search restarts.
   bool learnsByWalks;
-  /// The violations found. They include runs only if the machine is exact.
+  /// The violations found. They include counterexample runs only if the machine has Precision::Exact.
   std::optional<Finding> fault, race, deadlock;
   /// A stuck thread. The search looks for one periodically and at completion, unless there is a deadlock.
   std::optional<Finding> stuck;
-  /// A loop that may be a hang or a server loop (Trap::busyLoop). Set only by a complete search.
+  /// The back jump of a loop that a thread never leaves, and that may be either a hang or an intended server loop. Set only by a complete search.
   std::optional<Address> busyLoop;
   bool hasNoRun = false; ///< True if a complete search found that all runs end at a false assumption.
   RaceList races;
   bool isCutOff = false;       ///< True if some run stops at a fault.
   bool mayEnd = false;         ///< True if some run ends the program.
-  bool hasEndlessRuns = false; ///< True if all runs from some state are infinite. Computed together with `stuck`.
-  bool isComplete = false;     ///< True if all runs have been explored, except for the machine's Gap.
+  bool hasEndlessRuns = false; ///< True if all runs from some state are infinite. Computed together with `stuckThread`.
+  bool isComplete = false; ///< True if all runs have been explored, except for any that the machine had to skip (StepMachine::gap).
   Budget::Limit limit = Budget::Limit::None; ///< The budget limit that ended the search.
   SearchStatistics statistics;
   SearchWatcher *watcher = nullptr;
@@ -77,8 +77,7 @@ private:
   struct Node {
     Word state;
     uint32_t parent, depth;
-    /// For the cycle proviso: a node that stubborn steps lead to from here. It is this node if that is unexpanded or
-    /// fully expanded.
+    /// For the cycle proviso: a node that is reachable from this one by steps of stubborn sets. An unexpanded or fully expanded node points to itself.
     uint32_t provisoTarget;
     ScheduledStep turn;
   };
@@ -121,20 +120,21 @@ private:
   StubbornSets stubbornSets;
   ThreadSorter sorter;
   SleeperSubsumption subsumption;
-  /// The threads' hashes (ThreadSorter::kindsIn). These and `twins` describe the state in `nextSteps`.
+  /// The hash of each thread (ThreadSorter::threadHashesIn) in the state of `nextSteps`.
   std::vector<uint64_t> kinds;
+  /// For each thread in the state of `nextSteps`, the number of identical threads directly before it.
   std::vector<uint32_t> twins;
-  std::vector<uint32_t> twinsAhead; ///< The `twins` that the steps since that state have not changed.
-  /// One buffer for each further step that a thread may take in one transition.
+  std::vector<uint32_t> twinsAhead; ///< A copy of `identicalThreadsBefore`, with 0 for the threads that the merged steps since have made different.
+  /// Step buffers, one for each further step of a thread that may be merged into a transition.
   std::array<std::vector<Step>, 8> stepsAhead;
   uint64_t examinedStates = 0, statesWithTwins = 0;
   TransitionGraph graph;
   std::deque<Node> nodes;
   llvm::DenseMap<Word, uint32_t, RowKey> nodeOfState;
   std::deque<std::vector<uint32_t>> frontier;    ///< The unexpanded nodes, by number of delays, from the lowest.
-  bool hasLearned = false, needsRestart = false; ///< Both are reset at each restart.
+  bool hasLearned = false, needsRestart = false;
   bool isInFirstRun = true;
-  static constexpr size_t FirstRestart = 1024; ///< The number of states at the first restart, if anything was learned.
+  static constexpr size_t FirstRestart = 1024;
   size_t restartAt = FirstRestart, mostStates = 0;
   Work workOfWalks = 0, pauseAt = 0;
   Work nextTrapCheckAt = 20 * WorkPerMillisecond;

@@ -56,7 +56,7 @@ bool Interval::include(const Interval &other) {
   return true;
 }
 
-/// Evaluates an operator at the four corners of two intervals. It must be monotonic in each operand.
+/// Returns the range of an operator's results for the four pairs of bounds of two intervals. The operator must be monotonic in each operand.
 static Interval atCorners(const Interval &a, const Interval &b,
                           function_ref<DynamicAPInt(const DynamicAPInt &, const DynamicAPInt &)> apply) {
   Interval result;

@@ -19,7 +19,7 @@ struct Interval {
   bool isEmpty() const { return low > high; }
   bool contains(const Interval &other) const { return other.isEmpty() || (low <= other.low && other.high <= high); }
   bool hasZero() const { return low <= 0 && high >= 0; }
-  /// Returns false if all its numbers are 0, true if none is, and otherwise nothing.
+  /// Returns false if the interval contains only 0, true if it excludes 0, and otherwise nothing.
   std::optional<bool> truth() const;
   /// Extends the interval to contain another, and returns true if it changed.
   bool include(const Interval &other);

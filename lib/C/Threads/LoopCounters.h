@@ -11,7 +11,7 @@ namespace tenon::seq::threads {
 struct LoopCounter {
   bytecode::Register variable;
   bytecode::Address test; ///< The comparison of the variable that decides whether the loop continues.
-  bytecode::Address step; ///< The instruction in that loop that computes the next value.
+  bytecode::Address step; ///< The instruction in the loop that increments or decrements the variable.
   int64_t stride;         ///< Either 1 or -1.
 };
 

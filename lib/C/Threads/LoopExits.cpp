@@ -28,8 +28,7 @@ LoopExits::LoopExits(const Bytecode &code, const Program &program)
       }
 }
 
-/// Returns true for a call of `exit` or a similar function with a nonzero constant, which is error handling. If the
-/// exit status is checked, this also matches the check that runs when `main` returns such a constant.
+/// Returns true for a call like `exit(1)`, with a nonzero constant status, which counts as error handling. If the exit status is checked, this also matches the check that runs when `main` returns such a constant.
 bool LoopExits::endsWithFailure(const Instruction &now) const {
   if (now.code != Code::Call || !program.functions[now.constant].isLibrary)
     return false;
@@ -70,9 +69,7 @@ bool LoopExits::mayExitInCallee(const Instruction &now) const {
   }
 }
 
-/// Returns the write of a constant to a cleanup variable that is in effect after the instruction at `at`, given that
-/// `note` was before. Clang routes all exits of a block through shared cleanup code, and uses such an unnamed variable
-/// to select where to continue.
+/// Clang routes all exits of a block through shared cleanup code, and stores a constant in an unnamed variable to select where to continue. Returns the address of the store that is in effect after the instruction `at`, or None. `lastWrite` is the store that was in effect before.
 Address LoopExits::cleanupWriteAfter(Address at, Address note) const {
   const Instruction &now = code.instructions[at];
   if (now.code == Code::Write && program.variables[now.constant].name.empty() &&
@@ -81,8 +78,7 @@ Address LoopExits::cleanupWriteAfter(Address at, Address note) const {
   return note != None && now.to == code.instructions[note].to ? None : note;
 }
 
-/// Returns the successors of an instruction, given the constant that the write at `note` stored. A branch that compares
-/// that variable with a constant has only one successor.
+/// Returns the successors of an instruction, given that a variable holds the constant that the instruction `lastWrite` stored. A branch that compares that variable with a constant has only one successor.
 SmallVector<Address, 2> LoopExits::successorsGivenWrite(Address at, Address note) const {
   const Instruction &now = code.instructions[at];
   if (now.code == Code::Catch)

@@ -13,7 +13,7 @@ namespace tenon::seq::threads {
 
 class LoopExits {
 public:
-  /// The time is linear in the instructions, times the depth of calls.
+  /// Finds the functions that can end a thread or the program. The time is linear in the instructions, times the depth of calls.
   LoopExits(const bytecode::Bytecode &code, const Program &program);
 
   enum class Exit : uint8_t {
@@ -33,7 +33,7 @@ private:
 
   const bytecode::Bytecode &code;
   const Program &program;
-  std::vector<bool> leaves; ///< For each function, true if a call may not return even though nothing fails.
+  std::vector<bool> leaves; ///< For each function, true if a call may end the thread or the program, or throw, without a failure.
   bool someCallbackExits = false;
   bool hasHandler = false; ///< True if the program catches some exception.
 };

@@ -27,7 +27,7 @@ void NextSteps::look(Word state, ThreadId first, ArrayRef<uint32_t> twins) {
   }
 }
 
-/// The end of a variable's lifetime does not count as an access, and neither does a blocked atomic section.
+/// Neither the end of a variable's lifetime nor an access in a blocked atomic section counts as one side of a race.
 SmallVector<NextSteps::Race> NextSteps::races() const {
   SmallVector<std::pair<const Step *, RacyAccess>> racy;
   SmallVector<Race> found;
@@ -45,8 +45,7 @@ SmallVector<NextSteps::Race> NextSteps::races() const {
   return found;
 }
 
-/// Returns true if one step ends an object's lifetime while the other moves or compares a pointer to it. That is not an
-/// access, but the order of the two steps is observable.
+/// Returns true if one step ends an object's lifetime while another does arithmetic on or compares a pointer to that object. This is no data race, but the order of the two steps is observable. `a` and `b` are their access modes.
 static bool seesEnd(const Place &place, unsigned a, unsigned b) {
   return place.object && place.offset == Place::Life &&
          ((a & QuietRead && b & PlainWrite) || (a & PlainWrite && b & QuietRead));
@@ -74,9 +73,7 @@ bool NextSteps::markRaces() {
 }
 
 std::vector<ThreadId> NextSteps::waitCycle() const {
-  // Build the wait-for graph, and repeatedly remove threads that wait for none of the remaining ones. A writer has one
-  // step for each reader that it waits for. A thread that sleeps on a condition variable also waits for the mutex,
-  // which its spurious step names.
+  // Build the wait-for graph, and repeatedly remove threads that wait for none of the remaining ones. A thread that waits for a write lock has one step for each reader. A thread that sleeps on a condition variable also waits for the mutex, whose holder is recorded in the step for a spurious wakeup.
   SmallVector<ThreadId, 16> holderOf(machine.places.lastThread() + 1);
   auto holderIn = [&](const Step &step) { return step.holder < holderOf.size() ? step.holder : 0; };
   for (ArrayRef<Step> own : byThread)

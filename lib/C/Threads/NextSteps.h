@@ -17,8 +17,7 @@ public:
 
   explicit NextSteps(StepMachine &machine) : machine(machine), cache(machine) {}
 
-  /// Computes the steps of all threads, starting with the thread `first`. Of identical threads (`twins`), only the
-  /// first two are run, since all others behave like the second.
+  /// Computes the steps of all threads, starting with the thread `first`. `twins` has the number of identical threads directly before each thread. Only the first two of such a group are run, since the rest behave like the second.
   void look(Word state, ThreadId first, llvm::ArrayRef<uint32_t> twins = {});
   /// Clears the cached steps. Call it whenever the machine would run some step differently.
   void forget() { cache.clear(); }
@@ -27,13 +26,12 @@ public:
   bool isMainAlone() const { return threadCount() == 1 && machine.isMainAlone(cache.state()); }
   size_t executedSteps() const { return executedStepCount; }
   size_t threadCount() const { return byThread.size(); }
-  /// Returns the steps of the thread at a position in the order of look(). There is at least one.
+  /// Returns the steps, at least one, of a thread. `position` counts the threads in the order in which compute() ran them.
   llvm::ArrayRef<Step> stepsOf(size_t position) const { return byThread[position]; }
 
-  /// Marks each place that two steps race for, and returns true if one of them is new. Without races, the time is
-  /// linear in the accesses.
+  /// Sets Place::isRacy for each memory location on which two steps race, and returns true if one was not racy before. Without races, the time is linear in the accesses.
   bool markRaces();
-  /// Returns the races that the program is to blame for. Requires that markRaces() has found no new place.
+  /// Returns the data races among the steps. Requires that markRacyPlaces() has found no new racy location.
   llvm::SmallVector<Race> races() const;
   /// Returns a cycle of threads that each wait for the next, or an empty list.
   std::vector<ThreadId> waitCycle() const;

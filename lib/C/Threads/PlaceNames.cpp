@@ -72,8 +72,7 @@ void PlaceNames::addMembers(PlaceName &name, TypeId layout, int64_t byte) const 
     name.key += std::format("+{}", byte);
 }
 
-/// Returns a key for a heap block that is stable across versions. Family IDs are not, so families are numbered in the
-/// order in which the block's thread first allocated them.
+/// Returns a name for a heap block that stays the same when the program is edited. The ID of the block's family may change, so the name numbers the families in the order in which the block's thread first allocated from them.
 std::string PlaceNames::keyOfBlock(ObjectId id) const {
   const Object &block = machine.places.object(id);
   SmallSetVector<uint32_t, 4> families;

@@ -18,11 +18,11 @@ namespace tenon::seq::threads {
 
 struct PlaceName {
   std::string topic; ///< The variable or the heap block's type, with members but without indices, as in `queue.items`.
-  std::string shown; ///< The topic with its indices.
+  std::string shown; ///< The name that reports show, with members and indices, as in `queue.items[2]`.
   std::string key;   ///< A name that also distinguishes blocks of one type, and locals of different threads.
   ScalarType type = ScalarType::wide();
   Object::Kind storage = Object::Kind::Global;
-  bool isDeclared = false; ///< True if it is the user's, and the faulty version has its variable and members.
+  bool isDeclared = false; ///< True if the user's code declares the location, and the original (unrepaired) program has its variable and members too.
 };
 
 /// Returns the names of the variables, types and members of a program.
@@ -43,7 +43,7 @@ private:
 
   StepMachine &machine;
   const llvm::StringSet<> &declared;
-  std::unordered_map<int64_t, PlaceName> known; ///< A cache, keyed by the bits of a pointer.
+  std::unordered_map<int64_t, PlaceName> known; ///< The results of nameAt(), keyed by the bits of the pointer.
 };
 
 } // namespace tenon::seq::threads

@@ -18,8 +18,7 @@ Places::Places(const Program &program, const Bytecode &code, PieceTable &pieces)
   }
 }
 
-/// Adds a place and assigns its role. An owned place gets two roles, so that StubbornSets can distinguish its owner's
-/// accesses from those of other threads.
+/// Adds a memory location and assigns its Place::symmetryClass. For a location that a thread owns, two consecutive class numbers are reserved, so that StubbornSets can distinguish the owner's accesses from those of other threads.
 PlaceId Places::add(Place place, uint32_t depth, int64_t offsetInRole) {
   auto id = static_cast<PlaceId>(all.size());
   if (!place.owner) {
@@ -36,7 +35,7 @@ PlaceId Places::add(Place place, uint32_t depth, int64_t offsetInRole) {
   return id;
 }
 
-/// Returns the owner for the places of a thread, or 0 for `main`, which symmetry reduction never permutes.
+/// Returns the Place::owner for a thread's memory: the thread itself, or 0 for `main`, which symmetry reduction never permutes.
 static ThreadId ownerAmong(ThreadId thread) {
   return thread > 1 && thread <= MostThreads ? thread : 0;
 }

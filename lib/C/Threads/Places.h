@@ -25,47 +25,46 @@ struct Object {
   Kind kind = Kind::Global;
   ThreadId thread = 0;
   VarId variable = None;
-  uint32_t family = 0; ///< The objects of one variable, or blocks of one type, which are all divided into places alike.
+  uint32_t family = 0; ///< Groups the objects of one variable, or the heap blocks of one type. All objects of a family are divided into places alike.
   uint32_t number = 0; ///< The call depth of a local, or the index of a block within its family and thread.
   TypeId layout = None;
   int64_t alignment = 1;          ///< The alignment of a heap block.
-  bool isAddressCompared = false; ///< True if its address has been compared with that of another object.
+  bool isAddressCompared = false; ///< True if the object's address has been compared with that of another object.
   bool hasEscapedThread =
-      false; ///< With symmetry reduction, true if a pointer to it has left the registers of one thread.
+      false; ///< With symmetry reduction, true if a pointer to the object has left the registers of one thread.
   std::vector<PlaceId> places = {};
-  /// The place that tracks a non-global object's lifetime: each access reads it, and its destruction writes it. It
-  /// holds a Shape while a stack or heap object is live.
+  /// The pseudo-location that tracks a non-global object's lifetime: each access to the object reads it, and the object's destruction writes it. It holds an ObjectHeader while a stack or heap object is live.
   PlaceId life = None;
 };
 
 /// The size of a live object, and what its bytes hold until they are written.
 struct Shape {
   int64_t bytes = 0, byte = NoByte;
-  int64_t allocationForm = 0; ///< The allocation form of a heap block (see ObjectFacts).
+  int64_t allocationForm = 0; ///< How a heap block was allocated: by `malloc`, `new` or `new[]` (see AllocationForm).
 
   static Shape of(Value value) { return {value.bits >> 12, value.bits & 0x1ff, value.bits >> 9 & 7}; }
   Value value() const { return {bytes << 12 | allocationForm << 9 | byte}; }
 };
 
-/// The places that the machine keeps for each thread.
+/// The bookkeeping variables that a state has for each thread.
 enum class ThreadPlace : uint8_t {
   Frames,     ///< The thread's calls and registers. Unset from its end until it is joined.
-  Rest,       ///< A pointer to the object that the thread sleeps on, or else a seq::Rest.
-  SleepMutex, ///< The mutex that the thread sleeps with.
-  Inside,     ///< The object it slept on, until it leaves that wait. Only if the machine tracks waiters.
-  Locks,      ///< The number of locks it holds, if an observer needs that.
-  // The remaining places exist only with symmetry reduction.
-  Routine, ///< Its start routine, plus 1.
+  Rest, ///< A pointer to the object that the thread sleeps on, such as a condition variable, or else how the thread was woken (a seq::Rest).
+  SleepMutex, ///< The mutex that the thread has released in order to sleep on a condition variable.
+  Inside, ///< The object that the thread slept on, until the thread returns from that wait. Set only with StepMachine::tracksWaiters.
+  Locks, ///< The number of locks that the thread holds. Counted only with StepMachine::onLockRisk.
+  // The remaining variables exist only with symmetry reduction.
+  Routine, ///< The ID of the thread's start routine, plus 1.
   HasEnded,
   IsDetached,
-  Unjoined, ///< A bit for each start routine of whose threads it has joined some, but not all.
+  Unjoined, ///< A bit mask of the start routines for which this thread has joined some of their threads, but not all.
 };
 constexpr size_t PlacesPerThread = static_cast<size_t>(ThreadPlace::Unjoined) + 1;
 
-/// The places that the machine keeps once for all threads. The first two only make steps depend on each other.
+/// The bookkeeping variables that all threads share. `Threads` and `Heap` hold no value, and only make the steps that access them dependent.
 enum class Shared : uint8_t { Threads, Heap, AddressOrder, Clock, ThreadArguments, SharedIterations };
 
-/// One of the pointers that the symmetric threads of a routine are started with.
+/// A pointer that some thread with this start routine got as its argument. Symmetry reduction abstracts from which thread got it.
 struct AbstractedArgument {
   FunctionId routine = None;
   Word pointer = 0;
@@ -75,18 +74,17 @@ struct AbstractedArgument {
 struct Place {
   static constexpr int64_t Life = -1, FirstFree = -2;
   ObjectId object = 0; ///< The object, or 0 for the machine's own bookkeeping.
-  /// The byte offset, or Life, or FirstFree: a place in a family's first block that holds the lowest unused block
-  /// number.
+  /// The byte offset in the object, or one of two special values. LifetimeOffset marks Object::lifetimePlace. FreeBlockOffset marks the place, in a family's first heap block, that holds the lowest unused block number.
   int64_t offset = 0;
   unsigned size = 0;
-  bool isRacy = false;              ///< True if two threads have raced for it, so that each access ends a step.
+  bool isRacy = false; ///< True if two threads have raced on this location, so that each access to it ends a step.
   bool isHidden = false;            ///< True for a part of a lock or similar object, or a library variable.
-  bool isUsedByOthers = false;      ///< True if a thread other than its owner has used it.
-  bool countsSleepers = false;      ///< True if a proof that prefers sleepers has seen one at this condition variable.
-  ThreadId owner = 0;               ///< The thread that it belongs to, and moves with when threads are permuted.
-  uint32_t role = 0;                ///< Corresponding places of different owners have the same role.
-  Value initial = {};               ///< Its initial value, in a global or thread-local variable.
-  AbstractedArgument argument = {}; ///< The first thread argument through which it was read.
+  bool isUsedByOthers = false; ///< True if a thread other than the one that created the object has accessed this location. For a global, any thread counts.
+  bool countsSleepers = false; ///< True if this is the sleeper count of a condition variable on which a thread has slept. Set only with sleeper subsumption.
+  ThreadId owner = 0; ///< The thread that this location moves with when symmetry reduction permutes the threads, or 0.
+  uint32_t role = 0; ///< An ID that corresponding locations of different threads share, such as their copies of one local variable.
+  Value initial = {}; ///< The initial value, if the location is in a global or thread-local variable.
+  AbstractedArgument argument = {}; ///< The first abstracted thread argument through which this location was read.
 
   /// Returns true if the place records where a thread sleeps, or with which mutex.
   bool isSleepState() const {
@@ -101,8 +99,7 @@ public:
 
   /// Returns the object of a variable, for a thread at this call depth.
   ObjectId variable(VarId id, ThreadId thread, size_t depth);
-  /// Returns the family of a heap block. Blocks with no type but `char` are distinguished by their size and by the
-  /// user's instruction that allocates them.
+  /// Returns the ID of the group of heap blocks with this element type and alignment. Blocks with no type but `char` are also grouped by their size and by the user's instruction that allocates them.
   uint32_t familyOfBlocks(TypeId element, int64_t bytes, int64_t alignment, Address site);
   ObjectId block(ThreadId thread, uint32_t family, uint32_t number);
   Object &object(ObjectId id) { return objects[id]; }
@@ -117,11 +114,9 @@ public:
       recent = {pointer.bits, findOrAdd(pointer, most)};
     return recent.place;
   }
-  /// Returns the start and end of the place that contains a byte, or else of the scalar that the object's type has
-  /// there, if any.
+  /// Returns the start and end offsets of the place that contains the byte at `pointer`. If no place does yet, returns those of the scalar that the object's type has there, if any.
   std::optional<std::pair<int64_t, int64_t>> placeExtentAt(Value pointer) const;
-  /// Discards the places of the object's family, and ensures that no new one spans this offset. All states are then
-  /// invalid.
+  /// Discards the places of all objects in the family of object `id`, and ensures that no new place spans `offset`. All states are then invalid.
   void splitPlacesAt(ObjectId id, int64_t offset);
 
   PlaceId firstFree(ObjectId firstBlock);
@@ -130,11 +125,11 @@ public:
                                                                                   : addThreadPlace(thread, which);
   }
   PlaceId frames(ThreadId thread) { return own(thread, ThreadPlace::Frames); }
-  /// Returns a bookkeeping place. `ThreadArguments` has one for each routine, and `SharedIterations` one for each loop.
+  /// Returns the place of a bookkeeping variable that all threads share. `number` selects the start routine for `ThreadArguments`, and the loop for `SharedIterations`.
   PlaceId shared(Shared which, uint32_t number = 0);
 
   llvm::ArrayRef<PlaceId> ownedBy(ThreadId thread) const { return threads[thread].owned; }
-  /// Returns the corresponding place of another thread, or None if its object is divided differently.
+  /// Returns the place of `thread` that corresponds to another thread's place `id`, such as its copy of the same local. Returns None if the two objects are divided into places differently.
   PlaceId counterpart(PlaceId id, ThreadId thread);
   ObjectId counterpartOfObject(ObjectId id, ThreadId thread);
 
@@ -154,13 +149,12 @@ private:
   struct Family {
     TypeId layout = None;
     int64_t alignment = 1;
-    int64_t splitGranularity = MaxValueBytes; ///< No place spans a multiple of this offset.
+    int64_t splitGranularity = MaxValueBytes; ///< No place of the family's objects crosses a multiple of this number of bytes.
   };
 
-  /// The size of a cache of recent places, in index bits. Nearly all accesses of a search go to the same few bytes.
   static constexpr unsigned RecentBits = 9;
   struct RecentPlace {
-    int64_t byte = 0; ///< The bits of a pointer to the byte.
+    int64_t byte = 0; ///< The bits of a pointer to the byte that was looked up.
     PlaceId place = None;
   };
 
@@ -178,10 +172,10 @@ private:
   std::deque<Object> objects;
   std::vector<Place> all;
   std::vector<Thread> threads = std::vector<Thread>(1);
-  std::vector<Family> families; ///< The families of the variables come first.
+  std::vector<Family> families; ///< Indexed by family ID. A variable's family has the variable's ID, and the families of heap blocks follow.
   llvm::DenseMap<std::tuple<TypeId, int64_t, int64_t, Address>, uint32_t> familyIds;
   llvm::DenseMap<std::tuple<ThreadId, uint32_t, uint32_t>, ObjectId> objectIds;
-  /// Keyed by the bits of a pointer to their first byte. The hash of a signed key would ignore the object.
+  /// The place that starts at each address, keyed by the pointer's bits. The key is unsigned, since the hash of a signed key would ignore the bits of the object.
   llvm::DenseMap<uint64_t, PlaceId> placeIds;
   std::vector<RecentPlace> recentPlaces = std::vector<RecentPlace>(1 << RecentBits);
   llvm::DenseMap<std::pair<unsigned, uint32_t>, PlaceId> sharedIds;

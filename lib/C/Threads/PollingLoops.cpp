@@ -8,8 +8,7 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-/// Returns true if `step` repeats a loop that encloses that of `other`: its call is shallower, or its back jump comes
-/// later.
+/// Returns true if the loop that `step` repeats encloses the loop that `other` repeats: the former has a lower call depth, or a later back jump.
 static bool repeatsOuterLoop(const Step &step, const Step &other) {
   auto rank = [](const Step &one) {
     return std::tuple(one.backJump != None, -int64_t(one.loopCallDepth), one.backJump);

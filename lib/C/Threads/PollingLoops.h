@@ -16,18 +16,17 @@ namespace tenon::seq::threads {
 
 struct Poll {
   Word state = 0;
-  Step step;          ///< A step from `state` that repeats the outermost loop of the cycles.
-  unsigned locks = 0; ///< The locks that the thread holds throughout. Only a machine with `onLockRisk` counts them.
+  Step step; ///< A step from `state` that takes the back jump of the outermost loop in which the thread polls.
+  unsigned locks = 0; ///< The number of locks that the thread holds while it polls. Only a machine with `onLockRisk` counts them.
 };
 
 class PollFinder {
 public:
   explicit PollFinder(StepMachine &machine) : machine(machine) {}
 
-  /// Records the target of a step of the search, if the step repeats a loop.
+  /// If the step takes a loop's back jump, records its successor state as a starting point for findAll().
   void note(const Step &step);
-  /// Runs each thread alone from the recorded states, and finds the sets of states that it cannot leave. This takes a
-  /// step for each state and thread, so the program must be finite-state. Returns nothing if the budget runs out.
+  /// Runs each thread alone from the recorded states, and finds the sets of states that the thread cannot leave. This takes a step for each state and thread, so the program must be finite-state. Returns nothing if the budget runs out.
   std::optional<std::vector<Poll>> findAll(const Budget &budget);
 
 private:
@@ -35,7 +34,7 @@ private:
   struct Node {
     Poll poll;
     llvm::SmallVector<uint32_t, 1> targets = {};
-    bool canLeave = false; ///< True if some step ends, blocks, or reaches a state of an earlier start.
+    bool canLeave = false; ///< True if some step from here ends or blocks the thread, or reaches a state that an earlier runAlone() has explored.
   };
 
   std::vector<Node> runAlone(Word start, ThreadId thread, const Budget &budget);
@@ -44,7 +43,7 @@ private:
   StepMachine &machine;
   std::vector<std::pair<Word, ThreadId>> starts;
   llvm::DenseSet<std::pair<Word, ThreadId>> seen;
-  size_t refinements = 0; ///< The machine's count of refinements for which `starts` is valid.
+  size_t refinements = 0; ///< The value of StepMachine::refinementCount when `startStates` was recorded. A later refinement invalidates those states.
 };
 
 } // namespace tenon::seq::threads

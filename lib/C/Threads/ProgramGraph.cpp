@@ -61,8 +61,7 @@ StateId GraphExplorer::numberOf(Key key) {
   return entry->second;
 }
 
-/// Returns the threads that have read a racy place and not written one since. If another thread runs in between, an
-/// update may be lost, even if the reader synchronizes on something else meanwhile.
+/// Returns the threads that, after `step`, have read a racy memory location and have not written one since. If another thread runs before that write, an update may be lost, even if the reader synchronizes on something else meanwhile.
 static ThreadSet updatingAfter(const Step &step, ThreadSet updating, const Places &places) {
   ThreadSet thread = bitOfThread(step.thread);
   for (const RacyAccess &access : step.racyAccesses)
@@ -71,8 +70,7 @@ static ThreadSet updatingAfter(const Step &step, ThreadSet updating, const Place
   return step.nextPoints.empty() ? updating & ~thread : updating;
 }
 
-/// Adds the outgoing edges of a node. A thread counts as resting while it does not exist or waits in a join. After the
-/// program has exited, every blocked thread counts as resting.
+/// Adds the outgoing edges of a node. It also marks as `resting` (not required to progress) each thread that does not exist or waits in a join, and every blocked thread once the program has exited.
 void GraphExplorer::addSteps(Node &node) {
   auto [state, exited, updatingBefore] = node.key;
   ThreadSet living = 0, waiting = 0;
@@ -101,7 +99,6 @@ void GraphExplorer::addSteps(Node &node) {
 }
 
 GraphExplorer::Result GraphExplorer::run(WorkMeter &meter) {
-  // The work of an edge includes that of the FixJudge, which traverses it several times.
   constexpr Work WorkOfObservedInstruction = 40, WorkOfEdge = 4000;
   while (!open.empty()) {
     Node &node = nodes[open.back()];

@@ -8,7 +8,7 @@
 
 namespace tenon::seq::threads {
 
-/// Lists the statements that have instructions, for either reader. The time is linear in the program.
+/// Lists the user's statements that have bytecode, whether Clang or the built-in front end has read the program. The time is linear in the program.
 class ProgramStatements {
 public:
   ProgramStatements(const Program &program, const bytecode::Bytecode &code);
@@ -21,7 +21,7 @@ public:
   std::vector<ProgramStatement> all;
 
 private:
-  std::vector<uint32_t> positions; ///< Indexed by statement ID.
+  std::vector<uint32_t> positions; ///< For each statement ID, the statement's index in `all`, or None.
 };
 
 /// Returns the name of the library function that a non-library instruction calls, or an empty string.

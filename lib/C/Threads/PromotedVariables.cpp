@@ -38,7 +38,7 @@ private:
   const Bytecode &code;
   const Program &program;
   std::map<VarId, Uses> variables;
-  DenseMap<Address, SmallVector<const Uses *, 1>> operands; ///< The variables whose addresses an instruction takes.
+  DenseMap<Address, SmallVector<const Uses *, 1>> operands; ///< For each instruction, the variables whose addresses are among its operands.
   bool callsMainAgain = false;
 };
 
@@ -55,7 +55,7 @@ Promoter::Promoter(const Bytecode &code, const Program &program) : code(code), p
     for (auto [position, used] : enumerate(now.from))
       if (Uses *uses = locals.lookup_or({now.function, used}, globals.lookup({now.function, used})))
         addUse(static_cast<Address>(at), position, *uses);
-    // Globals are not promoted with threads, or in code from Clang, where a constant may also be a global's address.
+    // Globals are not promoted if the program starts threads, or if the code comes from Clang, where a constant may also be a global's address.
     if (now.code == Code::GlobalAddress && !program.startsThreads && !program.clangBytecode)
       globals[{now.function, now.to}] = &variableOf(now);
     else

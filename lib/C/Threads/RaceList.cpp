@@ -47,7 +47,7 @@ bool RaceList::isIntended(const NextSteps::Race &race) {
     return comments->silences({Severity::Remark, {spot, spot}, "", {}, WarningNames[size_t(Warning::DataRace)]});
   };
   const Place &place = machine.places[race.place()];
-  // A marked declaration counts only for a variable. A heap block's type is a guess, so its members may be wrong.
+  // An `allow` comment on a declaration counts only for a race on a variable. A heap block's type is a guess, so its members may be wrong.
   bool isDeclaredSo = machine.places.object(place.object).variable != None &&
                       all_of(llvm::seq(std::max<unsigned>(place.size, 1)), [&](unsigned byte) {
                         return any_of(declarationsOf(race.place(), byte, /*onlyCertain=*/true), isMarked);

@@ -18,12 +18,12 @@ public:
   /// Returns true if a comment `tenon: allow data-race` covers one of the accesses, or the declaration of what they
   /// access.
   bool isIntended(const NextSteps::Race &race);
-  /// Records a race. Returns true if it involves a line that no earlier race on the same variable or member did.
+  /// Records a race. Returns true if one of its accesses is on a source line that no earlier race on the same variable or member has involved.
   bool add(const NextSteps::Race &race);
   std::set<std::string> intendedObjects; ///< The user-visible names of the objects with intended races.
 
 private:
-  /// Returns the declarations of a place's variable, and of the members that lead to it.
+  /// Returns the source locations that declare the variable at a memory location, and the nested members that contain the byte, such as those of `a`, `b` and `c` for `a.b.c`.
   std::vector<llvm::SMLoc> declarationsOf(PlaceId id, unsigned byteOfPlace = 0, bool onlyCertain = false) const;
 
   const StepMachine &machine;

@@ -76,8 +76,7 @@ bool CoarseSearch::isFutile() const {
 
 bool CoarseSearch::takeTurn(Work work, InterleavingSearch &exact, Proofs &proofs) {
   constexpr Work Parts = 4;
-  // The number that caused the exact search's Gap is probably tested in a branch, so only the coarsest search can then
-  // prove safety.
+  // If the exact search has skipped values of some number (a Gap), a branch probably tests that number. Only the most abstract search can then prove safety, so it may try too.
   bool mayKeepDoubts = machine.precision == Precision::Tested || exactMachine.gap;
   search.wantsFault = exact.wantsFault && !exact.fault && (mayKeepDoubts || !machine.mayHideFault());
   search.wantsRace = exact.wantsRace && !exact.race;
@@ -90,7 +89,7 @@ bool CoarseSearch::takeTurn(Work work, InterleavingSearch &exact, Proofs &proofs
   hasObjection = (search.fault && !exact.fault) || (search.race && !exact.race) || (search.deadlock && !exact.deadlock);
   if (search.isComplete && !machine.gap) {
     settle(exact, proofs);
-    // Refine the numbers that only safety depends on, now that the other goals have been tried without them.
+    // Now that the other goals have been tried, make concrete the ignored numbers that could hide a fault. Only safety depends on them.
     if (mayKeepDoubts && exact.wantsFault && !exact.fault && !search.fault)
       machine.refinePossibleFaults();
     if (machine.hasRefined)
@@ -111,7 +110,7 @@ Proofs searchInTurns(InterleavingSearch &exact, const StepMachine &machine, cons
   Proofs proofs;
   exact.wantsStuck = machine.options.wantsStuck;
   for (Work spent = 0, last = WorkMeter::Endless;; spent += Turn) {
-    // Cut the first turn short at a Gap, after which only the abstract searches can prove a goal.
+    // End the exact search's first turn early if it has to skip some runs (a Gap), since only the abstract searches can then prove a goal.
     for (Work part = 0; part < PartsOfFirstTurn && (part == 0 || spent || !machine.gap); ++part)
       exact.advance(Turn / PartsOfFirstTurn);
     if (machine.options.isSafetyDecided && machine.options.isSafetyDecided())
@@ -141,7 +140,7 @@ Proofs searchInTurns(InterleavingSearch &exact, const StepMachine &machine, cons
           spent && any_of(coarse, [&](const CoarseSearch &other) {
             return &other != &*one && other.machine.isSymmetric && other.machine.precision == one->machine.precision;
           });
-      // With more identical threads, the exact search is less likely to finish, so a promising search gets more work.
+      // With more identical threads, the exact search is less likely to finish, so a promising abstract search gets more work.
       Work share = exact.isOver() ? Turn : Turn / ShareOfCoarse;
       if (one->isPromising())
         share <<= std::clamp(equal, FewestEqual, ManyEqual) - FewestEqual;

@@ -17,7 +17,7 @@ struct Proof {
   SearchStatistics statistics;
   bool isSymmetric = false;
   llvm::SMRange weakOrder = {}; ///< The first executed atomic access with a weak memory order.
-  /// The statements reached, by ID. They include all that the program reaches, unless runs were cut off at a fault.
+  /// The IDs of the statements that the abstract search has reached. They include all that the program reaches, unless runs were cut off at a fault.
   llvm::BitVector reached = {};
   bool mayEnd = true;
   bool hasFailedAttempt = false;
@@ -27,7 +27,7 @@ llvm::BitVector reachedStatements(const StepMachine &machine);
 /// The goals that an abstract search has proved.
 using Proofs = std::map<CheckKind, Proof>;
 
-/// Advances an exact search, in turns with the abstract ones, until its goals are decided or a limit is reached.
+/// Alternates between the exact search and abstract searches of the same program, until all goals are decided or a limit is reached. Returns the goals that the abstract searches have proved.
 Proofs searchInTurns(InterleavingSearch &exact, const StepMachine &machine, const llvm::SourceMgr &sources,
                      const Budget &budget);
 

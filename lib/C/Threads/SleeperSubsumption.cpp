@@ -12,7 +12,6 @@ void SleeperSubsumption::clear() {
 }
 
 uint32_t SleeperSubsumption::add(uint32_t node, Word state, uint64_t key) {
-  // Limit the states per key, since distinct threads can sleep in too many combinations to compare them all.
   constexpr size_t MostMembers = 16;
   // Drop one bit, because DenseMap reserves the two largest keys.
   SmallVector<Member, 2> &alike = members[key >> 1];

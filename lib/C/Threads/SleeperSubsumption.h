@@ -17,10 +17,9 @@ public:
   explicit SleeperSubsumption(StepMachine &machine) : machine(machine) {}
 
   void clear();
-  /// Adds a state, and returns a node that subsumes it: `node` itself, unless an earlier one has more sleepers. States
-  /// that differ only in their sleepers must have the same `key`.
+  /// Adds the state of `node`. Returns an earlier node whose state differs only in that more threads sleep, or else `node`. States that differ only in which threads sleep must have the same `key`.
   uint32_t add(uint32_t node, Word state, uint64_t key);
-  /// Returns a node that was added later and subsumes this one, or None.
+  /// Returns a node that was added after `node` and subsumes it, or None.
   uint32_t subsumerOf(uint32_t node) const { return node < replacements.size() ? replacements[node] : None; }
 
 private:
@@ -30,7 +29,7 @@ private:
   };
 
   StepMachine &machine;
-  llvm::DenseMap<uint64_t, llvm::SmallVector<Member, 2>> members; ///< Grouped by key.
+  llvm::DenseMap<uint64_t, llvm::SmallVector<Member, 2>> members; ///< For each key, the recent states that no other state subsumes.
   std::vector<uint32_t> replacements;
 };
 

@@ -1,7 +1,7 @@
 //===- StateStore.cpp - States as shared trees ----------------------------===//
 //
-// Places are numbered as a search finds them. The root therefore has a subtree for the first 8, a deeper one for the
-// next 64, and so on, and a state keeps its word when more places become known.
+// Memory locations (places) are numbered as a search finds them. The root of a state therefore has a subtree for the
+// first 8, a deeper one for the next 64, and so on. A state's encoding does not change when more places become known.
 //
 //===----------------------------------------------------------------------===//
 
@@ -60,7 +60,7 @@ void StateStore::growSlots() {
   assert((!hasExpensiveChecks() || findsAllRows()) && "equal rows have the same word");
 }
 
-/// Whether row() returns each stored row for its items.
+/// Checks the hash-consing: returns true if internRow() maps the items of each stored row back to that row.
 bool StateStore::findsAllRows() {
   for (size_t cell = HeaderSize; cell < cells.size(); cell += HeaderSize + cells[cell + Length])
     if (auto word = static_cast<Word>(cell << 2); row(SmallVector<Word, Fan>(itemsOf(word))) != word)
@@ -109,8 +109,7 @@ Word StateStore::rowByHash(ArrayRef<Word> items, uint32_t hash) {
   return word;
 }
 
-/// A hash table lookup misses the CPU cache, which dominates the cost of a row. But every ancestor of a new row is new
-/// too. So a row is first looked up through its newest child (FirstParent), which is still cached.
+/// Most of the cost of interning a row (a tree node) is a CPU cache miss in the hash table. But every ancestor of a new row is new too. So a row is first looked up through the FirstParent link of its newest child, which is still cached.
 Word StateStore::row(ArrayRef<Word> items) {
   while (!items.empty() && items.back() == 0)
     items = items.drop_back();
@@ -175,7 +174,7 @@ Word StateStore::updateSubtree(Word tree, unsigned bits, PlaceId first, ArrayRef
   return hasChanged ? row(items) : tree;
 }
 
-/// Whether `after` has the values of the changes, and otherwise those of `before`. The last change of a place counts.
+/// Returns true if the state `after` equals `before` with exactly these changes applied. The last change of a place counts.
 bool StateStore::differsBy(Word before, Word after, ArrayRef<Change> changes) const {
   for (auto [i, change] : enumerate(changes))
     if (bool isLast = i + 1 == changes.size() || changes[i + 1].first != change.first;
@@ -237,8 +236,7 @@ Word StateStore::rewriteExcept(Word state, PlaceId kept, TraitMask traits, funct
   return rewriteExceptPath(state, path, traits, replacement);
 }
 
-/// Implements rewrite() for a word that has one of the traits. A nonempty `path` lists the child positions that lead to
-/// an item to leave unchanged.
+/// Implements rewrite() for a word whose ContentMask intersects `traits`. A nonempty `path` lists the child positions that lead to an item to leave unchanged.
 Word StateStore::rewriteExceptPath(Word word, ArrayRef<unsigned> path, TraitMask traits,
                                    function_ref<Value(Value)> replacement) {
   if (word & BoxTag) {

@@ -24,20 +24,20 @@ using namespace bytecode;
 using ThreadId = uint32_t; ///< A thread's number, which is 1 for `main`.
 using PlaceId = uint32_t;  ///< A location that a state maps to a value.
 
-/// A value encoded in 32 bits. 0 is both Value::Kind::Initial and the empty row.
+/// A value or a hash-consed array (a row) of values, encoded in 32 bits. 0 encodes both Value::Kind::Initial and the empty row.
 using Word = uint32_t;
 
-/// A DenseMap hash for rows. It keeps consecutively created rows adjacent, for cache locality.
+/// A DenseMap hash for states and other hash-consed arrays (rows). It keeps consecutively created rows adjacent, for cache locality.
 struct RowKey : llvm::DenseMapInfo<Word> {
   static unsigned getHashValue(Word row) { return row >> 4; }
 };
 
 class StateStore {
 public:
-  /// A bit mask that approximates the pointers and inputs in a row, so that a scan for one can skip most rows.
+  /// A bit mask that over-approximates which pointers and inputs a subtree of a state contains, so that a scan for one of them can skip most subtrees.
   using TraitMask = uint32_t;
   static constexpr TraitMask InputTrait = 1U << 31, DanglingTrait = 1U << 30;
-  /// The trait of thread IDs, and of pointers into the objects of threads that `main` has started.
+  /// The summary bit for thread IDs, and for pointers into the local variables of threads other than `main`.
   static constexpr TraitMask ThreadTrait = 1U << 29;
   static TraitMask traitOfObject(ObjectId object) { return 1U << object % 29; }
 
@@ -56,43 +56,41 @@ public:
     return word & BoxTag ? boxes[word >> 2] : Value{word, word ? Value::Kind::Row : Value::Kind::Initial};
   }
 
-  /// Interns a row, without its trailing zeros.
+  /// Returns the unique word for an array of items (a row), ignoring trailing zeros. Stores the row if it is new.
   Word row(llvm::ArrayRef<Word> items);
-  /// Returns the items of a row. The result is valid until the next row is created.
+  /// Returns the items of a hash-consed array (a row). The result is valid until the next row is created.
   llvm::ArrayRef<Word> itemsOf(Word word) const {
     return {cells.data() + (word >> 2) + HeaderSize, cells[(word >> 2) + Length]};
   }
 
-  /// Returns the value of a place. Like with(), this takes time logarithmic in the place's ID, unless cacheValuesOf()
-  /// has cached the state.
+  /// Returns the value of a memory location in a state. This takes time logarithmic in the location's ID, unless cacheValuesOf() has cached the state.
   Word at(Word state, PlaceId place) const {
     if (state != cachedState)
       return lookUp(state, place);
     return place < cachedValues.size() ? cachedValues[place] : 0;
   }
-  /// Caches the values of a state for at(). Takes time for the places in which it differs from the state cached before.
+  /// Caches the values of a state for valueAt(). The time is proportional to the number of locations in which the state differs from the one cached before.
   void cacheValuesOf(Word state);
   using Change = std::pair<PlaceId, Word>;
   /// Returns the state with these changes, which must be sorted by place.
   Word with(Word state, llvm::ArrayRef<Change> changes);
-  /// Visits the places in which two states differ, with the values that they have there.
+  /// A callback that gets a memory location in which two states differ, and its value in each state.
   using Difference = llvm::function_ref<void(PlaceId, Word, Word)>;
   void compare(Word a, Word b, Difference visit) const;
-  /// Applies `replacement` to each value that has one of the traits, and perhaps to others.
+  /// Applies `replacement` to each value within `word` whose ContentMask intersects `traits`, and perhaps to other values.
   Word rewrite(Word word, TraitMask traits, llvm::function_ref<Value(Value)> replacement);
   /// Like rewrite() for a state, but leaves the place `kept` unchanged.
   Word rewriteExcept(Word state, PlaceId kept, TraitMask traits, llvm::function_ref<Value(Value)> replacement);
 
   /// Returns true if the store is about to run out of row IDs. A search must then stop.
   bool isFull() const { return cells.size() > (size_t(7) << 27); }
-  /// Returns the bytes that the next growth of a table may take.
+  /// Returns how many bytes the store may allocate when one of its tables next grows.
   size_t nextGrowth() const { return cells.size() * sizeof(Word); }
 
 private:
   static constexpr Word NumberTag = 1, BoxTag = 2;
   static constexpr unsigned FanBits = 3, Fan = 1U << FanBits;
-  /// The cells that precede the items of a row. FirstParent is the first row that was created with this one as its
-  /// newest child.
+  /// The words that precede the items of a stored array (a row). FirstParent is the first row that was created with this row as its newest child.
   enum Header : uint8_t { Length, RowTraits, FirstParent, HeaderSize };
   struct Slot {
     uint32_t hash = 0;
@@ -121,7 +119,7 @@ private:
   LargeTable<Slot> slots = LargeTable<Slot>(1024);
   size_t usedSlots = 0;
   Word cachedState = 0;
-  std::vector<Word> cachedValues; ///< Indexed by place.
+  std::vector<Word> cachedValues; ///< The values of `cachedState`, indexed by place.
   std::vector<Value> boxes;
   std::vector<TraitMask> traitsOfBoxes;
   llvm::DenseMap<std::pair<uint64_t, uint64_t>, Word> boxed;

@@ -15,10 +15,7 @@ void StepCache::moveTo(Word next) {
 
 /// Returns true if a cached entry is valid in the current state.
 ///
-/// The first run discovers new places in nearly every state, so discarding all entries each time would defeat the
-/// cache. An entry therefore survives a discovery if it was valid in every state since. For example, a step may have
-/// found no sleeper with some mutex. A new thread must lock that mutex before it can sleep, which invalidates the
-/// entry. Symmetry reduction may skip such states, so there any discovery invalidates it.
+/// A step that scans all known locations may change when a new one is discovered. But the first run discovers some in nearly every state, so an entry survives a discovery if it was valid in every state since. For example, a step may have found that no thread sleeps with some mutex. A new thread must lock that mutex before it can sleep, which invalidates the entry. Symmetry reduction may skip such states, so there any discovery invalidates the entry.
 bool StepCache::fits(Entry &entry) const {
   if (entry.discoveryCount != machine.discoveryCount() && (machine.isSymmetric || entry.lastUsedAt + 1 != moves))
     return false;
@@ -68,7 +65,7 @@ ArrayRef<Step> StepCache::stepsOf(ThreadId thread) {
       oldest = &entry;
   }
   run(thread, *oldest);
-  // The stubborn sets ignore steps that `main` takes alone, so do not reuse such a step: it would count as learned.
+  // The stubborn sets learn nothing from steps that `main` takes while it is the only thread. Do not reuse such a step, since they assume that they have already learned from every cached step.
   if (thread == 1 && machine.isMainAlone(current))
     oldest->frames = 0;
   oldest->lastUsedAt = oldest->frames ? moves : 0;

@@ -16,31 +16,29 @@ class StepCache {
 public:
   explicit StepCache(StepMachine &machine) : machine(machine) {}
 
-  /// Sets the current state. Takes time for the places in which it differs from the previous one.
+  /// Sets the current state. The time is proportional to the number of locations in which it differs from the previous one.
   void moveTo(Word next);
   Word state() const { return current; }
-  /// Returns the steps of a thread in the current state, or none if it is not live. They are valid until the next
-  /// moveTo().
+  /// Returns the steps of a thread in the current state, or none if the thread is not live. They are valid until the next setState().
   llvm::ArrayRef<Step> stepsOf(ThreadId thread);
   /// Clears the cache. Call it whenever the machine would run some step differently.
   void clear() { threads.clear(); }
 
 private:
-  /// The steps of a thread in one state. The elements of `pool` beyond `count` are kept only to reuse their memory.
+  /// The steps of a thread in one state. The elements of `pool` beyond `stepCount` are kept only to reuse their memory.
   struct Entry {
     std::vector<Step> pool;
     uint32_t count = 0;
-    Word frames = 0;           ///< The thread's frames, or 0 if the steps cannot be reused in another state.
-    size_t discoveryCount = 0; ///< StepMachine::discoveryCount() before the steps ran.
+    Word frames = 0; ///< The thread's encoded call stack and registers, or 0 if the steps cannot be reused in another state.
+    size_t discoveryCount = 0; ///< StepMachine::knownLocationCount() before the steps ran.
     uint64_t lastUsedAt = 0;
     llvm::MutableArrayRef<Step> steps() { return {pool.data(), count}; }
   };
-  /// The cache is set-associative. A thread's frames select the set, in which the least recently used entry is
-  /// replaced.
+  /// The cache is set-associative. A thread's call stack and registers select the set, in which the least recently used entry is replaced.
   static constexpr unsigned SetBits = 4, Ways = 4;
   struct Thread {
     std::vector<Entry> entries = std::vector<Entry>(Ways << SetBits);
-    Entry *large = nullptr; ///< The only entry that may use much memory.
+    Entry *large = nullptr; ///< The entry whose steps have read very many values, if any. To save memory, a thread has at most one.
   };
 
   Word valueAt(PlaceId place) const { return machine.store.at(current, place); }

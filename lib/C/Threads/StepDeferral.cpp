@@ -35,7 +35,7 @@ bool StepMachine::defer(const Instruction &now) {
   return true;
 }
 
-/// Returns true if an instruction commutes with taking a lock: it accesses no place, makes no choice, and cannot stop.
+/// Returns true if an instruction commutes with taking a lock: it accesses no memory, makes no choice, and cannot end the run.
 bool StepMachine::commutesWithLock(const Instruction &next) const {
   auto isNumber = [&](size_t position) { return operand(position).kind == Kind::Number; };
   switch (next.code) {

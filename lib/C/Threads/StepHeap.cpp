@@ -1,8 +1,8 @@
 //===- StepHeap.cpp - The heap and the order of addresses -----------------===//
 //
-// The order of two objects' addresses is chosen when the program first compares them, and is stored in the state. A
-// freed block is not reused until the program is seen to compare a pointer to one. From then on, a block's ID stands
-// for its address, and `malloc` may return any free ID.
+// The order of two objects' addresses is chosen when the program first compares them, and is stored in the state.
+// `malloc` never returns the address of a freed block, until the program is seen to compare a pointer to one. From then
+// on, a block's ID represents its address, and `malloc` may return any free ID.
 //
 //===----------------------------------------------------------------------===//
 
@@ -79,7 +79,7 @@ bool StepMachine::isAddressReused(Value a, Value b) {
   return a.bits == b.bits;
 }
 
-/// A transitively closed set of pairs (a, b), where object a has a lower address than b. The state stores it as a row.
+/// A transitively closed set of pairs (a, b), where object a has a lower address than b. A state stores it as one flat array.
 using AddressOrder = std::set<std::pair<ObjectId, ObjectId>>;
 
 static AddressOrder orderIn(const StateStore &store, Value row) {

@@ -1,8 +1,8 @@
 //===- StepInputs.cpp - Choosing the values of inputs lazily --------------===//
 //
 // An input stays an interval while the program only copies it. A comparison with a number splits the interval, in all
-// copies at once. Any other operator needs a concrete value. All values are then tried if there are few, and otherwise
-// only some, which is a Gap.
+// copies at once. Any other operator needs a concrete value. All values are then tried if there are few. Otherwise only
+// samples are tried, and a Gap records that the search is incomplete.
 //
 //===----------------------------------------------------------------------===//
 
@@ -90,11 +90,7 @@ Value StepMachine::input(InputId id, ScalarType type, uint64_t) {
   return running->code == Code::Input ? arbitraryInRange(type, range.low, range.high) : newInput(range.low, range.high);
 }
 
-/// Returns a clock reading. At first, a time is an ordinary input. But inputs need not increase as times do, and an
-/// exact search must report real runs. So once a time decides a branch, the search restarts with a clock that either
-/// stands still or advances by one tick. The state stores twice the number of ticks, plus 1 if time has certainly
-/// passed since the last. Comparing a fraction of a second with a number needs no clock, since any fraction can follow
-/// any other.
+/// Returns a clock reading. At first, a time is an ordinary input. But inputs need not increase as times do, and an exact search must report real runs. So once a time decides a branch, the search restarts with a clock that either stands still or advances by one tick. The state stores twice the number of ticks, plus 1 if time has certainly passed since the last reading. The sub-second part of a time can be compared with a number without that clock, since it need not increase.
 Value StepMachine::readClock() {
   constexpr int64_t MostSteps = 1000;
   int64_t first = number(0), stride = number(1), most = number(2);
@@ -115,8 +111,7 @@ Value StepMachine::readClock() {
   return {first + steps * stride};
 }
 
-/// Returns true if the deadline in the last operand has certainly passed. A clock reading can be as low as 0, so a
-/// deadline's minimum value is its offset from the reading that it was computed from.
+/// Returns true if the deadline in the last operand has certainly passed. A deadline such as `now + 5` is an interval that starts at 5, since `now` starts at 0. So a positive lower bound means that the deadline lies in the future.
 bool StepMachine::hasDeadlinePassed() {
   if (needsClock)
     return number(3) <= readClock().bits;
@@ -157,7 +152,7 @@ std::optional<Value> StepMachine::computeOnTime(const Instruction &now) {
                   range.stride * (now.op == Op::Multiply ? other.bits : 1)});
 }
 
-/// Narrows a time to this range, and trims all values derived from the same clock reading correspondingly.
+/// Narrows the interval of a time to [low, high], and narrows all values derived from the same clock reading to match.
 Value StepMachine::narrowTime(Value time, int64_t low, int64_t high) {
   InputRange old = rangeOf(time);
   if (low == old.low && high == old.high)
@@ -197,7 +192,7 @@ Value StepMachine::narrow(Value input, int64_t low, int64_t high) {
   return now;
 }
 
-/// Splits the range of an input at these numbers, and chooses one part nondeterministically.
+/// Splits the range of an input into parts that begin at the numbers in `starts`, and chooses one part nondeterministically.
 Value StepMachine::splitAt(Value input, ArrayRef<int64_t> starts) {
   if (input.kind != Kind::Arbitrary)
     return input;
@@ -254,15 +249,14 @@ std::optional<Value> StepMachine::computeOnInput(const Instruction &now) {
   }
   if (now.op == Op::Add || now.op == Op::Subtract || now.op == Op::Multiply)
     return computeOnTime(now);
-  // Programs distribute threads with `i % processors`. All divisors above `i` give `i`, so only the others are
-  // enumerated.
+  // Programs assign threads to processors with `i % processors`, where the divisor is an input. All divisors above `i` give `i`, so only those up to `i` are enumerated.
   if (Value dividend = operand(0); now.op == Op::Remainder && dividend.kind == Kind::Number &&
                                    static_cast<uint64_t>(dividend.bits) < FewValues && lowestOf(operand(1)) >= 0 &&
                                    lowestOf(splitAt(operand(1), {dividend.bits + 1})) > dividend.bits)
     return dividend;
   if (!isInput(0))
     return std::nullopt;
-  // Each remaining operator maps all numbers into an interval, and is the identity within that interval.
+  // The remaining operators, such as `x % 10`, `x & 255` and casts, map all numbers into an interval, and leave those within it unchanged.
   InputRange range = rangeOf(operand(0)), results;
   if (now.op == Op::Convert) {
     if (now.type.width == 1)

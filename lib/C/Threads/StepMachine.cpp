@@ -6,8 +6,6 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-/// A step ends after MaxIterationsPerStep loop iterations and calls. A step cannot end inside an atomic section, so
-/// there the run is abandoned after MaxIterationsPerSection.
 static constexpr unsigned MaxIterationsPerStep = 1 << 10, MaxIterationsPerSection = 1 << 17;
 static constexpr size_t MostCalls = 10'000, MostVariants = 1 << 14;
 
@@ -57,8 +55,7 @@ size_t StepMachine::maxThreadsPerRoutine() const {
 
 //===-- Between steps -----------------------------------------------------===//
 
-/// Returns true if a frame is in the middle of a call instruction. The frame below a deferred lock call is not, since
-/// its instruction has yet to run.
+/// Returns true if a frame is in the middle of a call instruction. That is false for the frame below the call that takes a deferred lock, since the machine has pushed that call before the frame's instruction has run.
 bool StepMachine::isCaller(ArrayRef<Frame> stack, const Frame &frame) const {
   return &frame != &stack.back() && code.instructions[std::next(&frame)->at].function != deferredLockFunction;
 }
@@ -76,8 +73,7 @@ Point StepMachine::pointOf(ThreadId thread, Word addresses) const {
   return Point(isSymmetric && thread > 1 ? 0 : thread) << 32 | addresses;
 }
 
-/// Stores a thread in the state, as the row of its call stack's addresses followed by its live registers. The library's
-/// own tables order this write with the thread's start and join.
+/// Stores a thread in the state, as an array: the addresses on its call stack, and then its live registers. This write needs no dependence on the thread's start and join, since the library's thread tables already order them.
 void StepMachine::suspend(ThreadId thread, ArrayRef<Frame> stack) {
   SmallVector<Word, 32> words;
   for (Frame frame : stack)
@@ -115,8 +111,7 @@ Word StepMachine::initialState() {
   return successor(first);
 }
 
-/// Returns false if the program detaches threads: what `main` does after such a thread ends may precede that end in
-/// another run.
+/// The result is always false if the program detaches threads: what `main` does after such a thread ends may precede that end in another run.
 bool StepMachine::isMainAlone(Word state) {
   for (ThreadId thread = 2; thread <= places.lastThread(); ++thread)
     if (store.at(state, places.frames(thread)))
@@ -208,9 +203,7 @@ void StepMachine::runNext(Step &result) {
 
 //===-- Ends of a step ----------------------------------------------------===//
 
-/// Returns true if a step that has made a choice must end before this instruction. It ends before the next choice, and
-/// before anything that other threads could observe or block. So states contain the values that a race or deadlock
-/// depends on, and consecutive choices do not multiply.
+/// Returns true if a step that has made a nondeterministic choice must end before this instruction: before the next choice, and before anything that may block or that other threads could observe. So states contain the values that a race or deadlock depends on, and consecutive choices do not multiply.
 bool StepMachine::mustPauseBefore(const Instruction &next) const {
   if (is_contained({Code::Load, Code::Store, Code::Fill, Code::Copy, Code::Arbitrary, Code::AnyString, Code::Release,
                     Code::Allocate, Code::Thread, Code::Primitive, Code::BackJump},
@@ -222,8 +215,7 @@ bool StepMachine::mustPauseBefore(const Instruction &next) const {
   return false;
 }
 
-/// Decides whether the step ends before this instruction. Symmetric threads also pause before the first atomic section
-/// of an iteration, so that their states are equal regardless of the path there.
+/// Returns true if the instruction should run, and may end the step instead. Symmetric threads also pause before the first atomic section of a loop iteration, so that their states are equal regardless of the path there.
 bool StepMachine::watch(const Instruction &now) {
   if (!atomicDepth) {
     bool beginsSection =
@@ -264,7 +256,7 @@ uint32_t StepMachine::choose(uint32_t count) {
   return choices[choicesMade++].taken;
 }
 
-/// Records the first Gap. One that follows a refinement is ignored, since the step is then invalid.
+/// Records the first reason why some runs are not explored. A reason that arises after a refinement is ignored, since the step is then invalid.
 void StepMachine::noteGap(Gap::Kind kind) {
   if (gap || hasRefined)
     return;

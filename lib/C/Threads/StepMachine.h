@@ -18,12 +18,11 @@ namespace tenon::seq::threads {
 
 /// The values that an input can still have. Unsigned 64-bit values are treated as signed.
 struct InputRange {
-  uint32_t identity = 0; ///< Distinguishes the inputs of one state.
+  uint32_t identity = 0; ///< An ID that all copies of one input share, and that no other input of the state has.
   int64_t low = 0, high = 0;
-  /// An exact search distinguishes clock readings from other inputs. A Fraction is the sub-second part of a time.
+  /// Whether the input is a clock reading, which only an exact search tracks. Fraction is the sub-second part of a time.
   enum class Source : uint8_t { Other, Time, Fraction } source = Source::Other;
-  /// The distance between consecutive values. A number computed from a clock reading shares its `identity`, and their
-  /// nth values correspond to each other.
+  /// The distance between consecutive values, such as 1000 for `time * 1000`. A number computed from a clock reading has the reading's `inputId`, and their nth values correspond to each other.
   int64_t stride = 1;
   friend auto operator<=>(const InputRange &, const InputRange &) = default;
 };
@@ -45,12 +44,11 @@ public:
   virtual void ended(const Step & /*step*/) {}
 };
 
-/// Which numbers a machine keeps concrete. It starts by ignoring all that it may (IgnoredNumbers.h), and learns which
-/// instructions' results it must keep. With fewer numbers, it over-approximates the runs of the program.
+/// Which numbers a search keeps concrete. It starts by ignoring all that this level allows (IgnoredNumbers.h), and learns which instructions' results it must keep. With fewer concrete numbers, it over-approximates the runs of the program.
 enum class Precision {
-  Needed, ///< The results of arithmetic that are indices or that the library tests. Other tests take both branches.
-  Tested, ///< The results of arithmetic and the stored numbers that decide a branch.
-  Exact,  ///< All but the inputs and times that make no difference.
+  Needed, ///< Keeps arithmetic results only if they are indices or the library tests them. Other tests take both branches.
+  Tested, ///< Keeps the arithmetic results and the stored numbers that decide a branch.
+  Exact, ///< Keeps all numbers, except for inputs and times that make no difference.
 };
 
 class StepMachine final : public Machine {
@@ -68,25 +66,23 @@ public:
   bool isMainAlone(Word state);
   /// Runs the first of a live thread's possible steps.
   void runFirst(Word state, ThreadId thread, Step &result);
-  /// Returns true if that thread has another step, with other choices. runNext() then runs it.
+  /// Returns true if the thread passed to runFirstStep() has another step, with other nondeterministic choices. runNextStep() then runs it.
   bool hasNext();
   void runNext(Step &result);
   /// Runs a step again, for an observer.
   void replay(Word state, ThreadId thread, uint32_t variant, StepObserver &watching, Step &result);
-  /// Shows all steps to an observer, and keeps the registers that only the output depends on. Call it before the first
-  /// state is created. It rules out replay().
+  /// Shows all steps to an observer, and makes states keep the registers that only affect the output. Call it before the first state is created. replay() cannot be used afterwards.
   void observeAll(StepObserver &watching);
   Word successor(const Step &taken);
 
   // States with more sleepers (StepSleepers.cpp).
   /// Returns true if a state may subsume those that differ from it only by having fewer sleepers.
   bool prefersSleepers() const { return mayPreferSleepers; }
-  /// Turns that subsumption off. Returns true if it was on.
+  /// Turns off the subsumption of states with fewer sleeping threads. Returns true if it was on.
   bool stopPreferringSleepers() { return std::exchange(mayPreferSleepers, false); }
-  /// Returns true if `more` equals `fewer`, except that some threads sleep which in `fewer` are about to take a mutex.
+  /// Returns true if the state `more` equals the state `fewer`, except that some threads sleep on a condition variable in `more`, and are awake and about to take its mutex in `fewer`.
   bool hasMoreSleepers(Word more, Word fewer);
-  /// Records the kinds of the threads (ThreadSorter.h). A search must call it for each state that it expands. Returns
-  /// true if the sleepers of some condition variable turn out to differ, which invalidates the steps so far.
+  /// Checks whether the threads that sleep on each condition variable are identical, given their hashes (ThreadSorter.h). A search must call this for each state that it expands. Returns true if some are first seen to differ, which invalidates the steps so far.
   bool noteKinds(Word state, llvm::ArrayRef<uint64_t> kinds);
   void forgetKinds() { kindOfSleepers.clear(); }
 
@@ -99,21 +95,19 @@ public:
   bool mayHideFault() const { return hasUncheckedInput || ignored.hasPossibleFaults(); }
   /// Keeps numbers concrete from now on if they could hide a fault.
   void refinePossibleFaults();
-  /// Makes each thread count its own loop iterations from now on (StepSharedLoops.cpp). Returns true if that is a
-  /// change.
+  /// Makes each thread count its own loop iterations from now on, instead of sharing one total (StepSharedLoops.cpp). Returns true if some loop was shared until now.
   bool stopSharingIterations();
   /// Discards what was recorded about the last search, which is no longer valid.
   void restart();
-  /// Returns the number of known places and objects that threads have slept on. A step that scans them all may differ
-  /// when this grows.
+  /// Returns the number of known memory locations, plus that of the objects that threads have slept on. A step that scans all of these may change when the number grows.
   size_t discoveryCount() const { return places.size() + sleptOnObjects.size(); }
-  /// Returns the largest number of threads with one start routine that have existed at once, judging by their numbers.
+  /// Returns the largest number of threads with the same start routine that have existed at once, as estimated from their thread numbers.
   size_t maxThreadsPerRoutine() const;
 
   const ThreadOptions &options;
   const Precision precision;
   const bool isSymmetric;
-  bool hasIgnoredNumbers = false; ///< True if some state lacks a number, or some input was not tried.
+  bool hasIgnoredNumbers = false; ///< True if some state has an abstracted number instead of a concrete one, or some input value was not tried.
   bool hasRefined = false;        ///< True if the machine now runs steps differently, so all states are invalid.
   size_t refinements = 0;
   bool mayHaveUnrealSteps = false; ///< True if some step may be an artifact of the abstraction.
@@ -122,13 +116,13 @@ public:
   StateStore store;
   Places places;
   bool allowsSpurious = false, hasSpuriousChoice = false;
-  std::optional<Gap> gap;        ///< The first reason why runs were missed, if any.
+  std::optional<Gap> gap; ///< The first reason why the machine could not explore some runs, if any.
   llvm::SMRange firstWeakOrder;  ///< The first executed atomic access with a weak memory order.
-  bool hasFailedAttempt = false; ///< See ThreadPrimitive::AttemptFails.
+  bool hasFailedAttempt = false; ///< True if a `trylock` or similar call has failed in some run.
   uint64_t instructionsRun = 0;
-  /// For each thread, the number of identical threads directly before it. A signal wakes only the first of these.
+  /// For each thread, the number of identical threads directly before it. Among identical sleeping threads, a signal wakes only the first.
   llvm::ArrayRef<uint32_t> twins;
-  /// Optional. Called for each indirect call and each pause, with the number of locks that the thread holds.
+  /// An optional callback for each indirect call and each pause such as `sleep`. It gets the number of locks that the thread holds.
   std::function<void(bool isPause, unsigned locks)> onLockRisk;
 
 private:
@@ -137,9 +131,9 @@ private:
   };
   struct SharedLoop {
     LoopCounter counter;
-    /// The counter's first value and each thread's iterations, which are 0 until a thread reaches the loop.
+    /// The counter's initial value, and the number of iterations per thread. Both are 0 until a thread reaches the loop.
     int64_t first = 0, iterations = 0;
-    std::set<size_t> variants = {}; ///< Hashes of the registers with which threads have counted.
+    std::set<size_t> variants = {}; ///< The distinct hashes of the live registers that threads have had when they advanced the counter.
   };
 
   // Control (StepMachine.cpp).
@@ -167,8 +161,8 @@ private:
   void stop(Stop why) override;
 
   // Memory (StepMemory.cpp).
-  /// Reads a place of the source state, and records that. A step that reads the state otherwise must set
-  /// `readsWholeState`.
+  /// Reads a memory location of the step's source state, and adds it to Step::readValues. A step that reads the state in
+  /// any other way must set Step::readsWholeState.
   Word readSourceState(PlaceId place) {
     return step->readValues.emplace_back(place, store.at(step->base, place)).second;
   }
@@ -178,7 +172,7 @@ private:
   }
   Use &addUse(PlaceId place);
   Value peek(PlaceId place);
-  /// Records an access, and returns its Use, which is valid until the next call.
+  /// Records an access, and returns the step's entry for that location. The reference is valid until the next call.
   Use &useOf(PlaceId place, Mode mode) {
     Use *known = findUse(place), &used = known ? *known : addUse(place);
     used.isThroughArgument = dereferencedArgument && used.isThroughArgument && isReachedByArgument(place);
@@ -306,8 +300,8 @@ private:
   void enterSharedLoop(SharedLoop &loop, const Instruction &test);
   std::optional<Value> countSharedIteration(SharedLoop &loop);
 
-  std::vector<LiveRegisters> live;                ///< Indexed by address.
-  UnboundedLoops unbounded;                       ///< Not needed by an exact machine.
+  std::vector<LiveRegisters> live; ///< The live registers at each instruction address.
+  UnboundedLoops unbounded; ///< The loops that may not terminate. Computed only for an abstract search.
   std::vector<int64_t> frameBytes;                ///< A lower bound on the stack frame size of each function.
   int64_t minThreadStackBytes = DefaultStackSize; ///< The smallest stack size that a thread has been started with.
   IgnoredNumbers ignored;
@@ -318,27 +312,27 @@ private:
   std::vector<Choice> choices;
   size_t choicesMade = 0;
   Step *step = nullptr;
-  std::vector<uint32_t> useOfPlace; ///< Indices into Step::uses, each valid only if that use is of this place.
+  std::vector<uint32_t> useOfPlace; ///< For each place, its index in Step::accesses. An index is stale unless that entry is for the same place.
   unsigned atomicDepth = 0, iterations = 0;
-  unsigned quietDepth = 0; ///< The number of open atomic sections that are quiet.
+  unsigned quietDepth = 0; ///< The number of open atomic sections for the checker's own bookkeeping, whose accesses never race.
   bool isForgotten = false, isNextDetached = false;
-  bool isAtLoopHead = false; ///< True if the step began its thread or a loop iteration, and no atomic section since.
+  bool isAtLoopHead = false; ///< True if the step has begun its thread or a loop iteration, and has entered no atomic section since.
   bool isPausedAtLoopHead = false;
   const FunctionId deferredLockFunction; ///< The function that takes a deferred lock, or None if none is deferred.
   std::optional<Value> deferredLock;     ///< The lock that the thread has deferred taking in this step.
-  // These two maps are keyed by the bits of a condition variable's address.
+  // The mutex that threads sleep with on each condition variable, keyed by the bits of the variable's address.
   llvm::DenseMap<uint64_t, Value> mutexOfSleepers;
-  llvm::DenseMap<uint64_t, uint64_t> kindOfSleepers; ///< 0 if the sleepers have differed.
+  llvm::DenseMap<uint64_t, uint64_t> kindOfSleepers; ///< Keyed likewise: the thread hash that all sleepers on a condition variable have had, or 0 if they have differed.
   bool mayPreferSleepers = false;
   bool hasForeignWrites =
-      false;                 ///< True if a thread has changed what another one owns, without having that thread's ID.
+      false; ///< True if a thread has changed the state of another thread without having its ID, as by detaching it through a handle.
   ObjectId newestObject = 0; ///< The object that this step has just created, and has not yet written.
   std::vector<InputRange> ranges;
   std::map<InputRange, int64_t> rangeIds;
   std::map<Address, std::set<std::pair<int64_t, int64_t>>> widenedInputs;
   bool hasUncheckedInput = false;
   std::vector<SharedLoop> sharedLoops;
-  /// Indexed by the address of a loop's test or increment. Empty if there is no such loop.
+  /// For the address of a loop's test or increment, the loop's index in `sharedLoops`. Empty if there are no shared loops.
   std::vector<uint32_t> sharedLoopAt;
 
   std::optional<AbstractedArgument>
@@ -349,11 +343,11 @@ private:
   struct Routine {
     std::set<ThreadId> threads = {};
     std::optional<Value> result = {};
-    /// True if finished threads may differ in their results, or be referred to in the state.
+    /// True if the routine's finished threads can be told apart: their results may differ, or the state may refer to one of them.
     bool hasDistinctEnds = false;
     bool freesArguments = false;
-    bool sharesArguments = false; ///< True if some argument may not be the only pointer to a heap block.
-    bool wasLookedUp[2] = {};     ///< Whether a thread was looked up by its own ID, and by a handle.
+    bool sharesArguments = false; ///< True if some thread's argument may not be the only pointer to a heap block.
+    bool wasLookedUp[2] = {}; ///< Element 0 is true if a thread of the routine was looked up by its own ID, and element 1 if by a handle (StepSymmetry.cpp).
   };
   std::map<FunctionId, Routine> routines;
   std::set<std::pair<ObjectId, int64_t>> sleptOnObjects; ///< The objects and offsets that some thread has slept on.

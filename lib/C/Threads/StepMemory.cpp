@@ -57,8 +57,7 @@ static Value repeatedByte(int64_t byte, unsigned size) {
   return {lowBytes(static_cast<int64_t>(static_cast<uint64_t>(byte) * 0x0101010101010101U), size)};
 }
 
-/// Returns the value of a place that has not been written. Reading the object's Shape creates no dependence, since it
-/// cannot change while a pointer to the object exists.
+/// Returns the value of a location that has not been written. Reading the ObjectHeader for this creates no dependence on other steps, since the header cannot change while a pointer to the object exists.
 Value StepMachine::unwrittenValueOf(PlaceId id) {
   const Place &place = places[id];
   const Object &object = places.object(place.object);
@@ -67,8 +66,7 @@ Value StepMachine::unwrittenValueOf(PlaceId id) {
   return repeatedByte(Shape::of(peek(object.life)).byte, place.size);
 }
 
-/// Cuts off the run if an instruction accesses a second racy value. Other threads must be able to run in between, but
-/// the instruction cannot pause there.
+/// Cuts off the run if one instruction accesses a second racy location. Other threads must be able to run between the two accesses, but a step cannot end within an instruction.
 void StepMachine::refuseSecondRacyValue() {
   if (isOver && !atomicDepth &&
       any_of(step->racyAccesses, [&](const RacyAccess &made) { return places[made.place].offset != Place::Life; }))
@@ -93,8 +91,7 @@ Value StepMachine::read(Value pointer, unsigned size) {
       break;
     }
     pieces.split(pieces.slice(held, place.size, skipped, count), count, all);
-    // Ignored numbers from one origin are indistinguishable, so halves of two could be mistaken for one whole. Keep
-    // that origin concrete.
+    // All abstracted numbers from one instruction look the same, so halves of two different ones could be mistaken for one whole number. Keep that instruction's results concrete.
     if (const Piece &first = all[done]; done && first.position && first.whole.kind == Kind::Ignored)
       keepConcrete(static_cast<Origin>(first.whole.bits));
     if ((done += count) == size)
@@ -149,8 +146,7 @@ void StepMachine::write(Value pointer, unsigned size, Value value) {
     observer->transferredValue(pointer, size, value, /*isWrite=*/true);
 }
 
-/// Returns the next chunk to fill or copy, as offsets from `to`: the first (or, backward, the last) bytes from `first`
-/// to `end` that probably form one value.
+/// Returns the next chunk to fill or copy, as start and end offsets from `to`. A chunk is the bytes that probably form one scalar, at the front of the remaining range [first, end), or at its back with `isBackward`.
 std::pair<int64_t, int64_t> StepMachine::nextChunk(Value to, Value from, int64_t first, int64_t end, bool isBackward) {
   int64_t position = isBackward ? end - 1 : first, base = to.offset();
   auto extent = places.placeExtentAt(to.movedBy(position));
@@ -265,7 +261,7 @@ void StepMachine::replaceEverywhere(StateStore::TraitMask traits, function_ref<V
   instructionsRun += step->uses.size();
 }
 
-/// Visits every occurrence in the current state of a value with one of the traits, and perhaps other values.
+/// Visits every value in the current state whose ContentMask intersects `traits`, and perhaps other values.
 void StepMachine::forEachValue(StateStore::TraitMask traits, function_ref<void(Value)> visit) {
   auto look = [&](Value value) {
     if (value.kind != Kind::Pieces)
@@ -340,8 +336,7 @@ void StepMachine::destroyLocalsAbove(size_t calls) {
       destroy(Value::pointer(local));
 }
 
-/// Reports an uninitialized read, and returns a value to continue with. The library reads zeros, so that an
-/// uninitialized lock is unlocked.
+/// Reports an uninitialized read, and returns a value to continue with. Library code gets zeros, so that an uninitialized lock is unlocked.
 Value StepMachine::readUninitialized(Value pointer, ScalarType type, const std::string &name) {
   undefined("uninitialized read", name + " has no value");
   bool isZero = type.isPointer() || program.functions[running->function].isLibrary;

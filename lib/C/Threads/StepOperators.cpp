@@ -6,7 +6,7 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-/// Makes this origin yield concrete numbers, and restarts the search.
+/// Stops abstracting the numbers from this origin (an instruction or a thread argument), and restarts the search.
 void StepMachine::keepConcrete(Origin origin) {
   ignored.keepConcrete(origin);
   refine();
@@ -83,7 +83,7 @@ Value StepMachine::widenInputs(const Instruction &now) {
                ? std::pair(INT64_MIN, INT64_MAX)
                : std::pair(static_cast<int64_t>(values.low), static_cast<int64_t>(values.high));
   };
-  // Widen to the whole type after a few intervals, since a loop could otherwise shift the interval forever.
+  // Widen to the whole type once this instruction has yielded a few different intervals, since a loop could otherwise shift the interval forever.
   std::pair<int64_t, int64_t> range = bounds(results.values);
   if (auto &earlier = widenedInputs[here()]; earlier.size() < MostIntervals)
     earlier.insert(range);

@@ -75,14 +75,13 @@ void StepRecorder::ended(const Step &step) {
   EventGraph::Step &made = draft.step;
   made.threads = bitOfThread(step.thread);
   made.isOptional = step.isSpurious;
-  // Mark a step that does not synchronize. A thread switch after it matters only if the program has a race.
+  // Tentatively mark a step that does not synchronize as racy. A thread switch after it matters only if the program has a race, so finish() clears the mark otherwise.
   made.isRacy = !draft.synchronizes;
   made.onlyPolls =
       none_of(made.events, [&](EventId id) { return events[id].kind <= EventKind::Store && !events[id].isLocal; });
   sort(made.statements);
   Numbers &numbers = latestStepNumbers[{step.thread, step.variant}] = {numberOf(made)};
-  // The FixJudge treats all statements of a signaling step as signalers, so add a variant that has only the signal's
-  // statement.
+  // FixJudge attributes a signal to all statements of its step. So put the signal into a copy of the step that lists only the signaling statement.
   if (draft.signal) {
     made.isDuplicateChoice = true;
     made.events.push_back(draft.signal->first);
@@ -107,7 +106,7 @@ void StepRecorder::finish(ProgramGraph &graph, const SourceMgr &sources, bool ha
     for (EventId &id : step.events)
       id = ids[id];
     step.isRacy &= hasRaces;
-    // Omit printing statements. A lost output already shows as lost work, and may only have reported a wrong result.
+    // Omit the statements that print. If a repair loses an output, the missing event already shows that, and the output may only have reported a wrong result.
     erase_if(step.statements, [&](uint32_t position) { return statements.all[position].prints; });
   }
   graph.runs.steps = std::move(steps);
@@ -128,7 +127,7 @@ void StepRecorder::finish(ProgramGraph &graph, const SourceMgr &sources, bool ha
       graph.used.emplace(read.first);
 }
 
-//===-- Where the thread stands -------------------------------------------===//
+//===-- The current statement ---------------------------------------------===//
 
 /// Returns the index of the innermost user statement that is executing, or None.
 uint32_t StepRecorder::currentStatement() const {
@@ -138,8 +137,7 @@ uint32_t StepRecorder::currentStatement() const {
   return None;
 }
 
-/// Returns true while a library function starts or joins a thread. Its stores of handles and argument copies are not
-/// events.
+/// Returns true while a library function starts or joins a thread. That function's stores of thread handles and argument copies are not recorded as events.
 bool StepRecorder::managesThread() const {
   for (StepMachine::Frame frame : reverse(machine.calls())) {
     const Function &function = program.functions[machine.code.instructions[frame.at].function];
@@ -152,7 +150,7 @@ bool StepRecorder::managesThread() const {
   return false;
 }
 
-/// Records that an assertion has passed once its thread leaves it. Clang emits no instruction that marks this.
+/// Records an assertion as passed when the thread moves on to another statement or returns. Clang emits no instruction that marks a passed assertion.
 void StepRecorder::trackAssertion(const Instruction &next) {
   uint32_t position = statements.indexContaining(next);
   size_t depth = machine.calls().size();
@@ -236,7 +234,7 @@ void StepRecorder::transferredValue(Value pointer, unsigned size, Value value, b
     noteStore(name, exactText(value, name.type, size), isLocal);
 }
 
-/// Records that a block is freed. The event is ordered across threads only if the user's own code frees the block.
+/// Records that a heap block is freed. The event's order among threads matters only if the user's own code frees the block, and not a system header.
 void StepRecorder::noteFree(Value block) {
   if (block.kind != Value::Kind::Pointer || managesThread())
     return;

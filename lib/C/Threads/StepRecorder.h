@@ -12,27 +12,25 @@
 
 namespace tenon::seq::threads {
 
-/// Returns a thread's bit. Threads are identified by number, so one that starts after another was joined continues that
-/// one.
+/// Returns a thread's bit in a ThreadSet. A thread that reuses the number of a joined thread counts as the same thread.
 inline ThreadSet bitOfThread(ThreadId thread) {
   return ThreadSet(1) << std::min<ThreadId>(thread - 1, 63);
 }
 
-/// Observes all steps of a machine, and ends each after its first ordered event. It serves one attempt to explore a
-/// program, and updates the shared event table only if that attempt succeeds.
+/// Observes all steps of a machine, and ends each step after the first event whose order among threads matters (RunEvent::isOrdered). A recorder lasts for one attempt to explore a program, and updates the shared event table only if that attempt succeeds.
 class StepRecorder final : public StepObserver {
 public:
   StepRecorder(StepMachine &machine, const ProgramStatements &statements, ProgramEvents &common);
 
-  /// The graph's step numbers for a step that the machine has just run. All of them lead to the same state.
+  /// The indices of the EventGraph steps that represent one step of the machine. All of them lead to the same state.
   using Numbers = llvm::SmallVector<uint32_t, 2>;
   Numbers stepNumbersOf(const Step &step) const { return latestStepNumbers.lookup({step.thread, step.variant}); }
-  /// Returns the number of the same step with EventGraph::Step::isRacy set.
+  /// Returns the index of a copy of the step `number` that has EventGraph::Step::isRacy set.
   uint32_t racyVariantOf(uint32_t number);
   /// Moves the recorded steps and statements into a graph.
   void finish(ProgramGraph &graph, const llvm::SourceMgr &sources, bool hasRaces);
 
-  /// True if a topic (PlaceName::topic) turned out to be shared, so the steps so far are too long.
+  /// True if a variable turned out to be shared between threads, so that earlier steps should have ended at its stores.
   bool needsRestart = false;
   bool isInexact = false; ///< True if some event has a value that depends on an input, or that is not recorded.
 
@@ -47,9 +45,9 @@ private:
   struct Draft {
     EventGraph::Step step;
     bool hasOrderedEvent = false, synchronizes = false;
-    std::optional<std::pair<EventId, uint32_t>> signal; ///< A signal event, with its statement.
+    std::optional<std::pair<EventId, uint32_t>> signal; ///< The event of a signal, broadcast or post in this step, and the index of its statement.
     uint32_t assertion = None;                          ///< The assertion that the thread is executing, if any.
-    size_t depthOfAssertion = 0;                        ///< The call depth of that assertion.
+    size_t depthOfAssertion = 0; ///< The call depth at which the thread executes `assertion`.
   };
 
   EventId numberOf(RunEvent event);
@@ -78,17 +76,17 @@ private:
   llvm::StringSet<> localNames;            ///< The names of the local variables in the user's functions.
 
   Draft draft;
-  std::vector<RunEvent> events; ///< The steps refer to these until finish() is called.
+  std::vector<RunEvent> events; ///< The recorded events. Until finish() is called, the steps' event IDs are indices into this vector.
   std::map<std::tuple<RunEvent::Kind, ThreadSet, std::string>, EventId> eventNumbers;
   std::vector<EventGraph::Step> steps;
   std::map<std::tuple<ThreadSet, unsigned, llvm::SmallVector<EventId, 4>, llvm::SmallVector<uint32_t, 1>>, uint32_t>
       stepNumbers;
-  llvm::DenseMap<std::pair<ThreadId, uint32_t>, Numbers> latestStepNumbers; ///< Keyed by thread and variant.
+  llvm::DenseMap<std::pair<ThreadId, uint32_t>, Numbers> latestStepNumbers; ///< The result of graphStepsOf() for the latest step with each thread and Step::variant.
   llvm::DenseMap<PlaceId, ThreadId> firstThreadOfPlace;
   llvm::DenseMap<Address, std::bitset<2>> outcomes;   ///< The outcomes that each of the user's branches has had.
   llvm::DenseMap<ThreadId, llvm::StringRef> routines; ///< The first user function that each thread runs.
-  std::set<std::string> asserted;                     ///< The topics that assertions read.
-  std::set<std::pair<llvm::StringRef, uint32_t>> reads, stores; ///< Topics, with the statements that access them.
+  std::set<std::string> asserted; ///< The names, without indices, of the variables and members that assertions read.
+  std::set<std::pair<llvm::StringRef, uint32_t>> reads, stores; ///< Pairs of a variable's name, without indices, and the index of a statement that reads or writes it.
 };
 
 } // namespace tenon::seq::threads

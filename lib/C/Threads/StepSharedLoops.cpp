@@ -22,8 +22,8 @@ namespace {
 struct Pool {
   static constexpr int64_t Threads = MostThreads + 2, MaxIterations = 1 << 20;
   int64_t entered = 0; ///< The number of threads that have ever entered the loop.
-  int64_t inside = 0;  ///< The number that have not counted to the end, including any that jumped out.
-  int64_t left = 0;    ///< The total iterations that these threads have not begun yet.
+  int64_t inside = 0; ///< The number of those threads that have not finished their iterations, including any that jumped out of the loop.
+  int64_t left = 0; ///< The total number of iterations that the unfinished threads have not begun yet.
 
   static Pool of(Value value) {
     return {value.bits % Threads, value.bits / Threads % Threads, value.bits / Threads / Threads};
@@ -52,8 +52,7 @@ bool StepMachine::stopSharingIterations() {
   return hasShared;
 }
 
-/// Adds the thread to a loop's Pool. The first thread to arrive determines the counter's start value and limit. The
-/// limit may be a guess, since the loop's test still runs.
+/// Adds the running thread to a loop's SharedLoopCounts. The first thread to arrive determines the counter's start value and limit. The limit may be a guess, since the loop's test still runs.
 void StepMachine::enterSharedLoop(SharedLoop &loop, const Instruction &test) {
   Value &counter = own[loop.counter.variable];
   if (self == 1 || counter.kind != Kind::Number || counter.bits < 0 || counter.bits > Pool::MaxIterations)
@@ -70,7 +69,7 @@ void StepMachine::enterSharedLoop(SharedLoop &loop, const Instruction &test) {
       return;
     loop.first = counter.bits;
     loop.iterations = iterations;
-    // Restart, since earlier states treated the counter as an ordinary ignored number.
+    // Restart the search, since earlier states abstracted the counter without counting the shared iterations.
     return refine();
   }
   if (counter.bits != loop.first)
@@ -89,7 +88,7 @@ void StepMachine::enterSharedLoop(SharedLoop &loop, const Instruction &test) {
 std::optional<Value> StepMachine::countSharedIteration(SharedLoop &loop) {
   if (operand(0) != Value{loop.counter.step, Kind::Ignored})
     return std::nullopt;
-  // Stop sharing if other registers distinguish the iterations, since it then only adds states.
+  // If other registers distinguish the iterations anyway, a shared total only adds states. So let each thread count for itself.
   hash_code others = 0;
   for (Register needed : live[here()].needed)
     others = hash_combine(others, store.encode(own[needed]));

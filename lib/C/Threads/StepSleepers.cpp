@@ -1,21 +1,21 @@
-//===- StepSleepers.cpp - States with more sleepers -----------------------===//
+//===- StepSleepers.cpp - States with more sleeping threads ---------------===//
 //
-// A thread that sleeps before its deferred lock (StepDeferral.cpp) can do all that an awake thread at that point can,
-// since a wait may wake spuriously. It may also consume a signal, but it could have woken earlier. So the state with
-// the sleeper subsumes the other, and a search that exploits this *prefers sleepers*.
+// A *sleeper* is a thread that waits on a condition variable. A sleeper that has deferred taking its mutex
+// (StepDeferral.cpp) can do all that an awake thread at that point can, since a wait may wake spuriously. It may also
+// consume a signal, but it could have woken earlier. So the state with the sleeper subsumes the state with the awake
+// thread. This reduction is called *sleeper subsumption*.
 //
-// For that reason, a broadcast may be moved before the waits and signals of other threads. All threads that it wakes
-// would also be awake after a later one, and those that fall asleep in between are only additional sleepers.
+// With it, a broadcast may be moved before the waits and signals of other threads. All threads that it wakes would also
+// be awake after a later broadcast, and those that fall asleep in between are only additional sleepers.
 //
 // An early signal may wake a different thread than a later one would. That makes no difference if all threads that ever
 // sleep there are identical, because then only their number counts. The search checks this, and restarts if it is not
-// so. They must stay identical while they wait, so no thread may change another.
+// so. The sleepers must stay identical while they wait, so no thread may change another.
 //
-// A misuse of a condition variable can distinguish a sleeper from an awake thread. So all this applies only to the
-// usual pattern: a condition variable has one mutex, neither of them belongs to a thread, and nobody destroys or
-// overwrites them meanwhile. The search restarts without the reduction at the first sign of anything else, and at the
-// first fault. Overwriting or freeing a condition variable while other threads exist is such a fault here
-// (checkWaiters).
+// A misuse of a condition variable can distinguish a sleeper from an awake thread. So the reduction applies only if each
+// condition variable has one mutex, neither of them is local to a thread, and nobody destroys or overwrites them
+// meanwhile. The search restarts without the reduction at the first sign of anything else, and at the first fault.
+// Overwriting or freeing a condition variable while other threads exist is such a fault here (checkNoWaitersIn).
 //
 //===----------------------------------------------------------------------===//
 
@@ -34,7 +34,7 @@ bool StepMachine::isAboutToLock(Word frames) const {
 
 bool StepMachine::hasMoreSleepers(Word more, Word fewer) {
   bool fits = true;
-  SmallDenseMap<PlaceId, int64_t, 4> unexplained; // Keyed by the place with a condition variable's sleeper count.
+  SmallDenseMap<PlaceId, int64_t, 4> unexplained; // The difference in each condition variable's sleeper count that no additional sleeping thread accounts for yet.
   store.compare(more, fewer, [&](PlaceId id, Word added, Word old) {
     const Place &place = places[id];
     Value value = store.decode(added);
@@ -65,8 +65,7 @@ void StepMachine::noteSleep(Value object, Value mutex) {
   noteCounting(object, Step::Counting::SleepsOrWakes);
 }
 
-/// Notes that a thread checks for sleepers on a condition variable or mutex. If another thread is about to lock, the
-/// answer may differ in an omitted state, so the search stops preferring sleepers.
+/// Called when a thread asks whether any thread sleeps on a condition variable or with a mutex. If another thread is about to lock, the answer may differ in a subsumed state, so this turns sleeper subsumption off.
 void StepMachine::noteSleeperQuery(Value object) {
   if (!mayPreferSleepers || none_of(mutexOfSleepers, [&](const auto &known) {
         return static_cast<int64_t>(known.first) == object.bits || known.second.bits == object.bits;
@@ -82,9 +81,7 @@ void StepMachine::noteUnusualWaiting() {
     refine();
 }
 
-/// Marks a signal or broadcast as movable (Step::Counting::SignalsEarly) where possible. Sleeping at a barrier or futex
-/// is not a counting step, and neither is ending a wait that was not deferred, such as a timed one. So no signal is
-/// moved ahead of such steps.
+/// Marks a signal or broadcast as one that can be moved earlier (CounterOperation::EarlySignal), where possible. It is never moved ahead of a sleep at a barrier or futex, or of the end of a wait that did not defer its lock, such as a timed wait. Those steps get no Step::counterPlace.
 void StepMachine::noteWaking(Value object, WakeKind waking) {
   if (!mayPreferSleepers || (waking == WakeKind::Self && running->function != deferredLockFunction))
     return;

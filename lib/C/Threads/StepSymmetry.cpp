@@ -4,14 +4,14 @@
 // IDs in an array. So this machine abstracts from both, which only adds runs. It can prove goals, but its
 // counterexamples need not be real.
 //
-// A numeric argument is ignored. A pointer argument stands for those of all threads with that routine, and can only be
-// read through. If more is needed, the routine's arguments are kept concrete from then on. A thread may also free its
-// argument if that is a block to which nothing else points. The block then stays as it is, and only that thread's
-// pointers to it become invalid.
+// A numeric argument is ignored. A pointer argument becomes an abstract value that represents the arguments of all
+// threads with that routine, and can only be read through. If a thread does more with it, the routine's arguments are
+// kept concrete from then on. A thread may also free its argument if that is a block to which nothing else points. The
+// block then stays as it is, and only that thread's pointers to it become invalid.
 //
-// A thread ID becomes a *handle*, which stands for any thread of its routine, and a join takes one that has ended. That
+// A thread ID becomes a *handle*, which represents any thread of its routine, and a join picks one that has ended. That
 // would hide a deadlock if the joining thread then did something else while others of that routine are left, so the
-// machine notes if it does. Only `main` may use handles, because two threads would compete for the one that has ended.
+// machine records if it does. Only `main` may use handles, because two threads would compete for the one that has ended.
 // It may not do so within an atomic section of the program, where the step would do more than join.
 //
 //===----------------------------------------------------------------------===//
@@ -24,7 +24,7 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-/// Builds a Handle or an Argument value. These store their routine in the bits where a pointer stores its object.
+/// Builds an abstract thread ID (Handle) or an abstract thread argument (Argument). These values store their start routine in the bits where a pointer stores its object.
 static Value ofRoutine(FunctionId routine, int64_t offset, Value::Kind kind) {
   return {Value::pointer(routine, offset).bits, kind};
 }
@@ -39,7 +39,7 @@ SmallVector<ThreadId> StepMachine::joinableThreadsOf(FunctionId routine) {
   return members;
 }
 
-/// Registers a new symmetric thread, and returns its handle. Handles of one routine differ only in a serial number.
+/// Registers a new symmetric thread, and returns an abstract thread ID (a handle) for it. The handles of one start routine differ only in a serial number.
 Value StepMachine::startSymmetricThread(ThreadId thread, FunctionId routine) {
   use(places.own(thread, ThreadPlace::Routine), Commutes) = {routine + 1};
   if (isNextDetached) {
@@ -57,7 +57,7 @@ Value StepMachine::startSymmetricThread(ThreadId thread, FunctionId routine) {
 /// Returns true if the starting thread passes the new thread the only pointer to a heap block.
 bool StepMachine::passesOnlyPointer(Value pointer) {
   const Object &block = places.object(pointer.object());
-  // Such a block is never reused, which a program that compares freed pointers could observe.
+  // A block that is freed through an abstracted argument is never reused. So give up if the program compares freed pointers, since it could notice that.
   if (block.kind != Object::Kind::Heap || block.hasEscapedThread || pointer.offset() != 0 || comparesFreed)
     return false;
   SmallVector<Frame> afterwards(frames.begin(), frames.end());
@@ -135,8 +135,7 @@ void StepMachine::endSymmetricThread() {
     refine();
 }
 
-/// Records whether a thread was looked up by its ID or by a handle. Using both for one routine cuts off the run, since
-/// any handle may stand for the thread that was named by ID.
+/// Records whether a thread was looked up by its concrete ID or by an abstract one (a handle). Using both for one start routine cuts off the run, since any handle may denote the thread that was named by its ID.
 void StepMachine::noteThreadLookup(ThreadId thread, bool byHandle) {
   Routine &routine = routines[static_cast<FunctionId>(peek(places.own(thread, ThreadPlace::Routine)).bits - 1)];
   routine.wasLookedUp[byHandle] = true;
@@ -144,7 +143,7 @@ void StepMachine::noteThreadLookup(ThreadId thread, bool byHandle) {
     cut(Gap::Kind::Identity);
 }
 
-/// Chooses the thread that a handle stands for.
+/// Chooses nondeterministically which thread of its start routine an abstract thread ID (a handle) denotes.
 int64_t StepMachine::resolveHandle(Value handle, bool joins) {
   FunctionId routine = handle.object();
   SmallVector<ThreadId> members = joinableThreadsOf(routine);
@@ -159,8 +158,7 @@ int64_t StepMachine::resolveHandle(Value handle, bool joins) {
     if (use(places.own(member, ThreadPlace::HasEnded), isVarying ? QuietRead : Peeks).bits)
       ended.push_back(member);
   step->joinsAnySymmetric = joins;
-  // If this join blocks, an earlier join may really have been the one to block, had it picked another thread. So
-  // include the unfinished threads of those routines.
+  // If this join blocks, the real program may already have blocked at an earlier join, for a thread other than the one picked here. So the candidates include the unfinished threads of all partly joined routines.
   int64_t earlier = joins && ended.empty() ? use(places.own(self, ThreadPlace::Unjoined), Peeks).bits : 0;
   for (auto [bit, other] : enumerate(ArrayRef(program.addressTakenFunctions).take_front(62)))
     if (earlier >> bit & 1 && other != routine)
@@ -187,8 +185,7 @@ int64_t StepMachine::resolveHandle(Value handle, bool joins) {
   return chosen;
 }
 
-/// Returns true if the thread argument being dereferenced is the first through which this place was read. A place that
-/// a thread owns has no such argument.
+/// Returns true if the abstracted thread argument that is being dereferenced is the first one through which this location was read. Always false for a location that a thread owns.
 bool StepMachine::isReachedByArgument(PlaceId id) {
   Place &place = places[id];
   if (place.argument.routine == None && !place.owner)
@@ -201,8 +198,7 @@ bool StepMachine::wasPassedToThread(AbstractedArgument argument, Word state) {
   return is_contained(store.itemsOf(static_cast<Word>(row.bits)), argument.pointer);
 }
 
-/// Loads through the arguments of all threads of the routine started so far. The running thread's own argument is among
-/// them, so later ones do not matter.
+/// Loads through an abstracted thread argument, by reading through the real arguments of all threads that the routine has had so far. The running thread's own argument is among them, so threads that start later do not matter.
 Value StepMachine::loadThroughArgument(const Instruction &now, Value argument) {
   Value row = use(places.shared(Shared::ThreadArguments, argument.object()), Peeks);
   SmallVector<Value> values;
@@ -235,7 +231,7 @@ Value StepMachine::loadThroughArgument(const Instruction &now, Value argument) {
   return {};
 }
 
-/// Whether a test holds for each pointer that an Argument may stand for.
+/// Returns true if a test holds for each pointer that an abstracted thread argument may represent.
 bool StepMachine::holdsForArguments(Value argument, function_ref<bool(Value)> test) {
   Value row = use(places.shared(Shared::ThreadArguments, argument.object()), Peeks);
   return all_of(SmallVector<Word>(store.itemsOf(static_cast<Word>(row.bits))), [&](Word word) {
@@ -244,8 +240,7 @@ bool StepMachine::holdsForArguments(Value argument, function_ref<bool(Value)> te
   });
 }
 
-/// Frees the thread's argument by moving its pointers far out of bounds, so that any later use forces concrete
-/// arguments.
+/// Simulates `free` of an abstracted thread argument, by moving the thread's pointers to it far out of bounds. Any later use of them then makes the routine's arguments concrete.
 void StepMachine::freeArgument(Value argument) {
   noteOnArguments(argument.object(), &Routine::freesArguments);
   forEachLive(frames, [](Value &value) {
@@ -255,7 +250,7 @@ void StepMachine::freeArgument(Value argument) {
   finish({});
 }
 
-/// Runs an instruction that does more with an Argument than copy it, and returns true. Returns false for any other.
+/// If an instruction does more with an abstracted thread argument than copy it, runs the instruction and returns true. Otherwise returns false.
 bool StepMachine::runOnArgument(const Instruction &now) {
   size_t position = 0;
   while (position < now.from.size() && operand(position).kind != Kind::Argument)

@@ -19,8 +19,7 @@ bool StepMachine::exists(int64_t thread) {
          peek(places.frames(static_cast<ThreadId>(thread))).kind != Kind::Initial;
 }
 
-/// Picks the number for a new thread. It may reuse the ID of any thread that is gone, so those IDs can no longer be
-/// distinguished from it.
+/// Picks the number for a new thread. The new thread may get the ID of any thread that no longer exists, so all stored IDs of such threads are replaced by StaleThreadId.
 int64_t StepMachine::pickThreadNumber() {
   use(places.shared(Shared::Threads), QuietWrite);
   isNextDetached = number(0);
@@ -98,8 +97,7 @@ void StepMachine::forget(ThreadId thread, bool isJoined) {
   });
 }
 
-/// Returns the threads that sleep on an object. This adds no dependence, because any step that changes the result also
-/// changes the object's sleeper count.
+/// Returns the threads that sleep on an object, such as a condition variable. The reads add no dependence on other steps, because any step that changes the result also changes the object's sleeper count.
 SmallVector<ThreadId> StepMachine::sleepersAt(Value object) {
   SmallVector<ThreadId> sleepers;
   for (ThreadId thread = 1; thread <= places.lastThread(); ++thread)
@@ -145,8 +143,7 @@ bool StepMachine::sleep() {
 /// overwritten. In glibc, a woken thread keeps using the object until it leaves the wait, and destroying the object
 /// waits for that.
 ///
-/// States track these threads only after some such object was lost without being destroyed, and never with symmetry
-/// reduction. There, any other thread counts as a user, which only keeps that search from proving safety.
+/// States track such threads only once some object has been freed or overwritten without being destroyed first. A search with symmetry reduction never tracks them, and assumes that any other thread may use the object. That only keeps it from proving safety.
 void StepMachine::checkWaiters(Value start, int64_t bytes) {
   ObjectId id = start.object();
   for (auto at = sleptOnObjects.lower_bound({id, start.offset()});
@@ -229,8 +226,7 @@ void StepMachine::pause() {
   }
 }
 
-/// Returns the place of the first `int` of a lock or similar object, if this step has accessed it only within an atomic
-/// section. Otherwise returns None.
+/// Returns the location of the first `int` of a lock or similar object, if this step has accessed it only within an atomic section. Returns None otherwise, and without symmetry reduction.
 PlaceId StepMachine::placeOfObject(Value object) {
   if (!isSymmetric || object.kind != Kind::Pointer || step->fault)
     return None;
@@ -239,7 +235,7 @@ PlaceId StepMachine::placeOfObject(Value object) {
   return used && !(used->modes & (PlainRead | PlainWrite)) ? place : None;
 }
 
-/// Marks the step as a counting step, unless an enclosing atomic section of the program could also read the counter.
+/// Records that the step performs this operation on a semaphore or condition variable (Step::counterPlace), unless an enclosing atomic section of the program could also read the object's counter.
 void StepMachine::noteCounting(Value object, Step::Counting counting) {
   step->counter = atomicDepth == 1 ? placeOfObject(object) : None;
   step->counting = counting;
@@ -272,9 +268,7 @@ void StepMachine::hold() {
   locks = keptNumber(std::max<int64_t>(0, locks.bits + (holding == LockOperation::Taken ? 1 : -1)));
 }
 
-/// Records an atomic access with a weak memory order, if the program chose that order. Orders that the C++ library
-/// picks itself do not count, but those that the program may have passed to it do. The translator marks the direct
-/// calls that may pass a weak order, and any indirect call may.
+/// Records an atomic access with a weak memory order, if the program chose that order. Orders that the C++ library picks itself do not count, but those that the program may have passed to it do. Any indirect call may pass a weak order, and so may a direct call whose Instruction::order is weak.
 void StepMachine::noteWeakOrder() {
   const Function *callee = nullptr;
   for (Frame frame : reverse(frames)) {

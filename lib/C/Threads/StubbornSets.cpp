@@ -40,8 +40,7 @@ void StubbornSets::FutureTable::propagateNew(uint32_t point, size_t bit) {
   }
 }
 
-/// Adds a FutureTable for a lock, and returns true if it did. Each table costs as much as the first, so their number is
-/// limited. A lock that a thread owns gets none.
+/// Adds a FutureAccessTable for a lock, and returns true if it did. The number of tables is limited, and a lock that is local to a thread gets none.
 bool StubbornSets::addFutureTable(PlaceId lock) {
   constexpr size_t MaxFutureTables = 8;
   if (lock == None || futureTables.size() == MaxFutureTables || machine.places[lock].owner > 1 ||
@@ -51,8 +50,7 @@ bool StubbornSets::addFutureTable(PlaceId lock) {
   return true;
 }
 
-/// Returns true if this access of a join only collects the joined thread's bookkeeping. That thread's end enables the
-/// join, but never conflicts with it.
+/// Returns true if this access of a join only clears or reads the joined thread's bookkeeping. That thread's end enables the join, but never conflicts with it.
 bool StubbornSets::isPartOfJoin(const Step &step, const Use &used) const {
   if (!step.joinsAnySymmetric)
     return false;
@@ -110,7 +108,7 @@ bool StubbornSets::learn(const NextSteps &nextSteps) {
   return isNew;
 }
 
-/// Returns the table of a lock that the thread holds before this step, or else the general table.
+/// Returns the table of future accesses for a lock that the thread holds before this step, or else the table that assumes no lock.
 const StubbornSets::FutureTable &StubbornSets::futureTableFor(const Step &step) const {
   for (const FutureTable &table : drop_begin(futureTables))
     if (machine.store.decode(machine.store.at(step.base, table.lock)) == Value{step.thread, Value::Kind::Thread})
@@ -118,8 +116,7 @@ const StubbornSets::FutureTable &StubbornSets::futureTableFor(const Step &step) 
   return futureTables.front();
 }
 
-/// Returns true if `main` writes a place that threads read through an argument which no thread has received yet, and
-/// only `main` can still start threads.
+/// Returns true if `main` is only initializing a thread argument: no thread has yet been started with the pointer through which threads read `place`, and only `main` can still start threads.
 bool StubbornSets::preparesArgument(const Step &step, PlaceId place) const {
   if (step.thread != 1 || machine.wasPassedToThread(machine.places[place].argument, lastLearnedState))
     return false;
@@ -138,7 +135,7 @@ bool StubbornSets::mayConflict(const FutureTable &table, size_t position, Thread
   for (const Step &step : steps)
     for (const Use &used : step.uses) {
       bool isSignal = step.counter != None && step.counting == Step::Counting::SignalsEarly;
-      // Ignore the sleep states that a signal changes, since the sleeper count already covers these conflicts.
+      // Ignore a signal's writes to the sleep states of the woken threads, since its access to the sleeper count already covers these conflicts.
       if (isSignal && machine.places[used.place].isSleepState())
         continue;
       bool mayComeFirst =
@@ -184,7 +181,7 @@ bool StubbornSets::isStubbornAlone(const NextSteps &nextSteps, ArrayRef<uint32_t
   return true;
 }
 
-/// Whether a set contains its key, and every thread that may conflict with a member. The set must have a key.
+/// Returns true if a stubborn set contains its key thread, and every thread that may conflict with a member. The set must have a key thread.
 bool StubbornSets::isClosed(const NextSteps &nextSteps, const StubbornSet &set) const {
   const FutureTable &table = futureTableFor(nextSteps.stepsOf(*set.key).front());
   for (unsigned member : set.threads.set_bits())
@@ -221,8 +218,7 @@ StubbornSets::StubbornSet StubbornSets::choose(const NextSteps &nextSteps, bool 
           continue;
         members.set(other);
         pending.push_back(other);
-        // A set that includes an earlier key contains that key's whole set, so it cannot be smaller, unless a held lock
-        // excludes threads.
+        // If this set includes a thread that was already tried as the key, it contains that thread's whole stubborn set. So it cannot be smaller, unless a held lock excludes threads.
         moving = tried[other] && table.lock == None ? fewest : moving + movers.test(other);
       }
     }

@@ -5,8 +5,8 @@
 // static analysis says little about future accesses. So they are learned from the steps that the search has seen, for
 // each program point of each thread.
 //
-// Symmetric threads share what is learned. It is then expressed by the roles of their places (Place::role), and by
-// whether a thread uses its own place or that of another.
+// Symmetric threads share what is learned. An access is then described by its Place::symmetryClass, and by whether the
+// thread accesses its own copy of the location or that of another thread.
 //
 // A proof with symmetric threads uses three more rules:
 // - While a thread of the set holds a lock, the others get no further than their next wait for that lock.
@@ -38,41 +38,35 @@ public:
   /// Records the accesses of the steps, and returns true if any of them is new.
   bool learn(const NextSteps &nextSteps);
   bool learn(const Step &step, bool isAlone = false);
-  /// Returns true if no other thread can conflict with the steps of the thread at `position`, except by waiting for or
-  /// posting the same semaphore. `nextSteps` must be the last one passed to learn().
+  /// Returns true if no other thread can conflict with the steps of the thread at `position`, except by waiting for or posting the same semaphore. `nextSteps` must be the last one passed to learnAccesses().
   bool conflictsOnlyOnSemaphore(const NextSteps &nextSteps, size_t position) const;
-  /// Returns true if a thread of the last learned state may ever copy, initialize or overwrite the lock that this step
-  /// takes.
+  /// Returns true if a thread of the state last passed to learnAccesses() may ever copy, initialize or overwrite the lock that this step takes.
   bool mayRaceForLock(const Step &step) const;
-  /// Returns true if `steps` are a stubborn set by themselves. They are all steps of the thread at `position` after it
-  /// has run alone from the state of `nextSteps`, which must be the last one passed to learn(). `twins` identifies the
-  /// symmetric threads that `nextSteps` omits.
+  /// Returns true if `steps` form a stubborn set by themselves. They must be all next steps of the thread at `position`, after only that thread has run from the state of `nextSteps`. That must be the last one passed to learnAccesses(). `twins` identifies the symmetric threads that `nextSteps` omits.
   bool isStubbornAlone(const NextSteps &nextSteps, llvm::ArrayRef<uint32_t> twins, size_t position,
                        llvm::ArrayRef<Step> steps) const;
 
   struct StubbornSet {
-    llvm::BitVector threads;   ///< The members, by their positions in NextSteps.
-    std::optional<size_t> key; ///< A member that is sure to be enabled, or none if the set has all enabled threads.
+    llvm::BitVector threads; ///< The threads in the set, by their positions in NextSteps.
+    std::optional<size_t> key; ///< The position of a thread in the set that is sure to be enabled, or none if the set has all enabled threads.
   };
-  /// Returns a stubborn set with the fewest enabled threads. `nextSteps` must be the last one passed to learn(). Ties
-  /// go to the set of its first thread, which makes runs easy to read. With `byNumber`, they go to the lowest thread
-  /// number, so that runs which have diverged meet again.
+  /// Returns a stubborn set with the fewest enabled threads. `nextSteps` must be the last one passed to learnAccesses(). Ties favor the first thread of `nextSteps`, which makes runs easy to read. With `byNumber`, they favor the lowest thread number, so that different runs are likelier to reach the same states.
   StubbornSet choose(const NextSteps &nextSteps, bool byNumber);
 
 private:
-  /// The kinds of access. Each role of a place has one bit for each.
+  /// The kinds of access. A set of accesses has one bit of each kind for each memory location, or for each class of symmetric locations.
   enum Bit : uint8_t { AnyUse, Write, OtherThanCounting, PlainUseOfHidden, ReadThroughArgument, BitsOfRole };
   struct Future {
     llvm::BitVector future;
     llvm::SmallVector<uint32_t, 2> predecessors;
     bool has(size_t bit) const { return bit < future.size() && future[bit]; }
   };
-  /// The future accesses of each program point, assuming that the thread never acquires `lock` (unless that is None).
+  /// For each program point, the accesses that a thread may make from there on, assuming that it never acquires `unavailableLock` (unless that is None).
   struct FutureTable {
     PlaceId lock = None;
     std::vector<Future> points = {};
     llvm::DenseSet<std::pair<Point, Point>> edges = {};
-    /// Adds an access to the future of a point and of all its predecessors. Returns true if it is new.
+    /// Adds an access to the future accesses of a program point and of all points that lead to it. Returns true if the access is new.
     bool addFutureAccess(uint32_t point, size_t bit) {
       bool isNew = !points[point].has(bit);
       if (isNew)
@@ -95,7 +89,7 @@ private:
   StepMachine &machine;
   std::vector<FutureTable> futureTables = {FutureTable()};
   llvm::DenseMap<Point, uint32_t> pointIds;
-  std::vector<uint32_t> currentPoints; ///< The threads' program points in the last learned state.
+  std::vector<uint32_t> currentPoints; ///< The program point of each thread in `lastLearnedState`.
   Word lastLearnedState = 0;
 };
 

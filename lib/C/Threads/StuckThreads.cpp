@@ -1,4 +1,4 @@
-//===- StuckThreads.cpp - What a search concludes from its traps ----------===//
+//===- StuckThreads.cpp - Finding stuck threads during a search -----------===//
 
 #include "InterleavingSearch.h"
 
@@ -6,8 +6,7 @@ using namespace llvm;
 
 namespace tenon::seq::threads {
 
-/// Describes the threads that are stuck in a trap. `nextSteps` must hold the state at the end of the path. Returns
-/// nothing if the threads only run server loops, or the user allows them to be stuck.
+/// Describes the threads that are stuck in a terminal component of the state graph (a Trap). `nextSteps` must hold the state at the end of the path. Returns nothing if the threads only run loops without exits, or the user allows them to be stuck.
 std::optional<Finding> InterleavingSearch::describeStuck(const Trap &trap,
                                                          function_ref<std::vector<ScheduledStep>()> path) {
   auto blocks = [](const Step &step) { return step.end == Step::End::Blocks; };
@@ -17,8 +16,7 @@ std::optional<Finding> InterleavingSearch::describeStuck(const Trap &trap,
   return finding.run.leaves.empty() ? std::nullopt : std::optional(std::move(finding));
 }
 
-/// Follows all steps from the state at the end of a path, without any reduction, and looks for a trap among the first
-/// `most` states. It gives up if one of them can end the program.
+/// Explores up to `most` states from the end of a path, without any reduction, and looks for stuck threads among them. Gives up if the program can end in one of these states.
 void InterleavingSearch::findStuckAfter(Word start, std::vector<ScheduledStep> path, size_t most) {
   struct Visit {
     Word state;
@@ -56,8 +54,7 @@ void InterleavingSearch::findStuckAfter(Word start, std::vector<ScheduledStep> p
   stuck = describeStuck(traps.front(), [&] { return path; });
 }
 
-/// Looks for a stuck thread before the search is complete. Incomplete stubborn sets may hide an exit from a trap, so
-/// the candidate is confirmed without reduction.
+/// Looks for a stuck thread before the search is complete. The stubborn sets may still lack accesses and so hide a step that frees the thread. A candidate is therefore confirmed without reduction.
 void InterleavingSearch::findStuckEarly() {
   for (const Trap &candidate : graph.findTraps(machine.code, machine.program)) {
     nextSteps.look(nodes[candidate.node].state, 1);
@@ -76,9 +73,7 @@ void InterleavingSearch::findStuck() {
                                 *trap.busyLoop == None ? SMRange() : sourceOfLoop(machine, *trap.busyLoop)))
       busyLoop = trap.busyLoop;
     nextSteps.look(nodes[trap.node].state, 1);
-    // The trap is inconclusive if an enabled thread never moves in it. The search may have postponed that thread to
-    // runs that end at a false assumption, and then does not know what it would release. A thread at a false assumption
-    // may also either be waiting or be discarding the run.
+    // The terminal component proves nothing if an enabled thread never moves in it. The reduction may have left that thread's steps to runs that end at a false assumption, so it is unknown what the thread would release. Also, a thread at a false assumption may either be waiting or be discarding the run.
     if (any_of(nextSteps.steps(), [&](const Step &step) {
           return step.end != Step::End::Blocks && !step.isSpurious && !trap.movingThreads.contains(step.thread);
         })) {

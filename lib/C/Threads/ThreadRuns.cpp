@@ -46,7 +46,7 @@ static std::string describeObstacle(WaitReason obstacle, const std::string &name
   llvm_unreachable("all obstacles are listed");
 }
 
-/// Finishes the run, and describes what each blocked thread outside `movingThreads` waits for.
+/// Finishes the recorded counterexample, and describes what each blocked thread outside `movingThreads` waits for.
 static Finding describeWaits(TraceRecorder &recorder, const SourceMgr &sources, const NextSteps &nextSteps,
                              const std::set<ThreadId> &movingThreads) {
   std::map<ThreadId, const Step *> blocked;

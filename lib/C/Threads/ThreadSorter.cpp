@@ -34,7 +34,7 @@ uint64_t ThreadSorter::hashWithoutThreadIds(Word word) {
   return hashesWithoutThreadIds[word] = hash;
 }
 
-/// Updates the signatures for a state. Takes time only for the places in which it differs from the previous state.
+/// Updates the threads' signatures for a state. The time is proportional to the number of locations in which it differs from the previous state.
 void ThreadSorter::sign(Word state) {
   signatures.resize(machine.places.lastThread() + 1);
   machine.store.compare(lastState, state, [&](PlaceId id, Word old, Word now) {
@@ -103,7 +103,7 @@ Word ThreadSorter::sorted(Word state) {
   auto wanted = keys;
   if (count <= 2 || (sort(drop_begin(wanted, 2)), wanted == keys))
     return state;
-  // Move only the threads whose key differs from the one that belongs at their position.
+  // Move only the threads whose sort key differs from the key that the sorted order has at their position.
   SmallVector<ThreadId, 32> targets(count), movers, vacant;
   for (ThreadId thread = 0; thread < count; ++thread) {
     targets[thread] = thread;

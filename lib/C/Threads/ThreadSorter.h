@@ -18,11 +18,9 @@ class ThreadSorter {
 public:
   explicit ThreadSorter(StepMachine &machine) : machine(machine) {}
 
-  /// Renumbers the threads in the order of their routines and signatures. Whether they sleep is compared last, so
-  /// states that differ only in that get the same order.
+  /// Renumbers the threads in the order of their start routines and signatures. Where a thread sleeps is compared last, so states that differ only in which threads sleep get the same order.
   Word sorted(Word state);
-  /// Returns each thread's *kind*: a hash of all that it owns. It is 0 if the thread cannot be swapped without changing
-  /// something else, because it is `main`, is referred to in the state, or refers to a thread.
+  /// Returns a hash of each thread's local state, so that identical threads have equal hashes. The hash is 0 if the thread cannot be swapped without changing something else: it is `main`, is referred to in the state, or refers to a thread.
   std::vector<uint64_t> kindsIn(Word state);
   /// Returns a hash of a state that ignores which threads sleep.
   uint64_t hashIfAwake(Word state);
@@ -31,8 +29,8 @@ public:
 
 private:
   struct Signature {
-    uint64_t hash = 0, sleep = 0; ///< `sleep` hashes where the thread sleeps, and `hash` all the rest.
-    uint32_t references = 0; ///< The number of its places that refer to threads, which the hash does not distinguish.
+    uint64_t hash = 0, sleep = 0; ///< `sleepHash` covers where the thread sleeps, and `hash` the rest of its local state.
+    uint32_t references = 0; ///< The number of the thread's locations that refer to threads. The hashes ignore which threads those are.
   };
 
   uint64_t hashWithoutThreadIds(Word word);
@@ -41,12 +39,12 @@ private:
 
   StepMachine &machine;
   Word lastState = 0;
-  uint64_t awakeHash = 0;            ///< The hashIfAwake() of `lastState`.
+  uint64_t awakeHash = 0; ///< The hashIgnoringSleep() of `lastState`.
   std::vector<Signature> signatures; ///< The signature of each thread in `lastState`.
   llvm::DenseMap<Word, uint64_t> hashesWithoutThreadIds;
 };
 
-/// Returns, for each thread of a sorted state with these kinds, the number of identical threads directly before it.
+/// Returns, for each thread of a sorted state, the number of identical threads directly before it. For example, the hashes A A A B give 0 1 2 0.
 std::vector<uint32_t> twinsAmong(llvm::ArrayRef<uint64_t> kinds);
 
 } // namespace tenon::seq::threads

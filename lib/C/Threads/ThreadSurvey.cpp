@@ -59,7 +59,7 @@ private:
   PlaceId wanted;
 };
 
-/// Replays a polling step to find the call stack of the loop that it repeats.
+/// Replays a step of a busy-waiting thread, to find the call stack of the loop that the step repeats.
 class LoopCallLocator final : public StepObserver {
 public:
   LoopCallLocator(StepMachine &machine, const Poll &poll)
@@ -117,7 +117,7 @@ private:
 } // namespace
 
 void Surveyor::note(Word state, const Step &step, CheckKind goal, Use used) {
-  // Identify the step by its target point, since steps from one point may take different branches.
+  // Identify the step by the program point at which it ends, since steps from one point may take different branches.
   Point point = step.nextPoints.empty() ? step.point : step.nextPoints.back();
   const char *failure = step.fault ? step.fault->range.Start.getPointer() : nullptr;
   if (!knownSteps.emplace(goal, point, used.place, used.modes, failure).second)
@@ -153,8 +153,7 @@ static std::string routineOf(const StepMachine &machine, ArrayRef<Address> calls
   return calls.empty() ? "" : machine.program.functions[machine.code.instructions[calls.back()].function].name;
 }
 
-/// Records the routines of blocked threads that another thread waits to join. The blocked threads of this state must be
-/// blocked forever.
+/// Records the start routines of the blocked threads that another thread waits to join. The blocked threads of this state must be blocked forever.
 void Surveyor::noteJoined(Word state, const NextSteps &nextSteps) {
   for (const Step &join : nextSteps.steps())
     for (const Step &step : nextSteps.steps())
@@ -231,7 +230,7 @@ namespace tenon::seq {
 ThreadSurvey surveyThreads(const Program &program, const SourceMgr &sources, ThreadOptions options,
                            const Budget &budget) {
   options.wantsCoverage = true;
-  options.wantsStuck = false; // The survey lists stuck threads, but only if it is complete for other reasons.
+  options.wantsStuck = false; // Stuck threads are listed if the search completes anyway, but do not prolong it.
   ThreadSurvey survey;
   threads::StepMachine machine(program, options);
   threads::Surveyor surveyor(machine, survey);
@@ -250,7 +249,7 @@ ThreadSurvey surveyThreads(const Program &program, const SourceMgr &sources, Thr
         survey.abstractReach = {proof.reached, proof.mayEnd};
     }
   }
-  // Add a symptom for each violation that the search found but the surveyor did not record.
+  // Add a symptom without a location for each violation that the search found but the SymptomCollector did not record.
   for (auto [goal, finding] : {std::pair(CheckKind::Safety, &search.fault), std::pair(CheckKind::Race, &search.race),
                                std::pair(CheckKind::Deadlock, &search.deadlock)})
     if (*finding && !survey.violates(goal))

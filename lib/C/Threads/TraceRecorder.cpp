@@ -17,7 +17,7 @@ SourcePlace sourcePlaceOf(const SourceMgr &sources, SMRange range) {
   return locatedPlace(sources, range);
 }
 
-/// Returns a write to a dummy object of the thread, which makes all its steps depend on each other and on its start.
+/// Returns a write to a dummy object that represents a thread. Adding it to all steps of the thread, and to the step that starts the thread, keeps these steps in order.
 static Run::Use useOfThread(ThreadId thread) {
   return {.object = Run::Use::All - 1, .element = thread, .isChange = true};
 }
@@ -40,7 +40,7 @@ void TraceRecorder::replay(ScheduledStep turn) {
   noteUses();
 }
 
-/// Attaches the accesses of the last step to its lines. If it has no line, they go to the next line of any thread.
+/// Attaches the accesses of the last step to its trace lines. If the step has no line, they go to the next line of any thread.
 void TraceRecorder::noteUses() {
   std::vector<Run::Use> &uses = pendingUses;
   for (const Use &use : last.uses)
@@ -48,7 +48,6 @@ void TraceRecorder::noteUses() {
   uses.push_back(useOfThread(last.thread));
   llvm::sort(uses);
   uses.erase(llvm::unique(uses), uses.end());
-  // Each line stores a copy of the accesses, so treat a step with very many as accessing everything.
   constexpr size_t ManyUses = 256;
   if (last.end == Step::End::Stops || uses.size() > ManyUses)
     uses = {{.isChange = true}};
@@ -64,8 +63,7 @@ void TraceRecorder::noteUses() {
   uses.clear();
 }
 
-/// Records an access to a variable. A write belongs to the line that it has started. A read starts no line, so it goes
-/// to the next one.
+/// Records an access to a variable. A write goes to the last trace line, which that write has started. A read starts no line, so it goes to the next one.
 void TraceRecorder::noteVariable(ThreadId thread, uint32_t variable, bool isWrite) {
   if (isRecordingOff || (isWrite && lines.empty()))
     return;
@@ -84,7 +82,7 @@ Run::Access TraceRecorder::runToAccess(const Step &step, RacyAccess access) {
   wanted = access;
   size_t known = lines.size();
   replay({step.thread, step.variant});
-  // Make these lines depend on everything, so that regrouping leaves the two racing accesses at the end of the trace.
+  // Make these lines depend on everything, so that reordering the trace by thread leaves the two racing accesses at its end.
   for (Line &line : drop_begin(lines, std::min(known, lines.size() - !lines.empty())))
     line.uses = {{.isChange = true}};
   return found;
@@ -308,8 +306,7 @@ void TraceRecorder::transferredValue(Value pointer, unsigned size, Value value, 
                        ? program.variables[object.variable].type
                        : program.cellType(object.layout, program.cellAtByte(object.layout, pointer.offset()));
   bool isAccess = instruction.code == Code::Load || instruction.code == Code::Store;
-  // Prefer the declared type for code from Clang, whose accesses have no signedness, and use integers for atomic
-  // pointers and Booleans.
+  // For code from Clang, prefer the variable's declared type to that of the access. Clang's accesses have no signedness, and access atomic pointers and Booleans as integers.
   bool fits = !own.isTruth() && own.bytes() == instruction.type.bytes() && own.isFloat == instruction.type.isFloat;
   ScalarType type = isAccess && !(program.clangBytecode && fits) ? instruction.type : own;
   bool isCell = own.isLike(type) && std::min(own.bytes(), MaxValueBytes) == size;
@@ -401,8 +398,7 @@ Run::Step TraceRecorder::stepOf(const Line &line) const {
                           line.text + (traceNotes.empty() ? "" : " (" + join(traceNotes, "; ") + ")"), line.thread);
   step.values = std::move(values);
   step.uses = line.uses;
-  // Do not mark the step as foldable if its text shows extra values, such as a pointer counter, which folding would
-  // lose.
+  // Do not let the report collapse this step as loop bookkeeping if its text shows extra values, such as a pointer that is the loop's counter. Those values would be lost.
   step.bookkeeping = traceNotes.size() == line.traceNotes.size() ? bookkeepingOf(line) : Run::Bookkeeping::None;
   return step;
 }

@@ -27,7 +27,7 @@ public:
 
   TraceRecorder(StepMachine &machine, const llvm::SourceMgr &sources, llvm::ArrayRef<ScheduledStep> path);
 
-  // These add the beginning of a step from the state at the end of the path, and stay in that state.
+  // These record a step from the state at the end of the path, up to its fault, racy access or wait. The current state does not change, so several threads' steps can be added from it.
   void runToFault(const Step &step);
   Run::Access runToAccess(const Step &step, RacyAccess access);
   Wait runToWait(const Step &step);
@@ -39,7 +39,7 @@ public:
   Run finish();
 
 private:
-  /// A value shown beside a line. An input is shown with a value that it can still have at the end of the run.
+  /// A value shown beside a trace line. For an input, the trace shows one of the values that the input can still have at the end of the run.
   struct Item {
     std::string name;
     Value value;
@@ -55,8 +55,8 @@ private:
     std::vector<Item> items = {};
     std::vector<std::string> traceNotes = {};
     std::vector<Run::Use> uses = {};      ///< The accesses of all machine steps that contribute to this line.
-    std::vector<Run::Use> variables = {}; ///< What the user's code reads and writes here, also in registers.
-    bool isShared = false; ///< True if it uses a lock or similar object, or memory that is not the thread's own.
+    std::vector<Run::Use> variables = {}; ///< The variables that the user's code reads and writes on this line, including those in registers.
+    bool isShared = false; ///< True if the line uses a lock or similar object, or memory that is not the thread's own.
     bool startsThread = false, isFalseTest = false, onlyWaits = false;
   };
 
@@ -88,12 +88,12 @@ private:
   std::vector<Line> lines;
   bool isLineOpen = false; ///< True if further events at the same source range belong to the last line.
   size_t omittedLineCount = 0;
-  size_t firstLineOfStep = SIZE_MAX;  ///< SIZE_MAX while the current machine step has no line.
-  std::vector<Run::Use> pendingUses;  ///< The accesses of steps without a line, since the last line.
+  size_t firstLineOfStep = SIZE_MAX; ///< The index of the first trace line of the current machine step, or SIZE_MAX while the step has none.
+  std::vector<Run::Use> pendingUses; ///< The accesses of recent steps that produced no trace line. They are attached to the next line.
   std::vector<Run::Use> pendingReads; ///< The reads of variables since the last line.
-  /// The object numbers in Line::variables, keyed by thread and register, or by 0 and a place in memory.
+  /// The number of each variable in Line::variableAccesses. The key is (thread, variable) for a register, and (0, place) for memory.
   llvm::DenseMap<std::pair<ThreadId, uint32_t>, uint32_t> variableNumbers;
-  llvm::DenseSet<ThreadId> threadsInShownCall; ///< The threads within a library call that already has its line.
+  llvm::DenseSet<ThreadId> threadsInShownCall; ///< The threads that are inside a library call for which the trace already has a line.
   bool isRecordingOff = false, endsAtFault = false;
   llvm::DenseMap<ThreadId, std::string> threadNames;
   llvm::StringMap<unsigned> started;

@@ -134,7 +134,7 @@ std::vector<Trap> TransitionGraph::findTraps(const Bytecode &code, const Program
   return traps;
 }
 
-/// Returns true if every thread that is surely enabled in this node can satisfy `stays`. A thread's edges are adjacent.
+/// Returns true if every thread that is surely enabled in this node can keep to edges that satisfy `stays`. The edges of one thread are adjacent in the node's list.
 bool TransitionGraph::mayStay(uint32_t node, function_ref<bool(const Edge &)> stays) const {
   for (ArrayRef<Edge> rest = edgesOf(node); !rest.empty();) {
     ArrayRef<Edge> own = rest.take_while([&](const Edge &edge) { return edge.thread == rest.front().thread; });

@@ -5,8 +5,8 @@
 // ignores no thread forever. Steps after which all runs end at a false assumption do not count as leaving a component.
 //
 // A search with abstraction or symmetry has more runs than the program, so its terminal components prove nothing. But a
-// trap of the program has an image in its graph, which is strongly connected, and in which each surely enabled thread
-// has a step that stays inside. These are the end components of de Alfaro ("Formal verification of probabilistic
+// trap of the program maps to a strongly connected part of the abstract graph, its *image*, in which each surely enabled
+// thread has a step that stays inside. These are the end components of de Alfaro ("Formal verification of probabilistic
 // systems", 1997). An image also repeats an unbounded loop, and has no step that runs only finitely often.
 //
 //===----------------------------------------------------------------------===//
@@ -22,12 +22,11 @@ namespace tenon::seq::threads {
 
 /// A set of states that no run leaves, and in which no run ends.
 struct Trap {
-  uint32_t node = 0;                ///< The first of these states.
+  uint32_t node = 0; ///< The lowest-numbered node among the trap's states.
   std::set<ThreadId> movingThreads; ///< The threads that take steps in the trap. All others wait forever.
   /// The threads that never leave a loop that has an exit, each with the address of its back jump.
   std::map<ThreadId, Address> spinningThreads;
-  /// A loop that another thread never leaves, and whose only exit is in a callee. So it may be a hang or a server loop.
-  /// The address is None for a loop in a system header.
+  /// The back jump of a loop that some thread never leaves, and whose only exit is in a callee. So it may be either a hang or an intended server loop. The address is None for a loop in a system header.
   std::optional<Address> busyLoop = {};
 
   /// Returns true if the step blocks forever. A join does not count, since the joined thread is stuck itself or runs
@@ -37,31 +36,29 @@ struct Trap {
   }
 };
 
-/// The transitions of a search. Spurious wakeups are needed only if the search prefers sleepers.
+/// The transitions of a search. Spurious wakeups need to be added only if the search uses sleeper subsumption.
 class TransitionGraph {
 public:
   void clear();
-  /// Starts the outgoing transitions of a node, which add() appends. A node that has not been started may lead
-  /// anywhere.
+  /// Begins the list of a node's outgoing transitions, to which addEdge() appends. A node for which this was not called counts as unexplored, and may lead anywhere.
   void beginNode(uint32_t node, const NextSteps &nextSteps, bool hasExactChoices);
   void add(const Step &step, uint32_t target, Step::Repeats repeats);
   /// Records that a node has no steps of its own, because `other` subsumes it.
   void addSubsumption(uint32_t node, uint32_t other);
 
-  /// Returns the traps, in linear time. With `ignoresEnds`, a thread that would end the program stays where it is.
+  /// Returns the traps (terminal components in which no run ends), in linear time. With `ignoresEnds`, a thread that would end the program stays where it is.
   std::vector<Trap> findTraps(const Bytecode &code, const Program &program, bool ignoresEnds = false) const;
-  /// Returns true if the graph contains a possible image of a trap. With `mayStartUnboundedly`, there may be infinitely
-  /// many threads. Each iteration takes time linear in the remaining graph, and most graphs need two.
+  /// Returns true if some end component of this abstract graph may correspond to a trap of the real program. With `mayStartUnboundedThreads`, there may be infinitely many threads. Each iteration takes time linear in the remaining graph, and most graphs need two.
   bool mayContainTrapImage(bool mayStartUnboundedly) const;
 
 private:
-  /// What the real program is known to do where the search has steps of a thread.
+  /// What a thread's steps in an abstract state imply for the real program: the thread may block there, can take at least one of the steps, or can take each of them.
   enum class Certainty : uint8_t { MayBlock, TakesSome, TakesAny };
   struct Edge {
     uint32_t target;
     Address backJump;
     uint16_t thread : 13;
-    bool hitsFalseAssumption : 1; ///< True for a false assumption: a self-loop that represents no run.
+    bool hitsFalseAssumption : 1; ///< True if the step hits a false assumption. The edge is then a self-loop that represents no run.
     Certainty certainty : 2;
     uint16_t loopCallDepth : 14;
     uint8_t repeats : 2;
@@ -69,7 +66,7 @@ private:
   struct Node {
     uint32_t firstEdge = 0;
     uint32_t count : 29 = 0;
-    bool mayEnd : 1 = true, mustEnd : 1 = true; ///< True if some step ends the run, and if all steps of some thread do.
+    bool mayEnd : 1 = true, mustEnd : 1 = true; ///< Whether some step here ends the run, and whether the real program surely has such a step.
     bool assumes : 1 = false;                   ///< True if some step hits a false assumption.
   };
 
@@ -83,7 +80,7 @@ private:
   LargeTable<Node> nodes;
   LargeTable<Edge> edges;
   uint32_t current = 0;
-  std::vector<Certainty> certainties; ///< The certainty of each thread in the current node.
+  std::vector<Certainty> certainties; ///< The StepCertainty of each thread in `currentNode`.
 };
 
 } // namespace tenon::seq::threads

@@ -13,7 +13,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Maps the start of each `for` loop's head to the loop.
+/// The `for` loops of a model, keyed by the source position at which each loop's header begins.
 using ForLoops = std::map<const char *, const ast::LoopStatement *>;
 
 static ForLoops forLoopsOf(const Model &model) {
@@ -27,7 +27,7 @@ static ForLoops forLoopsOf(const Model &model) {
   return loops;
 }
 
-/// Returns the loop whose head contains this range, or null.
+/// Returns the `for` loop whose header contains this source range, or null.
 static const ast::LoopStatement *loopWithHeadAround(SMRange range, const ForLoops &loops) {
   auto behind = loops.upper_bound(range.Start.getPointer());
   if (!range.isValid() || behind == loops.begin())
@@ -52,8 +52,7 @@ static std::set<const char *> spawnsWithArguments(const Model &model) {
   return starts;
 }
 
-/// Whether this test finds the loop's condition true. The text of such a test is the condition, and that of a failing
-/// test is its negation.
+/// Returns true if `test` is the transition that a loop takes when its condition is true. That transition has the condition as its text, whereas the exiting one has the negation.
 static bool isSuccessfulTest(const ProgramTransition &test, const ast::LoopStatement &loop) {
   const std::string condition = loop.condition ? shortSourceText(loop.condition->range) : "";
   return test.text == condition || test.text == "[" + condition + "]";
@@ -71,7 +70,7 @@ static bool startsOrEndsThread(const ProgramSystem &system, const Program &progr
 void unfoldFinalCounters(MutableArrayRef<Run::Step> trace, ArrayRef<std::vector<Run::Use>> uses,
                          ArrayRef<uint32_t> needed) {
   std::set<uint32_t> live(needed.begin(), needed.end());
-  // The threads that continue with a loop body. The body's first row in the trace shows the counters.
+  // The threads whose next step is in a loop body. The report shows their counter values beside that step.
   StringSet<> inRound;
   for (size_t position = trace.size(); position-- > 0;) {
     Run::Step &step = trace[position];
@@ -100,8 +99,7 @@ static bool hasName(StringRef text, StringRef name) {
   return false;
 }
 
-/// Keeps the steps that update a loop counter visible if its name would be ambiguous. A folded update is shown in the
-/// thread's next row. If that row lies in a called function, the name may mean another variable there.
+/// A short trace hides the step that updates a loop counter, and shows the new value beside the thread's next step. This keeps the update visible if that next step is in a called function, where the counter's name means another variable.
 static void unfoldHiddenCounters(Run &run, const ForLoops &loops) {
   struct Counter {
     Run::Step *step;

@@ -36,7 +36,7 @@ public:
 
   /// Finds the lost messages, by comparing the step with the other paths through its statement.
   void findLosses(const ConcreteMove &move);
-  /// Returns remarks such as ` (lost)`. They name the queues if the step sends to several.
+  /// Returns remarks such as ` (lost)` for the step's text. They name the affected queues if the step sends to several.
   std::string traceNotes() const;
 
 private:
@@ -88,7 +88,7 @@ void SendingStep::compareWith(const ConcreteMove &other) {
   for (VariableId id : channels)
     for (size_t position = 0; position < after.values[id].elements.size(); ++position) {
       Queue queue{id, position};
-      if (lengthOf(queue, *reached) < lengthOf(queue, after)) // The other path sends elsewhere, or loses more.
+      if (lengthOf(queue, *reached) < lengthOf(queue, after)) // The alternative path sends to another queue, or loses more messages.
         return;
       // Ignore a path that leaves the queue unchanged. Its queue may be longer only because it skips a receive.
       if (system.variables[id].queues->innermost().traits().loses &&
@@ -110,7 +110,7 @@ void SendingStep::findLosses(const ConcreteMove &move) {
         other.movers[i].second = static_cast<uint32_t>(&way - program.transitions.data());
         compareWith(other);
       }
-    // A long loop has no separate path for each outcome. It makes unnamed choices instead, where 0 keeps the message.
+    // A long loop within a step has no separate transition for each combination of losses. It has unnamed choices instead, where 0 keeps the message.
     ArrayRef<StepChoice> choices = taken.action.choices;
     for (auto [number, choice] : enumerate(choices))
       if (choice.name.empty() && move.movers.size() == 1) {
@@ -146,7 +146,7 @@ static std::vector<VariableId> channelsWithFaults(const ProgramSystem &system) {
 }
 
 void markFaultsOfChannels(Run &run) {
-  // Use the original system, because an excerpt lacks the paths that the run does not take.
+  // Use the original system, because Run::programs may lack the transitions that the run does not take.
   const ProgramSystem &system = run.unexpandedSystem ? *run.unexpandedSystem : *run.programs;
   const std::vector<VariableId> channels = channelsWithFaults(system);
   if (channels.empty() || run.initialValues.empty())

@@ -11,9 +11,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Expands each transition with choices into one copy per choice, or returns nullopt if that gives too many. Explaining
-/// who waits for whom needs the steps that the run does not take. The limit is lower with long lists, since the copies
-/// for their empty slots explain nothing.
+/// Expands each transition with nondeterministic choices into one copy per choice, or returns nullopt if that gives too many. All copies are wanted, since explaining a deadlock needs the steps that the run does not take.
 static std::optional<ProgramSystem> withFewCopies(ProgramSystem system) {
   constexpr double FewCopies = 8192, FewBesideLists = 64;
   if (sizeOfExpansion(system).copies > (hasLongLists(system.variables) ? FewBesideLists : FewCopies) ||
@@ -33,13 +31,12 @@ Run runWithExpandedChoices(const ProgramSystem &system, const ProgramRun &run, R
 
 namespace {
 
-/// Finds the choices that lead from one state of a graph to the next.
+/// Finds the values of a transition's nondeterministic choices that lead from one state of an explicit graph to the next.
 class TakenChoices {
 public:
   explicit TakenChoices(const ProgramSystem &system) : states(system, /*keepsAll=*/true), layout(system.variables) {}
 
-  /// Adds the moves that may lead from `from` to `to`. Skips ERROR and the state beyond a bound, which have no
-  /// locations.
+  /// Adds the moves that may lead from `from` to `to`. Adds none if `from` is ERROR or the state beyond a `bound`, which have no locations.
   void add(const StateMeaning &from, const StateMeaning &to) {
     if (from.locations.empty())
       return;

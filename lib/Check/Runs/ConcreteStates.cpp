@@ -12,7 +12,6 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The work of one call of evaluate().
 static constexpr Work EvaluationWork = 1000;
 
 ConcreteStates::ConcreteStates(const ProgramSystem &system, ValueSampler sampler, StateId first,
@@ -63,7 +62,7 @@ Extent ConcreteStates::initialStates(std::vector<ConcreteState> &found) const {
     else if (!variable.initial && monitoredVariables[id])
       onlyWatched.push_back(id);
   }
-  // Variables that only the property reads are sampled less, since they are nearly always assigned first.
+  // Variables that only the property reads get fewer initial samples, since they are nearly always assigned before they matter.
   size_t important = open.size();
   append_range(open, onlyWatched);
   std::vector<StepInput> inputs;

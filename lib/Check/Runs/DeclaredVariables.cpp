@@ -46,8 +46,7 @@ std::vector<VariableCell> DeclaredVariable::cells() const {
   return all;
 }
 
-/// Whether the program variables `ids` are exactly the columns of `type`. This can fail because a column may have been
-/// narrowed to a smaller type than the declared one.
+/// Returns true if the program variables `ids` are exactly those into which lowering splits a value of `type`. This can fail because one of them may have been narrowed to a smaller type than the declared one.
 static bool hasColumns(DataType type, ArrayRef<VariableId> ids, const ProgramSystem &system) {
   return std::ranges::equal(type.columns(), ids, [&](const Column &column, VariableId id) {
     const ProgramVariable &variable = system.variables[id];
@@ -56,7 +55,7 @@ static bool hasColumns(DataType type, ArrayRef<VariableId> ids, const ProgramSys
   });
 }
 
-/// Returns the type of a variable that consists of only this column.
+/// Returns the source type of a variable that is lowered to only this one program variable.
 static DataType typeOfColumn(const ProgramVariable &column) {
   DataType type = column.item;
   for (const PartStep &step : reverse(column.written->steps))
@@ -65,7 +64,7 @@ static DataType typeOfColumn(const ProgramVariable &column) {
 }
 
 DeclaredVariables::DeclaredVariables(const ProgramSystem &system) {
-  // A column's name is its variable's name followed by the record members on the path to it, as in `p.id`.
+  // The name of a lowered variable is its source variable's name, followed by the record members on the path to it, as in `p.id`.
   auto membersOf = [](ArrayRef<PartStep> steps) {
     std::string members;
     for (const PartStep &step : steps)

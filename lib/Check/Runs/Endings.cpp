@@ -96,7 +96,7 @@ struct WaitReason {
 };
 } // namespace
 
-/// Returns what blocks an action of the program `own`, or nullopt if it is blocked by its own condition.
+/// Returns what an action of the program with index `own` waits for, or nullopt if the action's own guard blocks it.
 static std::optional<WaitReason> obstacleTo(const ProgramAction &action, uint32_t own, const ProgramSystem &system,
                                             const ConcreteState &state, function_ref<std::string(uint32_t)> nameOf) {
   if (!ownGuardHolds(action, system, state))
@@ -139,8 +139,7 @@ static std::optional<WaitReason> primitiveObstacle(const ProgramAction &action, 
   return std::nullopt;
 }
 
-/// Returns what a blocked lock, wait or join waits for. Locks and waits are recognized as the only shared accesses that
-/// have a remark.
+/// Returns what a blocked lock, wait or join waits for. Locks and waits are recognized as the only accesses to shared variables that have a ProgramTransition::remark.
 static std::optional<WaitReason> builtinObstacle(const ProgramTransition &step, const ProgramSystem &system) {
   if (!step.isAccess() || !step.action.guard)
     return std::nullopt;
@@ -185,17 +184,16 @@ std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState
     size_t before = leaves.size();
     for (const ProgramTransition &t :
          leaf.standing == Standing::Stopped ? transitions : ArrayRef<ProgramTransition>()) {
-      // Skip transitions that are no waits, such as an operation that is merely offered, or a step that can only fail
-      // while passing a function's arguments.
+      // Skip transitions at which the component does not wait, such as an operation that it merely offers to callers, or a step that can only fail while passing a function's arguments.
       if (t.onlyPassesValue || t.isRestart || (t.action.kind == ActionKind::Read && t.action.isOperation()) ||
           (t.action.defined && t.action.guard == system.terms->boolean(false)))
         continue;
-      if (isRendezvous(t.action.message.get())) // Another path of the same call shows what it waits for.
+      if (isRendezvous(t.action.message.get())) // Another transition of the same call shows what the component waits for.
         continue;
       auto same = find_if(drop_begin(leaves, before),
                           [&](const Run::Leaf &other) { return other.source.range.Start == t.range.Start; });
       bool isNew = same == leaves.end();
-      // Among the paths through one statement, prefer one whose condition holds, since it explains the most.
+      // Among the transitions of one statement, prefer one whose guard holds, since it can name the partner or resource that is missing.
       if (!isNew && !holdsIn(state, t.action.guard) &&
           (!ownGuardHolds(t.action, system, state) || !same->waitsForCondition))
         continue;
@@ -207,8 +205,7 @@ std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState
       setObstacle(wait, builtin ? builtin : obstacleTo(t.action, i, system, state, nameOf));
       wait.source.range = t.range;
     }
-    // A statement whose condition is constantly false has no transition, so take it from the location's source range.
-    // The brackets distinguish a statement from a local process, whose range is only a name.
+    // A statement whose condition is constantly false has no transition, so quote it from the location's source range. Text with brackets is such a statement, whereas the range of a local process is only a name.
     if (std::string quote = shortSourceText(location.range);
         leaf.standing == Standing::Stopped && quote.find_first_of("([{") != std::string::npos) {
       leaf.standing = Standing::Waits;

@@ -16,8 +16,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Returns the position of the message that a buffer's transition delivers. Delivering position n needs more than n
-/// messages, so this finds the least length that satisfies the guard.
+/// Returns the position in a buffer of the message that one of its transitions delivers. Delivering position n needs more than n messages, so this finds the least buffer length that satisfies the transition's guard.
 static uint32_t positionGivenBy(const ProgramSystem &system, std::pair<uint32_t, uint32_t> buffer,
                                 ConcreteState state) {
   auto length = find_if(system.variables, [&](const ProgramVariable &one) { return one.component == buffer.first; });
@@ -143,7 +142,7 @@ std::vector<std::optional<Exchange>> exchangesOf(const Run &run) {
   forEachStepOf(run, [&](size_t position, const SystemStep &step, auto, const ConcreteState &before, const auto &) {
     exchanges[position] =
         exchangeOf(*run.programs, step, before, messageOf(before, step, moveAt(run, position).inputs));
-    // Take the text of a shared access from the run, which alone knows whether a shared channel has lost the message.
+    // For an access to shared variables, use the text of the recorded step. Only that text says whether a shared channel has lost the message.
     if (exchanges[position]->kind == Exchange::Kind::Read || exchanges[position]->kind == Exchange::Kind::Write)
       exchanges[position]->text = stepAt(run, position).written();
   });

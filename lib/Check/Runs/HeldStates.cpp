@@ -77,8 +77,7 @@ std::vector<HeldStates::Move> HeldStates::movesAt(uint32_t party, uint32_t state
   return moves;
 }
 
-/// Whether different partners compete for a party in this state. Actions have no direction, so only this distinguishes
-/// a resource, such as a fork, from its users.
+/// Returns true if different partners compete to synchronize with the process `party` in this state. Actions have no direction, so only this distinguishes a resource, such as a philosopher's fork, from its users.
 bool HeldStates::isContended(uint32_t party, uint32_t state) {
   std::set<std::set<uint32_t>> groups;
   for (const Move &move : movesAt(party, state)) {
@@ -114,7 +113,7 @@ ArrayRef<int64_t> HeldStates::distancesTo(uint32_t party, uint32_t goal) {
   return distance;
 }
 
-/// Returns the first state on the run in which the resource offered `wanted` and was available to several partners.
+/// Returns the state in which a resource process is free: the first one on the run in which it offered the action `wanted`, and several partners competed for it.
 std::optional<uint32_t> HeldStates::freeStateOf(uint32_t resource, Port wanted) {
   std::vector<uint32_t> visited{parties.all[resource].first};
   append_range(visited, make_second_range(parties.all[resource].moves));
@@ -124,8 +123,7 @@ std::optional<uint32_t> HeldStates::freeStateOf(uint32_t resource, Port wanted) 
   return std::nullopt;
 }
 
-/// Returns the parties that hold a resource for which `thread` waits. The amount held is measured as the number of
-/// steps that the resource needs to become free again.
+/// Returns the processes that hold a resource for which `thread` waits. The amount held is measured as the number of steps that the resource process needs to become free again.
 std::vector<Run::Wait::Holder> HeldStates::holdersOf(uint32_t resource, Port wanted, uint32_t thread) {
   const Parties::Party &own = parties.all[resource];
   std::optional<uint32_t> free =
@@ -152,8 +150,7 @@ std::vector<Run::Wait::Holder> HeldStates::holdersOf(uint32_t resource, Port wan
       ledger.recordChange({actor, step, DynamicAPInt(distance[next] - distance[state])});
     state = next;
   }
-  // A holder must be able to release the resource. One that cannot still counts if it acquires the resource by the same
-  // action as `thread`, and `thread` can release it.
+  // A process counts as a holder if it can release the resource. It also counts if it acquires the resource by the same action as `thread`, and `thread` can release it.
   return ledger.holders(parties, [&](uint32_t party, size_t) {
     return givers.contains(party) || (givers.contains(thread) && users[opposite(wanted)].contains(party));
   });

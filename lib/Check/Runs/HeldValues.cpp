@@ -32,8 +32,7 @@ public:
     return owner.isShared || isOneOfMany ? valuationOf(system, id, run.stateAfterTrace.values[id]).shownName(position)
                                          : parties.all[variable.component].name;
   }
-  /// Returns the holders of this element. `thread` is blocked until `part` of the guard of `blocked` has the value
-  /// `wanted`.
+  /// Returns the threads that hold this variable element as a lock. `thread` waits at the step `blocked`, until the conjunct `part` of that step's guard has the value `wanted`.
   std::vector<Run::Wait::Holder> holdersFor(uint32_t thread, const SystemStep &blocked, Term part, bool wanted);
 
 private:
@@ -70,7 +69,7 @@ const Rational *HeldValue::valueAfter(const Run::Step &step) const {
   return nullptr;
 }
 
-/// Returns the element's most recent value on the run for which `part` evaluates to `wanted`.
+/// Returns the value at which the lock is free: the variable element's most recent value on the run for which the condition `part` evaluates to `wanted`.
 std::optional<Rational> HeldValue::freeValue(Term part, bool wanted) const {
   std::vector<const Rational *> history{&run.initialValues[id].value.elements[position]};
   for (const Run::Step &step : run.trace)
@@ -89,8 +88,7 @@ std::optional<Rational> HeldValue::freeValue(Term part, bool wanted) const {
   return std::nullopt;
 }
 
-/// Replays the run, and records who has acquired and released the element. When the variable's owner takes a step
-/// alone, it is attributed to the partner that last changed the owner's location.
+/// Replays the run, and records who has acquired and released the variable element. A step that the variable's component takes alone is attributed to the partner that last moved that component to another location.
 ResourceLedger HeldValue::ledger() const {
   const Parties::Party &own = parties.all[variable.component];
   ResourceLedger ledger;
@@ -116,7 +114,7 @@ ResourceLedger HeldValue::ledger() const {
   return ledger;
 }
 
-/// Whether the trace step at this position had a guard on the owner's variables, so that it might have had to wait.
+/// Returns true if the trace step at this position had a guard on the variables of the component that owns the lock, so that the step might have had to wait.
 bool HeldValue::wasGuarded(size_t step) const {
   return any_of(run.trace[step].inPrograms.movers, [&](auto mover) {
     const ProgramAction &action = transitionAt(system, mover).action;
@@ -126,8 +124,7 @@ bool HeldValue::wasGuarded(size_t step) const {
   });
 }
 
-/// Whether an action would release the resource in the final state. If its store depends on a thread's variables, which
-/// may still change, then releasing any element of the array counts.
+/// Returns true if an action would release the lock in the run's final state. If the stored value or index depends on a thread's variables, which may still change, then releasing any element of the array counts.
 bool HeldValue::releases(const ProgramAction &action, ArrayRef<Term> arguments) const {
   auto store = find_if(action.stores, [&](const ProgramAction::Store &one) { return one.variable == id; });
   if (store == action.stores.end() || arguments.size() < action.inputs.size() || any_of(arguments, mentionsInputs))
@@ -147,7 +144,7 @@ bool HeldValue::releases(const ProgramAction &action, ArrayRef<Term> arguments) 
   return isFixed ? isGiven(stored.elements[position]) : any_of(stored.elements, isGiven);
 }
 
-/// Whether any transition in a party's code makes the variable's owner release the resource.
+/// Returns true if some transition of the component `party` can release the lock, directly or by synchronizing with the component that owns the variable.
 bool HeldValue::canRelease(uint32_t party) const {
   if (owner.isShared)
     return any_of(system.components[party].transitions,
@@ -185,8 +182,7 @@ bool HeldValue::canChange(uint32_t party) {
   return false;
 }
 
-/// Finds the holder of a ticket lock, whose variable changes only on release. The holder is the party that, since the
-/// last change, has passed the test at which `thread` waits.
+/// Finds the holder of a ticket lock, whose variable changes only on release. The holder is the component that, since the last change, has passed the test at which `thread` waits.
 std::optional<Run::Wait::Holder> HeldValue::ticketLockHolder(uint32_t thread, const SystemStep &blocked) {
   auto testAmong = [&](ArrayRef<std::pair<uint32_t, uint32_t>> movers) {
     for (auto mover : movers)
@@ -199,7 +195,7 @@ std::optional<Run::Wait::Holder> HeldValue::ticketLockHolder(uint32_t thread, co
   SMLoc test = testAmong(blocked.movers);
   if (!test.isValid() || variable.sort.kind == SortKind::Array || variable.sort.kind == SortKind::Bool)
     return std::nullopt;
-  // A spinning party has also taken the test, but has not got past it.
+  // A busy-waiting component has also executed the test, but has not got past it.
   auto hasLeft = [&](uint32_t party, size_t step) {
     return any_of(run.trace[step].arrivals, [&](auto arrival) { return arrival.first == party; }) &&
            !parties.all[party].movesInCycle;
@@ -232,7 +228,7 @@ std::vector<Run::Wait::Holder> HeldValue::holdersFor(uint32_t thread, const Syst
   return ledger().holders(parties, [&](uint32_t party, size_t step) {
     if (variable.written && variable.written->isMutex)
       return true;
-    // A thread does not hold a resource on which it has blocked itself by an unguarded step.
+    // If a step without a guard has changed the variable, the waiting thread does not count as its own holder.
     if (!wasGuarded(step))
       return party != thread && canRelease(party);
     return canRelease(party) || canRelease(thread) ||

@@ -11,7 +11,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Sets `values` to the first row of ProgramSystem::initialRows that changes the fewest variables and preserves `kept`.
+/// Sets `values` to the precomputed initial valuation (ProgramSystem::initialRows) that changes the fewest variables and preserves `kept`. Ties go to the first.
 static void takeNearestRow(const ProgramSystem &system, MutableArrayRef<DataValue> values,
                            std::optional<VariableId> kept) {
   std::vector<DataValue> tried = values;

@@ -7,8 +7,7 @@
 
 namespace tenon {
 
-/// Changes the values of variables other than `kept` so that `initially` holds. Changes nothing if it finds no
-/// solution.
+/// Changes the values of variables other than `kept` so that the system's `initially` constraint holds. Changes nothing if no solution is found.
 void fitToInitially(const ProgramSystem &system, llvm::MutableArrayRef<DataValue> values,
                     std::optional<VariableId> kept = std::nullopt);
 

@@ -37,17 +37,17 @@ struct Mailbox {
 
   const DeclaredVariable *variable;
   VariableCell cell;
-  std::vector<std::optional<Sending>> sendings; ///< The sending of each member. Empty for an initial member.
+  std::vector<std::optional<Sending>> sendings; ///< For each member of the container, the step and thread that inserted it. Empty for an initial member.
 };
 
-/// Finds the members of one mailbox that a step depends on, by retrying the step with members removed.
+/// Finds the members of a shared container that a step depends on, by retrying the step with members removed.
 struct MailboxTrial {
   bool isSameFrom(const ConcreteState &fewer) const;
   std::vector<size_t> usedMembers(const Budget &budget) const;
 
   const Mailbox &box;
   const SystemStep &step;
-  ArrayRef<const SystemStep *> copies; ///< The steps for all copies of the same transition.
+  ArrayRef<const SystemStep *> copies; ///< The other copies of the step's transition, which lowering has made for the other values of its choices.
   ArrayRef<DataValue> inputs;
   const ConcreteState &before, &after;
 };
@@ -60,7 +60,7 @@ bool MailboxTrial::isSameFrom(const ConcreteState &fewer) const {
     if (!next || box.restOf(*next) != box.restOf(after) ||
         messageOf(fewer, *tried, inputs) != messageOf(before, step, inputs))
       return false;
-    // After the step, the container may lack only the members that were removed before the step.
+    // Compared with the original step's result, the container may lack only the members that this trial removed beforehand.
     auto lacking = [&](const ConcreteState &full, const ConcreteState &other) {
       ContainerMembers members = box.membersIn(full), missing;
       for (size_t position : MemberChanges(members, box.membersIn(other)).removedAt)
@@ -70,8 +70,7 @@ bool MailboxTrial::isSameFrom(const ConcreteState &fewer) const {
     return lacking(*next, after).all.empty() &&
            MemberChanges(lacking(before, fewer), lacking(after, *next)).addedAt.empty();
   };
-  // Removing a member shifts the later ones, except in a set of flags. Another copy of the step then chooses the same
-  // member.
+  // Removing a member shifts the later ones, except in a set that is stored as flags. The same member is then chosen by another copy of the transition, so try those too.
   return doesSame(&step) || (!box.cell.type.is(DataType::Kind::Set) && any_of(copies, doesSame));
 }
 
@@ -177,7 +176,7 @@ std::vector<MessageTransfer> threadTransfersOf(const Run &run) {
   std::vector<MessageTransfer> receipts;
   if (none_of(system.components, std::mem_fn(&Program::isSpawned)))
     return receipts;
-  std::map<VariableId, std::vector<MessageTransfer>> signals; // The unread writes to each variable that links threads.
+  std::map<VariableId, std::vector<MessageTransfer>> signals; // For each variable that signals a thread's start or end, the writes that no other thread has read yet.
   forEachStepOf(
       run, [&](size_t position, const SystemStep &step, auto, const ConcreteState &before, const ConcreteState &after) {
         uint32_t thread = step.movers.front().first;

@@ -87,7 +87,7 @@ void forEachNetworkStep(ArrayRef<Run::Step> steps, function_ref<bool(const Step 
         return;
 }
 
-/// Adds a callback to a summary step. The omission is copied first, because copies of the run share it.
+/// Adds an annotation callback to the step that summarizes omitted steps. Its Run::Omission is copied first, because copies of the run share it.
 static void addMark(Run::Step &summary, std::function<void(Run &, size_t)> mark) {
   auto own = std::make_shared<Run::Omission>(*summary.omitted);
   own->marks.push_back(std::move(mark));

@@ -48,8 +48,7 @@ std::vector<std::vector<std::string>> queuedMessages(DataType type, ArrayRef<Dat
 }
 
 std::vector<std::string> bufferedMessages(const ProgramSystem &system, uint32_t buffer, ArrayRef<DataValue> values) {
-  // A buffer's variables are its length, then the columns of its messages. A duplicating buffer also has flags that
-  // mark the duplicated messages.
+  // A buffer's first variable is its length, and the following ones hold the parts of its messages. A duplicating buffer also has flags that mark the duplicated messages.
   std::vector<VariableId> ids;
   for (auto [id, variable] : enumerate(system.variables))
     if (variable.component == buffer && !variable.isScratch)

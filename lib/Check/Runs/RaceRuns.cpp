@@ -28,7 +28,7 @@ public:
       now.values.push_back(valuation.value);
   }
 
-  /// Takes a move, and returns the matching move of the original system. Returns nullopt for a claim or a probe.
+  /// Replays a move of the instrumented system, and returns the matching move of the original system. Returns nullopt for the added steps that mark the race's first access or detect its second.
   std::optional<ConcreteMove> take(const ConcreteMove &found, const ProgramSystem &from) {
     ConcreteMove move = *translateMove(system, from, found);
     const auto *special = find_if(move.movers, [&](Mover mover) { return originOf(mover).kind != Origin::Kind::Step; });
@@ -74,8 +74,7 @@ private:
     }
   }
 
-  /// Whether a column is the counter of a read-write lock of the library. It counts the readers, and is negative while
-  /// a writer holds the lock.
+  /// Returns true if a lowered variable is the counter of one of the library's read-write locks. That counter counts the readers, and is negative while a writer holds the lock.
   static bool countsHolders(const ColumnPath &column) {
     std::optional<ArrayRef<PartStep>> steps = stepsToPrimitive(column);
     if (!steps || isHiddenMember(column))
@@ -107,8 +106,7 @@ private:
     }
   }
 
-  /// Tracks calls of `lock` and `unlock`. A provider of these operations counts as a lock, as it does for
-  /// `synchronized`.
+  /// Tracks calls of `lock` and `unlock`. A component that provides these operations counts as a lock, as it does for `synchronized`.
   void noteCalledLock(const ConcreteMove &move) {
     const ProgramAction &call = transitionAt(system, move.movers.front()).action;
     if (!call.isOperation() || move.movers.size() < 2)
@@ -121,7 +119,7 @@ private:
       held.erase(own);
   }
 
-  /// Returns the first claimed scalar that the probe also accesses. Uses binary search.
+  /// Returns the first scalar that both accesses of the race touch. Finds it by binary search, restricting the step that detects the second access to half of the range each time.
   int64_t commonScalar(const ConcreteMove &move, Mover probe) {
     auto first = static_cast<int64_t>(now.values[probed.claimedOffset].scalar().numerator);
     ProgramAction &action = system.components[probe.first].transitions[probe.second].action;
@@ -142,7 +140,7 @@ private:
     return function.str() + (place.line == 0 ? "" : ", called at " + place.text());
   }
 
-  /// Describes one access of the race. An access inside an operation is attributed to its caller, the step's `leader`.
+  /// Describes one access of the race. An access inside an operation is attributed to the calling thread, `leader`.
   Run::Access accessOf(Mover mover, Mover leader, int64_t scalar) const {
     const SharedAccess &made = originOf(mover).accesses.front();
     const ir::AccessSite &site = *made.site;

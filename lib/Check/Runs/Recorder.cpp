@@ -74,7 +74,7 @@ std::vector<std::string> moversOf(const ProgramSystem &system, const SystemStep 
   for (auto mover : step.movers)
     if (!transitionAt(system, mover).onlyPassesValue && !programAt(system, mover.first).isShared)
       names.push_back(programAt(system, mover.first).name);
-  // A monitor that has no transition for the action goes to ERROR without being among the movers.
+  // A monitor that has no transition for the action goes to ERROR without being listed in `step.movers`.
   if (system.monitor && step.target.back() == ErrorLocation && from.back() != ErrorLocation &&
       !is_contained(names, system.monitor->program.name))
     names.push_back(system.monitor->program.name);
@@ -124,7 +124,7 @@ Valuation Recorder::valuationOf(VariableId id, const ConcreteState &state) const
   Valuation result = tenon::valuationOf(*recorded.programs, id, state.values[id]);
   if (!owner.isBuffer)
     return result;
-  // Hide these flags, since the step already says `(duplicated)`.
+  // Hide the buffer's flags for duplicated messages, since the step's text already says `(duplicated)`.
   result.isInternal = variable.name == owner.name + ".twice";
   VariableId length = id;
   while (length > 0 && variables[length - 1].component == variable.component)
@@ -196,8 +196,7 @@ static bool isColumnOfSequence(DataType type, uint32_t column) {
   return isColumnOfSequence(type.part(field), column - type.columnOf(field));
 }
 
-/// Excludes values that mean nothing to users: single flags of a set, slots of a list or queue, and members of a
-/// primitive.
+/// Excludes values that mean nothing to users: single flags of a set, slots of a list or queue, and members of the library's synchronization primitives.
 bool isReportedAsRead(VariableId id, const ProgramSystem &system) {
   const ProgramVariable &variable = system.variables[id];
   return variable.isShared && !variable.item.isSet() && !variable.isScratch && !belongsToQueue(id, system.variables) &&
@@ -207,7 +206,7 @@ bool isReportedAsRead(VariableId id, const ProgramSystem &system) {
 
 std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &state,
                           std::vector<std::pair<VariableId, size_t>> *elements) {
-  // Omit the reads of a step with a remark. For a lock, the remark says more than the value of the mutex.
+  // Omit the reads of a step that has a remark, such as one that takes a lock. The remark says more than the value of the mutex.
   if (any_of(step.movers, [&](auto mover) { return !transitionAt(system, mover).remark.empty(); }))
     return {};
   std::vector<Term> used{step.guard};
@@ -268,7 +267,7 @@ void Recorder::describe(const SystemStep &step, ArrayRef<DataValue> inputs, Conc
   described.traceNotes = chosenRecordSuffix(system, step);
   if (!described.traceNotes.empty())
     described.text = transitionAt(system, step.movers.front()).text;
-  if (transitionAt(system, step.movers.front()).isAccess()) { // In a network, an access has a hidden label.
+  if (transitionAt(system, step.movers.front()).isAccess()) { // In a network, an access to shared variables has a hidden label.
     described.hiddenAction.clear();
     described.name = LabelTable::Tau;
   }
@@ -285,7 +284,7 @@ void Recorder::describe(const SystemStep &step, ArrayRef<DataValue> inputs, Conc
            !is_contained(variablesOf(store.value), store.variable)))
         set.insert(store.variable);
   }
-  // Also show variables that change only because a partner takes part.
+  // Also show variables that the transitions do not assign themselves, but that change because of the synchronization.
   for (const SystemStep::Update &update : step.updates)
     if (!system.variables[update.variable].isScratch && now.values[update.variable] != after.values[update.variable])
       set.insert(update.variable);
@@ -328,7 +327,7 @@ void Recorder::add(const Step &step) {
       if (!providesShared(network.components[mover]))
         described.movers.push_back(network.components[mover].name);
     }
-  // Drop the programs if they cannot follow, as when one begins in ERROR. The descriptions so far remain valid.
+  // Stop replaying the run on the programs if they have no matching step, as when one begins in ERROR. The steps recorded so far remain valid.
   if (recorded.programs && !takeInPrograms(own, described))
     recorded.programs = nullptr;
   for (auto [mover, target] : zip(own.movers, own.targets))
@@ -400,8 +399,7 @@ bool Recorder::takeInPrograms(const Step &step, Run::Step &described) {
       return is_contained(movers->second, mover.first);
     return transitionAt(system, mover).onlyPassesValue || is_contained(step.movers, componentOf[mover.first]);
   };
-  // Checks that a candidate ends in the right state. In the programs, only one component fails and the others do not
-  // move. If the network fails in a provider of shared variables, the accessing component fails instead.
+  // Checks that a candidate step ends in the same state as the network's step. If that step fails, only one program goes to ERROR and the others do not move. If the network fails in the component that holds the shared variables, the accessing program fails instead.
   auto arrives = [&](const ComponentOrigin *culprit, const ConcreteState &after) {
     if (culprit)
       return culprit->leaf && !system.components[*culprit->leaf].isShared ? after.place[*culprit->leaf] == ErrorLocation
@@ -415,8 +413,7 @@ bool Recorder::takeInPrograms(const Step &step, Run::Step &described) {
       const ProgramAction &action = transitionAt(system, candidate.movers.front()).action;
       if (!all_of(candidate.movers, mayMove))
         continue;
-      // A network accesses shared variables by a hidden call of their provider. The programs have no label for that
-      // call.
+      // A network accesses shared variables by a hidden call to the component that holds them. The programs have no label for that call.
       const ProgramTransition &first = transitionAt(system, candidate.movers.front());
       bool isCall = first.isAccess() && recorded.network->components[componentOf.front()].origin->leaf;
       if (isCall && (step.label != LabelTable::Tau || !is_contained(step.movers, componentOf[first.memories.front()])))
@@ -520,13 +517,13 @@ Run Recorder::runWithEnding(Run::Ending ending) const & {
   if (ending != Run::Ending::Error)
     return run;
   run.failure = failure();
-  // If a network fails in a provider of shared variables, blame the component whose statement made the access.
+  // If a network fails in the component that holds the shared variables, blame the component whose statement made the access.
   if (run.failure && !memoriesOf(*run.programs, last->step.movers).empty())
     run.culprit = nameOf(find(now.place, ErrorLocation) - now.place.begin());
   else if (run.network)
     run.culprit = run.network->components[find(states, ErrorState) - states.begin()].name;
   else
-    run.culprit = programAt(*run.programs, find(now.place, ErrorLocation) - now.place.begin()).name; // Or a monitor.
+    run.culprit = programAt(*run.programs, find(now.place, ErrorLocation) - now.place.begin()).name; // This may be the monitor.
   for (std::string &name : failingParts())
     if (name != run.culprit && !is_contained(run.otherCulprits, name))
       run.otherCulprits.push_back(std::move(name));
@@ -537,8 +534,7 @@ Run runOf(std::shared_ptr<const Network> network, ArrayRef<Step> trace, ArrayRef
   if (const ComponentOrigin *origin = network->components.empty() ? nullptr : network->components.front().origin.get();
       origin && !origin->leaf && hasChoices(*origin->system))
     return runWithExpandedChoices(*network, trace, cycle, detail);
-  // The search has freed a block for each state of the path. It ran on another thread, whose blocks this one cannot
-  // reuse.
+  // The search has freed a heap block for each state of the path, but on another thread, whose free blocks this thread cannot reuse. So release that memory before recording a long run.
   constexpr size_t StepsWorthReleasing = 100'000;
   if (trace.size() + cycle.size() > StepsWorthReleasing)
     releaseSpareMemory();
@@ -569,7 +565,7 @@ Run stuckRunOf(const Network &network, const Lasso &lasso, ArrayRef<std::string>
   run.stateAfterTrace = recorder.state();
   for (Run::Leaf &leaf : recorder.runWithEnding(Run::Ending::Deadlock).leaves) {
     bool spins = any_of(run.cycle, [&](const Run::Step &step) { return is_contained(step.movers, leaf.name); });
-    // A crashed component ends at `or crash`. The chance to crash is not reported as something that it waits for.
+    // A component with `or crash` may have the option to crash. Do not report that option as something that it waits for.
     bool isCrash = run.programs && any_of(run.programs->components, [&](const Program &program) {
                      return !leaf.statement.empty() && !program.locations.empty() && program.locations.back().end &&
                             program.locations.back().range.Start == leaf.source.range.Start;

@@ -27,21 +27,20 @@ ConcreteState leastInitialState(const ProgramSystem &system);
 ConcreteState firstStateOf(const Run &run, const ProgramSystem &system);
 /// Returns the names of the participants of a step from the locations `from`.
 std::vector<std::string> moversOf(const ProgramSystem &system, const SystemStep &step, const Place &from);
-/// Like describeStep(), but user-visible: an assignment, an `assert` and an `assume` read as they do in the source.
+/// Returns the text that users see for a step. Unlike in describeStep(), an assignment, an `assert` and an `assume` read as they do in the source.
 std::string writtenStep(const ProgramSystem &system, const SystemStep &step);
-/// Rewrites a step's text with the indices of its label in brackets, as in the source: `t[1].ask`. Steps that only
-/// processes take keep LTSA's spelling.
+/// Rewrites the label in a step's text from `t.1.ask` to `t[1].ask`, as in the source. A step that only FSP processes take keeps the dots, as in LTSA.
 std::string withWrittenIndices(std::string text, const ProgramSystem &system,
                                llvm::ArrayRef<std::pair<uint32_t, uint32_t>> movers);
-/// Returns the action or channel of a step that the system hides, or an empty string for any other step.
+/// Returns the original action or channel name of a hidden step, or an empty string if the step is not hidden.
 std::string hiddenNameOf(const ProgramSystem &system, const SystemStep &step);
 /// Describes the shared values that a step reads, such as `turn = 1`, or returns an empty string. Appends all shared
 /// elements that it reads to `elements`.
 std::string sharedReadsOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &state,
                           std::vector<std::pair<VariableId, size_t>> *elements = nullptr);
-/// Whether sharedReadsOf() reports the value of this variable.
+/// Whether describeSharedReads() reports the value of this variable.
 bool isReportedAsRead(VariableId id, const ProgramSystem &system);
-/// Joins the first few texts of `reads`.
+/// Joins the first few texts of `reads` with commas, and adds `...` if there are more.
 std::string joinFirstReads(llvm::ArrayRef<std::string> reads);
 /// Returns the suffix for the text of a step that chooses a record, such as ` (with m = {id: 1})`. Empty for other
 /// steps.
@@ -50,23 +49,20 @@ std::string chosenRecordSuffix(const ProgramSystem &system, const SystemStep &st
 /// Returns the unsatisfied conjuncts of a guard without inputs, each with the truth value that its term needs.
 std::vector<std::pair<Term, bool>> unmetConjunctsOf(Term guard, const ConcreteState &state);
 
-/// Executes steps and records their descriptions. Searches and interactive simulation both use it, so their runs read
-/// alike.
+/// Executes steps, and builds a Run with their texts and values. Searches and interactive simulation both use it, so their runs read alike.
 class Recorder {
 public:
   explicit Recorder(std::shared_ptr<const Network> network, Run::Detail detail = Run::Detail::Whole);
   Recorder(std::shared_ptr<const ProgramSystem> programs, std::vector<DataValue> initialValues,
            Run::Detail detail = Run::Detail::Whole);
 
-  /// Adds a possible step of the network.
+  /// Executes and records a step of the network, which must be enabled.
   void add(const Step &step);
-  /// Adds a possible step of the programs, if there is no network.
+  /// Records an enabled step of the programs, which leads to the state `after`. Only for a recorder without a network.
   void add(const SystemStep &step, llvm::ArrayRef<DataValue> inputs, ConcreteState after);
-  /// Ends the trace or the cycle, and returns the number of entries of run().trace. With Run::Detail::Ends, the last
-  /// steps are described only now, so it must be called before the run is read.
+  /// Ends the trace or the cycle, and returns the size of run().trace. Call it before reading the run: with Run::Detail::EndsOnly, the last steps are only added now.
   size_t finishPart();
-  /// Describes the steps of a log from `at` up to position `end`, and advances `at`. The result has the form that the
-  /// callbacks in Run::Omission::marks expect.
+  /// Expands the logged steps from the checkpoint `at` up to position `end` into a Run, and advances `at`. The run starts with an empty summary step, as Run::Omission::annotators expect.
   static Run pieceOf(const StepLog &log, StepLog::Checkpoint &at, size_t end);
   /// Truncates the run to its first `steps` steps, in time linear in that number.
   void goBack(size_t steps);
@@ -87,8 +83,7 @@ private:
     ConcreteState before;
   };
 
-  /// The middle of a long run: the steps that are only logged, and the components, transitions and variables that they
-  /// involve.
+  /// The middle of a long run: the steps that are stored only in compact form, and the components, transitions and variables that they involve.
   struct LoggedMiddle {
     StepLog log;
     StepLog::Checkpoint olderCheckpoint, newerCheckpoint;
@@ -97,9 +92,9 @@ private:
     std::set<VariableId> changed = {};
   };
 
-  /// Returns whether the next step is only logged, and prepares `middle` if so.
+  /// Returns true if the next step lies in the middle of a long run, and so is only stored in compact form. Sets up `loggedMiddle` if so.
   bool logsNextStep();
-  /// Takes a step of the programs and logs it, without describing it.
+  /// Advances past a step in the middle of a long run, recording only its transitions and the variables that it changes.
   void pass(const SystemStep &step, ConcreteState after);
   Run::Step summaryOf(LoggedMiddle omitted) const;
   void addFromLog(const StepLog &log, StepLog::Checkpoint &at, size_t end);
@@ -121,7 +116,7 @@ private:
   Configuration states;
   ConcreteState now;
   std::optional<TakenStep> last;
-  std::vector<uint32_t> componentOf; ///< For each program, the component of the network that it is in.
+  std::vector<uint32_t> componentOf; ///< For each program, the index of the network component that was built from it.
   std::map<Place, std::vector<SystemStep>> stepsAt;
 };
 
@@ -129,17 +124,16 @@ private:
 /// the monitor that tests the condition.
 Run::Condition conditionOf(const Monitor &monitor, const ProgramTransition &constraint, const Recorder &recorder);
 
-/// These implement runOf() for a system with ProgramAction::choices, which they expand into copies, as a Recorder
-/// requires.
+/// These implement runOf() for a system whose transitions have nondeterministic choices (ProgramAction::choices). They expand such a transition into one copy per choice, since a Recorder cannot handle choices.
 Run runWithExpandedChoices(const ProgramSystem &system, const ProgramRun &run, Run::Detail detail);
 Run runWithExpandedChoices(const Network &graph, llvm::ArrayRef<Step> trace, llvm::ArrayRef<Step> cycle,
                            Run::Detail detail);
 
-/// Like runWithoutMonitor(), but for moves of the system `watched` that begin with these values.
+/// Replays the moves of the monitored system `watched` from these initial values, as a run of `system`, which lacks the monitor.
 Run runWithoutMonitor(const ProgramSystem &watched, llvm::ArrayRef<Valuation> initialValues,
                       const InternedVector<ConcreteMove> &moves, std::shared_ptr<const ProgramSystem> system,
                       Run::Detail detail);
-/// Returns the detail with which to record a run that is derived from this one.
+/// Returns the level of detail for recording a run that is derived from `run`: EndsOnly if `run` has omitted steps, and otherwise AllSteps.
 Run::Detail detailOf(const Run &run);
 
 /// Returns the step at a position. Positions continue from the trace into the cycle.
@@ -152,19 +146,19 @@ inline const ConcreteMove &moveAt(const Run &run, size_t position) {
 
 Run::Ending endingOf(ReplayOutcome outcome);
 
-/// These describe the status of each process or component in a state without steps.
+/// These return the status of each process or component in a state in which nothing can happen: what it waits for, or that it has ended.
 std::vector<Run::Leaf> leavesAt(const Network &network, const Configuration &states);
 std::vector<Run::Leaf> leavesAt(const ProgramSystem &system, const ConcreteState &state,
                                 llvm::function_ref<std::string(uint32_t)> nameOf);
 
-/// Marks a leaf as spinning (only computing and reading) on this cycle, at its first such statement in the source.
+/// Marks a component as busy waiting (only computing and reading) on this cycle. Its reported statement is the first in the source among those that it executes there.
 void describeSpin(Run::Leaf &leaf, llvm::ArrayRef<Run::Step> cycle);
 
 /// Explains why a transition went to ERROR in this state, given the values that it received.
 Run::Failure failureOf(const ProgramSystem &system, const ProgramTransition &transition, const ConcreteState &state,
                        llvm::ArrayRef<DataValue> received);
 
-/// Whether the component is the provider of shared variables, which reports do not show.
+/// Returns true if this is the implicit component that holds the shared variables. Reports do not show it.
 bool providesShared(const Component &component);
 
 } // namespace tenon

@@ -1,7 +1,8 @@
 //===- RecorderOmissions.cpp - How a recorder omits steps -----------------===//
 //
-// A recorder does not know how many steps will come. So after the first steps it only logs them, and keeps two recent
-// checkpoints. At the end it returns to the older checkpoint, and describes the remaining steps.
+// A recorder does not know how many steps will come. So after the first steps of a run, it stores the rest only in a
+// compact log, and keeps two recent checkpoints. At the end it returns to the older checkpoint, and records the steps
+// from there in full.
 //
 //===----------------------------------------------------------------------===//
 
@@ -15,8 +16,6 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The minimum number of steps that are described at each end of a run. SARIF shows 500 steps, and the text report
-/// shows 100 rows of several steps each.
 static constexpr size_t DescribedAtEachEnd = 1000;
 
 bool Recorder::logsNextStep() {
@@ -40,7 +39,7 @@ void Recorder::pass(const SystemStep &step, ConcreteState after) {
   now = std::move(after);
 }
 
-/// Returns the summary step for the omitted steps. The recorder must be in the state after them.
+/// Returns the single step that replaces the omitted middle of a run. The recorder must be in the state after the omitted steps.
 Run::Step Recorder::summaryOf(LoggedMiddle omitted) const {
   Run::Step summary;
   summary.action = "(" + std::to_string(omitted.olderCheckpoint.position) + " steps are left out)";

@@ -124,7 +124,7 @@ static Precedence precedenceIn(const Run &run, ArrayRef<std::vector<Run::Use>> u
   return precedence;
 }
 
-/// Counts the context switches between the steps that a short trace shows.
+/// Counts the context switches in an order of the steps, ignoring the bookkeeping steps that a short trace hides.
 static size_t changesOfThread(const StepOrder &order, const Run &run, const Precedence &precedence) {
   std::vector<size_t> threads;
   for (size_t step : order)
@@ -133,8 +133,7 @@ static size_t changesOfThread(const StepOrder &order, const Run &run, const Prec
   return llvm::unique(threads) - threads.begin();
 }
 
-/// Whether the run's property has conditions on variables. It then reads the intermediate states, which reordering
-/// changes.
+/// Returns true if the run's property has conditions on variables. Such a property reads the intermediate states, which reordering would change.
 static bool hasWatchedStates(const Run &run) {
   if (!run.programs || !run.programs->monitor || run.programs->monitor->role != Monitor::Role::Property)
     return false;

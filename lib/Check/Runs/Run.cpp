@@ -122,7 +122,7 @@ std::string Run::Condition::describe() const {
          (reads.empty() ? "" : (readsMutex ? ", where " : ", with ") + join(reads, ", "));
 }
 
-/// Returns the suffix for describeLeaf() that names the holders, as in `, held by b since step 2`.
+/// Returns the text that names the holders of what a blocked component waits for, as in `, held by b since step 2`.
 static std::string describeHolders(const Run &run, const Run::Leaf &leaf) {
   std::string text;
   for (const Run::Wait &wait : run.waits) {
@@ -155,8 +155,7 @@ static std::string describeWaitCycle(const Run &run, size_t most) {
   return "a cycle, in which each waits for the next: " + join(names, " -> ") + " -> " + names.front();
 }
 
-/// Whether a leaf needs no line of its own, because it is a held resource that the waiting threads' lines already
-/// mention. In a wait cycle, a lock merely waits to be released.
+/// Returns true if a component needs no line of its own in a deadlock report, because it is a held resource, such as a lock, that the lines of the waiting threads already mention.
 static bool isOnlyHeld(const Run &run, const Run::Leaf &leaf) {
   if (any_of(run.waits, [&](const Run::Wait &wait) { return wait.thread == leaf.name; }))
     return false;
@@ -265,8 +264,7 @@ void locate(Run::Step &step, Lowering &lowering) {
     locate(statement.source, lowering);
 }
 
-/// Sets Valuation::isInternal for the variables of library functions. They belong to the calling component, so only
-/// their source location identifies them.
+/// Sets Valuation::isInternal for the variables of library functions. Those variables belong to the calling component, so only their source location identifies them.
 static void markInnerVariables(Run &run, const SourceMgr &sources) {
   StringSet<> inner;
   for (const ProgramVariable &variable : run.programs->variables) {
@@ -297,8 +295,7 @@ static void locateSteps(Run &run, const SourceMgr &sources) {
   markFaultsOfChannels(run);
 }
 
-/// If the run fails in an argument of a call, quotes the whole call instead. Run::Step::action is left unchanged,
-/// because saved runs identify the step by it.
+/// If the run fails in an argument of a call, makes the report quote the whole call instead of the argument. Run::Step::action is left unchanged, because saved runs identify the step by it.
 static void quoteWholeCall(Run &run, const Model &model) {
   SMRange argument = run.failure->source.range, call = callWithArgument(argument, model);
   if (!call.isValid())
@@ -333,7 +330,7 @@ void locate(ArrayRef<Run *> runs, Lowering &lowering) {
       locate(run->condition->source, lowering);
       locate(run->condition->partSource, lowering);
     }
-    // A property never blocks anything, so it is not listed.
+    // A property process never blocks anything, so it is not listed among the blocked components.
     erase_if(run->leaves, [&](const Run::Leaf &leaf) { return isDeclaredProperty(leaf.process, lowering.theModel()); });
     for (Run::Leaf &leaf : run->leaves) {
       if (!leaf.process.empty()) {

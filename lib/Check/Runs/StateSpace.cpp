@@ -24,8 +24,7 @@ namespace tenon {
 
 namespace {
 
-/// The state space of a network of processes. The last number of a configuration is the state of the property, which
-/// only observes.
+/// The state space of a network of processes. A state lists the state of each process, and then that of the property, which only observes.
 class NetworkSpace final : public StateSpace {
 public:
   NetworkSpace(Network source, LtsRef property, const SpaceOptions &options)
@@ -294,7 +293,7 @@ private:
           crashes.insert(t.action.label);
   }
 
-  /// Passes an edge to the observer. Its movers are taken from the step, because several threads may use one channel.
+  /// Passes an edge to the observer. The edge's thread mask is recomputed from the step, because several threads may use one channel.
   void observe(const SystemStep &step, StepObserver::Evaluator valueOf, Edge &edge) {
     edge.movers = 0;
     for (uint32_t component : make_first_range(step.movers))
@@ -310,7 +309,7 @@ private:
     return !hasVaried.empty() && hasVaried.find_first_in(layout.offset(id), layout.offset(id) + layout.size(id)) >= 0;
   }
 
-  /// Returns the variables of providers whose values differ between two packed states.
+  /// Returns the variables that differ between two packed states, among those of the components that provide operations or shared variables.
   std::vector<VariableId> changedIn(ArrayRef<int64_t> one, ArrayRef<int64_t> other) const {
     std::vector<VariableId> changed;
     for (auto [id, variable] : enumerate(system.variables))
@@ -323,9 +322,9 @@ private:
   /// The cached data that is common to all edges with the same transitions.
   struct KnownStep {
     SmallVector<Mover, 2> movers = {};
-    Edge edge = {};        ///< The template for these edges, without a target or a label.
+    Edge edge = {}; ///< The template for the step's edges, without a target or a label.
     bool isSilent = false; ///< True if the label is tau.
-    /// The labels, keyed by the delivery and the message's values.
+    /// The labels of the step's edges, keyed by SystemStep::delivery and the message's values.
     std::map<SmallVector<Rational, 2>, LabelId> labels = {};
   };
 
@@ -344,8 +343,7 @@ private:
     return known;
   }
 
-  /// Returns the edge for a step. A step that exceeds the bound becomes a silent self-loop, which only keeps its state
-  /// from being a deadlock.
+  /// Returns the edge for a step. A step that exceeds the model's `bound` becomes a silent self-loop, which only keeps its state from being a deadlock.
   Edge edgeOf(const ProgramAction &action, const SystemStep &step, ArrayRef<DataValue> message, StateId target) {
     work += packed ? EdgeWork : 8 * EdgeWork;
     KnownStep &known = knownStep(action, step);
@@ -474,14 +472,14 @@ private:
   std::deque<KnownStep> steps{1}; ///< Entry 0 is the step that chooses the initial values.
   DenseMap<ArrayRef<Mover>, uint32_t> stepNumbers;
 
-  /// Each component's bit in masks of threads and of providers, or 0 if it has none.
+  /// Each component's bit in masks of threads, and in masks of providers of operations or shared variables. 0 if the component is no such thing.
   std::vector<uint64_t> bitOf, providerBit;
   DenseMap<const ProgramAction *, uint32_t> ownerOf;
   DenseMap<LabelId, uint64_t>
-      threadsOfAction;                      ///< For each action that is not quiet, a mask of the threads that have it.
+      threadsOfAction; ///< For each action, a mask of the threads that have it. Silent steps, shared accesses and operation calls are left out.
   DenseSet<const ProgramAction *> accesses; ///< The actions that access shared variables and have no visible label.
   std::optional<FiniteStates> packed;
-  std::optional<ConcreteStates> concrete; ///< Used instead of `packed` if the states cannot be packed.
+  std::optional<ConcreteStates> concrete; ///< Used instead of `packedStates` if the data does not fit into machine words, or has too many input values.
   BitVector violates;                     ///< For each packed state, whether it is a violation.
   std::vector<int64_t> firstRow;
   BitVector hasVaried;
@@ -605,7 +603,7 @@ void closeUnderSilentSteps(StateSpace &space, std::vector<StateId> &states) {
 static bool followsBadRun(StateSpace &space, const BadRun &run, bool keepsTurns, uint64_t maxWork) {
   // Search depth first and postpone silent steps, since most of their interleavings lead to the same state.
   uint64_t limit = space.work + maxWork;
-  using Position = std::tuple<uint64_t, size_t, size_t>; // A state, and how many of the run's steps and turns are done.
+  using Position = std::tuple<uint64_t, size_t, size_t>; // A state, and how many of the run's labels and schedule entries have been matched.
   DenseSet<Position> seen;
   for (std::vector<Position> pending{{0, 0, 0}}; !pending.empty() && space.work + seen.size() <= limit;) {
     auto [state, done, turns] = pending.back();

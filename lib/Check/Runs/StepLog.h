@@ -8,18 +8,18 @@
 
 namespace tenon {
 
-/// Consecutive steps in a compact form, from which a Recorder can describe them later.
+/// Consecutive steps in a compact form, which a Recorder can later expand into Run::Steps.
 struct StepLog {
   /// A position in the log, with the state there.
   struct Checkpoint {
     Configuration states;
     ConcreteState now;
     size_t position = 0;
-    size_t word = 0; ///< The index in `inNetwork` at which the next step begins.
+    size_t word = 0; ///< The index in `encodedNetworkSteps` at which the next step begins.
   };
 
   void append(const Step &step);
-  /// Decodes the network step that begins at index `word` of `inNetwork`, and advances `word` to the next step.
+  /// Decodes the network step that begins at index `word` of `encodedNetworkSteps`, and advances `word` to the next step.
   Step read(size_t &word) const;
 
   std::shared_ptr<const Network> network;
@@ -29,10 +29,10 @@ struct StepLog {
   /// with its target state.
   std::vector<uint32_t> inNetwork = {};
   InternedVector<SystemStep> steps = {};   ///< The steps of the programs. Empty if there is a network.
-  InternedVector<ConcreteMove> moves = {}; ///< One entry for each step, which is empty if no program moves.
+  InternedVector<ConcreteMove> moves = {}; ///< The program transitions and inputs of each step. An entry is empty if no program takes part in its step.
 };
 
-/// Visits Run::Step::inNetwork of all steps, including the omitted ones, until `visit` returns false.
+/// Visits Run::Step::networkStep of all steps, including the omitted ones, until `visit` returns false.
 void forEachNetworkStep(llvm::ArrayRef<Run::Step> steps, llvm::function_ref<bool(const Step &)> visit);
 
 } // namespace tenon

@@ -38,7 +38,7 @@ private:
 
 } // namespace
 
-/// Evaluates an array index in the state before the step. Returns Run::Use::All if that state does not determine it.
+/// Evaluates an array index in the state before the step. Returns Run::MemoryAccess::All if that state does not determine it.
 uint32_t UseFinder::elementAt(Term index) const {
   if (!index->freeIndices().empty() ||
       any_of(variablesOf(index), [&](VariableId id) { return id >= system.variables.size(); }))
@@ -62,8 +62,7 @@ void UseFinder::addTerm(Term term, uint32_t element) {
   }
 }
 
-/// Records the uses of the new value of an array. The term mentions the old array for the unchanged elements, which is
-/// not a read.
+/// Records the accesses in the term for an array's new value. In `store(a, i, v)`, the old array `a` only supplies the unchanged elements, so it does not count as read.
 void UseFinder::addStored(VariableId array, Term value) {
   if (!seenStores.insert({array, value}).second || (value->op() == TermOp::Variable && value->variable() == array))
     return;
@@ -112,9 +111,9 @@ void UseFinder::addChanges(const ConcreteState &after) {
     for (uint32_t element = 0; element < after.values[id].elements.size(); ++element)
       if (state.values[id].elements[element] != after.values[id].elements[element])
         changed.push_back(element);
-    // A step that changes several elements uses the whole array, because the trace may show all of it.
+    // A step that changes several elements counts as writing the whole array, because the trace may show all of it.
     uses.insert({id, changed.size() == 1 ? changed.front() : Run::Use::All, /*isChange=*/true});
-    // The step also reads the bound, since another order of the steps could exceed it.
+    // The step also reads the variables of the model's `bound`, since another order of the steps could exceed that bound.
     if (is_contained(bounded, id))
       addTerm(system.bound);
   }
@@ -127,8 +126,7 @@ std::string threadOf(const Run::Step &step) {
   return step.movers.empty() ? "" : step.movers.front();
 }
 
-/// Widens a use to the whole value that a trace shows. For example, using a part of a list, option or union uses all of
-/// it.
+/// Widens an access to the whole value that a trace shows. For example, accessing a part of a list, option or union counts as accessing all of it.
 static Run::Use useOfShownValue(Run::Use use, const DeclaredVariables &declared) {
   const DeclaredVariable *variable = declared.find(use.object);
   if (!variable)

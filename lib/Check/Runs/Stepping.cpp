@@ -44,8 +44,7 @@ void recordShownValue(const Valuation &value, json::Object &shownValues) {
   (*texts.getAsObject())[utf8(plain)] = utf8(shown);
 }
 
-/// Encodes the network's RestRule, which says where it may stop without a deadlock. All conditions must hold. Each
-/// lists components with some of their states, and holds if one component is in such a state.
+/// Encodes the network's RestRule, which says where the network may stop without a deadlock, as a conjunction of clauses. Each clause lists components with some of their states, and holds if one of these components is in a listed state.
 static json::Array restConditionsOf(const Network &network) {
   RestRule rule = network.restRule();
   auto statesOf = [&](size_t number, unsigned standings) -> json::Value {
@@ -166,7 +165,7 @@ public:
 private:
   static constexpr uint64_t MaxStates = 5000, MaxSteps = 10 * MaxStates, MaxChoices = 1000, PollInterval = 128;
 
-  /// A state of the table: a state of the system, and the states of each watcher.
+  /// A state of the table: a state of the system, and the possible states of each monitored property (Watcher).
   using Node = std::pair<uint32_t, std::vector<Watcher::Standing>>;
 
   using Unpacked = FiniteStates::UnstoredState;
@@ -174,8 +173,7 @@ private:
   /// on.
   using Numbers = SmallVector<int64_t, 16>;
 
-  /// Adds a monitor that never moves but reads all variables that the watchers read. This keeps those variables live in
-  /// the states.
+  /// Adds a dummy monitor that never moves, but reads all variables that the monitored properties read. This keeps those variables live in the states.
   static ProgramSystem withWatchedKeptLive(ProgramSystem system, ArrayRef<Watcher> watchers) {
     if (watchers.empty())
       return system;
@@ -270,7 +268,7 @@ private:
                         {"exchange", exchangeOf(system, step, {state.place, concreteOf(state).values}, message)}};
   }
 
-  /// Returns the variables that sharedReadsOf() depends on. If an array is reported, that is every variable read, since
+  /// Returns the variables that describeSharedReads() depends on. If an array is reported, that is every variable read, since
   /// any may be part of an index.
   std::vector<VariableId> variablesOfLabel(const ProgramAction &access) const {
     std::vector<VariableId> read = access.variablesRead();
@@ -315,13 +313,13 @@ private:
     return known->second = same->second;
   }
 
-  /// Returns the states of the watchers after a step with this label.
+  /// Returns the states of the monitored properties after a step with this label.
   const std::vector<Watcher::Standing> &follow(const Node &node, const Unpacked &state, uint32_t label,
                                                const SystemStep &step, const FiniteStates::Successor &successor) {
     if (watchers.empty())
       return node.second;
     Unpacked next = unpacked(successor.state);
-    // For an invariant without `old`, Watcher::follow() looks only at the state after the step.
+    // For an invariant without `old`, Watcher::statesAfter() looks only at the state after the step.
     bool stepMatters = any_of(watchers, [](const Watcher &one) {
       const Monitor &monitor = *one.programs->monitor;
       return monitor.role != Monitor::Role::Invariant ||
@@ -373,7 +371,7 @@ private:
   bool isAtRest(StateId number) override { return rest.contains(states.place(nodeOf(number).first)); }
 
   const ProgramSystem system;
-  size_t width; ///< The number of programs that the page shows, without the added monitor.
+  size_t width; ///< The number of programs that the page shows, which excludes the dummy monitor.
   ArrayRef<Watcher> watchers;
   PlacesOfRest rest{system};
   FiniteStates states;

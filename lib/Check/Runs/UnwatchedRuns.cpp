@@ -38,7 +38,7 @@ Run::Condition conditionOf(const Monitor &monitor, const ProgramTransition &cons
                     : holdsIn(recorder.state(), constraint.action.defined) ? Outcome::Fails
                                                                            : Outcome::Undefined;
   Run::Condition condition{outcome, shortSourceText(constraint.range), {}, {constraint.range}};
-  if (constraint.breach) // An invariant with `old` needs the previous state, so breachOf() explains it.
+  if (constraint.breach) // An invariant with `old` needs the previous state, so explainStepViolation() explains it.
     return condition;
   std::vector<Valuation> all = recorder.values();
   std::vector<VariableId> read = constraint.action.variablesRead();
@@ -79,8 +79,7 @@ static Run::Condition breachOf(const Monitor &monitor, const ProgramTransition &
   return condition;
 }
 
-/// Returns a recorder for evaluating `test` after a move that exceeds the bound. In its state, the variables of `test`
-/// have the values that the move would give them without the bound.
+/// Returns a recorder for evaluating the condition `test` after a move that exceeds the model's `bound`. In that recorder's state, the variables of `test` have the values that the move would give them without the bound.
 static Recorder recorderAfterCut(const Recorder &before, const ConcreteMove &move, Term test) {
   ProgramSystem unbounded = *before.run().programs;
   unbounded.bound = nullptr;
@@ -97,7 +96,7 @@ Run::Detail detailOf(const Run &run) {
   return hasOmissions(run) ? Run::Detail::Ends : Run::Detail::Whole;
 }
 
-/// Adds the step that makes this move to the recorder. Returns whether the step exceeds the bound.
+/// Records the step that has this move's transitions and inputs. Returns true if the step exceeds the model's `bound`.
 static bool addMove(Recorder &recorder, const ConcreteMove &move, std::map<Place, std::vector<SystemStep>> &stepsAt) {
   constexpr size_t KeptPlaces = 1000;
   if (stepsAt.size() > KeptPlaces)

@@ -15,7 +15,7 @@ namespace tenon {
 
 namespace {
 
-/// The number of values that a reader can take in at a glance.
+/// The number of array elements that a reader can take in at a glance. More are shown in a shorter form if possible.
 constexpr size_t FewItems = 8;
 
 /// Presents a variable as a sequence of items, each of which is one scalar or one set.
@@ -108,7 +108,7 @@ Valuation valuationOf(const ProgramSystem &system, VariableId id, DataValue valu
   if (result.written && isHiddenMember(*result.written)) {
     result.isInternal = true;
   } else if (auto outer = result.written ? stepsToPrimitive(*result.written) : std::nullopt) {
-    // Show the visible member of a library primitive under the name of the primitive itself.
+    // Show the visible member of a library primitive, such as a read-write lock's counter, under the name of the primitive itself.
     auto shown = std::make_shared<ColumnPath>(*result.written);
     shown->steps.erase(shown->steps.begin() + std::ssize(*outer));
     result.written = shown;
@@ -156,7 +156,7 @@ std::vector<std::string> Valuation::changes() const {
   return held;
 }
 
-/// Returns `texts`, or one text for the whole variable if that is shorter and `texts` cover many or all of its items.
+/// Returns the texts of single elements, or else one text for the whole variable, if that is shorter and the elements are many or all of it.
 static std::vector<std::string> orWhole(const Valuation &valuation, std::vector<std::string> texts) {
   if (texts.size() < std::clamp<size_t>(Items(valuation).size(), 2, FewItems) || valuation.written->isMutex)
     return texts;

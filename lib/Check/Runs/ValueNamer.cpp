@@ -14,7 +14,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Whether a cell is a scalar or a set of scalars, which prints without member names.
+/// Returns true if the type is a scalar or a set of scalars, which prints without member names.
 static bool needsNoNames(DataType cell) {
   return cell.isScalar() || (cell.is(DataType::Kind::Set) && cell.element().isScalar());
 }
@@ -42,8 +42,7 @@ static std::string shortNamedText(DataType type, ArrayRef<Rational> value) {
   return sparse.size() < whole.size() ? sparse : whole;
 }
 
-/// Describes the removed and added members of a container, as in `s -= 1`. The result is empty if that would not
-/// determine the new order of the members.
+/// Describes the removed and added members of a container, as in `s -= 1`. The result is empty if these changes would not determine the new order of the members.
 static std::vector<std::string> describeMembers(const std::string &name, DataType element,
                                                 const ContainerMembers &before, const ContainerMembers &after) {
   MemberChanges changes(before, after);
@@ -119,8 +118,7 @@ ValueNamer::ValueNamer(const Run &run) : programs(run.programs), declared(*progr
   }
 }
 
-/// Sets the text of each buffer's first valuation to all its messages, as in `jobs = [1, 2]`, and hides its other
-/// valuations.
+/// A buffer is stored in several variables. Gives the first one a text with all the messages, as in `jobs = [1, 2]`, and hides the others.
 void ValueNamer::describeBuffers(MutableArrayRef<Valuation> values, ArrayRef<DataValue> state, bool withEmpty) const {
   DenseSet<uint32_t> named;
   for (Valuation &value : values) {

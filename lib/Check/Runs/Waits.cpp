@@ -12,8 +12,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Returns the parties of a step, each with its state after the step. Uses Run::programs if the run has them, and
-/// otherwise Run::network.
+/// Returns the participants of a step, each with its state after the step. Uses Run::programs if the run has them, and otherwise Run::network.
 static SmallVector<std::pair<uint32_t, uint32_t>, 2> arrivalsIn(const Run &run, const Run::Step &step) {
   SmallVector<std::pair<uint32_t, uint32_t>, 2> arrivals;
   if (!run.programs) {
@@ -131,8 +130,7 @@ static std::vector<size_t> cycleAmong(ArrayRef<Run::Wait> waits) {
   return {};
 }
 
-/// Adds a wait, or merges its holders into an equal one. Several variables or actions of one resource may block the
-/// same statement.
+/// Adds a wait, or merges its holders into an existing wait for the same thread, statement and resource. Several variables or actions of one resource may block the same statement.
 static void addWait(std::vector<Run::Wait> &waits, const Run::Wait &wait) {
   auto same = find_if(waits, [&](const Run::Wait &other) {
     return other.statement == wait.statement && other.thread == wait.thread && other.resource == wait.resource;

@@ -22,7 +22,7 @@ static ConcreteState withMonitorAt(ConcreteState state, Location location) {
   return state;
 }
 
-/// Adds to `reached` each location that the monitor can reach by joining the move with one of its transitions.
+/// Adds to `reached` each location that the monitor can reach by taking one of its transitions together with the system's `move`.
 static void addJoined(const ProgramSystem &system, const ConcreteState &state, ConcreteMove move,
                       Watcher::Standing &reached) {
   const Program &monitor = system.monitor->program;
@@ -97,8 +97,7 @@ static TemporalFormulaRef formulaOf(TemporalFormula::Op op, TemporalFormulaRef l
       TemporalFormula{.op = op, .labels = {}, .lhs = std::move(lhs), .rhs = std::move(rhs)});
 }
 
-/// Weakens a formula to a safety formula, by dropping each requirement that something happens eventually. Returns null
-/// if nothing is left, which means true, or false if `isNegated` is set.
+/// Weakens a formula to a safety formula, by dropping each requirement that something happens eventually. Returns null if nothing is left. Null means `true`, or `false` if `isNegated` is set.
 static TemporalFormulaRef safetyPartOf(const TemporalFormulaRef &formula, bool isNegated = false) {
   using enum TemporalFormula::Op;
   TemporalFormula::Op op = formula->op;
@@ -194,7 +193,7 @@ std::vector<Watcher> watchersOf(StringRef system, Lowering &lowering, Constraint
   for (const AssertionModel &assertion : model.assertions)
     if (model.goals.empty() && model.specs.empty() && !assertion.constraint)
       names.insert(assertion.name.text);
-  // Errors in a property are dropped here. The check reports them, and they should not prevent stepping.
+  // Errors in a property are dropped here. `tenon check` reports them, and they should not prevent a simulation.
   size_t mark = diagnostics.all().size();
   std::vector<Watcher> watchers;
   for (StringRef name : names) {

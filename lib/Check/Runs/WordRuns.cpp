@@ -15,8 +15,7 @@ namespace tenon {
 
 namespace {
 
-/// A breadth-first search over pairs of a state and a position in the word. The caller numbers the states and their
-/// steps.
+/// A breadth-first search for a run with a given sequence of labels (a word), over pairs of a state and a position in the word. The caller numbers the states and their steps.
 class WordSearch {
 public:
   struct Node {

@@ -1,7 +1,7 @@
 //===- tenon/C/Threads/ThreadSurvey.h - Collecting all faults -------------===//
 //
-// A check shows one run for each goal. A repair needs every place at which something goes wrong, and has to know what
-// the other runs do. A survey collects both during the same search.
+// A check shows one counterexample for each goal. A repair needs every source location at which something goes wrong,
+// and has to know what the other runs do. A *survey* collects both during one search.
 //
 //===----------------------------------------------------------------------===//
 
@@ -29,7 +29,7 @@ struct Symptom {
 /// A thread that is waiting when the program ends, and would wait forever if the others continued.
 struct AbandonedThread {
   std::string routine;              ///< The thread's start routine.
-  std::vector<llvm::SMRange> calls; ///< The call stack, as in a Symptom.
+  std::vector<llvm::SMRange> calls; ///< The call stack at the wait, innermost first.
   WaitReason obstacle;
 };
 
@@ -38,25 +38,25 @@ struct AbandonedThread {
 struct LockRisk {
   enum class Kind { Callback, Wait };
   Kind kind = Kind::Callback;
-  std::vector<llvm::SMRange> calls = {}; ///< The call stack, as in a Symptom.
+  std::vector<llvm::SMRange> calls = {}; ///< The call stack at the risky location, innermost first.
   unsigned locks = 0; ///< The most mutexes and read-write locks held here, apart from one that the wait releases.
 };
 
-/// A simple statement or a condition of the user's text.
+/// A simple statement, or the condition of an `if` or a loop, in the user's source code.
 struct ProgramStatement {
   llvm::SMRange range;
   std::string code;                      ///< The statement's tokens, which identify it across versions of the program.
-  llvm::SmallVector<StmtId, 1> ids = {}; ///< A macro or a template makes several statements of one text.
+  llvm::SmallVector<StmtId, 1> ids = {}; ///< The IDs of the statements with this source range. There are several if a macro or a template is expanded.
   // These flags describe the statement itself, not the functions that it calls.
   bool asserts = false, prints = false, stores = false;
-  bool reads = false; ///< True if it uses a variable or a function's result, unlike `assert(0)`.
+  bool reads = false; ///< True if the statement uses a variable or a function's result, unlike `assert(0)`.
 };
 
 struct ThreadSurvey {
   std::vector<Symptom> symptoms;
   /// Where a thread waits or spins for ever, if the search is complete and there is no deadlock.
   std::vector<Symptom> stuck;
-  std::vector<AbandonedThread> abandoned; ///< Only a complete search finds these.
+  std::vector<AbandonedThread> abandoned; ///< The threads that are left waiting when the program ends. Only a complete search finds them.
   /// The start routines of threads that hang while another thread waits to join them.
   std::set<std::string> routinesHungInJoin;
   std::vector<LockRisk> lockRisks;
@@ -65,7 +65,7 @@ struct ThreadSurvey {
   bool isComplete = false;    ///< True if all runs have been explored.
   bool canEnd = false;
   bool canSpin = false; ///< True if a complete search found a state from which all runs are infinite.
-  bool mayPoll = false; ///< True if a thread may be merely polling in such runs, although it is not known to be stuck.
+  bool mayPoll = false; ///< True if a thread never leaves some loop, and may be merely polling there, although it is not known to be stuck.
   llvm::BitVector reached; ///< The statements that some run reaches, by ID.
   std::vector<ProgramStatement> statements;
   std::set<VarId> varyingGlobals; ///< The globals whose final value differs between runs.
@@ -73,7 +73,7 @@ struct ThreadSurvey {
     llvm::BitVector reached;
     bool canEnd;
   };
-  /// An over-approximation of what the runs reach, if a more abstract search has proved `safety`.
+  /// An over-approximation of the code that the runs reach. Set if an abstract search has proved `safety`.
   std::optional<ReachableCode> abstractReach;
 
   bool provesAll() const { return proved.size() == 3; }
@@ -85,7 +85,7 @@ struct ThreadSurvey {
 /// Returns the tokens of a range with single blanks between them, so that layout and comments make no difference.
 std::string codeAt(llvm::SMRange range);
 
-/// Runs the search of searchThreads(), and collects a survey.
+/// Runs the search of searchThreads(), and collects all source locations at which a goal is violated.
 ThreadSurvey surveyThreads(const Program &program, const llvm::SourceMgr &sources, ThreadOptions options,
                            const Budget &budget);
 

@@ -26,18 +26,17 @@ namespace tenon {
 /// variable that is not read before it is written does not distinguish states, unless the monitor reads it.
 class ConcreteStates {
 public:
-  /// The system must outlive this object. State numbers begin at `first`. Each step is tried with the sampler's values,
-  /// and with the inputs that it has in the `known` moves.
+  /// The system must outlive this object. State numbers begin at `first`. Each step is tried with the sampler's input values, and with those that the same step has in any of the `known` moves.
   ConcreteStates(const ProgramSystem &system, ValueSampler sampler, StateId first = 0,
                  std::vector<ConcreteMove> known = {});
 
   /// Returns the number of a state, and assigns one if it is new. A violating state gets a number too, but has no
   /// steps.
   StateId numberOf(const ConcreteState &state) { return numberOf(*steps.rowOf(state)); }
-  /// Returns the first state that got this number. It stays valid as long as this object lives.
+  /// Returns the state with this number. Of states that differ only in dead variables, this is the first one found. It stays valid as long as this object lives.
   const ConcreteState &operator[](StateId state) const { return states[state - first]; }
 
-  /// Appends the initial states of the system, or a sample of them. The result says which.
+  /// Appends the initial states of the system to `found`, or a sample of them. Returns EdgeCoverage::Sampled for a sample.
   Extent initialStates(std::vector<ConcreteState> &found) const;
 
   /// A step together with inputs that satisfy its guard. It stays valid as long as the ConcreteStates object lives.
@@ -46,17 +45,17 @@ public:
     llvm::ArrayRef<DataValue> inputs;
     const FlatStep *flat = nullptr;
   };
-  /// Lists the choices of a state in the order of stepsFrom(), and then by their inputs.
+  /// Lists the enabled steps of a state with their inputs, in the order of stepsFrom() and then by input.
   std::vector<Choice> choicesAt(StateId state);
-  /// Returns the state that a choice leads to, which is ErrorState for a violation.
+  /// Returns the state that an enabled step leads to, which is ErrorState for a violation.
   StateId follow(StateId state, const Choice &choice);
 
   /// Returns whether all inputs are tried in a state, or only a sample.
   Extent extent(StateId state);
-  /// Whether an enabled step may be missing from a state's choices, because no sampled input satisfies its guard.
+  /// Returns true if enabledStepsAt() may miss a step of this state, because no sampled input satisfies the step's guard.
   bool mayMissStep(StateId state);
 
-  Work work = 0; ///< The work of numbering states, listing choices and following them.
+  Work work = 0; ///< The work units spent so far on numbering states and on listing and taking steps.
 
 private:
   std::vector<const FlatStep *> stepsAt(StateId state);
@@ -76,7 +75,7 @@ private:
   std::map<const FlatStep *, ValueSampler::Choices> inputs;
   StateNumbers numbers;
   std::deque<ConcreteState> states;
-  std::deque<StateRow> rows; ///< The row of each state in `states`.
+  std::deque<StateRow> rows; ///< The flat encoding of each state in `states`, on which steps are evaluated.
 };
 
 } // namespace tenon

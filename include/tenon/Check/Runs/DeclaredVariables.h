@@ -11,10 +11,10 @@ namespace tenon {
 
 class Model;
 
-/// A part of a variable that is neither an array nor a record. Reports show it as one value.
+/// A part of a variable that is neither an array nor a record, such as `table[2].epoch`. Reports show it as one value.
 struct VariableCell {
   DataType type;
-  uint64_t offset = 0; ///< The index of the cell's first scalar in the variable.
+  uint64_t offset = 0; ///< The index of the part's first scalar among all scalars of the variable.
   std::string path;    ///< The access path from the variable, such as `[2].epoch`.
 
   llvm::ArrayRef<Rational> in(llvm::ArrayRef<Rational> whole) const { return whole.slice(offset, type.scalarCount()); }
@@ -23,15 +23,15 @@ struct VariableCell {
 /// A variable as the source declares it. Lowering splits it into *columns*, such as one for each record member, and
 /// each column is a program variable.
 struct DeclaredVariable {
-  std::string owner, root; ///< Reports show the two concatenated, such as `Client(1).` and `table`.
+  std::string owner, root; ///< The two halves of the name that reports show, such as `Client(1).` and `table`.
   DataType type;
   std::vector<VariableId> columns;
-  /// For each column, the positions of its scalars in the whole value. See scalarsByColumn().
+  /// For each of the lowered variables in `columns`, the positions of its scalars in the whole value. See scalarsByColumn().
   std::vector<std::vector<uint32_t>> positions = {};
 
   std::vector<Rational> valueIn(llvm::ArrayRef<DataValue> state) const;
   void store(llvm::ArrayRef<Rational> value, llvm::MutableArrayRef<DataValue> state) const;
-  /// Returns the cell that contains this scalar.
+  /// Returns the part of the variable, such as `[2].epoch`, that contains the scalar with this index.
   VariableCell cellAt(uint64_t scalar) const;
   std::vector<VariableCell> cells() const;
 };
@@ -42,19 +42,17 @@ public:
   explicit DeclaredVariables(const ProgramSystem &system);
 
   llvm::ArrayRef<DeclaredVariable> all() const { return variables; }
-  /// Returns the variable that this column belongs to, or null.
+  /// Returns the source variable that the lowered variable `column` is a part of, or null.
   const DeclaredVariable *find(VariableId column) const;
-  /// Returns the cell that contains an element. find() must know the element's column.
+  /// Returns the part of a source variable that contains this element of a lowered variable. find() must succeed for that lowered variable.
   VariableCell cellOf(VariableElement element) const;
-  /// A set is stored as one flag for each possible member. For the set that has the flag `element`, returns the texts
-  /// of the members whose flags are in `read`. The result is empty if the set is small, or if it would list all
-  /// members.
+  /// Returns the texts of those members of a set that were read. A set is stored as one flag per possible member: `element` is any flag of the set, and `read` lists the flags that were read. The result is empty if the set is small, or if all its members were read.
   std::vector<std::string> membersRead(VariableElement element, llvm::ArrayRef<VariableElement> read,
                                        llvm::ArrayRef<DataValue> state) const;
 
 private:
   std::vector<DeclaredVariable> variables;
-  /// For each column, the index of its variable in `variables`, and its index among that variable's columns.
+  /// For each lowered variable (a column), the index of its source variable in `variables`, and its index among that variable's columns.
   llvm::DenseMap<VariableId, std::pair<size_t, size_t>> places;
 };
 

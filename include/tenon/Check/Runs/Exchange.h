@@ -1,6 +1,6 @@
 //===- tenon/Check/Runs/Exchange.h - A step as a row of a sequence chart --===//
 //
-// An Exchange is one row of a sequence chart, in which each component has a *lane*. It has a direction only where the
+// A SequenceChartRow shows one step in a sequence chart, which has a column for each component. It has a direction only where the
 // system has one: between a writer and a reader, a caller and a provider, or a thread and its shared variables.
 // Components are numbered as in programAt().
 //
@@ -18,7 +18,7 @@ namespace tenon {
 struct Exchange {
   enum class Kind : uint8_t {
     Local,   ///< An assignment, a test or a silent step.
-    Action,  ///< A plain action, which has no direction. A buffer that takes part is emptied.
+    Action, ///< A plain action, which has no direction. If a channel's buffer takes part in it, the buffer is emptied.
     Message, ///< A value on a channel, or into or out of a buffer.
     Call,
     Read,  ///< A step that only reads shared variables.
@@ -28,10 +28,10 @@ struct Exchange {
   Kind kind = Kind::Local;
   std::string text;   ///< The row's caption: `up!{publish, 0}`, `swap(0, 3)`, or the action or statement.
   std::string result; ///< The return value of a call, or the shared values that are read, as in `turn = 1`.
-  /// The sender and the receiver. If a message or a call lacks one, it is the environment.
+  /// The sending and the receiving component. If one is missing for a message or a call, that side is the environment.
   std::optional<uint32_t> from, to;
   std::vector<uint32_t> lanes; ///< The components that take part.
-  /// The transition that each lane takes. A monitor that goes to ERROR is the last lane, and has no transition.
+  /// The transition that each component in `participants` takes. A monitor that goes to ERROR is the last participant, and has no entry here.
   std::vector<uint32_t> transitions;
   std::string deliveryFault; ///< For a message into a buffer, `lost` or `duplicated` if that happens to it.
   uint32_t position = 0;     ///< For a message out of a buffer, the number of older messages that it overtakes.
@@ -47,8 +47,7 @@ bool isCrash(const Program &program, const ProgramTransition &transition);
 Exchange exchangeOf(const ProgramSystem &system, const SystemStep &step, const ConcreteState &before,
                     llvm::ArrayRef<DataValue> message);
 
-/// Calls `visit` for each step of a run in which programs move. The arguments are the step's position in the trace and
-/// the cycle, the step itself, all steps from the same locations, and the states before and after.
+/// Calls `visit` for each step of a run in which some program takes a transition. The arguments are the step's position (counting through the trace and then the cycle), the step itself, all steps from the same locations, and the states before and after.
 void forEachStepOf(const Run &run, llvm::function_ref<void(size_t, const SystemStep &, llvm::ArrayRef<SystemStep>,
                                                            const ConcreteState &, const ConcreteState &)>
                                        visit);

@@ -1,8 +1,8 @@
 //===- tenon/Check/Runs/LazyGraph.h - Graphs that are built on demand -----===//
 //
 // Explanations, comparisons and games visit a part of a system repeatedly, and often cannot afford to build all of it.
-// Each defines its own states and edges. LazyGraph caches the edges, limits the work, and tracks whether a result rests
-// on complete information. The searches that decide goals do not use it, because they store no edges.
+// Each defines its own states and edges. LazyGraph caches the edges, limits the work, and tracks whether any edges were
+// left out. The searches that decide goals do not use it, because they store no edges.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,11 +19,11 @@
 
 namespace tenon {
 
-/// Says how completely a state's edges in a graph cover its steps in the system.
+/// Whether the edges that a graph has for a state cover all steps that the system can take there.
 enum class Extent : uint8_t {
-  /// All steps have edges.
+  /// Every step of the state has an edge.
   Whole,
-  Sampled, ///< Only some of the possible values were tried.
+  Sampled, ///< Only some of the possible input values were tried.
   Cut,     ///< A limit was reached, so any step may be missing.
 };
 
@@ -42,21 +42,19 @@ public:
       std::destroy_n(state.edges, state.count);
   }
 
-  /// Returns the edges that leave a state, in constant time from the second call on. They stay valid as long as the
-  /// graph lives. While `work` exceeds `maxWork`, a state that has not been expanded yet has no edges and Extent::Cut.
+  /// Returns the edges that leave a state, in constant time from the second call on. They stay valid as long as the graph lives. While `work` exceeds `maxWork`, a state that has not been expanded yet has no edges and EdgeCoverage::Truncated.
   llvm::ArrayRef<Edge> edges(StateId state) {
     const CachedState &own = lookUp(state);
     return {own.edges, own.count};
   }
   Extent extent(StateId state) { return lookUp(state).extent; }
-  /// Whether the system may legitimately stop in a state, so that a lack of edges is no deadlock. True for a state with
-  /// Extent::Cut, since nothing is known about it.
+  /// Returns true if the system may legitimately stop in a state, so that a lack of edges is no deadlock. Also true for a state with EdgeCoverage::Truncated, since nothing is known about it.
   bool mayRest(StateId state) { return extent(state) == Extent::Cut || isAtRest(state); }
   bool isDeadlock(StateId state) { return edges(state).empty() && !mayRest(state); }
 
-  /// Whether any state queried so far has Extent::Sampled.
+  /// Returns true if only a sample of the inputs was tried in some state queried so far.
   bool isSampled() const { return hasSampled; }
-  /// Whether all states queried so far have Extent::Whole. Only then does a search of the graph prove anything.
+  /// Returns true if all states queried so far have all their edges. Only then does a search of the graph prove anything.
   bool isExact() const { return !hasSampled && !hasCut; }
 
   /// The edges of a run from state 0.
@@ -88,9 +86,9 @@ public:
   uint64_t maxWork = UINT64_MAX; ///< The limit on `work`. It may be raised later.
 
 private:
-  /// Puts the edges of a state into `found`, which is empty, and adds to `work`. It must not ask for edges.
+  /// Computes the edges of a state into `found`, which is empty, and adds the cost to `work`. An implementation must not call edges().
   virtual Extent expand(StateId state, std::vector<Edge> &found) = 0;
-  /// Answers mayRest() for a state that has been expanded and is not cut.
+  /// Returns true if the system may legitimately stop in this state. Called only for states that are expanded and not truncated.
   virtual bool isAtRest(StateId state) = 0;
 
   struct CachedState {

@@ -7,7 +7,7 @@
 
 namespace tenon {
 
-/// Whether a variable is one of those that hold a shared channel.
+/// Returns true if the variable is one of those that store the contents of a shared channel.
 bool belongsToQueue(VariableId id, llvm::ArrayRef<ProgramVariable> variables);
 
 /// Returns a queue's name, such as `net[1][0]`, given the first variable of its channel and the queue's flattened
@@ -22,8 +22,7 @@ std::vector<std::vector<std::string>> queuedMessages(DataType type, llvm::ArrayR
 std::vector<std::string> bufferedMessages(const ProgramSystem &system, uint32_t buffer,
                                           llvm::ArrayRef<DataValue> values);
 
-/// Sets Valuation::queues to texts such as `net[1] = [3, 0]`, for the queues that differ from `before`. If `before` is
-/// empty, it describes the nonempty queues.
+/// Sets Valuation::queueTexts to texts such as `net[1] = [3, 0]`, for the queues whose contents in `values` differ from `before`. If `before` is empty, does so for the nonempty queues.
 void describeQueues(llvm::MutableArrayRef<Valuation> shown, llvm::ArrayRef<ProgramVariable> variables,
                     llvm::ArrayRef<DataValue> values, llvm::ArrayRef<DataValue> before);
 

@@ -8,8 +8,7 @@
 
 namespace tenon {
 
-/// Converts a run to ERROR of `probed`, which is `system` instrumented to detect races, into a run of `system` that
-/// ends in the race.
+/// `probed` is `system` with instrumentation that goes to ERROR at a data race. Converts a run to that ERROR into a run of `system` that ends in the race.
 Run runToRace(const Run &found, RaceSystem probed, const std::shared_ptr<const ProgramSystem> &system,
               Lowering &lowering);
 

@@ -18,7 +18,7 @@ using StateKey = llvm::SmallVector<int64_t, 32>;
 /// key's length. A key is stored with one byte for each small number.
 class StateNumbers {
 public:
-  /// The numbers below `first` are left for states without a key, such as one that chooses the initial values.
+  /// The numbers below `first` are reserved for states without a key, such as an extra state whose edges choose the initial values.
   explicit StateNumbers(StateId first = 0) : keys(first) {}
 
   StateId numberOf(llvm::ArrayRef<int64_t> key);

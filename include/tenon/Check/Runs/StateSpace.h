@@ -16,13 +16,13 @@ namespace tenon {
 
 struct SpaceEdge {
   LabelId label = LabelTable::Tau;  ///< The label, including the values of a message.
-  LabelId action = LabelTable::Tau; ///< The label without those values.
+  LabelId action = LabelTable::Tau; ///< The label without the values of a message.
   StateId target = 0;
-  bool isQuiet = false;    ///< True if a thread only computes, uses a shared variable or calls an operation.
+  bool isQuiet = false; ///< True if the step only computes, accesses a shared variable or calls an operation.
   bool isCrash = false;    ///< True for a crash or a restart.
   bool isSpurious = false; ///< True for a spurious wakeup, which ends a wait without a signal.
-  uint64_t movers = 0;     ///< A bit mask of the participating StateSpace::threads.
-  uint32_t note = 0;       ///< A tag for the use of a StepObserver.
+  uint64_t movers = 0; ///< The threads that take part, as a bit mask over StateSpace::threadNames.
+  uint32_t note = 0; ///< A tag that a StepObserver may set for its own use.
   uint32_t step = 0;       ///< The step's ID, which StateSpace::transitionsOf() resolves.
 };
 
@@ -35,7 +35,7 @@ public:
   virtual ~StepObserver() = default;
   /// Called before any step. The system lives as long as the space.
   virtual void begin(const ProgramSystem &system) = 0;
-  /// Called for each step. May change the labels and the note of the edge.
+  /// Called for each step. May change the labels and the `observerTag` of the edge.
   virtual void see(const SystemStep &step, Evaluator valueOf, SpaceEdge &edge) = 0;
   /// Whether the observer reads variables that are dead in the system. Keeping those increases the number of states.
   virtual bool needsAllValues() const { return false; }
@@ -53,16 +53,14 @@ public:
   virtual const ProgramSystem *programs() const { return nullptr; }
   /// Returns the locations of the programs in a state, if the system has programs.
   virtual Place placeOf(StateId) const { return {}; }
-  /// Returns the transitions that make up a SpaceEdge::step, as in SystemStep::movers. For a system without programs
-  /// but with an observer, the first of each pair is the index of a process.
+  /// Returns the (component, transition) pairs that make up the step with this SpaceEdge::stepId. For a system without programs but with an observer, only the first of each pair is set, to the index of a process.
   virtual llvm::ArrayRef<std::pair<uint32_t, uint32_t>> transitionsOf(uint32_t) const { return {}; }
-  /// Counts the places in the components' source that no state has reached so far.
+  /// Counts the control locations of the threads that no expanded state has reached so far.
   virtual size_t unvisited() const { return 0; }
-  /// Returns a bit mask of the `providers` whose values differ in two states. This is known only if no values are
-  /// sampled.
+  /// Returns a bit mask, over `providerNames`, of the components whose variables differ between two states. All bits are set if values are sampled.
   virtual uint64_t changedProviders(StateId, StateId) const { return UINT64_MAX; }
 
-  /// Returns the variables that have had several values so far, if no values are sampled.
+  /// Returns the names of the variables that have had more than one value in the states expanded so far. Empty if values are sampled.
   virtual std::vector<std::string> varying() const { return {}; }
   /// Returns the truth value of each atom of the monitored invariant, if the invariant holds in the state. The result
   /// is empty otherwise, and if values are sampled.
@@ -71,39 +69,39 @@ public:
   virtual bool breaksInvariant(StateId) { return false; }
 
   std::shared_ptr<LabelTable> labels;
-  llvm::DenseMap<LabelId, unsigned> partners; ///< For each action, the number of processes and components that have it.
+  llvm::DenseMap<LabelId, unsigned> partners; ///< For each action, the number of processes and components that have it in their alphabet.
   llvm::DenseSet<LabelId> calls, hidden;      ///< Operation calls and hidden actions, which are not user-visible.
-  std::vector<std::string> threads;           ///< The names of the first 64 components that move by themselves.
+  std::vector<std::string> threads; ///< The names of the first 64 threads: the components that are not FSP processes, buffers, or providers of operations or shared variables.
   std::vector<std::string> processes;         ///< The names of the processes of a system without data.
   std::vector<std::string> providers;         ///< The first 64 components that provide operations or shared variables.
-  /// A bit mask of the threads that never end and have no action. Their calls count as their progress.
+  /// A bit mask of the threads that never end, and only compute, access shared variables and call operations. For them, a call counts as progress.
   uint64_t actionlessThreads = 0;
-  llvm::DenseSet<LabelId> blocked; ///< Actions for which a process has no step, or which the observer never allows.
+  llvm::DenseSet<LabelId> blocked; ///< The actions that can never happen, because some process has them in its alphabet but no transition for them, or the observer never allows them.
 };
 
 struct SpaceOptions {
   llvm::StringRef property; ///< The property or observer to monitor. May be empty.
   bool showsHidden = false; ///< If true, actions that the system hides keep their names instead of becoming tau.
   ConstraintReading reading = ConstraintReading::Urgent;
-  /// The numbers that are sampled, with their neighbors, where there are too many possible values.
+  /// The numbers to try, with their neighbors, for an input or initial value that has too many possible values.
   llvm::ArrayRef<Rational> numbers = {};
-  LtsRef formula = {}; ///< The property process of `property`, if that is a formula.
-  /// If true, a step that changes shared variables gets a label that says so, instead of being silent.
+  LtsRef formula = {}; ///< If `property` names a temporal formula, the property process that the formula is translated to.
+  /// If true, a step that changes shared variables gets a label such as `n = 1 by t[0]`, instead of being silent.
   bool showsStores = false;
   std::shared_ptr<StepObserver> observer = {};
 };
 
-/// Returns the space of a definition, or of DEFAULT. Returns null after an error or at a limit; `lowering` says which.
+/// Returns the state space of the named system, which may be DEFAULT. Returns null after an error or at a limit; `lowering` says which.
 std::unique_ptr<StateSpace> spaceOf(llvm::StringRef system, Lowering &lowering, const SpaceOptions &options);
 
-/// Returns the numbers that a system with data and its property compute with, for SpaceOptions::numbers.
+/// Returns the numeric constants in a system with data and in its property, for SpaceOptions::sampleNumbers.
 std::vector<Rational> numbersOf(llvm::StringRef system, Lowering &lowering, llvm::StringRef property = {});
 
-/// A run to a violation or a deadlock, without its silent steps. Each step is the label or the action of an edge.
+/// A run to a violation or a deadlock, without its silent steps. Each step is the SpaceEdge::label of an edge, or its `action` without the values.
 struct BadRun {
   bool isDeadlock = false;
   std::vector<LabelId> steps;
-  /// The threads of each step, including the silent ones, as masks like SpaceEdge::movers. May be empty. Without this
+  /// The threads of each step, including the silent ones, as masks like SpaceEdge::threadMask. May be empty. Without this
   /// schedule, a system whose steps are nearly all silent has too many states to find the run again.
   std::vector<uint64_t> turns = {};
 };
@@ -112,11 +110,10 @@ struct BadRun {
 /// if there is one near the initial state, and otherwise tries a few long runs.
 std::optional<BadRun> findBadRun(StateSpace &space, bool isDeadlock, uint64_t maxWork);
 
-/// Whether the space can follow a run of another space to the same kind of failure. Tries the run's thread schedule
-/// first, and then any order of silent steps. Each attempt gives up after `maxWork`.
+/// Returns true if this state space can follow a run of another one to the same kind of failure. Tries the run's thread schedule first, and then any order of silent steps. Each attempt gives up after `maxWork`.
 bool reproducesFailure(StateSpace &space, const BadRun &run, uint64_t maxWork = 200'000);
 
-/// Extends `states` to its closure under silent steps, up to a thousand states, and sorts it.
+/// Extends `states` to its closure under silent steps, up to tuning::MaxSilentClosureStates states, and sorts it.
 void closeUnderSilentSteps(StateSpace &space, std::vector<StateId> &states);
 
 } // namespace tenon

@@ -16,15 +16,12 @@ std::string threadOf(const Run::Step &step);
 /// variable.
 std::vector<std::vector<Run::Use>> usesOfSteps(const Run &run);
 
-/// Returns the variables of the conditions on which the threads wait at the end of a run of programs.
+/// Returns the variables in the guards on which the threads wait at the end of a run of programs.
 std::vector<VariableId> awaitedVariables(const Run &run);
-/// Describes the simple values that keep the condition of a waiting thread false, as in `done[2] = false`. May be
-/// empty.
+/// Describes the scalar values that keep the guard of a waiting thread false, as in `done[2] = false`. The result may be empty.
 std::string awaitedValuesOf(const Run &run, const Run::Leaf &leaf);
 
-/// Clears the bookkeeping role of each step that gives a loop counter a value which is read after the loop. `uses` has
-/// an entry for each step of the trace, and `needed` lists the objects that are read after the last step. Takes linear
-/// time.
+/// A short trace hides the steps that update loop counters. This keeps such a step visible if its value is read after the loop. `uses` has the accesses of each step of the trace, and `needed` lists the variables that are read after the last step. Takes linear time.
 void unfoldFinalCounters(llvm::MutableArrayRef<Run::Step> trace, llvm::ArrayRef<std::vector<Run::Use>> uses,
                          llvm::ArrayRef<uint32_t> needed);
 

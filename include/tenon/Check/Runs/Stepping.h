@@ -21,8 +21,7 @@ std::string packed(llvm::ArrayRef<uint32_t> numbers);
 /// Stores the user-visible form of a value in `shownValues[variable][text]`, if it differs from the value's text().
 void recordShownValue(const Valuation &value, llvm::json::Object &shownValues);
 
-/// Returns the JSON for stepping through a network. The HTML page composes the automata itself, so it also gets the
-/// `hidden` labels, those of `low` priority, and `ltsa_end`.
+/// Returns the JSON with which the HTML page steps through a network. The page composes the automata itself, so the JSON has the rules for that: the `hidden` labels, those of `low` priority, and in `rest` the states where stopping is no deadlock.
 llvm::json::Value steppingJson(const Network &network);
 
 /// Returns the JSON for stepping through programs: the states near the initial ones, or null if they cannot be listed.

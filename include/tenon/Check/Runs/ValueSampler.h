@@ -21,10 +21,7 @@ public:
     std::vector<Row> rows; ///< The distinct combinations to try.
     bool isSampled = false;
   };
-  /// Returns the combinations of input values to try. A sample is the full product while that has a few dozen rows.
-  /// After that, and for all inputs after the first `important` ones, the rows are paired with each further input's
-  /// samples in turn. Values near zero come first, since users expect to see those. All elements of an array get the
-  /// same value.
+  /// Returns the combinations of input values to try. When sampling, each input's samples are combined with all combinations so far, as long as there are only a few dozen. Beyond that, and for all inputs after the first `important` ones, each combination gets just one sample, in rotation. Values near zero come first, since users expect to see those. All elements of an array get the same value.
   Choices choicesFor(llvm::ArrayRef<StepInput> inputs, TermContext &terms, size_t important = SIZE_MAX) const;
 
 private:

@@ -8,8 +8,7 @@
 
 namespace tenon {
 
-/// A passive monitor: a property, observer or invariant that follows steps chosen elsewhere. Unlike in a check, it
-/// neither blocks a step nor ends the run.
+/// A passive monitor for a property, observer or invariant, which tracks the steps of a simulation. Unlike the monitor in a check, it neither blocks a step nor ends the run.
 struct Watcher {
   std::string name;
   std::shared_ptr<const ProgramSystem> programs = {}; ///< A system with data, with the property as its monitor.
@@ -25,10 +24,7 @@ struct Watcher {
   bool isViolated(const Standing &standing, const ConcreteState &state) const;
 };
 
-/// Returns a watcher for each requirement of a system that a finite run can violate: each applicable invariant, and the
-/// properties and formulas of its goals or default checks. For a formula such as `!b U a`, the safety part `!b W a` is
-/// watched. `leftOut` receives the names of the requirements without a watcher: those that cannot be lowered, formulas
-/// that count steps outside their alphabet, and formulas on variables that are no invariants.
+/// Returns a passive monitor for each requirement of a system that a finite run can violate: each applicable invariant, and the properties and formulas of the system's goals or default checks. For a formula such as `!b U a`, the safety part `!b W a` is monitored. `leftOut` receives the names of the requirements without a monitor: those that cannot be lowered, formulas that count steps outside their alphabet, and formulas on variables that are not invariants.
 std::vector<Watcher> watchersOf(llvm::StringRef system, Lowering &lowering, ConstraintReading reading,
                                 std::vector<llvm::StringRef> *leftOut = nullptr);
 
