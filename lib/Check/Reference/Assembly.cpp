@@ -1,6 +1,6 @@
 //===- Assembly.cpp - From a composition to its leaves and ports ----------===//
 //
-// Quotation marks enclose rules of the language, in more detail than docs/processes.md, docs/components.md and
+// Quoted sentences in this file are rules of the language. Some are more detailed than docs/processes.md, docs/components.md and
 // docs/semantics.md.
 //
 //===----------------------------------------------------------------------===//
@@ -29,7 +29,7 @@ public:
   bool hasIdleState(const ast::Definition &definition);
 
   Assembly result;
-  /// A count for each prefix and component: of its instances, or of the threads that have been numbered so far.
+  /// Maps a label prefix and a component's name to a count, such as the number of its instances under that prefix.
   using Census = std::map<std::pair<Words, StringRef>, size_t>;
   Census counted, expected, numbered;
 
@@ -127,8 +127,8 @@ Ports Assembler::decorated(const ast::Decoration &decoration, const PlainScope &
   return ports;
 }
 
-/// Assembles DEFAULT: the processes and components, and then the constraints. A library component is included only if
-/// something calls it.
+/// Assembles the system DEFAULT: all processes and components, and then the formulas declared as `constraint`. A
+/// library component is included only if some component calls one of its operations.
 Ports Assembler::everything() {
   DenseSet<Name> called;
   for (const ast::Definition *definition : file.source.definitions)
@@ -166,7 +166,8 @@ static bool isDeclaredProperty(const ast::Definition &definition) {
   return isa<ast::FormulaDefinition>(definition) && cast<ast::FormulaDefinition>(definition).property;
 }
 
-/// `minimal` "has no effect on a composition that is also `property` or `deterministic`."
+/// A `minimal` composition needs the translation, unless it is also `property` or `deterministic`. In those two cases,
+/// `minimal` has no effect.
 bool isProductOfLeaves(const ast::Definition &definition, const Definitions &file) {
   const auto *composite = dyn_cast<ast::CompositeDefinition>(&definition);
   return composite && !composite->spec && !file.source.isLikeLtsa &&
@@ -278,8 +279,8 @@ void Assembler::addThreadsOfLast(Ports &ports) {
 // Buffers
 //===----------------------------------------------------------------------===//
 
-/// Whether components both write to and read from a buffer. A component that is checked by itself gets the buffer only
-/// then.
+/// Whether some component writes to a buffer and some component reads from it. When a single component is checked by
+/// itself, the buffer becomes a part of the system only if this holds.
 bool Assembler::hasBothEnds(const Ports &buffer) const {
   std::set<Port::Role> used;
   for (const Port &end : buffer)
@@ -290,16 +291,16 @@ bool Assembler::hasBothEnds(const Ports &buffer) const {
   return used.size() == 2;
 }
 
-/// Whether two candidates denote the same buffer. A port that was hidden before a sharing operator belongs to all
-/// copies.
+/// Whether two buffer candidates denote the same buffer. A port that was hidden before a sharing operator `{a, b}::`
+/// was applied belongs to the copies for all of that operator's prefixes.
 static bool isSameBuffer(Port::Candidate one, Port::Candidate other) {
   one.copy.resize(std::min(one.copy.size(), other.copy.size()));
   other.copy.resize(one.copy.size());
   return one == other;
 }
 
-/// Adds one buffer for each channel name that remains after prefixes and relabelling. It takes the candidate of the
-/// first reader, or else of the first writer.
+/// Adds one buffer for each channel name that remains after prefixes and relabelling. Each user of the channel has
+/// proposed ports for the buffer. Those of the first reader are used, or else those of the first writer.
 void Assembler::addBuffers() {
   std::map<uint32_t, Ports> brought;
   std::map<Port::Candidate, Ports> inputs;
@@ -373,8 +374,8 @@ Assembly::Part partOf(const ast::Definition &definition, ArrayRef<Words> argumen
 // Idle states
 //===----------------------------------------------------------------------===//
 
-/// Whether a definition has an idle state. Buffers and shared variables are always idle. So is a provider at its end,
-/// and a component that can restart.
+/// Whether a definition has an idle state, in which waiting forever is no deadlock. Buffers and shared variables are
+/// always idle. So are a component with operations after its last statement, and a component that can restart.
 bool Assembler::hasIdleState(const ast::Definition &definition) {
   auto isMarked = std::mem_fn(&ast::LocalProcess::idle);
   if (const auto *process = dyn_cast<ast::ProcessDefinition>(&definition))
@@ -394,8 +395,8 @@ bool Assembler::hasIdleState(const ast::Definition &definition) {
          !Instance(file, 0, written).operations.empty();
 }
 
-/// This checks each component only with its default parameters. The translation knows all instances, so the two can
-/// disagree.
+/// Each component is checked only with its default parameters. The translation knows all instances, so its answer in
+/// Source::hasIdle can differ from this function's.
 bool hasIdleStates(Definitions &file) {
   if (!file.hasIdle)
     file.hasIdle = any_of(file.source.definitions,

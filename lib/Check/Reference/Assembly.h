@@ -8,8 +8,8 @@
 
 namespace tenon::reference {
 
-/// The leaves of a definition (its instances of processes, components and buffers) and their ports, found by recursion
-/// over its syntax tree.
+/// The flattened structure of a definition: its leaves (instances of processes, components and buffers), and their
+/// ports (the actions and channel ends by which they synchronize). It is built by recursion over the syntax tree.
 struct Assembly {
   struct Part {
     Port::Owner kind = Port::Owner::Process;
@@ -21,7 +21,7 @@ struct Assembly {
     /// The buffered channels whose contents the part reads, each with its buffer's leaf.
     std::vector<std::pair<const Channel *, uint32_t>> bufferReads = {};
 
-    /// For a spawned thread, the leaf that starts it, and its entry in that leaf's ThreadPlan.
+    /// For a spawned thread, the index of the leaf that spawns it, and the thread's entry in that leaf's ThreadPlan.
     uint32_t parent = 0;
     const ThreadPlan::Entry *planEntry = nullptr;
     bool isJoined = false;
@@ -30,8 +30,8 @@ struct Assembly {
     const ast::Definition *definition = nullptr;
     std::vector<Words> arguments = {};
     const Process *process = nullptr;
-    /// The assembly of a nested composition that is composed first, into one leaf. Its process is built later, because
-    /// that depends on the system's channels.
+    /// Set if this leaf is a nested composition with a priority or modifier, which is composed into one LTS beforehand.
+    /// That LTS is built later, because it depends on the system's channels.
     std::shared_ptr<const Assembly> composed = nullptr;
 
     std::vector<Words> alphabet() const { return composed ? composed->alphabet() : process->alphabet; }
@@ -39,28 +39,28 @@ struct Assembly {
   /// The leaves in source order, with the buffers last.
   std::vector<Part> parts;
   Ports ports;
-  /// The half-open range of leaves of each use of a named composition, keyed by the number of that use.
+  /// Maps the scope number of each instantiation of a named composition to the half-open range of its leaves.
   std::map<uint32_t, std::pair<uint32_t, uint32_t>> scopes;
   uint32_t ownScope = 0; ///< The scope number of the definition itself, if that is a composition.
   bool isAlone = false;  ///< True if the environment calls the definition's operations, and answers its calls.
 
-  HidingSet low; ///< Selects the labels of low priority, if the definition is composed first.
+  HidingSet low; ///< Matches the labels of low priority. Set only for a nested composition that becomes one leaf.
 
   /// Returns the names of the visible ports, sorted and without duplicates.
   std::vector<Words> alphabet() const;
 };
 
-/// Assembles a definition, or DEFAULT if it is null. A composition's own priority and modifiers are ignored. The time
-/// is O(ports × depth²). The result is meaningless if `file` has an obstacle afterwards.
+/// Flattens a definition, or the system DEFAULT if it is null. A composition's own priority and modifiers are ignored.
+/// The time is O(ports × depth²). The result is meaningless if Definitions::giveUp() has been called on `file`.
 Assembly assemble(const ast::Definition *definition, bool isAlone, Definitions &file);
 
-/// Returns a plain FSP definition as one leaf.
+/// Returns a plain FSP process or composition, instantiated with these arguments, as a single leaf of a system.
 Assembly::Part partOf(const ast::Definition &definition, llvm::ArrayRef<Words> arguments, Definitions &file);
 
 /// Whether the definition is a composition that the interpreter composes itself, without Source::translate.
 bool isProductOfLeaves(const ast::Definition &definition, const Definitions &file);
 
-/// Whether some definition, in any system, has an idle state. If the Source says otherwise, that is an obstacle.
+/// Whether any definition of the model has an idle state. Calls Definitions::giveUp() if Source::hasIdle disagrees.
 bool hasIdleStates(Definitions &file);
 
 } // namespace tenon::reference

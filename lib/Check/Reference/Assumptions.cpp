@@ -1,14 +1,14 @@
 //===- Assumptions.cpp - How an `assume` waits ----------------------------===//
 //
-// Quotation marks enclose rules of the language, in more detail than docs/semantics.md.
+// Quoted sentences in this file are rules of the language. Some are more detailed than docs/semantics.md.
 //
-// The first step of an `assume` is not taken if it would find the condition false. For a later step, the first of these
-// rules that fits applies:
-// 1. A condition that only reads waits, and can also be tested as a whole in one step.
-// 2. If each operand of `&&` has at most one access, as in `x > 0 && tryLock()`, that access waits.
-// 3. If a second attempt would take the same path, as in `x < get()`, the thread starts over once a value changes. That
-//    repeats all calls, with their effects.
-// 4. Otherwise it spins like `while (!e) ;`, and a remark says so.
+// Evaluating the condition of `assume(e)` can take several steps. The first step is not taken if it would find e false.
+// If a later step would find e false, the first of these rules that fits applies:
+// 1. If e has no side effects, the thread waits. It may also test all of e again in one step.
+// 2. If each operand of `&&` has at most one shared read or call, as in `x > 0 && tryLock()`, the thread waits there.
+// 3. If a second attempt would take the same path, as in `x < get()`, the thread starts over once a value that it has
+//    read changes. That repeats all calls, with their effects.
+// 4. Otherwise the thread spins like `while (!e) ;`, and Tenon prints a remark.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,11 +19,13 @@ using namespace llvm;
 namespace tenon::reference {
 
 namespace {
-/// The phases of an `assume`. The middle three all evaluate the condition, and differ in what happens if it is false.
+/// The phases of an `assume`. WaitsInPlace, TriesAgain and RecordsReads all evaluate the condition. If it is false,
+/// they block, start over, or go to AwaitsChange, respectively.
 enum AssumePhase : uint32_t { NotBegun, WaitsInPlace, TriesAgain, NotesReadings, AwaitsChange };
 } // namespace
 
-/// Whether some operand of the condition's outermost `&&` has more than one access, so that rule 2 does not apply.
+/// Whether some operand of the condition's outermost `&&` makes several shared reads or calls. An `assume` then cannot
+/// simply wait at the last of them, because the earlier values may be stale.
 bool Machine::needsOldValues(const ast::Expr &condition) const {
   if (const auto *paren = dyn_cast<ast::ParenExpr>(&condition))
     return needsOldValues(*paren->inner);
@@ -32,7 +34,7 @@ bool Machine::needsOldValues(const ast::Expr &condition) const {
   return effectsOf(condition).accesses > 1;
 }
 
-/// "`assume(e);` waits until e holds." "Its first step is not taken if it would find the condition false."
+/// Runs `assume(e);`, which "waits until e holds". "Its first step is not taken if it would find the condition false."
 void Machine::assume(Frame &frame, const ast::Expr &condition) {
   if (frame.phase == AwaitsChange)
     return awaitChange(frame);
@@ -57,8 +59,8 @@ void Machine::assume(Frame &frame, const ast::Expr &condition) {
   endStep();
 }
 
-/// Ends the step, so that the condition is evaluated again later. The statement is not done, so it keeps its `idle`
-/// mark.
+/// Ends the step after an `assume` has found its condition false, so that the condition is evaluated again later. The
+/// statement is not finished, so it keeps its `idle` mark.
 void Machine::restartAssume(Frame &frame) {
   frame.phase = frame.phase == NotesReadings ? AwaitsChange : NotBegun;
   if (frame.phase == NotBegun)
@@ -79,7 +81,8 @@ void Machine::recordRead(RecordedRead reading) {
     noting->recordedReads.push_back(std::move(reading));
 }
 
-/// Waits until one of the condition's recorded reads or calls would give another value. Repeating that one is a step.
+/// Blocks an `assume` until one of the shared reads or calls that its condition has made would give another value.
+/// Repeating that read or call takes one step, after which the `assume` starts over.
 void Machine::awaitChange(Frame &frame) {
   if (frame.count == 0) {
     if (beginsStep() && waitsUntil(Datum::ofBool(!frame.recordedReads.empty())))
@@ -94,8 +97,8 @@ void Machine::awaitChange(Frame &frame) {
     restartAssume(frame);
 }
 
-/// Adds the paths on which a partly evaluated `assume` is tested again as a whole, in one step. This applies only to a
-/// condition that just reads (rule 1).
+/// If the thread is in the middle of an `assume`, adds the paths that test its whole condition again in one step. This
+/// applies only to a condition that reads shared variables and has no side effects.
 void Machine::retestAssume(StepPaths &ways) const {
   for (size_t depth = thread.frames.size() - 1; depth-- > 0;) {
     const auto *statement = thread.frames[depth].asStatement<ast::ClaimStatement>();

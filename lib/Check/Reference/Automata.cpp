@@ -6,8 +6,8 @@ using namespace llvm;
 
 namespace tenon::reference {
 
-/// "`idle` before a local process says that waiting there forever is not a deadlock." "`accept` or `reject` can mark a
-/// local process."
+/// Enters a local process and applies its marks. "`idle` before a local process says that waiting there forever is not
+/// a deadlock." "`accept` or `reject` can mark a local process."
 void Machine::run(Frame &frame, const ast::LocalProcess &local) {
   frame.isIdle = frame.staysIdle = local.idle;
   thread.mark = local.mark;
@@ -22,7 +22,7 @@ void Machine::run(Frame &frame, const ast::ProcessBody &body) {
       push(choice->alternatives[choose(choice->alternatives.size())]);
     return;
   }
-  // "The conditions of `if` cannot depend on variables", and "a missing `else` means STOP".
+  // Select the branch of an FSP `if` statically. Its conditions cannot depend on variables, and a missing `else` means STOP.
   const auto &conditional = cast<ast::IfBody>(body);
   const auto *taken = find_if(conditional.branches, [&](const ast::IfBody::Branch &branch) {
     return isTrue(compute(*branch.condition).number);
@@ -33,7 +33,8 @@ void Machine::run(Frame &frame, const ast::ProcessBody &body) {
     stop();
 }
 
-/// Clears the `accept` or `reject` mark, unless the STOP or END being entered is the whole body of the local process.
+/// Clears the thread's `accept` or `reject` mark when control leaves a local process. The mark stays if the process
+/// has no action before that point, as in `accept P = STOP`.
 void Machine::clearAcceptMark() {
   if (thread.frames.size() > 2)
     thread.mark = ast::LocalProcess::Mark::None;
@@ -81,8 +82,8 @@ void Machine::goTo(const ast::ReferenceBody &reference) {
   entersError = true;
 }
 
-/// "`when e a -> P`: an alternative that exists only if e is not 0." With variables, "a `when` guard is one step"
-/// together with the first action, or with the first step of an action that calls a function with steps.
+/// Runs an alternative `when e a -> P`, which exists only if e is not 0. If e reads variables, it is tested in the same
+/// step as the first action, or in that action's first step if the action calls a function with steps.
 void Machine::run(Frame &frame, const ast::Alternative &alternative) {
   bool hasDataGuard = frame.count == 0 && alternative.guard && !isPlainFsp(*alternative.guard);
   const ast::Action &first = *alternative.actions.front();
@@ -137,14 +138,14 @@ void Machine::run(Frame &frame, const ast::Action &action) {
   if (action.kind == Kind::Statement) {
     if (frame.count == 0 && !beginsStep())
       return;
-    // "Each [action] takes at least one step."
+    // Each action of an alternative takes at least one step, so end the step even if the action's statement has not.
     if (frame.count == 1 && !isStepOver)
       endStep();
     return sequence(frame, action.statement);
   }
   if (action.kind == Kind::Else)
     return otherwise(frame);
-  // "The step `[x > 0]` is possible only while the condition holds."
+  // A constraint such as `[x > 0]` is a step that is possible only while its condition holds.
   if (const ast::Expr *constraint = constraintOf(action)) {
     if (!frame.values.empty())
       return waitsUntil(frame.values.front()) ? pop() : void();
@@ -157,8 +158,8 @@ void Machine::run(Frame &frame, const ast::Action &action) {
 }
 
 /// Runs `[else]`, which is enabled only if no other constraint of its choice holds. A guard on variables counts as a
-/// constraint. The frame's count is the index of the alternative being tested, and its values are that one's
-/// conditions.
+/// constraint. `frame.count` is the index of the alternative being tested, and `frame.values` holds the results of its
+/// guard and constraint.
 void Machine::otherwise(Frame &frame) {
   if (!beginsStep())
     return;

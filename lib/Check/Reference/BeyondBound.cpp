@@ -1,8 +1,9 @@
 //===- BeyondBound.cpp - Runs that exceed the bound -----------------------===//
 //
-// Beside a clock with `bound now <= 3;`, a thread in `when (now > 5)` is not stuck, because a run beyond the bound
-// unblocks it. If such a run can be neither found nor ruled out, as for `x != y` while both grow together, the verdict
-// is unknown. Fairness forces a step even if the bound cuts it off.
+// A `bound` limits the search, but must not make threads look stuck. With a clock and `bound now <= 3;`, a thread in
+// `when (now > 5)` is not stuck, because a run that exceeds the bound unblocks it. If such a run can be neither found
+// nor ruled out, as for `when (x != y)` while x and y grow together, the verdict is unknown. Fairness forces a step
+// even if the bound excludes that step from the search.
 //
 //===----------------------------------------------------------------------===//
 
@@ -14,7 +15,7 @@ using namespace llvm;
 
 namespace tenon::reference {
 
-/// "A waiting thread is stuck unless the steps beyond the bound could free it."
+/// Implements the rule that a waiting thread is not stuck if steps that exceed the `bound` could unblock it.
 BitVector unblockedBeyondBound(System &system, State state, const BitVector &waiting, size_t maxStates,
                                const Budget &budget) {
   BitVector left = waiting;

@@ -33,8 +33,8 @@ const Type *Machine::containerTypeOf(const ast::IndexSpec &index) const {
                               listed->items.size());
 }
 
-/// Returns true if the frame has the values of the index's bounds or set, and otherwise starts to evaluate the next
-/// one. They are evaluated once, before the index takes its values.
+/// Evaluates the bounds or the set of an index such as `[i:low..high]`, once, before the iteration. Returns true if
+/// `frame.values` already holds them. Otherwise pushes a frame for the next one, and returns false.
 bool Machine::evaluateIndexOperands(Frame &frame, const ast::IndexSpec &index, bool isOneStep) {
   SmallVector<const ast::Expr *, 2> operands = operandsOf(index);
   if (frame.values.size() >= operands.size()) {
@@ -42,7 +42,7 @@ bool Machine::evaluateIndexOperands(Frame &frame, const ast::IndexSpec &index, b
       frame.values.front() = Datum::filled(*set, Datum::Kind::Undefined);
     return true;
   }
-  // A machine with `ignoresValues` still knows a constant, even one that a function computes with local variables.
+  // Even when `ignoresValues` makes all variables unknown, constants are evaluated, including calls of pure functions.
   const ast::Expr *next = operands[frame.values.size()];
   const Type *listed = isa<ast::ListExpr>(next) ? containerTypeOf(index) : nullptr;
   if (std::optional<Datum> value = ignoresValues && !listed ? constant(*next) : std::nullopt) {
@@ -59,8 +59,8 @@ bool Machine::hasVariableBounds(const ast::IndexSpec &index) const {
   return index.high && (!constant(*index.low) || !constant(*index.high));
 }
 
-/// "An index ranges over a range, `bool`, an enumeration, all values of a record, or the members of a set." A name is
-/// looked up as "range, set".
+/// Returns the values of an index, which "ranges over a range, `bool`, an enumeration, all values of a record, or the
+/// members of a set". A name is looked up first as a range, and then as a set.
 Domain Machine::domainOf(const ast::IndexSpec &index, ArrayRef<Datum> operands) const {
   if (const Type *type = index.setVariable() ? operands.front().type : nullptr; type && type->isSequence())
     return operands.front().has(Datum::Kind::Undefined) ? Domain::unknown(type->element())
@@ -100,8 +100,8 @@ bool Machine::iteratesByPosition(const ast::IndexSpec &index) const {
   return !(callee && builtinAt(*callee) == Builtin::Subsets && whole->element().setOf);
 }
 
-/// Returns the variable of an index. A value that is fetched by position is not a constant, so testing it in a function
-/// takes a step.
+/// Returns the bound variable of an index, with this value. A value that is fetched by position from a list does not
+/// count as a constant, so testing it in a function takes a step.
 Variable Machine::variableOf(const ast::IndexSpec &index, Datum value) const {
   bool isConstant = !value.has(Datum::Kind::Undefined) && !iteratesByPosition(index);
   return {&*index.variable, std::move(value), isConstant ? Variable::Lifetime::Constant : Variable::Lifetime::Scoped};
@@ -128,8 +128,8 @@ static Datum accumulated(ast::QuantifierExpr::Word word, Datum before, const Dat
   return before;
 }
 
-/// Whether the frame's newest variable has the tag of its index and passes the filter. Returns nullopt while the filter
-/// is being evaluated. `earlier` is the number of frame values before the filter's.
+/// Tests the most recently bound variable against the union tag and the filter of its index. Returns nullopt while the
+/// filter is still being evaluated. `earlier` is the position in `frame.values` where the filter's result arrives.
 std::optional<Datum> Machine::passesFilter(Frame &frame, const ast::IndexSpec &index, size_t earlier, bool isOneStep) {
   Datum tagged = index.tag.name.empty() ? Datum::ofBool(true) : hasTag(frame.locals.back().value, index.tag.name);
   if (!index.filter || !isTrue(tagged.number))
@@ -140,8 +140,8 @@ std::optional<Datum> Machine::passesFilter(Frame &frame, const ast::IndexSpec &i
   return std::nullopt;
 }
 
-/// Returns the type of a quantifier's operand. An integer is unbounded, unless the operand is a variable or a part of
-/// one.
+/// Returns the type of a quantifier's body. An integer body has the unbounded type `int`, unless it is just a variable,
+/// a member or an element.
 const Type *Machine::typeOfOperand(const ast::QuantifierExpr &e) const {
   Machine scope = inner();
   scope.surroundings = surroundings;
@@ -161,8 +161,8 @@ const Type *Machine::typeOfOperand(const ast::QuantifierExpr &e) const {
   return !type || (type->kind == Type::Kind::Int && !isa<ast::NameExpr, ast::PathExpr>(operand)) ? &intType() : type;
 }
 
-/// Yields the result once an index has taken all its values. "Without any `i` [a minimum or maximum] fails, like a
-/// division by zero", unless it has an `else`.
+/// Yields the result of a quantifier or aggregate once an index has taken all its values. A minimum or maximum over no
+/// values fails like a division by zero, unless it has an `else`.
 void Machine::finishIndex(Frame &frame, const ast::QuantifierExpr &e, const Datum &soFar) {
   if (frame.phase == 0 && e.word == ast::QuantifierExpr::Word::Set && soFar.kind == Datum::Kind::Parts)
     return yield(looseContainer(Type::Shape::SortedSet,
@@ -182,9 +182,9 @@ void Machine::finishIndex(Frame &frame, const ast::QuantifierExpr &e, const Datu
            .isAtomic = frame.isAtomic};
 }
 
-/// Evaluates a quantifier or aggregate over its values in ascending order. Each index has a frame, whose phase is the
-/// number of the index, and whose count is the current candidate. The frame's values are the operands of the index, the
-/// result so far, whether the candidate has passed the filter, and the candidate's result.
+/// Evaluates a quantifier or aggregate, with its values in ascending order. Each index has its own frame: `phase` says
+/// which index it is, and `count` is the position of the current value. `values` holds the index's bounds or set, the
+/// result so far, the filter's result, and the body's result for the current value.
 void Machine::quantifier(Frame &frame, const ast::QuantifierExpr &e) {
   const ast::IndexSpec &index = e.indices[frame.phase];
   if (!evaluateIndexOperands(frame, index, /*isOneStep=*/false))
@@ -266,8 +266,8 @@ void Machine::forkWithValue(const ast::IndexSpec &index, Datum value, bool isMem
   copy.thread.frames.back().locals.push_back(variableOf(index, std::move(value)));
 }
 
-/// Evaluates the filter of a `choose`, which is a part of its first step. Returns true once the frame's newest variable
-/// has been filtered.
+/// Evaluates the filter of a `choose`, as a part of the statement's first step. Returns true if the most recently bound
+/// variable has already been through its filter.
 bool Machine::filterChoice(Frame &frame, const ast::ChooseStatement &statement) {
   if (frame.locals.size() == frame.phase || frame.phase == statement.indices.size())
     return true;
@@ -284,14 +284,15 @@ bool Machine::filterChoice(Frame &frame, const ast::ChooseStatement &statement) 
   return false;
 }
 
-/// Whether a part of the head of a `for` has accesses, which take steps as in any other expression. `part` may be null.
+/// Whether an expression in the header of a `for` reads shared variables or makes calls that take steps of their own.
+/// `part` may be null.
 bool Machine::takesSteps(const ast::Expr *part) const {
   return part && !isWithinStep() && effectsOf(*part).accesses != 0;
 }
 
-/// "A `for` takes one step to evaluate its index, one for each value with its filter, and one to end." A lower bound or
-/// a filter with accesses takes extra steps. Each index has a frame, whose count is the next candidate. The frame's
-/// values are the operands of the index, followed by placeholders that record the progress.
+/// Runs a `for` over indices, which "takes one step to evaluate its index, one for each value with its filter, and one
+/// to end". Shared reads and calls in a lower bound or a filter take extra steps. Each index has its own frame: `count`
+/// is the position of the next value, and `values` holds the bounds or set, followed by placeholders that mark progress.
 void Machine::forEach(Frame &frame, const ast::ForEachStatement &statement) {
   const ast::IndexSpec &index = statement.indices[frame.phase];
   size_t operands = operandsOf(index).size();
@@ -301,7 +302,7 @@ void Machine::forEach(Frame &frame, const ast::ForEachStatement &statement) {
   }
   if (!beginsStep())
     return;
-  // While the bounds are evaluated, the count records whether a step has ended between them.
+  // Shared reads or calls in the lower bound take their own step. `frame.count` is 1 once that step has ended.
   if (index.high && frame.values.size() == 1 && frame.count == 0 && takesSteps(index.low)) {
     frame.count = 1;
     return endStep();
@@ -319,7 +320,7 @@ void Machine::forEach(Frame &frame, const ast::ForEachStatement &statement) {
       drop();
       return endStep();
     }
-    // A `set<T>` stores the members with one tag contiguously, so those with another tag take no step.
+    // Skip the members with another union tag without taking a step, since a `set<T>` stores each tag's members together.
     bool isSkipped = !index.tag.name.empty() && operands == 1 && frame.values.front().type->setOf &&
                      !isOption(frame.values.front().type->setOf) && !domain[frame.count].has(Datum::Kind::Undefined) &&
                      !isTrue(hasTag(domain[frame.count], index.tag.name).number);
@@ -341,12 +342,12 @@ void Machine::forEach(Frame &frame, const ast::ForEachStatement &statement) {
 }
 
 /// Runs a `choose`, which is a `select` with one branch for each value. "Bounds and sets are evaluated as a part of the
-/// first step." The frame's phase counts the indices that have their values.
+/// first step." `frame.phase` is the number of indices that are already bound.
 void Machine::choose(Frame &frame, const ast::ChooseStatement &statement) {
   if (!filterChoice(frame, statement))
     return;
   if (frame.phase == statement.indices.size()) {
-    if (frame.count == 1) // "The last step of a branch ends with the `choose`."
+    if (frame.count == 1) // The body has finished, and its last step ends together with the `choose`.
       endOpenStep();
     return sequence(frame, statement.body);
   }
@@ -360,7 +361,8 @@ void Machine::choose(Frame &frame, const ast::ChooseStatement &statement) {
       varies && hasFailed ? Domain::unknown(sequence ? sequence->element() : intType()) : domainOf(index, operands);
   branchedOnUndefined |= domain.size() > 0 && domain.has(0).kind == Datum::Kind::Undefined;
   size_t before = pendingCopies->size();
-  // "The … marks of the branches count for all values that the types allow."
+  // The `idle` and `accept` marks in the body count for every value that the types allow, even if the current bounds
+  // exclude that value.
   bool hasMarks = !isWithinStep() && mayHaveMarks(*statement.body);
   if (varies && hasMarks) {
     Domain allowed = UseFinder(*this).domainByTypes(index);
@@ -374,7 +376,8 @@ void Machine::choose(Frame &frame, const ast::ChooseStatement &statement) {
     if (isMember || hasMarks)
       forkWithValue(index, domain[i], isMember);
   }
-  // If the step has failed, the undefined bounds would decide whether it needs a partner, so it may also end alone.
+  // In a step that has already failed, the bounds are undefined. It is then unknown whether the step would reach a
+  // communication, so it may also end here, without a partner.
   if (varies && hasFailed)
     status = Status::Done;
   else if (pendingCopies->size() != before)

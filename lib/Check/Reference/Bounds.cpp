@@ -8,7 +8,7 @@ namespace tenon::reference {
 
 static constexpr int64_t MaxIndexValues = 65536;
 
-/// If the call is to a `def`, visits its body in the scope of its parameters and returns true.
+/// If the call is to a `def` macro, visits the macro's body in the scope of its parameters and returns true.
 bool Machine::UseFinder::expandsMacro(const ast::CallExpr &call, function_ref<void(const ast::Expr &)> visit) {
   const auto *macro = file.find<ast::MacroDefinition>(call.callee.name);
   if (!macro)
@@ -125,8 +125,8 @@ Machine::UseFinder::Bounds Machine::UseFinder::boundsOfPowers(const Bounds &base
   return all;
 }
 
-/// Returns the bounds of a bitwise operator. A nonnegative operand bounds an `&`. Otherwise the result has no more bits
-/// than the operands.
+/// Returns the interval of a bitwise operator's result. `a & b` lies in 0..b if b is nonnegative. In all other cases,
+/// the result has no more bits than the operands.
 Machine::UseFinder::Bounds Machine::UseFinder::boundsOfBits(ast::BinaryOperator op, const Bounds &left,
                                                             const Bounds &right) {
   Bounds masked;
@@ -235,8 +235,8 @@ Variable Machine::UseFinder::boundedVariable(const ast::Expr &e, const ast::Iden
   return unknown(name, fits ? file.rangeType(bounds->first, bounds->second) : type);
 }
 
-/// Updates the bounds of an assigned variable, in a function without loops. Within an `if`, the old bounds remain
-/// possible too.
+/// Updates the interval of an assigned variable, in a function without loops. After an assignment within an `if`, the
+/// new interval also includes the old one.
 void Machine::UseFinder::followAssignment(const ast::SimpleStatement &assignment) {
   StringRef name = assignment.target->parts.front().name;
   const ast::Identifier &declared = *machine.find(name)->name;
@@ -276,8 +276,8 @@ bool Machine::UseFinder::mayFail(const ast::Expr &e) {
          !isTrue(machine.constant(*binary->rhs).value_or(Datum()).number);
 }
 
-/// Whether an argument cannot fail, and keeps its value during a call. A provider's top-level variables do not, since
-/// its operations may change them between its steps.
+/// Whether evaluating an argument cannot fail, and gives the same value throughout a call with these effects. In a
+/// component with operations, top-level variables are not stable, since an operation may change them between two steps.
 bool Machine::UseFinder::isStableDuringCall(const ast::Expr &e, const Effects &during) {
   if (machine.constant(e))
     return true;

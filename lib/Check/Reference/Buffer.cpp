@@ -1,14 +1,14 @@
 //===- Buffer.cpp - The buffer of a channel -------------------------------===//
 //
-// A component may read a buffer's contents as `c.length` or `c.item[i]`. That does not change the buffer's actions or
-// its environment. A channel that no part of the system uses reads as empty, and a position after the last message does
-// not count as a wrong index.
+// A component may read a buffer's contents as `c.length` or `c.item[i]`. Such a read changes neither the buffer's actions
+// nor what the environment does. A channel that no part of the system uses reads as empty, and a position after the
+// last message does not count as a wrong index.
 //
-// Components do not synchronize with each other to clear a buffer. That includes a component whose action is renamed to
-// `c.clear`, if the system has that buffer or a component that clears it. But if a relabelling separates `c.clear` from
-// the name of `c`, or gives that name to a channel, it becomes a plain action. All who have it then synchronize, even
-// within a named composition. `c.all.clear`, whose index is a fixed word or a value of another type, is a plain action
-// too.
+// Any one component can do `c.clear` without synchronizing with the other components. That also holds for an action
+// that is renamed to `c.clear`, if the system has the buffer `c` or a component that clears it. But `c.clear` becomes a
+// plain action if a relabelling renames only one of `c` and `c.clear`, or gives the name `c.clear` to a channel. All
+// parts with that action then synchronize, even within a named composition. `c.all.clear`, whose index is a fixed word
+// or a value of another type, is a plain action too.
 //
 //===----------------------------------------------------------------------===//
 
@@ -19,8 +19,8 @@ using namespace llvm;
 namespace tenon::reference {
 namespace {
 
-/// "`channel c : T buffer 3;` queues up to three values, and blocks the writer when it is full." "Properties can read
-/// the number of queued values as `c.length`, and the front of the queue as `c.item[0]`."
+/// A channel's buffer as a part of the system. "`channel c : T buffer 3;` queues up to three values, and blocks the
+/// writer when it is full." Properties can read the number of values as `c.length`, and the first as `c.item[0]`.
 class BufferLeaf final : public Leaf {
 public:
   BufferLeaf(const Channel &channel, Definitions &file, ThreadStore &store)
@@ -40,7 +40,7 @@ public:
           {Offer::Kind::Read, input, {}, type, nullptr, false, [this, queue](const Datum &value, const Memory &) {
              return written(queue, value);
            }});
-    // "`reordering`: Any queued value may be read next."
+    // Offer the first value to readers, or every queued value if the channel is declared `reordering`.
     for (size_t i = 0; i < queue.size() && (i == 0 || definition->reordering); ++i)
       prospect.offers.push_back(
           {Offer::Kind::Write, output, queue[i].value, nullptr, nullptr, false,
@@ -53,7 +53,7 @@ public:
     return prospect;
   }
 
-  /// "Values left in a buffer at the end are not a deadlock."
+  /// A buffer is always idle, since values that are left in it at the end are not a deadlock.
   LeafSummary profile(bool, const LeafContext &) override { return {.hasIdle = true}; }
 
 private:
@@ -64,8 +64,8 @@ private:
   using Queue = std::vector<Item>;
   enum { Length, Items, Twice };
 
-  /// "`lossy`: A written value may be lost." "`duplicating`: A written value may be doubled. Both copies share one
-  /// place."
+  /// Returns the possible queues after a write. A `lossy` channel may lose the value. A `duplicating` one may double it,
+  /// and both copies then share one slot.
   Outcomes written(Queue queue, const Datum &value) {
     Outcomes outcomes;
     if (definition->lossy)

@@ -1,6 +1,6 @@
 //===- Builtins.cpp - The built-in calls ----------------------------------===//
 //
-// Quotation marks enclose rules of the language, in more detail than docs/semantics.md and docs/components.md. The
+// Quoted sentences in this file are rules of the language. Some are more detailed than docs/semantics.md and docs/components.md. The
 // calls for threads are implemented in Threads.cpp.
 //
 //===----------------------------------------------------------------------===//
@@ -37,7 +37,7 @@ Machine::Builtin Machine::builtinAt(const ast::LabelElement &callee) const {
                                                  .Cases({"signal", "notify"}, Builtin::Signal)
                                                  .Cases({"broadcast", "notifyAll"}, Builtin::Broadcast)
                                                  .Default(Builtin::None);
-  // "A function or an operation of the model hides a built-in one."
+  // A function or operation that the model defines hides the built-in function of the same name.
   if (named == Builtin::None || (!functionCalled(callee, callers(), *instance) && !file().operation(word)))
     return named;
   const Variable *object = callee.parts.size() == 1 ? nullptr : find(root) ? find(root) : findShared(root);
@@ -60,8 +60,8 @@ const Type *Machine::resultOf(Builtin builtin, const ast::CallExpr &call) const 
                                      : typeOf(*call.arguments.front());
 }
 
-/// Runs a built-in call. "Its arguments are evaluated like those of a function, and the call itself is an access." The
-/// frame's values are the indices of the lvalue arguments, and then the other arguments.
+/// Runs a built-in call. "Its arguments are evaluated like those of a function, and the call itself is an access."
+/// `frame.values` collects the array indices within the lvalue arguments, followed by the values of the other arguments.
 void Machine::callBuiltin(Frame &frame, const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments) {
   if (builtinAt(callee) >= Builtin::Extreme)
     return callPure(frame, *cast<ast::CallExpr>(frame.as<ast::Expr>()));
@@ -105,17 +105,18 @@ void Machine::callBuiltin(Frame &frame, const ast::LabelElement &callee, ArrayRe
   ArrayRef<Datum> values = frame.values;
   SmallVector<Place, 2> places;
   for (const LvalueSyntax &place :
-       drop_begin(written, builtin == Builtin::Count ? 1 : 0)) // incrementOrDecrement() locates its own.
+       drop_begin(written, builtin == Builtin::Count ? 1 : 0)) // incrementOrDecrement() locates its operand itself.
     places.push_back(locateNext(place, values));
   std::optional<Datum> value = Datum();
   if (builtin < Builtin::Store) {
     bool hadRead = hasReadShared;
     value = atomicUpdate(builtin, places.front(), values);
-    if (builtin == Builtin::Exchange && !expression) // "Without a use of its result, `exchange` is a plain write."
+    if (builtin == Builtin::Exchange && !expression) // An `exchange` whose result is unused counts as a plain write.
       hasReadShared = hadRead;
   } else if (builtin == Builtin::Store) { // "`x = y = e` stores into y, and then the same value into x."
     store(places.front(), values.front());
-    // store() has decided this: a variable that the bound reads may return to its range.
+    // store() has already checked the range, and lets a variable that a `bound` reads leave its range temporarily. So the
+    // conversion of the result must not change `failsUnlessCut`.
     SaveAndRestore decidedByStore(failsUnlessCut);
     value = convertOrFail(values.front(), *places.front().type);
   } else if (builtin == Builtin::Count)
@@ -179,7 +180,7 @@ std::optional<Datum> Machine::incrementOrDecrement(Frame &frame, const ast::Labe
   return sign.form == ast::CallForm::Postfix ? *old : counted;
 }
 
-/// Runs `any`, which chooses an arbitrary value of a finite type each time. It blocks while its range is empty.
+/// Runs `any`, which nondeterministically chooses a value of a finite type or range. It blocks if the range is empty.
 std::optional<Datum> Machine::anyValue(const ast::CallExpr *call, ArrayRef<Datum> bounds) {
   if (!call || ignoresValues || any_of(bounds, [](const Datum &bound) { return bound.kind == Datum::Kind::Undefined; }))
     return Datum();

@@ -13,8 +13,8 @@ using namespace llvm;
 
 namespace tenon::reference {
 
-/// "Inside the function `put`, a call of `put` means the operation. Everywhere else it means the function." A top-level
-/// function does not see the component's functions, and a library function does not see the file's.
+/// Within a function `put`, a call of `put` means the operation of that name. Everywhere else it means the function. A
+/// top-level function does not see the component's functions, and a library function does not see the model's.
 const ast::FunctionStatement *functionCalled(const ast::LabelElement &callee,
                                              ArrayRef<const ast::FunctionStatement *> callers,
                                              const Instance &instance) {
@@ -30,7 +30,7 @@ const ast::FunctionStatement *functionCalled(const ast::LabelElement &callee,
   return is_contained(callers, function) ? nullptr : function;
 }
 
-/// Returns the frame of the innermost call, or null. That frame's first value is the label prefix of the call.
+/// Returns the frame of the innermost function call, or null. Its first value is the call's prefix, such as `m` in `m.f()`.
 const Frame *Machine::innermostCall() const {
   for (const Frame &frame : reverse(thread.frames))
     if (frame.as<ast::FunctionStatement>())
@@ -65,8 +65,8 @@ const ast::FunctionStatement *Machine::functionAt(const ast::LabelElement &calle
                                                                   : functionCalled(callee, callers(), *instance);
 }
 
-/// Returns which arguments count as constants. "If a function never assigns a parameter, and the argument is a constant
-/// … that fits, an `if` or a loop takes no step to test that parameter alone."
+/// Returns for each argument whether its parameter counts as a constant, which an `if` or a loop tests without taking a
+/// step. That requires a constant argument within the parameter's range, and that the function never assigns the parameter.
 SmallVector<bool, 4> Machine::constantsAmong(ArrayRef<const ast::Expr *> arguments,
                                              const ast::FunctionStatement &function) const {
   SmallVector<bool, 4> isConstant(arguments.size());
@@ -87,8 +87,7 @@ SmallVector<bool, 4> Machine::constantsAmong(ArrayRef<const ast::Expr *> argumen
   return isConstant;
 }
 
-/// Runs a call, as a statement or an expression. The frame's values are the callee's label, the arguments and the
-/// result.
+/// Runs a call, as a statement or an expression. `frame.values` collects the callee's label, the arguments and the result.
 void Machine::call(Frame &frame, const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments) {
   if (builtinAt(callee) != Builtin::None)
     return callBuiltin(frame, callee, arguments);
@@ -96,13 +95,12 @@ void Machine::call(Frame &frame, const ast::LabelElement &callee, ArrayRef<const
   const ast::FunctionStatement &signature = function ? *function : *file().operation(callee.parts.back().name);
   bool isStatement = !frame.as<ast::Expr>();
   if (frame.values.empty()) {
-    // "A call is constant if its arguments are, and the function and those that it calls only compute, with no
-    // variables but their own, and no ranges, arrays, records or sets."
+    // A call is a constant only if its arguments are, and the function and all its callees merely compute. They must use
+    // only their own variables, and no ranges, arrays, records or sets.
     if (Effects effects = function && wantsConstant ? effectsOf(*function, callers()) : Effects{.hasSideEffects = true};
         wantsConstant && (!effects.onlyComputes() || effects.readsShared || effects.hasRanges))
       status = Status::Blocked;
-    // "Calling a function is not a step by itself. The arguments are evaluated and copied as a part of the body's first
-    // step."
+    // Calling a function is not a step by itself. The arguments are evaluated and copied in the first step of its body.
     else if (!isStatement ||
              (function && isPlainFsp(callee) && !is_contained(constantsAmong(arguments, *function), false)) ||
              leadsToStep())
@@ -112,7 +110,7 @@ void Machine::call(Frame &frame, const ast::LabelElement &callee, ArrayRef<const
   Operands operands = operandsOfCall(signature, arguments);
   if (size_t given = frame.values.size() - 1; given < operands.size()) {
     auto [operand, type] = operands[given];
-    // A machine with `ignoresValues` still knows a constant, even one that a function computes with local variables.
+    // Even when `ignoresValues` makes all variables unknown, constants are evaluated, including calls of pure functions.
     if (std::optional<Datum> value = ignoresValues ? constant(*operand, type) : std::nullopt)
       return frame.values.push_back(std::move(*value));
     return evaluate(*operand, type);
@@ -120,7 +118,7 @@ void Machine::call(Frame &frame, const ast::LabelElement &callee, ArrayRef<const
   if (frame.values.size() == 1 + operands.size() && function)
     return enter(frame, *function, arguments);
   if (frame.values.size() == 1 + operands.size()) {
-    // "A component goes to ERROR when it … passes … a value out of range."
+    // Check the ranges of the operation's arguments. Passing a value that is out of range leads to ERROR.
     Datum values = Datum::ofParts({frame.values.begin() + 1, frame.values.end()});
     if (SaveAndRestore atOnce(file().hasBound, false); !hasAccessed || isAtomic())
       values = convertOrFail(values, parametersOf(signature));
@@ -138,7 +136,8 @@ void Machine::call(Frame &frame, const ast::LabelElement &callee, ArrayRef<const
     endStep();
 }
 
-/// Records in `hasBranched` that a condition that is not constant decides whether code with steps runs.
+/// Sets `hasConditionalSteps` if `condition` is not constant, and the code that it guards takes steps. `dependent` has
+/// the effects of that code.
 void Machine::noteBranch(const ast::Expr &condition, const Effects &dependent) {
   if (!dependent.onlyComputes() || dependent.readsShared)
     hasBranched |= !constant(condition);
@@ -150,7 +149,7 @@ bool Machine::mayReachMark() const {
 }
 
 void Machine::enter(Frame &frame, const ast::FunctionStatement &function, ArrayRef<const ast::Expr *> arguments) {
-  // "If you call it with a prefix, as in `m.f()`, all actions, channels and calls in its body get the prefix `m`."
+  // Extract the call's prefix. In `m.f()`, all actions, channels and calls in the body of f get the prefix `m`.
   Datum prefix = frame.values.front();
   if (prefix.kind == Datum::Kind::Label)
     prefix.label.pop_back();
@@ -169,8 +168,8 @@ void Machine::enter(Frame &frame, const ast::FunctionStatement &function, ArrayR
   bool isInExpression = frame.as<ast::Expr>() != nullptr;
   bool onlyComputes = isInExpression && effectsOf(function, callers()).onlyComputes();
   if (!onlyComputes && !isWithinStep()) {
-    // "An argument that does not fit its parameter leads to ERROR, even if the first step would have to wait." If an
-    // argument has made an access, the step ends here.
+    // An argument outside its parameter's range leads to ERROR, even if the body's first step would have to wait. If an
+    // argument has already read a shared variable or made a call, the step ends here, before the body.
     if (hasFailed)
       status = Status::Done;
     hasBadArgument = failsUnlessCut;
@@ -188,7 +187,7 @@ void Machine::enter(Frame &frame, const ast::FunctionStatement &function, ArrayR
     if (!file().isReference(formal))
       called.locals.push_back({&formal.name, ignoresValues && !isFixed ? *convert({}, *value.type) : std::move(value),
                                isFixed ? Variable::Lifetime::Constant : Variable::Lifetime::Scoped});
-  // An `accept` at the start of the function marks the state before the call, even if an argument does not fit.
+  // An `accept` at the start of the function marks the state before the call, even if an argument is out of range.
   if (hasFailed && !onlyComputes && !isWithinStep() && !isStepOver && !hasBranched) {
     Machine rest = *this;
     rest.hasFailed = false;
@@ -197,14 +196,14 @@ void Machine::enter(Frame &frame, const ast::FunctionStatement &function, ArrayR
   }
   if (!followsTest)
     return;
-  // "If `f` begins with the mark `idle` or `accept`, the test of `a` in `a && f()` is a step of its own."
+  // In `a && f()`, testing `a` is a step of its own if `f` begins with the mark `idle` or `accept`. Look ahead for one.
   if (StepPaths first = Machine(*this).runAll(); (first.isIdle && !wasIdle) || first.accepts) {
     isStepOver = true;
     rounds.clear();
   }
 }
 
-/// "The caller waits as long as the operation's `when` is false."
+/// Runs the guard and then the body of a function or operation. The caller waits while an operation's `when` is false.
 void Machine::run(Frame &frame, const ast::FunctionStatement &function) {
   enum { Guard, Body, End };
   switch (frame.phase++) {
@@ -222,7 +221,7 @@ void Machine::run(Frame &frame, const ast::FunctionStatement &function) {
   }
 }
 
-/// "A `return` with a value is one step … In `y = f(x);`, its last step also assigns to `y`, unless `y` is shared."
+/// Runs a `return`. With a value, it takes one step. In `y = f(x);`, that step also assigns `y`, unless `y` is shared.
 /// Outside a function, `return` ends the component.
 void Machine::runReturn(Frame &frame, const ast::ReturnStatement &statement) {
   if (!statement.value) {

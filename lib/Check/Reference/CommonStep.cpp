@@ -14,15 +14,15 @@ ArrayRef<Offer> CommonStep::offersOf(uint32_t leaf, const Memory &memory) {
   const LeafOffers &recomputedOffers = found.recomputedOffers.emplace_back(leafOffers[leaf].after(memory));
   if (!found.missingCell)
     found.missingCell = recomputedOffers.missingCell;
-  // "If an undefined value would decide whether the step has to wait, or for whom, the ERROR may come."
+  // An offer with an undefined label has an unknown partner, so the step may go to ERROR instead of waiting.
   for (const Offer &offer : recomputedOffers.offers)
     if (offer.kind != Offer::Kind::Alone && !offer.label)
       found.all.push_back({.parts = {{leaf, &offer, {.hasFailed = true}}}, .isDoubtful = true});
   return recomputedOffers.offers;
 }
 
-/// If a party's partner has failed, the party must still be ready, but gets no value. Its outcomes are doubtful if that
-/// value could make it wait.
+/// A participant whose partner has failed must still be ready to communicate, but receives no value. If the missing
+/// value could have made it wait, its outcomes get `isFailureUncertain`.
 std::vector<Outcome> CommonStep::finish(const StepParticipant &party, const Memory &memory) {
   Outcomes outcomes = party.offer->finish(party.given, memory);
   if (!found.missingCell)
@@ -49,7 +49,7 @@ SmallVector<const Offer *, 2> CommonStep::actionsAt(Joiners ports, const Memory 
   return actions;
 }
 
-/// Returns the positions of the joining leaves whose order can matter, because they use shared variables.
+/// Returns the positions in `joiners` of the leaves whose execution order can matter, because they use shared variables.
 SmallVector<size_t> CommonStep::orderSensitiveJoiners(ArrayRef<Joiners> joiners, const Memory &memory) {
   if (count_if(joiners, [&](Joiners ports) { return leafOffers[ports.front()->leaf].mayUseShared; }) < 2)
     return {};
@@ -64,9 +64,9 @@ SmallVector<size_t> CommonStep::orderSensitiveJoiners(ArrayRef<Joiners> joiners,
   return rivals;
 }
 
-/// "A plain action synchronizes all components and processes that have it." "An FSP action with the name and indices of
-/// a channel joins every communication on that channel." The joining leaves run last, and each of their orders is a
-/// possible step.
+/// All components and processes with a plain action synchronize on it. An FSP action with the name of a channel
+/// synchronizes with every communication on that channel. These leaves run after the writer and the reader, and each
+/// order among them gives a possible step.
 void CommonStep::completeSteps(const CombinedStep &meeting, Parties parties, Joiners joiners) {
   constexpr size_t MaxRivals = 7;
   SmallVector<Joiners> byLeaf;

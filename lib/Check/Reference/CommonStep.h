@@ -1,7 +1,7 @@
 //===- CommonStep.h - The partners of a synchronized step -----------------===//
 //
-// "First all partners run up to the communication, and then all run to their ends. Each sees the stores of those before
-// it." (docs/semantics.md, Communication)
+// A synchronized step runs in two phases. First each partner in turn runs up to the communication, and then each runs
+// to the end of its step. Each sees the stores of those before it (docs/semantics.md, Communication).
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,8 +18,8 @@ struct StepParticipant {
   const Offer *offer = nullptr;
   const Composition::Member *port = nullptr;
   Datum given = {};                 ///< The message or result that the leaf receives.
-  bool lacksValue = false;          ///< True if the partner that should supply `given` has failed.
-  const Outcome *outcome = nullptr; ///< Set for an operation, which has already run to its end.
+  bool lacksValue = false; ///< True if the partner that should supply `receivedValue` has failed.
+  const Outcome *outcome = nullptr; ///< Set for the provider of an operation, whose body has already run.
 };
 
 /// Runs the participants of a synchronized step in the required order.
@@ -28,13 +28,14 @@ public:
   using Joiners = llvm::ArrayRef<const Composition::Member *>;
   using Parties = llvm::SmallVector<StepParticipant, 2>;
 
-  /// The resulting steps are added to `found`.
+  /// The steps that this object finds are appended to `found`.
   CommonStep(llvm::ArrayRef<LeafOffers> leafOffers, CombinedSteps &found) : leafOffers(leafOffers), found(found) {}
 
   llvm::ArrayRef<Offer> offersOf(uint32_t leaf, const Memory &memory);
-  /// Runs the part of a party's step that follows the communication.
+  /// Runs the part of a participant's step that follows the communication.
   std::vector<Outcome> finish(const StepParticipant &party, const Memory &memory);
-  /// Finds all steps that these parties take together with the leaves of `joiners`. `meeting` must have no parts yet.
+  /// Finds all steps that these participants take together with the leaves that only synchronize, at the ports `joiners`.
+  /// `jointStep` must have no participants yet.
   void completeSteps(const CombinedStep &meeting, Parties parties, Joiners joiners);
 
 private:

@@ -1,6 +1,6 @@
-//===- ComposedFirst.cpp - Compositions that are one leaf -----------------===//
+//===- ComposedFirst.cpp - Nested compositions that become one LTS --------===//
 //
-// Quotation marks enclose rules of the language, in more detail than docs/processes.md and docs/semantics.md.
+// Quoted sentences in this file are rules of the language. Some are more detailed than docs/processes.md and docs/semantics.md.
 //
 //===----------------------------------------------------------------------===//
 
@@ -56,7 +56,8 @@ public:
   }
 
 private:
-  /// "Silent steps count as actions outside of S. Priority applies before the composition's own hiding."
+  /// Whether a step has low priority under `<< S` or `>> S`. "Silent steps count as actions outside of S. Priority
+  /// applies before the composition's own hiding."
   bool isLow(const CombinedStep &meeting) const {
     const Composition::Event *event = meeting.event;
     bool hasName = event && (event->junction->scope == 0 || event->junction->scope == assembly.ownScope);
@@ -110,9 +111,9 @@ static std::set<State> afterSilentSteps(const Process &process, SmallVector<Stat
   return reached;
 }
 
-/// `deterministic` "merges all states that the same trace can reach. The merged state is ERROR if any of them is ERROR,
-/// or can reach it by silent steps. It is END only if all of them are. It is idle if one of them is idle, and each of
-/// the others is idle, is END or has a silent step."
+/// The subset construction for the modifier `deterministic`. A merged state is ERROR if one of its members is ERROR or
+/// can reach it silently. It is END only if all members are. It is idle if one member is idle, and each of the others is
+/// idle, is END or has a silent step.
 std::optional<Process> determinized(const Process &product, Definitions &file) {
   auto mayStay = [](const Process::Place *place) {
     return place->isIdle || place->isEnd ||
@@ -145,7 +146,7 @@ std::optional<Process> determinized(const Process &product, Definitions &file) {
 const Process &processOf(const Assembly::Part &part, const Channels &channels, Definitions &file) {
   bool isOfProcesses = part.composed && none_of(part.composed->parts, std::mem_fn(&Assembly::Part::component));
   std::optional<Process> own = isOfProcesses ? ProductWriter(*part.composed, channels, file).run() : std::nullopt;
-  // "A `property` composition is made deterministic."
+  // A composition that is declared `property` is determinized too.
   bool isProperty = part.kind == Port::Owner::Property;
   if (own && (isProperty || cast<ast::CompositeDefinition>(part.definition)->modifiers.deterministic))
     own = determinized(*own, file);
@@ -162,7 +163,7 @@ const Process &processOf(const Assembly::Part &part, const Channels &channels, D
                                        : file.keep(file.translate(*part.definition, part.arguments, named));
 }
 
-/// "If a model has idle states, a property that is composed into the system counts as idle in all its states."
+/// If the model has any idle state, a property that is composed into the system counts as idle in all its states.
 std::unique_ptr<Leaf> processLeaf(const Assembly::Part &part, const Channels &channels, Definitions &file) {
   return processLeaf(processOf(part, channels, file), part.kind == Port::Owner::Property && hasIdleStates(file), file);
 }

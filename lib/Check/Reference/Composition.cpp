@@ -1,6 +1,6 @@
 //===- Composition.cpp - Which leaves synchronize on a label --------------===//
 //
-// Quotation marks enclose rules of the language, in more detail than docs/semantics.md.
+// Quoted sentences in this file are rules of the language. Some are more detailed than docs/semantics.md.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,12 +16,12 @@ using Members = Composition::Members;
 /// Finds the sets of ports that can synchronize.
 class WayFinder {
 public:
-  /// `values` are the words of the message. Without a message, the finder considers a channel as a whole.
+  /// `values` is the text of the message. If `message` is null, all messages of a channel are treated alike.
   explicit WayFinder(Definitions &file, const Message *message = nullptr, Words values = {})
       : message(message), values(std::move(values)), file(file) {}
 
-  /// Returns the sets of these ports that can synchronize. "A plain action happens when every process and component
-  /// that has it in its alphabet can do it." All ports lie within the same `depth` outermost named compositions.
+  /// Returns each subset of these ports that can synchronize in one step. An action needs every process and component
+  /// that has it in its alphabet. All ports must lie within the same `depth` outermost named compositions.
   std::vector<Members> inParallel(const Members &ports, size_t depth = 0) {
     std::vector<Members> ways(1);
     std::map<uint32_t, Members> nested;
@@ -37,8 +37,8 @@ public:
   }
 
 private:
-  /// Labels of a named composition that were renamed to one name, each with its ports. They interleave instead of
-  /// synchronizing.
+  /// Labels of a named composition that a relabelling has merged into one name, each with its ports. They are
+  /// alternatives, and do not synchronize with each other.
   struct Rivals {
     std::vector<Members> labels;
     std::set<std::pair<Port::Role, std::optional<Message>>> roles = {};
@@ -58,9 +58,9 @@ private:
     return name;
   }
 
-  /// Groups the labels of a named composition that interleave, since "its own definition has already settled what
-  /// synchronizes". "Channels behave in the same way if the named composition writes to both, or reads from both … If
-  /// it only writes to one and only reads from the other, the common name does connect them."
+  /// Groups the merged labels of a named composition into sets of alternatives, since its own definition has already
+  /// fixed what synchronizes within it. Two channels are alternatives if the composition writes to both or reads from both.
+  /// If it only writes to one and only reads from the other, the common name connects them.
   std::vector<Rivals> rivalsAmong(const Members &ports, size_t depth) const {
     std::map<Words, Members> byLabel;
     for (const Composition::Member *port : ports)
@@ -84,8 +84,8 @@ private:
     return all;
   }
 
-  /// Returns the sets of ports for any one of these labels. The labels that a leaf does alone share one set, since the
-  /// leaf chooses among them itself.
+  /// Returns the port sets that can do any one of these alternative labels. The labels that involve only one leaf share a
+  /// single set, since the leaf chooses among them itself.
   std::vector<Members> oneOf(const Rivals &rivals, size_t depth) {
     std::vector<Members> ways;
     std::map<uint32_t, Members> alone;
@@ -119,8 +119,8 @@ private:
 
 } // namespace
 
-/// Registers a new channel for a renamed message whose new name ends in a value, unless that name already belongs to a
-/// channel.
+/// Handles a relabelling of a single message, as in `/{d[2]/c[1]}`. If the new name ends in a value of the channel's
+/// type, `d` becomes a channel, unless the new name already belongs to one.
 void Composition::addRenamedValue(const Port &port) {
   WordsRef name = port.name;
   size_t count = port.onlyMessage->values.size();
@@ -131,8 +131,8 @@ void Composition::addRenamedValue(const Port &port) {
     channels[port.scope][name.drop_back(count)] = port.channel;
 }
 
-/// Whether some channel end has this port's name. A message that was split off a process's plain `c` only joins
-/// communications, so it is not an action unless a component has it.
+/// Whether some channel end has this port's name. A port for `c[v]` that was split off a process's plain action `c`
+/// only synchronizes with communications, so it is dropped if no component sends or receives under its name.
 static bool isPassed(const Port &value, const Ports &ports) {
   return any_of(ports,
                 [&](const Port &end) { return end.channel && end.scope == value.scope && end.name == value.name; });
@@ -185,8 +185,8 @@ ArrayRef<const Composition::Member *> Composition::membersOf(uint32_t leaf, Name
   return found == byLeaf.end() ? ArrayRef<const Member *>() : ArrayRef(found->second);
 }
 
-/// Splits ports into channel ends and joiners. "In a process that has both `ch[v]` and `ch`, the plain `ch` matches
-/// only the other values."
+/// Splits ports into channel ends and those that only synchronize. "In a process that has both `ch[v]` and `ch`, the
+/// plain `ch` matches only the other values."
 static Composition::PortCombination combinationOf(const Members &ports) {
   SmallDenseSet<uint32_t> naming;
   for (const Composition::Member *port : ports)
@@ -209,14 +209,14 @@ bool Composition::isClearing(ArrayRef<const Member *> ports) {
          });
 }
 
-/// Adds a combination of ports, split into several where its members interleave. A buffer never clears itself, and any
-/// one component that has `c.clear` can clear it. If that action was renamed, or a channel has its name, it
-/// synchronizes like any other.
+/// Appends a combination of ports, split into several if its ports interleave. That applies to named steps, and to
+/// `c.clear`, which any one component can do, but never the buffer alone. A `c.clear` that was renamed, or that has the
+/// name of a channel, synchronizes like any other action.
 static void addWay(const Composition::PortCombination &way, std::vector<Composition::PortCombination> &ways) {
   auto has = [&](Port::Owner owner) {
     return any_of(way.joiners, [&](const Port *port) { return port->owner == owner; });
   };
-  // "A step makes nobody wait", so only properties synchronize with a named step.
+  // The name of a `step` blocks nobody, so only properties synchronize with it.
   if (auto step = find_if(way.joiners, std::mem_fn(&Port::isStep)); step != way.joiners.end()) {
     auto isOwn = [&](const Port *port) { return port->isStep && port->leaf == (*step)->leaf; };
     auto watches = [](const Port *port) { return port->owner == Port::Owner::Property; };
@@ -239,7 +239,7 @@ static void addWay(const Composition::PortCombination &way, std::vector<Composit
       });
 }
 
-/// "A process or property that has the action `ch[v]` takes part only in the communications of that value."
+/// A process or property with the action `ch[v]` takes part only in the communications of the value v on `ch`.
 const Composition::Event &Composition::eventOf(Junction &junction, const Message &message) {
   auto [entry, isNew] = junction.events.try_emplace(message);
   Event &event = entry->second;
@@ -247,8 +247,8 @@ const Composition::Event &Composition::eventOf(Junction &junction, const Message
     return event;
   Words values = junction.channel ? junction.channel->spell(message) : Words();
   event = {&junction, file.nameOf(followedBy(*junction.name, values))};
-  // Include the ends from which this value was renamed away. They still tell whether their composition reads or writes
-  // the channel.
+  // Also include the channel ends that no longer carry this message, because a relabelling has renamed it. They still
+  // show whether their composition reads or writes the channel.
   Members ports;
   copy_if(junction.members, std::back_inserter(ports),
           [&](const Member *port) { return port->carries(message) || (port->channel && !port->onlyMessage); });

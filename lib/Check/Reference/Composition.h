@@ -1,7 +1,8 @@
 //===- Composition.h - Which leaves synchronize on a label ----------------===//
 //
-// All operands of `||` that have a label take part in it. A named composition takes part with one of its own labels
-// that was renamed to this name. This recursion is evaluated lazily, for one message at a time.
+// All operands of `||` that have a label synchronize on it. If an operand is a named composition, and a relabelling has
+// merged several of its labels into one, then only one of those takes part in each step. This rule is applied
+// recursively, and lazily for one message at a time.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,27 +18,27 @@ namespace tenon::reference {
 class Composition {
 public:
   struct Junction;
-  /// A port of the whole system.
+  /// A port (a leaf's action or channel end), with its final name resolved against the channels of the whole system.
   struct Member : Port {
     Junction *junction = nullptr;
-    std::optional<Message> message = {}; ///< The message that the port's name in the system includes, if any.
-    bool isOnlyUser = false; ///< True if the port is an end of a channel, and may have the environment as its partner.
+    std::optional<Message> message = {}; ///< The value in the port's final name, if any, as 3 in `c.3`.
+    bool isOnlyUser = false; ///< True for a channel end that can act without another leaf's end, with the environment as partner.
 
-    /// Whether the port takes part in this message of its junction.
+    /// Whether the port takes part in a communication of this message on its channel.
     bool carries(const Message &passed) const {
       return message ? passed == *message : !excludedMessages.contains(passed);
     }
   };
   using Members = llvm::SmallVector<const Member *, 2>;
 
-  /// Whether the ports of one name clear a buffer, which the system may lack. Their components then interleave instead
-  /// of synchronizing.
+  /// Whether these ports, which have one name, are the action `c.clear` of a buffer, even one that the system lacks.
+  /// Components do that action one at a time, instead of synchronizing on it.
   static bool isClearing(llvm::ArrayRef<const Member *> ports);
 
   /// One combination of ports that can synchronize on a label.
   struct PortCombination {
     Members ends; ///< The channel ends. A step uses one that writes and another that reads.
-    /// The ports that only synchronize, sorted by leaf. Each of their leaves takes part in every step.
+    /// The ports that synchronize without sending or receiving, sorted by leaf. All their leaves take part in each step.
     Members joiners;
   };
   /// A plain action, or one message of a channel.
@@ -53,23 +54,24 @@ public:
     const Channel *channel = nullptr;
     bool hasEnds = false;
     Members members = {};
-    std::set<Message> named = {}; ///< The messages that the members name. A member without one adds the empty message.
+    std::set<Message> named = {}; ///< The messages that occur in port names, as in `c.3`. A plain name adds the empty message.
     std::vector<Members> partnerGroups = {}; ///< The groups of ports that can synchronize, whatever the message.
     std::map<Message, Event> events = {};
   };
 
-  /// `outer` has the channels of the enclosing system, if there is one. `file` may record an obstacle.
+  /// `outer` has the channels of the enclosing system, if there is one. Calls Definitions::giveUp() on unsupported cases.
   Composition(const Ports &ports, const Channels &outer, Definitions &file);
   Composition(const Composition &) = delete;
 
   const std::deque<Member> &members() const { return all; }
-  /// Returns the ports of the action that a leaf calls `own`.
+  /// Returns the system's ports for the action that a leaf calls `own`, before any prefix or relabelling.
   llvm::ArrayRef<const Member *> membersOf(uint32_t leaf, Name own) const;
-  /// Returns the event for a message, which is empty for a plain action. For a channel, the empty message stands for
-  /// all that no port names.
+  /// Returns the event for one message on a channel, or for a plain action if the message is empty. On a channel, the
+  /// empty message represents all values that no port's name mentions.
   const Event &eventOf(Junction &junction, const Message &message = {});
   const Channels &visibleChannels() const { return channels.at(0); }
-  /// Returns a leaf's actions that stand for channels, keyed by the leaf's own names.
+  /// Returns a leaf's plain actions that have a channel's name in the system, each mapped to that channel. The keys are
+  /// the leaf's own names for the actions.
   const Channels &channelsJoinedBy(uint32_t leaf) { return joined[leaf]; }
 
 private:
@@ -78,7 +80,7 @@ private:
   bool hasUnspecifiedCase() const;
 
   Definitions &file;
-  std::map<uint32_t, Channels> channels; ///< The channels of each scope.
+  std::map<uint32_t, Channels> channels; ///< The channels that each scope hides. Scope 0 has the visible ones.
   std::deque<Member> all;
   std::map<std::pair<uint32_t, Words>, Junction> junctions;
   llvm::DenseMap<std::pair<uint32_t, Name>, Members> byLeaf;

@@ -1,7 +1,8 @@
 //===- Conditions.cpp - Targets, fluents and formulas as written ----------===//
 //
-// The fluent `<c, c[1]>` ends at the message 1, and starts at any other. One silent step chooses all initial values,
-// and formulas do not count it. Under weak fairness, an action that only properties have is fair too.
+// A match of a whole message takes precedence over a match of its channel. So the fluent `<c, c[1]>` becomes false at
+// the message 1, and true at any other. One silent step chooses all initial values, and formulas do not count that step.
+// Under weak fairness, an action that only properties have is fair too.
 //
 //===----------------------------------------------------------------------===//
 
@@ -33,8 +34,8 @@ static bool isAboutData(const ast::Expr &e, const IndexNames &indices, const Def
   });
 }
 
-/// Returns e if the label is a constraint `[e]`, and otherwise null. "`[e]` is a constraint if it mentions a shared
-/// variable or that of a component."
+/// Returns e if the label is a constraint `[e]`, and otherwise null. `[e]` is a constraint, and not an index, if e
+/// mentions a shared variable or a variable of a component.
 static const ast::Expr *conditionIn(const ast::LabelElement &label, const IndexNames &indices,
                                     const Definitions &file) {
   const ast::IndexSpec &index = label.parts.front().index;
@@ -104,7 +105,7 @@ public:
                      [&](const Words &, const PlainScope &within) { return nodeOf(*quantifier->operand, within); });
     if (const auto *action = dyn_cast<ast::ActionFormula>(&formula))
       return nodeOf(*action->label, scope);
-    // In a formula, a name is looked up as "fluent, assertion".
+    // A name in a formula is looked up first as a fluent, and then as an assertion.
     const auto &name = cast<ast::NameFormula>(formula);
     if (const auto *fluent = file.find<ast::FluentDefinition>(name.name.name))
       return overAll(name.indices, /*isUniversal=*/false, scope,

@@ -1,6 +1,6 @@
 //===- ContainerOperators.cpp - Computing with lists, options and unions --===//
 //
-// Quotation marks enclose rules from docs/data.md.
+// The rules that this file implements are in docs/data.md.
 //
 //===----------------------------------------------------------------------===//
 
@@ -12,12 +12,13 @@ using namespace llvm;
 
 namespace tenon::reference {
 
-/// Unwraps an option, and returns any other value unchanged. "Using `none` as a T fails."
+/// Unwraps an option, and returns any other value unchanged. Unwrapping `none` makes the step fail.
 Datum Machine::unwrapOption(const Datum &value) {
   return isNone(value) ? *convert(fail(), value.type->part(1)) : payloadOf(value);
 }
 
-/// Whether the context of the innermost frame accepts an option, so that its value is not unwrapped.
+/// Whether the expression being evaluated is used where an option is allowed, as in `x == none`. Elsewhere, an option
+/// is unwrapped implicitly.
 bool Machine::acceptsOption() const {
   const Frame &own = thread.frames.back();
   if (!own.as<ast::Expr>() || thread.frames.size() == baseDepth + 1 ||
@@ -47,7 +48,7 @@ static Type::Shape shapeOfResult(const Type &container) {
   return container.setOf ? Type::Shape::SortedSet : container.shape;
 }
 
-/// "`l + m` joins two lists, and `l <= m` says whether l is a prefix of m."
+/// Applies a binary operator to lists or sets. `l + m` concatenates two lists, and `l <= m` tests for a prefix.
 Datum Machine::applyToContainers(ast::BinaryOperator op, const Datum &left, const Datum &right) const {
   using Op = ast::BinaryOperator;
   if (left.has(Datum::Kind::Undefined) || right.has(Datum::Kind::Undefined))
@@ -75,7 +76,7 @@ Datum Machine::applyToContainers(ast::BinaryOperator op, const Datum &left, cons
   return looseContainer(shapeOfResult(*left.type), *element, std::move(own));
 }
 
-/// "`l += x` appends, and `l -= x` removes the first x."
+/// Returns a list or sorted set after `l += x`, which appends x, or after `l -= x`, which removes the first x.
 Datum Machine::withElement(const Datum &sequence, const Datum &value, bool adds) {
   const Type &element = sequence.type->element();
   Datum given = adds ? convertOrFail(value, element) : value;
@@ -143,7 +144,7 @@ void Machine::container(Frame &frame, const ast::ContainerExpr &e) {
       fitLastPart(frame, type.part(fields[values.size() - 1]));
     if (values.size() < fields.size())
       return evaluate(*e.operands[values.size()], &type.part(fields[values.size()]));
-    // As in a record, a number has to fit only when it is stored.
+    // As with a record in braces, the range of a union's member is checked only when the value is stored.
     for (auto [field, value] : zip(fields, values))
       result.parts[field] = convert(value, type.part(field)).value_or(value);
     return yield(std::move(result));
@@ -154,7 +155,7 @@ void Machine::container(Frame &frame, const ast::ContainerExpr &e) {
     return yield(hasTag(values.front(), e.tag.name));
   if (any_of(values, [](const Datum &value) { return value.has(Datum::Kind::Undefined); }))
     return yield({});
-  // "`l[a..b]` has the elements a to b, and is empty if b < a."
+  // The slice `l[a..b]` has the elements a to b, and is empty if b < a.
   std::vector<Datum> all = membersIn(values[0]), part;
   for (Integer at = values[1].number.numerator; at <= values[2].number.numerator; ++at) {
     if (at < 0 || at >= std::ssize(all))
@@ -164,8 +165,8 @@ void Machine::container(Frame &frame, const ast::ContainerExpr &e) {
   yield(looseContainer(Type::Shape::List, values[0].type->element(), std::move(part)));
 }
 
-/// Evaluates `min` or `max` of two values, or the list of all subsets or permutations. Only an index can use such a
-/// list.
+/// Evaluates `min(a, b)`, `max(a, b)`, `subsets(s)` or `permutations(s)`. The last two give a list that is allowed
+/// only as the range of an index.
 void Machine::callPure(Frame &frame, const ast::CallExpr &e) {
   if (size_t next = frame.values.size(); next < e.arguments.size())
     return evaluate(*e.arguments[next], typeOf(*e.arguments[e.arguments.size() - 1 - next]));
@@ -175,7 +176,7 @@ void Machine::callPure(Frame &frame, const ast::CallExpr &e) {
   if (builtinAt(*e.label) == Builtin::Extreme) {
     Datum a = resolveLabel(first, e.range.Start, last), b = resolveLabel(last, e.range.Start, first);
     const Datum &extreme = std::is_lt(orderOf(a, b)) == (e.callee.name == "min") ? a : b;
-    // An integer takes the numeric type of the other value.
+    // If one argument is an integer and the other has bits or is real, the result has the type of the latter.
     bool areNumbers = a.kind == Datum::Kind::Number && b.kind == Datum::Kind::Number;
     const Type *type = areNumbers ? commonType(a.type, b.type) : nullptr;
     return yield(type && type->kind != Type::Kind::Int ? wrap(extreme.number, *type) : Datum(extreme));
@@ -197,7 +198,8 @@ void Machine::callPure(Frame &frame, const ast::CallExpr &e) {
   yield(looseContainer(Type::Shape::List, *all.front().type, all));
 }
 
-/// Moves a place to one of its members or elements. "An index outside of the list, and a member of another tag, fail."
+/// Narrows an lvalue to one of its members or elements. The step fails if the index is outside the list, or if the
+/// member belongs to another tag of the union.
 void Machine::selectPart(Place &place, const ast::PathStep &step, const Datum &index) {
   const Datum *value =
       place.exists && (!ignoresValues || place.variable->isConstant()) ? &place.variable->value : nullptr;

@@ -1,6 +1,6 @@
 //===- Containers.cpp - The values of lists, sets, options and unions -----===//
 //
-// Quotation marks enclose rules from docs/data.md.
+// The rules that this file implements are in docs/data.md.
 //
 //===----------------------------------------------------------------------===//
 
@@ -56,7 +56,7 @@ bool areEqual(const Datum &left, const Datum &right) {
   return left.number == right.number;
 }
 
-/// The slots beyond a list's length are not part of the state, so they get the value nearest to zero.
+/// The unused slots beyond a list's length get the value nearest to zero, so that they never distinguish two states.
 std::optional<Datum> convertContainer(const Datum &value, const Type &type,
                                       function_ref<std::optional<Datum>(const Datum &, const Type &)> fit) {
   if (value.has(Datum::Kind::Undefined))

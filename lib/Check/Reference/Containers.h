@@ -1,7 +1,7 @@
 //===- Containers.h - The values of lists, sets, options and unions -------===//
 //
-// The operators work on the plain sequence of a container's members. Their results are *loose*: they have just these
-// members as their parts, and get a capacity only when they are stored.
+// The operators work on the plain sequence of a container's members. Their results are *unsized*: they hold just these
+// members, and get a fixed capacity only when they are stored in a variable.
 //
 //===----------------------------------------------------------------------===//
 
@@ -40,7 +40,7 @@ std::strong_ordering orderOf(const Datum &a, const Datum &b);
 void sortAsSet(std::vector<Datum> &members);
 bool areEqual(const Datum &left, const Datum &right);
 
-/// Converts a value to a container, option or union type. `fit` converts its parts and its length.
+/// Converts a value to a list, set, option or union type. The callback `fit` converts each part, and a list's length.
 std::optional<Datum> convertContainer(const Datum &value, const Type &type,
                                       llvm::function_ref<std::optional<Datum>(const Datum &, const Type &)> fit);
 /// Returns the type of the member or element that a path step selects, or null if there is none.

@@ -41,7 +41,7 @@ const Type &boolType() {
 }
 
 Datum Datum::filled(const Type &type, Kind kind) {
-  if (kind == Kind::Unset && type.shape != Type::Shape::Plain) // "Without an initializer, it starts as `{}`."
+  if (kind == Kind::Unset && type.shape != Type::Shape::Plain) // A list, option or union without an initializer starts as `{}`.
     kind = Kind::Number;
   Datum result{type.isCompound() && !(type.isLoose() && kind == Kind::Undefined) ? Kind::Parts : kind, &type};
   for (size_t i = 0; i < type.partCount(); ++i)
@@ -115,10 +115,11 @@ std::optional<Datum> convert(const Datum &value, const Type &type) {
     return convertContainer(value, type, convert);
   if (type.isCompound()) {
     bool isForAll = type.kind == Type::Kind::Array && depthOf(value) < depthOf(type);
-    // "The elements that an initializer leaves out are zero."
+    // If an array's initializer has too few elements, the remaining ones are zero.
     bool isShort = !isForAll && type.kind == Type::Kind::Array && value.parts.size() < type.partCount() &&
                    !value.has(Datum::Kind::Undefined);
-    // An undefined item has no parts, so it can make the sizes differ. The result is then undefined.
+    // The sizes can differ only if the value is partly undefined, since an Undefined item has no parts. The whole result
+    // is then undefined.
     if (!isForAll && !isShort && value.parts.size() != type.partCount())
       return Datum::filled(type, Datum::Kind::Undefined);
     Datum result{Datum::Kind::Parts, &type};
@@ -137,7 +138,7 @@ std::optional<Datum> convert(const Datum &value, const Type &type) {
   Rational number = value.number;
   if (value.kind == Datum::Kind::Label)
     number = Integer(find(type.members, textOf(value.label)) - type.members.begin());
-  if (type.kind == Type::Kind::Bool && value.type && value.type != &type) // "An integer is true unless it is 0."
+  if (type.kind == Type::Kind::Bool && value.type && value.type != &type) // An integer converts to true unless it is 0.
     number = truth(isTrue(number));
   if (type.bounds && (number.numerator < type.bounds->first || number.numerator > type.bounds->second))
     return std::nullopt;
@@ -194,7 +195,7 @@ static Datum power(const Datum &base, Integer exponent) {
   return result;
 }
 
-/// "A shift has the type of its left operand", and "`>>` rounds down."
+/// Computes `<<` or `>>`. The result has the type of the left operand, and `>>` rounds down.
 static Datum shift(bool isLeft, const Datum &value, Integer distance) {
   Integer number = value.number.numerator;
   if (isLeft && number != 0)
@@ -204,13 +205,13 @@ static Datum shift(bool isLeft, const Datum &value, Integer distance) {
   return wrap(number, *value.type);
 }
 
-/// Returns `a & b` in two's complement of unlimited width, where `-a - 1` has exactly the bits that `a` lacks.
+/// Returns `a & b` in two's complement of unlimited width. A negative `a` is handled through its complement `-a - 1`.
 static Integer commonDigits(const Integer &a, const Integer &b) {
   return a < 0 ? b - commonDigits(-a - 1, b) : b < 0 ? commonDigits(b, a) : bitwise(TermOp::BitAnd, a, b);
 }
 
-/// "`s | t`, `s & t`, `s - t`: union, intersection and difference." "`s <= t`, `s < t`: whether `s` is a subset of `t`,
-/// or a proper one."
+/// Applies an operator to two sets. `|`, `&` and `-` are union, intersection and difference. `<=` and `<` test for a
+/// subset and a proper subset.
 static Datum combineSets(ast::BinaryOperator op, const Datum &left, const Datum &right) {
   using Op = ast::BinaryOperator;
   if (op == Op::Greater || op == Op::GreaterEqual)
@@ -229,7 +230,7 @@ std::optional<Datum> apply(ast::BinaryOperator op, const Datum &left, const Datu
   using Op = ast::BinaryOperator;
   if (left.has(Datum::Kind::Undefined) || right.has(Datum::Kind::Undefined))
     return Datum();
-  // "`none` is less than every T", and records and unions compare "in the order in which they ascend in a set".
+  // Records, unions and options compare in the order in which a set enumerates them, with `none` as the least value.
   auto hasMembers = [](const Type *type) { return type && type->kind == Type::Kind::Record; };
   if ((hasMembers(left.type) || hasMembers(right.type)) && op >= Op::Less && op <= Op::GreaterEqual)
     return apply(op, Datum::ofBool(std::is_gt(orderOf(left, right))), Datum::ofBool(std::is_lt(orderOf(left, right))));
@@ -262,7 +263,7 @@ std::optional<Datum> apply(ast::BinaryOperator op, const Datum &left, const Datu
     return Datum::ofBool(!(a < b));
   case Op::ShiftLeft:
   case Op::ShiftRight:
-  case Op::Power: // "A negative distance or exponent fails."
+  case Op::Power: // A negative shift distance or exponent fails.
     if (b.numerator < 0)
       return std::nullopt;
     return op == Op::Power ? power(left, b.numerator) : shift(op == Op::ShiftLeft, left, b.numerator);
@@ -272,15 +273,15 @@ std::optional<Datum> apply(ast::BinaryOperator op, const Datum &left, const Datu
     return wrap(a - b, *type);
   case Op::Multiply:
     return wrap(a * b, *type);
-  case Op::Divide: // "-7/2 == -3", and reals are exact.
+  case Op::Divide: // Integer division truncates, so -7/2 == -3. Reals divide exactly.
     if (b.numerator == 0)
       return std::nullopt;
     return wrap(type->kind == Type::Kind::Real ? a / b : truncatingQuotient(a.numerator, b.numerator), *type);
-  case Op::Remainder: // "-7%2 == -1"
+  case Op::Remainder: // The remainder has the sign of the dividend, so -7%2 == -1.
     if (b.numerator == 0)
       return std::nullopt;
     return wrap(truncatingRemainder(a.numerator, b.numerator), *type);
-  case Op::In: // The right side lists the members.
+  case Op::In: // The parts of the right operand are the set's members.
     return Datum::ofBool(any_of(right.parts, [&](const Datum &member) { return areEqual(left, member); }));
   }
   llvm_unreachable("all operators are covered");

@@ -85,8 +85,8 @@ Definitions::Definitions(const Source &source) : source(source), globalScope(*th
   noteCallsOfThreads();
 }
 
-/// "A constant with a type, and a `#define`, are computed as within a component." If that gives no number, or bits of
-/// another width than the constant's, the constant keeps the value that FSP gives it.
+/// Evaluates a `const` with a type, or a `#define`, by the rules of component code. If that gives no number, or bits of
+/// the wrong width, the constant keeps the value that FSP's untyped evaluation gives it.
 void Definitions::addTypedConstant(const ast::ConstDefinition &definition) {
   StringRef name = definition.name.name;
   Machine evaluator(globalScope);
@@ -183,7 +183,7 @@ void Definitions::noteCallsOfThreads() {
       condsOfMutexes[variable.name->name] = &addHidden(condsLike(*variable.value.type, *this));
 }
 
-/// "Properties see a write [to a buffer] as `c` and a read as `c.out`."
+/// Adds the channels of a declaration. A buffered channel gets two: `c` for writes and `c.out` for reads.
 void Definitions::addChannels(const ast::ChannelDefinition &definition) {
   Machine evaluator(globalScope);
   const Type &type = evaluator.typeOf(definition.type);
@@ -217,8 +217,8 @@ static StringSet<> namesLookedInto(ArrayRef<const ast::Definition *> definitions
   return names;
 }
 
-/// Registers the unshared buffers whose contents are read, as in `c.length`. To a thread, the buffers of an indexed
-/// channel look like one array.
+/// Registers the buffered channels that are not `shared`, but whose contents are read, as in `c.length`. To a thread,
+/// the buffers of an indexed channel look like one array.
 void Definitions::addReadableBuffers() {
   StringSet<> names = namesLookedInto(source.definitions);
   auto isIndex = [&](const ast::LabelPart &part) {
@@ -240,14 +240,14 @@ void Definitions::addReadableBuffers() {
   }
 }
 
-/// Creates the shared variables, of which a system has one copy. One without an initializer starts with any value.
+/// Creates the system's shared variables. A variable without an initializer can start with any value.
 void Definitions::addSharedVariables() {
   shared = std::make_shared<Variables>();
   for (const ast::Definition *definition : source.definitions)
     if (const auto *declared = dyn_cast<ast::SharedDefinition>(definition))
       for (const ast::Declarator &item : declared->declaration.items) {
         Variable &variable = shared->emplace_back(Machine(globalScope).initially(declared->declaration.type, item));
-        if (declared->isMutex || isBuiltin(declared->declaration.type.name.name, ast::CondWord)) // Starts free.
+        if (declared->isMutex || isBuiltin(declared->declaration.type.name.name, ast::CondWord)) // Nobody holds or waits for it at first.
           variable.value = Datum::filled(*variable.value.type, Datum::Kind::Number);
       }
   for (const SharedChannel &channel : make_second_range(queues))
@@ -349,7 +349,7 @@ const Type &Definitions::rangeType(const Integer &low, const Integer &high) {
   return intern({Type::Kind::Int, std::pair(low, high)});
 }
 
-/// "An arbitrary value of an `enum` with numbers, and an index over it, is one of its members."
+/// For an `enum` whose numbers have gaps, the type also lists the members, since `any` and indices take only those.
 const Type &Definitions::rangeType(StringRef name) {
   if (const ast::TypedefDefinition *named = typedefNamed(name))
     return Machine(globalScope).typeOf(*named->type);

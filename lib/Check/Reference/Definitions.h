@@ -26,8 +26,9 @@ using Name = const Words *;
 /// The actions, channels and shared variables that a component or observer mentions, even in dead code.
 struct Uses {
   llvm::SetVector<Name> actions;
-  llvm::SetVector<Name> steps; ///< The actions that are names of steps.
-  /// The channels and operations that are read and written. A provider reads its operations, and callers write them.
+  llvm::SetVector<Name> steps; ///< The actions that are the names of `step` statements.
+  /// The channels that the component receives from and sends on. An operation counts as a channel that its provider
+  /// reads and its callers write.
   llvm::MapVector<Name, const Channel *> reads, writes;
   llvm::StringSet<> shared;
   bool hasAccept = false, hasIdle = false, hasFairness = false;
@@ -36,17 +37,17 @@ struct Uses {
 /// The effects of a function, including those of its callees (docs/semantics.md, Functions).
 struct Effects {
   bool hasSideEffects =
-      false; ///< True if it communicates, has `idle` or `accept`, or assigns a variable that is not its own.
-  bool hasSteps = false;    ///< Has statements other than initialized declarations, assignments, `if` and `return`.
-  bool readsShared = false; ///< Reads a shared variable.
-  bool hasRanges = false;   ///< Has ranges, arrays or records of its own.
-  bool readsOwn = false, writesOwn = false; ///< Reads or writes a top-level variable of the component.
-  bool mayVary = false; ///< A second run may differ although the same shared variables and calls give the same values.
-  bool callsSteps = false; ///< Calls a function that takes steps of its own.
+      false; ///< True if the function communicates, has `idle` or `accept`, or assigns a non-local variable.
+  bool hasSteps = false; ///< True if the function has more than initialized declarations, assignments, `if` and `return`.
+  bool readsShared = false; ///< True if the function reads a shared variable.
+  bool hasRanges = false; ///< True if the function declares variables with ranges, arrays or records.
+  bool readsOwn = false, writesOwn = false; ///< True if a top-level variable of the component is read, or written.
+  bool mayVary = false; ///< True if two executions can differ even when all shared reads and calls give the same values.
+  bool callsSteps = false; ///< True if the code calls a function that takes steps of its own.
   unsigned accesses = 0;   ///< The number of shared reads and calls in an expression. Any value above 1 means several.
-  /// The function's own variables that it assigns, unless they shadow another one.
+  /// The local variables and parameters that the function assigns, except those that shadow another local name.
   llvm::SmallVector<llvm::StringRef, 2> assigned = {};
-  std::set<llvm::StringRef> changed = {}; ///< The other variables that it assigns.
+  std::set<llvm::StringRef> changed = {}; ///< The non-local variables that the function assigns.
 
   bool onlyComputes() const { return !hasSideEffects && !hasSteps; }
 };
@@ -61,37 +62,39 @@ struct Instance {
   const ast::ComponentDefinition *component = nullptr; ///< Null for a property or a condition.
   llvm::ArrayRef<ast::LocalProcess> locals = {};       ///< The local processes of the automaton form, or of a property.
   llvm::StringMap<const ast::FunctionStatement *> functions = {}, operations = {};
-  /// A spawned thread. Its hidden shared record holds its ThreadStatus and its arguments.
+  /// A thread that this instance may spawn. `threadRecord` names an internal shared variable with the thread's
+  /// ThreadStatus and arguments.
   struct Child {
     const ThreadPlan::Entry *planEntry;
     const ast::Identifier *record;
   };
   std::vector<Child> children = {};
-  /// The hidden record of this thread. Null unless a `spawn` starts this instance.
+  /// The internal shared variable with this thread's ThreadStatus and arguments. Null unless a `spawn` starts the thread.
   const ast::Identifier *record = nullptr;
   bool isJoined = false;
   bool hasFairness = false; ///< True if the component has a `weak` or `strong` statement.
-  /// Copies the contents of the buffers with this name into a value that holds empty queues.
+  /// Copies the contents of the buffers of the named channel into the Datum, which holds empty queues on entry.
   std::function<void(llvm::StringRef, Datum &)> readBuffers = {};
-  /// A cache, keyed by function and by the number of the component's variables that the function sees.
+  /// The cache of Machine::effectsOf(), keyed by the function and the number of top-level variables that it sees.
   mutable std::map<std::pair<const ast::FunctionStatement *, uint32_t>, Effects> effects = {};
 
   Instance(Definitions &file, uint32_t leaf = 0, const ast::ComponentDefinition *component = nullptr);
   bool defines(const ast::FunctionStatement &function) const;
 };
 
-/// A buffered channel, with all its indices, that is shared or whose contents a component reads.
+/// A buffered channel, with all its indices, that is represented as a shared variable. That applies if the channel is
+/// declared `shared`, or if a component reads its contents, as in `c.length`.
 struct SharedChannel {
   ast::Identifier name;
   llvm::ArrayRef<ast::LabelPart> indices;
   const ast::ChannelDefinition *definition;
-  /// The underlying channels, if this one is not shared. Its variable then stays empty, and a read gets the buffers'
-  /// contents.
+  /// If the channel is not declared `shared`, the channels for each of its indices. The shared variable then stays empty,
+  /// and a read fetches the contents from the buffers of these channels.
   std::vector<const Channel *> unsharedBuffers = {};
 };
 
-/// The definitions of a model by name. This object also owns the interned types and labels, and records the *obstacle*:
-/// the reason why the interpreter cannot handle a system.
+/// The symbol table of a model. It also owns the interned types and labels, and records why the interpreter has given
+/// up on a system, if it has.
 class Definitions {
 public:
   explicit Definitions(const Source &source);
@@ -107,27 +110,27 @@ public:
   }
   /// Returns the top-level function with this name, or null.
   const ast::FunctionStatement *function(llvm::StringRef name) const { return functions.lookup(name); }
-  /// Returns any operation with this name, or null. All of them have the same signature.
+  /// Returns one of the operations with this name, or null. All operations with one name have the same signature.
   const ast::FunctionStatement *operation(llvm::StringRef name) const { return operations.lookup(name); }
   const Channel &signature(llvm::StringRef operation) const { return signatures.at(operation); }
   /// Returns the channel with this name. Null for an operation, and for a shared buffered channel.
   const Channel *channel(const Words &name) const;
   /// Returns all numbers that occur in the names of channels.
   std::vector<Datum> channelIndices() const;
-  /// Returns the definition that a name in a composition refers to. Records an obstacle if there is none.
+  /// Returns the definition that a name in a composition refers to. Calls giveUp() if there is none.
   const ast::Definition *operand(llvm::StringRef name);
   /// Whether `earlier`, which may be null, precedes `user`. A definition sees only the constants, ranges and sets
   /// before it.
   bool isBefore(const ast::Definition *earlier, const ast::Definition &user) const {
     return earlier && positions.at(earlier) < positions.at(&user);
   }
-  /// These two look up a set or a range. An `enum` with numbers counts as a range.
+  /// These two functions return the definition of a named set or range, or null. An `enum` with numbers counts as a range.
   const ast::Definition *setNamed(llvm::StringRef name) const;
   const ast::Definition *rangeNamed(llvm::StringRef name) const;
   /// Returns the `typedef` that gives this name to another type, or null.
   const ast::TypedefDefinition *typedefNamed(llvm::StringRef name) const;
   bool mayBeConstant(llvm::StringRef name) const;
-  /// Whether the name of a type is this built-in one.
+  /// Whether the type name `type` is the built-in type `word`, and no definition of the model hides that type.
   bool isBuiltin(llvm::StringRef type, llvm::StringRef word) const {
     return type == word && !find<ast::SetDefinition>(word) && !find<ast::StructDefinition>(word) && !typedefNamed(word);
   }
@@ -140,16 +143,17 @@ public:
   const Type &condType() { return intern({Type::Kind::Record, std::nullopt, 0, {"", ""}, {&intType(), &intType()}}); }
   /// Adds a shared variable that the source cannot name, initialized to the value nearest to zero.
   const ast::Identifier &addHidden(const Type &type);
-  /// Returns the expression `#l - 1`, for the list that a path names before its step `last`. Cached for each such step.
+  /// Returns the expression `#l - 1`, which is the index that `l.last` denotes. The list l is the variable `root`
+  /// followed by the selectors `before`. The result is cached by the source position `last`.
   const ast::Expr &lastPositionOf(const ast::Identifier &root, llvm::ArrayRef<ast::PathStep> before,
                                   llvm::SMRange last);
   /// The implicit condition variable of each mutex.
   llvm::StringMap<const ast::Identifier *> condsOfMutexes;
   llvm::DenseSet<const ast::LabelElement *>
-      chanPolls;             ///< The labels that ast::nonblockingCallsOf() finds in any `select`.
+      chanPolls; ///< The callees that ast::nonblockingCallsOf() finds in any `select`.
   llvm::StringSet<> spawned; ///< The names of the components that another component spawns.
   bool isMutex(llvm::StringRef name) const { return mutexes.contains(name); }
-  /// Whether the name is that of unshared buffers whose contents a component may read.
+  /// Whether `name` is a buffered channel that is not `shared`, and whose contents a component may read, as in `c.length`.
   bool isReadableBuffer(llvm::StringRef name) const {
     return queues.contains(name) && !queues.at(name).unsharedBuffers.empty();
   }
@@ -164,32 +168,32 @@ public:
   const Type &arrayType(const Type &element, uint32_t length);
   const Type &enumType(std::vector<llvm::StringRef> names);
   const Type &optionType(const Type &value);
-  /// Returns the type of a list or sorted set. Without a capacity, the type is loose (see Type::Shape).
+  /// Returns the type of a list or sorted set. A capacity of 0 gives the unsized type of intermediate results.
   const Type &sequenceType(Type::Shape shape, const Type &element, uint32_t capacity);
   const Type &setType(const Type &member);
-  /// Returns the values that a set can hold, in the order of its flags.
+  /// Returns all values of T for the type `set<T>`, in the order of the set's membership flags.
   llvm::ArrayRef<Datum> candidatesOf(const Type &set) const { return candidates.at(set.setOf); }
   Name nameOf(const Words &label) { return &*labels.insert(label).first; }
   /// Returns the label `c.clear`, for either end of a buffer.
   Name clearLabelOf(const Channel &channel) {
     return nameOf(followedBy(channel.input->name, {channel.escapedWord("clear")}));
   }
-  /// Whether an action is the clearLabelOf() some channel.
+  /// Whether an action is `c.clear` for some buffered channel `c`.
   bool isClearing(Name action) {
     const Channel *clearedChannel = channel(WordsRef(*action).drop_back());
     return clearedChannel && clearedChannel->input && clearLabelOf(*clearedChannel) == action;
   }
-  /// Whether an action is the clearLabelOf() a channel but for a number that is no declared index, as in `c.7.clear`.
-  /// Records an obstacle if a computed word may be a wrong index.
+  /// Whether an action clears a buffered channel with a numeric index that is not declared, as `c.7.clear` does for
+  /// `c[0..3]`. Calls giveUp() if a computed non-numeric index might be wrong in the same way.
   bool clearsUndeclared(WordsRef action, bool mayHaveComputedWords = false);
   const Process &keep(Process process) { return kept.emplace_back(std::move(process)); }
-  /// Calls Source::translate, and records an obstacle if that fails.
+  /// Calls Source::translate, and calls giveUp() if the translation fails.
   Process translate(const ast::Definition &definition, llvm::ArrayRef<Words> arguments, const Messages &named = {});
 
   /// Records why the interpreter cannot handle a system. Only the first reason is kept.
   void giveUp(llvm::StringRef reason);
-  /// Returns true if there is no obstacle. First records one if the budget has ended, or if `size` or `depth` is too
-  /// large.
+  /// Returns false if the interpreter has given up. It gives up here if the budget is exhausted, or if `size` or
+  /// `nestingDepth` is too large.
   bool canContinue(size_t size = 0);
   llvm::Error takeObstacle();
 
@@ -201,13 +205,13 @@ public:
   std::optional<bool> hasIdle; ///< The cache of hasIdleStates().
   size_t depth = 0;            ///< The nesting depth of the definitions being expanded.
   bool isPartial = false;      ///< True if a step from the current state has too many paths, and some were skipped.
-  bool hasBound = false; ///< True if the system has a bound, so that a step continues after a value leaves its range.
-  llvm::StringSet<> namedByBounds; ///< The names in the bounds of the system, and in the functions that they call.
-  bool isBeyondBound = false;      ///< If true, the bound cuts no step, and numbers may leave their ranges.
+  bool hasBound = false; ///< True if the system has a `bound`. A step then runs to its end even if a value leaves its range.
+  llvm::StringSet<> namedByBounds; ///< The names that the system's `bound` conditions mention, also through calls.
+  bool isBeyondBound = false; ///< If true, the `bound` excludes no step, and numbers may leave their ranges.
   /// The buffered channels that are shared or whose contents are read, by name.
   std::map<llvm::StringRef, SharedChannel> queues;
   const Instance globalScope; ///< The scope of code outside all components.
-  /// The statements that have run to compute constants, keyed by their start.
+  /// The source ranges of the statements that have run to compute constants, keyed by their start.
   llvm::DenseMap<const char *, llvm::SMRange> constantStatements;
 
 private:

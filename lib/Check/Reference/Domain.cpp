@@ -17,8 +17,8 @@ using namespace llvm;
 
 namespace tenon::reference {
 
-/// Returns the parts of a value that can vary once its variant is fixed: a list's length, an option's presence, or a
-/// union's tag.
+/// Returns the parts of a value that are in use, given its *variant*: the length of a list, the presence of an option,
+/// or the tag of a union. For a plain record or array, these are all parts.
 static std::vector<Datum *> freePartsOf(Datum &value) {
   const Type &type = *value.type;
   std::vector<Datum *> free;
@@ -32,7 +32,8 @@ static std::vector<Datum *> freePartsOf(Datum &value) {
 
 static Integer valueCountOf(const Type &type);
 
-/// Advances a value to its next variant. Returns false if there is none.
+/// Advances a list to its next length, an option from `none` to a value, or a union to its next tag. Returns false if
+/// the value already has the last one.
 static bool takesNextVariant(Datum &value) {
   Rational &variant = value.parts.front().number;
   if (value.type->shape == Type::Shape::Plain || variant.numerator == value.type->part(0).bounds->second)
@@ -58,7 +59,7 @@ static Integer valueCountOf(const Type &type) {
   return count;
 }
 
-/// Sets `value` to the value of its type at this position. The last scalar of a record changes fastest.
+/// Sets `value` to the n-th value of its type, where n is `position`. The last scalar of a record changes fastest.
 static void moveTo(Integer position, Datum &value) {
   if (!value.type->isCompound())
     value.number = value.type->bounds->first + position;

@@ -7,8 +7,8 @@
 
 namespace tenon::reference {
 
-/// The candidates for the variable of a quantifier or a `choose`, in order. Those of a type are made on demand, since
-/// there may be very many.
+/// The ordered sequence of values for the variable of a quantifier or a `choose`. The values of a type are computed on
+/// demand, since there may be very many.
 class Domain {
 public:
   /// Creates the domain of all values of a finite type.
@@ -16,7 +16,7 @@ public:
   /// Creates the domain of all values that a set could hold. The set must outlive the domain.
   explicit Domain(const Datum &set) : type(set.type->setOf), flags(set.parts) {}
   explicit Domain(std::vector<Datum> listed) : listed(std::move(listed)) {}
-  /// Returns a domain of unknown values of the type. One Undefined candidate stands for all of them.
+  /// Returns a domain whose values are unknown. It has a single Undefined value of the type, which represents all of them.
   static Domain unknown(const Type &type = intType()) {
     return Domain(std::vector{Datum::filled(type, Datum::Kind::Undefined)});
   }
@@ -24,7 +24,7 @@ public:
   /// Returns the number of candidates, capped at UINT32_MAX.
   uint32_t size() const;
   Datum operator[](uint32_t position) const;
-  /// Whether the index takes the candidate at this position, as a bool Datum or Undefined.
+  /// Whether the value at this position is included, as a bool or Undefined. It is false only for a set that lacks the value.
   Datum has(uint32_t position) const;
 
 private:
@@ -33,10 +33,10 @@ private:
   std::vector<Datum> listed;
 };
 
-/// Whether each number in a value is a member of its `enum`, if it belongs to one. Unset parts pass.
+/// Whether each `enum` scalar within a value is a declared member, and not a number in a gap. Unset scalars pass.
 bool hasOnlyMembers(const Datum &value);
-/// Whether a row of scalars is a canonical value of its type. The unused slots of a list, option or union have only one
-/// valid value.
+/// Whether a value is in canonical form, and so is one that `any` can produce. For example, the unused slots of a list,
+/// option or union must hold the value nearest to zero.
 bool isArbitraryValue(const Datum &row);
 /// Returns the values of a finite type that `any` and an index range over.
 Domain arbitraryValuesOf(const Type &type);

@@ -1,10 +1,11 @@
 //===- Expressions.cpp - Expressions, from left to right ------------------===//
 //
-// Integers are divided as integers, so a half is `1.0/2`. `const real Dose = 3;` means the same at the top of the file
-// as within a component, also with a value from `-D`. FSP computes without types in `const N = e`, ranges, sets,
-// processes, compositions, the defaults of parameters, and labels without variables: its integers wrap around at 32
-// bits, `/` rounds, and a member of an `enum` equals no number. Where Tenon sees that this changes a component's label
-// or argument, it reports an error.
+// Component code has typed arithmetic. Integers are divided as integers, so a half is `1.0/2`. `const real Dose = 3;`
+// means the same at the top of the file as within a component, also with a value from `-D`.
+//
+// FSP has untyped arithmetic: integers wrap around at 32 bits, `/` rounds, and a member of an `enum` equals no number.
+// It applies in `const N = e`, ranges, sets, processes, compositions, the defaults of parameters, and labels without
+// variables. Tenon reports an error where it sees that the difference changes a component's label or argument.
 //
 // A record, union or array in braces can be compared even if its numbers are out of range. `{}` has the expected type,
 // or else the type of the other operand.
@@ -31,7 +32,7 @@ static Integer numberOf(StringRef digits, unsigned radix) {
   return value;
 }
 
-/// "Decimal, octal and hexadecimal numbers look as in C."
+/// Parses an integer literal. Decimal, octal and hexadecimal numbers are written as in C.
 static Datum literal(StringRef spelling) {
   bool isHexadecimal = spelling.consume_front_insensitive("0x");
   return Datum::ofNumber(numberOf(spelling, isHexadecimal ? 16 : spelling.front() == '0' ? 8 : 10), intType());
@@ -79,25 +80,25 @@ void Machine::run(Frame &frame, const ast::Expr &e) {
       return old(frame, called);
     return called.label ? call(frame, *called.label, called.arguments) : conversion(frame, called);
   }
-  case Kind::LabelConstant: { // "`'red` is a label as a value."
+  case Kind::LabelConstant: { // A quoted label such as `'red` is a value.
     std::vector<Datum> labels;
     expand(cast<ast::LabelConstantExpr>(e).label->parts, Datum::ofPath({}), labels);
     return yield(labels.front());
   }
-  case Kind::SetSize: // "`#S` is the size of a set."
+  case Kind::SetSize: // `#S` is the size of the set S.
     if (StringRef name = cast<ast::SetSizeExpr>(e).set->name.name;
         !file().source.sets.contains(name) && file().source.ranges.contains(name))
       return yield(Datum::ofInt(arbitraryValuesOf(namedType(name)).size()));
     return yield(Datum::ofInt(std::ssize(membersOf(*cast<ast::SetSizeExpr>(e).set))));
-  case Kind::SetElement: { // "`@(S, i)` is its element i, counted from 0."
+  case Kind::SetElement: { // `@(S, i)` is element i of the set S, counted from 0.
     const auto &element = cast<ast::SetElementExpr>(e);
     return yield(membersOf(*element.set)[static_cast<int64_t>(compute(*element.position).number.numerator)]);
   }
   }
 }
 
-/// Converts a member of an enumeration to a label. An index of plain FSP is such a label, and matches the member of
-/// that name in any enumeration.
+/// Converts a member of an enumeration to its name, as an untyped label. FSP indices hold such labels, which match the
+/// member of that name in any enumeration.
 Datum Machine::asLabel(const Datum &value) {
   if (value.kind != Datum::Kind::Number || value.type->kind != Type::Kind::Enum)
     return value;
@@ -120,8 +121,8 @@ static Datum adapted(Datum value, const Type &type) {
   return value;
 }
 
-/// Gives a label or a value in braces the type of `other`, with which it is compared. Without such a type, a label gets
-/// the first visible enumeration that has it as a member.
+/// Gives a type to an untyped label or value in braces, namely the type of `other`, with which it is compared. If
+/// `other` has no type, a label becomes a member of the first visible enumeration that contains it.
 Datum Machine::resolveLabel(const Datum &value, SMLoc place, const Datum &other) const {
   if (value.kind == Datum::Kind::Parts && !value.type && other.type)
     return convert(value, *stripOption(other.type)).value_or(value);
@@ -146,8 +147,8 @@ static bool isEnumerator(const Words &value, const Definitions &file) {
   return file.source.constants.lookup(value.front()) == value;
 }
 
-/// Whether the innermost frame should read a top-level constant of type `own` as a plain number, because its context
-/// expects another type.
+/// Whether a top-level constant of type `own`, which is bool or bits, should be read as a plain integer, because the
+/// enclosing expression expects another type.
 bool Machine::wantsNumberFor(const Type &own) const {
   const Frame &frame = thread.frames.back();
   const Type *expected = frame.expected ? stripOption(&frame.expected->innermost()) : nullptr;
@@ -159,13 +160,13 @@ bool Machine::wantsNumberFor(const Type &own) const {
   const auto *both = dyn_cast_or_null<ast::BinaryExpr>(user.as<ast::Expr>());
   if (!both)
     return !isa_and_nonnull<ast::UnaryExpr>(user.as<ast::Expr>());
-  // Keep the bits if the other operand is a constant int, which adapts to them.
+  // Keep the constant's bits type if the other operand is a constant int, since that int is converted to bits.
   return !takesCount(both->op) &&
          (expected->kind != Type::Kind::Int || !constant(user.values.empty() ? *both->rhs : *both->lhs));
 }
 
-/// "A component's own variable hides a shared variable of the same name. So does the member of an enumeration, where
-/// such a member is expected." "A whole record or array is read in one step."
+/// Evaluates a name or an access path. A component's own variable hides a shared variable of the same name. So does an
+/// enumeration's member, where such a member is expected. A whole record or array is read in one step.
 void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::PathStep> steps) {
   if (!evaluateQueueIndices(frame, root.name, steps) || !evaluateIndices(frame, steps, 0))
     return;
@@ -190,7 +191,7 @@ void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::Path
     if (!findShared(root.name) || file().isReadableBuffer(root.name))
       return yield(valueOfUndeclared(root, frame.expected));
   }
-  // Only the variables of the functions that a constant calls have values.
+  // A constant expression may read only the local variables of the functions that it calls. Give up at any other variable.
   if (wantsConstant &&
       (!own || (!own->isConstant() && !outer->surroundings &&
                 (own == outer->find(root.name) || own == outer->find(root.name, Frame::Visibility::Component))))) {
@@ -200,7 +201,7 @@ void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::Path
   if (isShared(root) && !beginsAccess())
     return;
   Place place = locate(root, steps, frame.values);
-  if (!place.variable) // "It fails if there is no such component."
+  if (!place.variable) // A path such as `c[9].x` fails if there is no such component.
     return yield(fail());
   if (std::optional<Datum> value = load(place)) {
     recordRead({*value, place.cell});
@@ -208,7 +209,7 @@ void Machine::read(Frame &frame, const ast::Identifier &root, ArrayRef<ast::Path
   }
 }
 
-/// "The whole value is computed first, and then the indices."
+/// Evaluates a member or element of a computed value, as in `f().x[i]`. The value comes first, and then the indices.
 void Machine::part(Frame &frame, const ast::PartExpr &e) {
   if (frame.values.empty())
     return evaluate(*e.whole);
@@ -229,8 +230,8 @@ void Machine::part(Frame &frame, const ast::PartExpr &e) {
     yield(place.exists ? *load(place) : Datum());
 }
 
-/// Converts an integer to bits if those are expected, and fails if it does not fit. "An integer literal takes the
-/// numeric type that it is used with, also after `~` and before `<<`." So does an index.
+/// Converts an integer to bits if those are expected, and fails if it does not fit. Integer literals and FSP indices
+/// take the numeric type of their context in this way, also as the operand of `~` or the left operand of `<<`.
 Datum Machine::asBitsIf(const Type *expected, const Datum &value) {
   while (expected && expected->kind == Type::Kind::Array)
     expected = &expected->part(0);
@@ -258,8 +259,8 @@ static bool outgrowsNumbers(ast::BinaryOperator op, const Datum &left, const Dat
   return !isComputable(same, Sort::integer(), {&left.number, &right.number});
 }
 
-/// Applies a binary operator. "A component goes to ERROR when it divides by zero." A path on which numbers grow too
-/// long is dropped, and the state is marked as partial.
+/// Applies a binary operator. A division by zero makes the step fail. If the result would be too large to compute, this
+/// path through the step is dropped, and Definitions::hasSkippedPaths is set.
 Datum Machine::applyBinary(ast::BinaryOperator op, const Datum &left, const Datum &right) {
   bool isEquality = op == ast::BinaryOperator::Equal || op == ast::BinaryOperator::NotEqual;
   if ((isOption(left.type) || isOption(right.type)) &&
@@ -293,8 +294,8 @@ const Type *Machine::widenedToElementsOf(const Type *other, const Type *type) co
   return &both == &own ? type : &file().sequenceType(type->setOf ? Type::Shape::SortedSet : type->shape, both, 0);
 }
 
-/// Returns the expected type for an operand. A `{}` takes the declared type of the other operand, unless its own
-/// operand already has a type.
+/// Returns the type to expect for `operand`, which is normally `type`. If the operand is an untyped `{}`, as in
+/// `x == {}`, it takes the declared type of `neighbor` instead.
 const Type *Machine::typeFromNeighbor(const ast::Expr &operand, const ast::Expr &neighbor, const Type *type) const {
   auto isEmpty = [](const ast::Expr &e) { return isa<ast::ListExpr>(e) && cast<ast::ListExpr>(e).items.empty(); };
   if (!type || type->kind != Type::Kind::Int || !anySubexpression(operand, isEmpty))
@@ -310,7 +311,7 @@ const Type *Machine::typeFromNeighbor(const ast::Expr &operand, const ast::Expr 
   return declared ? stripOption(declared) : &intType();
 }
 
-/// "`&&`, `||` … stop as soon as their value is known."
+/// Evaluates a binary expression from left to right. `&&` and `||` short-circuit.
 void Machine::binary(Frame &frame, const ast::BinaryExpr &e) {
   using Op = ast::BinaryOperator;
   if (e.op == Op::In)
@@ -319,7 +320,7 @@ void Machine::binary(Frame &frame, const ast::BinaryExpr &e) {
     frame.node = static_cast<const ast::Expr *>(e.overSets);
     return;
   }
-  // A list, a label or a literal takes the type of the other side.
+  // A value in braces, a label or a literal takes the type of the other operand.
   bool orders = e.op >= Op::Less && e.op <= Op::GreaterEqual;
   bool sharesType = !takesCount(e.op) && e.op != Op::And && e.op != Op::Or;
   const Type *whole = stripOption(frame.expected);
@@ -332,7 +333,7 @@ void Machine::binary(Frame &frame, const ast::BinaryExpr &e) {
   if (frame.values.size() == 2) {
     for (size_t side = 0; side < 2; ++side) {
       Datum &own = frame.values[side], &other = frame.values[1 - side];
-      // FSP indices and parameters hold a member of an `enum` as a label. Beside an integer, convert it to its number.
+      // FSP indices and parameters hold an `enum` member as a label. Convert it to its number if the other operand is an integer.
       if (own.kind == Datum::Kind::Label && isEnumerator(own.label, file()) && other.type &&
           other.type->kind == Type::Kind::Int)
         own = resolveLabel(own, e.range.Start);
@@ -347,18 +348,18 @@ void Machine::binary(Frame &frame, const ast::BinaryExpr &e) {
     bool left = testCondition(frame.values.front());
     if (mayReachMark())
       noteBranch(*e.lhs, effectsOf(*e.rhs));
-    // "Outside of a quantifier, `&&` and `||` are constant only if both operands are."
+    // When testing for a constant, do not short-circuit: outside a quantifier, both operands must be constant.
     if (left == (e.op == Op::Or) && (!wantsConstant || isWithinQuantifier()))
       return yield(Datum::ofBool(left));
-    if (!hasFailed) // An operand that has failed leaves the whole undefined.
+    if (!hasFailed) // If the left operand has failed, the result stays undefined.
       frame.values.front() = Datum::ofBool(left);
   }
   const Type *left = frame.values.front().type ? frame.values.front().type : typeOf(*e.lhs);
   evaluate(*e.rhs, sharesType ? widenedToElementsOf(whole, typeFromNeighbor(*e.rhs, *e.lhs, left)) : nullptr);
 }
 
-/// Whether the current expression is inside `e % 1`, which reads nothing. So `i = (i + 1) % N` with N = 1 is a plain
-/// write.
+/// Whether the current expression is inside `e % 1`. That is always 0, so it does not count as reading e's variables.
+/// For example, `i = (i + 1) % N` with N = 1 is a plain write.
 bool Machine::isWithinRemainderByOne() const {
   auto isCall = [](const ast::Expr &part) { return isa<ast::CallExpr>(part); };
   for (const Frame &frame : reverse(thread.frames)) {
@@ -397,14 +398,15 @@ void Machine::conditional(Frame &frame, const ast::ConditionalExpr &e) {
   yield(type ? adapted(value, *commonType(type, value.type)) : value);
 }
 
-/// "A set or a list that is a part of a value in braces has to fit at once."
+/// Fails if the item just evaluated within braces is a set or list that does not fit the type `part`. Unlike a number,
+/// such an item is checked at once, and not only when it is stored.
 void Machine::fitLastPart(Frame &frame, const Type &part) {
   if (isContainer(stripOption(&part)) && !convert(frame.values.back(), part))
     frame.values.back() = *convert(fail(), part);
 }
 
 void Machine::list(Frame &frame, const ast::ListExpr &e) {
-  if (frame.expected && e.items.empty()) // "`{}` is the value nearest to zero."
+  if (frame.expected && e.items.empty()) // `{}` is the expected type's value nearest to zero.
     return yield(Datum::filled(*frame.expected, Datum::Kind::Number));
   frame.expected = stripOption(frame.expected);
   if (isContainer(frame.expected))
@@ -418,7 +420,7 @@ void Machine::list(Frame &frame, const ast::ListExpr &e) {
            frame.expected && next < frame.expected->partCount() ? &frame.expected->part(next) : nullptr);
 }
 
-/// "`int(x)`, `real(x)` and `bits[8](x)` convert …, and the last wraps around."
+/// Evaluates a conversion: `int(x)`, `real(x)` or `bits[8](x)`. The conversion to bits wraps around.
 void Machine::conversion(Frame &frame, const ast::CallExpr &e) {
   if (frame.values.empty())
     return evaluate(*e.arguments.front());
@@ -426,7 +428,7 @@ void Machine::conversion(Frame &frame, const ast::CallExpr &e) {
   yield(value.kind == Datum::Kind::Undefined ? Datum() : wrap(value.number, *typeOf(e)));
 }
 
-/// Evaluates a call of a `def`, which is "an expression over earlier constants and defs".
+/// Evaluates a call of a `def` macro, whose body is an expression over its parameters, earlier constants and other macros.
 void Machine::macro(Frame &frame, const ast::MacroDefinition &definition, const ast::CallExpr &e) {
   if (frame.values.size() < e.arguments.size())
     return evaluate(*e.arguments[frame.values.size()], &intType());

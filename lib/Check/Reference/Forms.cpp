@@ -26,7 +26,8 @@ std::optional<Datum> Machine::constant(const ast::Expr &e, const Type *expected)
   return own.status == Status::Done && !own.hasFailed ? std::optional(std::move(own.result)) : std::nullopt;
 }
 
-/// Whether an expression mentions the variable of an enclosing `choose`. Quantifiers shadow the `hidden` names.
+/// Whether an expression mentions the variable of an enclosing `choose`. The names in `hidden` do not count, because
+/// quantifiers have rebound them.
 bool Machine::mentionsChooseVariable(const ast::Expr &e, ArrayRef<StringRef> hidden) const {
   if (const auto *quantifier = dyn_cast<ast::QuantifierExpr>(&e)) {
     SmallVector<StringRef> inner(hidden);
@@ -140,7 +141,7 @@ private:
       read(name ? name->name : path->root.name);
     if (const ast::LabelElement *callee = calleeOf(e, machine.file()))
       visitCall(*callee, cast<ast::CallExpr>(e).arguments, /*usesResult=*/true);
-    // Skip the width, which is computed statically.
+    // In `bits[n](x)`, visit only x, since the width n is computed statically.
     if (const auto *call = dyn_cast<ast::CallExpr>(&e); call && call->width)
       visit(*call->arguments.front());
     else if (!hasNoValues(e))
@@ -148,8 +149,8 @@ private:
     found.accesses += isa<ast::QuantifierExpr>(e) && found.accesses != before;
   }
 
-  /// Returns the value of an expression that has only numbers, and constants and parameters that `scope` sees. An
-  /// operation's signature sees no parameters, since its provider is not known.
+  /// Returns the value of an expression if it has only numbers, and constants and parameters that `scope` sees. In an
+  /// operation's signature, the component's parameters are not visible, since any component may provide the operation.
   std::optional<Datum> constantIn(const Machine &scope, const ast::Expr &e) const {
     auto hasValue = [&](StringRef name) {
       auto isNamed = [&](const Variable &one) { return one.name->name == name; };
@@ -191,7 +192,7 @@ private:
     found.readsOwn |= isAtTop(name);
   }
 
-  /// Whether "some operation of that name assigns a variable of its component, or a shared one".
+  /// Whether some operation with this name assigns a variable of its component, or a shared variable.
   bool changesProvider(StringRef name) const {
     return any_of(machine.file().source.definitions, [&](const ast::Definition *definition) {
       Instance provider(machine.file(), 0, dyn_cast<ast::ComponentDefinition>(definition));
@@ -205,7 +206,7 @@ private:
     });
   }
 
-  /// Records an argument that is passed by reference as assigned.
+  /// Records that the variable of an argument may be assigned, because it is passed by reference.
   void lend(const ast::Expr &argument) {
     StringRef root = lvalueOf(argument).root.name;
     if (count(locals, root) == 1)
@@ -350,7 +351,8 @@ Effects Machine::effectsOfCode(ast::Node code) const {
   return finder.found;
 }
 
-/// "A `when` makes one step of one simple statement that calls no function with steps of its own."
+/// Whether a `when` and its body make one atomic step. They do if the body is `atomic`, or is a simple statement that
+/// calls no function with steps of its own.
 bool Machine::isOneStep(const ast::WhenStatement &statement) const {
   if (const auto *inner = dyn_cast<ast::WhenStatement>(statement.step))
     return isOneStep(*inner);
@@ -358,8 +360,9 @@ bool Machine::isOneStep(const ast::WhenStatement &statement) const {
          (statement.guardsSimpleStatement() && !effectsOfCode(statement.step).callsSteps);
 }
 
-/// Whether a declaration shares a step with what follows it in a branch: "A declaration with a constant initializer
-/// does not choose a branch." Function parameters and the variable of a `choose` do not count as constants here.
+/// Whether a declaration in a branch of a `select` belongs to the same step as the next statement. It does if its
+/// initializer is constant, so that it cannot commit the thread to the branch. Function parameters and the variable of a
+/// `choose` do not count as constants here.
 bool Machine::sharesStepWithBranch(const ast::Expr &initializer, const Type &type) const {
   const Frame *called = innermostCall();
   auto isParameter = [&](const ast::Expr &part) {

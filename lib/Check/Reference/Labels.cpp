@@ -19,8 +19,8 @@ Datum Machine::joinLabels(const Datum &before, const Datum &after) {
   return Datum::ofPath(followedBy(before.label, after.words()));
 }
 
-/// Evaluates a label, whose indices can depend on variables. The frame's values are the words so far, and then the
-/// value of the current index.
+/// Evaluates a label, whose indices can depend on variables. `frame.values` holds the part of the label evaluated so
+/// far, followed by the value of the current index.
 void Machine::run(Frame &frame, const ast::LabelElement &label) {
   if (frame.values.empty()) {
     const Frame *called = innermostCall();
@@ -38,7 +38,8 @@ void Machine::run(Frame &frame, const ast::LabelElement &label) {
   if (part.kind == ast::LabelPart::Kind::Index && !isSetOrRange(part.index) && !isPlainFsp(*part.index.low))
     return evaluate(*part.index.low);
 
-  // "`put[0..1]` and `{a, b}.c` each stand for two labels. `put[i:R]` also binds `i` for the rest of the alternative."
+  // Choose one value if the part has several, as in `put[0..1]` or `{a, b}.c`. `put[i:R]` also binds `i` for the rest of
+  // the alternative.
   std::vector<Datum> values = valuesOf(part);
   if (values.empty()) {
     status = Status::Blocked;
@@ -52,8 +53,8 @@ void Machine::run(Frame &frame, const ast::LabelElement &label) {
   }
 }
 
-/// Whether an index is a set or range, and not one value. A name that the component does not declare is looked up as
-/// "set, range, parameter, constant".
+/// Whether an index is a set or range, and not one value. A name that the component does not declare is looked up as a
+/// set, a range, a parameter and a constant, in this order.
 bool Machine::isSetOrRange(const ast::IndexSpec &index) const {
   if (index.kind != ast::IndexSpec::Kind::Expression)
     return true;

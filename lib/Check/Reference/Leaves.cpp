@@ -18,7 +18,7 @@ uint32_t ThreadStore::numberOf(Thread thread) {
   return entry->second;
 }
 
-/// Returns an Offer::finish that gives this outcome, whatever the partner does.
+/// Returns an Offer::finishStep that gives this outcome, whatever the partner does.
 static std::function<Outcomes(const Datum &, const Memory &)> always(Outcome outcome) {
   return [outcome = std::move(outcome)](const Datum &, const Memory &) { return Outcomes{{outcome}}; };
 }
@@ -43,7 +43,7 @@ public:
 private:
   LeafOffers prospectWith(const Memory &memory, uint32_t state, const LeafContext &scene) {
     const Thread &thread = store[state];
-    // "After its last statement [a provider] keeps taking calls, and counts as idle."
+    // A component with operations keeps taking calls after its last statement, and then counts as idle.
     bool isProvider = !instance.operations.empty() && !thread.hasCrashed, isAtEnd = thread.frames.empty();
     bool staysOn = isProvider || canRestart();
     if (thread.isUnstarted || (isAtEnd && !staysOn && instance.isJoined && !thread.hasFinished))
@@ -66,10 +66,10 @@ private:
       prospect.offers.push_back(offerOf(std::move(machine)));
     if (isProvider)
       addOperations(state, scene, prospect.offers);
-    if (thread.isAsleep) // "A thread that sleeps has to wake before it can crash."
+    if (thread.isAsleep) // A thread that sleeps on a condition variable cannot crash or restart.
       return prospect;
-    // "A component with `or crash` may do the action `crash` instead of any step, and wherever it waits. It is then at
-    // its END and offers no operations."
+    // A component declared `or crash` may do the action `crash` instead of any step, and wherever it waits. It is then at
+    // its END and offers no operations.
     if (canCrash() && (isProvider || (!isAtEnd && !ways.hasStopped))) {
       Thread crashed{.variables = thread.variables, .declared = thread.declared, .hasCrashed = true};
       prospect.offers.push_back({Offer::Kind::Action,
@@ -106,14 +106,15 @@ private:
     return prospect;
   }
 
-  /// Whether the component can restart. It can also do so after its last statement, where it counts as idle.
+  /// Whether the component is declared to restart. A restart is also possible after the last statement, where the
+  /// component counts as idle.
   bool canRestart() const { return instance.component && instance.component->restarts; }
 
   bool canCrash() const {
     return instance.component && instance.component->crash.isValid() && !instance.component->restarts;
   }
 
-  /// Returns all values that result from choosing numbers for the Unset parts.
+  /// Returns all values that result from replacing each uninitialized scalar in `value` by some number of its type.
   std::vector<Datum> completionsOf(const Datum &value) const {
     if (value.kind == Datum::Kind::Unset)
       return valuesOf(*value.type, *value.type, instance.file->isPartial);
@@ -175,8 +176,8 @@ private:
     return machine;
   }
 
-  /// Returns the shared variables after the machine's stores, or null if it has none. A partner that fails stores
-  /// nothing.
+  /// Returns the shared variables after the machine's stores. Returns null if it has stored nothing, or if it has failed,
+  /// since the stores of a failed step are discarded.
   static Memory storedBy(const Machine &machine) {
     return machine.hasWrittenShared && !machine.hasFailed ? machine.shared : nullptr;
   }
@@ -232,8 +233,8 @@ private:
     offer.finish = [this, machine = std::make_shared<Machine>(std::move(machine))](const Datum &value,
                                                                                    const Memory &memory) {
       Outcomes outcomes = outcomesOf(machine->resume(value, memory), machine->recordsAccesses && !machine->hasFailed);
-      // Add the reads before the communication. They may depend on a partner's stores, so LeafOffers::reads may lack
-      // them.
+      // Add the shared reads that came before the communication. They may depend on a partner's stores, so
+      // LeafOffers::sharedReads may lack them.
       if (outcomes.reads && !machine->failsUnlessCut)
         copy_if(machine->accesses, std::back_inserter(*outcomes.reads), std::not_fn(&Access::isWrite));
       return outcomes;
@@ -241,7 +242,7 @@ private:
     return offer;
   }
 
-  /// Adds an offer for each operation. A provider "takes calls between its own steps".
+  /// Adds an offer to answer each of the component's operations. Calls are answered between the component's own steps.
   void addOperations(uint32_t state, const LeafContext &scene, std::vector<Offer> &offers) {
     if (operations.empty())
       for (const ast::Statement *item : instance.component->items)
@@ -270,9 +271,9 @@ private:
 
 } // namespace
 
-/// Runs the component's code without values, to find what it can reach. "A component without `or crash` has no END if
-/// its code cannot get to the end, as after `while (true)` or `assume(false);`." It needs an `idle` mark to stop if it
-/// calls or provides an operation, or uses a buffer or a shared variable.
+/// Runs the component's code with all variables unknown, to find what it can reach. Without `or crash`, a component has
+/// no END if its code cannot get to the end, as after `while (true)` or `assume(false);`. One that calls or provides an
+/// operation, or uses a buffer or a shared variable, may wait forever only at an `idle` mark.
 LeafSummary ThreadLeaf::profile(bool isSure, const LeafContext &scene) {
   LeafSummary profile{.hasIdle = instance.record != nullptr};
   ThreadStore places;

@@ -32,28 +32,29 @@ struct Outcome {
   /// True if the semantics leave it unspecified whether the step fails or waits.
   bool isDoubtful = false;
   Datum result = {};  ///< The return value of an operation.
-  Memory shared = {}; ///< The new shared variables. Null unless the leaf has written one and has not failed.
+  Memory shared = {}; ///< The shared variables after the step. Null if the leaf has written none, or has failed.
   bool hasReadShared = false;
   std::vector<llvm::SMRange> executedRanges = {};
   bool isUnfair = false, isCrash = false;
   bool failsUnlessCut = false,
-       isExplicitlyFair = false; ///< Copies of Machine::failsUnlessCut and Machine::isExplicitlyFair.
+       isExplicitlyFair = false; ///< See the members of Machine with the same names.
   std::vector<FairnessConstraint> duties = {};
   std::vector<Access> accesses = {};
   bool isSpurious = false;
-  /// True if the step did not complete, and this only holds its `accesses` up to a wait or failure.
+  /// True for a step that waited or failed midway. Only `accesses` is meaningful then, with the reads up to that point.
   bool onlyReads = false;
 };
 
 struct Outcomes {
   std::vector<Outcome> all = {};
-  /// An initial value that must be chosen first. If set, the other members are meaningless.
+  /// An uninitialized variable that the step reads. If set, the other members are meaningless, and the caller must
+  /// choose its value first.
   std::optional<Cell> missingCell = {};
   bool isBlocked = false;
   bool mayWait = false;    ///< True if an undefined value decided whether the step continues.
   bool usesShared = false; ///< True if some path reads or writes a shared variable.
-  /// What any path reads before it waits or fails. Set only if accesses are recorded, and the leaf did not fail before
-  /// the communication.
+  /// The shared reads that any path through the step makes before it waits or fails. Set only if accesses are recorded,
+  /// and the leaf did not fail before the communication.
   std::optional<std::vector<Access>> reads = {};
 };
 
@@ -61,12 +62,12 @@ struct Outcomes {
 struct Offer {
   enum class Kind { Alone, Action, Write, Read, Call, Answer };
   Kind kind = Kind::Alone;
-  Name label = nullptr;             ///< Null for a step that is taken alone, and if an index is undefined.
+  Name label = nullptr; ///< Null for a step without a partner, and if an index of the label is undefined.
   Datum message = {};               ///< The written value, or the arguments. Undefined if the step has already failed.
   const Type *takes = nullptr;      ///< The type that a Read can store, or the parameter types of an operation.
   const Type *resultType = nullptr; ///< The result type of an operation, if it has one.
   bool assigns = false;             ///< True if the operation assigns a variable of its provider.
-  /// Runs the rest of the step, given the value that is read, the arguments or the result.
+  /// Runs the rest of the step. It gets the received message, arguments or result, and the current shared variables.
   std::function<Outcomes(const Datum &, const Memory &)> finish = {};
   Memory shared = {}; ///< The shared variables at the communication, or null if the step has not written any so far.
 };
@@ -77,15 +78,16 @@ struct LeafOffers {
   std::optional<Cell> missingCell = {};
   bool hasEnded = false, isIdle = false, accepts = true;
   bool mayUseShared = false; ///< True for a component of a model with shared variables.
-  /// Recomputes the offers after a partner has written shared variables. Empty if the offers do not depend on those.
+  /// Recomputes the offers for the shared variables that a partner has just written. Empty if the leaf's next step uses
+  /// no shared variable.
   std::function<LeafOffers(const Memory &)> after = {};
-  std::vector<Access> reads = {}; ///< What any path reads before it waits or fails, if accesses are recorded.
+  std::vector<Access> reads = {}; ///< The shared reads of the next step before it waits or fails, if accesses are recorded.
 };
 
 /// A summary of what a leaf can do in any of its states.
 struct LeafSummary {
   bool hasEnd = false, hasIdle = false, usesShared = false;
-  llvm::DenseSet<Name> channels = {}; ///< The channels and operations at which it may wait.
+  llvm::DenseSet<Name> channels = {}; ///< The channels and operations at which the leaf may wait.
 };
 
 /// What a leaf can see of the rest of the system, and what it should record.
@@ -101,14 +103,15 @@ public:
   /// Returns the leaf's initial state, which may be ErrorState.
   virtual Outcome start(const LeafContext &scene) = 0;
   virtual LeafOffers offersAt(uint32_t state, const LeafContext &scene) = 0;
-  /// Summarizes the leaf. With `isSure`, includes only what it reaches regardless of the values of its variables.
+  /// Summarizes what the leaf can do. With `isSure`, the summary under-approximates: it includes only the code that is
+  /// reached regardless of the values of variables.
   virtual LeafSummary profile(bool isSure, const LeafContext &scene) = 0;
-  /// Returns false for a process, whose states have no Thread.
+  /// Whether the leaf's states are indices into the ThreadStore. False for an FSP process, whose states are those of an LTS.
   virtual bool hasThreads() const { return true; }
 };
 
-/// Creates the leaf of a component, or of a property or observer with data. With `hasAccept`, it accepts only at its
-/// marks.
+/// Creates the leaf of a component, or of a property or observer with data. If `hasAccept` is set, only the states
+/// marked `accept` are accepting.
 std::unique_ptr<Leaf> threadLeaf(Instance instance, bool hasAccept, ThreadStore &store);
 std::unique_ptr<Leaf> bufferLeaf(const Channel &channel, Definitions &file, ThreadStore &store);
 /// Creates the leaf of a process. With `isIdle`, all its states count as idle.

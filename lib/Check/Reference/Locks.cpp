@@ -1,7 +1,7 @@
 //===- Locks.cpp - Mutexes and `synchronized` -----------------------------===//
 //
-// Quotation marks enclose rules of the language, in more detail than docs/semantics.md and docs/components.md. A mutex
-// is a shared variable that is true while it is held.
+// The rules that this file implements are in docs/semantics.md and docs/components.md.
+// A mutex is a shared variable that is true while it is held.
 //
 //===----------------------------------------------------------------------===//
 
@@ -11,7 +11,7 @@ using namespace llvm;
 
 namespace tenon::reference {
 
-/// Whether a label begins with the name of a mutex that no variable hides.
+/// Whether a label begins with the name of a mutex that no local variable hides, or with a reference to a mutex.
 bool Machine::isMutex(const ast::LabelElement &lock) const {
   const Variable *own = find(lock.parts.front().name);
   if (!own)
@@ -19,8 +19,8 @@ bool Machine::isMutex(const ast::LabelElement &lock) const {
   return own->referent && own->referent->cell.leaf == Cell::Shared && file().isMutex(own->referent->cell.name->name);
 }
 
-/// Locks or unlocks a mutex, and returns true once the access is done. `m.lock();` "waits until `m` is free, and takes
-/// it". "Unlocking a free mutex is an ERROR." The frame's first values are the mutex's indices.
+/// Locks or unlocks a mutex, and returns true once that is done. Locking waits until the mutex is free, and unlocking a
+/// free mutex is an ERROR. `frame.values` begins with the mutex's array indices.
 bool Machine::useMutex(Frame &frame, const ast::LabelElement &mutex, bool takes) {
   Path steps = pathOf(mutex);
   if (!evaluateIndices(frame, steps, 0) || !beginsAccess())
@@ -43,9 +43,9 @@ void Machine::callMutex(Frame &frame, const ast::LabelElement &callee) {
   endStep();
 }
 
-/// Takes or releases the lock of a `synchronized`, and returns true once that is done. The lock is a mutex, or else the
-/// prefix of a provider of `lock` and `unlock`, which becomes the frame's first value. Without a lock, these two are
-/// called with only the prefix of the enclosing function.
+/// Takes or releases the lock of a `synchronized`, and returns true once that is done. If `lock` is not a mutex, this
+/// calls the operations `m.lock()` and `m.unlock()`, and keeps the prefix `m` as the frame's first value. If `lock` is
+/// null, the calls get only the prefix of the enclosing function.
 bool Machine::useLock(Frame &frame, const ast::LabelElement *lock, bool takes) {
   static const ast::LabelElement noPrefix;
   if (lock && isMutex(*lock))
@@ -60,8 +60,8 @@ bool Machine::useLock(Frame &frame, const ast::LabelElement *lock, bool takes) {
   return communicate({Communication::Kind::Call, std::move(label), std::move(arguments)}).has_value();
 }
 
-/// "Taking a lock is one step, and so is releasing it." The lock's indices are evaluated once, and stay in the frame.
-/// The frame's count is the Exit by which control left the body, and its last value is the result of a `return`.
+/// Runs a `synchronized` statement. Taking the lock is one step, and so is releasing it. The lock's indices are evaluated
+/// once, and stay in `frame.values`, followed by the value of any `return`. `frame.count` is the Exit that left the body.
 void Machine::synchronize(Frame &frame, const ast::SynchronizedStatement &statement) {
   enum { Before, Taking, Holding, Releasing, Released };
   auto exit = static_cast<Exit>(frame.count);
@@ -89,14 +89,14 @@ void Machine::synchronize(Frame &frame, const ast::SynchronizedStatement &statem
       drop();
       return exit == Exit::End ? void() : unwindTo(exit);
     }
-    // A `return` "hands the value to the caller in one more step".
+    // After the locks are released, a `return` takes one more step to pass its value to the caller.
     if (Datum value = frame.values.back(); !returnsUnderLock(value) && beginsStep())
       returnFromCall(std::move(value));
   }
 }
 
-/// If the innermost frame is a `synchronized`, passes the jump on to it and returns true. "A jump releases the locks of
-/// all `synchronized` statements that it leaves, the innermost first."
+/// If the innermost frame is a `synchronized`, saves the pending jump in it and returns true. The jump continues after
+/// the lock is released, so it releases the locks of all statements that it leaves, the innermost first.
 bool Machine::defersJumpToLock(Exit exit) {
   Frame &frame = thread.frames.back();
   if (!frame.asStatement<ast::SynchronizedStatement>())
@@ -105,8 +105,8 @@ bool Machine::defersJumpToLock(Exit exit) {
   return true;
 }
 
-/// If a `synchronized` of the current function encloses this `return`, passes the value on to it, ends the step and
-/// returns true. "A `return` with a value computes it in a step under the locks, then releases them."
+/// If a `synchronized` of the current function encloses this `return`, saves the value in that statement's frame, ends
+/// the step and returns true. So the value is computed while the locks are held, and returned after their release.
 bool Machine::returnsUnderLock(const Datum &value) {
   const Frame *called = innermostCall(), *innermost = &thread.frames.back();
   if (std::none_of(called, innermost,

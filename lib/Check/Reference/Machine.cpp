@@ -67,7 +67,7 @@ StepPaths Machine::resume(Datum value, const Memory &memory) const {
   return std::move(rest).runAll();
 }
 
-/// "The body of an operation runs in one step."
+/// The whole body of an operation runs atomically, in one step.
 StepPaths Machine::answer(const ast::FunctionStatement &operation, const Datum &arguments) && {
   baseDepth = thread.frames.size();
   isInOperation = true;
@@ -122,8 +122,8 @@ StepPaths Machine::runAll() && {
   return ways;
 }
 
-/// Marks the paths as doubtful on which an undefined value has decided the partner. "If an undefined value would decide
-/// whether the step has to wait, or for whom, the ERROR may come although it would wait."
+/// Sets `isFailureUncertain` on the paths that have branched on an undefined value, if they lead to different partners.
+/// The semantics then allow the ERROR even where the step would have to wait.
 void Machine::markDoubts(StepPaths &ways) const {
   std::set<std::string> partners;
   for (const Machine &machine : concat<Machine>(ways.done, ways.waiting))
@@ -133,8 +133,8 @@ void Machine::markDoubts(StepPaths &ways) const {
     machine.isDoubtful |= machine.branchedOnUndefined && partners.size() > 1;
 }
 
-/// Advances the innermost frame once. A step that has failed continues only to find its communication, because it
-/// "reaches ERROR only when its partners are ready".
+/// Advances the innermost frame once. A step that has failed keeps running until it finds its communication, because it
+/// reaches ERROR only when its partners are ready.
 void Machine::advance() {
   bool mayCommunicate = !hasCommunicated && !isStepOver && (!hasAccessed || isAtomic());
   if (thread.frames.size() == baseDepth || (hasFailed && !mayCommunicate && !receivedValue)) {
@@ -171,7 +171,8 @@ void Machine::drop() {
   thread.frames.pop_back();
 }
 
-/// "A variable without an initializer … keeps its value when its declaration runs again."
+/// Removes a frame's local variables. Those without an initializer are saved, since they keep their value when their
+/// declaration runs again.
 void Machine::endScope(Frame &frame) {
   for (Variable &variable : frame.locals)
     if (variable.lifetime == Variable::Lifetime::Kept && variable.value.has(Datum::Kind::Number))
@@ -205,8 +206,8 @@ void Machine::recordExecution(const Frame &frame) {
 // Choices and failures
 //===----------------------------------------------------------------------===//
 
-/// Makes a nondeterministic choice among `count` alternatives. Each other alternative gets a copy of the machine, which
-/// runs the current frame's code again. So the caller must not have changed anything yet.
+/// Makes a nondeterministic choice among `count` alternatives, and returns the index of one. For each of the others, a
+/// copy of the machine runs the current frame's code again. So the caller must not have changed any state before this call.
 size_t Machine::choose(size_t count) {
   if (forcedChoice)
     return *std::exchange(forcedChoice, std::nullopt);
@@ -215,8 +216,8 @@ size_t Machine::choose(size_t count) {
   return 0;
 }
 
-/// Returns the value of a condition, and forks if it is undefined. A path that arrives where another has already forked
-/// is dropped.
+/// Returns the value of a condition, and forks the machine if the value is undefined. A path is dropped if another has
+/// already forked in the same thread state.
 bool Machine::testCondition(const Datum &condition) {
   if (condition.kind != Datum::Kind::Undefined)
     return isTrue(condition.number);
@@ -228,8 +229,8 @@ bool Machine::testCondition(const Datum &condition) {
   return choose(2) == 0;
 }
 
-/// Blocks the path and returns false if the condition is false. A step that has failed, or that will fail unless the
-/// bound cuts it off, waits for nothing but its partner.
+/// If the condition is false, blocks this path and returns false. The condition is ignored in a step that has failed or
+/// has `failsUnlessCut` set, since such a step waits only for its partner.
 bool Machine::waitsUntil(const Datum &condition) {
   branchedOnUndefined |= condition.kind == Datum::Kind::Undefined;
   if (hasFailed || failsUnlessCut || condition.kind == Datum::Kind::Undefined || isTrue(condition.number))
@@ -240,7 +241,7 @@ bool Machine::waitsUntil(const Datum &condition) {
 }
 
 Datum Machine::fail() {
-  isDoubtful |= hasOverflowed && !hasFailed; // It is now unknown whether the bound would cut the step off.
+  isDoubtful |= hasOverflowed && !hasFailed; // The failure may be due to the overflow, so the `bound` might have excluded the step.
   hasFailed = !ignoresValues;
   return {};
 }
@@ -262,16 +263,16 @@ bool Machine::isIdle() const {
   return any_of(thread.frames, std::mem_fn(&Frame::isIdle));
 }
 
-/// Stops the machine and returns false if the current step is over. A `select` or a call asks this first, because it
-/// belongs to the step that follows.
+/// Returns true if the current step can go on. If it is over, stops the machine and returns false. A `select` or a call
+/// checks this first, because it belongs to the following step.
 bool Machine::leadsToStep() {
   if (isStepOver && !isWithinStep())
     status = Status::Done;
   return !isStepOver || isWithinStep();
 }
 
-/// Like leadsToStep(), but also records whether the step begins at an idle location. Each construct that is a step
-/// calls this first.
+/// Like continueUnlessStepOver(), but also records whether the step begins at an `idle` mark. Each construct that takes
+/// a step calls this first.
 bool Machine::beginsStep() {
   if (!leadsToStep())
     return false;
@@ -301,8 +302,8 @@ void Machine::endStep() {
   consumeIdleMarks();
 }
 
-/// Ends the step when control leaves a `choose`, `when`, `unfair`, `weak` or `strong` statement, unless it has already
-/// ended.
+/// Called when control leaves a `choose`, `when`, `unfair`, `weak` or `strong` statement. Ends the current step, unless
+/// the statement's body has already ended it.
 void Machine::endOpenStep() {
   if (!isStepOver && beginsStep())
     endStep();
@@ -310,7 +311,8 @@ void Machine::endOpenStep() {
     consumeIdleMarks();
 }
 
-/// Clears the `idle` marks that are used up. A mark covers the next statement, including all that its expressions call.
+/// Clears the `idle` marks whose statement has finished. A mark covers one statement, including the functions that the
+/// statement's expressions call.
 void Machine::consumeIdleMarks() {
   for (Frame &frame : reverse(thread.frames)) {
     if (frame.isInExpression)
@@ -323,7 +325,7 @@ void Machine::consumeIdleMarks() {
 std::optional<Datum> Machine::communicate(Communication wanted) {
   if (receivedValue)
     return std::exchange(receivedValue, std::nullopt);
-  // "An argument that does not fit its parameter leads to ERROR, even if the first step would have to wait."
+  // An argument outside its parameter's range leads to ERROR at once, without waiting for a partner.
   if (hasBadArgument && !thread.frames.back().asStatement<ast::AtomicStatement>()) {
     hasFailed = true;
     status = Status::Done;

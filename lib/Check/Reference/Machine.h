@@ -40,29 +40,29 @@ struct Access {
   bool isWrite = false, isAtomic = false;
 };
 
-/// The maximum number of paths that are followed through one step.
 constexpr size_t MaxStepPaths = size_t(1) << 18;
 
 /// The results of running a machine along all its paths.
 struct StepPaths {
   std::vector<Machine> done;    ///< The machines that have finished the step, or have failed in it.
   std::vector<Machine> waiting; ///< The machines that have reached their communication.
-  /// An initial value that the step needs first. If set, the other members are meaningless.
+  /// An uninitialized variable that the step reads. If set, the other members are meaningless, and the caller must
+  /// choose its value first.
   std::optional<Cell> missingCell;
   bool isBlocked = false;    ///< True if some path has to wait.
-  bool isIdle = false;       ///< True if the step begins at an idle location.
+  bool isIdle = false; ///< True if the step begins where an `idle` mark allows waiting forever.
   bool hasStopped = false;   ///< True if the thread is at STOP.
   bool accepts = false;      ///< True if the step begins at an `accept`.
   bool usesShared = false;   ///< True if some path reads or writes a shared variable.
-  std::vector<Access> reads; ///< With `recordsAccesses`, what any path reads before it waits or fails.
+  std::vector<Access> reads; ///< With `recordsAccesses`, the shared reads of all paths before they wait or fail.
 };
 
 /// Access to the variables of other components, for properties and conditions.
 class Surroundings {
 public:
   virtual ~Surroundings() = default;
-  /// Returns the top-level variable `name` of the component that `key` names, such as `t.0`, and that component's
-  /// index. An empty word in the key matches any index.
+  /// Returns the top-level variable `name` of the component that `key` names, such as `t.0`, and that component's leaf
+  /// index. An empty string within `key` is a wildcard.
   virtual std::optional<std::pair<Variable *, uint32_t>> find(const Words &key, llvm::StringRef name) const = 0;
 };
 
@@ -77,23 +77,24 @@ public:
   StepPaths step() &&;
   /// Runs the rest of a step, given the value that its communication has delivered.
   StepPaths resume(Datum value, const Memory &memory = nullptr) const;
-  /// Runs an operation for a caller. Each finished machine holds its `result`.
+  /// Runs the body of an operation for a caller. Each finished machine holds the return value in `result`.
   StepPaths answer(const ast::FunctionStatement &operation, const Datum &arguments) &&;
-  /// Runs the extra step of a spawned thread before its statements, or the one after them.
+  /// Runs the extra step in which a spawned thread starts, or the one in which it signals its end to `join`.
   StepPaths startOrFinish() &&;
-  /// Returns the type of the hidden shared record of a thread of this component.
+  /// Returns the type of the internal shared variable that holds the status and arguments of a spawned thread.
   const Type &recordOf(const ast::ComponentDefinition &component) const;
-  /// Evaluates a condition in one step. Each finished machine holds its `result`.
+  /// Evaluates a condition in one step. Each finished machine holds the condition's value in `result`.
   StepPaths test(const ast::Expr &condition, const Type *expected = nullptr) &&;
 
-  /// Computes the alphabet of the instance, with this alphabet extension if it is not null. May record an obstacle.
+  /// Collects the actions, channels and shared variables that the instance mentions, plus the alphabet extension if it is
+  /// not null. May call Definitions::giveUp().
   Uses uses(const ast::LabelSet *extension) &&;
 
   /// Evaluates an expression without variables. It may call any function that uses only its own variables.
   Datum compute(const ast::Expr &e, const Type *expected = nullptr) const;
   /// Returns the values that an index ranges over.
   std::vector<Datum> valuesOf(const ast::IndexSpec &index) const;
-  /// Returns the effects of a function or operation that is called inside the calls `around`.
+  /// Returns the effects of a function or operation. `around` is the stack of calls that lead to it.
   Effects effectsOf(const ast::FunctionStatement &function,
                     llvm::ArrayRef<const ast::FunctionStatement *> around = {}) const;
   /// Returns a variable with the value that its declaration gives it before the first step.
@@ -107,9 +108,9 @@ public:
   const Type *resultOf(const ast::FunctionStatement &function) const;
 
   Thread thread;
-  std::shared_ptr<Variables> shared; ///< Copied on write, since other machines may still read the list.
+  std::shared_ptr<Variables> shared; ///< Copied on write, since other machines may share the vector.
   const Surroundings *surroundings = nullptr;
-  /// The values of `shared` and `surroundings` that `old` sees.
+  /// The shared variables and the components' variables before the step, which `old(e)` reads.
   Memory oldShared;
   const Surroundings *oldSurroundings = nullptr;
   /// If true, the machine treats all variables as unknown, and takes every path that constants allow.
@@ -117,25 +118,25 @@ public:
   bool recordsStatements = false, recordsAccesses = false;
 
   Communication communication; ///< The communication that the machine waits for.
-  Datum result;                ///< The result of answer() or test().
+  Datum result; ///< The result of runOperation() or evaluateCondition().
   bool hasFailed = false;      ///< True if the step goes to ERROR.
   bool entersError = false;    ///< True if the step completes, and the local process after it is ERROR.
-  /// `branchedOnUndefined` is true if an undefined value has decided a branch. A failed step `isDoubtful` if that has
-  /// also decided its partner.
+  /// `branchedOnUndefined` is true if an undefined value has decided a branch. `isFailureUncertain` is true if such a
+  /// branch has also decided the partner, so that it is unspecified whether the failed step reaches ERROR or waits.
   bool branchedOnUndefined = false, isDoubtful = false;
   bool hasReadShared = false, hasWrittenShared = false;
   bool isUnfair = false; ///< True if the step enters an `unfair` statement, or begins within one.
   std::vector<llvm::SMRange>
       executedRanges;            ///< With `recordsStatements`, the statements and actions that the step has run.
-  bool isExplicitlyFair = false; ///< True if the step's only fairness is that of its `duties`.
+  bool isExplicitlyFair = false; ///< True if only the step's `fairnessConstraints` apply, and no default fairness.
   std::vector<FairnessConstraint> duties;
   std::vector<Access> accesses; ///< With `recordsAccesses`, the step's accesses so far.
-  /// Under a bound, a step continues after a value has left its range. If `failsUnlessCut` is set, the step goes to
-  /// ERROR unless the bound cuts it off.
+  /// In a system with a `bound`, a step continues after a value has left its range, which sets `hasOverflowed`. With
+  /// `failsUnlessCut`, the step goes to ERROR, unless it violates the bound and so is dropped from the search.
   bool hasOverflowed = false, failsUnlessCut = false;
-  /// Whether a variable is still outside its range.
+  /// Whether some top-level or shared variable currently holds a value outside its range.
   bool isOutOfRange() const;
-  bool hasBadArgument = false; ///< True if a value left its range before a function whose statements are steps.
+  bool hasBadArgument = false; ///< True if a value had left its range on entry to a function that takes steps.
   bool isSpurious = false;     ///< True if the step is a spurious wakeup.
 
 private:
@@ -152,7 +153,7 @@ private:
     bool isInContainer = false; ///< True if the access path reached a list, option or union without failing.
   };
 
-  // Machine.cpp
+  // Frames, choices and step boundaries (Machine.cpp).
   StepPaths runAll() &&;
   void advance();
   Frame &push(Frame::Node node);
@@ -177,7 +178,7 @@ private:
   void markDoubts(StepPaths &ways) const;
   std::optional<Datum> communicate(Communication wanted);
 
-  // Statements.cpp
+  // Statements (Statements.cpp).
   void run(Frame &frame, const ast::ComponentDefinition &component);
   void run(Frame &frame, const ast::Statement &statement);
   void run(Frame &frame, const ast::SimpleStatement &simple);
@@ -202,7 +203,7 @@ private:
   void receive(Frame &frame, const ast::SimpleStatement &simple);
   void runAction(Frame &frame, const ast::SimpleStatement &simple);
 
-  // StepMarks.cpp
+  // Step names, fairness, guards, `old` and deferred range checks (StepMarks.cpp).
   bool emitStepName(Frame &frame, const ast::AtomicStatement &statement);
   void fair(Frame &frame, const ast::FairStatement &statement);
   bool passesGuard(Frame &frame, const ast::Expr &condition);
@@ -211,7 +212,7 @@ private:
   bool mayLeaveRangeInStep(const Place &place) const;
   Datum keepOutOfRange(const Datum &value, const Type &type);
 
-  // Assumptions.cpp
+  // The `assume` statement (Assumptions.cpp).
   void assume(Frame &frame, const ast::Expr &condition);
   bool needsOldValues(const ast::Expr &condition) const;
   void recordRead(RecordedRead reading);
@@ -219,7 +220,7 @@ private:
   void restartAssume(Frame &frame);
   void retestAssume(StepPaths &ways) const;
 
-  // Automata.cpp
+  // Components and properties that are written as automata (Automata.cpp).
   void run(Frame &frame, const ast::LocalProcess &local);
   void run(Frame &frame, const ast::ProcessBody &body);
   void run(Frame &frame, const ast::Alternative &alternative);
@@ -230,7 +231,7 @@ private:
   void otherwise(Frame &frame);
   const ast::Expr *constraintOf(const ast::Action &action) const;
 
-  // Expressions.cpp
+  // Expressions (Expressions.cpp).
   void evaluate(const ast::Expr &e, const Type *expected = nullptr);
   void run(Frame &frame, const ast::Expr &e);
   bool wantsNumberFor(const Type &own) const;
@@ -252,7 +253,7 @@ private:
   void conversion(Frame &frame, const ast::CallExpr &e);
   void macro(Frame &frame, const ast::MacroDefinition &definition, const ast::CallExpr &e);
 
-  // Calls.cpp
+  // Calls of functions and operations (Calls.cpp).
   void call(Frame &frame, const ast::LabelElement &callee, llvm::ArrayRef<const ast::Expr *> arguments);
   void run(Frame &frame, const ast::FunctionStatement &function);
   void runReturn(Frame &frame, const ast::ReturnStatement &statement);
@@ -266,7 +267,7 @@ private:
   llvm::SmallVector<const ast::FunctionStatement *, 4> callers() const;
   const ast::FunctionStatement *functionAt(const ast::LabelElement &callee) const;
 
-  // References.cpp
+  // Lvalues and reference parameters (References.cpp).
   using Operands = llvm::SmallVector<std::pair<const ast::Expr *, const Type *>, 4>;
   /// A variable or a part of one, as written in the source.
   struct LvalueSyntax {
@@ -285,7 +286,7 @@ private:
   const Variable *variableAt(const Cell &cell) const;
   Operands operandsOfCall(const ast::FunctionStatement &function, llvm::ArrayRef<const ast::Expr *> arguments) const;
 
-  // Builtins.cpp
+  // Built-in functions (Builtins.cpp).
   enum class Builtin {
     None,
     Cas,
@@ -311,7 +312,7 @@ private:
   std::optional<Datum> incrementOrDecrement(Frame &frame, const ast::LabelElement &sign, const LvalueSyntax &written);
   std::optional<Datum> anyValue(const ast::CallExpr *call, llvm::ArrayRef<Datum> bounds);
 
-  // Threads.cpp
+  // Spawning, joining and condition variables (Threads.cpp).
   void declareParameters();
   Place statusOf(const ast::Identifier &record);
   Datum spawn(const ast::LabelElement &callee, llvm::ArrayRef<Datum> arguments);
@@ -320,7 +321,7 @@ private:
   bool wait(Frame &frame, const Place &cond, const Place &mutex);
   void wakeSleepers(const Place &cond, bool wakesAll);
 
-  // Locks.cpp
+  // Mutexes and `synchronized` (Locks.cpp).
   bool isMutex(const ast::LabelElement &lock) const;
   bool callsMutex(const ast::LabelElement &callee) const {
     return callee.parts.size() > 1 && isMutex(callee) &&
@@ -333,16 +334,16 @@ private:
   bool defersJumpToLock(Exit exit);
   bool returnsUnderLock(const Datum &value);
 
-  // Races.cpp
+  // Recording accesses for race detection (Races.cpp).
   void noteAccess(const Place &place, bool isWrite);
 
-  // Sets.cpp
+  // Operations on `set<T>` (Sets.cpp).
   Datum withMember(Datum set, const Datum &value, bool isMember);
   void setLiteral(Frame &frame, const ast::ListExpr &e);
   void membership(Frame &frame, const ast::BinaryExpr &e);
   const Type &initializerType(const ast::Expr &initializer, const Type &declared) const;
 
-  // ContainerOperators.cpp
+  // Operations on lists, options and unions (ContainerOperators.cpp).
   Datum unwrapOption(const Datum &value);
   bool acceptsOption() const;
   Datum looseContainer(Type::Shape shape, const Type &element, std::vector<Datum> members) const;
@@ -355,7 +356,7 @@ private:
   void callPure(Frame &frame, const ast::CallExpr &e);
   void selectPart(Place &place, const ast::PathStep &step, const Datum &index);
 
-  // Binders.cpp
+  // Quantifiers, `for` over indices, and `choose` (Binders.cpp).
   std::optional<Datum> passesFilter(Frame &frame, const ast::IndexSpec &index, size_t earlier, bool isOneStep);
   void finishIndex(Frame &frame, const ast::QuantifierExpr &e, const Datum &soFar);
   const Type *typeOfOperand(const ast::QuantifierExpr &e) const;
@@ -371,7 +372,7 @@ private:
   void choose(Frame &frame, const ast::ChooseStatement &statement);
   void forkWithValue(const ast::IndexSpec &index, Datum value, bool isMember);
 
-  // Queues.cpp
+  // Shared channels with buffers (Queues.cpp).
   const SharedChannel *queueOf(const ast::LabelElement &label) const;
   bool evaluateQueueIndices(Frame &frame, llvm::StringRef name, llvm::ArrayRef<ast::PathStep> steps);
   Place locateQueue(const SharedChannel &channel, llvm::ArrayRef<ast::PathStep> steps, llvm::ArrayRef<Datum> indices);
@@ -380,7 +381,7 @@ private:
   void enqueue(const Place &place, const Datum &value, const ast::ChannelDefinition &channel);
   void dequeue(const Place &place, const Place &target, const ast::ChannelDefinition &channel);
 
-  // Labels.cpp
+  // Labels and sets of labels (Labels.cpp).
   void run(Frame &frame, const ast::LabelElement &label);
   bool isSetOrRange(const ast::IndexSpec &index) const;
   std::vector<Datum> valuesOf(const ast::LabelPart &part) const;
@@ -388,7 +389,7 @@ private:
   void expand(llvm::ArrayRef<ast::LabelPart> parts, const Datum &before, std::vector<Datum> &labels) const;
   static Datum joinLabels(const Datum &before, const Datum &after);
 
-  // Names.cpp
+  // Name lookup, loads, stores and types (Names.cpp).
   Machine inner() const;
   Machine signatureScopeOf(const ast::FunctionStatement &function) const;
   const Variable *find(llvm::StringRef name, Frame::Visibility visibility = Frame::Visibility::All) const;
@@ -400,7 +401,7 @@ private:
   Place locate(const ast::Identifier &root, llvm::ArrayRef<ast::PathStep> steps, llvm::ArrayRef<Datum> indices);
   Place rootOf(const ast::Identifier &root, llvm::ArrayRef<ast::PathStep> &steps, llvm::ArrayRef<Datum> &indices) const;
   bool isShared(const ast::Identifier &root) const;
-  /// Returns the value of a `const` whose initializer needs no variable.
+  /// Returns a declared variable as a constant, if it is a scalar `const` whose initializer needs no variable.
   std::optional<Variable> asConstant(const ast::Declaration &declaration, const ast::Declarator &item) const;
   std::optional<Datum> load(const Place &place);
   void store(const Place &place, const Datum &value);
@@ -413,7 +414,7 @@ private:
   const Type *typeOf(const ast::Expr &e) const;
   const Type *typeOf(const ast::Identifier &root, llvm::ArrayRef<ast::PathStep> steps) const;
 
-  // Forms.cpp
+  // Static analysis of constants and effects (Forms.cpp).
   class EffectFinder;
   class UseFinder;
   std::optional<Datum> constant(const ast::Expr &e, const Type *expected = nullptr) const;
@@ -427,7 +428,7 @@ private:
   Definitions &file() const { return *instance->file; }
 
   const Instance *instance;
-  const Machine *outer = nullptr; ///< The machine for which this one computes a constant.
+  const Machine *outer = nullptr; ///< The enclosing machine, if this one only evaluates a constant for it.
   Status status = Status::Running;
   StepPaths *found = nullptr;
   std::vector<Machine> *pendingCopies = nullptr; ///< The worklist of copies that have yet to run.
@@ -435,34 +436,35 @@ private:
       nullptr;                        ///< The program points at which some copy has branched on an undefined value.
   std::optional<size_t> forcedChoice; ///< The alternative that this copy takes at the choice where it was forked.
   std::optional<Datum> receivedValue;
-  size_t baseDepth = 0;          ///< The stack depth at which the machine stops. It leaves the frames below alone.
+  size_t baseDepth = 0; ///< The machine stops when the stack shrinks to this depth, and never runs deeper frames.
   size_t firstAssume = SIZE_MAX; ///< The depth of the outermost `assume` that has begun in this step.
 
   bool isStepOver =
-      false; ///< True once the step has done its work. Control then moves on to where the next one begins.
-  bool hasAccessed = false;    ///< True once the step has made its one access outside of `atomic`.
+      false; ///< True once the step has done its work, while control advances to the start of the next step.
+  bool hasAccessed = false; ///< True once the step has made its one shared access, call or communication outside `atomic`.
   bool hasTakenBranch = false; ///< True if the step has taken a branch of a `select`, or passed a guard.
-  bool hasBranched = false;  ///< True if, within an expression, a value has decided whether an operand with steps runs.
-  bool isDeclaring = false;  ///< True while the component has only declared variables with constant values.
+  bool hasBranched = false; ///< True if a non-constant condition, like `a` in `a && f()`, has guarded code with steps.
+  bool isDeclaring = false; ///< True until the component does anything but declare variables with constant values.
   bool isInfeasible = false; ///< True if this path is infeasible, and continues only to find `idle` and `accept` marks.
   bool isInOperation = false;    ///< True while the machine runs an operation.
   bool isInAtomicUpdate = false; ///< True while the machine runs `cas`, `exchange` or `fetchAdd`.
   /// True while the machine creates a reference, whose target need not exist until it is used.
   bool isBindingReference = false;
-  bool wantsConstant = false;   ///< True if the machine evaluates a constant, and so gives up at the first variable.
+  bool wantsConstant = false; ///< True if the machine tests whether an expression is constant, and so stops at a variable.
   bool hasCommunicated = false; ///< True if the step is past its communication, or cannot have one.
-  llvm::SmallVector<const ast::LoopStatement *, 2> rounds; ///< The loops whose heads were passed without a step.
+  llvm::SmallVector<const ast::LoopStatement *, 2> rounds; ///< The loops whose heads control has passed since the last step ended.
 };
 
-/// Resolves a call inside the calls `callers`, of which the innermost is last. Returns null for an operation.
+/// Returns the function that a call refers to, or null if it refers to an operation. `callers` is the stack of
+/// enclosing calls, with the innermost last.
 const ast::FunctionStatement *functionCalled(const ast::LabelElement &callee,
                                              llvm::ArrayRef<const ast::FunctionStatement *> callers,
                                              const Instance &instance);
 
 /// Returns the expressions that an index of a quantifier or `choose` evaluates: its two bounds, its set, or none.
 llvm::SmallVector<const ast::Expr *, 2> operandsOf(const ast::IndexSpec &index);
-/// Returns the type to which a value is promoted in arithmetic: int for a bool or enum, and the payload of an option.
-/// May be null.
+/// Returns the type to which a value is promoted in arithmetic: int for a bool or enum, and T for an option `T?`. A
+/// null type stays null.
 inline const Type *promoted(const Type *type) {
   return type && (type->kind == Type::Kind::Bool || type->kind == Type::Kind::Enum) ? &intType() : stripOption(type);
 }
@@ -470,7 +472,7 @@ inline const Type *promoted(const Type *type) {
 bool takesCount(ast::BinaryOperator op);
 /// Returns the callee if the expression calls a function or an operation, and otherwise null.
 const ast::LabelElement *calleeOf(const ast::Expr &e, const Definitions &file);
-/// Returns the statement that corresponds to an action with a label.
+/// Converts an action of an automaton to the equivalent simple statement: a plain action, send, receive or assignment.
 ast::SimpleStatement statementOf(const ast::Action &action);
 
 } // namespace tenon::reference

@@ -1,6 +1,7 @@
 //===- Mapping.cpp - Refinement by a mapping of variables -----------------===//
 //
-// The specification cannot be in a state where a left side of the mapping is undefined.
+// Checks a refinement mapping by a subset construction over the specification's states. A state of the specification
+// matches no state of the system if a left side of the mapping is undefined in it.
 //
 //===----------------------------------------------------------------------===//
 
@@ -16,15 +17,15 @@ namespace tenon::reference {
 
 namespace {
 
-/// The state graph of one side. The *image* of a state is the text of its mapped values.
+/// The state graph of the system or the specification. A state's *image* is the text of the mapping's values in it.
 struct MappedGraph {
   struct Node {
     std::vector<State> choices, targets = {};
-    std::optional<std::string> image = {}; ///< Unset if a value is undefined, or has yet to be chosen.
+    std::optional<std::string> image = {}; ///< Unset if a mapped value is undefined, or is not initialized yet.
   };
 
-  /// Explores a system, and returns true if that was complete. If `like` is empty, it receives the values of the first
-  /// state that has an image.
+  /// Builds the graph of a system, and returns true if it is complete. `like` gives the types of the mapped values. For
+  /// the specification it is empty on entry, and receives the values of the first state that has an image.
   bool read(System &system, const ast::GoalDefinition &goal, std::vector<Datum> &like, size_t maxStates,
             const Budget &budget) {
     const std::vector<Datum> given = like;
@@ -45,7 +46,7 @@ struct MappedGraph {
            }) == ExploreResult::All;
   }
 
-  /// Adds the states with this image that are reachable from `state` without passing through another image.
+  /// Adds to `found` the states that are reachable from `state` along states whose mapped values all equal `image`.
   void addAlike(State state, const std::string &image, std::set<State> &found) const {
     for (SmallVector<State> pending{state}; !pending.empty();)
       if (State next = pending.pop_back_val(); next != ErrorState) {
@@ -83,7 +84,7 @@ std::optional<bool> refinesByMapping(System &system, System &specification, cons
       pending.emplace_back(choice, before);
     if (!node.choices.empty())
       continue;
-    if (!node.image) // "An undefined expression violates the goal."
+    if (!node.image) // A mapped expression that is undefined violates the goal.
       return false;
     std::set<State> after;
     if (before.empty())

@@ -1,6 +1,7 @@
 //===- Messages.cpp - Channels, and the labels of what they pass ----------===//
 //
-// A message that fails has the label `c.undefined`, and a call that fails has one like `take[2].failed`.
+// If computing a message fails, the step has the label `c.undefined`. If an operation fails, the label has the arguments
+// and the word `failed`, as in `take[2].failed`.
 //
 //===----------------------------------------------------------------------===//
 
@@ -35,8 +36,8 @@ static std::optional<int64_t> scalarNamed(StringRef word, const Type &type) {
   return number;
 }
 
-/// Returns the words of a message. The word for a failure gets `_` prepended until it differs from all members of the
-/// enumeration at its position.
+/// Returns the part of a label that represents a message. A failure ends in `undefined` or `failed`, with `_` prepended
+/// as long as the enumeration at that position has a member of the same name.
 Words Channel::spell(const Message &message) const {
   if (message.failure == Message::Failure::None)
     return message.values;

@@ -14,8 +14,8 @@ namespace tenon::reference {
 struct Message {
   enum class Failure : uint8_t {
     None,
-    Undefined, ///< The writer or the caller has no values that fit.
-    NoResult,  ///< The operation fails. The values are its arguments.
+    Undefined, ///< The sender or caller has failed to compute valid values.
+    NoResult, ///< The operation's body has failed. `values` has only the arguments.
   };
   Words values = {};
   Failure failure = Failure::None;
@@ -23,7 +23,7 @@ struct Message {
   friend auto operator<=>(const Message &, const Message &) = default;
 };
 
-/// A channel with all its indices, or the signature of an operation.
+/// One channel, with concrete values for its indices, or else the signature of an operation.
 struct Channel {
   Words name = {};
   const Type *type = nullptr;   ///< The type of the channel's values, or of the operation's arguments as a record.
@@ -35,19 +35,20 @@ struct Channel {
   const Channel *input = nullptr, *output = nullptr;
 
   bool isOperation() const { return !definition; }
-  /// Whether this is a buffer or an operation. Those that get the same name are joined even inside a named composition.
+  /// Whether this is a buffered channel or an operation. If a relabelling gives two of those the same name, they
+  /// synchronize, even if both are inside one named composition.
   bool isJoinedByName() const { return isOperation() || input; }
 
   /// Returns the types of the scalars of a whole message.
   std::vector<const Type *> scalars() const;
-  /// Parses words as a message, or returns nullopt. A number may be outside its range.
+  /// Parses the part of a label after the channel's name as a message, or returns nullopt. Ranges are not checked.
   std::optional<Message> read(WordsRef words) const;
   Words spell(const Message &message) const;
-  /// Returns the word, with `_` prepended until it is not a message. So a buffer for an enumeration with the member
-  /// `out` has `c._out`.
+  /// Prepends `_` to a word until it is not a value of the channel. For example, if the channel's enumeration has the
+  /// member `out`, its buffer is read at `c._out` instead of `c.out`.
   std::string escapedWord(const std::string &word) const { return read(word) ? escapedWord("_" + word) : word; }
-  /// Returns the value of a message that is not a failure. It may not fit the type. Must not be called for an
-  /// operation.
+  /// Converts a message to a value of the channel's type, without checking ranges. The message must not be a failure,
+  /// and the channel must not be an operation.
   Datum valueOf(const Message &message) const;
   /// Whether these distinct messages cover all values of the channel's type.
   bool isCoveredBy(llvm::ArrayRef<Message> messages) const;
@@ -60,7 +61,7 @@ using Channels = std::map<Words, const Channel *>;
 struct Label {
   Words path = {};
   const Channel *channel = nullptr;    ///< Null for a plain action.
-  std::optional<Message> message = {}; ///< If unset, the channel's name stands for all its messages.
+  std::optional<Message> message = {}; ///< Unset if the label is just a channel's name, and so matches all its messages.
 };
 Label labelOf(WordsRef words, const Channels &channels);
 

@@ -1,12 +1,15 @@
 //===- Names.cpp - Variables and types ------------------------------------===//
 //
-// A `typedef` makes no new type, and FSP can use one that names a range or an enumeration. `int a[2][3] = {1, 2, 3};`
-// sets each row. An array over an `enum` with gaps has elements for the gaps too. `set Kind = {data, ack}` is an
-// enumeration whose members compare by position, but as an index, `{data, ack}` is a set of labels. A variable of an
-// inner block that has no initializer has the value nearest to zero after a restart.
+// Rules for types:
+// - A `typedef` makes no new type, and FSP can use one that names a range or an enumeration.
+// - `int a[2][3] = {1, 2, 3};` sets each row. An array indexed by an `enum` with gaps has elements for the gaps too.
+// - `set Kind = {data, ack}` is an enumeration whose members compare by position. As an index, `{data, ack}` is a set of
+//   labels.
 //
-// The names in a function are resolved where it is defined. A function within a component sees the top-level variables
-// that are declared before the call. A function that only goals call can read the variables of components.
+// Rules for variables:
+// - After a restart, a variable of an inner block that has no initializer has the value nearest to zero.
+// - The names in a function are resolved where it is defined. A function within a component sees the top-level variables
+//   that are declared before the call. A function that only goals call can read the variables of components.
 //
 //===----------------------------------------------------------------------===//
 
@@ -43,7 +46,7 @@ bool Machine::isDefinedAt(const ast::Definition *sought, SMLoc place) const {
   for (const ast::Definition *definition : file().source.definitions) {
     if (definition == sought)
       break;
-    // A function that a condition calls can use whatever precedes that condition.
+    // A function that a goal's condition calls may also use definitions that follow the function but precede the condition.
     isPastPlace |= definition->range.Start.getPointer() <= place.getPointer() &&
                    place.getPointer() < definition->range.End.getPointer() &&
                    (instance->component || !isa<ast::FunctionDefinition>(definition));
@@ -61,7 +64,7 @@ const Variable *Machine::find(StringRef name, Frame::Visibility visibility) cons
     if (const Variable *local = lastNamed(frame.locals, name))
       return local;
     visibility = frame.visibility;
-    // "A function of the file can use a parameter of the calling component only if no constant [has] that name."
+    // A top-level function sees a parameter of the calling component only if no constant has that name.
     if (const auto *function = visibility == Frame::Visibility::File ? frame.as<ast::FunctionStatement>() : nullptr;
         function && instance->component &&
         !isDefinedAt(file().find<ast::ConstDefinition>(name), function->name.range.Start))
@@ -78,8 +81,8 @@ const Variable *Machine::find(StringRef name, Frame::Visibility visibility) cons
   return own ? own : lastNamed(instance->parameters, name);
 }
 
-/// Returns how many top-level variables are in scope. Before its declaration, a variable's name still means the shared
-/// one. Operations see all variables.
+/// Returns how many of the component's top-level variables are in scope. Until its declaration has run, a variable does
+/// not hide a shared variable of the same name. Operations see all top-level variables.
 uint32_t Machine::visibleCount() const {
   if (outer)
     return outer->visibleCount();
@@ -93,7 +96,7 @@ bool Machine::isShared(const ast::Identifier &root) const {
 
 std::optional<Variable> Machine::asConstant(const ast::Declaration &declaration, const ast::Declarator &item) const {
   const Type *type = declaration.isConst ? &typeOf(declaration.type, item.sizes) : nullptr;
-  // A declaration takes a step to copy the variable of a `choose`, as an `if` does to test it.
+  // An initializer that reads the variable of a `choose` takes a step, so it does not count as constant.
   std::optional<Datum> value = type && !type->isCompound() && !mentionsChooseVariable(*item.initial)
                                    ? constant(*item.initial, type)
                                    : std::nullopt;
@@ -101,24 +104,24 @@ std::optional<Variable> Machine::asConstant(const ast::Declaration &declaration,
   return value ? std::optional(Variable{&item.name, *value, Variable::Lifetime::Constant}) : std::nullopt;
 }
 
-/// Returns the shared variable of this name, or null. A condition does not find an unshared buffer here, but among the
-/// leaves, under its name in the system.
+/// Returns the shared variable of this name, or null. For a goal's condition, this omits the buffers of channels that are
+/// not `shared`, since a condition refers to those by their prefixed names in the system.
 const Variable *Machine::findShared(StringRef name) const {
   return shared && (instance->component || !file().isReadableBuffer(name)) ? lastNamed(*shared, name) : nullptr;
 }
 
-/// "The variables of a component's outermost block exist from the start … Those with a constant initializer start with
-/// that value … One with another initializer has the value nearest to zero until that has run."
+/// The variables of a component's outermost block exist from the start. One with a constant initializer starts with
+/// that value. One with another initializer has the value nearest to zero until its declaration runs.
 Variable Machine::initially(const ast::TypeName &type, const ast::Declarator &item) const {
   const Type &declared = typeOf(type, item.sizes);
   std::optional<Datum> value;
   if (item.initial && instance->component && !instance->component->isAutomaton)
     value = constant(*item.initial, &initializerType(*item.initial, declared));
-  else if (item.initial) // No step could run this initializer, so evaluate it now.
+  else if (item.initial) // No step will ever run this initializer, so evaluate it now.
     value = compute(*item.initial, &initializerType(*item.initial, declared));
   if (value)
     value = convert(*value, declared);
-  // "A shared variable of these types needs no initializer."
+  // A shared variable of a library type, such as `Semaphore`, starts at zero if it has no initializer.
   if (!item.initial && !instance->component && !declared.innermost().primitive.empty())
     value = Datum::filled(declared, Datum::Kind::Number);
   return {&item.name, value ? std::move(*value)
@@ -139,8 +142,8 @@ Machine::Path Machine::pathOf(const ast::LabelElement &place) {
   return steps;
 }
 
-/// Returns true if the frame has the values of all indices, from position `first` on. Otherwise starts to evaluate the
-/// next one.
+/// Evaluates the indices of an access path into `frame.values`, from position `first` on. Returns true if all are
+/// there. Otherwise pushes a frame for the next index, and returns false.
 bool Machine::evaluateIndices(Frame &frame, ArrayRef<ast::PathStep> steps, size_t first) {
   for (const ast::PathStep &step : steps)
     if (step.index && first++ == frame.values.size()) {
@@ -157,8 +160,8 @@ static const Type *typeAfter(ArrayRef<ast::PathStep> steps, const Type *type) {
   return type;
 }
 
-/// Finds the variable at the beginning of an access path, and removes the steps and indices that name it. In a
-/// property, "the variable `pw` of `c[1]:Client` is called `c[1].pw`".
+/// Finds the variable at the beginning of an access path, and removes from `steps` and `indices` the part that names
+/// it. In a property, that part can be long: `c[1].pw` is the variable `pw` of the component `c[1]:Client`.
 Machine::Place Machine::rootOf(const ast::Identifier &root, ArrayRef<ast::PathStep> &steps,
                                ArrayRef<Datum> &indices) const {
   auto placeOf = [](const Variable *variable, uint32_t leaf) {
@@ -166,14 +169,14 @@ Machine::Place Machine::rootOf(const ast::Identifier &root, ArrayRef<ast::PathSt
   };
   const Variable *own = find(root.name);
   if (own &&
-      own->lifetime == Variable::Lifetime::Index) // "An index hides a variable only where a single value is read."
+      own->lifetime == Variable::Lifetime::Index) // An FSP index hides a variable only as a plain name, not in a path.
     own = find(root.name, Frame::Visibility::Component);
   if (const Referent *referent = own ? own->referent.get() : nullptr)
     return {const_cast<Variable *>(variableAt(referent->cell)), referent->cell, own->value.type, referent->exists,
             referent->isInContainer && !hasFailed};
   if (own && (!own->isConstant() || own->value.kind == Datum::Kind::Parts))
     return placeOf(own, instance->leaf);
-  // "If a shared record and a prefix have the same name, the members of the record come first."
+  // If a shared record and a component's prefix have the same name, the record's members take precedence.
   const Variable *variable = findShared(root.name);
   if (variable && typeAfter(steps, variable->value.type))
     return placeOf(variable, Cell::Shared);
@@ -193,7 +196,7 @@ Machine::Place Machine::rootOf(const ast::Identifier &root, ArrayRef<ast::PathSt
   return {};
 }
 
-/// Whether a part currently exists in all the lists, options and unions on the path to it.
+/// Whether the part at `path` currently exists: it is not beyond a list's length, inside `none`, or under another union tag.
 static bool isInUse(const Datum &value, ArrayRef<uint32_t> path) {
   if (path.empty() || value.has(Datum::Kind::Undefined))
     return true;
@@ -204,20 +207,20 @@ static bool isInUse(const Datum &value, ArrayRef<uint32_t> path) {
   return isThere && isInUse(value.parts[path.front()], path.drop_front());
 }
 
-/// Resolves an access path to an lvalue. "A component goes to ERROR when it indexes outside an array."
+/// Resolves an access path to an lvalue. The step fails if an index is outside its array.
 Machine::Place Machine::locate(const ast::Identifier &root, ArrayRef<ast::PathStep> steps, ArrayRef<Datum> indices) {
   Place place = rootOf(root, steps, indices);
   assert((place.variable || surroundings) && "Sema has resolved all names");
   if (!place.variable)
     return place;
-  if (place.exists && !ignoresValues && !isBindingReference) // The path is empty here, except for a reference.
+  if (place.exists && !ignoresValues && !isBindingReference) // Check that the target of a reference still exists.
     place.exists = isInUse(place.variable->value, place.cell.path);
   if (!place.exists)
     fail();
   ArrayRef<ast::LabelPart> declared; // The indices of a shared channel need not begin at 0.
   if (auto channel = file().queues.find(root.name); channel != file().queues.end() && place.cell.leaf == Cell::Shared)
     declared = channel->second.indices;
-  // Fetch the contents of an unshared buffer, since they decide which parts of its messages exist.
+  // For a channel that is not `shared`, fetch the buffer's contents first, since they decide which elements exist.
   Variable *variable = place.variable;
   std::optional<Variable> looked;
   if (place.cell.leaf == Cell::Shared && instance && instance->readBuffers &&
@@ -245,8 +248,7 @@ static Datum &partAt(Datum &whole, ArrayRef<uint32_t> path) {
   return path.empty() ? whole : partAt(whole.parts[path.front()], path.drop_front());
 }
 
-/// Reads a place. Returns nullopt, and records the missing cell, if that needs an initial value that has not been
-/// chosen yet.
+/// Reads an lvalue. If it is still uninitialized, sets StepPaths::addressToInitialize and returns nullopt.
 std::optional<Datum> Machine::load(const Place &place) {
   noteAccess(place, /*isWrite=*/false);
   if (place.cell.leaf == Cell::Shared) {
@@ -273,7 +275,7 @@ std::optional<Datum> Machine::load(const Place &place) {
   return std::nullopt;
 }
 
-/// "A component goes to ERROR when it stores a value out of range."
+/// Writes a value to an lvalue. The step fails if the value is outside the lvalue's range.
 void Machine::store(const Place &place, const Datum &value) {
   bool hadFailed = failsUnlessCut;
   Datum stored = convertOrFail(value, *place.type);
@@ -344,7 +346,8 @@ const Type *Machine::valuesNamed(const ast::Identifier &name) const {
   return !members.empty() && members.front().type && members.front().type->bounds ? members.front().type : nullptr;
 }
 
-/// "On sets, `|` and `&` bind more tightly than a comparison."
+/// Whether an expression such as `s | t == u` has sets as operands. It is then read as `(s | t) == u`, because on sets,
+/// `|` and `&` have higher precedence than comparisons.
 bool Machine::isOverSets(const ast::BinaryExpr &e) const {
   return e.overSets && (isa<ast::ListExpr>(e.besideComparison()) || isContainer(typeOf(e.besideComparison())));
 }

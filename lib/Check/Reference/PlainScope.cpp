@@ -1,6 +1,6 @@
 //===- PlainScope.cpp - Expressions, labels and sets of plain FSP ---------===//
 //
-// Quotation marks enclose rules of the language, in more detail than docs/processes.md and docs/semantics.md.
+// The rules that this file implements are in docs/processes.md and docs/semantics.md.
 //
 //===----------------------------------------------------------------------===//
 
@@ -51,7 +51,7 @@ PlainScope::PlainScope(Definitions &file, const ast::Definition &definition, Arr
 // Expressions
 //===----------------------------------------------------------------------===//
 
-/// "Expressions compute with 32-bit integers that wrap around."
+/// Converts a number to an FSP value. FSP computes with 32-bit integers that wrap around.
 static Words wrapped(int64_t number) {
   return {std::to_string(static_cast<int32_t>(number))};
 }
@@ -98,7 +98,7 @@ Words PlainScope::valueOf(const ast::Expr &e) const {
     return wrapped(integer->value);
   if (const auto *name = dyn_cast<ast::NameExpr>(&e)) {
     Words value = find(name->name) ? *find(name->name) : file->source.constants.lookup(name->name);
-    if (value.empty() && !isUpper(name->name.front())) // A lowercase name is the argument for a typed parameter.
+    if (value.empty() && !isUpper(name->name.front())) // A lowercase name such as `true` is a literal argument for a component.
       return {name->name == "true" ? "1" : name->name == "false" ? "0" : name->name.str()};
     return value.empty() ? wrapped(noValue()) : value;
   }
@@ -141,7 +141,7 @@ std::vector<Words> PlainScope::valuesOf(ArrayRef<const ast::Expr *> list) const 
 // Labels and sets
 //===----------------------------------------------------------------------===//
 
-/// Returns the values of an index. A name is looked up as "set, range, parameter, constant".
+/// Returns the values of an index. A name is looked up as a set, a range, a parameter and a constant, in this order.
 std::vector<Words> PlainScope::domainOf(const ast::IndexSpec &index) const {
   if (index.kind == ast::IndexSpec::Kind::Set)
     return membersOf(*index.set);

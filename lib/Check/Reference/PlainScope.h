@@ -12,8 +12,7 @@ namespace tenon::reference {
 /// A relabelling, `/{new/old}`.
 struct Renaming {
   std::map<Words, std::set<Words>> oldToNew;
-  /// Returns the new names of a label. An old label also matches the labels that continue it after a dot, and the
-  /// longest match applies.
+  /// Returns the new names of a label. A clause for `a` also applies to `a.b`, and the longest matching prefix wins.
   std::vector<Words> imagesOf(WordsRef label) const;
 };
 
@@ -24,14 +23,15 @@ struct HidingSet {
   bool hides(Words label) const;
 };
 
-/// A scope of plain FSP, with the values of the parameters and indices in it. If an expression has no value, `file`
-/// records an obstacle, and the results are meaningless.
+/// Evaluates expressions, labels and sets of plain FSP, given the values of the parameters and indices in scope. If an
+/// expression has no value, Definitions::giveUp() is called, and the results are meaningless.
 class PlainScope {
 public:
-  /// A callback that gets a label or the values of indices, and the scope with the variables that these declare.
+  /// A callback for each expansion of a label or of a list of indices. It gets the values, and a scope that also binds the
+  /// index variables, such as `i` in `a[i:R]`.
   using Visitor = llvm::function_ref<void(const Words &, const PlainScope &)>;
 
-  /// Without arguments, the parameters have their defaults.
+  /// Creates the scope of a definition. Parameters without an argument get their default values.
   PlainScope(Definitions &file, const ast::Definition &definition, llvm::ArrayRef<ast::Parameter> parameters = {},
              llvm::ArrayRef<Words> arguments = {});
 

@@ -1,6 +1,6 @@
 //===- Polls.h - What a thread may do while it only polls -----------------===//
 //
-// Quotation marks enclose rules of the language, in more detail than docs/semantics.md, Stuck threads.
+// The rules that this file implements are in docs/semantics.md, Stuck threads.
 //
 //===----------------------------------------------------------------------===//
 
@@ -11,13 +11,14 @@
 
 namespace tenon::reference {
 
-/// Whether a component can poll: "if it uses shared data other than locks, or calls an operation that is no lock".
+/// Whether a component can busy-wait, because it uses shared data other than locks, or calls an operation other than a lock's.
 bool mayPoll(const Uses &uses, Definitions &file);
 
-/// Whether an offer only names a step or calls a lock. For a component that can poll, that is not progress.
+/// Whether an offer is just the name of a `step`, or a call of a lock's operation. In a component that can busy-wait,
+/// such a step does not count as progress.
 bool isNonProgressOffer(const Offer &offer, const Uses &uses);
 
-/// Returns the shared variables `after` a step, with the locks reset to their values `before` it.
+/// Returns a copy of the shared variables `after`, in which each lock has its value from `before`.
 Variables withLocksOf(const Variables &before, Variables after, Definitions &file);
 
 } // namespace tenon::reference

@@ -42,8 +42,8 @@ static std::map<Words, ListedValues> valuesAmong(const auto &labels, const Ports
   return values;
 }
 
-/// Gives each of these messages its own port. "In a process that has both `ch[v]` and `ch`, the plain `ch` matches only
-/// the other values."
+/// Splits a separate port off each channel for each of these messages. A process that already has the action `ch[v]`
+/// gets none for v, since its plain `ch` matches only the other values.
 static void separate(Ports &ports, const std::map<Words, ListedValues> &values) {
   Ports singles;
   for (Port &port : ports) {
@@ -76,7 +76,7 @@ void applyRenaming(Ports &ports, const Renaming &renaming) {
   for (const Port &port : std::exchange(ports, {}))
     for (Words &image : port.scope == 0 ? renaming.imagesOf(port.name) : std::vector<Words>{port.name})
       ports.emplace_back(port).name = std::move(image);
-  // Update whether each `c.clear` still has the name of its channel. That can change only while neither is hidden.
+  // Check whether each `c.clear` was renamed together with its channel `c`. The answer is frozen once either is hidden.
   for (Port &port : ports) {
     if (port.role != Port::Role::Joins || port.scope != 0 || !port.clearedChannel)
       continue;
@@ -96,7 +96,7 @@ void applyRenaming(Ports &ports, const Renaming &renaming) {
 
 void applyDefinition(Ports &ports, uint32_t number, HidingSet concealment) {
   std::map<Words, ListedValues> values = valuesAmong(concealment.listed, ports);
-  // "Hiding all values of `c` hides the channel `c`, with its buffer."
+  // Hiding all values of a channel hides the channel itself, together with its buffer.
   Channels whole;
   for (auto &[name, listed] : values)
     if (listed.channel->isCoveredBy(listed.messages)) {

@@ -1,7 +1,6 @@
 //===- Processes.cpp - The states of a process of plain FSP ---------------===//
 //
-// Quotation marks enclose rules of the language, in more detail than docs/semantics.md, Transition systems of
-// processes.
+// The rules that this file implements are in docs/semantics.md, Transition systems of processes.
 //
 //===----------------------------------------------------------------------===//
 
@@ -27,7 +26,7 @@ public:
   Process run();
 
 private:
-  /// The remaining actions of an alternative, and the state in which they start.
+  /// The actions of an alternative `a -> b -> P` that have no transitions yet, and the state in which they start.
   struct Chain {
     State from;
     ArrayRef<const ast::Action *> actions;
@@ -66,7 +65,7 @@ private:
 
 } // namespace
 
-/// "Each local process gets a state for every combination of its indices."
+/// Visits each local process once for every combination of its indices, and gives each such instance a state.
 void ProcessWriter::forEachLocal(function_ref<void(const ast::LocalProcess &, State, const PlainScope &)> visit) {
   for (const ast::LocalProcess &local : definition.locals)
     top.forEach(local.indices, [&](const Words &indices, const PlainScope &scope) {
@@ -78,7 +77,7 @@ void ProcessWriter::forEachLocal(function_ref<void(const ast::LocalProcess &, St
     });
 }
 
-/// Adds a label to the alphabet. "Labels are renamed, then hidden."
+/// Returns the alphabet positions that a label has after relabelling and then hiding, and adds them if they are new.
 const SmallVector<uint32_t, 1> &ProcessWriter::actionsOf(const Words &label) {
   auto [entry, isNew] = written.try_emplace(label);
   for (const Words &image : isNew ? renaming.imagesOf(label) : std::vector<Words>()) {
@@ -111,7 +110,7 @@ void ProcessWriter::followChains() {
   }
 }
 
-/// "Alternatives become transitions, unless `when` or `if` excludes them."
+/// Returns the state for a process body, and queues its alternatives, except those that `when` or `if` excludes.
 State ProcessWriter::stateOf(const ast::ProcessBody *body, const PlainScope &scope) {
   if (!body)
     return Stop;
@@ -126,7 +125,7 @@ State ProcessWriter::stateOf(const ast::ProcessBody *body, const PlainScope &sco
   return state;
 }
 
-/// "`Q[e]`: a local process, or ERROR if the index is out of range."
+/// Returns the state of a reference such as `Q[e]`, which is ERROR if the index is out of range.
 State ProcessWriter::stateOf(const ast::ReferenceBody &reference, const PlainScope &scope) {
   StringRef name = reference.target.name;
   Words indices;
@@ -139,7 +138,7 @@ State ProcessWriter::stateOf(const ast::ReferenceBody &reference, const PlainSco
     state = name == "END" ? End : Stop;
   for (const ast::SequentialCall &call : reverse(reference.calls)) {
     const ast::Definition *called = file.operand(call.name.name);
-    if (isa_and_nonnull<ast::ComponentDefinition>(called)) // A component cannot run in sequence.
+    if (isa_and_nonnull<ast::ComponentDefinition>(called)) // A component cannot be a part of a sequential composition.
       called = file.find<ast::CompositeDefinition>(call.name.name);
     if (called)
       state = runBefore(state, processOf(*called, scope.valuesOf(call.arguments), file));
@@ -147,7 +146,7 @@ State ProcessWriter::stateOf(const ast::ReferenceBody &reference, const PlainSco
   return state;
 }
 
-/// Adds a copy of a process whose END is the state `next`.
+/// Adds a copy of the process `first` that continues in the state `next` instead of its END. Returns the copy's start.
 State ProcessWriter::runBefore(State next, const Process &first) {
   for (const Words &label : first.alphabet)
     actionsOf(label);
@@ -166,7 +165,7 @@ State ProcessWriter::runBefore(State next, const Process &first) {
   return copyOf(0);
 }
 
-/// Follows aliases to the actual state. `P = Q` makes both the same state.
+/// Returns the state that an alias leads to. A definition such as `P = Q` makes P an alias of Q.
 State ProcessWriter::resolved(State state) {
   SmallVector<State> names;
   for (; aliases.contains(state) && file.canContinue(names.size()); state = aliases.at(state))
@@ -176,7 +175,7 @@ State ProcessWriter::resolved(State state) {
   return state;
 }
 
-/// "Unreachable states are dropped, but their labels stay in the alphabet."
+/// Copies the states that are reachable from `start` to the result. The labels of the others stay in the alphabet.
 void ProcessWriter::keepReachable(State start) {
   std::vector<State> order{start};
   std::map<State, State> numbers{{start, 0}, {ErrorState, ErrorState}};
@@ -197,7 +196,8 @@ Process ProcessWriter::run() {
     if (local.idle || local.accepting)
       marked.emplace_back(&local, state);
   });
-  // If any local process has a mark, do not alias one to the common STOP state, or every STOP would get the mark.
+  // If any local process is marked `idle` or accepting, each `P = STOP` keeps its own state. Otherwise a mark on P would
+  // apply to every STOP.
   forEachLocal([&](const ast::LocalProcess &local, State state, const PlainScope &scope) {
     if (State body = stateOf(local.body, scope); body != Stop || marked.empty())
       aliases[state] = body;

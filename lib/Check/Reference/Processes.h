@@ -7,8 +7,7 @@
 
 namespace tenon::reference {
 
-/// Expands a definition with these arguments to a process. `file` caches the result, and records an obstacle on
-/// failure.
+/// Builds the LTS of a definition with these arguments. `file` caches the result. Calls Definitions::giveUp() on failure.
 const Process &processOf(const ast::Definition &definition, llvm::ArrayRef<Words> arguments, Definitions &file);
 
 /// Turns a process into a property: adds a step to ERROR wherever a state lacks an action of the alphabet, and makes

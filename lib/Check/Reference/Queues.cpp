@@ -1,7 +1,8 @@
 //===- Queues.cpp - Shared channels with buffers --------------------------===//
 //
-// If an `atomic` block anywhere in the file begins by using several unshared buffers, all channels of their
-// declarations count as shared. Their users then cannot have prefixes.
+// The buffer of a `shared channel` is represented as a shared variable. Other buffered channels count as shared too, if
+// an `atomic` block anywhere in the file begins by using several of them. That applies to all channels of their
+// declarations, whose users then cannot have prefixes.
 //
 //===----------------------------------------------------------------------===//
 
@@ -41,8 +42,8 @@ const SharedChannel *Machine::queueOf(const ast::LabelElement &label) const {
              : &channel->second;
 }
 
-/// Like evaluateIndices(), but evaluates the indices of a shared channel with their declared types, so that a member of
-/// an enumeration hides a shared variable. Returns true at once for any other name.
+/// Like evaluateIndices(), but for the indices of a shared channel. It expects their declared types, so an enumeration's
+/// member takes precedence over a shared variable of the same name. Returns true at once if `name` is no such channel.
 bool Machine::evaluateQueueIndices(Frame &frame, StringRef name, ArrayRef<ast::PathStep> steps) {
   auto channel = file().queues.find(name);
   if (channel == file().queues.end() || find(name) || (file().isReadableBuffer(name) && !findShared(name)))
@@ -61,7 +62,7 @@ bool Machine::evaluateQueueIndices(Frame &frame, StringRef name, ArrayRef<ast::P
   return true;
 }
 
-/// Returns the queue that the indices select. "A wrong index is an ERROR."
+/// Returns the queue that the indices of a shared channel select. The step fails if an index is not declared.
 Machine::Place Machine::locateQueue(const SharedChannel &channel, ArrayRef<ast::PathStep> steps,
                                     ArrayRef<Datum> indices) {
   std::vector<Datum> positions;
@@ -91,7 +92,7 @@ bool Machine::isBeyondQueueLength(const Place &place) const {
   return length.kind == Datum::Kind::Number && path[depth + 1] >= smallNumberOf(length);
 }
 
-/// "Each `!`, `?` and `clear` is one access."
+/// Runs `c!e`, `c?x` or `c.clear` on a shared channel. Each of them is one atomic access.
 void Machine::useQueue(Frame &frame, const ast::SimpleStatement &simple, const SharedChannel &channel) {
   size_t indices = channel.indices.size();
   Path steps = pathOf(*simple.target), into = simple.place ? pathOf(*simple.place) : Path();
@@ -122,7 +123,7 @@ static bool comesBefore(const Datum &a, const Datum &b) {
   return a.parts.empty() ? a.number < b.number : std::ranges::lexicographical_compare(a.parts, b.parts, comesBefore);
 }
 
-/// "With `reordering`, the buffer keeps its values in ascending order."
+/// Adds a value to a shared buffer, and blocks while that is full. A `reordering` buffer keeps its values sorted.
 void Machine::enqueue(const Place &place, const Datum &value, const ast::ChannelDefinition &channel) {
   Datum queue = *load(place);
   size_t length = smallNumberOf(queue.parts[QueueLength]), position = length;

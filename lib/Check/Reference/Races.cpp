@@ -1,6 +1,6 @@
 //===- Races.cpp - Data races ---------------------------------------------===//
 //
-// Quotation marks enclose rules of the language, in more detail than docs/semantics.md.
+// The rules that this file implements are in docs/semantics.md.
 //
 // An access is atomic within any construct that is evaluated in one step, such as an operation, a guard or the head of
 // a `choose`. The partners in one step do not race with each other.
@@ -13,7 +13,7 @@ using namespace llvm;
 
 namespace tenon::reference {
 
-/// Truncates a cell at the first list, option or union on its path, since each counts as one memory location.
+/// Truncates an address at the first list, option or union on its path, since each counts as one memory location.
 static Cell withoutPartsOfContainers(Cell cell) {
   size_t depth = 0;
   for (const Type *type = cell.type; depth < cell.path.size() && type->shape == Type::Shape::Plain; ++depth)
@@ -22,8 +22,8 @@ static Cell withoutPartsOfContainers(Cell cell) {
   return cell;
 }
 
-/// Whether a cell is the member `order` of a library type. Its reads are never atomic, so that "an `add` that raises a
-/// wait group from 0 races with a `wait`".
+/// Whether an address is the member named `order` of a library type. Reads of that member never count as atomic, so that
+/// an `add` that raises a wait group from 0 races with a `wait`.
 static bool isOrder(const Cell &cell) {
   const Type *type = cell.type;
   for (uint32_t position : cell.path) {
@@ -37,7 +37,7 @@ static bool isOrder(const Cell &cell) {
 void Machine::noteAccess(const Place &place, bool isWrite) {
   if (!recordsAccesses || place.cell.leaf != Cell::Shared || isInfeasible || (hasFailed && !place.isInContainer))
     return;
-  // "Mutexes, condition variables, shared channels, `spawn` and the joins never race."
+  // Mutexes, condition variables, shared channels and the internal variables of `spawn` and `join` never race.
   const ast::Identifier &variable = *place.cell.name;
   if (file().isMutex(variable.name) || &place.cell.type->innermost() == &file().condType() ||
       file().queues.contains(variable.name) || !variable.range.isValid())
@@ -65,7 +65,7 @@ static bool areInConflict(const Access &a, const Access &b) {
 
 namespace {
 
-/// The accesses that a group of leaves can make together in its next step.
+/// The shared accesses that one leaf, or several synchronized leaves, can make in the next step.
 struct NextAccesses {
   SmallVector<uint32_t, 2> leaves;
   std::vector<Access> accesses;
@@ -84,7 +84,7 @@ static std::optional<NextAccesses> accessesIn(const CombinedStep &meeting) {
   auto onlyReads = [](const CombinedStep::Part &part) { return part.outcome.onlyReads; };
   auto isAnswer = [](const CombinedStep::Part &part) { return part.offer->kind == Offer::Kind::Answer; };
   bool isStep = none_of(meeting.parts, onlyReads);
-  // "An operation runs whole at the place of its call", and "the writer comes before the reader".
+  // An operation's body runs before its caller continues, and a channel's writer finishes before the reader.
   auto comesFirst = [&](const CombinedStep::Part &part) {
     return isAnswer(part) || part.offer->kind == Offer::Kind::Write;
   };
@@ -94,7 +94,7 @@ static std::optional<NextAccesses> accessesIn(const CombinedStep &meeting) {
   for (const CombinedStep::Part &part : meeting.parts) {
     if (!onlyReads(part) && (part.outcome.hasFailed || part.outcome.failsUnlessCut))
       return std::nullopt;
-    // "An operation runs for its caller", so it can race with the next access of its own provider.
+    // An operation's accesses count as the caller's, so they can race with the next access of the providing component.
     if (!isAnswer(part))
       next.leaves.push_back(part.leaf);
     if (isStep || (onlyReads(part) && (isFirstDone || comesFirst(part))))
@@ -103,9 +103,9 @@ static std::optional<NextAccesses> accessesIn(const CombinedStep &meeting) {
   return next;
 }
 
-/// "A thread can next make each access of a step that is possible and does not fail", and "each read that it gets to
-/// before it has to wait or fails". It gets past a communication if all partners arrive there, and those that run
-/// before it finish.
+/// A thread's next accesses are those of each step that is enabled and does not fail, plus the reads that it makes
+/// before it waits or fails. Reads after a communication count only if all partners arrive there, and the partners that
+/// run earlier finish their parts.
 bool isRace(ArrayRef<LeafOffers> leafOffers, const CombinedSteps &meetings) {
   std::vector<NextAccesses> all;
   for (uint32_t leaf = 0; leaf < leafOffers.size(); ++leaf)

@@ -7,7 +7,8 @@
 
 namespace tenon::reference {
 
-/// Adds the reads after the name of a `step` to StepPaths::reads, since such a name needs no partner.
+/// For each path that has stopped at the name of a `step`, runs the body and adds its reads to StepPaths::sharedReads.
+/// The name needs no partner, so the thread can always make those reads.
 void addReadsOfNamedSteps(StepPaths &ways);
 
 /// Whether the state with these offers and steps has a data race. The time is quadratic in their accesses.

@@ -1,9 +1,9 @@
 //===- References.cpp - Parameters by reference ---------------------------===//
 //
-// Quotation marks enclose rules of the language, in more detail than docs/semantics.md.
+// The rules that this file implements are in docs/semantics.md.
 //
-// Without a reference, `l.last` is found by the access itself, so `l.last = f();` sets the element that is last after
-// the call.
+// A reference to `l.last` stays bound to the element that was last at the call. Elsewhere, `l.last` is resolved at the
+// moment of the access, so `l.last = f();` sets the element that is last after f has returned.
 //
 //===----------------------------------------------------------------------===//
 
@@ -38,8 +38,8 @@ Machine::LvalueSyntax Machine::referenceTargetOf(const ast::Expr &argument) cons
   return withLastAsIndex(lvalueOf(argument));
 }
 
-/// Packs a value that was read with all indices of its place, including the position of each `last`. That lets
-/// `l.last++` write the element that it has read.
+/// Returns a tuple of the value just read and the indices of its lvalue, with each `.last` resolved to a position. With
+/// that tuple, `l.last++` can later write the same element that it has read.
 Datum Machine::packWithIndices(const Datum &old, const LvalueSyntax &written, ArrayRef<Datum> indices) {
   std::vector<Datum> all{old};
   ArrayRef<Datum> left = indices;
@@ -54,7 +54,7 @@ Datum Machine::packWithIndices(const Datum &old, const LvalueSyntax &written, Ar
   return Datum::ofParts(std::move(all));
 }
 
-/// Returns the place of an earlier read. `read` must come from packWithIndices().
+/// Returns the lvalue of an earlier read. `read` must come from packWithIndices().
 Machine::Place Machine::locateAgain(const LvalueSyntax &written, const Datum &read) {
   return locate(written.root, withLastAsIndex(written).steps, ArrayRef(read.parts).drop_front());
 }
@@ -84,8 +84,9 @@ Machine::Place Machine::locateNext(const LvalueSyntax &place, ArrayRef<Datum> &i
   return locate(place.root, place.steps, std::exchange(indices, indices.drop_front(count)));
 }
 
-/// Creates a reference parameter. An index that is out of bounds fails only where the function uses the reference. A
-/// condition cannot change the system, so it gets a copy. Returns nullopt if that copy needs an initial value.
+/// Binds a reference parameter. An index that is out of bounds fails only where the function uses the reference. In a
+/// goal's condition, which cannot change the system, the parameter is a copy. Returns nullopt if the value to copy is
+/// still uninitialized.
 std::optional<Variable> Machine::referenceTo(const LvalueSyntax &written, const ast::Identifier &name,
                                              ArrayRef<Datum> &indices) {
   if (const Variable *own = find(written.root.name); surroundings && !own) {

@@ -1,6 +1,6 @@
 //===- Rest.cpp - Valid end states ----------------------------------------===//
 //
-// Quotation marks enclose rules of the language, in more detail than docs/semantics.md, Idle states.
+// The rules that this file implements are in docs/semantics.md, Idle states.
 //
 // Formulas and progress tests treat a valid end state like END. Among the comparisons, only bisimilarity distinguishes
 // an idle state from another. A thread that can crash or restart always has a step left, unless it is at STOP or sleeps
@@ -32,8 +32,8 @@ static DenseSet<uint32_t> serversIn(const Assembly &assembly, ArrayRef<LeafSumma
   return servers;
 }
 
-/// Whether each group of server processes that hidden actions connect has one that waits for an action that is not
-/// hidden.
+/// Groups the processes of the `servers` (nested compositions that never end) by the hidden actions that connect them.
+/// Returns true if each group has a process that waits for an action that no server hides.
 static bool areServersReady(const DenseSet<uint32_t> &servers, const Composition &composition,
                             ArrayRef<LeafOffers> leafOffers) {
   IntEqClasses connected(leafOffers.size());
@@ -55,8 +55,8 @@ static bool areServersReady(const DenseSet<uint32_t> &servers, const Composition
   return all_of(within, [&](uint32_t leaf) { return ready.contains(connected.findLeader(leaf)); });
 }
 
-/// Whether every combination with this port needs a leaf that has ended. Named steps do not synchronize, so they are
-/// not partners. Nor are two components that clear the same buffer.
+/// Whether the port can never act again, because each of its synchronizations needs a leaf that has ended. Named steps
+/// do not count as partners, and neither do two components that clear the same buffer.
 static bool hasEndedPartner(const Composition::Member &port, ArrayRef<LeafOffers> leafOffers) {
   auto hasEnded = [&](const Port *partner) { return !partner->isStep && leafOffers[partner->leaf].hasEnded; };
   auto isComponent = [](const Port *one) { return one->owner == Port::Owner::Component; };
@@ -71,9 +71,9 @@ static bool hasEndedPartner(const Composition::Member &port, ArrayRef<LeafOffers
   });
 }
 
-/// Each leaf must be at its END, idle, or no longer needed. A leaf is no longer needed "if it has no END and no idle
-/// state anywhere, at least one leaf has ended, and each of its actions also belongs to a leaf that has ended. This
-/// case does not apply to a component that uses shared variables, buffers or operations."
+/// In a valid end state, each leaf is at its END, idle, or no longer needed. A leaf is no longer needed if it has no END
+/// or idle state at all, some leaf has ended, and each of its actions also belongs to a leaf that has ended. A component
+/// that uses shared variables, buffers or operations is always needed.
 bool mayRest(const Assembly &assembly, const Composition &composition, ArrayRef<LeafSummary> profiles,
              ArrayRef<LeafOffers> leafOffers) {
   auto rests = [](const LeafOffers &prospect) { return prospect.hasEnded || prospect.isIdle; };
@@ -95,8 +95,8 @@ bool mayRest(const Assembly &assembly, const Composition &composition, ArrayRef<
   return areServersReady(servers, composition, leafOffers);
 }
 
-/// A composition has not ended, but is only idle, if some of its parts have ended while another idly waits for an
-/// action that they do not have.
+/// A composition is only idle, and not at its END, if an idle part could still do an action that needs none of the parts
+/// that have ended.
 bool isEnd(const Composition &composition, ArrayRef<LeafSummary> profiles, ArrayRef<LeafOffers> leafOffers) {
   for (auto [profile, prospect] : zip(profiles, leafOffers))
     if (profile.hasEnd && !prospect.hasEnded)

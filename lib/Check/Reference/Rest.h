@@ -10,11 +10,11 @@
 namespace tenon::reference {
 
 /// Whether a state without steps is a valid end state, and so not a deadlock (docs/semantics.md, Idle states).
-/// `profiles` and `leafOffers` have one entry for each leaf. The time is linear in the partners of all ports.
+/// `summaries` and `leafOffers` have one entry for each leaf. The time is linear in the partners of all ports.
 bool mayRest(const Assembly &assembly, const Composition &composition, llvm::ArrayRef<LeafSummary> profiles,
              llvm::ArrayRef<LeafOffers> leafOffers);
 
-/// Whether a state for which mayRest() holds is also the END state of the whole system.
+/// Whether a valid end state counts as the END of the whole system, and not just as idle.
 bool isEnd(const Composition &composition, llvm::ArrayRef<LeafSummary> profiles, llvm::ArrayRef<LeafOffers> leafOffers);
 
 } // namespace tenon::reference

@@ -25,8 +25,8 @@ ExploreResult explore(System &system, size_t maxStates, const Budget &budget,
 /// Maps each state to the 1-based number of the recorded step that led to it.
 using Arrivals = MapVector<State, size_t>;
 
-/// Expands the states, and all that are reachable from them while no leaf moves. Returns nullopt if there are too many.
-/// `origins` receives the step number for each expansion.
+/// Expands the given states, and all that they reach by choosing initial values or by steps of the monitor alone.
+/// Returns nullopt if there are too many. For each expansion, `origins` receives the number of the step that led there.
 static std::optional<std::vector<Expansion>> closureOf(System &system, Arrivals states, std::vector<size_t> &origins,
                                                        std::optional<ArrayRef<Rational>> inputs) {
   constexpr size_t MaxStates = 4096;

@@ -1,7 +1,8 @@
 //===- Sets.cpp - Sets of values ------------------------------------------===//
 //
-// In some contexts, numbers in braces may lie outside the element range, as in `s - {k}` with k = -1. Even there,
-// constants must fit, and so must members that are options, records or containers.
+// A set in braces may contain numbers outside the element range if it is only compared, intersected or subtracted, as in
+// `s - {k}` with k = -1. Even there, constants must be in range, and so must members that are options, records or
+// containers.
 //
 //===----------------------------------------------------------------------===//
 
@@ -11,8 +12,8 @@ using namespace llvm;
 
 namespace tenon::reference {
 
-/// Adds a member to a set or list, or removes it. "Adding a number outside [the range] is an ERROR. Removing one does
-/// nothing."
+/// Adds a member to a set or list, or removes it. Adding a number outside the element range fails, while removing one
+/// does nothing.
 Datum Machine::withMember(Datum set, const Datum &value, bool isMember) {
   if (set.type->isSequence())
     return withElement(set, value, isMember);
@@ -39,7 +40,7 @@ static bool onlyLooksAtOperand(const Frame &user) {
 void Machine::setLiteral(Frame &frame, const ast::ListExpr &e) {
   if (frame.values.size() < e.items.size())
     return evaluate(*e.items[frame.values.size()], &frame.expected->element());
-  // "Numbers in braces may lie outside of the range if they are only compared, intersected or taken away."
+  // Numbers in braces may lie outside the element range if the set is only compared, intersected or subtracted.
   const Type &element = frame.expected->element();
   auto isNumber = [](const Datum &value) { return value.kind == Datum::Kind::Number; };
   if (element.kind == Type::Kind::Int && all_of(frame.values, isNumber) &&
@@ -57,7 +58,7 @@ void Machine::setLiteral(Frame &frame, const ast::ListExpr &e) {
   yield(std::move(set));
 }
 
-/// "`x in s`, `x in {a, b}`: whether `x` is a member."
+/// Evaluates the membership test `x in s` or `x in {a, b}`.
 void Machine::membership(Frame &frame, const ast::BinaryExpr &e) {
   const auto *listed = dyn_cast<ast::ListExpr>(e.rhs);
   ArrayRef<const ast::Expr *> operands = listed ? listed->items : ArrayRef(e.rhs);
@@ -88,8 +89,8 @@ static size_t bracesOf(const Type *type) {
              : 0;
 }
 
-/// Returns the type that an initializer has: the declared array type, or an element type if one value stands for all
-/// elements. Braces can mean a set or an array, so with sets this must be known before evaluation.
+/// Returns the type to expect for an initializer. That is the declared array type, or an element type if one value
+/// fills all elements. Braces can mean a set or an array, so for an array of sets this is decided before evaluation.
 const Type &Machine::initializerType(const ast::Expr &initializer, const Type &declared) const {
   if (declared.kind != Type::Kind::Array || declared.setOf || !hasSets(declared))
     return declared;

@@ -1,10 +1,11 @@
-//===- Statements.cpp - The C-like form -----------------------------------===//
+//===- Statements.cpp - Statements of components --------------------------===//
 //
-// Quotation marks enclose rules of the language, in more detail than docs/semantics.md and docs/components.md.
-//
-// `x = y = e;` stores into y, and then the same value into x, which makes two writes. Within code, `const` declares a
-// variable that cannot be assigned. A later `assume` does not undo a failure. A step that fails reaches no target of a
-// goal, while `a -> ERROR` reaches `a`. `idle { f(); }` covers only the first statement of f.
+// The rules that this file implements are in docs/semantics.md and docs/components.md. Further rules:
+// - `x = y = e;` stores into y, and then the same value into x, which makes two writes.
+// - Within code, `const` declares a variable that cannot be assigned.
+// - A step that has failed goes to ERROR even if a later `assume` in it is false.
+// - A step that fails does not reach the target of a goal, while `a -> ERROR` does reach the target `a`.
+// - `idle { f(); }` covers only the first statement of f.
 //
 //===----------------------------------------------------------------------===//
 
@@ -17,7 +18,7 @@ using namespace llvm;
 
 namespace tenon::reference {
 
-/// "A component reaches END after its last statement."
+/// Runs the top-level statements of a component, which reaches END after the last one.
 void Machine::run(Frame &frame, const ast::ComponentDefinition &component) {
   if (frame.count < component.items.size())
     isDeclaring &= isa<ast::DeclareStatement, ast::FunctionStatement>(component.items[frame.count]);
@@ -54,7 +55,7 @@ void Machine::run(Frame &frame, const ast::Statement &statement) {
     return run(frame, cast<ast::StepStatement>(statement).step);
   case Kind::Synchronized:
     return synchronize(frame, cast<ast::SynchronizedStatement>(statement));
-  case Kind::Atomic: // "An `atomic` block is one step."
+  case Kind::Atomic: // An `atomic` block is one step.
     if (!beginsStep())
       return;
     frame.isAtomic = true;
@@ -96,7 +97,7 @@ void Machine::run(Frame &frame, const ast::Declaration &declaration) {
   const Type &type = typeOf(declaration.type, item.sizes);
   auto isDeclared = [&](const Variable &variable) { return variable.name == &item.name; };
 
-  // "A `const` whose value is a constant takes no step."
+  // A `const` whose initializer is constant takes no step.
   if (std::optional<Variable> fixed = asConstant(declaration, item)) {
     if (isAtTop)
       ++thread.declared;
@@ -105,7 +106,7 @@ void Machine::run(Frame &frame, const ast::Declaration &declaration) {
     ++frame.count;
     return;
   }
-  // "An initializer takes no step if it is one of the constant ones at the very beginning of a component."
+  // The constant initializers at the very beginning of a component take no step.
   isDeclaring = isDeclaring && (!item.initial || constant(*item.initial, &initializerType(*item.initial, type)));
   if (isAtTop && (isDeclaring || !item.initial)) {
     ++thread.declared;
@@ -113,8 +114,8 @@ void Machine::run(Frame &frame, const ast::Declaration &declaration) {
     return;
   }
   if (!item.initial) {
-    // "Within an operation, an `atomic` block or a step with `when` … the variable starts with the value nearest to
-    // zero each time."
+    // Within one step (an operation, `atomic` or `when`), a variable without an initializer starts with the value nearest to
+    // zero each time. Elsewhere it starts with an arbitrary value, and keeps its value between executions.
     Variable variable{&item.name, Datum::filled(type, Datum::Kind::Number)};
     if (!isWithinStep())
       variable = {&item.name,
@@ -133,7 +134,7 @@ void Machine::run(Frame &frame, const ast::Declaration &declaration) {
 
   if (frame.values.empty() && item.name.name == ast::PollFlag && isPolling())
     frame.values.push_back(Datum::ofBool(true));
-  // Any other initializer "is an assignment that runs whenever control reaches it."
+  // All remaining initializers are assignments, which run whenever control reaches them.
   if (frame.values.empty())
     return beginsStep() ? evaluate(*item.initial, &initializerType(*item.initial, type)) : void();
   Datum value = ignoresValues ? Datum::filled(type, Datum::Kind::Undefined) : convertOrFail(frame.values.front(), type);
@@ -151,12 +152,12 @@ void Machine::run(Frame &frame, const ast::Declaration &declaration) {
 // Control
 //===----------------------------------------------------------------------===//
 
-/// Evaluates the condition of an `if` or a loop, and returns nullopt until that is done. "`if (x > 0)` takes the step
-/// `[x > 0]` or its negation", and "a constant condition is no step".
+/// Evaluates the condition of an `if` or a loop, and returns nullopt until that is done. The test takes one step, unless
+/// the condition is constant.
 std::optional<bool> Machine::evaluateTest(Frame &frame, const ast::Expr &condition) {
   if (frame.values.empty()) {
     if (std::optional<Datum> value = isWithinStep() ? std::nullopt : constant(condition)) {
-      // "The variable [of a choose] is a constant in each branch, but … an `if` still takes a step to test it."
+      // The variable of a `choose` is a constant in each branch, but an `if` still takes a step to test it.
       if (frame.asStatement<ast::IfStatement>() && mentionsChooseVariable(condition)) {
         if (!beginsStep())
           return std::nullopt;
@@ -228,16 +229,16 @@ void Machine::loop(Frame &frame, const ast::LoopStatement &statement) {
     frame.phase = Third;
     push(statement.body);
     return;
-  default: // The phase Third, which `continue` also leads to.
+  default: // Run the `i++` of a `for`. A `continue` also gets here.
     frame.phase = testsFirst ? Head : Repeat;
     if (statement.step)
       push(&*statement.step);
   }
 }
 
-/// Whether control passes the head of a loop. An iteration without a step counts as one silent step, unless it began
-/// with a `select`. Within a step, the compiler has checked that the loop ends. Only undefined values can make it seem
-/// endless, so those may decide at most 256 iterations.
+/// Called at the head of a loop. Returns false if the step must end here: an iteration without any step counts as one
+/// silent step, or blocks if it has taken a branch of a `select`. A loop inside an atomic step is known to terminate, but
+/// can seem endless once values are undefined, so those may decide at most 256 iterations.
 bool Machine::continuesLoop(Frame &frame, const ast::LoopStatement &statement) {
   constexpr uint32_t MaxOpenRounds = 256, MaxRounds = 1 << 16;
   frame.isIdle = frame.hasIdleHead;
@@ -257,8 +258,8 @@ bool Machine::continuesLoop(Frame &frame, const ast::LoopStatement &statement) {
   return false;
 }
 
-/// "`select` takes any one branch whose first step is possible." For a branch without steps, that is the first step
-/// after the `select`.
+/// Runs a `select`, which takes any one branch whose first step is enabled. For a branch without steps, the first step
+/// after the `select` must be enabled.
 void Machine::select(Frame &frame, const ast::SelectStatement &statement) {
   if (frame.phase == 0) {
     if (leadsToStep())
@@ -272,7 +273,7 @@ void Machine::select(Frame &frame, const ast::SelectStatement &statement) {
   sequence(frame, items);
 }
 
-/// "A `switch` takes one step to find its case." After that, the frame's count is the index of the next case to run.
+/// Runs a `switch`, which takes one step to find its case. After that, `frame.count` is the index of the next case to run.
 void Machine::runSwitch(Frame &frame, const ast::SwitchStatement &statement) {
   enum { Testing, Found };
   ArrayRef<ast::SwitchStatement::Case> cases = statement.cases;
@@ -305,7 +306,7 @@ void Machine::runSwitch(Frame &frame, const ast::SwitchStatement &statement) {
 
 void Machine::jump(const ast::JumpStatement &statement) {
   if (statement.word == ast::JumpStatement::Word::Accept) {
-    // "`accept;` marks an accepting state", which is the one where the next step begins.
+    // `accept;` marks the state in which the next step begins as accepting.
     if (instance->locals.empty() && isStepOver)
       thread.mark = ast::LocalProcess::Mark::Accept;
     else if (instance->locals.empty())
@@ -338,7 +339,7 @@ void Machine::unwindTo(Exit exit) {
   }
   if (exit != Exit::Break)
     return;
-  // "A `break` leaves all indices of a `for`", so mark the outer ones as exhausted.
+  // A `break` leaves a `for` with all its indices, so mark the outer indices as exhausted.
   if (const auto *left = thread.frames.back().asStatement<ast::ForEachStatement>())
     for (Frame &frame : MutableArrayRef(thread.frames).take_back(left->indices.size()))
       frame.count = UINT32_MAX;
@@ -349,7 +350,7 @@ void Machine::unwindTo(Exit exit) {
 // Waiting
 //===----------------------------------------------------------------------===//
 
-/// "`assert(e);` goes to ERROR unless e holds."
+/// Runs an `assert` or an `assume`. `assert(e);` goes to ERROR unless e holds.
 void Machine::runAssertOrAssume(Frame &frame, const ast::ClaimStatement &statement) {
   if (!statement.isAssert)
     return assume(frame, *statement.condition);
@@ -358,16 +359,16 @@ void Machine::runAssertOrAssume(Frame &frame, const ast::ClaimStatement &stateme
   const Datum &value = frame.values.front();
   if (value.kind == Datum::Kind::Number && !isTrue(value.number))
     fail();
-  // The code after an `assert` is reached only if the condition holds, so without values that is a guess.
+  // The code after an `assert` runs only if the condition holds. With `ignoresValues`, that counts as an undecided branch.
   branchedOnUndefined |= ignoresValues && (value.kind == Datum::Kind::Undefined || !isTrue(value.number));
   drop();
   endStep();
 }
 
-/// "`when (free > 0) connect;` tests and acts in one step."
+/// Runs a guarded statement. `when (free > 0) connect;` tests the condition and does the action in one step.
 void Machine::when(Frame &frame, const ast::WhenStatement &statement) {
   if (!isWithinStep() && !isOneStep(statement)) {
-    if (frame.count == 1) // "The last step ends with the statement."
+    if (frame.count == 1) // The body has finished, and its last step ends together with the `when`.
       endOpenStep();
     if (frame.count == 1 || passesGuard(frame, *statement.condition))
       sequence(frame, statement.step);
@@ -383,8 +384,8 @@ void Machine::when(Frame &frame, const ast::WhenStatement &statement) {
     sequence(frame, statement.step);
 }
 
-/// "`idle` before a statement says that waiting there forever is not a deadlock." "Directly before a call of a
-/// function, `idle` covers all waiting inside the call."
+/// Runs a statement marked `idle`, at which waiting forever is not a deadlock. Directly before a function call, the mark
+/// covers all waiting inside that call.
 void Machine::idle(Frame &frame, const ast::IdleStatement &statement) {
   if (frame.count == 0) {
     const auto *marked = dyn_cast<ast::StepStatement>(statement.marked);
@@ -395,17 +396,17 @@ void Machine::idle(Frame &frame, const ast::IdleStatement &statement) {
   sequence(frame, statement.marked);
 }
 
-/// "A step is unfair if it enters an `unfair` statement or begins within it."
+/// Runs an `unfair` statement. Fairness does not force a step that enters such a statement or begins within it.
 void Machine::unfair(Frame &frame, const ast::UnfairStatement &statement) {
   if (frame.count == 0 && !leadsToStep())
     return;
   isUnfair |= frame.count == 0;
-  // "That [silent] step is unfair if it jumps out, reads a shared variable, takes a branch of a `select` or `choose`,
-  // or lies within another `unfair`. Otherwise fairness forces it."
+  // A silent step that leaves the body is unfair only if it jumps out, reads a shared variable, takes a branch of a
+  // `select` or `choose`, or lies within another `unfair`. Otherwise fairness forces it.
   if (frame.count == 1 && !isStepOver && !hasTakenBranch && !hasAccessed)
     isUnfair =
         any_of(drop_end(thread.frames), [](const Frame &outer) { return outer.asStatement<ast::UnfairStatement>(); });
-  if (frame.count == 1) // "The last step ends with the statement."
+  if (frame.count == 1) // The body has finished, and its last step ends together with the `unfair`.
     endOpenStep();
   sequence(frame, statement.body);
 }
@@ -414,7 +415,7 @@ void Machine::unfair(Frame &frame, const ast::UnfairStatement &statement) {
 // Simple statements
 //===----------------------------------------------------------------------===//
 
-/// "Each communication, assignment, condition, plain action and call of an operation is one step."
+/// Runs a simple statement. Each communication, assignment, plain action and call of an operation is one step.
 void Machine::run(Frame &frame, const ast::SimpleStatement &simple) {
   using Kind = ast::SimpleStatement::Kind;
   if (simple.kind == Kind::Call && !callsMutex(*simple.target))
@@ -444,7 +445,7 @@ static size_t indexCount(ArrayRef<ast::PathStep> steps) {
   return count_if(steps, [](const ast::PathStep &step) { return step.index; });
 }
 
-/// "In an assignment, the indices on the left side come first." Then `x += e` reads x, evaluates e, and writes x.
+/// Runs an assignment. The indices on the left side are evaluated first. Then `x += e` reads x, evaluates e, and writes x.
 void Machine::assign(Frame &frame, const ast::SimpleStatement &simple) {
   ast::Identifier root = rootName(*simple.target);
   Path steps = pathOf(*simple.target);
@@ -493,13 +494,13 @@ void Machine::assign(Frame &frame, const ast::SimpleStatement &simple) {
   endStep();
 }
 
-/// "A plain action synchronizes all components and processes that have it."
+/// Runs a plain action, which synchronizes all components and processes that have it in their alphabets.
 void Machine::runAction(Frame &frame, const ast::SimpleStatement &simple) {
   if (frame.values.empty()) {
     push(simple.target);
     return;
   }
-  // "A wrong index of a channel … fails at once", as it does in a send.
+  // `c[i].clear` with an undeclared index must fail at once. Treat it as a send, which fails in the same way.
   bool isLost = file().clearsUndeclared(frame.values.front().label);
   if (!communicate({isLost ? Communication::Kind::Write : Communication::Kind::Action, frame.values.front()}))
     return;
@@ -507,8 +508,8 @@ void Machine::runAction(Frame &frame, const ast::SimpleStatement &simple) {
   endStep();
 }
 
-/// Removes the prefix of the call `called`, which may be null, from the label of a shared channel. In `m.f()`, all
-/// other labels get the prefix `m`.
+/// Returns the channel that a label refers to within the call `called`, which may be null. In `m.f()`, all labels get the
+/// prefix `m`, but shared channels do not, so the prefix is removed from those.
 static Datum channelNamed(const Datum &label, const Frame *called, Definitions &file) {
   if (!called || label.kind != Datum::Kind::Label)
     return label;
@@ -516,7 +517,7 @@ static Datum channelNamed(const Datum &label, const Frame *called, Definitions &
   return file.sharedChannels.contains(own) ? Datum::ofPath(std::move(own)) : label;
 }
 
-/// "A component goes to ERROR when it sends a value out of range."
+/// Runs `c!e`. The step fails if the value is outside the range of the channel's type.
 void Machine::send(Frame &frame, const ast::SimpleStatement &simple) {
   if (frame.values.empty()) {
     push(simple.target);
@@ -537,7 +538,7 @@ void Machine::send(Frame &frame, const ast::SimpleStatement &simple) {
   endStep();
 }
 
-/// With a shared x, `c?x;` is two steps: the communication, then the write.
+/// Runs `c?x`. If x is shared, that takes two steps: the communication, and then the write.
 void Machine::receive(Frame &frame, const ast::SimpleStatement &simple) {
   if (frame.values.empty()) {
     push(simple.target);

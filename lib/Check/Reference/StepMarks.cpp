@@ -1,11 +1,12 @@
-//===- StepMarks.cpp - Step names, fairness, guards, `old` and deferred range checks -===//
+//===- StepMarks.cpp - Step names, fairness, guards, `old`, overflow ------===//
 //
-// Quotation marks enclose rules from docs/steps.md.
+// See docs/steps.md for the rules.
 //
-// Under a bound, a step runs to its end even if a value leaves its range. Unless the bound then cuts it off, it is an
-// ERROR as usual. A later failure in such a step is cut off with it, since it may be caused by the impossible value. A
-// full set or list counts further members but loses some, so only an upper bound on its size is known. A bound whose
-// condition is undefined cuts off nothing, and one that cuts off no step changes no verdict.
+// A `bound` *cuts* a step, which drops it from the search, if the bound's condition is false afterwards. So a step runs to
+// its end even if a value leaves its range, and goes to ERROR only if it is not cut. A later failure in such a step is cut
+// with it, since the impossible value may be the cause. A full set or list keeps counting added members but loses some,
+// so only an upper limit of its size is known. A bound whose condition is undefined cuts nothing, and a bound that cuts
+// no step changes no verdict.
 //
 //===----------------------------------------------------------------------===//
 
@@ -30,7 +31,7 @@ bool Machine::emitStepName(Frame &frame, const ast::AtomicStatement &statement) 
   return false;
 }
 
-/// Returns a string that identifies a cell uniquely.
+/// Returns a string that identifies the address of a variable's part uniquely.
 static std::string identityOf(const Cell &cell) {
   std::string text = std::to_string(reinterpret_cast<uintptr_t>(cell.name));
   for (uint32_t position : cell.path)
@@ -38,8 +39,8 @@ static std::string identityOf(const Cell &cell) {
   return text;
 }
 
-/// Runs a `weak` or `strong` statement. It has a separate fairness constraint for each value of an enclosing `choose`,
-/// and of the parameters of its function. For a reference, the target counts as its value.
+/// Runs a `weak` or `strong` fairness statement. It gives a separate constraint for each value of the enclosing `choose`
+/// variables and function parameters. A reference parameter is distinguished by the variable that it refers to.
 void Machine::fair(Frame &frame, const ast::FairStatement &statement) {
   if (frame.count == 1) {
     endOpenStep();
@@ -60,8 +61,8 @@ void Machine::fair(Frame &frame, const ast::FairStatement &statement) {
   sequence(frame, statement.body);
 }
 
-/// Tests a guard as part of the first step of its block, branch, call or `synchronized`. Returns true once it has been
-/// tested, so that control continues after it.
+/// Tests the guard of a statement that takes several steps, as a part of that statement's first step. Returns true once
+/// the test is done. If the guard is false, the path is marked as infeasible.
 bool Machine::passesGuard(Frame &frame, const ast::Expr &condition) {
   if (frame.values.empty()) {
     if (leadsToStep())
@@ -77,7 +78,7 @@ bool Machine::passesGuard(Frame &frame, const ast::Expr &condition) {
   return true;
 }
 
-/// "`old(e)` is the value of e before the step."
+/// Evaluates `old(e)`, which is the value of e before the step.
 void Machine::old(Frame &frame, const ast::CallExpr &e) {
   if (!oldSurroundings) { // There is no previous state, as in a constant.
     status = Status::Blocked;
@@ -88,8 +89,8 @@ void Machine::old(Frame &frame, const ast::CallExpr &e) {
   frame.values.empty() ? evaluate(*e.arguments.front(), frame.expected) : yield(Datum(frame.values.front()));
 }
 
-/// Whether range errors are deferred to the end of the step, since a step that the bound cuts off is no ERROR. They are
-/// not deferred in a function that only computes.
+/// Whether range errors are deferred to the end of the step, since a step that the `bound` excludes is no ERROR. They are
+/// not deferred within a function that merely computes a value.
 bool Machine::defersRangeChecks() const {
   return file().hasBound && instance->component && !outer && !ignoresValues && !hasFailed &&
          none_of(thread.frames, std::mem_fn(&Frame::onlyComputes));
@@ -99,16 +100,15 @@ static bool isPlainType(const Type &type) {
   return type.shape == Type::Shape::Plain && all_of(make_pointee_range(type.parts), isPlainType);
 }
 
-/// Whether a place may leave its range and return to it within a step. That is allowed for a variable that a bound
-/// reads.
+/// Whether an lvalue may leave its range temporarily within a step. That is allowed for a variable that a `bound` reads.
 bool Machine::mayLeaveRangeInStep(const Place &place) const {
   return isPlainType(*place.cell.type) && file().namedByBounds.contains(place.cell.name->name) &&
          (place.cell.leaf == Cell::Shared || is_contained(make_pointer_range(thread.variables), place.variable));
 }
 
-/// Gives a value that is out of range this type anyway, and marks the step as overflowed.
+/// Converts a value to a type although it is out of range, and records the overflow.
 Datum Machine::keepOutOfRange(const Datum &value, const Type &type) {
-  // Beyond the bound, numbers may leave their ranges, but a container still cannot exceed its capacity.
+  // In System::expandBeyondBound(), numbers may leave their ranges, but a container still cannot exceed its capacity.
   if (!file().isBeyondBound || type.shape != Type::Shape::Plain || type.setOf)
     hasOverflowed = failsUnlessCut = true;
   if (!type.isCompound())

@@ -63,16 +63,16 @@ private:
   using Member = Composition::Member;
   using Kind = Offer::Kind;
 
-  /// Finds the steps that this offer initiates. Each step is found only once.
+  /// Finds the steps that begin with this participant's offer. Only one offer initiates each step, so none is found twice.
   void lead(const StepParticipant &party) {
     const Offer &offer = *party.offer;
     if (offer.kind == Kind::Alone)
       return step.completeSteps({}, {party}, {});
     ArrayRef<const Member *> ports = composition.membersOf(party.leaf, offer.label);
-    // "If no channel or provider has the index that comes out, the component goes to ERROR."
+    // A component goes to ERROR if it computes an index for which no channel or provider exists.
     if (!offer.label || (offer.kind != Kind::Action && none_of(ports, std::mem_fn(&Port::channel))))
       return failAlone(party, /*isDoubtful=*/!offer.label);
-    // The alphabet has every action, unless an index has left its range under a bound.
+    // An action can be missing from the alphabet only if its index has overflowed, in a system with a `bound`.
     if (ports.empty())
       return failLate(party);
     for (const Member *port : ports) {
@@ -85,8 +85,9 @@ private:
     }
   }
 
-  /// Finds the steps of a plain action. In a composition that is composed first, the messages of a channel are plain
-  /// actions too. The lowest leaf normally initiates, but so does one that stores, since that may enable the others.
+  /// Finds the steps of a plain action. In a nested composition that becomes one LTS, channel messages are plain actions
+  /// too. The leaf with the lowest index initiates the step. So does any leaf that has written a shared variable, since
+  /// that write may enable the other leaves.
   void synchronize(const StepParticipant &party) {
     for (const Message &message : party.port->junction->named) {
       const Composition::Event &event = composition.eventOf(*party.port->junction, message);
@@ -121,8 +122,8 @@ private:
     found.all.push_back({nullptr, {{party.leaf, party.offer, failed}}, outcomes.empty()});
   }
 
-  /// "`c!e` sends a value to one reader." "The only user of a channel without a buffer has the environment as its
-  /// partner." An operation has the environment for a partner only if "you check a component alone".
+  /// Finds the steps of a channel end or an operation. `c!e` sends its value to one reader. The environment is the partner
+  /// of the only user of an unbuffered channel. For an operation, that applies only if a component is checked alone.
   void communicate(const StepParticipant &party) {
     const Member &port = *party.port;
     bool isOperation = port.channel->isOperation(), isOpen = port.isOnlyUser && (!isOperation || isAlone);
@@ -182,8 +183,8 @@ private:
         pass(std::nullopt, reader, value, message);
   }
 
-  /// Passes a message from a writer to a reader. The environment replaces whichever is missing. The reader gets
-  /// `value`, and the label shows `message`.
+  /// Passes a message from a writer to a reader. If one of them is nullopt, the environment takes its place. The reader
+  /// receives `value`, and the step's label shows `message`.
   void pass(const std::optional<StepParticipant> &writer, std::optional<StepParticipant> reader, const Datum &value,
             const Message &message) {
     Memory memory = reader && reader->offer->shared ? reader->offer->shared : writer ? writer->offer->shared : nullptr;
@@ -197,7 +198,7 @@ private:
       connect(writer, reader, message, memory);
   }
 
-  /// "An operation runs whole at the place of its call."
+  /// Runs the whole body of an operation at the point of its call, and then completes the caller's step with each result.
   void call(std::optional<StepParticipant> caller, std::optional<StepParticipant> provider, const Message &message,
             const Memory &memory) {
     const Type *resultType =
@@ -224,7 +225,7 @@ private:
     }
   }
 
-  /// "The writer comes before the reader."
+  /// Completes the steps in which this writer and this reader exchange the message. The writer runs before the reader.
   void connect(const std::optional<StepParticipant> &writer, const std::optional<StepParticipant> &reader,
                const Message &message, const Memory &memory) {
     CommonStep::Parties parties;

@@ -10,7 +10,7 @@
 
 namespace tenon::reference {
 
-/// A joint step of one or more leaves, before the property's monitor has seen it.
+/// A step that one or more leaves (processes, components or buffers) take together, without the property's monitor.
 struct CombinedStep {
   struct Part {
     uint32_t leaf = 0;
@@ -25,8 +25,9 @@ struct CombinedStep {
 
 struct CombinedSteps {
   std::vector<CombinedStep> all;
-  std::vector<CombinedStep> unfinished; ///< Incomplete steps, in which the outcome of some part has `onlyReads` set.
-  /// An initial value that must be chosen first. If set, the other members are meaningless.
+  std::vector<CombinedStep> unfinished; ///< The steps in which a participant waits or fails midway. Only their reads matter, for races.
+  /// An uninitialized variable that some step reads. If set, the other members are meaningless, and the caller must
+  /// choose its value first.
   std::optional<Cell> missingCell;
   bool isPartial = false; ///< True if not all inputs of the environment, or not all orders of partners, were tried.
   std::list<LeafOffers> recomputedOffers; ///< Owns the offers that were recomputed after a partner's write.
@@ -37,8 +38,8 @@ struct CombinedSteps {
 CombinedSteps combineOffers(llvm::ArrayRef<LeafOffers> leafOffers, Composition &composition, bool isAlone,
                             std::optional<llvm::ArrayRef<Rational>> inputs);
 
-/// Returns the values of a type that also fit `other`, which has the same shape. If there are too many, returns only
-/// one and sets `isPartial`.
+/// Returns the values of `type` that are also in the ranges of `other`, which has the same structure. If there are too
+/// many, returns only one and sets `isPartial`.
 std::vector<Datum> valuesOf(const Type &type, const Type &other, bool &isPartial);
 
 } // namespace tenon::reference

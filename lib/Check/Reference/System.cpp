@@ -16,7 +16,7 @@ using namespace llvm;
 
 namespace tenon::reference {
 
-/// Returns the number of members of the flattened type. An array counts like one element.
+/// Returns the number of scalar members in a type, with nested records flattened. An array counts like a single element.
 static uint32_t memberCount(const Type &type) {
   uint32_t count = type.isCompound() ? 0 : 1;
   for (const Type *part : type.parts)
@@ -24,7 +24,7 @@ static uint32_t memberCount(const Type &type) {
   return count;
 }
 
-/// Returns the slot of the first scalar of a part, given that of the whole value.
+/// Returns the ScalarSlot of the first scalar in member or element `position` of a value. `slot` is that of the whole value.
 static Slot partOf(Slot slot, const Type &type, uint32_t position) {
   if (type.kind == Type::Kind::Array)
     slot.element = slot.element * type.size + position;
@@ -121,17 +121,18 @@ private:
   Composition composition;
   std::vector<std::unique_ptr<Leaf>> leaves; ///< The system's leaves, followed by the property's monitor or null.
   std::multimap<Words, uint32_t> leavesNamed;
-  std::map<uint32_t, const ast::Identifier *> records; ///< The hidden record of each spawned thread, by leaf.
+  std::map<uint32_t, const ast::Identifier *> records; ///< For each spawned leaf, the internal variable with its status and arguments.
   DenseSet<Name> watched;
   StringSet<> usedShared;
-  DenseSet<uint32_t> pollers; ///< The leaves that mayPoll().
+  DenseSet<uint32_t> pollers; ///< The leaves that can busy-wait (see mayPoll()).
   bool watcherBlocks = false;
   const ast::Expr *stepInvariant = nullptr;
-  /// The number of the caller's conditions. Those of an invariant or target follow them.
+  /// The number of conditions that the caller has supplied. Those of an invariant or target are appended after them.
   const size_t givenConditions = options.conditions.size();
   std::map<Words, Name> spelled; ///< Maps each step label with arguments to the step's name alone.
   std::vector<Instance> conditionScopes;
-  /// The summary of each leaf, indexed by `isSure`. Computed at the first state without steps.
+  /// The summaries of all leaves: over-approximate at index 0, and under-approximate at index 1. They are computed when
+  /// the first state without steps is found.
   std::vector<LeafSummary> profiles[2];
   std::vector<SMRange> passed;
   StringMap<State> numbers;
@@ -153,7 +154,7 @@ std::unique_ptr<Leaf> Interpreter::leafOf(uint32_t position) {
   const Assembly::Part &part = system.parts[position];
   if (!part.component && !part.bufferedChannel)
     return processLeaf(part, composition.channelsJoinedBy(position), file);
-  // "The variable `pw` of `c[1]:Client` is called `c[1].pw`, or `c[1].Client.pw`."
+  // Conditions can name the variable `pw` of `c[1]:Client` as `c[1].pw` or as `c[1].Client.pw`.
   leavesNamed.emplace(part.prefix, position);
   leavesNamed.emplace(followedBy(part.prefix, part.bufferedChannel ? part.bufferedChannel->name
                                                                    : Words{part.component->name.name.str()}),
@@ -171,7 +172,7 @@ std::unique_ptr<Leaf> Interpreter::leafOf(uint32_t position) {
   instance.record = records[position];
   instance.isJoined = part.isJoined;
   instance.hasFairness = part.uses.hasFairness;
-  if (part.planEntry) // A single thread "also goes by `Worker[0]`".
+  if (part.planEntry) // A thread `Worker` that is spawned only once can also be named `Worker[0]`.
     leavesNamed.emplace(followedBy(part.prefix, {"0"}), position);
   for (auto [leaf, other] : enumerate(system.parts))
     if (other.planEntry && other.parent == position)
@@ -273,8 +274,8 @@ Expected<std::unique_ptr<System>> System::create(Source source, const ast::Defin
 // States and their values
 //===----------------------------------------------------------------------===//
 
-/// Interns a state. "If any part is in ERROR, the whole system is." A monitor in ERROR does not count, and stays there
-/// while the others move on.
+/// Interns a state. Returns ErrorState if any leaf is in ERROR. The property's monitor does not count as a leaf here: it
+/// stays in ERROR while the system moves on.
 State Interpreter::numberOf(const Row &row) {
   if (is_contained(ArrayRef(row).take_front(watcherPosition), ErrorState))
     return ErrorState;
@@ -345,8 +346,8 @@ void Interpreter::forEachValue(State state, function_ref<void(const Slot &, cons
   });
 }
 
-/// Returns one successor for each initial value of a cell. A variable without an initializer starts with any value of
-/// its type. Nothing depends on that value before it is read, so it is chosen only then.
+/// Returns one successor for each initial value of the scalar at this address. A variable without an initializer starts
+/// with any value of its type, and that value is chosen lazily, at the first read.
 Expansion Interpreter::choose(const Cell &cell) {
   Expansion expansion;
   for (const Row &row : rowsWith(cell, now, expansion.isPartial))
@@ -377,7 +378,7 @@ std::vector<Interpreter::Row> Interpreter::rowsWith(const Cell &cell, const Row 
   return all;
 }
 
-/// Evaluates a condition in the state `row`. In it, `old` refers to the state that is being expanded.
+/// Evaluates a condition in the state `row`. Any `old(e)` in the condition reads the state that is being expanded.
 bool Interpreter::holdsIn(const Row &row, const ast::Expr &condition, std::optional<Cell> &missingCell,
                           bool ifUndefined, Instance *scope) {
   RowView view(*this, row);
@@ -398,8 +399,8 @@ bool Interpreter::isAllowed(const Row &row, bool isInitial, std::optional<Cell> 
   });
 }
 
-/// Whether all lists, options and unions in a value are canonical. If one has an Unset part, returns false and sets
-/// `missingCell` to that part.
+/// Whether all lists, options and unions in a value are in canonical form. If one has an uninitialized part, returns
+/// false and sets `addressToInitialize` to that part.
 static bool hasWholeVariants(const Datum &value, Cell &cell, bool isWithinOne, std::optional<Cell> &missingCell) {
   if (value.kind == Datum::Kind::Unset && isWithinOne) {
     missingCell = cell;
@@ -415,8 +416,8 @@ static bool hasWholeVariants(const Datum &value, Cell &cell, bool isWithinOne, s
   return !hasVariants || value.words() == convert(value, *value.type)->words();
 }
 
-/// Whether a state may be initial. Not every combination of scalars is a valid list, option or union, so an unspecified
-/// parameter of such a type is chosen up front.
+/// Whether a state is a valid initial state. Not every combination of scalars is a valid list, option or union, so an
+/// unspecified parameter of such a type gets its value before the first step, and not lazily.
 bool Interpreter::canStartIn(const Row &row, std::optional<Cell> &missingCell) {
   for (uint32_t leaf = 0; leaf < watcherPosition; ++leaf)
     for (const Variable &variable : leaves[leaf]->hasThreads() ? store[row[leaf]].variables : Variables())
@@ -426,8 +427,8 @@ bool Interpreter::canStartIn(const Row &row, std::optional<Cell> &missingCell) {
   return isAllowed(row, /*isInitial=*/true, missingCell);
 }
 
-/// Returns the initial states that satisfy the restrictions. Returns nullopt if the first state does so without
-/// choosing any value.
+/// Returns the initial states that satisfy the `initially` and `bound` conditions. Returns nullopt if state 0 already
+/// satisfies them, without choosing any initial value.
 std::optional<Expansion> Interpreter::chooseInitial() {
   if (std::optional<Cell> missingCell; canStartIn(now, missingCell))
     return std::nullopt;
@@ -445,7 +446,7 @@ std::optional<Expansion> Interpreter::chooseInitial() {
   return expansion;
 }
 
-/// Interns a type of another system in `file`.
+/// Copies a type that belongs to another System into `file`, and returns the interned copy.
 static const Type &imported(Type type, Definitions &file) {
   if (type.setOf)
     return file.setType(imported(*type.setOf, file));
@@ -472,7 +473,7 @@ std::vector<Datum> Interpreter::mappedValues(State state, const ast::GoalDefinit
   return values;
 }
 
-/// Whether the state after a step that the bound cuts off violates the invariant, or is a target.
+/// Whether the state after a step that the `bound` excludes violates the invariant, or satisfies the reachability target.
 bool Interpreter::isSoughtAfterCut(const Row &row, std::optional<Cell> &missingCell) {
   if (stepInvariant)
     return !holdsIn(row, *stepInvariant, missingCell);
@@ -484,7 +485,8 @@ bool Interpreter::isSoughtAfterCut(const Row &row, std::optional<Cell> &missingC
   return false;
 }
 
-/// "A condition counts as false where the values of its variables make it divide by zero or index outside of an array."
+/// Evaluates all conditions in the current state. One that divides by zero or indexes outside an array counts as false.
+/// Returns the address of an uninitialized variable if a condition needs one.
 std::optional<Cell> Interpreter::testConditions(Expansion &expansion) {
   for (auto [condition, scope] : zip(options.conditions, conditionScopes)) {
     Machine machine(scope, {}, scene.shared);
@@ -501,8 +503,8 @@ std::optional<Cell> Interpreter::testConditions(Expansion &expansion) {
 // Steps
 //===----------------------------------------------------------------------===//
 
-/// Returns the label of a combined step, which must have an event. A named step includes its arguments if a goal names
-/// their values.
+/// Returns the label of a combined step, whose `event` must be set. The label of a named `step` includes the arguments
+/// only if some goal mentions their values.
 Name Interpreter::labelFor(const CombinedStep &meeting) {
   for (const CombinedStep::Part &part : meeting.parts)
     if (const Offer &offer = *part.offer; offer.kind == Offer::Kind::Action && !offer.message.parts.empty() &&
@@ -513,15 +515,14 @@ Name Interpreter::labelFor(const CombinedStep &meeting) {
   return meeting.event->label;
 }
 
-/// "Each component and process is a thread, except for buffers and properties."
+/// Whether a leaf is a thread. All components and processes are, but buffers and properties are not.
 bool Interpreter::isThread(uint32_t leaf) const {
   return system.parts[leaf].kind == Port::Owner::Component || system.parts[leaf].kind == Port::Owner::Process;
 }
 
-/// Converts a combined step to a Step, and determines its movers and actors. "A step is a move of all threads that take
-/// part. A call is a move of its caller, and not of the provider." "To read is to read a shared variable, or to call an
-/// operation that has no assignment to its provider's variables. A call that returns a value and leaves its provider as
-/// it was is a read, too."
+/// Converts a combined step to a Step, and determines which threads move and which of them act. All participating
+/// threads move, except the provider of a called operation. A thread does not act if it only computes or reads. A call
+/// counts as a read if the operation has no assignment to its provider's variables, or returns a value and changes nothing.
 Step Interpreter::stepOf(const CombinedStep &meeting) {
   Step step;
   const Composition::Event *event = meeting.event;
@@ -558,7 +559,8 @@ Step Interpreter::stepOf(const CombinedStep &meeting) {
     hasQuietLabel |= pollers.contains(leaf) && isNonProgressOffer(*offer, system.parts[leaf].uses);
     append_range(step.executedRanges, outcome.executedRanges);
   }
-  // A step without a thread is a move of its first leaf, because the environment is fair too.
+  // A step without any thread, such as a buffer's output to the environment, counts as a move of its first leaf. So
+  // fairness applies to the environment too.
   if (step.movers.empty())
     step.movers.push_back(step.leaves.front());
   if (step.isCrash)
@@ -571,8 +573,8 @@ Step Interpreter::stepOf(const CombinedStep &meeting) {
   return step;
 }
 
-/// Returns the states that the property's monitor can be in after a step. If its state lacks an action of its alphabet,
-/// a property goes to ERROR, and an observer blocks the action.
+/// Returns the states that the property's monitor can be in after a step. If the action is in the monitor's alphabet but
+/// is not enabled, a property goes to ERROR, while an observer blocks the step.
 std::vector<uint32_t> Interpreter::watch(const CombinedStep &meeting, const LeafOffers &watcher,
                                          std::optional<Cell> &missingCell) {
   const Composition::Event *event = meeting.event;
@@ -605,15 +607,16 @@ void Interpreter::add(const CombinedStep &meeting, const LeafOffers &watcher, Ex
     next[sharedPosition] = store.numberOf({.variables = *meeting.shared});
   step.changesState = next != now;
   bool isError = is_contained(ArrayRef(next).take_front(watcherPosition), ErrorState);
-  // Cut off a step after which a bound is false, before ranges are checked, unless a component fails in it.
+  // Exclude a step after which a `bound` is false. This takes precedence over range errors, but not over other failures
+  // of a component.
   bool hasFailedThread = any_of(meeting.parts, [&](const CombinedStep::Part &part) {
     return part.outcome.state == ErrorState && leaves[part.leaf]->hasThreads();
   });
   if (!hasFailedThread && !file.isBeyondBound && !isAllowed(next, /*isInitial=*/false, missingCell)) {
     step.name = step.label = {};
     step.isCut = true;
-    // Invariants and targets are also tested after a step that is cut off, unless it takes one of their variables out
-    // of range. The interpreter does not know which variables those are, so any overflow makes the result doubtful.
+    // Invariants and targets are also tested after an excluded step, unless one of their variables is out of range. The
+    // interpreter does not know which variables they read, so any overflow makes the result uncertain.
     step.breaksInvariant = !isError && isSoughtAfterCut(next, missingCell);
     step.isDoubtful |= step.breaksInvariant && any_of(meeting.parts, [](const CombinedStep::Part &part) {
                          return part.outcome.failsUnlessCut;
@@ -685,8 +688,8 @@ Expansion Interpreter::expand(State state, std::optional<ArrayRef<Rational>> inp
       next[watcherPosition] = outcome.state;
       expansion.steps.emplace_back().target = numberOf(next);
     }
-  // "When a property enters a state with constraints, it takes one of them before any component moves … The initial
-  // state is never urgent."
+  // A property that enters a state with constraints takes one of them before any component moves. The property's initial
+  // state is exempt from this rule.
   if (!expansion.steps.empty() && options.areConstraintsUrgent && now[watcherPosition] != rowOf(0)[watcherPosition])
     return expansion;
 

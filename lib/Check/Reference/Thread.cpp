@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace tenon::reference {
 
-/// Keeps the list sorted, so that the order in which blocks were left does not distinguish states.
+/// `savedLocals` stays sorted, so that the order in which blocks were left does not distinguish states.
 void Thread::keep(Variable variable) {
   auto place = partition_point(kept, [&](const Variable &other) { return std::less()(other.name, variable.name); });
   kept.insert(place, std::move(variable));
@@ -58,7 +58,7 @@ static void appendKey(std::string &key, const Variables &variables) {
   appendBytes(key, static_cast<uint32_t>(variables.size()));
   for (const Variable &variable : variables) {
     appendBytes(key, reinterpret_cast<uintptr_t>(variable.name));
-    appendBytes(key, variable.isConstant()); // A parameter can be constant in only one of two threads.
+    appendBytes(key, variable.isConstant()); // The same parameter can be a constant in one call and not in another.
     appendKey(key, variable.value);
     if (const Referent *referent = variable.referent.get()) {
       appendBytes(key, referent->exists);

@@ -16,10 +16,10 @@
 
 namespace tenon::reference {
 
-/// A part of a variable, identified by the indices of the members and elements on the path to it.
+/// The address of a variable or of a part of one: the variable, and the positions of the members and elements on the path.
 struct Cell {
   static constexpr uint32_t Shared = ~uint32_t(0);
-  uint32_t leaf = Shared; ///< The component that has the variable.
+  uint32_t leaf = Shared; ///< The leaf that owns the variable, or SharedLeaf.
   const ast::Identifier *name = nullptr;
   const Type *type = nullptr; ///< The type of the whole variable.
   llvm::SmallVector<uint32_t, 2> path = {};
@@ -35,7 +35,7 @@ struct Referent {
 struct Variable {
   enum class Lifetime : uint8_t {
     Index,    ///< A parameter of a definition, or an index of plain FSP.
-    Constant, ///< The variable of a quantifier, or a parameter of a function that stands for a constant.
+    Constant, ///< The variable of a quantifier, or a function parameter with a constant argument.
     Scoped,   ///< Lives until its block ends.
     Kept,     ///< Keeps its value between executions of its block.
   };
@@ -49,7 +49,7 @@ struct Variable {
   bool isConstant() const { return lifetime == Lifetime::Index || lifetime == Lifetime::Constant; }
 };
 using Variables = std::vector<Variable>;
-/// The shared variables in the middle of a step, or null if none has been written yet.
+/// The values of the shared variables in the middle of a step. Null if the step has not written any yet.
 using Memory = std::shared_ptr<Variables>;
 
 /// A value that the condition of an `assume` has read from a shared variable or a call.
@@ -60,8 +60,8 @@ struct RecordedRead {
 };
 
 struct Frame {
-  /// The construct being executed. A FunctionStatement stands for a call of it, and a LabelElement for evaluating the
-  /// label.
+  /// The construct being executed. A FunctionStatement means a running call of that function, and a LabelElement means
+  /// that the label's indices are being evaluated.
   using Node = std::variant<const ast::ComponentDefinition *, const ast::Statement *, const ast::SimpleStatement *,
                             const ast::Declaration *, const ast::FunctionStatement *, const ast::Expr *,
                             const ast::LabelElement *, const ast::LocalProcess *, const ast::ProcessBody *,
@@ -71,8 +71,8 @@ struct Frame {
 
   Node node;
   uint32_t phase = 0, count = 0; ///< The frame's progress. Each construct uses these in its own way.
-  /// The iterations of a loop within a step that has failed, and how many of them began with a defined condition. They
-  /// only enforce the iteration limit, so Thread::key() omits them.
+  /// For a loop that runs on undefined values within one step: its iterations, and those whose condition was still
+  /// defined. These only enforce an iteration limit, so Thread::key() omits them.
   uint32_t rounds = 0, testedIterations = 0;
   std::vector<Datum> values = {}; ///< The values of the operands evaluated so far.
   Variables locals = {};
@@ -80,12 +80,12 @@ struct Frame {
   const Type *expected = nullptr;               ///< The type that the context expects of an expression, or null.
   Visibility visibility = Visibility::All;
   bool isAtomic = false;       ///< True if everything inside the frame is one step.
-  bool onlyComputes = false;   ///< True if only the frame's shared reads are steps, and its statements are not.
+  bool onlyComputes = false; ///< True for a call that merely computes a value, and takes steps only for shared reads.
   bool isInExpression = false; ///< True for a call whose result is used.
-  /// Waiting in this frame is no deadlock: until the next statement is done (`isIdle`), or until the frame ends
-  /// (`staysIdle`).
+  /// With `isIdle`, waiting forever in this frame is no deadlock. The flag is cleared after the next statement, unless
+  /// `staysIdle` extends it to the end of the frame.
   bool isIdle = false, staysIdle = false;
-  bool hasIdleHead = false; ///< True for a loop that was entered at an idle location.
+  bool hasIdleHead = false; ///< True for a loop that was entered under an `idle` mark, which then covers each iteration's start.
 
   template <typename Kind> const Kind *as() const {
     const Kind *const *held = std::get_if<const Kind *>(&node);
@@ -99,20 +99,21 @@ struct Frame {
 struct Thread {
   std::vector<Frame> frames = {}; ///< The stack, which is empty once the thread has ended.
   Variables variables = {};       ///< The component's top-level variables.
-  uint32_t declared = 0;          ///< The number of `variables` whose declarations have been executed.
-  Variables kept = {};            ///< The preserved variables of blocks that the thread has left.
+  uint32_t declared = 0; ///< The number of `variables` whose declarations have run.
+  Variables kept = {}; ///< Variables without initializers from blocks that the thread has left. They keep their values.
   ast::LocalProcess::Mark mark = ast::LocalProcess::Mark::None;
   bool hasCrashed = false, hasRestarted = false;
-  /// A spawned thread has an extra step before its statements, and one after them if its parent may join it.
+  /// `isUnstarted` is true until a spawned thread takes its extra first step. `hasFinished` is true after the extra last
+  /// step, which it takes only if its parent may join it.
   bool isUnstarted = false, hasFinished = false;
-  bool isAsleep = false; ///< True if the thread waits for a signal.
+  bool isAsleep = false; ///< True if the thread sleeps on a condition variable.
 
-  /// Preserves a variable of a block that ends.
+  /// Saves a variable when its block ends, so that it has the same value when the block runs again.
   void keep(Variable variable);
-  /// Initializes a cell that is still unset.
+  /// Gives the uninitialized scalar at this address its initial value.
   void set(const Cell &cell, const Datum &value);
-  /// Serializes the state, so that threads with the same key behave alike. The key omits what follows from the rest.
-  /// The frames determine `isAsleep`, and also `declared`, which has no effect once there are none.
+  /// Serializes the thread's state, so that threads with the same key behave alike. Redundant members are omitted: the
+  /// frames determine `isAsleep` and `declaredCount`, and the latter is irrelevant once there are no frames.
   std::string key() const;
 };
 

@@ -1,9 +1,10 @@
 //===- Threads.cpp - Starting, joining and waking threads -----------------===//
 //
-// Quotation marks enclose rules of the language, in more detail than docs/semantics.md and docs/components.md.
+// The rules that this file implements are in docs/semantics.md and docs/components.md.
 //
-// To count the threads, Tenon tracks the component's own variables, and lets shared variables and messages have any
-// value. A thread inherits the prefixes, relabellings and hidings of its parent.
+// Tenon determines in advance which threads a component may spawn (ThreadPlan). For that, it tracks the component's own
+// variables, and lets shared variables and messages have any value. A thread inherits the prefixes, relabellings and
+// hidings of its parent.
 //
 //===----------------------------------------------------------------------===//
 
@@ -23,8 +24,8 @@ static Datum argumentAs(const Type &type, const Words &argument) {
   return convert(Datum::ofIndex(argument), type).value_or(Datum());
 }
 
-/// Returns an arbitrary value for an unspecified parameter. Unlike a variable without an initializer, it can also be
-/// any list, option or union.
+/// Returns a value whose scalars are all uninitialized, for a parameter without an argument. Unlike a variable without
+/// an initializer, such a parameter can start as any list, option or union, and not only as an empty one.
 static Datum openValueOf(const Type &type) {
   Datum value = Datum::filled(type, Datum::Kind::Unset);
   for (Datum &part : value.parts)
@@ -41,9 +42,9 @@ const Type &Machine::recordOf(const ast::ComponentDefinition &component) const {
   return file().intern(std::move(record));
 }
 
-/// Declares the component's typed parameters. One with a constant argument has that value from the start, and is a
-/// constant unless the component assigns it. Any other has the value nearest to zero until the thread starts, or any
-/// value if its component is checked by itself.
+/// Declares the component's typed parameters as variables. A constant argument is the parameter's value from the start,
+/// and the parameter is a constant unless the component assigns it. Without a constant argument, the parameter has the
+/// value nearest to zero until the thread starts, or any value if the component is checked by itself.
 void Machine::declareParameters() {
   if (!instance->component)
     return;
@@ -74,8 +75,8 @@ static bool hasStatus(const std::optional<Datum> &value, ThreadStatus status) {
   return value && value->number.numerator == status;
 }
 
-/// Starts the first planned thread of this `spawn` that has these arguments and has not started yet. Returns its
-/// handle.
+/// Runs a `spawn`, and returns the thread's handle. It starts the first unstarted thread that the ThreadPlan lists for
+/// this statement and these arguments.
 Datum Machine::spawn(const ast::LabelElement &callee, ArrayRef<Datum> arguments) {
   const Type &type = recordOf(*file().find<ast::ComponentDefinition>(callee.parts.front().name));
   Datum empty = Datum::filled(type, Datum::Kind::Number), record = empty;
@@ -97,12 +98,13 @@ Datum Machine::spawn(const ast::LabelElement &callee, ArrayRef<Datum> arguments)
       return Datum::ofNumber(Integer(static_cast<int64_t>(position) + 1), file().threadType());
     }
   }
-  // The ThreadPlan lacks this thread. The translation has no such ERROR, so comparing the two reveals the bug.
+  // The ThreadPlan lacks this thread, which is a bug in the translation. Fail, so that comparing the interpreter with the
+  // translation reveals the bug.
   return fail();
 }
 
-/// "A thread takes one step to start, in which it gets its arguments." "If its parent joins threads, it takes one more
-/// at its end."
+/// A spawned thread takes one step to start, in which it gets its arguments. If its parent joins threads, it takes one
+/// more step at its end.
 StepPaths Machine::startOrFinish() && {
   StepPaths ways;
   found = &ways;
@@ -122,8 +124,8 @@ StepPaths Machine::startOrFinish() && {
   return ways;
 }
 
-/// Waits until the thread with this handle has ended, or without a handle, all threads that this one has started.
-/// Joining a handle without a thread fails.
+/// Blocks until the thread with this handle has ended. If `handle` is null, blocks until all spawned children have ended.
+/// Joining a handle that refers to no thread fails.
 bool Machine::awaitEnd(const Datum *handle) {
   if (ignoresValues || (handle && handle->kind == Datum::Kind::Undefined))
     return waitsUntil({});
@@ -145,8 +147,8 @@ Machine::Place Machine::condAt(const Place &object) {
   return {place.variable, place.cell, &file().condType(), object.exists};
 }
 
-/// Runs a wait on a condition variable, and returns true once it is done. "A wait releases the mutex, and either sleeps
-/// or goes on without a signal. A sleeper takes a step when it is woken. The last step takes the mutex again."
+/// Runs a wait on a condition variable, and returns true once it is done. The first step releases the mutex, and either
+/// sleeps or wakes spuriously. A sleeping thread takes a step when it is woken. The last step takes the mutex again.
 bool Machine::wait(Frame &frame, const Place &cond, const Place &mutex) {
   using Op = ast::BinaryOperator;
   enum { Releasing, Sleeping, Taking };
@@ -155,9 +157,9 @@ bool Machine::wait(Frame &frame, const Place &cond, const Place &mutex) {
   Datum &asleep = counts.parts[0], &woken = counts.parts[1];
   if (frame.count == Releasing && isHeld.kind == Datum::Kind::Number && !isTrue(isHeld.number))
     fail();
-  // "`idle` ends when the thread is woken."
+  // An `idle` mark does not cover waiting for the mutex after the thread has been woken.
   found->isIdle &= frame.count != Taking;
-  // "No wait begins while a woken thread has not taken its step."
+  // Wait for a signal, or for the mutex. A new wait cannot begin until all signalled threads have taken their wakeup step.
   if (!waitsUntil(frame.count == Sleeping ? woken
                                           : apply(ast::UnaryOperator::Not, frame.count == Taking ? isHeld : woken)))
     return false;
@@ -177,7 +179,7 @@ bool Machine::wait(Frame &frame, const Place &cond, const Place &mutex) {
   return false;
 }
 
-/// A signal "wakes any one of the threads that sleep, and is lost if there is none".
+/// Wakes any one of the threads that sleep on a condition variable, or all of them. The signal is lost if none sleeps.
 void Machine::wakeSleepers(const Place &cond, bool wakesAll) {
   Datum counts = load(cond).value_or(Datum());
   Datum &asleep = counts.parts[0], &woken = counts.parts[1];

@@ -1,6 +1,7 @@
-//===- UnspecifiedCases.cpp - Relabellings that the manual does not settle -===//
+//===- UnspecifiedCases.cpp - Relabellings of unspecified meaning ---------===//
 //
-// The interpreter declines these systems, so that it neither confirms nor contradicts a verdict about them.
+// The manual does not define what some relabellings of single messages mean. The interpreter declines systems with such a
+// relabelling, so that it neither confirms nor contradicts a verdict about them.
 //
 //===----------------------------------------------------------------------===//
 
@@ -18,8 +19,8 @@ static Words nameWithin(const Port &port, uint32_t border) {
   return {};
 }
 
-/// Whether a process has both `c` and `c[v]`, a relabelling has renamed `c[v]` away, and the plain `c` then matches
-/// that value again. That can happen in another operator, or in another part of a composition that is composed first.
+/// Whether a process has both `c` and `c[v]`, and a relabelling has given `c[v]` another name, so that the plain `c`
+/// would now match the value v. The match can arise in a later operator, or inside a composition that becomes one LTS.
 static bool regainsValue(const Composition::Member &port, const Composition &composition) {
   auto portsOf = [&](const Message &value) {
     return make_filter_range(composition.members(),
@@ -38,7 +39,7 @@ static bool regainsValue(const Composition::Member &port, const Composition &com
          });
 }
 
-/// Whether a value of a process's plain `c` was renamed away, while some component still passes that value on `c`.
+/// Whether a relabelling has split `c[v]` off a process's plain action `c`, while a component still uses the value v on `c`.
 static bool meetsLostValue(const Composition::Member &port) {
   return !port.channel && any_of(port.excludedMessages, [&](const Message &value) {
     auto passes = [&](const Composition::Member *end) { return end->channel && end->carries(value); };
@@ -47,15 +48,16 @@ static bool meetsLostValue(const Composition::Member &port) {
   });
 }
 
-/// Whether a process's plain `c` joins several channels, and a value of one of them is renamed or hidden separately.
+/// Whether a process's plain action `c` synchronizes with several channels, and a single value of one of them is renamed
+/// or hidden.
 static bool joinsSeveralChannels(const Composition::Member &port, const Composition &composition) {
   auto joinsChannel = [](const Composition::Member *other) { return !other->onlyMessage && other->junction->channel; };
   return !port.channel && !port.excludedMessages.empty() &&
          count_if(composition.membersOf(port.leaf, port.own), joinsChannel) > 1;
 }
 
-/// Whether a single value is merged with another label of a named composition, and not all users have both. It is
-/// unspecified whether a user that lacks one keeps the environment from being the partner.
+/// Whether a relabelling merges a single message `c[v]` with another label of a named composition, and some component in
+/// it has only one of the two. It is then unspecified whether that component keeps the environment from being the partner.
 static bool hasUnevenUsers(const Composition::Member &value, uint32_t border) {
   if (!value.channel || !value.onlyMessage)
     return false;
@@ -73,8 +75,8 @@ static bool hasUnevenUsers(const Composition::Member &value, uint32_t border) {
   return merged.size() > 1 && !all_equal(to_vector(make_second_range(byUser)));
 }
 
-/// Whether a named composition has `c` and `c[v]` in its processes but no user of that channel, and one of the two is
-/// then merged with a third label.
+/// Whether the processes of a named composition have both `c` and `c[v]`, no component in it uses the channel `c`, and a
+/// relabelling then merges one of the two labels with a third.
 static bool hasMergedValues(const Composition::Member &plain, uint32_t border, const Words &name) {
   if (plain.channel || plain.message || !plain.junction->channel)
     return false;

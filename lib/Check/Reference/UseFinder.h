@@ -14,7 +14,7 @@ namespace tenon::reference {
 
 class Machine::UseFinder {
 public:
-  /// The machine only tracks scopes, and never takes a step.
+  /// `machine` is used only to look up names and evaluate constants. It never takes a step.
   explicit UseFinder(Machine machine) : machine(std::move(machine)), file(this->machine.file()) {}
 
   Uses run(const ast::LabelSet *extension);
@@ -26,7 +26,7 @@ private:
   using Bounds = std::optional<std::pair<Integer, Integer>>;
   using Labels = std::vector<Words>;
 
-  // Uses.cpp
+  // The traversal of the syntax tree (Uses.cpp).
   void within(llvm::function_ref<void()> visit);
   void declare(Variable variable) { machine.thread.frames.back().locals.push_back(std::move(variable)); }
   void forEach(llvm::ArrayRef<ast::IndexSpec> indices, Variable::Lifetime lifetime, llvm::function_ref<bool()> visit);
@@ -51,7 +51,7 @@ private:
                  std::vector<Bounds> *results = nullptr);
   void visitBody(const ast::FunctionStatement &function, Variables parameters);
 
-  // Bounds.cpp
+  // Interval analysis of index expressions (Bounds.cpp).
   std::vector<Datum> valuesOf(const ast::Expr &index, bool isChannel);
   Bounds boundsOf(const ast::Expr &e);
   static Bounds boundsOf(ast::BinaryOperator op, const Bounds &left, const Bounds &right);
@@ -71,10 +71,10 @@ private:
   Machine machine;
   Definitions &file;
   Uses found;
-  Labels prefixes{Words()}; ///< The possible label prefixes of the innermost call.
+  Labels prefixes{Words()}; ///< The possible prefixes of the innermost call, such as `m` in `m.f()`.
   bool isAtomic = false;
   bool isInPureFunction = false; ///< True if the innermost called function is just an expression over its parameters.
-                                 /// Collects the bounds of each `return`, inside a call whose bounds are wanted.
+                                 /// While the interval of a call's result is computed, collects the interval of each `return` value. Otherwise null.
   std::vector<Bounds> *returnBounds = nullptr;
 };
 

@@ -40,7 +40,7 @@ Uses Machine::UseFinder::run(const ast::LabelSet *extension) {
     }
   if (component && component->crash.isValid())
     found.actions.insert(file.nameOf({component->restarts ? "restart" : "crash"}));
-  // In the extension of a component, the name of a channel counts as both its ends.
+  // In a component's alphabet extension, a channel's name counts as both reading and writing that channel.
   for (const Datum &label : extension ? machine.membersOf(*extension) : std::vector<Datum>())
     if (Name name = file.nameOf(label.words()); component && file.channel(*name))
       found.reads[name] = found.writes[name] = file.channel(*name);
@@ -68,7 +68,7 @@ void Machine::UseFinder::forEach(ArrayRef<ast::IndexSpec> indices, Variable::Lif
   for (const ast::Expr *operand : operandsOf(index))
     this->visit(operand);
   Domain domain = lifetime == Variable::Lifetime::Index ? Domain(machine.valuesOf(index)) : domainByTypes(index);
-  if (lifetime == Variable::Lifetime::Scoped) // The variable of a `for` is known only by its type.
+  if (lifetime == Variable::Lifetime::Scoped) // The variable of a `for` is not a constant, so only its type is known.
     domain = Domain::unknown(domain.size() > 0 ? *domain[0].type : intType());
   bool canContinue = true;
   for (uint32_t i = 0, size = domain.size(); i < size; ++i) {
@@ -83,7 +83,8 @@ void Machine::UseFinder::forEach(ArrayRef<ast::IndexSpec> indices, Variable::Lif
   }
 }
 
-/// Extends the labels by these parts, and visits them once for each value of the variables that the parts declare.
+/// Appends all expansions of `parts` to each of the labels. Calls `visit` with the results, once for each value of the
+/// index variables that the parts bind, such as `i` in `a[i:R]`.
 void Machine::UseFinder::forEach(ArrayRef<ast::LabelPart> parts, Labels labels,
                                  function_ref<void(const Labels &)> visit, bool isChannel) {
   if (parts.empty())
@@ -143,7 +144,7 @@ void Machine::UseFinder::visitPlace(const ast::LabelElement &place) {
 // The automaton form
 //===----------------------------------------------------------------------===//
 
-/// "Alternatives become transitions, unless `when` or `if` excludes them."
+/// Visits the alternatives of a process body, except those that a constant `when` or `if` excludes.
 void Machine::UseFinder::visit(const ast::ProcessBody *body) {
   if (const auto *conditional = dyn_cast_or_null<ast::IfBody>(body)) {
     for (const ast::IfBody::Branch &branch : conditional->branches)
@@ -151,7 +152,8 @@ void Machine::UseFinder::visit(const ast::ProcessBody *body) {
         return visit(branch.body);
     return visit(conditional->otherwise);
   }
-  // A guard with a constant that plain FSP cannot represent counts as a guard over data, and so excludes nothing.
+  // A guard with a typed constant that FSP cannot represent, such as a real, counts as a guard on variables. It therefore
+  // never excludes its alternative from the alphabet.
   auto isBeyondFsp = [&](const ast::Expr &part) {
     const auto *name = dyn_cast<ast::NameExpr>(&part);
     Datum value = name && !machine.find(name->name) ? file.typedConstants.lookup(name->name) : Datum();
@@ -346,8 +348,8 @@ void Machine::UseFinder::addCalls(ArrayRef<ast::LabelPart> provider, StringRef o
   });
 }
 
-/// Visits the body of a called function. A parameter gets the bounds of its argument if neither can change during the
-/// call.
+/// Visits the body of a called function. A parameter gets the interval of its argument, unless the parameter or the
+/// argument can change during the call.
 void Machine::UseFinder::visitCall(const ast::LabelElement &callee, ArrayRef<const ast::Expr *> arguments,
                                    std::vector<Bounds> *results) {
   found.hasIdle |= callee.form == ast::CallForm::Spawn;

@@ -1,4 +1,4 @@
-//===- CoveredChannels.cpp - A plain channel that stands for no value -----===//
+//===- CoveredChannels.cpp - Channel names that match no message ----------===//
 
 #include "CoveredChannels.h"
 
@@ -8,7 +8,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Returns the channels whose values are all among the labels.
+/// Returns the channels `c` for which the labels include `c[v]` for every value v.
 static DenseSet<LabelId> coveredChannels(ArrayRef<LabelId> named, const ChannelNames &channels) {
   DenseMap<LabelId, DenseSet<LabelId>> values;
   for (LabelId label : named)
@@ -77,7 +77,7 @@ void reviewCoveredChannels(const Question &question, Lowering &lowering) {
     watchers.clear();
     for (const auto &clause :
          concat<const ContractModel::Clause>(contract->assumptions, contract->guarantees, contract->followed))
-      if (clause.arguments.empty()) // With arguments, the unused defaults may be wrong.
+      if (clause.arguments.empty()) // Skip clauses with arguments, since this review would use the default values.
         watchers.push_back(clause.name.text);
   }
   for (StringRef name : watchers)

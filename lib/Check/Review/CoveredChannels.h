@@ -1,7 +1,7 @@
-//===- CoveredChannels.h - A plain channel that stands for no value -------===//
+//===- CoveredChannels.h - Channel names that match no message ------------===//
 //
-// A plain `c` stands for the values that its process does not name. If the process names all values, `c` matches
-// nothing, and is reported.
+// In a process that has both `c` and `c[v]`, the plain name `c` matches only the values that the process does not name.
+// If the process names all values, `c` matches nothing. This review reports such a `c`.
 //
 //===----------------------------------------------------------------------===//
 
@@ -13,9 +13,9 @@
 
 namespace tenon {
 
-/// Checks the processes among the participants against the channels of `system`.
+/// Reports each plain channel name `c` in a process of `system` that matches nothing, since the process names every `c[v]`.
 void reviewCoveredChannels(llvm::ArrayRef<Participant> participants, llvm::StringRef system, Lowering &lowering);
-/// Checks the property, the specification or the contract clauses of a question.
+/// Reports plain channel names that match no message in a question's property, specification or contract clauses.
 void reviewCoveredChannels(const Question &question, Lowering &lowering);
 
 } // namespace tenon

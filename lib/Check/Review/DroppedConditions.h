@@ -8,10 +8,10 @@
 
 namespace tenon {
 
-/// Reports an error for each requirement, `bound` or `initially` that does not apply to a question's system, although
-/// the system has all components and prefixes that it names. Returns whether there is one. A condition applies only to
-/// systems that have its variables, so `Worker.x` does not apply if there are two threads `Worker`. Requirements count
-/// only if a question asks for all of them.
+/// Reports an error for each requirement, `bound` or `initially` that seems meant for a question's system, but would be
+/// ignored because the system lacks its variables. For example, `Worker.x` does not exist if there are two threads
+/// `Worker`. It seems meant if the system has all components and prefixes that it names. Requirements are reviewed only
+/// if a question checks all of them. Returns whether there was an error.
 bool refuseDroppedConditions(llvm::ArrayRef<Question> questions, Lowering &lowering);
 
 } // namespace tenon

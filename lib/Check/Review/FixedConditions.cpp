@@ -11,12 +11,11 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The maximum number of subterms that are evaluated for one condition.
 constexpr uint64_t MaxEvaluated = 20'000;
 
 /// Returns an upper bound on the number of subterms that one evaluation visits.
 static uint64_t evaluationCost(Term term) {
-  if (term->hasWideArithmetic()) // A power can be of any size.
+  if (term->hasWideArithmetic()) // The result of a power can be arbitrarily large.
     return UINT64_MAX;
   std::vector<Term> parts = subtermsOf(term);
   uint64_t cost = parts.size();
@@ -35,8 +34,8 @@ static uint64_t evaluationCost(Term term) {
   return cost;
 }
 
-/// If an integer is only compared with constants, returns these and their neighbors, which represent all its values.
-/// Otherwise returns nothing.
+/// If an integer variable is only compared with constants, returns c - 1, c and c + 1 for each such constant c. These
+/// cover all outcomes of the comparisons. Otherwise returns an empty set.
 static std::set<Rational> borderValues(Term variable, Term condition) {
   std::set<Rational> values;
   for (Term part : subtermsOf(condition)) {

@@ -8,7 +8,7 @@
 namespace tenon {
 
 /// Whether a condition has this value for all values of its variables' types. Tries at most a few thousand valuations,
-/// and returns false if that does not settle it.
+/// and returns false if more would be needed.
 bool hasFixedValue(bool value, Term condition, const ProgramSystem &system);
 
 /// Whether a condition has this value in the initial state, judging by the initializers of its variables.

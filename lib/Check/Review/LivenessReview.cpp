@@ -1,7 +1,7 @@
 //===- LivenessReview.cpp - Vacuous formulas and progress tests -----------===//
 //
-// A formula or progress test is not called vacuous under `--system`, or if the default checks cover several systems,
-// since it may be meant for another one.
+// A formula or progress test is not reported as vacuous under `--system`, or if the default checks cover several systems,
+// since it may be meant for another system.
 //
 //===----------------------------------------------------------------------===//
 
@@ -74,7 +74,7 @@ void Review::warnOfAbsentLabels(const CheckedFormula &formula) {
   StringRef system = formula.asked.system;
   if (expectsVacuous(lowering.theModel(), system, assertion.name.text))
     return;
-  // Without fair choice, progress tests are checked as a generated formula. Warn about the tests themselves.
+  // Without fair choice, progress tests are checked as a generated formula. Warn about the tests, not about that formula.
   if (const Model &model = lowering.theModel(); model.findAssertion(assertion.name.text) != &assertion) {
     for (const ProgressTest *test : model.findProgressTests(assertion.name.text))
       warnOfAbsentLabels(*test, formula.asked, occurring, /*isMeant=*/true);
@@ -101,8 +101,9 @@ void Review::warnOfAbsentLabels(const CheckedFormula &formula) {
                                         (many ? "them" : "it") + offer);
 }
 
-/// If no action of a set occurs and one seems misspelt, gives a warning. Otherwise absent actions get a remark if the
-/// system has them under another prefix or index, or if the whole set is absent and the test is meant for this system.
+/// Reports the actions of a progress test that the system lacks. It is a warning if a whole set is absent and one member
+/// seems misspelt. It is a remark if the system has an action under another prefix or index, or if a whole set is absent
+/// and `isMeant` says that the test was written for this system.
 void Review::warnOfAbsentLabels(const ProgressTest &test, const Question &question, const Alphabet &occurring,
                                 bool isMeant) {
   const LabelTable &table = *lowering.theModel().labels;
@@ -155,7 +156,7 @@ void Review::markVacuousIfAbsent(Answer &result, ArrayRef<LabelId> watched, cons
   if (!present.empty() && !neverDoes(result.system, present, &result))
     return;
   const SystemActions &actions = lowering.memo<LastActions>().actionsOf(result.system, lowering);
-  // A goal about a value that a channel never carries still observes that channel, so it is not vacuous.
+  // A goal about `c[v]` still observes the channel `c` if the value v is never sent, so it is not vacuous.
   bool seesChannel = present.empty() && any_of(watched, [&](LabelId label) { return actions.hasTransition(label); });
   if (!seesChannel && !(formula && onlyForbids(*formula, lowering.theBudget())))
     result.setVacuous(actions.explainVacuity(result.property, watched));
@@ -168,7 +169,7 @@ std::string Review::whyFormulaIsVacuous(const CheckedFormula &checked, const Fin
   const FormulaOverValues *over = checked.over;
   auto labelsOf = [&](ArrayRef<LabelId> actions) { return over ? over->expand(actions) : actions.vec(); };
   auto isViolated = [&](const FormulaQuestion &other) -> std::optional<bool> {
-    // Nobody has asked for this search, so limit it in proportion to the goal's own search.
+    // The user has not asked for this extra search, so limit its work in proportion to the goal's own search.
     constexpr Work LeastWork = 1000 * WorkPerMillisecond;
     Budget share;
     share.inherit(lowering.theBudget());
@@ -182,8 +183,8 @@ std::string Review::whyFormulaIsVacuous(const CheckedFormula &checked, const Fin
     const auto &search = std::get<AcceptanceSearch>(found.found);
     return search.found || search.limit == Budget::Limit::None ? std::optional(search.found.has_value()) : std::nullopt;
   };
-  // The graph has already evaluated the conditions. So if a constant condition settles the formula, that is a real
-  // result, and not vacuity.
+  // Conditions on variables were evaluated when the state graph was built. So if a formula with conditions needed no
+  // search, a condition may just be constant in that graph. That is a real result, and not vacuity.
   bool hasConditions = any_of(fluentsOf(formula.formula),
                               [&](uint32_t number) { return formula.model.fluents[number].condition != nullptr; });
   VacuityCheck held{formula,  checked.occurring, lowering.theBudget(), !finding.engine && !hasConditions,

@@ -36,13 +36,13 @@ public:
         else if (!who.isProperty && uses.front().part == &part && !isCrash(who, part))
           lone.push_back(uses.front());
       }
-    // Try the strongest evidence first. A match explains both ends of the action, so that each cause is reported once.
+    // Try the most convincing explanations first. A match also explains the partner's action, so each cause is reported once.
     for (auto sign : {&LoneActions::misspelt, &LoneActions::speltTwoWays, &LoneActions::misprefixed,
                       &LoneActions::misindexed, &LoneActions::sharedWithNobody, &LoneActions::blockingNobody})
       for (const Use &use : lone)
         if (!explained.contains(use.part->label))
           (this->*sign)(use);
-    // Skip a wrong index if no run reaches it, since ranges often include values that never occur.
+    // Do not report an off-by-one index that no run reaches, since ranges often include values that never occur.
     for (const Finding &finding : findings)
       if (finding.advice != IndexAdvice ||
           !neverDoes(to_vector_of<LabelId>(concat<const LabelId>(finding.labels, finding.partnersOwn))))
@@ -57,10 +57,10 @@ public:
 private:
   using Use = SystemActions::Use;
   using Role = Participant::Part::Role;
-  /// A definition and one of its action names, without indices.
+  /// The name of a definition, and the name of one of its actions without indices. So `a[1]` and `a[2]` are one family.
   using Family = std::pair<StringRef, std::string>;
   struct Finding {
-    Use use, partner; ///< The lone action, and its likely partner, which may be empty.
+    Use use, partner; ///< The action without a partner, and its likely intended partner, if one was found.
     StringRef advice;
     std::vector<LabelId> labels, meant;
     std::vector<LabelId> partnersOwn; ///< The actions that the partner does alone for the same reason.
@@ -85,15 +85,15 @@ private:
   bool does(const Participant *who, LabelId label) const {
     return any_of(actions.usesOf(label), [&](const Use &use) { return use.who == who && use.part->hasTransition; });
   }
-  /// Returns a participant of another definition that does `label`, or null. Copies of one process have similar actions
-  /// by design.
+  /// Returns a participant that does `label` and is an instance of another definition than that of `use`, or null. Copies
+  /// of one process are skipped, since they have similar actions by design.
   const Use *strangerIn(LabelId label, const Use &use) const {
     for (const Use &other : actions.usesOf(label))
       if (other.who->leaf.definition != use.who->leaf.definition && other.part->hasTransition)
         return &other;
     return nullptr;
   }
-  /// Whether only one process can do the action, because no other has it or because the process of `use` blocks it.
+  /// Whether `label` lacks a working partner: only one process has it, or the process of `use` has it but never does it.
   bool lacksPartner(LabelId label, const Use &use) const {
     return isLone(label) || any_of(actions.usesOf(label), [&](const Use &other) {
              return other.who == use.who && !other.part->hasTransition;
@@ -105,7 +105,7 @@ private:
   }
 
   SMRange placeOf(const Use &use) const { return placeOfAction(*use.who, use.part->written, lowering.theModel()); }
-  /// Whether the action's last name is written literally, and does not come from a named set or an index.
+  /// Whether the action's last word is written literally in the source, and does not come from a named set or an index.
   bool isSpeltOut(const Use &use) const {
     SMRange place = placeOf(use);
     StringRef text(place.Start.getPointer(), place.End.getPointer() - place.Start.getPointer());
@@ -114,7 +114,7 @@ private:
   }
 
   /// Whether `provider` offers the operation to `caller`. A component that both calls and offers an operation has the
-  /// role Call, and serves only other components.
+  /// role Call, and answers only the calls of other components.
   bool serves(const Use &provider, const Participant *caller) const {
     if (provider.part->role != Role::Call)
       return provider.part->role == Role::Offer;
@@ -122,7 +122,7 @@ private:
            is_contained(provider.who->leaf.component->reads, lowering.theModel().findChannel(provider.part->written));
   }
 
-  /// Reports a call that no component serves, and a process that waits for an operation that nobody calls. An uncalled
+  /// Reports a call that no component answers, and a process that waits for an operation that nobody calls. An uncalled
   /// operation is otherwise no mistake.
   void checkCall(const Use &use, ArrayRef<Use> uses) {
     auto withRole = [&](Role role) {
@@ -167,8 +167,8 @@ private:
         return found(use, {use.who, part}, SpellingAdvice);
   }
 
-  /// Whether both are plain actions of components, of which one is a spawned thread. Those are not meant to
-  /// synchronize.
+  /// Whether both uses are plain actions of components, and at least one is in a spawned thread. Such actions are not
+  /// meant to synchronize.
   static bool areThreadsOfOneModel(const Use &a, const Use &b) {
     return (a.who->leaf.parent || b.who->leaf.parent) && a.who->leaf.component && b.who->leaf.component &&
            !a.part->isChannel;
@@ -176,7 +176,7 @@ private:
 
   void misprefixed(const Use &use) {
     if (!use.part->hasTransition && !isSpeltOut(use))
-      return; // blockingNobody() judges a named set as a whole.
+      return; // checkUselessExtension() handles a named set in an alphabet extension as a whole.
     for (LabelId label : actions.withOtherPrefix(pathOf(use)))
       if (const Use *other = strangerIn(label, use);
           other && !areThreadsOfOneModel(use, *other) &&
@@ -194,10 +194,10 @@ private:
         return found(use, *other, IndexAdvice);
   }
 
-  /// Reports a shared action that no user takes part in. `{a, b}::LOCK` offers its actions to a and b, unless they are
-  /// renamed afterwards.
+  /// Reports an action of a process that is shared with `::`, if no other process takes part in it. For example,
+  /// `{a, b}::LOCK` expects the users a and b to take part, unless the actions are renamed afterwards.
   void sharedWithNobody(const Use &use) {
-    // Skip a provider, which is shared for its operations and not for its actions.
+    // Skip a component with operations. It is shared so that all users can call those, and its plain actions need no partner.
     if (use.who->leaf.component && !use.who->leaf.component->operations.empty())
       return;
     if (use.part->hasTransition && !isSingle && isShared(use) &&
@@ -219,8 +219,8 @@ private:
     return known->second;
   }
 
-  /// Whether a fluent, an assertion or a goal's property names the label. An alphabet extension may exist just for
-  /// that.
+  /// Whether a fluent, an assertion or a goal's property names the label. An alphabet extension may exist only so that
+  /// they can refer to the label.
   bool isWatched(LabelId label) {
     struct Watched : std::optional<DenseSet<LabelId>> {};
     auto &watched = lowering.memo<Watched>();
@@ -248,8 +248,8 @@ private:
     if (use.part->hasTransition || isSingle || joined.contains(familyOf(use)) ||
         !(use.who->leaf.component || (process && process->extension)) || isWatched(use.part->label))
       return;
-    // A named set serves several processes, so it is useful if any member has a partner. An action that is written
-    // before the extension belongs to an unreachable part of the process, and is skipped.
+    // Several processes may use one named set as their extension, so it is useful if any member has a partner. Skip an
+    // action that is written before the extension, since it belongs to an unreachable part of the process.
     if (!process ? mayBeInExtension(use.part->written, *use.who->leaf.component, lowering.theModel())
                  : (isSpeltOut(use) ? placeOf(use).Start.getPointer() >= process->extension->range.Start.getPointer()
                                     : !isExtensionUsed(*use.who, *process)))
@@ -280,8 +280,8 @@ private:
       finding.meant.push_back(partner.part->label);
   }
 
-  /// Reports an error if the mistake is certain and the system has data, and otherwise a warning. A system of processes
-  /// must keep LTSA's verdicts.
+  /// Reports an error if the mistake is certain and the system has data, and otherwise a warning. A pure FSP system gets
+  /// no errors, because its verdicts must match LTSA's.
   Diagnostic &report(bool isSure, SMRange place, const Twine &message) {
     DiagnosticEngine &diagnostics = lowering.theDiagnostics();
     return isSure && lowering.theModel().hasData(actions.system)
@@ -294,8 +294,8 @@ private:
     return !component || (component->shared.empty() && component->reads.empty() && component->writes.empty());
   }
 
-  /// Whether the finding is almost certainly a mistake. Two declared channels may well have similar names. So may the
-  /// actions of components that cooperate by other means, since those actions only name their steps.
+  /// Whether the finding is almost certainly a mistake. Similar names are no proof for two declared channels. Nor are they
+  /// for components that also use channels or shared variables, since their actions often just label steps.
   bool isSure(const Finding &finding) const {
     const Use &use = finding.use, &partner = finding.partner;
     if (!partner.who)
@@ -325,8 +325,8 @@ private:
 
   const SystemActions &actions;
   Lowering &lowering;
-  std::set<Family> joined; ///< The families that have a partner for some index, or in some copy.
-  /// True if the system has at most one process. It is then open, and its partners are elsewhere.
+  std::set<Family> joined; ///< The actions that have a partner for some index, or in some copy of their process.
+  /// True if the system has at most one process. Its actions are then expected to lack partners.
   bool isSingle = count_if(actions.participants, [](const Participant &who) { return !who.isProperty; }) < 2;
   DenseMap<const Participant *, bool> usedExtensions;
   std::map<const Participant *, std::pair<LabelSpelling, StringMap<const Participant::Part *>>> spellings;

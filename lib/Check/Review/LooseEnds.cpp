@@ -1,9 +1,9 @@
 //===- LooseEnds.cpp - Unconnected channels and processes -----------------===//
 //
-// A channel is *open* if only the environment serves its other end. A system with `spawn` is a whole program, so an
-// open channel is an error there. It is also reported under `check Main;`, and if a single component is searched for
-// deadlocks or stuck threads. Other compositions may be open on purpose, so they get a warning only for a buffer, or if
-// no input drives them.
+// A channel is *open* if the environment is its only partner. A system with `spawn` is a whole program, so an open channel
+// is an error there. It is also reported under `check Main;`, and if a single component is searched for deadlocks or
+// stuck threads. Other compositions may be open on purpose. They get a warning only for a buffered channel, or if no
+// component starts by reading an input from the environment.
 //
 //===----------------------------------------------------------------------===//
 
@@ -44,8 +44,8 @@ static std::vector<OpenEnd> openEndsOf(const SystemActions &actions, const Model
   return ends;
 }
 
-/// Whether a component can read this input before it communicates with any other component. The input then drives the
-/// system, and is not a reply.
+/// Whether a component can read this open channel before it communicates with any other component. The value is then a
+/// real input of the system, and not a reply from a missing partner.
 static bool drivesSystem(const OpenEnd &end, const SystemActions &actions, const Model &model) {
   if (!end.isInput || end.channel->buffer)
     return false;
@@ -68,9 +68,9 @@ static bool drivesSystem(const OpenEnd &end, const SystemActions &actions, const
   return false;
 }
 
-/// Whether a channel is in the alphabet only because of a variable index, and no run uses it, like `net[Me][Me]` for
+/// Whether no run uses a channel, which is in the alphabet only because of a variable index, like `net[Me][Me]` for
 /// `net[Me][j]`. This is tested only if other channels of its declaration have partners. With `isSure`, all states are
-/// searched, and otherwise only the first few.
+/// searched, and otherwise only about tuning::StatesForUnusedChannel.
 static bool isOnlyNamed(const OpenEnd &end, bool isSure, const SystemActions &actions, Lowering &lowering) {
   constexpr uint64_t FewStates = 4096;
   const Model &model = lowering.theModel();
@@ -147,8 +147,8 @@ static void warnOfOpenChannels(const SystemActions &actions, bool isSingle, cons
   }
 }
 
-/// Remarks on calls whose provider is not in the system. `check S;` is about a whole program, so the provider was
-/// probably forgotten.
+/// Remarks on calls of operations that no component of the system provides. This applies only under `check S;`, which
+/// is about a whole program, so the providing component was probably forgotten.
 static void remarkOnAbsentProviders(const SystemActions &actions, Lowering &lowering) {
   const Model &model = lowering.theModel();
   if (none_of(model.goalsAbout(actions.system), std::mem_fn(&Goal::isPart)))
@@ -203,7 +203,7 @@ void warnOfUnconnectedParts(const SystemActions &actions, const StringSet<> &lon
     }
   warnOfOpenChannels(actions, /*isSingle=*/processes < 2, lone, lowering);
   remarkOnAbsentProviders(actions, lowering);
-  // Skip DEFAULT, which the user has not composed, and plants, whose parts a controller connects.
+  // Skip the system DEFAULT, which the user has not composed, and synthesis models, where a controller connects the parts.
   const CompositeModel *composite = lowering.theModel().findComposite(actions.system);
   if (!composite || !lowering.theModel().specs.empty() || definitions.size() < 2 || !lone.empty() ||
       sharesVariables(actions.participants) ||

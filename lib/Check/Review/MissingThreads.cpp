@@ -11,7 +11,7 @@ namespace tenon {
 namespace {
 /// The source positions of the components that have already been reported.
 struct ReportedComponents : DenseSet<const char *> {};
-/// The operands of all composites whose prefix ends in an index, keyed by the word before it, such as `w` for `w[2]:P`.
+/// The operands of compositions whose prefix ends in an index, keyed by the word before the index: `w` for `w[2]:P`.
 struct IndexedOperands : std::optional<StringMap<std::vector<const CompositeBodyModel *>>> {};
 } // namespace
 
@@ -26,7 +26,7 @@ static bool isJointBySlip(const Participant &who, const Participant::Part &part,
       any_of(uses,
              [](const auto &use) { return use.part->isChannel || use.part->role != Participant::Part::Role::Plain; }))
     return false;
-  // Copies with different arguments pick their partners by an index, as neighbors in a ring do.
+  // An indexed action may be shared on purpose by copies with different arguments, such as neighbors in a ring.
   bool hasIndex = any_of(written, std::mem_fn(&PathPart::isNumber));
   return any_of(uses, [&](const SystemActions::Use &use) {
     const SystemLeaf &other = use.who->leaf;
@@ -36,8 +36,8 @@ static bool isJointBySlip(const Participant &who, const Participant::Part &part,
   });
 }
 
-/// Whether the copies look like independent threads. Copies that differ in their arguments and have only actions do
-/// not, since they can cooperate only by joint actions, as in FSP.
+/// Whether the copies of a component look like independent threads. They do not if they differ in their arguments and use
+/// no channels or shared variables, since shared actions are then their only way to cooperate, as in FSP.
 static bool areThreads(const Participant &who, const SystemActions &actions) {
   const ComponentModel &component = *who.leaf.component;
   return !component.shared.empty() || !component.reads.empty() || !component.writes.empty() ||
@@ -86,7 +86,8 @@ static void collectIndexedOperands(const CompositeBodyModel *body, IndexedOperan
   // Skip the body of a `forall`, whose author evidently knows how to make copies.
 }
 
-/// Maps each word in the system's prefixes to the index that follows it, or to 0 if it occurs with several.
+/// Maps each word in the system's prefixes to the index that follows it, so `w[2]:P` maps `w` to 2. A word that occurs with
+/// several indices is mapped to 0.
 static MapVector<StringRef, int64_t> soleIndices(const SystemActions &actions) {
   MapVector<StringRef, int64_t> indices;
   for (const Participant &who : actions.participants)

@@ -12,7 +12,7 @@ namespace tenon {
 
 namespace {
 
-/// A declared channel under one prefix.
+/// The copy of a declared channel that one prefix creates, such as `t.1.c`.
 struct ChannelCopy {
   SmallPtrSet<const Participant *, 2> users;
   bool isRead = false, isWritten = false;
@@ -23,7 +23,7 @@ struct ChannelCopy {
 
 struct ChannelCopies {
   std::map<std::string, ChannelCopy> byPrefix;
-  bool isWired = false; ///< True if a relabelling or a process shows that the author knows of the copies.
+  bool isWired = false; ///< True if a relabelling or an FSP process uses the copies, so the author knows of them.
 };
 
 /// The source positions of the channels and providers that have already been reported.
@@ -31,7 +31,7 @@ struct RefusedCopies : DenseSet<const char *> {};
 
 } // namespace
 
-/// Returns the copies of each channel. Both ends of a buffer count as its input channel.
+/// Returns the copies of each channel, one for each prefix. For a buffered channel, `c.out` counts as `c`.
 static MapVector<const ChannelModel *, ChannelCopies> copiesOfChannels(const SystemActions &actions,
                                                                        const Model &model) {
   MapVector<const ChannelModel *, ChannelCopies> channels;
@@ -78,7 +78,7 @@ static void refuseOwnChannels(const SystemActions &actions, Lowering &lowering) 
   }
 }
 
-/// Returns the only caller of a provider, if the provider is under that caller's prefix. Otherwise null.
+/// Returns the only caller of a component's operations, if the component's prefix begins with that caller's. Otherwise null.
 static const Participant *soleCallerOf(const Participant &provider, const SystemActions &actions) {
   const Participant *caller = nullptr;
   for (const Participant::Part &part : provider.parts)
@@ -94,11 +94,11 @@ static const Participant *soleCallerOf(const Participant &provider, const System
 }
 
 static void refuseOwnProviders(const SystemActions &actions, Lowering &lowering) {
-  // The key is the provider's definition, and the prefix by which its caller knows it.
+  // The key is the name of the providing component, and its prefix relative to the caller.
   std::map<std::pair<StringRef, std::string>, const Participant *> firstCallers;
   for (const Participant &who : actions.participants) {
     const ComponentModel *component = who.leaf.component;
-    // Skip providers with shared variables, since those connect the copies.
+    // Skip providers with shared variables, since their copies can communicate through those variables.
     if (!component || component->operations.empty() || !component->shared.empty())
       continue;
     const Participant *caller = soleCallerOf(who, actions);

@@ -7,8 +7,8 @@
 
 namespace tenon {
 
-/// Reports an error for each channel or provider through which threads cannot communicate, because each prefix has its
-/// own copy.
+/// Reports an error for each channel, or component with operations, that threads seem meant to share, but of which each
+/// prefix has its own copy. In `t[1..2]:Worker`, for example, a channel `c` becomes `t.1.c` and `t.2.c`.
 void refusePerPrefixCopies(const SystemActions &actions, Lowering &lowering);
 
 } // namespace tenon

@@ -1,7 +1,7 @@
 //===- Review.cpp - Detecting misleading verdicts -------------------------===//
 //
-// The alphabets decide most vacuous goals. If the system has an action of the property but may never reach it, a
-// bounded search looks for that action. If the search ends undecided, or the action is hidden, the verdict stands.
+// Comparing alphabets shows most vacuous goals. If the system has an action of the property but may never reach it, a
+// bounded search looks for that action. If the search is inconclusive, or the action is hidden, the goal is not marked.
 //
 //===----------------------------------------------------------------------===//
 
@@ -46,13 +46,13 @@ namespace tenon {
 struct Review::PropertyAlphabet {
   std::string name;
   SMRange place;
-  /// True if the property is part of the system, and so does alone the actions that no process has.
+  /// True if the property is composed into the system. It then does by itself each action that no process has.
   bool isComposed = false;
   bool looksAtData = false; ///< True if the property tests a constraint before any action.
   std::vector<LabelId> allowed = {}, forbidden = {};
 };
 
-/// A reviewed system, with what is known about it.
+/// The actions of a system, and what the review has found out about it so far.
 struct Review::ReviewedSystem {
   ReviewedSystem(StringRef system, Lowering &lowering) : actions(system, lowering) {}
   SystemActions actions;
@@ -159,7 +159,7 @@ static bool hasLargeParts(StringRef system, Lowering &lowering) {
 }
 
 /// Returns the property of a question with its alphabet, or nullopt if it cannot be lowered. The alphabet is empty for
-/// formulas and progress tests, which LivenessReview.cpp reviews.
+/// formulas and progress tests, since LivenessReview.cpp handles those.
 std::optional<Review::PropertyAlphabet> Review::propertyAlphabetOf(const Question &question) {
   const Model &model = lowering.theModel();
   PropertyAlphabet watcher{question.property, question.goal ? question.goal->property.range : SMRange()};
@@ -189,14 +189,14 @@ std::optional<Review::PropertyAlphabet> Review::propertyAlphabetOf(const Questio
   }
   for (LabelId label : alphabet)
     (allowed.contains(label) ? watcher.allowed : watcher.forbidden).push_back(label);
-  if (isTarget(watcher.name)) // A target allows an action only to exclude it from the target.
+  if (isTarget(watcher.name)) // The monitor of a target allows only the actions that are not targets.
     watcher.allowed.clear();
   return watcher;
 }
 
 void Review::warnOfAbsentActions(const PropertyAlphabet &watcher, const SystemActions &actions) {
   std::vector<LabelId> absent = watcher.allowed;
-  // An absent forbidden action is what the user wants, unless the system has it under a similar name.
+  // It is fine for the system to lack a forbidden action, unless it has that action under a similar name.
   copy_if(watcher.forbidden, std::back_inserter(absent), [&](LabelId label) {
     LabelPath name = actions.pathOf(label);
     return watcher.isComposed || isTarget(watcher.name) || !actions.named(name).empty() ||
@@ -273,7 +273,8 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *r
   LtsRef never = network->overRules(forbidding(wanted));
   wanted = never->alphabet().labels();
   for (Component &component : network->components)
-    // Without a verdict, the system may reach ERROR by itself, which would end the search. So remove those steps.
+    // If no result has shown the system to be safe, it may reach ERROR by itself, which would end this search. So remove
+    // those transitions.
     if (!result && none_of(wanted, [&](LabelId label) { return component.lts->alphabet().contains(label); }))
       component.lts = withoutErrors(*component.lts);
   network->components.push_back({"NEVER", never});
@@ -283,7 +284,7 @@ bool Review::neverDoes(StringRef name, ArrayRef<LabelId> labels, const Answer *r
   Finding finding = decide(task, *options.engines, lowering.theBudget(), direct);
   task.maxStates = 0;
   if (finding.limit == Budget::Limit::States && winner && winner != direct && winner->input == Engine::Input::Network) {
-    // Nobody has asked for this search, so limit it in proportion to the goal's own search.
+    // The user has not asked for this extra search, so limit its work in proportion to the goal's own search.
     Budget share;
     share.inherit(lowering.theBudget());
     share.limitWork(2 * result->work + options.engines->schedule().firstRound);
@@ -306,7 +307,7 @@ static bool endsWithOneOf(const Answer &result, ArrayRef<LabelId> labels, const 
   if (!result.counterexample || result.counterexample->trace.empty())
     return false;
   LabelPath action = actions.pathOf(result.counterexample->trace.back().name);
-  // Either label may name a channel, and the other one of its values.
+  // Match in both directions, since one label may be a channel `c` and the other a message `c.3`.
   return any_of(labels, [&](LabelId label) {
     LabelPath name = actions.pathOf(label);
     return actions.hasTransition(label) && (startsWith(name, action) || startsWith(action, name));
@@ -319,15 +320,16 @@ void Review::markIfVacuous(Answer &result, const PropertyAlphabet &watcher, cons
     return;
   std::vector<LabelId> done;
   copy_if(watcher.allowed, std::back_inserter(done), [&](LabelId label) { return actions.hasTransition(label); });
-  // An action that the system never reaches by itself may be enabled by a value that other components store.
+  // In a comparison, other components may write the system's variables. They could then enable an action that the system
+  // never reaches by itself.
   bool isClosed = (result.kind != CheckKind::Refinement && result.kind != CheckKind::Simulation) ||
                   !areChangedByOthers({lowering, actions.system}, {lowering, watcher.name});
   if (done.empty() || (result.verdict == Verdict::Holds && isClosed && neverDoes(actions.system, done, &result)))
     result.setVacuous(actions.explainVacuity(watcher.name, watcher.allowed));
 }
 
-/// Returns the specificationAlphabet() of a specification, plus the names of its channels, which stand for the messages
-/// of the system's components.
+/// Returns the labels that a comparison with this specification observes: its specificationAlphabet(), plus the names
+/// of its channels, which match the messages of the system's components.
 static std::optional<Alphabet> comparedLabels(StringRef specification, const SystemActions &actions,
                                               Lowering &lowering) {
   const std::shared_ptr<LabelTable> &table = lowering.theModel().labels;
@@ -345,14 +347,15 @@ static std::optional<Alphabet> comparedLabels(StringRef specification, const Sys
   return Alphabet(table, std::move(labels));
 }
 
-/// Returns the programs of a compared system, if it has steps whose labels lack their arguments.
+/// Lowers one side of a comparison to programs, if it has named steps with arguments that their labels omit. Otherwise
+/// returns nullopt.
 static std::optional<ProgramSystem> programsWithArguments(StringRef side, Lowering &lowering) {
   if (!featuresOf(side, "", lowering.theModel()).contains(Feature::StepArguments))
     return std::nullopt;
   return lowerSystem(*lowering.theModel().findSystem(side), lowering);
 }
 
-/// Whether the system does a step without arguments that has arguments in the specification's labels.
+/// Whether the system has a plain action `s`, and the specification has a step `s(x)` whose labels include the arguments.
 static bool meetWithoutArguments(StringRef specification, const SystemActions &actions, Lowering &lowering) {
   if (!featuresOf(specification, "", lowering.theModel()).contains(Feature::StepValues))
     return false;
@@ -371,7 +374,8 @@ static bool meetWithoutArguments(StringRef specification, const SystemActions &a
   });
 }
 
-/// Whether the two sides have an action in common once the arguments of steps count, as they do in a comparison.
+/// Whether the system and the specification share an action once the arguments of named steps are added to the labels,
+/// so that the step `s(1)` matches the action `s[1]`.
 static bool meetByArguments(StringRef specification, const Alphabet &watched, const SystemActions &actions,
                             Lowering &lowering) {
   const LabelTable &table = *watched.table();
@@ -416,8 +420,8 @@ void Review::markIfNothingCompared(Answer &result, const std::string &specificat
                              (lowering.theModel().hasData(actions.system) ? ", and no variable is compared" : ""));
   if (meetByArguments(specification, *watched, actions, lowering))
     return;
-  // A product may be too large to compose. So if it allows any action, all its actions count as allowed, whatever its
-  // size.
+  // A specification that is a plain product may be too large to compose. So regardless of its size, treat all its actions
+  // as allowed if it allows any.
   std::optional<PropertyAlphabet> watcher;
   if (!isPlainProduct(specification, lowering.theModel()))
     watcher = propertyAlphabetOf({options, actions.system, Goal::Kind::Refines, specification});
@@ -443,8 +447,7 @@ std::optional<Answer> Review::findHiddenDeadlock(const ReviewedSystem &subject, 
   if (lowering.language().ltsa || subject.watchers.empty() || !(subject.hasActiveWatcher || mayReachError))
     return std::nullopt;
   DiagnosticEngine unheard(lowering.theDiagnostics().sourceManager());
-  // LTSA has no such search, so for a system of processes, limit it in proportion to the `seconds` of the goal's own
-  // search.
+  // LTSA has no such search, so for a pure FSP system, limit its time in proportion to the goal's own search.
   constexpr double LeastSeconds = 2, Factor = 10;
   Budget budget;
   budget.inherit(lowering.theBudget());
@@ -521,7 +524,7 @@ void Review::run(std::vector<Answer> &results, const Question &question) {
   ReviewedSystem &subject = reviewedSystemOf(results.front().system);
   if (subject.actions.participants.empty())
     return addUncheckedError(results, question, subject);
-  // A system of nothing but properties, such as an assumption that is checked, has no actions of processes.
+  // A system that consists only of properties, such as a checked assumption, has no actions for a property to observe.
   bool isWatchable = any_of(subject.actions.participants, [](const Participant &who) { return !who.isProperty; });
   if (question.aim == Goal::Kind::Refines) {
     if (!question.goal || question.goal->mapping.empty())
@@ -530,7 +533,7 @@ void Review::run(std::vector<Answer> &results, const Question &question) {
                  question.aim && isWatchable ? propertyAlphabetOf(question) : std::nullopt) {
     markIfVacuous(results.front(), *watcher, subject.actions);
     reviewNamesOf(results.front(), *watcher, subject.actions);
-    // An observer has already got this warning, when it was bound to the system.
+    // Skip observers, since bindObserver() has already warned about their absent actions.
     if (!expectsVacuous(lowering.theModel(), question.system, watcher->name) &&
         !lowering.theModel().findObserver(watcher->name))
       warnOfAbsentActions(*watcher, subject.actions);
@@ -562,12 +565,12 @@ void Review::run(std::vector<Answer> &results, const Question &question) {
       } else {
         first.reason = "but only because of " + names;
         hidden->expectation = first.expectation;
-        if (first.expectation == Expectation::Violated) // The second result meets the expectation.
+        if (first.expectation == Expectation::Violated) // Only the new deadlock result has to meet `expect violated`.
           first.expectation = Expectation::None;
         results.push_back(std::move(*hidden)); // Append it, so that the others keep their positions in the JSON.
       }
     }
-  // After a lowering limit, skip the searches for other faults, which would reach the same limit.
+  // If lowering has hit a limit, skip the searches for other faults, which would hit the same limit.
   subject.isSearched |= any_of(results, std::mem_fn(&Answer::hitLoweringLimit));
   warnOfPriorityMasking(question, &results.front());
   reviewTrivialGoals(question, results, lowering);

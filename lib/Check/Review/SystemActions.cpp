@@ -8,8 +8,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Returns the labels that result from removing consecutive parts. The last name stays, because it says what the action
-/// does.
+/// Returns the labels that result from removing consecutive parts of a label, such as `p.enter` from `p.1.enter`. The last
+/// word that is not an index always stays, because it says what the action does.
 static std::vector<PathBuffer> shorteningsOf(LabelPath label) {
   constexpr size_t MaxParts = 12; // The work is cubic in the number of parts.
   size_t verb = std::max<size_t>(upToLastWord(label).size(), 1) - 1, count = std::min(label.size(), MaxParts);
@@ -132,7 +132,7 @@ std::vector<LabelId> SystemActions::withIndexOffByOne(LabelPath name) const {
 std::string SystemActions::describeLikelyIntended(ArrayRef<LabelId> absent) const {
   constexpr size_t MaxNamed = 3;
   std::vector<LabelId> hidden;
-  MapVector<StringRef, std::vector<LabelId>> likely; // Keyed by the last name in the absent label.
+  MapVector<StringRef, std::vector<LabelId>> likely; // Keyed by the absent label's last word that is not an index.
   for (LabelId label : absent) {
     append_range(hidden, named(pathOf(label)));
     std::vector<LabelId> &found = likely[lastWordOf(pathOf(label))];

@@ -11,10 +11,10 @@
 
 namespace tenon {
 
-/// The participants of a system, looked up by the actions that they take part in.
+/// An index from each action of a system to the processes and components that take part in it.
 class SystemActions {
 public:
-  /// A participant with one of its actions.
+  /// A process, component or property of the system, together with one of its actions.
   struct Use {
     const Participant *who = nullptr;
     const Participant::Part *part = nullptr;
@@ -30,30 +30,31 @@ public:
 
   /// Whether the system has participants other than properties.
   bool hasProcesses() const { return !uses.empty(); }
-  /// Returns the text of a label, whether it is hidden or not.
+  /// Returns the text of a label, which is the same for its hidden and its visible version.
   llvm::StringRef nameOf(LabelId label) const { return table.plainText(label); }
   LabelPath pathOf(LabelId label) const { return table.path(label); }
-  /// Returns the processes and components that have a label, or the channel that it is a value of. Properties do not
-  /// count.
+  /// Returns the processes and components that have a label in their alphabets. For a message `c.3` that none has, returns
+  /// the users of the channel `c`. Properties do not count.
   llvm::ArrayRef<Use> usesOf(LabelId label) const;
   /// Whether some process or component has a transition with this label.
   bool hasTransition(LabelId label) const;
 
-  // The next functions find the system's labels that resemble a name. They find none if the system has over 50,000
-  // labels, and hasSimilarityIndex() is then false.
+  // The following functions find the system's labels that resemble a name. They find none if the system has more than
+  // tuning::MaxLabelsForSimilarity labels, and hasSimilarityIndex() is then false.
   bool hasSimilarityIndex() const { return !byName.empty(); }
   llvm::ArrayRef<LabelId> named(LabelPath name) const;
   std::vector<std::pair<LabelSpelling::Likeness, LabelId>> similarlySpelled(LabelPath name) const;
-  /// Returns the labels that have one prefix or index more, or one less.
+  /// Returns the system's labels that equal `name` with a prefix or index added or removed, such as `p.1.enter` for `enter`.
   std::vector<LabelId> withOtherPrefix(LabelPath name) const;
   /// Returns the system's names for an action that a definition calls `written`.
   llvm::ArrayRef<LabelId> renamedFrom(LabelId written) const;
-  /// Returns the labels that differ only in the prefix, if nothing in the system has the prefix of this name.
+  /// If no part of the system has the prefix of `name`, returns the labels with the same ending under other prefixes, such
+  /// as `q.enter` for `p.enter`.
   std::vector<LabelId> withKnownPrefix(LabelPath name) const;
   /// Returns the likely intended labels for one that the system lacks: the result of withOtherPrefix(), or else a
   /// similar spelling.
   std::vector<LabelId> likelyIntended(LabelId absent) const;
-  /// Returns the labels in which one number is off by one.
+  /// Returns the system's labels that differ from `name` by 1 in a single index, such as `a.2` for `a.3`.
   std::vector<LabelId> withIndexOffByOne(LabelPath name) const;
 
   /// Describes labels as in `p[1..2].enter`, shortened if that would fill more than a line.
@@ -73,7 +74,7 @@ private:
   LabelSpelling spelling;
   llvm::StringMap<llvm::SmallVector<LabelId, 1>> byName, byShortenedName;
   llvm::DenseMap<LabelId, llvm::SmallVector<LabelId, 1>> bySourceLabel;
-  mutable llvm::StringMap<std::vector<LabelId>> byLastName; ///< The labels by their last name. Filled on first use.
+  mutable llvm::StringMap<std::vector<LabelId>> byLastName; ///< The labels by their last word that is not an index. Filled on first use.
 };
 
 } // namespace tenon

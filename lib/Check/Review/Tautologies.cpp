@@ -13,7 +13,7 @@ static bool fitsInto(int &room, const TemporalFormula *formula) {
   using Op = TemporalFormula::Op;
   if (!formula)
     return true;
-  // Each of these operators can double the automaton.
+  // Charge more for each temporal operator and `<->`, since each can double the size of the Büchi automaton.
   room -= is_contained({Op::Next, Op::Eventually, Op::Always, Op::Until, Op::WeakUntil, Op::Iff}, formula->op) ? 6 : 1;
   return room >= 0 && fitsInto(room, formula->lhs.get()) && fitsInto(room, formula->rhs.get());
 }
@@ -25,8 +25,8 @@ bool isShortFormula(const TemporalFormula &formula) {
 
 namespace {
 
-/// Rewrites a formula so that its actions and fluents are independent propositions, with one label for each combination
-/// of them.
+/// Rewrites a formula so that its actions and fluents are independent propositions. Each truth assignment to them becomes
+/// one artificial action.
 class FreeAtoms {
 public:
   explicit FreeAtoms(FluentTest isFixed) : isFixed(isFixed) {}

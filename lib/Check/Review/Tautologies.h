@@ -8,13 +8,13 @@
 
 namespace tenon {
 
-/// Says whether a fluent is known to have a value.
+/// A callback that returns true if the fluent is known to have the given value.
 using FluentTest = llvm::function_ref<bool(uint32_t fluent, bool value)>;
 
-/// Whether a formula is small enough for the two functions below to take negligible time.
+/// Whether a formula is small enough for isTautology() and isDecidedByFirstState() to take negligible time.
 bool isShortFormula(const TemporalFormula &formula);
 
-/// Whether a formula holds for all sequences of its actions and fluents, given the values of the fixed fluents.
+/// Whether a formula holds for all sequences of its actions and fluents. `isFixed` says which fluents are constant.
 bool isTautology(const TemporalFormula &formula, FluentTest isFixed, const Budget &budget);
 
 /// Whether the values of fluents in the first state give a formula this value, whatever follows.

@@ -31,8 +31,8 @@ class TrivialGoals {
 public:
   TrivialGoals(const Question &question, Lowering &lowering) : question(question), lowering(lowering) {}
 
-  /// Remarks on a property if it is trivial. Returns true if it is a formula that seems to lack a `[]`, and no comment
-  /// allows that.
+  /// Remarks on a property if it is trivial. Returns true if it is a formula that seems to lack a `[]`, unless a
+  /// `// tenon: allow` comment suppresses the warning.
   bool review(StringRef property, bool mayHold) {
     if (const AssertionModel *assertion = model.findAssertion(property))
       return assertion->formula && assertion->deferredErrors.empty() && (question.aim || !isSubformula(property)) &&
@@ -66,7 +66,7 @@ private:
     return !model.specs.empty() || names->contains(name);
   }
 
-  /// Whether `test` finds that a condition is defined and has this value.
+  /// Whether a condition is defined and has this value, according to `test`, which is hasFixedValue or hasInitialValue.
   bool has(decltype(hasFixedValue) test, bool value, const UnboundConstraint *condition) {
     const SystemModel *data = condition ? model.findSystem(question.system) : nullptr;
     if (!data)

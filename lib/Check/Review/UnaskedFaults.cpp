@@ -1,7 +1,8 @@
 //===- UnaskedFaults.cpp - Faults that no check asks about ----------------===//
 //
-// The search for faults that a priority masks only gives a warning, so it is limited to a fixed number of states, or to
-// a share of the check's states. The search for ERROR decides the exit code, and has no limit of its own.
+// The search for faults that a priority hides only gives a warning. So it is limited to a fixed number of states, or to a
+// fraction of the states of the goal's own search. The search for ERROR decides the exit code, so it has no limit of its
+// own unless the goal has already failed.
 //
 //===----------------------------------------------------------------------===//
 
@@ -63,8 +64,8 @@ static bool isOnlyUnderPriority(const CompositeModel &part, const Model &model) 
          all_of(model.usersOf(part), [&](const CompositeModel *user) { return user->prioritySet || user == &part; });
 }
 
-/// Warns if `whole` has a fault without its priority, but not with it. All of `whole` is searched, since `part` may
-/// rely on its arguments and neighbors.
+/// Warns if the composite `whole` reaches ERROR or a deadlock without its priority, but not with it. The search covers
+/// all of `whole`, since the nested composite `part` may depend on its arguments and on the other operands.
 static void warnIfMasked(const CompositeModel &whole, StringRef part, const Answer *checked, Lowering &lowering) {
   std::optional<Network> network = lowering.compositeNetwork(whole, {});
   if (!network || network->components.empty())
@@ -96,8 +97,8 @@ void warnOfMaskedFaults(StringRef system, const Answer *checked, Lowering &lower
   for (size_t next = 0; next < within.size(); ++next) {
     const CompositeModel &whole = *within[next];
     std::vector<const CompositeModel *> parts = compositesIn(whole, model);
-    // In LTSA's mode, do not descend. Lowering a part with its default parameters could report errors that LTSA never
-    // sees.
+    // With `--compat=ltsa`, do not visit nested composites. Lowering one with its default parameters could report errors
+    // that LTSA never sees.
     if (!lowering.language().ltsa)
       within.insert(parts.begin(), parts.end());
     erase_if(parts,
@@ -118,18 +119,18 @@ static bool hasNoErrorState(StringRef system, Lowering &lowering) {
 
 std::optional<Answer> findUncheckedError(const Answer &checked, const Method &method, Lowering &lowering,
                                          const CheckOptions &options) {
-  // Only these two kinds of search can rule out ERROR, since the others omit the steps that fail.
+  // Only deadlock and LTL searches can rule out ERROR, since the other kinds skip the steps that fail.
   bool isRuledOut = is_contained({CheckKind::Deadlock, CheckKind::Ltl}, checked.kind) &&
                     checked.verdict == Verdict::Holds && checked.reachesError == false;
   if (checked.hitLoweringLimit || isRuledOut || hasNoErrorState(checked.system, lowering))
     return std::nullopt;
   CheckOptions unreviewed = options;
   unreviewed.review = false;
-  // Reuse the named method only if it has proved the goal. It may be the only one that handles the system, but it may
-  // also be unable to prove anything.
+  // Reuse the engine that the user has chosen only if it has proved the goal. It may be the only engine that handles the
+  // system, but it may also be one that can never prove anything.
   bool hasProved = checked.verdict == Verdict::Holds && checked.answeredBy == method.engine;
   unreviewed.method = {.engine = hasProved ? method.engine : nullptr};
-  // If the goal has already failed, a run to ERROR is only a further hint, so limit the search in proportion.
+  // If the goal has already failed, a run to ERROR is only an extra hint, so limit the work in proportion to the goal's.
   constexpr Work LeastWork = 1000 * WorkPerMillisecond;
   Budget share;
   share.inherit(lowering.theBudget());

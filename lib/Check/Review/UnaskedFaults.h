@@ -7,12 +7,12 @@
 
 namespace tenon {
 
-/// Warns if a composite within `system` is used only under priorities, and reaches ERROR or a deadlock without them.
-/// `checked` is a result about the system, or null.
+/// Warns if a composite within `system` is checked only under an action priority, and would reach ERROR or a deadlock
+/// without it. `checked` is a result about the system, which scales the search's limit, or null.
 void warnOfMaskedFaults(llvm::StringRef system, const Answer *checked, Lowering &lowering, const CheckOptions &options);
 
-/// Checks whether the system of a result can reach ERROR, and returns that answer unless the system is safe. If
-/// `checked` already fails its expectation, the search is short and only a violation is returned.
+/// Checks whether the system of a result can reach ERROR, although no goal asks. Returns the answer, or nullopt if the
+/// system is safe. If `checked` already fails its expectation, the search is short and only a violation is returned.
 std::optional<Answer> findUncheckedError(const Answer &checked, const Method &method, Lowering &lowering,
                                          const CheckOptions &options);
 

@@ -73,7 +73,7 @@ static void remarkOnUnstartedComponents(const Model &model, DiagnosticEngine &di
 
 bool refuseUnusedProperties(ArrayRef<Question> questions, Lowering &lowering) {
   const Model &model = lowering.theModel();
-  if (!model.specs.empty()) // A synthesis file is a collection, from which each controller takes what it needs.
+  if (!model.specs.empty()) // In a synthesis model, each controller picks the definitions that it needs, so unused ones are normal.
     return false;
   DiagnosticEngine &diagnostics = lowering.theDiagnostics();
   const SourceMgr &sources = diagnostics.sourceManager();
@@ -84,10 +84,10 @@ bool refuseUnusedProperties(ArrayRef<Question> questions, Lowering &lowering) {
       append_range(byDefault, defaultPropertiesOf(question.system, lowering));
   SetVector<StringRef> checked = checkedDefinitions(model, byDefault);
   std::vector<const ast::Definition *> unused;
-  DenseSet<StringRef> parts; // Used by another unused definition, whose report covers them.
+  DenseSet<StringRef> parts; // The names that unused definitions refer to. These get no report of their own.
   for (const ast::Definition *definition : model.source.definitions)
-    // Skip included files, which may serve other models too. Their invariants still count, since those are about this
-    // model's variables.
+    // Skip the definitions of included files, which other models may use. Their invariants still count, since those are about
+    // this model's variables.
     if (!requirementKind(*definition).empty() && !checked.contains(definition->name.name) &&
         (isa<ast::InvariantDefinition>(definition) ||
          sources.FindBufferContainingLoc(definition->range.Start) == sources.getMainFileID())) {
@@ -99,8 +99,8 @@ bool refuseUnusedProperties(ArrayRef<Question> questions, Lowering &lowering) {
   if (unused.empty())
     return false;
 
-  // A file that lists all its goals has chosen what to check, so it gets only remarks. `check S;` and the default
-  // checks promise to check everything.
+  // If the file lists its goals one by one, the author has chosen what to check, so unused properties get only remarks.
+  // `check S;` and the default checks promise to check everything, so with those they are errors.
   const auto *all = find_if(questions, [&](const Question &question) {
     return question.goal ? question.goal->isPart : !keepsLtsaDefaults(question, model);
   });

@@ -32,7 +32,7 @@ std::vector<LabelId> VacuityCheck::causesOfVacuity(const SystemActions &actions)
   std::vector<LabelId> absent;
   collectLabels(question.model, question.formula, absent);
   erase_if(absent, [&](LabelId label) { return occurring.contains(label); });
-  // A formula about a value that a channel never carries still observes that channel, so ignore such labels.
+  // A formula about `c[v]` still observes the channel `c` if the value v is never sent, so ignore such labels.
   size_t unseen = absent.size();
   erase_if(absent, [&](LabelId label) { return !actions.usesOf(label).empty(); });
   if (absent.empty())
@@ -58,8 +58,8 @@ std::vector<LabelId> VacuityCheck::causesOfVacuity(const SystemActions &actions)
     addMeant(fluent.starting);
     addMeant(fluent.ending);
   }
-  // An absent forbidden action is what the user wants. A fluent, however, is meant to track the system, so its labels
-  // must match.
+  // It is fine for the system to lack an action that the formula forbids. A fluent, however, is meant to track the system,
+  // so its actions must exist.
   if (forbids && replaced.empty())
     return {};
   TemporalFormulaRef formula = withLabels(&question.formula, addMeant);

@@ -9,8 +9,8 @@
 
 namespace tenon {
 
-/// Whether a formula only forbids actions: each one that it names violates it (`[]!crash`), or has to cease
-/// (`<>[]!jam`).
+/// Whether a formula only forbids actions: each action in it either must never occur, as in `[]!crash`, or must
+/// eventually stop, as in `<>[]!jam`.
 bool onlyForbids(const FormulaQuestion &question, const Budget &budget);
 
 /// A formula that holds for a system, with the callbacks to find out whether it does so vacuously.
@@ -20,14 +20,13 @@ struct VacuityCheck {
   const Budget &budget;
   /// True if the system's alphabet alone decides the formula, without a search.
   bool isSettled;
-  /// Returns the labels of the searched system that stand for these actions.
+  /// Translates actions of the formula to the labels of the searched system, such as a channel to all its messages.
   llvm::function_ref<std::vector<LabelId>(llvm::ArrayRef<LabelId>)> labelsOf;
   /// Searches the system briefly for a run that violates another formula. Returns nullopt if that stays undecided.
   llvm::function_ref<std::optional<bool>(const FormulaQuestion &)> isViolated;
 
-  /// Returns the actions that the system lacks, if the formula holds only because of that: it would hold whatever the
-  /// system did with its own actions, or it fails once the system's similar actions are substituted. Otherwise the
-  /// result is empty.
+  /// If the formula holds only because the system lacks some of its actions, returns those actions. That is the case if the
+  /// alphabet alone makes it hold, or if it fails once the system's similar actions are substituted. Otherwise returns none.
   std::vector<LabelId> causesOfVacuity(const SystemActions &actions) const;
   /// Whether some runs exceed a `bound`.
   bool isBounded() const;

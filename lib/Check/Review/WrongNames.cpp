@@ -11,7 +11,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Returns the system's actions that an absent one may have been meant to name.
+/// Returns the system's actions that the author may have meant by the label `absent`, which the system lacks.
 static std::vector<LabelId> lookalikesOf(LabelId absent, const SystemActions &actions) {
   LabelPath name = actions.pathOf(absent);
   std::vector<LabelId> found = actions.withOtherPrefix(name);
@@ -24,7 +24,7 @@ static std::vector<LabelId> lookalikesOf(LabelId absent, const SystemActions &ac
   return found;
 }
 
-/// Returns the labels under which spawned threads do an action of a component that is not spawned.
+/// Returns the prefixed labels, such as `Worker.log`, under which spawned threads do the main component's action `log`.
 static std::vector<LabelId> threadVersionsOf(LabelId present, const SystemActions &actions) {
   const Participant::Part &own = *actions.usesOf(present).front().part;
   LabelPath name = actions.pathOf(own.label);
@@ -48,8 +48,8 @@ static bool isAllowedFor(SMRange goal, StringRef requirement, Lowering &lowering
 
 namespace {
 struct WrongNames {
-  std::string text; ///< What the goal observes and what it overlooks, as a sentence without its subject.
-  bool isAbsent;    ///< True if the system lacks the observed actions. False if spawned threads do them too.
+  std::string text; ///< A message such as "watches a, but the system does b".
+  bool isAbsent; ///< True if the system lacks the named actions. False if the goal omits their versions in spawned threads.
 };
 } // namespace
 
@@ -97,7 +97,7 @@ static std::optional<WrongNames> findWrongNames(ArrayRef<LabelId> decisive,
 static void reviewDecisiveNames(Answer &result, StringRef requirement, ArrayRef<LabelId> decisive,
                                 function_ref<std::vector<LabelId>()> alphabet, const SystemActions &actions,
                                 Lowering &lowering) {
-  // A verdict with a run, whether a counterexample or a witness, stands whatever the goal overlooks.
+  // A verdict that comes with a run, whether a counterexample or a witness, is valid even if the goal overlooks actions.
   Verdict withoutRun = result.kind == CheckKind::Reachability ? Verdict::Violated : Verdict::Holds;
   if (result.verdict != withoutRun || result.vacuous || (withoutRun == Verdict::Violated && !result.meetsExpectation()))
     return;

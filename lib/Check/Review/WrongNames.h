@@ -16,12 +16,13 @@
 
 namespace tenon {
 
-/// Reviews the result of a property, a target or a comparison, whose `requirement` has this alphabet.
+/// Checks whether the result of a property, target or comparison may be due to wrong action names. If so, marks it as
+/// vacuous or reports an error. `alphabet` has the actions that `requirement` names.
 void reviewNames(Answer &result, llvm::StringRef requirement, llvm::ArrayRef<LabelId> alphabet,
                  const SystemActions &actions, Lowering &lowering);
 
-/// Reviews the result of an assertion or a progress test, and ignores others. An action counts only if further
-/// occurrences could change the verdict, so `done` does not count in a `<>done` that holds.
+/// Like reviewActionNames(), but for the result of an assertion or a progress test. An action counts only if more
+/// occurrences of it could change the verdict, so `done` does not count in a `<>done` that holds.
 void reviewNamesInFormula(Answer &result, const Question &question, const SystemActions &actions, Lowering &lowering);
 
 } // namespace tenon

@@ -35,14 +35,14 @@ struct Type {
   /// For a `set<T>`, the type T. The set is an Array with one bool for each value of T, in ascending order.
   const Type *setOf = nullptr;
 
-  /// The container that a Record or Array represents. A list or sorted set is a Record of its length and an Array.
-  /// Without a capacity, it is just an Array of any length, and is called *loose*. An option is a Record of a bool and
-  /// a value. A union is a Record of its tag and all members, whose names may repeat.
+  /// The container that a Record or Array represents. A list or sorted set is a Record of its length and an Array. An
+  /// intermediate result without a capacity is just an Array of any length (isUnsized()). An option is a Record of a bool
+  /// and a value. A union is a Record of its tag and the members of all tags, whose names may repeat.
   enum class Shape { Plain, List, SortedSet, Option, Union };
   Shape shape = Shape::Plain;
-  std::vector<std::vector<uint32_t>> fields = {}; ///< For each tag of a union, the parts that are its members.
+  std::vector<std::vector<uint32_t>> fields = {}; ///< For each tag of a union, the indices of its members in `parts`.
   const Type *index = nullptr;       ///< The range or enumeration that indexes an Array, if it was declared with one.
-  std::vector<Integer> numbers = {}; ///< The member values of an `enum` that does not fill its range.
+  std::vector<Integer> numbers = {}; ///< The values of an `enum` whose numbers have gaps. Otherwise empty.
   /// The name of a Record from the built-in library, such as `Semaphore`. Otherwise empty.
   llvm::StringRef primitive = {};
 
@@ -65,11 +65,11 @@ struct Datum {
     Number,    ///< A bool is 0 or 1, and a member of an enumeration is its position.
     Label,     ///< A name that has not been converted to a type yet, or the name of an action.
     Parts,     ///< A record, an array, or the arguments of a call.
-    Unset,     ///< A variable without an initializer, of which no run has needed the value yet.
+    Unset, ///< The value of a variable without an initializer, until the run first reads it.
     Undefined, ///< The result of a failed computation.
   };
   Kind kind = Kind::Undefined;
-  const Type *type = nullptr; ///< Null for a label, and for a list that has not been stored yet.
+  const Type *type = nullptr; ///< Null for a label, and for a value in braces that has not been given a type yet.
   Rational number = {};
   Words label = {};
   std::vector<Datum> parts = {};
@@ -82,7 +82,7 @@ struct Datum {
   /// Converts a label to a value, which is a number if the label is numeric.
   static Datum ofIndex(WordsRef label);
   static Datum ofParts(std::vector<Datum> parts) { return {Kind::Parts, nullptr, {}, {}, std::move(parts)}; }
-  /// Returns a value of the type whose scalars all have this kind. Numbers are as close to zero as the type allows.
+  /// Returns a value of this type in which every scalar has the given kind. Numbers are as close to zero as the type allows.
   static Datum filled(const Type &type, Kind kind);
 
   /// Whether the value, or any part of it, has this kind.
@@ -100,10 +100,12 @@ std::optional<Datum> convert(const Datum &value, const Type &type);
 /// Converts a number to a type without checking its bounds. Bits wrap around.
 Datum wrap(const Rational &number, const Type &type);
 
-/// Returns the type in which two operands are combined. Either may be null. A literal adapts to bits and reals.
+/// Returns the type in which a binary operator combines two operands. Either type may be null. An int takes the type of
+/// the other operand, such as bits or real.
 const Type *commonType(const Type *left, const Type *right);
 
-/// These evaluate an operator. The result is Undefined if an operand is, and nullopt if the operator fails.
+/// These functions evaluate an operator. The result is Undefined if an operand is. It is nullopt if the operator fails,
+/// as in a division by zero.
 Datum apply(ast::UnaryOperator op, const Datum &operand);
 std::optional<Datum> apply(ast::BinaryOperator op, const Datum &left, const Datum &right);
 

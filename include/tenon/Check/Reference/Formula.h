@@ -18,7 +18,8 @@ struct Condition {
   Bindings bindings = {};
 };
 
-/// A fluent with values for its indices. It has a condition, or else actions.
+/// A fluent with values for its indices. It is defined either by a condition on variables, or by the actions that make
+/// it true and false.
 struct Fluent {
   Condition condition = {};
   std::vector<Words> starting = {}, ending = {};
@@ -29,7 +30,7 @@ struct Fluent {
   std::optional<bool> after(const Words &label, const Words &name) const;
 };
 
-/// A formula without quantifiers, parameters and names of other formulas.
+/// A temporal formula in which quantifiers, parameters and references to other formulas have been expanded.
 struct Formula {
   struct Node {
     enum class Kind { True, False, Action, Fluent, Unary, Binary };

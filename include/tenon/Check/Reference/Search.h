@@ -10,12 +10,12 @@ namespace tenon::reference {
 
 enum class ExploreResult {
   All,     ///< Every reachable state was visited.
-  Stopped, ///< The visitor has asked for no more.
-  Some,    ///< There are more states than allowed, or a value has too many possibilities, or the budget has ended.
+  Stopped, ///< The visitor has returned false.
+  Some, ///< The search hit the state limit or the budget, or could not try all values of some variable.
 };
 
 /// Visits the states of a freshly created system breadth first, in the order of their numbers, until `visit` returns
-/// false. That includes the states that only choose a value. Gives up after finding more than `maxStates`.
+/// false. That includes the states whose successors only choose an initial value. Gives up beyond `maxStates` states.
 ExploreResult explore(System &system, size_t maxStates, const Budget &budget,
                       llvm::function_ref<bool(State, const Expansion &)> visit);
 
@@ -25,7 +25,7 @@ struct SeenStep {
   std::string label;                     ///< The text of Step::label, or empty for a hidden step.
   std::vector<Rational> inputs;          ///< The scalars that the environment sends in this step.
   bool fails = false; ///< True if the step goes to ERROR. Its leaves and label are then not compared.
-  /// Whether a variable has this value afterwards.
+  /// Whether the given scalar of a variable has the given value after the step.
   std::function<bool(const Slot &, const Rational &)> hasValue;
 };
 
@@ -39,10 +39,10 @@ struct Replay {
   bool breaksInvariant = false; ///< True if the last step violates the invariant (Step::breaksInvariant).
 };
 
-/// Replays the steps that `next` yields, until it returns nullopt. The property's monitor may take any of its steps. A
-/// run may not determine the local variables, so this tracks all matching states, and gives up if there are too many.
-/// The time is linear in the length of the run. If all steps were followed, `onStep` gets the steps of one matching
-/// run, in reverse order.
+/// Checks that the system can take the steps that `next` yields, until `next` returns nullopt. The property's monitor is
+/// unconstrained. Several states may match, since a run need not fix the local variables, and the replay gives up if they
+/// are too many. The time is linear in the length of the run. After a successful replay, `onStep` gets the steps of one
+/// matching run, in reverse order.
 Replay replay(System &system, llvm::function_ref<std::optional<SeenStep>()> next, const Budget &budget,
               llvm::function_ref<void(const Step &)> onStep = {});
 

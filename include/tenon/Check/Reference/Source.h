@@ -1,7 +1,7 @@
-//===- tenon/Check/Reference/Source.h - The input of the reference interpreter -===//
+//===- tenon/Check/Reference/Source.h - The interpreter's input -----------===//
 //
-// This is all that the reference interpreter has in common with the translation. The library depends on neither Sema
-// nor Lts, so the build fails if it includes one of their headers.
+// The reference interpreter checks the translation (Sema and Lower), so the two share only what this header declares. The
+// library depends on neither Sema nor Lts, and the build fails if it includes one of their headers.
 //
 //===----------------------------------------------------------------------===//
 
@@ -43,15 +43,15 @@ struct Process {
 
 constexpr size_t MaxComposedStates = 50'000;
 
-/// The labels of some messages, by the names of their channels.
+/// Maps a channel's name to the labels of some of its messages, such as `c` to `c.1` and `c.2`.
 using Messages = std::map<Words, std::vector<Words>>;
 
-/// The threads that a component may start. Each executed `spawn` checks that this list has an entry for it.
+/// The threads that a component may spawn, as the translation has predicted them. A `spawn` without an entry here fails.
 struct ThreadPlan {
   struct Entry {
     llvm::SMLoc site; ///< The location of the name after `spawn`.
     std::string component;
-    std::vector<Words> arguments; ///< The arguments. One that is not constant is `?`.
+    std::vector<Words> arguments; ///< The thread's arguments, with `?` for each that is not constant.
   };
   std::vector<Entry> threads;
   /// True if the component joins its threads.
@@ -61,7 +61,7 @@ struct ThreadPlan {
 /// The syntax trees of a model that has compiled, and the values of its constants. The trees must outlive this object.
 struct Source {
   std::vector<const ast::Definition *> definitions;
-  /// The value of each constant, as a label path. A number is a single word.
+  /// The value of each constant, as the parts of a label. A number has a single part.
   llvm::StringMap<Words> constants;
   llvm::StringSet<> overridden;                 ///< The constants whose values come from -D.
   llvm::DenseMap<const char *, Words> defaults; ///< Default values, keyed by the position of the parameter's name.
@@ -69,22 +69,22 @@ struct Source {
   llvm::StringMap<std::vector<Words>> sets;
 
   std::vector<const ast::Definition *> queues; ///< The buffered channels that are shared, or are treated as shared.
-  std::map<std::pair<std::string, std::vector<Words>>, ThreadPlan> plans; ///< Keyed by component and arguments.
+  std::map<std::pair<std::string, std::vector<Words>>, ThreadPlan> plans; ///< The threads that each component spawns, keyed by its name and arguments.
   std::vector<const char *> assignedParameters; ///< The positions of the names of parameters that are assigned to.
   llvm::StringSet<> spelledSteps;               ///< The names of the steps whose labels include their arguments.
   llvm::StringSet<> library;                    ///< The names of the definitions that come from the built-in library.
   bool hasIdle = false;           ///< True if any definition has an idle state. The interpreter verifies this.
   bool isLikeLtsa = false;        ///< True if expressions are evaluated as with `--compat=ltsa`.
   bool ignoresProperties = false; ///< True if each `property` is replaced by a process without actions.
-  const Budget *budget = nullptr; ///< Limits the work of assembling a system.
+  const Budget *budget = nullptr; ///< Limits the work of building a system.
 
-  /// Translates a process that the interpreter does not build itself, or returns nullopt after an error. This applies
-  /// to imports, formulas used as processes, controllers, and `minimal` processes. It also applies to a process that is
-  /// composed first, run in sequence or `deterministic` if it has more than MaxComposedStates states, and to such a
-  /// composition if it has components or follows LTSA's semantics.
+  /// Builds an LTS with the regular translation, or returns nullopt after an error. The interpreter uses this callback for:
+  /// - imports, formulas used as processes, controllers, and `minimal` processes;
+  /// - compositions that must become one LTS, if they have components or follow LTSA's semantics;
+  /// - any product or determinization with more than MaxComposedStates states.
   ///
-  /// Without arguments, the defaults apply. The name of a channel also stands for its `Messages`, in each part that
-  /// does not name them.
+  /// Without arguments, the defaults apply. In each part of the definition, a channel's plain name also matches those of
+  /// the given messages that the part does not name itself.
   std::function<std::optional<Process>(const ast::Definition &, llvm::ArrayRef<Words> arguments, const Messages &)>
       translate;
 };

@@ -1,12 +1,11 @@
 //===- tenon/Check/Reference/System.h - The reference interpreter ---------===//
 //
-// This is docs/semantics.md and docs/components.md as code. The interpreter walks the syntax tree of each component,
-// one statement at a time, with concrete values and a call stack. It also assembles the system from the syntax tree,
-// and shares with the translation only what Source.h lists, so it can validate the translation. It defines the meaning
-// of each construct: add a new one here first. A *leaf* is one instance of a process, component or buffer in the
-// system, and the *watcher* is the monitor of the property.
+// This is docs/semantics.md and docs/components.md as code. The interpreter walks the syntax tree of each component, one
+// statement at a time, with concrete values and a call stack. It also assembles the system from the syntax tree. With
+// the translation (Sema and Lower) it shares only what Source.h lists, so it can validate the translation. It defines the
+// meaning of each construct: add a new one here first. A *leaf* is one instance of a process, component or buffer.
 //
-// It is much slower than the engines, and keeps all states that it has found.
+// The interpreter is much slower than the engines, and keeps all states that it has found.
 //
 //===----------------------------------------------------------------------===//
 
@@ -24,7 +23,7 @@ namespace tenon::reference {
 /// Identifies one scalar within a variable.
 struct Slot {
   std::optional<uint32_t> leaf; ///< The leaf that owns the variable. Unset for a shared variable.
-  /// The location of the variable's name. A buffer's variables count as members of one variable.
+  /// The source location of the variable's name. A buffer's `length` and `item` count as members of one variable.
   llvm::SMLoc declaration;
   uint32_t member = 0;  ///< The index among the members of the flattened record.
   uint32_t element = 0; ///< The flattened index into all arrays around that member, in row-major order.
@@ -35,7 +34,7 @@ struct SystemOptions {
   /// to `conditions`. A goal whose target is an action gets a monitor that fails when the action occurs.
   const ast::Definition *property = nullptr;
   bool isAlone = false; ///< If true, the environment answers calls even in a composition, as for a single component.
-  /// True if the property evaluates its constraints before any component moves.
+  /// If true, a property that enters a state with constraints such as `[x > 0]` takes one before any component moves.
   bool areConstraintsUrgent = true;
   std::vector<Condition> conditions = {}; ///< The conditions to evaluate in each state.
   /// Returns the initial values to try for a variable without an initializer. If empty, all values are tried.
@@ -44,7 +43,7 @@ struct SystemOptions {
   /// first read.
   bool choosesValuesEagerly = false;
   bool recordsStatements = false; ///< If true, each step records the statements that it ran (Step::executedRanges).
-  /// The restrictions whose variables the system has.
+  /// The `bound` and `initially` declarations that apply, because the system has all their variables.
   std::vector<const ast::RestrictionDefinition *> restrictions = {};
   bool findsRaces = false; ///< If true, Expansion::hasRace is computed.
 };
@@ -58,60 +57,61 @@ struct FairnessConstraint {
 };
 
 struct Step {
-  /// The action, channel or operation without and with its values, such as `c` and `c.3`. Both are empty for a step
-  /// without a name, and for one that a nested composition hides. The system owns the words.
+  /// `name` is the action, channel or operation, such as `c`, and `label` adds the values, as in `c.3`. Both are empty for
+  /// a step without an action, and for one that a nested composition hides. The System owns the strings.
   WordsRef name, label;
   bool isHidden = false;
   State target = 0;
-  /// True if the step goes to ErrorState, and its action completed and made the property's monitor fail too.
+  /// True if the step goes to ErrorState after completing its action, and that action also makes the property's monitor fail.
   bool violatesMonitor = false;
   /// True if the semantics leave it unspecified whether this step fails here or waits (docs/semantics.md, Failures).
   bool isDoubtful = false;
-  /// The participating leaves, in ascending order. Empty if only the watcher moves.
+  /// The participating leaves, in ascending order. Empty if only the property's monitor moves.
   llvm::SmallVector<uint32_t, 2> leaves;
-  /// The threads that take this step, and those of them that do more than compute and read (docs/goals.md).
+  /// `movingThreads` take this step. `actingThreads` are those among them that make progress, by doing more than computing
+  /// and reading (docs/goals.md).
   llvm::SmallVector<uint32_t, 2> movers, actors;
   bool isCrash = false;
   llvm::SmallVector<uint32_t, 2> unfair;     ///< The leaves for which the step belongs to an `unfair` statement.
   std::vector<llvm::SMRange> executedRanges; ///< With `recordsStatements`, the statements and actions that have run.
-  /// The leaves whose only fairness is that of their `weak` and `strong` statements, and the fairness constraints that
-  /// the step satisfies. It satisfies none unless `changesState` is set.
+  /// `explicitlyFairLeaves` are the participants that have `weak` or `strong` statements, and so no default fairness.
+  /// `fairnessConstraints` are those that the step satisfies, but they count only if `changesState` is set.
   llvm::SmallVector<uint32_t, 2> explicitlyFairLeaves;
   std::vector<FairnessConstraint> duties;
   bool changesState = true;
-  /// True if the property is an invariant with `old` that this step violates. For a cut step, also true if its target
-  /// state violates an invariant without `old`, or is a reachability target. If a value has left its range,
-  /// `isDoubtful` is set too.
+  /// True if this step violates the property, which is an invariant with `old`. If `isCutByBound` is set, also true if the next
+  /// state violates an ordinary invariant or is a reachability target. If a value has then left its range,
+  /// `isFailureUncertain` is set too.
   bool breaksInvariant = false;
   bool isSpurious = false; ///< True if the step is a spurious wakeup: it ends a wait without a signal.
-  bool isCut = false;      ///< True if a bound cuts off the step. It then has no label, and `target` is meaningless.
+  bool isCut = false; ///< True if the step violates a `bound`. It then has no label, and `target` is meaningless.
 };
 
 /// The successors and properties of one state.
 struct Expansion {
-  /// If the state lacks an initial value that is needed now, one state for each possible value. All other members are
-  /// then meaningless.
+  /// If the next step reads an uninitialized variable, one copy of the state for each value that the variable can have.
+  /// All other members are then meaningless.
   std::vector<State> choices;
   std::vector<Step> steps;
-  std::vector<Step> cutSteps; ///< The steps that a bound cuts off.
-  /// True if some value has too many possibilities, so that only one was tried.
+  std::vector<Step> cutSteps; ///< The steps that are excluded because they violate a `bound`.
+  /// True if successors may be missing, because there were too many values or paths to try them all.
   bool isPartial = false;
   /// `isDeadlock` is true if there is no step and the state is no valid end state. `mayBeDeadlock` is true if that
   /// depends on behavior that the semantics leave unspecified.
   bool isDeadlock = false, mayBeDeadlock = false;
-  bool hasRace = false; ///< Computed only with `findsRaces`.
+  bool hasRace = false; ///< True if the state has a data race. Computed only with SystemOptions::findsRaces.
   /// True if every leaf is in an accepting state.
   bool allAccept = true;
-  bool monitorFails = false;  ///< True if the watcher is in ERROR or rejects.
-  llvm::BitVector conditions; ///< The conditions that hold. An undefined condition counts as false.
+  bool monitorFails = false; ///< True if the property's monitor is in ERROR or in a rejecting state.
+  llvm::BitVector conditions; ///< Which of SystemOptions::conditions hold. An undefined one counts as false.
   llvm::BitVector resting;    ///< The leaves that have ended or are idle, and those that are not threads.
 };
 
 class System {
 public:
-  /// Builds the system of a definition with its default parameters, or DEFAULT if it is null. The priority and
-  /// modifiers of the outermost composition are ignored. Leaves are numbered in source order, with the buffers last.
-  /// All processes are expanded to LTSs. Fails with a clause such as "a definition is too large to be written out".
+  /// Builds the system of a definition with its default parameters, or the system DEFAULT if it is null. The priority and
+  /// modifiers of the outermost composition are ignored. Leaves are numbered in source order, with the buffers last. All
+  /// processes are expanded to LTSs. Errors have a message such as "a definition is too large to be written out".
   static llvm::Expected<std::unique_ptr<System>> create(Source source, const ast::Definition *definition,
                                                         SystemOptions options);
   virtual ~System() = default;
@@ -121,27 +121,27 @@ public:
   /// With `recordsStatements`, returns the code that ran to reach the initial state and to evaluate the constants
   /// needed so far.
   virtual std::vector<llvm::SMRange> initializationCode() const = 0;
-  /// Returns the visible channel or operation of which the label is a message, or else the label itself.
+  /// Strips the values from a label, so that `c.3` gives `c` for a visible channel or operation. Other labels stay unchanged.
   virtual Words channelOf(WordsRef label) const = 0;
   virtual size_t leafCount() const = 0;
   /// Returns the number of states found so far.
   virtual size_t size() const = 0;
   /// Computes the successors of a state. If `inputs` is given, the environment sends only these scalars.
   virtual Expansion expand(State state, std::optional<llvm::ArrayRef<Rational>> inputs = std::nullopt) = 0;
-  /// Like expand(), but ignores the system's bound and the ranges of its numbers. Call it only after all states within
-  /// the bound have been found, because it adds others.
+  /// Like expand(), but ignores the system's `bound` and the ranges of its numbers. Call it only after all states within
+  /// the bound have been found, because it adds states outside the bound.
   virtual Expansion expandBeyondBound(State state) = 0;
   /// Visits the values of the shared variables, the buffers and the components' top-level variables. Skips values that
   /// have not been chosen yet.
   virtual void forEachValue(State state, llvm::function_ref<void(const Slot &, const Rational &)> visit) = 0;
-  /// Evaluates the left sides of a refinement mapping or, if `like` is given, its right sides in the types of `like`. A
-  /// failed evaluation gives Undefined. Requires `choosesValuesEagerly`.
+  /// Evaluates a refinement mapping in a state. If `like` is empty, returns the left sides. Otherwise returns the right
+  /// sides, converted to the types in `like`. A failed evaluation gives Undefined. Requires `choosesValuesEagerly`.
   virtual std::vector<Datum> mappedValues(State state, const ast::GoalDefinition &goal,
                                           llvm::ArrayRef<Datum> like = {}) = 0;
 };
 
-/// Returns the `waiting` leaves that act or become idle on some run from `state` that may exceed the bound, and has no
-/// crash or spurious wakeup. Such runs may be unbounded, so only the nearest `maxStates` states are visited.
+/// Returns those of the `waiting` leaves that can still act or become idle from `state`, if runs may exceed the `bound`.
+/// Crashes and spurious wakeups are not followed. The search is breadth first, and stops after `maxStates` states.
 llvm::BitVector unblockedBeyondBound(System &system, State state, const llvm::BitVector &waiting, size_t maxStates,
                                      const Budget &budget);
 

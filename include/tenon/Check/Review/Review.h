@@ -16,7 +16,7 @@ namespace tenon {
 class SystemActions;
 
 /// Reviews the results of any method for verdicts that could mislead the user. Warnings go to the lowering's
-/// diagnostics. The time is linear in the processes of a system, plus the searches that are named below.
+/// diagnostics. The time is linear in the processes of a system, plus the searches that each method documents.
 class Review final : public Reviewer {
 public:
   Review(Lowering &lowering, const CheckOptions &options);
@@ -25,8 +25,8 @@ public:
   bool rejectsQuestions(llvm::ArrayRef<Question> questions, bool isWholeFile) override;
   /// Warns of the mistakes that a system's alphabets reveal. Takes at most a short search.
   void warnAboutSystem(llvm::StringRef system) override { reviewedSystemOf(system); }
-  /// Warns of trivial goals, and of faults that a priority masks. The latter takes a bounded search, once for each
-  /// system.
+  /// Warns of trivial goals, and of errors or deadlocks that an action priority hides. Finding those takes a bounded
+  /// search, once for each system.
   void warnWithoutAnswer(const Question &question) override;
 
   /// Reviews the results of one question:
@@ -40,7 +40,7 @@ public:
   /// - Steps of counterexamples get short names, and a mark if an action lacks its partner.
   void run(std::vector<Answer> &results, const Question &question) override;
 
-  // LivenessReview.cpp
+  // These methods review formulas and progress tests (LivenessReview.cpp).
   void warnOfAbsentLabels(const CheckedFormula &formula) override;
   void warnOfAbsentLabels(const ProgressTest &test, const Question &question, const Alphabet &occurring,
                           bool isMeant) override;
@@ -53,11 +53,11 @@ private:
   struct ReviewedSystem;
   struct PropertyAlphabet;
   ReviewedSystem &reviewedSystemOf(llvm::StringRef system);
-  /// Warns of faults that action priority masks. `result` is the first answer to the question, or null.
+  /// Warns of errors or deadlocks that an action priority hides. `result` is the first answer to the question, or null.
   void warnOfPriorityMasking(const Question &question, const Answer *result);
   void addUncheckedError(std::vector<Answer> &results, const Question &question, ReviewedSystem &subject);
-  /// Returns true if a complete search of the system finds none of these actions. It usually finds one within a few
-  /// steps. The search is kept short, unless the search for `result` was long too, or its goal expects to be vacuous.
+  /// Returns true if a complete search shows that the system `name` never does any of these actions. The search is kept
+  /// short, unless the one for `result` was long too, or the goal has `expect vacuous`. It usually finds an action quickly.
   bool neverDoes(llvm::StringRef name, llvm::ArrayRef<LabelId> labels, const Answer *result);
   std::optional<PropertyAlphabet> propertyAlphabetOf(const Question &question);
   void warnOfAbsentActions(const PropertyAlphabet &watcher, const SystemActions &actions);
@@ -78,9 +78,9 @@ private:
   llvm::StringSet<> warnedRequirements; ///< The assertions and progress tests already warned about for absent labels.
 };
 
-/// Describes how a property, formula or target overlooks actions of a system: it names absent actions that resemble
-/// them, or omits those of spawned threads. Returns an empty string if it overlooks none, or if a comment allows
-/// `absent-action`. Compares only alphabets, without a search.
+/// Describes the actions of a system that a property, formula or target overlooks: it names similar actions that do not
+/// exist, or omits the versions in spawned threads. Returns an empty string if it overlooks none, or if the model has the
+/// comment `// tenon: allow absent-action`. Compares only alphabets, without a search.
 std::string describeWrongNames(llvm::StringRef requirement, llvm::StringRef system, Lowering &lowering);
 
 /// Creates a Review. This is Tenon's EngineTable::makeReviewer.
