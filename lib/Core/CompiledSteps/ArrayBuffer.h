@@ -20,8 +20,8 @@ namespace tenon {
 class ArrayBuffer {
 public:
   enum class Base : uint8_t {
-    Filled,   ///< The unchanged elements all equal `number`.
-    Variable, ///< The unchanged elements are those of the variable with the id `number`.
+    Filled, ///< The unchanged elements all equal `baseValueOrVariable`.
+    Variable, ///< The unchanged elements are those of the variable whose id is `baseValueOrVariable`.
     Previous, ///< The unchanged elements are those of the preceding buffer.
   };
 
@@ -53,7 +53,7 @@ public:
       sortedChanges.insert(place, {position, value});
   }
 
-  /// Takes over the value of `next`, the buffer on top of this one, which is unusable afterward.
+  /// Makes this buffer hold the array of `next`, which was built for the next iteration. `next` is unusable afterward.
   void commit(ArrayBuffer &next) {
     if (next.base != Base::Previous)
       return std::swap(*this, next);
@@ -65,8 +65,8 @@ public:
   int64_t number = 0;
 
 private:
-  /// Returns the number of changes before a position. The fast path is for lists, in which usually all positions up to
-  /// the length have changed.
+  /// Returns the number of changed elements before a position. The fast path is for lists, in which usually every
+  /// position up to the length has changed.
   size_t changesBefore(int64_t position) const {
     if (static_cast<uint64_t>(position) < sortedChanges.size() && sortedChanges[position].position == position)
       return position;

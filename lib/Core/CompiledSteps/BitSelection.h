@@ -35,8 +35,8 @@ private:
   std::array<uint64_t, Words> mask{};
 };
 
-/// The variant for long states, in which few bits are selected. It rotates the words so that their selected bits fill
-/// each other's gaps.
+/// The specialization for long states, in which few bits are selected. To shorten the key, it rotates the selected bits
+/// of several state words so that they fit into one key word without overlap.
 template <> class BitSelection<0> {
 public:
   explicit BitSelection(size_t words) : pieces(1), key(1), mask(words) {}
@@ -56,7 +56,7 @@ public:
   }
 
 private:
-  /// The pieces of state words that form one word of the key. Some may be empty, since a fixed count needs no branch.
+  /// Up to four masked and rotated state words that form one key word. All four are always combined, to avoid branches.
   struct Pieces {
     std::array<uint64_t, 4> masks{};
     std::array<uint32_t, 4> words{};

@@ -211,7 +211,7 @@ Circuit::Number Circuit::apply(TermOp op, const Sort &sort, Number a, std::optio
     gaveUp |= !isComputable(op, sort, operands);
     return gaveUp ? 0 : smallValueOf(applyScalar(op, sort, operands));
   };
-  if (left.size() * right.size() > MaxPairs) // Too many pairs give an opaque result, with a separate key code.
+  if (left.size() * right.size() > MaxPairs) // With too many pairs of values, the result is one opaque value.
     return results[key] = constant(opaqueResult({~code >> 1, a, b.value_or(0)}));
   if (gaveUp)
     return 0;
@@ -268,8 +268,8 @@ void CircuitSolver::addInputs(uint32_t first, uint32_t count) {
   }
 }
 
-/// Recognizes a gate that is the negation of `c ? a : b`, and returns its literal. Its direct clauses propagate better
-/// than those of its three conjunctions. Returns nullopt for any other gate.
+/// If an AND gate with these operands is the negation of `c ? a : b`, returns a literal for it, and otherwise nullopt.
+/// Direct clauses for the conditional propagate better than those of its three AND gates.
 std::optional<SatLiteral> CircuitSolver::literalOfIfThenElse(ArrayRef<Wire> operands) {
   auto partsOf = [&](Wire wire) { return wire % 2 != 0 ? circuit.gates[wire / 2].operands : ArrayRef<Wire>(); };
   ArrayRef<Wire> left = partsOf(operands.front()), right = partsOf(operands.back());

@@ -23,17 +23,17 @@ namespace tenon {
 
 class CircuitSolver;
 
-/// Owns wires and numbers. They are meaningless once hasGivenUp() is true.
+/// A Boolean circuit over one-hot encoded numbers. Its wires and numbers are meaningless once hasGivenUp() is true.
 class Circuit {
 public:
-  /// The wires 0 and 1 are false and true. The lowest bit negates.
+  /// A Boolean signal. The wires 0 and 1 are false and true, and flipping the lowest bit negates a wire.
   using Wire = uint32_t;
   /// A handle for a number. A number that is always 0 or 1 is represented by its wire.
   using Number = uint32_t;
   /// The values of a number in ascending order, each with the wire that is true if the number has it.
   using Cases = llvm::SmallVector<std::pair<int64_t, Wire>, 8>;
 
-  /// The circuit gives up after `most` work, or when `outer` runs out.
+  /// The circuit gives up after `most` units of work, or when the budget `outer` runs out.
   Circuit(Work most, const Budget &outer) {
     budget.inherit(outer);
     budget.onWork = [this, most](Work work) { return (spent += work) <= most; };
@@ -47,14 +47,15 @@ public:
   Number constant(const Rational &value) { return constant(smallValueOf(value)); }
   /// Returns a new input that can have any value of the domain.
   Number input(SmallDomain domain);
-  /// Returns a new input with a case for each of the sorted `values` that is in the domain. Each gap between them is
-  /// opaque.
+  /// Returns a new input with a separate case for each of the sorted `values` that is in the domain. Each range of other
+  /// values between them is a single opaque case, of which only the bounds are known.
   Number wideInput(SmallDomain domain, llvm::ArrayRef<int64_t> values);
   static bool isOpaque(int64_t value) { return value >= FirstOpaque; }
   Cases casesOf(Number number) const;
-  /// Returns the value of the number's last case.
+  /// Returns the greatest value that the number can have. That is an opaque value if the number has any.
   int64_t greatestOf(Number number) const;
-  /// Returns the number with these cases, which may be unsorted and repeat values. Exactly one value must apply.
+  /// Returns the number with these (value, wire) cases, which may be unsorted and repeat values. In every assignment, the
+  /// true wires must all belong to one value, and there must be one.
   Number numberOf(Cases cases);
   /// Appends the cases of a number, each conjoined with `condition`.
   void addCases(Cases &cases, Wire condition, Number number);
@@ -74,14 +75,14 @@ public:
   /// Returns the work counted so far, including that of its solvers.
   Work work() const { return spent; }
 
-  /// While this is set, comparisons of opaque numbers are constants, taken from this solver's last solution.
+  /// If set, comparing opaque values gives a constant: the result of the comparison in this solver's last solution.
   CircuitSolver *oracle = nullptr;
 
 private:
   friend class CircuitSolver;
   static constexpr int64_t FirstOpaque = int64_t(1) << 60;
   static constexpr Number FirstWideNumber = Number(1) << 31;
-  /// A conjunction, or else an input. Exactly one of the `count` inputs from `first` on is true, if there are several.
+  /// An AND gate, or an input if it has no operands. Of a one-hot group of several inputs, exactly one is true.
   struct Gate {
     llvm::ArrayRef<Wire> operands = {};
     uint32_t first = 0, count = 0;
@@ -121,7 +122,7 @@ public:
   void require(Wire wire) { solver.addClause(literalOf(wire)); }
   /// Returns true if all the wires can be true at once. Returns false if the circuit gives up.
   bool solve(llvm::ArrayRef<Wire> wires);
-  /// These two evaluate any wire or number of the circuit in the solution of the last solve().
+  /// holds() and valueOf() evaluate any wire or number of the circuit in the solution of the last solve().
   bool holds(Wire wire);
   int64_t valueOf(Circuit::Number number);
 

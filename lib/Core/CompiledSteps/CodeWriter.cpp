@@ -8,7 +8,6 @@ using namespace llvm;
 
 namespace tenon {
 
-/// These limits on the facts of an edge and on the unresolved edges keep compilation time linear.
 static constexpr size_t MaxFactsOfEdge = 64, MaxOpenEdges = 32;
 
 void CodeWriter::setJumpTarget(const Edge &edge, size_t target) {

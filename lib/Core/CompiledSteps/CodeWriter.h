@@ -20,27 +20,27 @@ namespace tenon {
 
 class CodeWriter {
 public:
-  /// A fact is a number that the caller chooses. If an edge has many, the smallest are dropped.
+  /// Something known to hold on a path, encoded as a number by the caller. An edge with too many drops the smallest.
   using Fact = uint32_t;
   struct Edge {
     uint32_t from = 0;
     bool isTrueBranch = true;
-    llvm::SmallVector<Fact, 10> facts = {}; ///< What is known on this edge, sorted.
+    llvm::SmallVector<Fact, 10> facts = {}; ///< The facts that hold on this edge, sorted.
   };
   using Edges = std::vector<Edge>;
 
   /// Returns true if any path leads to the next instruction. If none does, nothing is written.
   bool isReachable() const { return !pendingEdges.empty(); }
   void write(const Instruction &instruction);
-  /// Writes a test, and continues on the edge with the wanted result. Returns the other edge.
+  /// Writes a conditional branch, and continues on the edge where its result is `wanted`. Returns the opposite edge.
   Edges test(const Instruction &instruction, bool wanted);
 
-  /// detachEdges() detaches all edges to the next instruction, and divertKnowing() those on which a fact is known.
+  /// Removes and returns all edges to the next instruction. detachEdgesWithFact() moves only those with a given fact.
   Edges detachEdges() { return std::exchange(pendingEdges, {}); }
   void divertKnowing(Fact fact, Edges &to);
-  /// Lets these edges lead to the next instruction too.
+  /// Adds these edges to those that lead to the next instruction.
   void attachEdges(Edges edges) { append(pendingEdges, std::move(edges)); }
-  /// Leads all current edges back to an earlier instruction. The facts known there must still hold.
+  /// Points all pending edges back at an earlier instruction. The facts that were known at the target must still hold.
   void jumpBack(uint32_t target);
 
   void addFact(Fact fact) { addFact(fact, pendingEdges); }
@@ -54,7 +54,7 @@ private:
   void join();
   void setJumpTarget(const Edge &edge, size_t target);
 
-  /// Each instruction other than a test is followed by a jump, which join() removes if it would lead to the next one.
+  /// The instructions so far. Each non-branch is followed by a jump, which joinPendingEdges() removes if it falls through.
   llvm::SmallVector<Instruction, 0> code{Instruction()};
   Edges pendingEdges{Edge()};
   size_t lastTarget = 0;

@@ -132,8 +132,8 @@ Term CommandSystem::Builder::isAt(uint32_t component, Location location) {
   return terms.equal(out.cells[out.locationCells[component]].name, locationTerm(location));
 }
 
-/// Returns the condition that a component is at a location that satisfies `fits`, which ERROR never does. It lists
-/// these locations, or excludes the others if they are fewer.
+/// Returns the condition that a component is at a location that satisfies `fits`. ERROR never counts as satisfying it.
+/// The term lists the matching locations, or excludes the non-matching ones if they are fewer.
 Term CommandSystem::Builder::isAtAny(uint32_t component, function_ref<bool(Location, const ProgramLocation &)> fits) {
   std::vector<Term> others, fitting;
   for (auto [number, location] : enumerate(programAt(system, component).locations))
@@ -280,7 +280,8 @@ void CommandSystem::Builder::addCommand(const SystemStep &step, ArrayRef<DataVal
   out.commands.push_back(std::move(command));
 }
 
-/// Adds the commands of a rule for all locations of the partners and the monitor that are not `involved` yet.
+/// Adds a rule's commands for each combination of locations of its components and the monitor. The recursion has
+/// already fixed the locations of the components in `involved`.
 void CommandSystem::Builder::addRule(const StepTable::Rule &rule, Place &place, SmallVector<uint32_t, 4> involved) {
   auto branch = [&](uint32_t component, Location location) {
     Location before = std::exchange(place[component], location);
@@ -390,7 +391,7 @@ std::optional<ProgramRun> CommandSystem::runAlong(std::vector<Term> state, Array
       writers[cell].push_back(&command);
   std::vector<Term> after = state;
   for (const CellWrites &change : changes) {
-    if (!spend(3000 + 200 * cells.size())) // Mostly for replaying and describing the step later.
+    if (!spend(3000 + 200 * cells.size())) // Mostly the cost of replaying and describing the step later.
       return std::nullopt;
     for (auto [cell, value] : change)
       after[cell] = value;

@@ -52,7 +52,7 @@ public:
 
 private:
   using Memo = StepMemo<Words>;
-  /// The location field of a component, and the index of its first StepTable::Station.
+  /// The bit field of a component's location, and the component's first index in StepTable::locationRules.
   struct Seat {
     size_t stationIn(const uint64_t *state) const { return first + ((state[word] & mask) >> shift); }
 
@@ -67,8 +67,8 @@ private:
   static constexpr size_t FewEntries = 2048, MaxEntries = size_t(1) << 16, MaxBytes = size_t(32) << 20;
 
   size_t words() const { return Words ? Words : wordCount; }
-  /// Returns true if a cache should be split. The rules of a location share one cache until it gets large, or has cost
-  /// much and still misses most of the time. Each half of the rules then gets its own, with shorter keys.
+  /// Returns true if a cache should be split in two. The rules of a location share one cache until it gets large, or has
+  /// cost much work and still misses most of the time. Each half of the rules then gets a cache with shorter keys.
   bool isToBeSplit(const Memo &memo) const {
     constexpr Work MuchWork = 200'000;
     constexpr size_t FewRules = 4;
@@ -77,8 +77,8 @@ private:
     return !memo.isDisabled && isDue && middleOf(memo.rules) != 0;
   }
 
-  /// Returns the split position nearest to the middle of the rules that does not cut a bundle
-  /// (StepTable::Rule::bundle), or 0 if there is none.
+  /// Returns the position nearest to the middle at which the rules can be split without separating rules that are
+  /// compiled together (StepTable::Rule::firstRuleOfBundle), or 0 if there is none.
   size_t middleOf(ArrayRef<uint32_t> rules) const {
     auto distanceOf = [&](size_t position) {
       return std::abs(std::ssize(rules) / 2 - static_cast<ptrdiff_t>(position));
@@ -134,10 +134,10 @@ private:
   StepTable &table;
   const StepReducers &reducers;
   StepRunner runner;
-  /// For each station, the caches of all its rules and of its eager rules.
+  /// For each location, the caches for all of its rules, and those for its eager rules only.
   std::vector<std::vector<Memo>> memos, eagerMemos;
   std::vector<std::vector<Memo>> ruleMemos;
-  std::vector<uint8_t> mayBeEager; ///< For each station, true if it has eager rules.
+  std::vector<uint8_t> mayBeEager;
   std::vector<Seat> seats;
   size_t wordCount = table.layout.words();
   std::optional<PersistentSteps> persistent;
@@ -146,7 +146,7 @@ private:
   size_t bytes = 0;
   bool mayRegroup = false;
   std::vector<std::pair<size_t, uint32_t>>
-      awake; ///< Successors with their PackedStep::wokenComponents, where that is not 0.
+      awake; ///< The index of each successor whose PackedStep::bufferEagerComponents is not 0, with that mask.
   size_t awakeCount = 0;
   std::vector<Pending> pending; ///< Scratch space for expandAll(), with an entry for each cache.
   Work work = 0;
@@ -157,8 +157,8 @@ private:
 template <unsigned Words, bool Records>
 LLVM_ATTRIBUTE_NOINLINE StepOutcomes StepGenerator<Words, Records>::learn(Memo &memo, const StepTable::Station *eager,
                                                                           const uint64_t *state) {
-  // Once a list has outgrown its space, the search will be restarted anyway. Skip the rest of the level, whose states
-  // may be slow to expand.
+  // Once a list has outgrown the space that states reserve for it, the search will be restarted anyway. So skip the rest
+  // of the breadth-first level, whose states may be slow to expand.
   if (!Records && table.plan.room.items != 0 && table.isIncomplete)
     return {};
   StepOutcomes outcomes = runner.run(memo, eager, state, /*needsFootprint=*/!memo.isDisabled);
@@ -169,8 +169,8 @@ LLVM_ATTRIBUTE_NOINLINE StepOutcomes StepGenerator<Words, Records>::learn(Memo &
   ++memo.runs;
   memo.work += done;
   bytes -= memo.bytes();
-  // Clear a cache that has grown too large, and give it up unless it has paid off. A table that exceeds the processor's
-  // cache is slower than running fast rules.
+  // Clear a cache that has grown too large, and disable it unless it has saved work. A table that exceeds the
+  // processor's cache is slower than running fast rules.
   constexpr Work EntriesForWork = 64;
   if (memo.size() > std::clamp<Work>(EntriesForWork * memo.workOfRun(), FewEntries, MaxEntries) ||
       (memo.size() == FewEntries && memo.hasLongKeys() && !memo.isWorthwhile()) ||
@@ -185,8 +185,8 @@ LLVM_ATTRIBUTE_NOINLINE StepOutcomes StepGenerator<Words, Records>::learn(Memo &
   return outcomes;
 }
 
-/// Splits the caches for which isToBeSplit() holds. Adjacent caches that were given up are joined, so that their rules
-/// share one routine.
+/// Splits the caches for which isToBeSplit() holds, and merges adjacent disabled caches, so that their rules are
+/// compiled into one routine.
 template <unsigned Words, bool Records>
 LLVM_ATTRIBUTE_NOINLINE void StepGenerator<Words, Records>::regroup(std::vector<Memo> &parts) {
   mayRegroup = false;
@@ -298,8 +298,8 @@ void StepGenerator<Words, Records>::expandAll(const uint64_t *state, SuccessorBu
   work += Memo::WorkOfLookUp * lookUps;
 }
 
-/// Applies the eager steps of the components in `wokenComponents` to a successor, as long as they are deterministic.
-/// Returns false if that leads to ERROR.
+/// Continues a successor with the eager steps (StepPlan.h) of the components in the given bit mask, as long as
+/// these steps are deterministic. Returns false if they lead to ERROR.
 template <unsigned Words, bool Records>
 bool StepGenerator<Words, Records>::goOn(uint64_t *state, uint32_t wokenComponents, size_t successor) {
   for (unsigned length = 0; wokenComponents != 0 && length < StepRunner::MaxChain;) {
@@ -384,7 +384,7 @@ CompiledSteps::CompiledSteps(const ProgramSystem &system, StepPlan plan, bool st
   const ProgramSystem &planned = plan.copies ? *plan.copies : system;
   table = std::make_unique<StepTable>(planned, std::move(plan), stopsAtViolation);
   reducers = std::make_unique<StepReducers>(*table);
-  // Search on the unexpanded steps, except if the state fits into one word: its sets are then so small that the
+  // Search on the steps that keep their loops, unless the state fits into one word. Sets are then so small that the
   // expanded steps are faster.
   bool isNarrow = table->layout.words() == 1 && !hasLists();
   if (table->plan.copies && !reducers->facts && !isNarrow)
@@ -460,8 +460,8 @@ uint64_t CompiledSteps::initialCount() const {
 // Runs
 //===----------------------------------------------------------------------===//
 
-/// Returns the real steps along a path, with the symmetries undone. Without `hasSameActions`, the path comes from
-/// another table with the same states, so its actions are ignored.
+/// Returns the steps that the system takes along a path, with the symmetries undone. Without `hasSameActions`, the path
+/// comes from another StepTable with the same states, so its action numbers are ignored.
 static StepRunner::StepSequence stepsAlong(const StatePath &path, StepGenerator<0, true> &generator,
                                            SuccessorBuffer &buffer, RunReconstructor real, bool hasSameActions) {
   StepRunner::StepSequence steps;
@@ -480,7 +480,7 @@ static StepRunner::StepSequence stepsAlong(const StatePath &path, StepGenerator<
 
 namespace {
 
-/// Enumerates the possible values (*rows*) for the inputs and choices of one step of a run, in the state before it.
+/// Enumerates the combinations of values that the inputs and choices of one step can have in a given state.
 class InputRows {
 public:
   explicit InputRows(StepRunner &runner) : runner(runner) {}
@@ -500,15 +500,15 @@ private:
   StepRunner::ChoiceRows chosen;
 };
 
-/// For each step of a run, the packed state before it and the index of its row in InputRows.
+/// For each step of a run, the packed state before it and the index of its input values in InputCombinations.
 struct TakenInputs {
   std::vector<uint64_t> states, rows;
 };
 
 } // namespace
 
-/// Searches depth first for the least inputs of all steps with which the last step satisfies `isFault`. The run must
-/// begin with the states in `through`.
+/// Searches depth first for the lexicographically least inputs of the steps with which the last step satisfies
+/// `isFault`. The run must begin with the states in `through`.
 static std::optional<TakenInputs> leastInputs(ArrayRef<const PackedStep *> steps, StepRunner &runner, size_t words,
                                               function_ref<bool(StepRunner::Result, const uint64_t *)> isFault,
                                               ArrayRef<std::vector<uint64_t>> through, const Budget &budget) {
@@ -566,7 +566,7 @@ std::optional<ProgramRun> CompiledSteps::reconstructRun(const StatePath &path, b
     if (result != StepRunner::Result::Taken || keepsStates)
       return result == StepRunner::Result::Taken;
     buffer.clear();
-    table->isIncomplete = false; // Reset the flag, to see whether this state sets it.
+    table->isIncomplete = false; // Reset the flag, to see whether expanding this state omits successors.
     recorder.expand(state, buffer);
     return buffer.size() == 0 && !table->isIncomplete;
   };

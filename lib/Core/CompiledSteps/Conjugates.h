@@ -17,17 +17,18 @@ public:
   /// The rotation and its map must have been proved, and must outlive this object.
   Conjugates(const StepSymmetry &rotation, const StateMap &map);
 
-  /// Returns true if the rotation and the swap compose like the permutations that their sites were made for. For that,
-  /// both must move each variable to one with the same unknowns, and the rotation's full cycle must be the identity.
+  /// Returns true if conjugating the swap `exchange` by the rotation gives the swap of the preceding pair. Both maps must
+  /// move each variable to one with the same guess variables, and a full turn of the rotation must be the identity.
   bool appliesTo(const StateMap &exchange) const;
-  /// Given the places or the counterparts of a swap, these two return those of the preceding swap.
+  /// Given the component images of a swap of adjacent threads, returns those of the swap of the preceding pair. The next
+  /// function does the same for the counterparts of steps.
   std::vector<StepSymmetry::Image> placesOfPrecedingSwap(llvm::ArrayRef<StepSymmetry::Image> places) const;
   StepSymmetry::Counterparts counterpartsOfPreceding(const StepSymmetry::Counterparts &counterparts) const;
 
 private:
   const StepSymmetry &rotation;
   const StateMap &map;
-  /// The places and counterparts of the inverse rotation, which is its last power before the identity.
+  /// The component images and step counterparts of the inverse rotation, computed as a power of the rotation.
   std::vector<StepSymmetry::Image> inversePlaces;
   StepSymmetry::Counterparts inverseCounterparts;
 };

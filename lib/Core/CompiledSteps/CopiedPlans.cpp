@@ -24,7 +24,8 @@ static Work workOfCopies(const ProgramSystem &system, StepPasses passes) {
   constexpr double MaxInstances = 1e6, WorkOfCopy = 100'000, WorkOfInstance = 3000; // Including the passes.
   if (!(passes.mergeLocal || passes.persistentSets || passes.symmetry))
     return 0;
-  // Do not expand sorted sets: that would remove the marks of OrderMarks.h, and each copy would be as large as the set.
+  // Do not expand a system with sorted sets. That would remove the marks that tell where their order matters
+  // (OrderMarks.h), and each expanded step would be as large as the set.
   if (any_of(system.variables,
              [](const ProgramVariable &one) { return one.written && one.written->type.sortedCapacity() > 1; }))
     return 0;
@@ -32,7 +33,7 @@ static Work workOfCopies(const ProgramSystem &system, StepPasses passes) {
   // unused.
   if (hasLongLists(system.variables))
     return 0;
-  // Allow twice the limit on steps, because many copies often turn out to be impossible.
+  // Allow twice the limit on steps, because many expanded steps often turn out to be never enabled.
   size_t most = 2 * (passes.symmetry && hasTwins(system) ? MaxListedSteps : MaxPersistentSteps);
   auto [copies, instances] = sizeOfExpansion(system);
   return copies > double(most) || instances > MaxInstances
@@ -94,8 +95,8 @@ StepPlan planWithExpansion(const ProgramSystem &system, StepPasses passes, const
     return planSteps(system, passes, budget);
 
   StepPlan plan = planSteps(*copies, passes, budget);
-  // Without narrowed domains, the expanded steps were too many to list. The unexpanded ones may still be few enough to
-  // find a symmetry.
+  // If no domains were narrowed either, the expanded steps were too many to list. The unexpanded steps may still be few
+  // enough to find a symmetry.
   if (passes.symmetry && !plan.reductions && plan.domains.empty())
     if (StepPlan withLoops = planSteps(system, passes, budget); hasSymmetry(withLoops))
       return withLoops;
@@ -108,8 +109,8 @@ bool hasVariants(const ProgramSystem &system) {
                 [](const ProgramVariable &one) { return one.written && one.written->type.mayHaveUnusedSlots(); });
 }
 
-/// Returns true if expanded steps run faster than loops. A loop gains only by skipping most flags of a large set, while
-/// a loop over a list tries each element anyway.
+/// Returns true if steps run faster with their loops expanded. A loop gains only by skipping the absent members of a
+/// large bit set, while a loop over a list tries each element anyway.
 static bool areCopiesQuicker(const ProgramSystem &system) {
   constexpr uint32_t FewFlags = 32;
   return hasVariants(system) && none_of(system.variables, [](const ProgramVariable &one) {

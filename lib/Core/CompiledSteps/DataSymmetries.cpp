@@ -1,9 +1,9 @@
 //===- DataSymmetries.cpp - Guessing symmetries from declared types -------===//
 //
-// Types do not say which numbers are thread identities, since `Id` and `0..2` are the same type. So each site
-// (DeclaredData.h) has unknowns that say whether it holds identities, and from which value on. The search guesses that
-// as few sites as possible do. Each failed proof yields a constraint on the unknowns, until a guess is proved or the
-// constraints are unsatisfiable.
+// Types do not say which numbers are thread identities, since `Id` and `0..2` are the same type. So each scalar and
+// array index in a type (a *site*, DeclaredData.h) has Boolean guess variables that say whether it holds identities,
+// and from which value on. The search guesses that as few sites as possible do. Each failed proof yields a constraint
+// on the guess variables, until a guess is proved or the constraints are unsatisfiable.
 //
 //===----------------------------------------------------------------------===//
 
@@ -38,7 +38,7 @@ struct FamilyCycle {
   size_t first, length;
 
   ArrayRef<uint32_t> of(const ThreadFamily &family) const { return ArrayRef(family).slice(first, length); }
-  /// Returns the corresponding renaming of thread identities, if the family's first thread has the identity `start`.
+  /// Returns how the cycle renames thread identities, if the family's first thread has the identity `start`.
   ValueRenaming renaming(int64_t start) const {
     ValueRenaming values;
     for (size_t member : seq(length))
@@ -103,9 +103,9 @@ std::vector<StepSymmetry::Image> TypeGuesser::placesFor(ArrayRef<ThreadFamily> f
   return images;
 }
 
-/// Adds to the map the candidate renamings at each site, with an unknown for each. The identities of `count` threads
-/// may start at the site's least value, at 0 or at 1, or end at its greatest value. Instances of one declaration share
-/// their unknowns.
+/// Adds to the map the candidate renamings for each scalar and array index that may hold thread identities, with a guess
+/// variable for each. The identities of `count` threads may start at the least value of the type, at 0 or at 1, or end
+/// at its greatest value. Instances of one declaration share their guess variables.
 void TypeGuesser::addSites(StateMap &map, int64_t count, FamilyCycle cycle) {
   constexpr uint64_t MaxValues = 64;
   unknowns.clear();
@@ -133,8 +133,8 @@ void TypeGuesser::addSites(StateMap &map, int64_t count, FamilyCycle cycle) {
     }
 }
 
-/// Returns values for the unknowns that satisfy all demands except those of the statement `without`, with a minimal set
-/// of them true. Returns nullopt if there are none.
+/// Returns an assignment to the guess variables that satisfies all constraints except those from the statement
+/// `without`, and sets a minimal set of them to true. Returns nullopt if there is none.
 std::optional<TypeGuesser::Guess> TypeGuesser::leastGuess(ArrayRef<SymmetryProof::GuessConstraint> demands,
                                                           std::optional<SMLoc> without) {
   CircuitSolver solver(circuit);
@@ -157,8 +157,8 @@ std::optional<TypeGuesser::Guess> TypeGuesser::leastGuess(ArrayRef<SymmetryProof
   return guess;
 }
 
-/// Returns the statement to blame for contradictory demands, such as those of `owner = Me` and `owner < 1`. It is the
-/// one whose removal leaves the most sites holding identities.
+/// Returns the statement to blame for contradictory constraints, such as those of `owner = Me` and `owner < 1`. It is
+/// the statement whose removal gives the minimal guess with the most true guess variables.
 SMRange TypeGuesser::culpritAmong(ArrayRef<SymmetryProof::GuessConstraint> demands) {
   SMRange culprit = demands.back().statement;
   ptrdiff_t most = -1;
@@ -179,7 +179,7 @@ std::optional<StateMap> TypeGuesser::mapFor(std::vector<StepSymmetry::Image> pla
   return map;
 }
 
-/// Builds the symmetry for a map from the guess `proved` and the counterparts of the last proof.
+/// Builds the symmetry for a map from `lastProvedGuess` and the step counterparts that the last proof has found.
 std::optional<StepSymmetry> TypeGuesser::symmetryOf(const StateMap &map, ArrayRef<ThreadFamily> families,
                                                     FamilyCycle cycle) const {
   std::optional<StepSymmetry> symmetry = subject.imagesUnder(map, proved);
@@ -228,8 +228,8 @@ bool TypeGuesser::attempt(ArrayRef<ThreadFamily> families, FamilyCycle cycle, As
   return symmetry.has_value();
 }
 
-/// Derives the other swaps of adjacent threads from that of the last two, which was just proved. If the same guess also
-/// proves a rotation of the family, they follow by conjugation, without further proofs.
+/// Once the swap of the family's last two threads is proved, derives the other swaps of adjacent threads. If the same
+/// guess also proves a rotation of the family, these swaps follow by conjugation, without further proofs.
 void TypeGuesser::addEarlierExchanges(ArrayRef<ThreadFamily> families) {
   const ThreadFamily &family = families.front();
   FamilyCycle all{0, family.size()}, pair{family.size() - 2, 2};
@@ -252,8 +252,8 @@ void TypeGuesser::addEarlierExchanges(ArrayRef<ThreadFamily> families) {
   }
 }
 
-/// Returns the sets of families to try permuting together: `family` alone, with each other family of its size, and with
-/// all of these. Families of one size may share their index.
+/// Returns the groups of thread families to try permuting together: `family` alone, with each other family of its size,
+/// and with all of those. For example, `Client[i]` and `Proxy[i]` may have to move together.
 static std::vector<std::vector<ThreadFamily>> familiesMovingWith(const ThreadFamily &family,
                                                                  ArrayRef<ThreadFamily> families) {
   std::vector<std::vector<ThreadFamily>> companies{{family}};
@@ -277,8 +277,8 @@ void TypeGuesser::permute(const ThreadFamily &family, ArrayRef<ThreadFamily> fam
     return working != companies.end();
   };
   proved.clear();
-  // Go from the last pair to the first. The first thread's identity is also the value of unused elements, so its proof
-  // is the hardest.
+  // Go from the last pair of threads to the first. The first thread's identity is also the value of unused elements, so
+  // the swap that involves it is the hardest to prove.
   ptrdiff_t foundBefore = std::ssize(found), failedBefore = std::ssize(failures);
   for (size_t position = family.size() - 1; position-- > 0 && !circuit.hasGivenUp();) {
     uint32_t first = family[position], second = family[position + 1];

@@ -16,13 +16,14 @@ static bool hasItems(DataType type) {
   return type.isSequence() || type.is(DataType::Kind::Queue);
 }
 
-/// The domain of the site of an unbounded `int` is -Largest..Largest. All other sites lie strictly within that.
+/// An unbounded `int` is assumed to hold thread identities only between this limit and its negative. A range type is
+/// considered for identities only if it lies strictly between them.
 static constexpr int64_t Largest = 1 << 16;
 
 static std::vector<SmallDomain> sitesOf(DataType type) {
   if (type.isRangeOrEnum() && type.low() > -Largest && type.high() < Largest)
     return {{int64_t(type.low()), int64_t(type.high())}};
-  // Its variable may have been given a range.
+  // Use a wide domain for a plain `int`. The caller narrows it if the variable has been given a range.
   if (type.isScalar() && !type.isRangeOrEnum() && sortOf(type) == Sort::integer())
     return {{-Largest, Largest}};
   if (type.isSet() || hasItems(type))
@@ -40,8 +41,8 @@ static std::vector<SmallDomain> sitesOf(DataType type) {
 
 namespace {
 
-/// Finds the sorted sets within a type, and for each scalar the tags and lengths under which it is unused. Slots here
-/// are positions of scalars within the type.
+/// Finds the sorted sets within a type, and for each scalar the variant tags and list lengths under which it is unused.
+/// The slot numbers in the results count the scalars within the type.
 struct VariantsOfType {
   explicit VariantsOfType(DataType type) : unusedWhen(type.scalarCount()) { add(type, 0); }
 
@@ -75,7 +76,7 @@ struct VariantsOfType {
 
 } // namespace
 
-/// Adds to `change` the permutation of a set's flags that results from applying `inner` to its members.
+/// Adds to `change` the moves of the bits of a bit set that result from applying `inner` to each possible member.
 static void moveFlags(DataType set, unsigned offset, const SiteChange &inner, SiteChange &change) {
   VariantsOfType variants(set.element());
   for (uint32_t position : seq(set.size())) {
@@ -132,8 +133,8 @@ SiteChange DeclaredSlots::changeAt(size_t site, ValueRenaming values) const {
 // Variables
 //===----------------------------------------------------------------------===//
 
-/// Returns the declared type of the source variable that `variables` begins with, if all its columns are present as
-/// declared. Otherwise returns the type of the first column alone.
+/// Returns the declared type of the source variable whose columns (one variable for each member) begin `variables`. If
+/// a column is missing or differs from its declaration, returns the type of the first column alone.
 static DataType typeOfFirst(ArrayRef<ProgramVariable> variables) {
   const ProgramVariable &first = variables.front();
   ArrayRef<Column> columns = first.written ? first.written->type.columns() : ArrayRef<Column>();
@@ -152,8 +153,8 @@ static DataType typeOfFirst(ArrayRef<ProgramVariable> variables) {
   return first.sort.kind == SortKind::Array ? DataType::array(scalar, first.sort.length) : scalar;
 }
 
-/// Sets DeclaredData::Slot::fixedValue to the initial values of a variable. Returns false, and sets nothing, unless all
-/// its columns have constant initializers within their domains.
+/// Sets DeclaredData::Slot::fixedValue to the initial values of a declared variable. Returns false, and sets nothing,
+/// unless all its ProgramVariables have constant initializers within their domains.
 static bool fixInitialValues(const DeclaredSlots &declared, const ProgramSystem &system,
                              MutableArrayRef<DeclaredData::Slot> slots) {
   std::vector<int64_t> values;

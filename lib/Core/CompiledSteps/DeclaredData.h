@@ -13,41 +13,41 @@
 
 namespace tenon {
 
-/// The effect of a permutation of thread identities at one site.
+/// How permuting thread identities at one scalar or array index of a type moves state slots and renames their values.
 struct SiteChange {
   ValueRenaming values;
   std::vector<std::pair<unsigned, unsigned>> movedSlots =
-      {}; ///< Simultaneous moves, from the first slot to the second.
+      {}; ///< Pairs of a source slot and a target slot. All moves happen at once.
   std::vector<unsigned> renamed = {};
-  /// Empty, or one for each renamed slot, in addition to the exemptions that follow from its type.
+  /// For each of `renamedSlots`, a further condition under which it keeps its value, besides being unused. May be empty.
   std::vector<StepSymmetry::Exemption> exemptions = {};
 };
 
-/// A variable as declared in the source. It consists of consecutive variables of the system, with consecutive slots.
+/// A variable as declared in the source. Lowering has split it into consecutive ProgramVariables with consecutive slots.
 struct DeclaredSlots {
-  /// Returns the effect of a renaming at a site, in terms of the system's slots.
+  /// Returns how the system's slots change if the values at `identitySiteDomains[site]` are renamed.
   SiteChange changeAt(size_t site, ValueRenaming values) const;
 
   VariableId first = 0;
   DataType type;
   unsigned begin = 0, end = 0;
   std::vector<unsigned> slots = {};    ///< The slot of each scalar.
-  std::vector<SmallDomain> sites = {}; ///< The domain of each site.
+  std::vector<SmallDomain> sites = {}; ///< The domain of each scalar or array index in the type that may hold a thread identity.
   /// The sorted sets in the variable. An inner set comes before the enclosing one.
   std::vector<StepSymmetry::SortedSet> sets = {};
   bool hasNestedSets = false;
-  size_t slotsInUse = 0; ///< The number of slots that are not spare.
+  size_t slotsInUse = 0; ///< The number of slots for which DeclaredData::Slot::isAlwaysUnused is false.
 };
 
-/// The declared variables and their slots. The image of a live slot must depend only on live slots, so any length, tag
-/// or order that a search may reset too early is left out here.
+/// The source-level variables and their slots, for symmetry proofs. A symmetry's effect on a live slot must depend only
+/// on live slots. So a list length, variant tag or set order is ignored if a search may reset it while its data is live.
 struct DeclaredData {
   struct Slot {
     VariableId variable = 0;
     SmallDomain domain;
-    llvm::SmallVector<StepSymmetry::Exemption, 0> unusedWhen = {}; ///< The slot is unused if one of these applies.
+    llvm::SmallVector<StepSymmetry::Exemption, 0> unusedWhen = {}; ///< Conditions on lengths and tags. The slot is unused if any of them holds.
     std::optional<int64_t> padding = {}; ///< The value of the slot while it is unused, if that is certain.
-    /// The constant value of the slot, if its whole declared variable never changes. Such a variable has no sites.
+    /// The constant value of the slot, if its whole declared variable never changes. Such a variable is not permuted.
     std::optional<int64_t> fixedValue = {};
     bool isSpare = false; ///< True if no list gets long enough to use the slot, so it always holds its padding.
     bool isInFlatSet = false, isSizeOfFlatSet = false;
@@ -58,7 +58,7 @@ struct DeclaredData {
 
   std::vector<DeclaredSlots> variables;
   std::vector<Slot> slots;
-  size_t slotsInUse = 0;                         ///< The number of slots that are not spare.
+  size_t slotsInUse = 0; ///< The number of slots for which Slot::isAlwaysUnused is false.
   std::vector<StepSymmetry::SortedSet> flatSets; ///< The sorted sets of the variables that have no nested sets.
 };
 

@@ -16,7 +16,7 @@ namespace tenon {
 
 namespace {
 
-/// Finds the DataLinks of one step, by visiting its terms.
+/// Finds the array indices that one step uses, as StepValueLinks, by visiting its terms.
 struct ElementLinker {
   enum Use : uint32_t { Read = 1, Written, Copied };
 
@@ -84,8 +84,8 @@ void ElementLinker::linkAccess(Term access) {
                     });
 }
 
-/// Links the element that `store` writes to the elements that `source` reads. A loop within one step accesses all
-/// elements, so only these links show which of them belong together.
+/// Links the element that `store` writes to the elements that `source` reads. If a step loops over a whole array, it
+/// accesses all elements, so only these links show which elements belong together.
 void ElementLinker::linkSources(Term store, Term source) {
   auto elementOf = [&](Term access, TermOp op) -> std::optional<KindAndValue> {
     std::optional<VariableId> array = access->op() == op ? arrayAccessedBy(access) : std::nullopt;
@@ -136,8 +136,8 @@ void ElementLinker::visit(Term term) {
 }
 
 void ElementLinker::run() {
-  // Skip the conjuncts that wait for an urgent monitor. All steps have them, so their reads would obscure the step's
-  // own elements.
+  // Skip the conjuncts of the guard that let the monitor move first. All steps have them, so the elements that they read
+  // would hide those that are specific to this step.
   if (const StaticStep::Part &last = step.parts.back();
       step.parts.size() > 1 && last.component == system.components.size() && last.from != ErrorLocation) {
     Term waits = monitorAllowsMoves(system, last.from);

@@ -7,10 +7,10 @@
 
 namespace tenon {
 
-/// Links each step to the indices at which it reads and writes arrays, with roles above 0. A computed index is linked
-/// to the values that it is computed from, and a stored element to the elements that it is taken from. This recovers
-/// the rows and columns of a multidimensional array, which is flat here. The links only guide the guess of a symmetry,
-/// and none are returned if there would be too many.
+/// Returns links from each step to the indices at which it reads and writes arrays, all with StepValueLink::role above 0.
+/// A computed index is linked to the values that it is computed from, and a stored element to the elements that it is
+/// taken from. This recovers the rows and columns of a flattened multidimensional array. The links only guide the guess
+/// of a symmetry, and none are returned if there would be too many.
 std::vector<DataLink> linksToElements(const SymmetryContext &subject, const ValueMatching &values,
                                       const Budget &budget);
 

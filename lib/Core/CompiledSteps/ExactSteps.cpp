@@ -12,8 +12,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// MarkOfSlot marks a slot that no step reads. Codes for fractions and big numbers lie above it, up to GreatestCode, so
-/// integers in that range need a code too.
+/// UnreadSlotMarker marks a slot that no step reads. The values above it, up to MaxNumberCode, are codes for fractions
+/// and big numbers, so an integer in that range must be encoded too.
 static constexpr int64_t MarkOfSlot = INT64_MIN, GreatestCode = INT64_MIN / 2;
 
 ExactSteps::ExactSteps(const SystemRules &given, bool keepsAll)
@@ -204,8 +204,8 @@ std::optional<int64_t> ExactSteps::numberOf(Term term) {
   return codeOf(scalarOf(term));
 }
 
-/// Stores a value in a slot, and returns false if it does not fit. A marked array element that is copied onto itself
-/// keeps its mark.
+/// Stores a value in a slot, and returns false if it does not fit. An array element that holds UnreadSlotMarker and is
+/// copied onto itself keeps the marker.
 bool ExactSteps::store(const Rational &value, int64_t &slot) {
   if (slot == MarkOfSlot && value.numerator == MarkOfSlot)
     return true;

@@ -114,8 +114,8 @@ const int64_t *FiniteStates::numbersOf(ArrayRef<DataValue> inputs, ArrayRef<int6
   return sent.data();
 }
 
-/// Computes `next` for a step to ERROR by evaluating its updates. The compiled code lacks them, because searches do not
-/// need that state.
+/// Computes `nextWords` for a step to ERROR by evaluating the step's updates. The compiled code lacks these updates,
+/// because searches do not need the state after an error.
 void FiniteStates::fail(const PackedStep &step, ArrayRef<DataValue> inputs) {
   const PackedLayout &layout = table->layout;
   UnstoredState state;
@@ -138,7 +138,7 @@ void FiniteStates::fail(const PackedStep &step, ArrayRef<DataValue> inputs) {
       field.set(next.data(), field.domain.low);
 }
 
-/// Computes `next` from `currentWords` by a step. Returns false if the step rejects the inputs or a value does not fit.
+/// Computes `nextWords` from `currentWords` by a step. Returns false if it rejects the inputs or a value does not fit.
 bool FiniteStates::take(const PackedStep &step, ArrayRef<DataValue> inputs) {
   std::fill(next.begin(), next.end(), 0);
   StepRunner::Result result = runner->takeStep(step, numbersOf(inputs), currentWords.data(), next.data());

@@ -33,9 +33,9 @@ static std::vector<PackedCode::Command> commandsOf(ArrayRef<const PackedStep *> 
   return commands;
 }
 
-/// Compiles a scan for the values of a choice that any of the steps may take. Their common `filters` usually suffice.
-/// Otherwise it uses the union of the steps' own scans, as when a step fails before the choice and so has no condition
-/// on it.
+/// Compiles a CandidateScan for the values of a choice that any of the steps may take. The conditions that all steps
+/// share (`filters`) usually narrow the values enough. Otherwise it uses the union of the steps' own scans, for example
+/// if a step fails before the choice and so has no condition on it.
 static uint32_t addJointScan(ArrayRef<const PackedStep *> steps, ArrayRef<Term> filters, size_t choice,
                              PackedCode &code) {
   const StepInput &input = steps.front()->source.inputs[choice];
@@ -47,8 +47,8 @@ static uint32_t addJointScan(ArrayRef<const PackedStep *> steps, ArrayRef<Term> 
   return code.scanDependsOnValue(joint) ? joint : common;
 }
 
-/// Compiles the rules of a part into one routine. The part gets no code if its steps choose among many values that no
-/// scan narrows down.
+/// Compiles the rules of `part` into one routine. Leaves `part.code` null if the steps choose among many values, and no
+/// CandidateScan can skip any of them.
 void StepRunner::compile(RuleGroup::Part &part, const uint64_t *state) {
   Activity activity("compiling");
   for (uint32_t rule : part.rules)
@@ -88,9 +88,9 @@ const RuleGroup::Part &StepRunner::withFailures(const RuleGroup::Part &part, con
   return whole->second;
 }
 
-/// Divides the rules into parts, and compiles each fusible part into one routine. A rule can be fused if its steps
-/// depend on no partner and receive no inputs, and rules of one part must have the same choices. The code of bundles is
-/// cached across regroupings. With `onlyBundles`, only they are fused.
+/// Divides the rules into consecutive parts, and compiles each fusible part into one routine. A rule is fusible if it
+/// has no partner component and receives no inputs, and the rules of one part must have the same choices. The code of a
+/// bundle (the branches of one statement) is cached. With `onlyBundles`, other rules are not fused.
 std::vector<RuleGroup::Part> StepRunner::fuseRules(ArrayRef<uint32_t> rules, const uint64_t *state, bool onlyBundles) {
   if (table.plan.namesSteps || table.needsAllLocations || recordsSteps)
     return {{rules}};

@@ -31,13 +31,13 @@ public:
   GrowthSearch(const ProgramSystem &system, StateRoom room);
   const CompiledSteps &searched() const { return steps; }
   std::optional<GrowingVariable> run(const Budget &budget);
-  /// Returns the values that each watched variable had. This is meaningful only if none of them is reset when dead.
+  /// Returns the values that each variable without a small domain had. Valid only if none of them is reset when dead.
   std::map<VariableId, std::set<int64_t>> valuesSeen() const;
 
 private:
   struct Watched {
     VariableId variable;
-    std::vector<BitField> cells; ///< The variable's fields, except those without bits.
+    std::vector<BitField> cells; ///< The variable's bit fields, except those of width 0.
     DenseSet<int64_t> values{};
     int64_t magnitude = 0;
     size_t lastNewValueAt = 0; ///< The number of the last state in which the variable had a new value.
@@ -55,7 +55,7 @@ private:
   PackedLayout layout;
   std::vector<Watched> watched;
   BumpPtrAllocator memory;
-  DenseSet<uint64_t> known; ///< The hashes of the states.
+  DenseSet<uint64_t> known;
   std::vector<State> states;
   std::vector<uint32_t> deepest;
   std::priority_queue<std::pair<int, uint32_t>> youngest;
@@ -148,7 +148,7 @@ std::map<VariableId, std::set<int64_t>> GrowthSearch::valuesSeen() const {
   std::map<VariableId, std::set<int64_t>> values;
   for (const Watched &each : watched) {
     std::set<int64_t> &own = values[each.variable];
-    for (const State &state : drop_begin(states)) // The zero vector is not a real state.
+    for (const State &state : drop_begin(states)) // Skip the artificial start state.
       for (const BitField &cell : each.cells)
         if (int64_t value = cell.get(state.words); value != cell.domain.low || layout.variables[each.variable].low)
           own.insert(value);

@@ -9,55 +9,55 @@
 
 namespace tenon {
 
-/// In the comments, the letters are the members of Instruction, and `[a]` is register number a. An element outside its
-/// array reads as 0, and writing it has no effect.
+/// The operations of PackedMachine. In their comments, a, b, x and y are the operands in Instruction, and `[a]` is
+/// register number a. An element outside its array reads as 0, and writing it has no effect.
 enum class Opcode : uint8_t {
-  // These set the register `to`.
-  Constant,      ///< The constant x.
-  Cell,          ///< The bits x of state word b, shifted right by `bits`, plus y.
-  Element,       ///< Element [a] of the x cells from cell b on.
-  ListedFlag,    ///< Element [a] of variable b, a set of x flags that is stored as a list.
-  BufferElement, ///< Element [a] of the x elements of buffer [b].
-  Input,         ///< The input scalar with index b.
-  InputElement,  ///< Element [a] of the x input scalars from index b on.
-  Scale,         ///< [a] * x + y
-  ScaleAndAdd,   ///< [a] * x + [b] + y
-  Operate,       ///< The result of `op` on [a] and [b], truncated to `bits` bits unless that is 0.
-  SetIndex,      ///< The value [a]. Advances the clock number `bits`, which invalidates cached results (MachineCode.h).
-  Demand,        ///< The result of routine b, which is cached until one of the clocks in the mask x advances.
-  Call,          ///< The result of routine b, which gets [a] in register x.
-  GiveUp,        ///< An arbitrary value. Marks the run as not exact.
+  // These instructions store their result in the register `to`.
+  Constant, ///< Loads the constant x.
+  Cell, ///< Loads a state field: `((state[b] & x) >> bits) + y`.
+  Element, ///< Loads element [a] of the array whose x fields begin at field number b.
+  ListedFlag, ///< Loads element [a] of variable b, a Boolean array of length x that is stored as a list of its true positions.
+  BufferElement, ///< Loads element [a] of the ArrayBuffer number [b], which has x elements.
+  Input, ///< Loads the input scalar with index b.
+  InputElement, ///< Loads element [a] of the array input whose x scalars begin at index b.
+  Scale, ///< Computes `[a] * x + y` from register a and two constants.
+  ScaleAndAdd, ///< Computes `[a] * x + [b] + y` from the registers a and b and two constants.
+  Operate, ///< Applies `op` to the registers a and b, and truncates the result to `bits` bits unless that is 0.
+  SetIndex, ///< Sets a loop index to [a], and advances clock number `bits` to invalidate cached results (MachineCode.h).
+  Demand, ///< Calls routine b, or reuses its cached result unless a change clock in the mask x has advanced since.
+  Call, ///< Calls routine b, passing [a] in register x.
+  GiveUp, ///< Marks the machine's result as invalid, so that the caller falls back to exact evaluation.
 
-  // These branch to `yes` if their condition holds, and otherwise to `no`.
-  Jump,        ///< Always branches to `yes`.
-  IfBitsEqual, ///< The bits x of state word b equal y.
-  IfBitsLess,  ///< The bits x of state word b are less than y.
-  IfEqualTo,   ///< [a] == x
-  IfLessThan,  ///< [a] < x
-  IfEqual,     ///< [a] == [b]
-  IfLess,      ///< [a] < [b]
-  /// Scan x accepts a value from [a] to [b]. The least such value is then set as by SetIndex, [a] advances past it, and
-  /// y iterations are counted.
+  // These instructions branch by `trueOffset` if their condition holds, and otherwise by `falseOffset`.
+  Jump, ///< Always branches by `trueOffset`.
+  IfBitsEqual, ///< Tests `(state[b] & x) == y`.
+  IfBitsLess, ///< Tests `(state[b] & x) < y`.
+  IfEqualTo, ///< Tests whether register a equals the constant x.
+  IfLessThan, ///< Tests whether register a is less than the constant x.
+  IfEqual, ///< Tests whether register a equals register b.
+  IfLess, ///< Tests whether register a is less than register b.
+  /// Tests whether CandidateScan number x accepts a value from [a] to [b]. If so, sets the loop index to the least such
+  /// value as SetLoopIndex does, advances [a] past it, and counts y iterations.
   IfNext,
 
-  // These build the successor.
-  BeginOutcome, ///< Begins another outcome, with the head word x and a copy of the state.
-  WriteBits,    ///< The bits x of word b become y.
-  WriteCell,    ///< Cell b becomes [a].
-  WriteElement, ///< Element [b] of the x cells from cell y on becomes [a].
-  WriteFlag,    ///< Element [b] of variable y, which has x flags, becomes [a].
-  ClearFlags,   ///< All flags of variable y become false.
+  // These instructions build the successor state.
+  BeginOutcome, ///< Starts the next successor: writes the header word x, followed by a copy of the state.
+  WriteBits, ///< Sets the bits of the mask x in word b of the successor to y.
+  WriteCell, ///< Sets field number b to [a].
+  WriteElement, ///< Sets element [b] of the array whose x fields begin at field number y to [a].
+  WriteFlag, ///< Sets element [b] of variable y to [a]. The variable has length x, and is stored as a list of true positions.
+  ClearFlags, ///< Sets all elements of the Boolean array variable y to false.
 
-  MoveCells,   ///< Copies to the [b] elements of variable y from [a] on the elements that are [to] positions further.
-  WriteBuffer, ///< Variable y, which must still have its old value, becomes buffer [a].
+  MoveCells, ///< Moves [b] elements within variable y, from position [a] + [to] to position [a], like memmove().
+  WriteBuffer, ///< Copies ArrayBuffer number [a] into variable y, which must still have its old value.
 
-  // These change buffer y (ArrayBuffer.h).
-  BufferFills,   ///< All elements become [a].
-  BufferLoads,   ///< The buffer becomes variable b.
-  BufferCopies,  ///< The buffer becomes buffer [a].
-  BufferStores,  ///< Element [b] of its x elements becomes [a].
-  BufferMoves,   ///< Like MoveCells, in a buffer of x elements.
-  BufferCommits, ///< The buffer takes over the following buffer, which holds its next value.
+  // These instructions change the ArrayBuffer number y.
+  BufferFills, ///< Sets all elements of the buffer to [a].
+  BufferLoads, ///< Sets the buffer to the value of variable b.
+  BufferCopies, ///< Sets the buffer to the value of buffer number [a].
+  BufferStores, ///< Sets element [b] of the buffer, which has x elements, to [a].
+  BufferMoves, ///< Like MoveElements, within a buffer of x elements.
+  BufferCommits, ///< Ends an iteration: buffer y takes the value that was built in buffer y + 1.
 
   Return, ///< The routine ends with the result [a].
 };

@@ -14,7 +14,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Returns the list or sorted set type whose length this column of a type stores, or nullopt for any other column.
+/// If this column (lowered variable) of a type stores the length of a list or sorted set, returns that container's type.
 static std::optional<DataType> sequenceOfColumn(DataType type, uint32_t column) {
   if (!type.mayHaveUnusedSlots())
     return std::nullopt;
@@ -74,8 +74,8 @@ std::vector<ProgramVariable> withShortLists(std::vector<ProgramVariable> variabl
   return variables;
 }
 
-/// Appends to `spare` a bit for each element of a column, which is set if the element belongs to a list item beyond the
-/// first `listLength`.
+/// Appends to `spare` a bit for each element of a column (lowered variable) of a type. The bit is set if the element
+/// belongs to a list item beyond the first `listLength`.
 static void addSpareElements(DataType type, uint32_t column, unsigned listLength, BitVector &spare) {
   uint32_t length = type.columns()[column].length();
   if (!type.mayHaveUnusedSlots())
@@ -101,7 +101,7 @@ BitVector spareElementsOf(const ProgramVariable &variable, unsigned listLength) 
 }
 
 /// Returns the greatest list length that a short best-first search finds. It always expands the state with the longest
-/// list, and among those the latest. Random walks seldom reach the maximum, and a guess that is too low costs a second
+/// list, breaking ties for the newest. Random walks seldom reach the maximum, and a guess that is too low costs a second
 /// symmetry proof.
 static int64_t longestListOnClimb(CompiledSteps::Generator &generator, unsigned words,
                                   function_ref<int64_t(const uint64_t *)> longestIn) {
@@ -153,7 +153,7 @@ unsigned CompiledSteps::longestListOnWalks() {
     longest = std::max(longest, longestIn(state.data()));
   }
   longest = std::max(longest, longestListOnClimb(*walker, walked.layout.words(), longestIn));
-  walked.isIncomplete = wasIncomplete; // The real search may never reach the states of these walks.
+  walked.isIncomplete = wasIncomplete; // Ignore overflows on these walks, whose states the real search may never reach.
   return static_cast<unsigned>(longest);
 }
 
@@ -161,8 +161,8 @@ bool ListRoom::needsLengthGuess(const ProgramSystem &system) const {
   return provedLength == 0 && room.items != 0 && hasLongLists(system.variables);
 }
 
-/// Keeps the full capacity if the walks have used at least two thirds of it, because a restart costs more than a few
-/// spare elements.
+/// Keeps the full capacity if random walks have filled at least two thirds of it, because restarting the search costs
+/// more than a few unused elements.
 void ListRoom::guessLengths(const ProgramSystem &system, CompiledSteps &steps) {
   unsigned capacity = greatestCapacityOf(system), longest = std::max(steps.longestListOnWalks(), 1U);
   provedLength = 2 * capacity > 3 * longest ? longest : capacity;
@@ -182,8 +182,8 @@ bool ListRoom::growIfOutgrown(const CompiledSteps &steps) {
   return true;
 }
 
-/// Grows by only a half, because each further element may double the cost of a proof. Near the capacity it jumps to the
-/// full capacity, since another attempt would save little and might still fail.
+/// Grows the reserved length by only 50%, because each further element may double the cost of a proof. Near the
+/// declared capacity it jumps there at once, since another attempt would save little and might still fail.
 void ListRoom::growTowards(unsigned capacity, bool growsSteeply) {
   auto next = [&](unsigned items) { return items + (growsSteeply ? 1 : std::max(items / 2, 1U)); };
   room.items = next(room.items);

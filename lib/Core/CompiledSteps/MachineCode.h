@@ -14,8 +14,8 @@
 
 namespace tenon {
 
-/// A clock records when a value last changed, which invalidates cached results. The inputs have the first clock, and
-/// the loop indices share the others.
+/// The number of change clocks. Each records when some values last changed, which invalidates the cached results that
+/// depend on them. The step's inputs use the first clock, and the loop indices share the others.
 constexpr unsigned ClockCount = 32;
 constexpr Work WorkOfInstruction = 3, WorkOfRoutine = 3;
 
@@ -34,18 +34,18 @@ struct MachineFrame {
   uint64_t *accessedBits = nullptr; ///< The bits that have been read or written.
   CachedResult *known = nullptr;
   uint64_t epoch = 0, loadedAt = 0;
-  /// For each clock, the epoch of its last change. No result depends on the last clock.
+  /// For each change clock, the epoch at which it last advanced. The extra last clock is a dummy that invalidates nothing.
   uint64_t changedAt[ClockCount + 1] = {};
   size_t outcomesLeft = 0;
   int64_t iterationsLeft = 0;
   Work work = 0; ///< The machine adds its work here.
   bool isExact = true;
-  /// Runs an instruction that has no machine code. It returns the outcome of a test.
+  /// The callback that interprets an instruction without native code. For a branch, it returns whether the test held.
   bool (*interpret)(MachineFrame *, const Instruction *) = nullptr;
 };
 
-/// Native routines that do what the machine would. Code that records no accessed bits counts only one unit of work for
-/// each instruction.
+/// JIT-compiled routines, equivalent to interpreting them in PackedMachine. If the code does not record accessed bits,
+/// it counts only one unit of work for each instruction.
 struct MachineCode {
   std::vector<int64_t (*)(MachineFrame *)> routines;
   std::shared_ptr<void> memory;

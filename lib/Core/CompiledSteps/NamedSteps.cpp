@@ -34,8 +34,8 @@ static void spellElements(PackedCode::CompiledTerm array, int64_t count, PackedM
   }
 }
 
-/// Appends the values of a fairness duty to `key`. After the values, `row` has one count for each array among them,
-/// which says how many of its elements are in use.
+/// Appends the values of a fairness obligation to `key`. `row` has these values, followed by one count for each array
+/// among them, which says how many of its elements are in use.
 static void spellDuty(ArrayRef<PackedCode::CompiledTerm> row, PackedMachine &machine, SmallVectorImpl<char> &key) {
   auto isArray = [](PackedCode::CompiledTerm value) { return value.term->sort().kind == SortKind::Array; };
   size_t arrays = count_if(row, isArray);
@@ -53,8 +53,8 @@ static void spellDuty(ArrayRef<PackedCode::CompiledTerm> row, PackedMachine &mac
   }
 }
 
-/// Returns the action that names the loaded step (StepPlan::namesSteps), and registers it if it is new. All bits that
-/// the name depends on are marked as touched, so the action can be cached with the outcome.
+/// Returns the action number of the NamedStep for the step that the machine has loaded, and registers it if it is new.
+/// All state bits that the NamedStep depends on are recorded as accessed, so a StepMemo can cache the action.
 Action StepRunner::nameOf(const PackedStep &step, const uint64_t *state, const uint64_t *after) {
   bool changesSharedOrReader = false;
   for (auto [word, bits] : enumerate(step.sharedOrReaderBits))
@@ -87,7 +87,7 @@ Action StepRunner::nameOf(const PackedStep &step, const uint64_t *state, const u
 }
 
 Action StepRunner::nameWithImages(Action plain, ArrayRef<uint32_t> symmetries) {
-  // Start with an odd byte, so that the key differs from those of nameOf(), which start with an aligned address.
+  // Start with an odd byte, so that the key differs from those of internNamedStep(), which start with an aligned address.
   SmallString<64> key("\1");
   key += StringRef(reinterpret_cast<const char *>(&plain), sizeof(plain));
   key += StringRef(reinterpret_cast<const char *>(symmetries.data()), symmetries.size() * sizeof(uint32_t));

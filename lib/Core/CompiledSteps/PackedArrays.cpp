@@ -8,7 +8,7 @@ namespace tenon {
 
 static constexpr Work WorkOfElement = 4;
 
-/// Returns the number of consecutive spare elements (those without bits) from this position on, upward or downward.
+/// Returns how many consecutive elements from this position on, upward or downward, have no bits in the state.
 static int64_t spareRunAt(const BitVector &spare, int64_t position, bool isUpwards) {
   if (position < 0 || position >= spare.size() || !spare[position])
     return 0;
@@ -18,9 +18,8 @@ static int64_t spareRunAt(const BitVector &spare, int64_t position, bool isUpwar
   return (next < 0 ? int64_t(spare.size()) : next) - position;
 }
 
-/// Copies to each of the `count` positions from `at` on the element `shift` positions further, in an order that is safe
-/// for overlap, like memmove(). It skips positions where both elements are spare, and returns the number of elements
-/// copied.
+/// Copies `count` elements from position `at + shift` to position `at`, allowing overlap like memmove(). Skips a pair of
+/// elements if both are in `spare`, and so have no bits in the state. Returns the number of elements copied.
 template <typename Read, typename Write>
 static int64_t moveElements(int64_t length, int64_t at, int64_t count, int64_t shift, Read read, Write write,
                             const BitVector *spare) {
@@ -77,7 +76,7 @@ void PackedMachine::writeBuffer(VariableId variable, const ArrayBuffer &buffer) 
     for (int64_t at = nextInBuffer(buffer, 0, length - 1); at < length; at = nextInBuffer(buffer, at + 1, length - 1))
       writeBase(at);
   } else if (!isOwn) {
-    // Skip the spare elements at the end if the variable and the buffer's base have the same padding there.
+    // Skip the trailing elements that have no bits, if their constant value is the same in the variable and the buffer.
     bool isFilled = buffer.base == ArrayBuffer::Base::Filled;
     const PackedLayout::Room &room = layout.rooms[variable];
     bool isSame =
@@ -86,7 +85,7 @@ void PackedMachine::writeBuffer(VariableId variable, const ArrayBuffer &buffer) 
     for (int64_t position = 0; position < (isSame ? room.end : length); ++position)
       writeBase(position);
   }
-  // Clear flags before setting others, because a set that is stored as a list may only have room for its final members.
+  // Remove members before adding others, because a set that is stored as a list may only have space for its final members.
   for (bool isSet : {false, true})
     for (auto [position, value] : buffer.changes())
       if ((value != 0) == isSet)
@@ -94,8 +93,8 @@ void PackedMachine::writeBuffer(VariableId variable, const ArrayBuffer &buffer) 
   work += WorkOfElement * buffer.changes().size();
 }
 
-/// Does the work of moveElements() with a single shift if all elements lie in one word, as in most lists. Returns false
-/// if they do not.
+/// Performs moveElements() with a single bit shift if all elements lie in one word, as in most lists. Returns false if
+/// they do not.
 bool PackedMachine::moveWithinWord(VariableId variable, int64_t at, int64_t count, int64_t shift) {
   const PackedLayout::Room &room = layout.rooms[variable];
   if (!room.hasUniformCells || at < 0 || count > room.end - at || shift < -at || shift > room.end - at - count)

@@ -46,7 +46,7 @@ static uint16_t maxCompiledDepth() {
   return std::clamp<size_t>(stackSize().value_or(0) / BytesPerLevel, DepthOnAnyStack, UINT16_MAX - 1);
 }
 
-/// Computes the TermInfo of a term whose operands have been analyzed, and marks these as shared or loop-invariant.
+/// Computes the TermInfo of a term whose operands have been analyzed, and marks operands as shared or loop-invariant.
 PackedCode::TermInfo PackedCode::analyze(Term term) {
   const uint16_t maxDepth = maxCompiledDepth();
   if (term->op() == TermOp::Index)
@@ -64,7 +64,7 @@ PackedCode::TermInfo PackedCode::analyze(Term term) {
   for (Term operand : term->operands()) {
     const TermInfo &part = infoOf(operand);
     usage.depth = std::clamp<uint16_t>(part.depth + 1, usage.depth, maxDepth);
-    // A Result does not add the weight of its loop, which has its own routine.
+    // A Result term does not count the instructions of its loop, because the loop has its own routine.
     usage.weight = SaturatingAdd<uint8_t>(usage.weight, term->op() == TermOp::Result ? 0 : part.weight);
     usage.clocks |= part.clocks & 1;
   }

@@ -18,7 +18,7 @@
 
 namespace tenon {
 
-/// The code of some terms. Compiling creates no terms, so threads can compile concurrently.
+/// The bytecode for some terms. Compiling creates no terms, so threads can compile concurrently.
 class PackedCode {
 public:
   /// A compiled term. The default is the condition that always holds.
@@ -29,38 +29,40 @@ public:
   /// A step with fixed values for its inputs.
   struct Command {
     llvm::SmallVector<Term, 2> conditions;
-    uint64_t head; ///< The word that is written before the successor.
+    uint64_t head; ///< The header word that precedes the successor in the output (see StepOutcomes).
     llvm::ArrayRef<uint64_t> bitsToClear, bitsToSet;
-    llvm::ArrayRef<std::pair<VariableId, CompiledTerm>> updates; ///< Only the terms of these roots are used.
+    llvm::ArrayRef<std::pair<VariableId, CompiledTerm>> updates; ///< The assignments. Only the `term` of each CompiledTerm is used.
   };
 
   PackedCode(const PackedLayout &fields, llvm::ArrayRef<StepInput> inputs);
-  /// Creates code for terms of any steps. Each input is passed as one number, so the machine cannot read array inputs.
+  /// Creates code that is not tied to one step's inputs. Each input is passed as one number, so array inputs are not
+  /// supported.
   explicit PackedCode(const PackedLayout &fields) : layout(fields), hasInputLayout(false) {}
 
-  /// Declares that a term will be added later, so that subterms which it shares with earlier terms are computed only
+  /// Announces a term that will be compiled later, so that subterms which it shares with other terms are computed only
   /// once.
   void declareTerm(Term term);
   CompiledTerm add(Term term);
   /// Compiles an assignment for PackedMachine::assign().
   CompiledTerm addAssignment(VariableId variable, Term value);
   /// Compiles one routine for PackedMachine::runCommands(), in which each command reuses the tests of the earlier ones.
-  /// The routine has no outcomes unless the `common` conditions hold. If they hold and so does `excluded`, which may be
-  /// null, it gives up.
+  /// The routine yields no successors unless the `common` conditions hold. If `excluded` (which may be null) holds as
+  /// well, the routine gives up, and the caller must use other code.
   uint32_t addCommands(llvm::ArrayRef<Term> common, Term excluded, llvm::ArrayRef<Command> commands);
-  /// Compiles a scan for PackedMachine::nextCandidate(), which finds the values of `input` with which all conditions
-  /// may hold. Only the inputs from `firstKnown` up to the preceding one have values at that point. With a `sample`,
-  /// the scan finds only that value where the known inputs make the conditions hold for all values.
+  /// Compiles a CandidateScan that finds the values of `input` with which all conditions may hold. The scan may use only
+  /// the earlier inputs, starting at `firstKnown`. If those alone make the conditions hold for every value, a scan with a
+  /// `sample` yields just that one value.
   uint32_t addScan(llvm::ArrayRef<Term> conditions, Term input, VariableId firstKnown,
                    std::optional<int64_t> sample = std::nullopt);
-  /// Returns a scan for the values that any of these scans finds.
+  /// Returns a CandidateScan that accepts the values that any of the given scans accepts.
   uint32_t addUnion(llvm::ArrayRef<uint32_t> alternatives) { return joinScans(Scan::ScanKind::Some, alternatives); }
-  /// Returns true if a scan depends on the value. A scan that only tests the state finds all values or none.
+  /// Returns false if a CandidateScan only tests the state, and so accepts either all values or none.
   bool scanDependsOnValue(uint32_t scan) const;
-  /// Counts the work of a run. Once the total is about the cost of JIT compilation, translates all routines to machine
-  /// code, if the host supports that. The code must not be changed or copied after the first call.
+  /// Counts the work of running the code. Once the total is about the cost of JIT compilation, translates all routines to
+  /// machine code, if the host supports that. The code must not be changed or copied after the first call.
   void countRunWork(Work work, bool recordsAccesses) {
-    // Code that records accessed bits can replace the other kind, which is only a little faster.
+    // Machine code that records accessed bits also works where none are needed, and is only a little slower. So if it
+    // exists, wait longer before compiling the version that does not record.
     constexpr Work Patience = 8;
     if (Translation &own = translations[recordsAccesses];
         !own.wasAttempted && (own.work += work) > workOfTranslation() * (translations[1].wasAttempted ? Patience : 1))
@@ -84,17 +86,17 @@ private:
 
   /// What the compiler knows of a term.
   struct TermInfo {
-    uint32_t clocks = 0;     ///< A bit for the clock of each index and input that the value depends on.
+    uint32_t clocks = 0; ///< A mask with the change clock (MachineCode.h) of each loop index and input that the term reads.
     uint32_t routine = None; ///< The routine that computes the value, or an element if the term is an array.
-    /// The register with the value of an index, or with the position argument for an array's routine. For a loop, the
-    /// first register of its results. The value of a loop-carried array is the number of its buffer.
+    /// For a loop index, the register with its value, which for an array is the number of its ArrayBuffer. For another
+    /// array term, the register that passes the element position to its routine. For a loop, its first result register.
     uint32_t argument = 0;
-    uint32_t scan = None; ///< The scan that finds the members of an array.
+    uint32_t scan = None; ///< For a Boolean array, the CandidateScan that finds its true positions.
     uint16_t depth = 0;
-    uint8_t weight = 0; ///< About how many instructions run if nothing is shared. It saturates.
+    uint8_t weight = 0; ///< About how many instructions the term takes if no subterm is shared. Saturates at 255.
     uint8_t copies = 0; ///< How often a condition has been inlined.
     bool isUsed = false, isShared = false;
-    bool isInvariant = false; ///< True if the term is part of a term that changes more often, so it is loop-invariant.
+    bool isInvariant = false; ///< True if the term occurs within a term that depends on further loop indices or inputs.
     bool needsExactEval = false;
   };
   /// What an assignment writes: a variable of the successor, or a buffer.
@@ -107,18 +109,18 @@ private:
     uint32_t start, clocks;
   };
 
-  /// A necessary condition on the value of an index, for some condition to hold. Scan 0 accepts every value.
+  /// A cheap necessary condition that lets a loop skip values of its index. Scan number 0 accepts every value.
   struct Scan {
     enum class ScanKind : uint8_t {
-      All,    ///< All scans in `parts` accept the value.
-      Some,   ///< Some scan in `parts` accepts the value.
-      Flag,   ///< The array variable `subject` is true at the value.
-      Buffer, ///< The buffer in register `subject` may be true at the value, once the routines `parts` have run.
-      Either, ///< The first scan in `parts` accepts it if the routine `subject` returns true, and otherwise the second.
-      Fixed,  ///< The routine `subject` returns `shift`.
-      Only,   ///< The value is `shift`.
-      Shifted, ///< The scan `subject` accepts the sum of the value, `shift` and the results of the routines `parts`.
-      AtLeast, ///< That sum is at least the result of the routine `subject`.
+      All, ///< Accepts a value if all scans in `parts` do.
+      Some, ///< Accepts a value if any scan in `parts` does.
+      Flag, ///< Accepts the positions at which the Boolean array variable `operand` is true.
+      Buffer, ///< Runs the routines `parts`, and accepts the positions where the ArrayBuffer in register `operand` may be true.
+      Either, ///< Behaves like scan `parts[0]` if the routine `operand` returns true, and otherwise like scan `parts[1]`.
+      Fixed, ///< Accepts all values if the routine `operand` returns `shift`, and otherwise none.
+      Only, ///< Accepts only the value `shift`.
+      Shifted, ///< Accepts v if the scan `operand` accepts v + `shift` + the results of the routines `parts`.
+      AtLeast, ///< Accepts v if v + `shift` + the results of the routines `parts` is at least the result of routine `operand`.
       AtMost,
       Exactly,
     };
@@ -156,7 +158,7 @@ private:
   std::vector<Routine> routines;
   Translation translations[2]; ///< The machine code without and with recording of accessed bits.
   std::vector<Scan> scans;     ///< The scans, indexed by their numbers. Empty if there are no loops.
-  /// Register 0 stands for unused operands and results.
+  /// The counts of registers and loop indices. Register 0 is a dummy for unused operands and results.
   uint32_t registerCount = 1, indexCount = 0;
   llvm::SmallDenseMap<Term, TermInfo, 16> termInfos;
   uint32_t bufferCount = 0;

@@ -14,12 +14,13 @@ namespace tenon {
 /// Assigns bit fields to locations and variables. The fields of a component are adjacent. No component is ever stored
 /// in ERROR, but the monitor may be.
 struct PackedLayout {
-  /// A Boolean array becomes a list of `wanted.flags` entries if that is much shorter, and a sequence gets bits for
-  /// `wanted.items` items. A variable that is `pinned` keeps all its bits. `domains` is StepPlan::domains.
+  /// A Boolean array is stored as a list of up to `wanted.sparseSetMembers` true positions if that is much shorter, and a
+  /// list gets bits for `wanted.listItems` items. A `pinned` variable keeps all its bits. `domains` is
+  /// StepPlan::slotDomains.
   explicit PackedLayout(const ProgramSystem &system, StateRoom wanted = {}, const llvm::BitVector &pinned = {},
                         llvm::ArrayRef<SmallDomain> domains = {});
-  /// Creates the layout of a row, in which each number is a whole word. It has no locations, and no negative number can
-  /// be written to it.
+  /// Creates the layout for unpacked values, in which each number is a whole word. It has no locations, and no negative
+  /// number can be written to it.
   explicit PackedLayout(llvm::ArrayRef<ProgramVariable> rowVariables);
 
   size_t words() const { return ends.size(); }
@@ -36,24 +37,24 @@ struct PackedLayout {
   }
   Place placeOf(const uint64_t *state) const;
 
-  /// The space of a variable. Its elements from `end` on have no bits, and can only be `padding`.
+  /// How a variable is stored. Its elements from `storedLength` on have no bits, and always equal `padding`.
   struct Room {
     int64_t end = 0, padding = 0;
-    bool hasUniformCells = false; ///< True if all elements before `end` have the same domain, and bits for it.
-    /// The elements that can only be `padding`, or empty if there are none. Nested lists also have some before `end`.
+    bool hasUniformCells = false; ///< True if all elements before `storedLength` have the same domain, and have bits.
+    /// The elements that always equal `padding`, or empty if there are none. In nested lists, some precede `storedLength`.
     llvm::BitVector spare = {};
   };
 
   llvm::ArrayRef<ProgramVariable> variables;
   RowLayout rows;
-  BitField startedBit;             ///< This field is 0 only in the zero vector, the state before the initial ones.
+  BitField startedBit; ///< This bit is 0 only in the artificial all-zero start state, which precedes the initial states.
   std::vector<BitField> locations; ///< The location field of each component, with the monitor last.
-  /// The field of each scalar, in RowLayout order. It has no bits if the variable isStoredAsList().
+  /// The bit field of each scalar, in RowLayout order. A field has width 0 if its variable isStoredAsList().
   std::vector<BitField> cells;
-  std::vector<PackedFlags> flags; ///< For each variable, its representation as a set of flags, if it is one.
-  std::vector<Room> rooms;        ///< The space of each variable.
-  bool hasReducedRoom = false;    ///< True if some variable lacks room for some of its values.
-  std::vector<uint64_t> ends{0};  ///< The highest bit of each field.
+  std::vector<PackedFlags> flags; ///< For each variable that is a Boolean array, how it is stored.
+  std::vector<Room> rooms;
+  bool hasReducedRoom = false; ///< True if some list or set has less space than its type allows.
+  std::vector<uint64_t> ends{0}; ///< For each word of the state, a mask with the highest bit of each of its fields.
 };
 
 } // namespace tenon

@@ -11,8 +11,7 @@ using namespace llvm;
 
 namespace tenon {
 
-/// The limit on the loop iterations of one step in one state, which take about a second. TermInterpreter is slower, and
-/// gets a lower limit.
+/// The limit on the loop iterations of one step in one state, if they run in the much slower TermInterpreter.
 static constexpr int64_t MaxRounds = int64_t(1) << 26, MaxSlowRounds = MaxRounds / 32;
 static constexpr Work WorkOfScan = 8, WorkOfSlowNumber = 100;
 
@@ -270,8 +269,8 @@ int64_t PackedMachine::run(uint32_t routine) {
 /// Returns the least position from `from` to `last` at which a Boolean array variable may be true, or else a greater
 /// number.
 int64_t PackedMachine::nextFlag(VariableId variable, int64_t from, int64_t last) {
-  // Test only a few elements of a list's column. It is mostly unused, and another part of the scan knows the list's
-  // length.
+  // If states reserve reduced space for lists, test only a few elements one by one. Such an array is mostly unused, and
+  // another part of the CandidateScan stops the loop at the list's length.
   constexpr int64_t FewItems = 8;
   int64_t found = std::max<int64_t>(from, 0), end = std::min(last, layout.rooms[variable].end - 1);
   if (found <= end && layout.flags[variable].length != 0)
@@ -331,7 +330,7 @@ int64_t PackedMachine::nextCandidate(uint32_t number, int64_t from, int64_t last
       least = std::min(least, nextCandidate(part, from, least - 1));
     return least;
   }
-  // If the machine cannot compute the scan's operands, accept the value.
+  // If the machine cannot compute the scan's operands in 64 bits, accept the value, which is always safe.
   bool wasExact = std::exchange(isExact, true);
   int64_t found = nextOfLeaf(scan, from, last);
   return std::exchange(isExact, wasExact) ? found : from;
@@ -417,8 +416,8 @@ void PackedMachine::appendKey(PackedCode::CompiledTerm value, SmallVectorImpl<ch
   isExact = value.term->sort().kind != SortKind::Array;
   int64_t number = isExact ? cachedResultOf(value.routine) : 0;
   if (!isExact) {
-    // Fairness duties are identified by these bytes, so a small number must get the same key from fast and exact
-    // evaluation.
+    // Fairness obligations are identified by these bytes, so a number that fits 64 bits must get the same key from fast
+    // and exact evaluation.
     DataValue exact = evaluateExactly(value.term);
     if (exact.sort.kind == SortKind::Array || !SmallDomain{INT64_MIN, INT64_MAX}.contains(exact.scalar()))
       return append_range(bytes, "~" + printValue(exact) + ";");

@@ -20,7 +20,7 @@ public:
   explicit PackedMachine(const PackedLayout &fields)
       : MachineFrame{.interpret = runOne}, touchedBits(fields.words()), layout(fields) {}
 
-  /// Selects the code, the state and the inputs. They must not change until the next call.
+  /// Selects the code, the source state and the inputs for later evaluations. They must not change until the next call.
   void load(const PackedCode &source, const uint64_t *before, const int64_t *sent);
   /// Changes the inputs, and keeps the cached results that do not depend on them.
   void replaceInputs(const int64_t *sent) {
@@ -32,23 +32,23 @@ public:
   bool assign(VariableId variable, PackedCode::CompiledTerm value, uint64_t *after);
   /// Like assign(), but also returns false if the machine cannot compute the value in 64 bits.
   bool assignFast(PackedCode::CompiledTerm value, uint64_t *after);
-  /// Writes the head word and the successor of each enabled command to `outcomes`, which must have room for all, and
-  /// returns their end. Returns null if the machine cannot compute them in 64 bits, or a value does not fit. Stops at
-  /// outcome number `enough`, counted from 1, of which only the head is valid.
+  /// Writes the header word and the successor of each enabled command to `outcomes`, which must have room for all, and
+  /// returns the end of the output. Returns null if the machine cannot compute them in 64 bits, or a value does not fit.
+  /// Stops at the `enough`-th enabled command, for which only the header is valid.
   uint64_t *runCommands(uint32_t routine, uint64_t *outcomes, size_t enough);
-  /// Appends a key that is equal only for equal values.
+  /// Appends a key for the term's value to `bytes`. Two keys are equal only if the values are.
   void appendKey(PackedCode::CompiledTerm value, llvm::SmallVectorImpl<char> &bytes);
   /// Returns the value of a scalar term, or nullopt if the machine cannot compute it in 64 bits.
   std::optional<int64_t> evaluateFast(PackedCode::CompiledTerm value);
-  /// Like the overload above, for an element, which must be inside its array.
+  /// Returns an element of an array term, or nullopt if it needs more than 64 bits. The position must be in range.
   std::optional<int64_t> evaluateFast(PackedCode::CompiledTerm array, int64_t position);
   DataValue evaluateExactly(Term term);
   DataValue variableIn(VariableId variable, const uint64_t *from);
-  /// Returns the least value from `from` to `last` that a scan accepts, or else a greater number. Both must be within
-  /// `MaxIndex`.
+  /// Returns the least value from `from` to `last` that a CandidateScan accepts, or else a number above `last`. The
+  /// magnitudes of `from` and `last` must not exceed `MaxIndex`.
   int64_t nextCandidate(uint32_t scan, int64_t from, int64_t last);
 
-  /// The machine keeps the values of indices between this number and its negative.
+  /// The greatest magnitude of a loop index that the machine supports.
   static constexpr int64_t MaxIndex = int64_t(1) << 60;
   int64_t read(const BitField &field, const uint64_t *from) {
     touchedBits[field.word] |= field.mask;
@@ -56,10 +56,9 @@ public:
   }
 
   llvm::SmallVector<uint64_t, 8> touchedBits;
-  /// If not null, the machine sets this flag and continues with any value where a number or a loop is too long to
-  /// compute.
+  /// If not null, a number or a loop that is too large to compute sets this flag, and gets an arbitrary value.
   std::atomic<bool> *isIncomplete = nullptr;
-  /// If this is false, `touchedBits` may be incomplete.
+  /// True if `touchedBits` must record every state bit that is read or written. Otherwise it may miss some.
   bool recordsAccesses = true;
   using MachineFrame::work;
 
@@ -93,8 +92,8 @@ private:
   void writeBuffer(VariableId variable, const ArrayBuffer &buffer);
 
   int64_t nextOfLeaf(const PackedCode::Scan &scan, int64_t from, int64_t last);
-  /// Marks the run as not exact. The routine continues with any value, but its loops end and it demands no more
-  /// routines.
+  /// Marks the result as invalid, so that the caller falls back to exact evaluation. The routine continues with an
+  /// arbitrary value, but its loops end and it computes no more cached results.
   int64_t giveUp() {
     isExact = false;
     return 0;

@@ -47,8 +47,8 @@ std::vector<DataValue> MessageReader::values() {
   return message;
 }
 
-/// Visits all scalars of the message except the unused elements of long lists, each column in ascending order. Returns
-/// false if the machine cannot compute one.
+/// Visits all scalars of the message except the unused elements of long lists, each array in ascending order. Returns
+/// false if the machine cannot compute a scalar in 64 bits.
 bool MessageReader::forEachUsed(Visit visit) {
   size_t next = 0;
   for (const DataType *part = parts.begin(); next < row.size(); ++part)
@@ -63,7 +63,8 @@ bool MessageReader::forEachUsed(Visit visit) {
   return true;
 }
 
-/// Visits the used scalars of one value of a type. The value is stored at `position` in the columns from `column` on.
+/// Visits the used scalars of one value of `type`. Its members are at `position` in the message's arrays from index
+/// `column` on.
 bool MessageReader::forEachUsed(DataType type, size_t column, uint64_t position, Visit visit) {
   if (type.isScalar())
     return read(column, position, visit).has_value();

@@ -10,8 +10,8 @@
 
 namespace tenon {
 
-/// Reads a message from a machine that has loaded its step. The unused elements of a list have their least values, so
-/// for a message in columns it computes only the used ones.
+/// Evaluates the message of the step that a machine has loaded. If the message passes a long list as arrays (columns),
+/// only the used elements are computed, since the unused ones have their least values.
 class MessageReader {
 public:
   MessageReader(const PackedStep &step, PackedMachine &loaded)
@@ -19,7 +19,7 @@ public:
 
   /// Appends a key that is equal only for equal messages.
   void appendKey(llvm::SmallVectorImpl<char> &bytes);
-  /// Returns the values for valueLabel(). A column ends early where the rest would repeat its last element.
+  /// Returns the message's values for valueLabel(). An array is cut short where the rest would repeat its last element.
   std::vector<DataValue> values();
 
 private:

@@ -21,7 +21,8 @@ static bool copiesToFront(Term copy) {
   return isConstant(at) && at->constant().numerator == 0;
 }
 
-/// Derives a scan for one index from conditions. The PackedCode must have analyzed all terms that are passed to it.
+/// Derives from conditions a CandidateScan, which skips values of one loop index. The PackedCode must have analyzed all
+/// terms that are passed in.
 class PackedCode::ScanBuilder {
 public:
   using ScanKind = Scan::ScanKind;
@@ -33,7 +34,7 @@ public:
 
   /// Returns a scan for the index values with which the condition may have the `wanted` truth value.
   uint32_t of(Term condition, bool wanted);
-  /// Like of(), but all (ScanKind::All) or some (ScanKind::Some) of the conditions must have the `wanted` truth value.
+  /// Like scanFor(), but all (ScanKind::All) or some (ScanKind::Any) of the conditions must have the `wanted` truth value.
   uint32_t ofJunction(ScanKind scanKind, ArrayRef<Term> conditions, bool wanted);
 
 private:
@@ -41,7 +42,7 @@ private:
   uint32_t ofOperator(Term condition, bool wanted);
   uint32_t leaf(ScanKind scanKind, Term sum, Term other, int64_t shift);
   uint32_t ofOthers(Term array, Term position, Term constant);
-  /// Returns a scan for `left + gap <= right`.
+  /// Returns a scan for the index values with which `left + gap <= right` may hold.
   uint32_t order(Term left, Term right, int64_t gap) {
     return join(ScanKind::All, {leaf(ScanKind::AtMost, left, right, gap), leaf(ScanKind::AtLeast, right, left, -gap)});
   }
@@ -51,13 +52,13 @@ private:
   PackedCode &code;
   Term index;
   function_ref<bool(Term)> isKnown;
-  /// The only value to accept where a known condition alone satisfies the whole, for any index value.
+  /// If set, and the whole condition holds regardless of the index, the scan accepts only this value instead of all.
   std::optional<int64_t> sample;
   unsigned depth = 0;
 };
 
-/// Returns a scan that relates `sum` to `other`. It accepts every value unless `sum` is the index plus known terms, and
-/// `other` is known.
+/// Returns a scan that relates `sum` to `other` as `scanKind` says. It accepts every value unless `sum` has the form
+/// `index + ...`, and its other summands and `other` can be evaluated before the loop.
 uint32_t PackedCode::ScanBuilder::leaf(ScanKind scanKind, Term sum, Term other, int64_t shift) {
   ArrayRef<Term> summands = sum->op() == TermOp::Add ? sum->operands() : ArrayRef(sum);
   if (count(summands, index) != 1 || !isKnown(other) ||
@@ -77,7 +78,7 @@ uint32_t PackedCode::ScanBuilder::ofOthers(Term array, Term position, Term const
   if (depth > MaxDepth || !SmallDomain{INT32_MIN, INT32_MAX}.contains(constant->constant()))
     return 0;
   auto number = static_cast<int64_t>(constant->constant().numerator);
-  // Builds a scan for `position < end`. A leaf needs a term to compare with, so this uses `constant` with an offset.
+  // Builds a scan for `position < end`. leafScan() needs a term to compare with, so this uses `constant` with an offset.
   auto below = [&](int64_t end) { return leaf(ScanKind::AtMost, position, constant, number + 1 - end); };
   ArrayRef<Term> parts = array->operands();
   auto ofPart = [&](unsigned part) { return ofOthers(parts[part], position, constant); };
@@ -105,8 +106,8 @@ uint32_t PackedCode::ScanBuilder::ofOthers(Term array, Term position, Term const
   }
 }
 
-/// A junction with only one unknown part does not count toward MaxDepth, because the scan does not branch there. A step
-/// that can fail after each of its choices has a long chain of such junctions.
+/// An And or Or in which only one operand depends on the index does not count toward tuning::MaxCandidateScanDepth,
+/// because the scan does not branch there. A step that can fail after each of its choices has a long chain of these.
 uint32_t PackedCode::ScanBuilder::ofJunction(ScanKind scanKind, ArrayRef<Term> conditions, bool wanted) {
   size_t unknown = count_if(conditions, [&](Term part) { return !isKnown(part); });
   SaveAndRestore deeper(depth, depth + (unknown > 1));

@@ -49,8 +49,8 @@ private:
 
 } // namespace
 
-/// Breaks the cycles of one component at a time. A step that is on no remaining cycle of one of its components cannot
-/// repeat forever, so it is ignored for the later components.
+/// Breaks the cycles in the control graph of one component at a time. A step that is on no remaining cycle of one of its
+/// components cannot repeat forever, so it is ignored for the later components.
 BitVector findAdvancingSteps(const ProgramSystem &system, const StepReductions &reductions) {
   ArrayRef<StaticStep> steps = reductions.steps;
   BitVector advances(steps.size(), true), mayRecur(steps.size());
@@ -157,7 +157,7 @@ PersistentSteps::PersistentSteps(const StepTable &steps, const StepDependencies 
       seedOfStep(shared.steps.size()), reachable(shared.stepsByStation.size() + shared.conditions.size()),
       possible(shared.steps.size()) {}
 
-/// Finds the enabled steps of a state, and initializes `reachable` with the facts that hold there.
+/// Finds the enabled steps of a state, and initializes `factReachableWithout` with the facts that hold in the state.
 void PersistentSteps::findEnabled(const uint64_t *state) {
   size_t words = table.layout.words(), stations = facts.stepsByStation.size();
   machine.load(facts.code, state, nullptr);
@@ -182,8 +182,8 @@ void PersistentSteps::findEnabled(const uint64_t *state) {
         enabled.push_back(step);
 }
 
-/// Partitions the enabled steps into at most 64 seeds, of which the last takes all that remain. Returns true if there
-/// are several, and one of them has an advancing step.
+/// Partitions the enabled steps into the connected components of their conflicts. The 64th group takes all that remain.
+/// Returns true if there are several groups, and one of them has a step that satisfies the cycle proviso.
 bool PersistentSteps::findSeeds() {
   seeds.clear();
   for (uint32_t step : enabled)
@@ -259,8 +259,8 @@ PersistentSteps::Seeds PersistentSteps::smallestClosure() {
   return best;
 }
 
-/// Whether the steps of these seeds include an advancing one, and no step that can be taken while they all wait
-/// conflicts with them. This computes the fixpoint for the one set, without the results of findPossible().
+/// Checks the result for an assertion: the chosen groups have a step that satisfies the cycle proviso, and no run without
+/// their steps reaches a conflicting step. It computes its own fixpoint, independent of findStepsReachableOutside().
 bool PersistentSteps::isPersistent(Seeds chosen, const uint64_t *state) const {
   BitVector mayHold(reachable.size()), mayBeTaken(facts.steps.size());
   for (uint32_t component = 0; component < table.layout.locations.size(); ++component)

@@ -2,10 +2,10 @@
 //
 // A set of enabled steps is persistent if no run without them can take a step that conflicts with one of them
 // (Godefroid, "Partial-Order Methods for the Verification of Concurrent Systems", 1996). The enabled steps are
-// partitioned into *seeds*, which do not conflict with each other. For all seeds at once, a least fixpoint then finds
-// the steps that can never be taken while the seed waits: a step needs its components to reach their locations, and
-// some step to write into each false conjunct of its guard. A union of seeds is persistent if this rules out all steps
-// that conflict with it.
+// partitioned into *conflict groups*, so that steps of different groups do not conflict. For all groups at once, a least
+// fixpoint then finds the steps that stay disabled as long as no step of the group is taken: a step needs its components
+// to reach their locations, and some step to write into each false conjunct of its guard. A union of groups is
+// persistent if this rules out all steps that conflict with it.
 //
 // Persistent sets preserve deadlocks. They preserve violations and ERROR if no step is postponed forever. So each set
 // must have an *advancing* step, where no infinite run consists only of advancing steps (Kurshan et al., "Static
@@ -21,17 +21,17 @@
 
 namespace tenon {
 
-/// The static data that the threads of a search share. A fact is that a component is at a location, or that a conjunct
-/// of a guard holds.
+/// The conflicts and preconditions of all steps, which the threads of a search share. A *fact* is a precondition: that
+/// a component is at a location, or that a conjunct of a guard holds.
 struct StepDependencies {
   StepDependencies(const StepTable &table, const StepReductions &reductions);
 
   struct Step {
-    llvm::SmallVector<uint32_t, 4> requiredFacts; ///< The facts that hold wherever the step is enabled.
-    llvm::SmallVector<uint32_t, 6> enabledFacts;  ///< The facts that the step may make true.
-    std::vector<uint32_t> conflicts; ///< The conflicting steps, except those that need one of its components elsewhere.
+    llvm::SmallVector<uint32_t, 4> requiredFacts; ///< The step's preconditions: its source locations and the conjuncts of its guard.
+    llvm::SmallVector<uint32_t, 6> enabledFacts; ///< The preconditions of other steps that this step may make true.
+    std::vector<uint32_t> conflicts; ///< The conflicting steps, except those that need a common component at another location.
     uint32_t rule = 0;
-    bool advances = false; ///< True if it is enabled wherever its facts hold, and may postpone other steps.
+    bool advances = false; ///< True if the step satisfies the cycle proviso, and is enabled wherever its `requiredFacts` hold.
   };
   struct Condition {
     PackedCode::CompiledTerm root;
@@ -39,7 +39,7 @@ struct StepDependencies {
   };
 
   std::vector<Step> steps;
-  /// The steps led at each StepTable::Station. These stations are the first facts.
+  /// For each entry of StepTable::locationRules, the steps that start there. The entry's index is also its fact number.
   std::vector<llvm::SmallVector<uint32_t, 2>> stepsByStation;
   std::vector<Condition> conditions;
   PackedCode code;
@@ -50,16 +50,16 @@ class PersistentSteps {
 public:
   PersistentSteps(const StepTable &steps, const StepDependencies &shared);
 
-  /// Returns the sorted rules of a persistent set with an advancing step, or nothing if all enabled steps are needed.
-  /// The result is valid until the next call. Takes a few passes over all steps.
+  /// Returns the sorted rules of a persistent set that satisfies the cycle proviso, or nothing if all enabled steps are
+  /// needed. The result is valid until the next call. Takes a few passes over all steps.
   llvm::ArrayRef<uint32_t> choose(const uint64_t *state);
 
 private:
-  /// A bit for each seed.
+  /// A set of conflict groups, with a bit for each.
   using Seeds = uint64_t;
   static constexpr Seeds All = ~Seeds(0);
   struct Seed {
-    /// The seeds that must wait too, so that nothing conflicts with it. All if none are known to suffice.
+    /// The groups that a persistent set must contain along with this one, or AllGroups if no smaller set is known.
     Seeds required = 0;
     unsigned size = 0;
     bool advances = false;
@@ -74,12 +74,12 @@ private:
   const StepTable &table;
   const StepDependencies &facts;
   PackedMachine machine;
-  std::vector<uint64_t> last;      ///< The state of the last call.
-  std::vector<uint8_t> conditions; ///< Whether each condition holds in `last`.
+  std::vector<uint64_t> last; ///< The state of the last call of choosePersistentSet().
+  std::vector<uint8_t> conditions; ///< Whether each guard conjunct holds in `previousState`.
   std::vector<uint32_t> enabled, pending, rules;
   std::vector<Seed> seeds;
-  std::vector<Seeds> seedOfStep; ///< For each step, the bit of its seed, or 0 if the step is disabled.
-  /// For each fact and each step, the seeds without whose steps the system may reach it.
+  std::vector<Seeds> seedOfStep; ///< For each step, the bit of its conflict group, or 0 if the step is disabled.
+  /// For each fact and each step, the conflict groups such that a run without the group's steps may still reach it.
   std::vector<Seeds> reachable, possible;
 };
 

@@ -48,8 +48,8 @@ PlaceMatching::PlaceMatching(const ProgramSystem &source, ArrayRef<StaticStep> a
     if (!program.isBuffer && !program.transitions.empty())
       byText[{baseColors.components[component], program.transitions.front().range.Start.getPointer()}].push_back(
           component);
-  // Components with separate definitions also count as copies if they have the same shape. The statements of the first
-  // one then stand for those of all.
+  // Components with separate definitions also count as copies if they have the same control graph. All of them are then
+  // colored by the statements of the first.
   MapVector<uint64_t, std::vector<uint32_t>> byShape;
   std::vector<const Program *> texts(count);
   for (std::vector<uint32_t> &members : make_second_range(byText))
@@ -64,7 +64,7 @@ PlaceMatching::PlaceMatching(const ProgramSystem &source, ArrayRef<StaticStep> a
       for (uint32_t member : classes.emplace_back(std::move(members)))
         texts[member] = &system.components[classes.back().front()];
 
-  // Color each step of a copy by its statements, which are numbered in order of first occurrence.
+  // Color each step of a replicated component by its statements, which are numbered in order of first occurrence.
   DenseMap<const char *, uint64_t> statements;
   for (const StaticStep &step : steps) {
     uint64_t &color = baseColors.steps.emplace_back(step.fails);
@@ -219,7 +219,7 @@ std::optional<PlaceMatch> PlaceMatching::matchOf(const Colors &before, const Col
   PlaceMatch match{{}, std::move(*groups)};
   for (auto [number, image] : zip(numbers, *renamed))
     match.numbers.emplace_back(number, numbers[image]);
-  auto locationsOf = [&](const Colors &colors, size_t component) { // Only the monitor's include ERROR.
+  auto locationsOf = [&](const Colors &colors, size_t component) { // Only the monitor's locations include ERROR.
     return ArrayRef(colors.locations)
         .take_front(firstLocation[component + 1])
         .drop_front(firstLocation[component] + (component < system.components.size()));

@@ -15,11 +15,11 @@
 
 namespace tenon {
 
-/// The number of a kind (ValueMatching.h), and an index or a value of that kind.
+/// An array index or a value, with its inferred type (ValueMatching.h) first.
 using KindAndValue = std::pair<unsigned, int64_t>;
 
-/// Records that a step uses two numbers together, or one if they are equal. The step's counterpart under a symmetry
-/// should use their images in the same role.
+/// Records that a step uses two values together, or one value if `first` equals `second`. A symmetry should map the
+/// step to one that uses the images of these values in the same `role`, such as index of a read.
 struct DataLink {
   uint32_t step, role;
   KindAndValue first, second;
@@ -29,9 +29,9 @@ struct DataLink {
 /// A guessed symmetry, as far as the graph of steps determines it.
 struct PlaceMatch {
   std::vector<StepSymmetry::Image> images; ///< The image of each component, with the monitor last.
-  /// Pairs of equally long lists of steps. Each step of the first list should have its counterpart in the second.
+  /// Pairs of equally long lists of steps. The symmetry should map each step of the first list to one of the second.
   std::vector<std::pair<llvm::SmallVector<uint32_t, 2>, llvm::SmallVector<uint32_t, 2>>> steps;
-  std::vector<std::pair<KindAndValue, KindAndValue>> numbers = {}; ///< The numbers of the links, each with its image.
+  std::vector<std::pair<KindAndValue, KindAndValue>> numbers = {}; ///< Each value that a StepValueLink mentions, with its image.
 };
 
 class PlaceMatching {
@@ -39,18 +39,19 @@ public:
   /// The arguments must outlive this object.
   PlaceMatching(const ProgramSystem &source, llvm::ArrayRef<StaticStep> all);
 
-  /// Returns the same graph with these links added. Its classes have only copies that are linked alike, smallest first.
+  /// Returns a copy of the graph with these links added. Its classes of copies are split where the links distinguish their
+  /// members, and sorted smallest first.
   PlaceMatching withLinks(llvm::ArrayRef<DataLink> given) const;
 
   /// Returns the classes of two or more components that seem to be copies of each other.
   llvm::ArrayRef<std::vector<uint32_t>> copies() const { return classes; }
-  /// Drops the classes whose members have the same shape, but different source texts.
+  /// Drops the classes whose members have the same control graph, but come from different definitions.
   void keepSameSourceCopies() { classes.resize(sameSourceClassCount); }
-  /// Extends a permutation of some copies to the whole graph, moving as little else as possible. Returns nullopt if the
-  /// copies are connected differently.
+  /// Extends the permutation that maps `threads` to `images` to the whole graph, moving as little else as possible.
+  /// Returns nullopt if the threads and their images are connected differently.
   std::optional<PlaceMatch> extend(llvm::ArrayRef<uint32_t> threads, llvm::ArrayRef<uint32_t> images);
 
-  uint64_t work = 0; ///< Counts the visited edges.
+  uint64_t work = 0;
 
 private:
   struct Colors {
@@ -70,10 +71,10 @@ private:
 
   const ProgramSystem &system;
   llvm::ArrayRef<StaticStep> steps;
-  std::vector<size_t> firstLocation; ///< The node of each component's ERROR, and then the number of nodes.
+  std::vector<size_t> firstLocation; ///< The first location node of each component, which is its ERROR, followed by the number of nodes.
   std::vector<std::vector<uint32_t>> classes;
-  size_t sameSourceClassCount = 0;   ///< The number of leading classes whose members share a source text.
-  std::vector<KindAndValue> numbers; ///< The numbers that the links mention, sorted.
+  size_t sameSourceClassCount = 0; ///< The number of classes at the front of `copyClasses` whose members share a definition.
+  std::vector<KindAndValue> numbers; ///< The values that the links mention, sorted.
   std::vector<Link> links;
   Colors baseColors;
 };

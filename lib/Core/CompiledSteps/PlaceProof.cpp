@@ -112,9 +112,9 @@ bool PlaceProof::preservesEndStates(SlotImages images) const {
   });
 }
 
-/// Returns true if the map takes the live variables at a location to those at its image, and preserves their bounds.
-/// Dead variables then stay at their least values. A slot that an exemption of a live variable depends on must be live
-/// too.
+/// Returns true if the symmetry maps the live variables at a location to those at the location's image, and preserves
+/// their bounds. Dead variables then stay at their least values. If the renaming of a live variable depends on another
+/// slot, such as a list's length, that slot must be live too.
 bool PlaceProof::preservesVariables(SlotImages images, uint32_t component, Location location) const {
   uint32_t target = images[component].slot;
   Location there = imageOf(images, component, location);
@@ -158,7 +158,7 @@ bool PlaceProof::preservesLocations(const StepSymmetry &symmetry) const {
                                                             images[system.variables[owners[slot]].component].slot;
     if (!isOfItsKind || !isSameDomain(domains[slot], domains[image.slot]) || !permutesValues(image, domains[slot]))
       return false;
-    // A slot that an exemption depends on must not be renamed itself, or the map might not be invertible.
+    // A slot that decides whether another is renamed must not be renamed itself, or the map might not be invertible.
     if (any_of(image.exemptions, [&](const StepSymmetry::Exemption &exemption) {
           return exemption.slot >= locations && !images[exemption.slot].values.empty();
         }))

@@ -12,19 +12,19 @@ public:
   /// The arguments must outlive this object.
   PlaceProof(const ProgramSystem &source, const StepPlan &given, const StepSlots &numbers);
 
-  /// Returns true if the images permute the states, and preserve violations, valid end states, live variables and
-  /// bounds.
+  /// Returns true if the symmetry's slot images are a permutation of the states that preserves violations, valid end
+  /// states, live variables and the bounds of counters.
   bool preservesLocations(const StepSymmetry &symmetry) const;
-  /// Keeps variables from being renamed where they are dead.
+  /// Adds exemptions to the symmetry, so that it does not rename the value of a variable where the variable is dead.
   void exemptDeadVariables(StepSymmetry &symmetry) const;
   /// Returns the lines of StepSymmetry::description that say what data moves with the threads.
   std::string describeData(const StepSymmetry &symmetry) const;
-  /// Returns the image of a location, which lies in the image of its component.
+  /// Returns the location that a symmetry maps `location` to. The result belongs to the image of `component`.
   Location imageOf(llvm::ArrayRef<StepSymmetry::Image> images, uint32_t component, Location location) const;
   /// Returns the variable that a slot belongs to. The slot must not be a location.
   VariableId variableOf(unsigned slot) const { return owners[slot]; }
 
-  const std::vector<SmallDomain> domains; ///< The domain of each slot.
+  const std::vector<SmallDomain> domains;
 
 private:
   bool preservesEndStates(llvm::ArrayRef<StepSymmetry::Image> images) const;

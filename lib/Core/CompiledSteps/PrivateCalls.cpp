@@ -90,8 +90,8 @@ PrivateCalls findPrivateCalls(const ProgramSystem &system, StepSlots &slots, Arr
         if (system.variables[update.variable].component != leader.first)
           found.changed.push_back(update.variable);
     }
-    // Starting or joining a thread is private only once it is enabled: another thread cannot disable it, but can enable
-    // it.
+    // Starting or joining a thread is free of conflicts only once it is enabled: another thread cannot disable the step,
+    // but can enable it.
     if (any_of(call, [&](const StaticStep &step) { return step.access.reads.anyCommon(links); })) {
       if (mentionsInputs(found.enabled))
         continue;

@@ -7,19 +7,19 @@
 
 namespace tenon {
 
-/// A use of shared variables, or a call of a provider without locations, that under some condition conflicts with no
-/// step of any other component.
+/// An access to shared variables, or a call of a component with a single location, that under some condition conflicts
+/// with no step of any other component. An example is `a[i] = 0` where no other thread uses that element.
 struct PrivateCall {
-  Term condition; ///< Where the call is private. It mentions only the caller's counters.
+  Term condition; ///< The condition under which the call has no conflicts. It mentions only the caller's loop counters.
   Term enabled;
-  llvm::SmallVector<VariableId, 2> changed; ///< The variables of the provider and the memories that it changes.
+  llvm::SmallVector<VariableId, 2> changed; ///< The variables outside the caller that the call changes.
 };
 
 /// Maps a caller and the index of its transition to the call.
 using PrivateCalls = llvm::DenseMap<std::pair<uint32_t, uint32_t>, PrivateCall>;
 
-/// Finds the private calls by trying each value of each counter that is an argument, or is read together with shared
-/// variables.
+/// Finds the calls that conflict with no other thread. It tries each value of each loop counter that is an argument of
+/// a call, or is read together with shared variables.
 PrivateCalls findPrivateCalls(const ProgramSystem &system, StepSlots &slots, llvm::ArrayRef<StaticStep> steps);
 
 } // namespace tenon

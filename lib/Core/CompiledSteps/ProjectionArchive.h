@@ -9,14 +9,14 @@
 
 namespace tenon {
 
-/// Keeps the shallowest known state for each value of a projection (some bits of a state), and the path to it. The
-/// first entry is the zero vector.
+/// Keeps the shallowest known state for each value of a projection (some bits of a state), and the path to that state.
+/// The first entry is the artificial all-zero start state.
 class ProjectionArchive {
 public:
   struct Entry {
     uint32_t link = 0, depth = 0;
     uint32_t visits = 0;
-    bool wasWalkStart = false; ///< True if a walk has started at the state that is kept now.
+    bool wasWalkStart = false; ///< True if a walk has started from the state that this entry currently holds.
   };
 
   explicit ProjectionArchive(llvm::ArrayRef<uint64_t> bits) : words(bits.size()), projection(words), states(words) {
@@ -37,11 +37,11 @@ public:
       key = splitMix64(key ^ word);
     return key;
   }
-  /// Prefetches what visit() will need for this key.
+  /// Prefetches the hash table slot that recordState() will read for this key.
   void prefetchSlot(uint64_t key) const { __builtin_prefetch(&slots[key & (slots.size() - 1)]); }
 
-  /// Records a state at this depth, and returns true if its key is new. If the state is kept, `link` gives the path to
-  /// it.
+  /// Records a visit to a state at this depth, and returns true if its key is new. If the key is new or the state is
+  /// shallower than the stored one, stores the state, and calls `link` for the path to it.
   bool visit(uint64_t key, const uint64_t *vector, uint32_t depth, llvm::function_ref<uint32_t()> link) {
     if (2 * size() > slots.size())
       grow();
@@ -61,8 +61,8 @@ public:
     return isNew;
   }
 
-  /// Returns the link for a path that continues `link` by the successor with this fingerprint. Link 0 is the empty
-  /// path.
+  /// Appends the successor with this fingerprint to the path that ends at node `link`, and returns the new node. Node 0
+  /// is the empty path.
   uint32_t extend(uint32_t link, uint64_t successor) {
     links.push_back({link, successor});
     return static_cast<uint32_t>(links.size() - 1);
@@ -82,7 +82,7 @@ private:
     uint64_t successor = 0;
   };
 
-  /// The first entry has no key, so its number marks an empty slot.
+  /// A hash table slot. `entry` is 0 if the slot is empty, since entry 0 has no key.
   struct Slot {
     uint64_t key = 0;
     uint32_t entry = 0;

@@ -23,14 +23,15 @@ static bool extendDomain(SmallDomain &domain, SmallDomain more) {
 }
 
 /// Returns true if a variable starts with a known value and is not Boolean. Booleans keep all their bits, because the
-/// flags of a set must be adjacent.
+/// elements of a bit set must be adjacent.
 static bool canBeNarrowed(const ProgramVariable &variable) {
   const Sort &sort = variable.sort;
   return (sort.kind == SortKind::Array ? sort.element : sort.kind) != SortKind::Bool && variable.initial &&
          !variable.initial->hasVariables();
 }
 
-/// Returns the bounds at which a field that grows from these initial values needs one more bit.
+/// Returns the widening thresholds for a variable: the bounds beyond which its field needs one more bit, as its range
+/// grows from the initial values.
 static std::vector<int64_t> thresholdsOfBits(ValueInterval initial, SmallDomain type) {
   std::vector<int64_t> thresholds;
   for (int64_t size = 2; std::cmp_less(size / 2, type.size()); size *= 2)

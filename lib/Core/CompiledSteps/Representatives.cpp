@@ -39,7 +39,7 @@ Representatives::Representatives(const ProgramSystem &system, const PackedLayout
       for (unsigned slot : set.items) {
         const BitField &field = move.sets.back().items.emplace_back(layout.fieldOf(slot));
         unrenamedBits[field.word] &= ~field.mask;
-        chooseCost += field.mask != 0; // A spare element has no bits, and is never sorted.
+        chooseCost += field.mask != 0; // An element beyond the reserved length has no bits, and is never sorted.
       }
     }
     chooseCost += (move.order - 1) * (2 * layout.words() + move.shifts.size() + move.renamed.size());

@@ -20,7 +20,7 @@
 
 namespace tenon {
 
-/// Maps states to their representatives. Threads may share one object.
+/// Maps each state to a representative of its orbit under the symmetries. Threads may share one object.
 class Representatives {
 public:
   /// The symmetries must outlive this object.
@@ -50,7 +50,7 @@ public:
     rename(moves[symmetry], state, image);
   }
 
-  /// Whether the symmetries that choose() logs for a state map it to its representative, which is then in its orbit.
+  /// For assertions: returns true if replaying the symmetries that canonicalize() logs maps the state to its representative.
   template <unsigned Words> LLVM_ATTRIBUTE_NOINLINE bool staysInOrbit(const uint64_t *state) const {
     size_t length = words<Words>();
     llvm::SmallVector<uint64_t> chosen(state, state + length), image(chosen), scratch(3 * length);
@@ -63,7 +63,7 @@ public:
     return image == chosen;
   }
 
-  /// Returns the work of choose() for a state that is already the least.
+  /// Returns the work of canonicalize() for a state that is already a representative.
   Work work() const { return chooseCost; }
 
 private:
@@ -95,7 +95,7 @@ private:
 
   template <unsigned Words> size_t words() const { return Words ? Words : unrenamedBits.size(); }
 
-  /// Computes the image, without the fields whose values are renamed.
+  /// Computes the image of a state under a symmetry, leaving out the fields whose values are renamed.
   template <unsigned Words> void shift(const Move &move, const uint64_t *state, uint64_t *image) const {
     for (size_t w = 0; w < words<Words>(); ++w)
       image[w] = state[w] & move.unmovedBits[w];
@@ -123,7 +123,7 @@ private:
     return std::strong_ordering::equal;
   }
 
-  /// exchange() and rotate() return how often they have applied the symmetry.
+  /// Applies a swap if that makes the state smaller. Like rotateToMinimum(), returns how often it applied the symmetry.
   template <unsigned Words> unsigned exchange(const Move &move, uint64_t *state, uint64_t *image) const {
     shift<Words>(move, state, image);
     std::strong_ordering order = compare<Words>(image, state, true);
@@ -143,7 +143,7 @@ private:
         rename(move, last, image);
       std::swap(last, image);
     };
-    // The first pass ignores the renamed fields, which suffices unless two rotations are equal without them.
+    // The first pass ignores the fields whose values are renamed. A second pass is needed only if two rotations then tie.
     for (bool renames = false;; renames = true) {
       std::copy_n(state, words<Words>(), last);
       std::copy_n(state, words<Words>(), least);
@@ -173,7 +173,7 @@ private:
     }
   }
 
-  /// The location of a thread that has not started. The symmetries do not hold while there is such a thread.
+  /// Recognizes in a state that a spawned thread has not started yet. No symmetry may be applied to such a state.
   struct UnstartedThread {
     uint32_t word;
     uint64_t mask, bits;

@@ -94,8 +94,8 @@ void RoutineBuilder::assignCopy(Target target, Term copy) {
   });
 }
 
-/// Returns the position from which assigning the array cannot change the variable, because both have only the same
-/// padding there.
+/// Returns the position from which assigning `array` cannot change the variable, because from there on both are unused
+/// and hold the same padding value.
 static int64_t endOfChanges(const PackedLayout &layout, VariableId variable, Term array) {
   if (array->op() == TermOp::Variable && array->variable() < FirstInput)
     if (const PackedLayout::Room &own = layout.rooms[variable], &other = layout.rooms[array->variable()];

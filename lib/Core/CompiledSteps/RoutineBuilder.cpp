@@ -165,7 +165,7 @@ void RoutineBuilder::computeSum(ArrayRef<Term> summands, Register to) {
     auto [term, factor] =
         needsOwnRoutine(summand) && summands.size() > 1 ? std::pair(summand, int64_t(1)) : factorsOf(summand);
     parts.emplace_back(valueOf(term), factor);
-    if (factor == 1) // Put it first, where a factor of 1 needs no instruction.
+    if (factor == 1) // Move this summand to the front, where a factor of 1 needs no instruction.
       std::swap(parts.front(), parts.back());
   }
   auto [sum, firstFactor] = parts.front();

@@ -8,10 +8,11 @@
 
 namespace tenon {
 
-/// Builds one routine, whose number the build functions return. The PackedCode must have analyzed the terms.
+/// Compiles one routine of a PackedCode. Each build function returns the routine's number. The PackedCode must have
+/// analyzed the terms.
 ///
-/// No two routines share a register other than those of indices and arguments, and a routine calls only those of its
-/// subterms. So the machine needs no frames.
+/// No two routines share a register other than those of loop indices and arguments, and a routine calls only those of
+/// its subterms. So the machine needs no stack frames.
 class RoutineBuilder {
 public:
   explicit RoutineBuilder(PackedCode &target) : code(target), layout(target.layout), scopes(1) {}
@@ -24,20 +25,20 @@ private:
   using Register = uint32_t;
   using Edges = CodeWriter::Edges;
   using Target = PackedCode::Target;
-  /// A position in an array. It has no register if it is a constant.
+  /// A position in an array: either a constant, or a value in a register.
   struct Position {
     std::optional<int64_t> constant;
     Register number = 0;
   };
-  /// The routine or a loop. It holds the terms that mention one of its indices, and no index of an inner loop.
+  /// The routine's body or one of its loops. It holds the registers of the terms for which this is the innermost loop
+  /// whose index they mention.
   struct Scope {
     llvm::SmallVector<Term, 1> indices = {};
     llvm::SmallDenseMap<Term, Register, 16> registers{};
   };
 
-  /// A shared term up to this weight is inlined wherever its value is not known yet.
   static constexpr unsigned MaxInlineWeight = 16;
-  /// These two give the CodeWriter facts about the term that a register belongs to.
+  /// The CodeWriter facts that the term in a register has been computed, and that it has a given truth value.
   static CodeWriter::Fact isComputed(Register number) { return 3 * number + 2; }
   static CodeWriter::Fact hasTruth(Register number, bool truth) { return 3 * number + truth; }
 
@@ -59,14 +60,15 @@ private:
   void computeSum(llvm::ArrayRef<Term> summands, Register to);
   std::pair<Term, int64_t> factorsOf(Term term);
 
-  // Conditions (RoutineConditions.cpp). Each continues where the result is as wanted, and returns the other edges.
+  // Conditions (RoutineConditions.cpp). Each emitter continues on the paths where the condition has the value `wanted`,
+  // and returns the edges of the other paths.
   Edges require(Term condition, bool wanted);
   Edges requireOperator(Term condition, bool wanted);
   Edges requireAll(llvm::ArrayRef<Term> conditions, bool wanted);
   Edges requireOrder(TermOp op, Term left, Term right, bool wanted);
   Edges requireBound(TermOp op, Term term, int64_t bound, bool wanted);
   Edges swapEdges(Edges others);
-  /// Writes `branch(true)` for the current edges, and `branch(false)` for `others`.
+  /// Emits `branch(true)` on the pending edges and `branch(false)` on `others`, and joins the two afterward.
   void emitBranches(Edges others, llvm::function_ref<void(bool)> branch);
 
   // Arrays (RoutineArrays.cpp)

@@ -31,7 +31,7 @@ RoutineBuilder::Edges RoutineBuilder::require(Term condition, bool wanted) {
   out.divertKnowing(hasTruth(number, wanted), agreeing);
   out.divertKnowing(hasTruth(number, !wanted), others);
   if (out.isReachable()) {
-    // Inline even a shared condition a few times. Its jumps tell later code which of its parts have held, which a
+    // Inline even a shared condition a few times. Its jumps tell later code which of its subconditions have held, which a
     // routine call would not.
     constexpr unsigned MaxCopies = 4;
     PackedCode::TermInfo &usage = code.infoOf(condition);

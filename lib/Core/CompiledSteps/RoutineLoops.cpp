@@ -16,8 +16,8 @@ void RoutineBuilder::setIndex(Term index, Register value) {
   out.write({.code = Opcode::SetIndex, .bits = clockOf(index), .to = valueOf(index), .a = value});
 }
 
-/// Emits `body` in a new scope for these indices, and code that restores them afterward, since an enclosing binder may
-/// use the same indices.
+/// Emits `body` in a new scope for these loop indices. Also emits code that saves and restores their values, since an
+/// enclosing binder may use the same indices.
 void RoutineBuilder::withIndices(ArrayRef<Term> indices, function_ref<void()> body) {
   SmallVector<Register, 8> outer;
   for (Term index : indices)
@@ -54,7 +54,7 @@ void RoutineBuilder::forEachFrom(Register from, Register last, uint32_t scan, fu
   scopes.pop_back();
 }
 
-/// Returns a new register with a binder's bound, clamped by `op` (Minimum or Maximum) to the limit of its index.
+/// Returns a new register with a bound of a quantifier or sum, clamped to `limit` by `op` (Minimum or Maximum).
 RoutineBuilder::Register RoutineBuilder::boundOf(Term bound, TermOp op, const std::optional<DynamicAPInt> &limit) {
   Register result = newRegister();
   valueInto(bound, result);
@@ -117,18 +117,18 @@ void RoutineBuilder::computeBinder(Term binder, Register to) {
   }
 }
 
-/// Returns the register of an index, or of a loop's result. In the latter case it first emits code that runs the loop.
+/// Returns the register of a loop index or of a loop's result. For a result, it first emits code that runs the loop.
 RoutineBuilder::Register RoutineBuilder::carriedValueOf(Term term) {
   if (term->op() == TermOp::Index)
     return valueOf(term);
-  // Demand the loop at each use, because an inner binder may have run it with another value of an index meanwhile.
+  // Call the loop's cached routine at each use, because an inner binder may meanwhile have run it with other index values.
   Term loop = term->operand(0);
   out.write({.code = Opcode::Demand, .b = code.routineOf(loop), .x = code.infoOf(loop).clocks});
   return code.registerOfResult(term);
 }
 
-/// Emits a Loop term. The next value of a scalar goes into its result register, and that of an array into a second
-/// buffer. The indices take these values only after all have been computed.
+/// Emits a Loop term. The next value of a loop-carried scalar goes into its result register, and that of an array into a
+/// second ArrayBuffer. The loop-carried variables take these values only after all have been computed.
 void RoutineBuilder::computeLoop(Term loop) {
   LoopParts parts(loop);
   SmallVector<Term, 8> indices;

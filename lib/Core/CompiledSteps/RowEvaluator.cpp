@@ -25,8 +25,8 @@ void RowEvaluator::setInputs(ArrayRef<DataValue> values) {
   inputs = values;
   inputNumbers.clear();
   areInputsSmall = true;
-  // Fractions and arrays get a meaningless number here, which the machine never reads, because it gives up on their
-  // sorts.
+  // Fractions and arrays get a meaningless number here. The machine never reads it, because it leaves terms of these
+  // sorts to exact evaluation.
   for (const DataValue &value : values) {
     const DynamicAPInt &number = value.elements.front().numerator;
     areInputsSmall &= number >= INT64_MIN && number <= INT64_MAX;

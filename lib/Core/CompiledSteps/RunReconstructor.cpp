@@ -8,8 +8,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Returns the counterpart of each step under a symmetry, or an empty vector if the counterparts do not form a
-/// permutation. Steps without a counterpart are mapped to the unused images.
+/// Returns the step that a symmetry maps each step to, or an empty vector if that is not unique and injective. Steps
+/// that the symmetry does not map get the remaining step numbers, to complete the permutation.
 static std::vector<uint32_t> permutationOfSteps(const StepSymmetry &symmetry) {
   BitVector isTaken(symmetry.counterparts.size());
   for (ArrayRef<uint32_t> counterparts : symmetry.counterparts)
@@ -74,7 +74,7 @@ std::vector<RunReconstructor::State> RunReconstructor::successorsOf(const Packed
 }
 
 /// Returns the state after each of the steps that lead from `from` to `to`. Only the first step can be
-/// nondeterministic, since the others are eager.
+/// nondeterministic, since the search merges only deterministic steps into it.
 std::vector<RunReconstructor::State> RunReconstructor::statesAlong(const StepRunner::StepSequence &taken,
                                                                    const State &from, const State &to) {
   for (const State &first : successorsOf(*taken.front(), from)) {

@@ -7,22 +7,22 @@
 
 namespace tenon {
 
-/// Turns a path between symmetry representatives into a run of the system. If the counterpart of a step depends on the
-/// state, it maps each state back and searches for a step to it, in time quadratic in the length of the run.
+/// Turns a path between symmetry representatives into a run of the system. If a symmetry's image of a step depends on
+/// the state, it maps each state back and searches for a step to it, in time quadratic in the length of the run.
 class RunReconstructor {
 public:
   using State = std::vector<uint64_t>;
 
   RunReconstructor(StepTable &steps, const StepReducers &shared);
 
-  /// Appends to `run` the real steps for `taken`, after which the search has applied `symmetries`. Together these lead
-  /// from the representative `from` to `to`, or to ERROR if `to` is null.
+  /// Appends to `run` the system's real steps for one transition of the search. That transition took the steps `taken`
+  /// from the representative `from`, then applied `symmetries`, and reached `to`, or ERROR if `to` is null.
   void append(const StepRunner::StepSequence &taken, llvm::ArrayRef<uint32_t> symmetries, const State &from,
               const State *to, StepRunner::StepSequence &run);
 
 private:
   State undoSymmetries(State state, llvm::ArrayRef<uint32_t> symmetries) const;
-  /// In the following functions, the empty state stands for ERROR.
+  /// In the following functions, an empty State means ERROR.
   std::vector<State> successorsOf(const PackedStep &step, const State &state);
   std::vector<State> statesAlong(const StepRunner::StepSequence &taken, const State &from, const State &to);
   const PackedStep *stepBetween(const State &from, const State &to);
@@ -32,8 +32,8 @@ private:
   StepRunner runner;
   std::vector<std::vector<uint32_t>> permutations; ///< For each symmetry, its permutation of the steps.
   llvm::DenseMap<const PackedStep *, uint32_t> numbers;
-  std::vector<const PackedStep *> realSteps; ///< The real step for each step number of the current representative.
-  std::vector<uint32_t> applied;             ///< All symmetries applied so far, if `realSteps` is not used.
+  std::vector<const PackedStep *> realSteps; ///< For each step of the current representative, the corresponding step of the real state.
+  std::vector<uint32_t> applied; ///< All symmetries applied so far. Used only if `realSteps` is empty.
 };
 
 } // namespace tenon

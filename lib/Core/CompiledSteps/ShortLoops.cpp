@@ -10,10 +10,7 @@ namespace tenon {
 
 Term ShortLoopUnroller::unrolledBinders(Term binder) {
   constexpr uint64_t FewInstances = 32;
-  // A loop that scans for the members of a set beats unrolling only above this many flags.
   constexpr int64_t FewFlags = 6;
-  // A loop over a list stops at its length, while unrolled code goes on to its capacity, so unroll only very short
-  // lists.
   constexpr int64_t FewItems = 2;
   auto isFiltered = [](Term part) {
     if (part->op() == TermOp::Copy || part->op() == TermOp::Loop)

@@ -8,8 +8,8 @@
 
 namespace tenon {
 
-/// Unrolls the binders of steps that range over a few numbers, and not over a set. Constant indices then select their
-/// elements directly, and instances can share subterms. The terms grow by at most a small factor.
+/// Unrolls the quantifiers and sums (binders) that range over a few numbers, and not over a set. Constant indices then
+/// select their elements directly, and iterations can share subterms. The terms grow by at most a small factor.
 class ShortLoopUnroller {
 public:
   explicit ShortLoopUnroller(const ProgramSystem &system) : system(system) {}

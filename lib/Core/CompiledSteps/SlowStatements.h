@@ -9,17 +9,16 @@
 
 namespace tenon {
 
-/// Sums the work of the steps that are slow in a single state, and tells Activity if one statement takes more than half
-/// of all work.
+/// Sums by statement the work of steps that are slow in a single state. If one statement takes more than half of all
+/// work, progress messages (Activity.h) name its line.
 class SlowStatements {
 public:
-  /// A step that takes less work is not worth recording.
   static constexpr Work LeastWork = 20'000;
 
   void add(llvm::SMLoc statement, Work work) { byStatement[statement.getPointer()] += work; }
   bool contains(llvm::SMLoc statement) const { return byStatement.contains(statement.getPointer()); }
 
-  /// Counts the work of all steps.
+  /// Counts work done by any step, and now and then updates the line that progress messages name.
   void count(Work work) {
     constexpr Work Interval = 100 * WorkPerMillisecond;
     if ((total += work) < nextCheck)

@@ -63,8 +63,8 @@ static bool renameSlot(StepSymmetry::Image &image, const DeclaredData::Slot &slo
   return true;
 }
 
-/// Applies the change at one site to a symmetry under construction. `sources` tracks for each slot the original slot
-/// whose value has moved there. Returns false if a renaming is impossible.
+/// Applies one SlotPermutation to a symmetry under construction. `sources` tracks for each slot the original slot whose
+/// value has moved there. Returns false if a renaming is impossible.
 static bool applyChange(const SiteChange &change, const DeclaredData &data, StepSymmetry &symmetry,
                         std::vector<unsigned> &sources) {
   SmallVector<unsigned, 16> before;
@@ -73,7 +73,7 @@ static bool applyChange(const SiteChange &change, const DeclaredData &data, Step
   for (auto [to, source] : zip(make_second_range(change.movedSlots), before))
     sources[to] = source;
   for (auto [number, slot] : enumerate(change.renamed)) {
-    if (data.slots[slot].isSpare) // A spare slot is unused in all states that the proof covers.
+    if (data.slots[slot].isSpare) // The slot is unused in all states that the proof covers.
       continue;
     if (!renameSlot(symmetry.images[slot], data.slots[slot], change.values))
       return false;

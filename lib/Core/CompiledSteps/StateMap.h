@@ -18,14 +18,15 @@
 
 namespace tenon {
 
-/// A mapping of states. It permutes the identities within each variable, re-sorts its sets, and moves it to its target.
+/// A candidate symmetry. It permutes the thread identities within each variable, re-sorts the variable's sets, and moves
+/// the result to another variable.
 struct StateMap {
   struct Site {
-    size_t unknown; ///< The change takes place if the wire with this number is true.
+    size_t unknown; ///< The index of the Boolean guess variable that enables the permutation.
     SiteChange change;
   };
   std::vector<StepSymmetry::Image> places; ///< The image of each component and its locations, with the monitor last.
-  std::vector<size_t> targets = {};        ///< The target of each declared variable. `sites` is indexed alike.
+  std::vector<size_t> targets = {}; ///< The declared variable that each declared variable is moved to.
   std::vector<std::vector<Site>> sites = {};
 };
 
@@ -34,24 +35,22 @@ struct SymmetryContext {
   /// The arguments must outlive this object.
   SymmetryContext(const ProgramSystem &source, const StepPlan &given, const StepReductions &reductions);
 
-  /// Returns a map that moves each variable with its component and has no sites yet, or nullopt if the variables
-  /// differ.
+  /// Returns a map that moves each variable with its component and permutes no values yet. Returns nullopt if a component
+  /// and its image have different variables.
   std::optional<StateMap> mapFor(std::vector<StepSymmetry::Image> images) const;
-  /// Returns the images of the slots, using the sites whose unknowns are not 0 in `guess`. Returns nullopt if the map
-  /// fails PlaceProof::preservesLocations().
+  /// Returns the symmetry that the map gives if only the permutations whose guess variables are true in `guess` apply.
+  /// Returns nullopt if it fails PlaceProof::preservesLocations().
   std::optional<StepSymmetry> imagesUnder(const StateMap &map, llvm::ArrayRef<uint32_t> guess) const;
   /// Returns the names of the threads in a cycle of the permutation, as in "A and B" or "A, B, C".
   std::string namesOf(llvm::ArrayRef<uint32_t> cycle) const;
 
-  /// The values of a slot are never renamed if it has more than this many.
   static constexpr uint64_t MaxRenamedValues = 1024;
 
   const ProgramSystem &system;
   const StepPlan &plan;
   const StepSlots &slots;
-  /// The steps, with the first steps of spawned threads made into no-ops. Threads are started one after the other, so
-  /// they are alike only once all have started. Representatives applies no symmetry before that, so those steps need no
-  /// counterparts.
+  /// The steps, with the first step of each spawned thread disabled. Threads are started one after the other, so they are
+  /// alike only once all have started. The search applies no symmetry before that, so the proofs can ignore these steps.
   const std::vector<StaticStep> steps;
   const DeclaredData data;
   const PlaceProof places;
@@ -63,11 +62,11 @@ struct SymmetryContext {
 /// choices.
 std::vector<StepSymmetry> symmetriesByConstants(const SymmetryContext &subject, const Budget &budget);
 
-/// The components that are copies of one text.
+/// The components that are instances of one definition.
 using ThreadFamily = std::vector<uint32_t>;
 
-/// Returns the symmetries that are guessed from the types of variables, and proved. Appends to `failures` why other
-/// copies are not interchangeable.
+/// Returns the symmetries that are guessed from the types of variables, and proved. Appends to `failures` the reason for
+/// each pair of threads that could not be proved interchangeable.
 std::vector<StepSymmetry> symmetriesByTypes(const SymmetryContext &subject, llvm::ArrayRef<ThreadFamily> families,
                                             std::vector<Asymmetry> &failures, const Budget &budget);
 

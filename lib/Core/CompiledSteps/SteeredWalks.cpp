@@ -59,8 +59,8 @@ private:
   /// The archive and the progress of the walks for one projection.
   struct Survey {
     ProjectionArchive archive;
-    size_t tried = 0;                         ///< The number of leading entries at which a walk has started in order.
-    uint64_t walks = 0, lastNewEntryWalk = 0; ///< The number of walks, and that of the last walk that added an entry.
+    size_t tried = 0; ///< The next archive entry to start a walk from, when the entries are taken in order.
+    uint64_t walks = 0, lastNewEntryWalk = 0; ///< The number of walks, and the index of the last walk that added an entry.
 
     bool isOver() const {
       constexpr size_t MaxBytes = size_t(12) << 20, LeastWalks = 256;
@@ -81,16 +81,16 @@ private:
   bool wantsDeadlock;
   uint64_t randomState;
   std::vector<BitField> focus;
-  std::array<Survey, 2> surveys; ///< The first survey's projection includes the fields in `focus`.
+  std::array<Survey, 2> surveys; ///< Two searches that alternate at random. The first one's projection includes `faultFields`.
   std::unique_ptr<NextState::Generator> generator = steps.generator();
   SuccessorBuffer successors{static_cast<unsigned>(layout.words())};
 
   std::vector<uint64_t> here;
   uint32_t link = 0, depth = 0;
-  /// The steps from `link` to `here`, which are archived only if they lead to an entry.
+  /// The fingerprints of the steps since `lastArchivedNode`. They are archived only if they lead to an archive entry.
   std::vector<uint64_t> unlinked;
-  std::vector<uint32_t> moving, novel; ///< The successors that differ from `here`, and those with a new projection.
-  std::vector<std::pair<uint32_t, uint64_t>> changing; ///< The successors with a changed projection, and their keys.
+  std::vector<uint32_t> moving, novel; ///< The successors that differ from `currentState`, and those whose projection is new.
+  std::vector<std::pair<uint32_t, uint64_t>> changing; ///< The successors whose projection differs from that of `currentState`, with their keys.
 };
 
 /// Returns an empty archive for a new projection: the `given` fields, plus about `moreBits` bits of random variables
@@ -114,8 +114,8 @@ ProjectionArchive SteeredWalks::WalkState::drawView(ArrayRef<BitField> given, un
   return ProjectionArchive(projection);
 }
 
-/// Picks the entry at which a walk starts. Half of the walks take the entries in order, and the others take the least
-/// visited of a few random ones.
+/// Picks the archive entry at which a walk starts. Half of the walks take the entries in order, and the other half take
+/// the least visited of a few random entries.
 size_t SteeredWalks::WalkState::chooseStart(Survey &survey) {
   constexpr unsigned Rivals = 3;
   ProjectionArchive &archive = survey.archive;
@@ -164,7 +164,7 @@ void SteeredWalks::WalkState::recordFault(const ProjectionArchive &archive, uint
 
 /// Records successors of the current state in the archive, and moves to one, preferably with a new projection. Returns
 /// false if the walk ends. If the state `isNew`, all successors are generated, since they are likely to be new too.
-/// Otherwise only a sample is.
+/// Otherwise only a few random ones are generated.
 bool SteeredWalks::WalkState::step(ProjectionArchive &archive, bool isNew) {
   successors.clear();
   if (isNew)
@@ -227,8 +227,8 @@ Work SteeredWalks::WalkState::advance(WalkCounts &counts) {
   ++archive.entry(start).visits;
   ++survey.walks;
   ++counts.walks;
-  // A walk ends after this many steps without a new projection. Twice the limit is half as likely, so each limit gets
-  // the same total work.
+  // A walk ends after this many steps without a new projection. The limit is a random power of two, and each doubling
+  // halves its probability, so each limit gets the same total work.
   size_t patience = ShortestPatience << llvm::countr_zero(1 + below(size_t(1) << Doublings));
   Work work = 200;
   bool goesOn = true;

@@ -55,7 +55,7 @@ static bool isConstantOrCounter(const Program &program, Term variable) {
 }
 
 /// Computes the bounds of a constant or counter at each location. It searches the pairs of a location and a value,
-/// taking each transition whose guard the value does not falsify.
+/// and follows each transition unless the value makes its guard false.
 void StepSlots::findBounds(VariableId id) {
   constexpr uint64_t MaxValues = 256;
   TermContext &terms = *system.terms;
@@ -72,7 +72,7 @@ void StepSlots::findBounds(VariableId id) {
   std::vector<BitVector> values(program.locations.size(), BitVector(domain->size()));
   std::vector<std::pair<Location, Term>> pending;
   auto reach = [&](Location location, Term value) {
-    if (!isConstant(value)) // For example, an element of a constant array.
+    if (!isConstant(value)) // The value may be a closed term, such as an element of a constant array.
       value = constantOf(terms, evaluate(value, [](VariableId) { return DataValue(); }));
     if (location == ErrorLocation || !domain->contains(value->constant()))
       return;
@@ -242,7 +242,8 @@ StepAccess StepSlots::accessOf(const SystemStep &step, ArrayRef<StaticStep::Boun
 // All steps
 //===----------------------------------------------------------------------===//
 
-/// Appends the steps of a rule for each combination of locations in `choices`, whose first entry is the leader's.
+/// Appends the steps of a rule for each combination of locations in `choices`. The first entry of `choices` is for the
+/// component that initiates the rule.
 void StepSlots::addSteps(const SystemRules &rules, const SystemRule &rule, ArrayRef<Choice> choices,
                          std::vector<StaticStep> &list) {
   Place place = initialPlace(system);

@@ -7,14 +7,12 @@
 
 namespace tenon {
 
-/// Evaluates the terms of a step where only some slots have values, and splits on the others as needed. The slots of
-/// the step's inputs follow those of the system. The results only guide guesses at symmetries, so hard cases are
-/// skipped.
+/// Evaluates the terms of a step by case splitting: where a term needs a slot without a value, it tries each value of
+/// that slot. The step's inputs count as further slots after those of the system. The results only guide guesses at
+/// symmetries, so hard cases are skipped.
 class StepCases {
 public:
-  /// A slot with more values is not split.
   static constexpr uint64_t MaxCases = 64;
-  /// A slot and its value.
   using Case = std::pair<unsigned, int64_t>;
   /// A Boolean term, and the value that it must have.
   using Condition = std::pair<Term, bool>;
@@ -24,15 +22,17 @@ public:
   StepCases(const StepSlots &numbers, llvm::ArrayRef<SmallDomain> all, const StaticStep &given)
       : slots(numbers), domains(all), step(given) {}
 
-  /// Visits each value of a scalar with the cases that lead to it, except where a condition clearly fails.
+  /// Visits each value that a scalar term can have, with the slot values that produce it. Skips slot values under which
+  /// one of the `conditions` evaluates to the wrong result.
   void forEachCase(Term term, llvm::ArrayRef<Condition> conditions, Visitor visit);
-  /// Returns the distinct values of a scalar in the order of the cases, if it depends on at most one slot.
+  /// Returns the distinct values of a scalar term that depends on at most one slot, in the order of that slot's values.
+  /// Returns nothing for any other term.
   llvm::SmallVector<int64_t, 4> valuesOf(Term term);
 
-  uint64_t work = 0; ///< Counts the visited terms.
+  uint64_t work = 0;
 
 private:
-  /// A number, or else a slot to split on next, if there is one.
+  /// The result of evaluating a term: a number, or a slot whose value is needed first, or neither if the term is too hard.
   struct Value {
     std::optional<int64_t> number = {};
     std::optional<unsigned> splitSlot = {};
@@ -50,10 +50,10 @@ private:
   llvm::ArrayRef<SmallDomain> domains;
   const StaticStep &step;
   llvm::SmallVector<Case, 4> path;
-  /// The variables whose slots may have been split. Such sets have the bit `id % 64` for each member.
+  /// The variables whose slots may be in `assumedSlotValues`, as a mask with the bit `id % 64` for each.
   uint64_t splitVariables = 0;
   llvm::SmallDenseMap<Term, uint64_t, 16> variableMasks;
-  Values globalCache, caseCache; ///< The cached values of the terms that do not depend on `path`, and of those that do.
+  Values globalCache, caseCache; ///< The cached values of terms that do not depend on `assumedSlotValues`, and of terms that do.
 };
 
 } // namespace tenon

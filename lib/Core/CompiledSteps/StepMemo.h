@@ -15,7 +15,8 @@
 
 namespace tenon {
 
-/// The cache for one group of rules. `Words` is the length of a state, or 0 if it is known only at run time.
+/// Caches the successors that a group of rules produces, keyed by the state bits that the rules access. `Words` is the
+/// length of a state, or 0 if it is known only at run time.
 template <unsigned Words> class StepMemo : public RuleGroup {
 public:
   StepMemo(llvm::ArrayRef<uint32_t> own, size_t length) : RuleGroup(own), wordCount(length), keyBits(length) {
@@ -46,16 +47,16 @@ public:
     results.insert(results.end(), outcomes.data, outcomes.data + length);
   }
 
-  /// Drops all entries, but keeps the mask.
+  /// Drops all entries, but keeps the selection of state bits that form the key.
   void clear() {
     allocateTable(2);
-    results = std::vector<uint64_t>(1); // Keeps position 0 unused, since a head of 0 marks an empty slot.
+    results = std::vector<uint64_t>(1); // Keeps position 0 unused, since a descriptor of 0 marks an empty slot.
     entries = lookUps = 0;
   }
 
   size_t size() const { return entries; }
   size_t bytes() const { return (table.capacity() + results.capacity()) * sizeof(uint64_t); }
-  /// Returns true if the lookups since the last clear() have saved more than they and the entries have cost.
+  /// Returns true if the hits since the last clear() have saved more work than the lookups and insertions have cost.
   bool isWorthwhile() const {
     constexpr Work WorkOfEntry = 100, SpeedOfMachineCode = 2;
     return (lookUps - std::min(lookUps, entries)) * workOfRun() / SpeedOfMachineCode >
@@ -70,7 +71,7 @@ public:
   static constexpr Work WorkOfLookUp = 10;
   bool isDisabled = false;
   uint64_t runs = 0; ///< How often the rules had to run after a cache miss.
-  Work work = 0;     ///< The work of those runs.
+  Work work = 0; ///< The total work of running the rules after cache misses.
 
 private:
   static constexpr unsigned CountBits = 20, SmallTable = 1000;
@@ -124,7 +125,8 @@ private:
 
   size_t wordCount;
   BitSelection<Words> keyBits;
-  /// The hash table. Each slot has a key and a head word, which packs the position in `results` and the two counts.
+  /// The hash table. Each slot has a key and a descriptor word, which packs a position in `outcomeWords` and the counts of
+  /// outcomes and actions.
   std::vector<uint64_t> table;
   std::vector<uint64_t> results;
   uint64_t lastSlot = 0, entries = 0, lookUps = 0;

@@ -28,7 +28,7 @@ namespace tenon {
 namespace {
 struct FlowNode {
   SmallVector<FlowNode *, 2> next;
-  size_t cycle = 0; ///< The number of its strongly connected component.
+  size_t cycle = 0; ///< The number of the node's strongly connected component.
 };
 } // namespace
 } // namespace tenon
@@ -99,8 +99,8 @@ static std::vector<BitVector> neededVariables(const Program &program, ArrayRef<P
   return needed;
 }
 
-/// Returns the shared variables that are needed: those that are watched, or are read for anything other than computing
-/// unneeded shared variables.
+/// Returns the shared variables that must be kept: those in `watched`, and those that are read for anything other than
+/// computing shared variables that are not kept.
 static BitVector neededShared(const ProgramSystem &system, BitVector watched) {
   BitVector shared(watched.size());
   for (auto [id, variable] : enumerate(system.variables))
@@ -136,7 +136,7 @@ static BitVector neededShared(const ProgramSystem &system, BitVector watched) {
 static constexpr FeatureSet FeaturesOfStatePasses =
     FeaturesOfSteps | FeatureSet{Feature::Initially, Feature::Acceptance};
 /// The features that partial-order reduction supports. With acceptance or `old`, the monitor would see every step.
-/// Under a bound, other components' variables decide whether a step is possible.
+/// Under a `bound`, other components' variables decide whether a step is possible.
 static constexpr FeatureSet FeaturesOfPartialOrder{Feature::Initially, Feature::Invariant, Feature::Fairness,
                                                    Feature::StepArguments, Feature::StepValues};
 
@@ -151,11 +151,11 @@ private:
   struct SafeStep {
     uint32_t component, position;
     std::optional<uint32_t> buffer = {};
-    Term condition = nullptr; ///< The condition for being safe: the buffer has an item or room, or the call is private.
-    /// Each changed variable, with 1 if it always grows, -1 if it always falls, or else 0.
+    Term condition = nullptr; ///< When the step is safe: the buffer has an item or free space, or the call has no conflicts.
+    /// Each variable that the step changes, with 1 if the step always increases it, -1 if it always decreases it, or else 0.
     SmallVector<std::pair<VariableId, int>, 2> directions = {};
-    bool mayRecur = true; ///< True if the step may be on a cycle of safe steps.
-    size_t cycle = 0;     ///< If `mayRecur`, the number of its strongly connected component.
+    bool mayRecur = true; ///< True if the step may be on a cycle that consists only of safe steps.
+    size_t cycle = 0; ///< If `mayBeOnCycle`, the number of the step's strongly connected component.
   };
 
   void keepVariables(uint32_t component);
@@ -182,7 +182,7 @@ private:
   TermContext &terms = *system.terms;
   BitVector watched, alwaysNeeded;
   DenseMap<LabelId, SmallVector<uint32_t, 2>> users;
-  std::vector<std::vector<SafeStep>> safe;    ///< The safe steps of each component.
+  std::vector<std::vector<SafeStep>> safe;
   std::shared_ptr<StepReductions> reductions; ///< The listed steps and their analyses, or null if they are not listed.
   PrivateCalls calls;
   StepPlan plan;
@@ -244,8 +244,8 @@ int Planner::directionOf(const ProgramAction::Store &store) const {
   return 0;
 }
 
-/// Returns true if the action is a safe use of a buffer: the buffer is a queue that no one clears or inspects, and this
-/// end has no other user. It then sets the step's buffer and condition.
+/// Returns true if the action uses a buffer independently of other components: the buffer is a queue that no one clears
+/// or inspects, and this end has no other user. It then sets the step's `buffer` and `safetyCondition`.
 bool Planner::useBuffer(SafeStep &step, const ProgramAction &action, uint32_t buffer) const {
   const Program &queue = system.components[buffer];
   size_t takes = 0, gives = 0, matches = 0;
@@ -265,8 +265,8 @@ bool Planner::useBuffer(SafeStep &step, const ProgramAction &action, uint32_t bu
   step.buffer = buffer;
   step.condition =
       receives ? terms.less(terms.integer(0), count) : terms.less(count, terms.number(length->sort, *length->high));
-  // Record the effect on the queue's length, where an item that will be read twice counts as two. Sending a message
-  // that may be lost need not increase it.
+  // Record whether the step increases or decreases the queue's length, where an item that will be read twice counts as
+  // two. Sending a message that may be lost need not increase the length.
   step.directions.emplace_back(id, receives ? -1 : takes == 1 ? 1 : 0);
   return true;
 }
@@ -276,14 +276,14 @@ std::optional<Planner::SafeStep> Planner::asSafe(uint32_t component, uint32_t po
   const ProgramAction &action = transition.action;
   if (!transition.memories.empty() && !calls.contains({component, position}))
     return std::nullopt;
-  // A step with choices is not worth it: eager steps are tried after each successor, with all their values.
+  // Do not treat a step with choices as safe. Safe steps are tried after each successor, here with all chosen values.
   if (!action.choices.empty())
     return std::nullopt;
   SafeStep step{component, position};
   for (const ProgramAction::Store &store : action.general().stores) {
     // A step that starts a thread cannot recur, because a thread starts at most once.
     step.mayRecur &= !system.variables[store.variable].linksThreads || store.value != terms.boolean(true);
-    if (system.variables[store.variable].component != component) // Handled below, as a private call.
+    if (system.variables[store.variable].component != component) // Another component's variable is handled below, as part of a PrivateCall.
       continue;
     if (watched[store.variable])
       return std::nullopt;
@@ -309,7 +309,7 @@ std::optional<Planner::SafeStep> Planner::asSafe(uint32_t component, uint32_t po
   return isSafe ? std::optional(std::move(step)) : std::nullopt;
 }
 
-/// Clears `mayRecur` for the safe steps that are on no cycle of possibly recurring safe steps in their own program.
+/// Clears `mayBeOnCycle` for each safe step that lies on no cycle of such steps in its own control graph.
 void Planner::excludeAcyclic() {
   for (auto [program, steps] : zip(system.components, safe)) {
     if (none_of(steps, std::mem_fn(&SafeStep::mayRecur)))
@@ -335,10 +335,10 @@ void Planner::excludeAcyclic() {
   }
 }
 
-/// Clears `mayRecur` for the steps that move a bounded variable in a direction from which no recurring step brings it
-/// back. Returns true if there were any. An infinite run stays in one strongly connected part of each component, so
-/// only steps of that part count. Other components change only variables of buffers, providers and memories, which have
-/// one location.
+/// Clears `mayBeOnCycle` for a step that increments or decrements a bounded variable, if no step that may be on a cycle
+/// changes the variable in another way. Returns true if there was such a step. An infinite run stays in one strongly
+/// connected part of each control graph, so only steps of that part count. That is also sound for variables that other
+/// components change, because their owners (buffers, providers and memories) have one location.
 bool Planner::excludeMonotonic() {
   DenseMap<std::pair<VariableId, size_t>, int> common;
   auto keyOf = [&](const SafeStep &step, VariableId id) {
@@ -360,9 +360,9 @@ bool Planner::excludeMonotonic() {
   return changed;
 }
 
-/// Breaks cycles by removing some possibly recurring safe steps of one component, and returns true if there were any.
-/// Calls are removed first, and then sends, because the reader then cannot go on forever either. The last resort is the
-/// backward steps, of which every cycle has one.
+/// Enforces the cycle proviso by no longer treating some steps of one component as safe. Returns true if it removed any.
+/// Among the steps that may be on a cycle, it prefers calls, and then sends, because the receiver then cannot run forever
+/// either. The last resort is the back edges, of which every cycle has one.
 bool Planner::cutCycles() {
   auto sends = [&](const SafeStep &step) {
     return step.mayRecur && step.buffer && transitionOf(step).action.kind == ActionKind::Write;
@@ -387,8 +387,8 @@ static Term waitsByItself(const ProgramAction &action, const ProgramSystem &syst
                       terms.notOf(splitBySharing(action.guard, system.variables, terms).own)});
 }
 
-/// Records for each location its safe steps, and the condition under which the component is eager there. That requires
-/// all other transitions to be disabled by their own guards.
+/// Records for each location its safe steps, and the condition under which the component moves before all others there.
+/// That condition requires the location's other transitions to be disabled by guards that no other component can change.
 void Planner::addConditions(uint32_t component) {
   const Program &program = system.components[component];
   for (ArrayRef<SafeStep> rest = safe[component]; !rest.empty();) {
@@ -432,8 +432,8 @@ void Planner::findEager() {
   for (auto [component, program] : enumerate(system.components))
     for (LabelId label : concat<const LabelId>(program.channels, program.events))
       users[label].push_back(component);
-  // A single thread has no interleavings to save. Making a wide choice eager would only try all its branches after each
-  // successor.
+  // A system with a single thread has no interleavings to save. Treating a location with many transitions as safe there
+  // would only try all of them after each successor.
   constexpr size_t WideChoice = 8;
   bool isAlone = count_if(system.components, [](const Program &program) { return !program.transitions.empty(); }) == 1;
   for (auto [component, program] : enumerate(system.components))
@@ -465,7 +465,7 @@ void Planner::reduce() {
     reductions->advances = findAdvancingSteps(system, *reductions);
   if (passes.keepsRoles) {
     assignStepRoles(system, reductions->steps);
-    reductions->canFail = true; // No thread may be starved, because it could be the stuck one.
+    reductions->canFail = true; // Apply the cycle proviso, because a postponed thread could be the one that is stuck.
   }
   reductions->longestList = passes.longestList;
   if (passes.symmetry)

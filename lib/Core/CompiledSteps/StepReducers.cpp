@@ -18,8 +18,8 @@ struct Branching {
 };
 } // namespace
 
-/// Measures the branching on random walks, over `samples` states in which no component is eager. Uses persistent sets
-/// unless `sets` is null.
+/// Measures the branching factor on random walks, over `samples` states in which no component has safe steps that go
+/// first. Uses persistent sets unless `sets` is null.
 static Branching branchingOf(StepTable &table, StepRunner &runner, PersistentSteps *sets, uint64_t samples) {
   size_t words = table.layout.words();
   std::minstd_rand random; // NOLINT(cert-msc*): Each call must decide in the same way.
@@ -54,9 +54,9 @@ static Branching branchingOf(StepTable &table, StepRunner &runner, PersistentSte
   return found;
 }
 
-/// Returns true if persistent sets more than halve the branching on random walks. A set costs about five times as much
-/// as all successors of a state, but the number of states grows about exponentially with the branching. A short first
-/// walk rules out most hopeless cases.
+/// Returns true if persistent sets more than halve the branching factor on random walks. Computing a set costs about five
+/// times as much as all successors of a state, but the number of states grows about exponentially with the branching
+/// factor. A short first walk rules out most hopeless cases.
 static bool persistentSetsPay(StepTable &table, const StepDependencies &facts) {
   constexpr uint64_t Glance = 40, Samples = 400;
   StepRunner runner(table, false);
@@ -66,7 +66,7 @@ static bool persistentSetsPay(StepTable &table, const StepDependencies &facts) {
     Branching with = branchingOf(table, runner, &sets, Samples), without = branchingOf(table, runner, nullptr, Samples);
     pays = 2 * with.successors * without.states < without.successors * with.states;
   }
-  table.isIncomplete = false; // The real search may never reach the states of these walks.
+  table.isIncomplete = false; // Ignore overflows on these walks, whose states the real search may never reach.
   return pays;
 }
 

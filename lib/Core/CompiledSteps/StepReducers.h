@@ -11,13 +11,13 @@ namespace tenon {
 
 /// The persistent sets and symmetries of a search. Threads share one object.
 struct StepReducers {
-  /// Decides by a few seeded random walks whether persistent sets pay.
+  /// Decides by a few seeded random walks whether persistent sets are worth their cost.
   explicit StepReducers(StepTable &table);
 
   std::optional<StepDependencies> facts;
   std::optional<Representatives> representatives;
-  /// True if representatives may also be chosen where steps were postponed. This requires that symmetries map the steps
-  /// that cannot repeat forever only to such steps.
+  /// True if symmetry may also be applied to the successors of a state in which partial-order reduction has omitted steps.
+  /// This requires that symmetries map the steps that satisfy the cycle proviso only to such steps.
   bool canonicalizesAll = false;
 };
 

@@ -14,10 +14,10 @@ namespace tenon {
 /// A permutation of the integers, as a map from those that it moves to their images.
 using ValueRenaming = std::map<int64_t, int64_t>;
 
-/// A mapping of states under which each step has a *counterpart*, a step with the corresponding effect. Values are
-/// offsets from the least value of their slot, so the monitor's ERROR is 0.
+/// A permutation of states under which each step has a *counterpart*, a step with the corresponding effect on the
+/// image. Slot values are given as offsets from the slot's least value, so the monitor's ERROR is 0.
 struct StepSymmetry {
-  /// While `slot` has one of these values, the exempted slot is meaningless, and its value is not renamed.
+  /// A condition under which a slot is unused and keeps its value, such as "the list's length is at most 2".
   struct Exemption {
     unsigned slot;
     llvm::BitVector values;
@@ -32,43 +32,41 @@ struct StepSymmetry {
   /// The slots of a set whose members are sorted.
   struct SortedSet {
     unsigned length, width;
-    std::vector<unsigned> items; ///< `width` slots for each member, the most significant first.
+    std::vector<unsigned> items; ///< `slotsPerMember` slots for each member, the most significant first.
 
     int64_t capacity() const { return std::ssize(items) / width; }
   };
 
   using Counterparts = std::vector<llvm::SmallVector<uint32_t, 1>>;
 
-  std::vector<Image> images;   ///< The image of each slot.
-  std::vector<SortedSet> sets; ///< The sets to re-sort in the image, in this order.
-  /// For each step, the steps that do to the image of a state what it does to the state. Which of them does may depend
-  /// on the state. A step that is never taken after a symmetry was applied may have none.
+  std::vector<Image> images; ///< For each slot, where the symmetry moves it and how it renames its values.
+  std::vector<SortedSet> sets; ///< The sets that must be sorted again after the slots are mapped, in this order.
+  /// For each step s, the steps that can simulate it: if s leads from x to y, one of them leads from the image of x to the
+  /// image of y. Which one may depend on x. The list may be empty if s is never taken after a symmetry was applied.
   Counterparts counterparts;
-  unsigned order = 2; ///< The number of threads that it rotates, which is 2 for a swap.
+  unsigned order = 2; ///< The number of threads that the symmetry rotates, which is 2 for a swap.
   std::string description;
 };
 
-/// If a system has more steps than this, none are listed.
 constexpr size_t MaxListedSteps = 5000;
-/// Persistent sets are not used with more steps than this, because each state takes a pass over all steps.
 constexpr size_t MaxPersistentSteps = 1000;
 
 struct StepReductions {
   std::unique_ptr<StepSlots> slots;
   std::vector<StaticStep> steps;
-  /// True if some step leads to a violation or to ERROR. If none does, starving a component loses nothing.
+  /// True if some step leads to a violation or to ERROR. If none does, reductions need no cycle proviso.
   bool canFail = false;
-  llvm::BitVector isEager; ///< The eager steps. No infinite run consists only of these.
-  /// The advancing steps (PersistentSteps.h), set if persistent sets are wanted. They include the eager steps, and no
-  /// infinite run consists only of them.
+  llvm::BitVector isEager; ///< The steps that go before those of all other components. No infinite run consists only of them.
+  /// The steps that satisfy the cycle proviso of persistent sets: no infinite run consists only of them. They include
+  /// `eagerSteps`. Set only if persistent sets are wanted.
   std::optional<llvm::BitVector> advances;
-  unsigned longestList = 0; ///< The list length up to which symmetries are proved (StepPasses::longestList).
+  unsigned longestList = 0; ///< The list length up to which symmetries are proved, or 0 for the full capacity.
   std::vector<StepSymmetry> symmetries;
   std::vector<Asymmetry> asymmetries;
 };
 
-/// Translates a plan with StepPlan::copies to the unexpanded system. Returns nullopt if some copy is eager, or if the
-/// copies are faster. Of the result's reductions, only the images of the symmetries apply.
+/// Translates a plan for StepPlan::expandedSystem back to the system with its loops. Returns nullopt if an expanded choice
+/// is a safe step, or if the expanded steps are faster. In the result's `reductions`, only the symmetries' images are valid.
 std::optional<StepPlan> planWithoutExpansion(const ProgramSystem &system, StepPlan plan);
 
 /// Returns true if some variable contains a list, a sorted set, an option or a union.
@@ -87,14 +85,14 @@ std::vector<SmallDomain> domainsOfSlots(const ProgramSystem &system);
 /// symmetries. Visits a step at most about ten times for each variable that it reads.
 std::vector<SmallDomain> findReachedValues(const ProgramSystem &system, const StepReductions &reductions);
 
-/// Computes StepReductions::advances. From each loop, it excludes the step with the most conflicts.
+/// Computes StepReductions::advancingSteps. From each loop of a control graph, it excludes the step with the most conflicts.
 llvm::BitVector findAdvancingSteps(const ProgramSystem &system, const StepReductions &reductions);
 
 /// Fills in the symmetries and asymmetries, by guessing swaps and rotations of a component's instances and proving
 /// them. The work is bounded.
 void addSymmetries(const ProgramSystem &system, const StepPlan &plan, StepReductions &reductions, const Budget &budget);
 
-/// Fills StaticStep::roles.
+/// Fills StaticStep::participantRoles.
 void assignStepRoles(const ProgramSystem &system, llvm::MutableArrayRef<StaticStep> steps);
 /// Returns true if a symmetry maps shared variables, buffers and marked locations to ones of the same kind.
 bool preservesKinds(const ProgramSystem &system, const StepSlots &slots, const StepSymmetry &symmetry);

@@ -37,12 +37,10 @@ ArrayRef<PackedStep> StepRunner::stepsOf(uint32_t number, const uint64_t *state)
   return *stepCache[node];
 }
 
-/// The most combinations of inputs to try for one step in one state. Beyond that, the step is skipped and the search is
-/// incomplete.
 static constexpr uint64_t MaxInputs = 3'000'000;
 
-/// Appends to `rows` all candidate values of the remaining choices, given the values of the first `settled` ones in
-/// `sent`. Returns false if the values are too many or too large.
+/// Appends to `rows` all candidate values of the remaining choices, given the values of the first `settled` choices in
+/// `inputValues`. Returns false if the values are too many or too large.
 bool StepRunner::addChoiceRows(ArrayRef<PackedStep::Choice> choices, size_t settled, ChoiceRows &rows,
                                uint64_t &tries) {
   MutableArrayRef<int64_t> row = MutableArrayRef(sent).take_back(choices.size());
@@ -97,7 +95,8 @@ const int64_t *StepRunner::inputsOf(const PackedStep &step, uint64_t sending, Ar
   return sent.data();
 }
 
-/// Tests the filter of the loaded step, whose guard must hold, and computes its successor in `after`.
+/// Tests the input guard of the step that the machine has loaded, and computes its successor in `after`. The rest of the
+/// guard must hold.
 StepRunner::Result StepRunner::computeSuccessor(const PackedStep &step, const uint64_t *state, uint64_t *after) {
   if (!machine.holds(step.filter))
     return Result::Disabled;
@@ -148,7 +147,8 @@ bool StepRunner::guardHolds(const PackedStep &step, uint32_t slot, const uint64_
   return last.holds;
 }
 
-/// Adds the outcome of the loaded step for the current inputs, unless its filter fails. Its guard must hold.
+/// Adds the successor by the step that the machine has loaded, unless its input guard rejects the current inputs. The
+/// rest of the guard must hold.
 void StepRunner::addOutcome(const PackedStep &step, uint32_t action, const uint64_t *state, OutcomeList &into) {
   machine.work += WorkOfStep;
   size_t at = into.steps.size() * (words + 1);
@@ -183,7 +183,8 @@ void StepRunner::collect(const PackedStep &step, uint32_t action, const uint64_t
     own.copy->countRunWork(std::exchange(own.work, 0), machine.recordsAccesses);
 }
 
-/// Adds the outcomes of the loaded step for all values of its inputs and choices. Its guard must hold.
+/// Adds the successors by the step that the machine has loaded, for all values of its inputs and choices. The part of the
+/// guard without inputs must hold.
 void StepRunner::collectWithInputs(const PackedStep &step, uint32_t action, const uint64_t *state, OutcomeList &into) {
   listChoicesOfLoaded(step.choices, step.code.inputDomains().size(), chosen);
   if (SaturatingMultiply(chosen.count, step.inputCount) > MaxInputs) {
@@ -197,7 +198,7 @@ void StepRunner::collectWithInputs(const PackedStep &step, uint32_t action, cons
     }
 }
 
-/// Starts a new list of outcomes. Returns false if a station is given and its condition for being eager does not hold.
+/// Starts a new list of outcomes. Returns false if `eager` is given and its `eagerCondition` does not hold.
 bool StepRunner::begin(const StepTable::Station *eager, const uint64_t *state, OutcomeList &into) {
   into.steps.clear();
   isEager = eager != nullptr;
@@ -219,7 +220,7 @@ uint32_t StepRunner::collect(ArrayRef<uint32_t> rules, uint32_t action, const ui
   return action;
 }
 
-/// Extends an outcome by a component's local eager steps, as long as they are deterministic.
+/// Continues a successor with the component's local steps that go first (eager steps), while these are deterministic.
 void StepRunner::goOn(uint32_t component, size_t outcome) {
   uint64_t &head = found.data[outcome * (words + 1)], *state = &head + 1;
   for (unsigned length = 0; length < MaxChain && !(head & SuccessorBuffer::ErrorFlag); ++length) {
@@ -273,8 +274,8 @@ StepOutcomes StepRunner::run(ArrayRef<uint32_t> rules, const StepTable::Station 
   return finish(begin(eager, state, found) ? collect(rules, 0, state, found) : 0, state);
 }
 
-/// Runs the routine of the loaded part, and adds its outcomes. Returns false if the machine cannot compute them in 64
-/// bits.
+/// Runs the fused routine of `part`, which the machine must have loaded, and adds its outcomes. Returns false if the
+/// routine gives up, for example on a number beyond 64 bits.
 LLVM_ATTRIBUTE_ALWAYS_INLINE bool StepRunner::runCommands(const RuleGroup::Part &part, uint32_t action,
                                                           OutcomeList &into) {
   size_t at = into.steps.size() * (words + 1), room = at + (part.steps.size() + 1) * (words + 1);
@@ -288,7 +289,7 @@ LLVM_ATTRIBUTE_ALWAYS_INLINE bool StepRunner::runCommands(const RuleGroup::Part 
   return end != nullptr;
 }
 
-/// Runs the routine of the loaded part for each combination of chosen values, and then sorts the outcomes by action.
+/// Runs the fused routine of `part` for each combination of choice values, and then sorts the outcomes by action.
 bool StepRunner::runCommandsWithChoices(const RuleGroup::Part &part, uint32_t action, OutcomeList &into) {
   if (!all_of(part.commonGuards, [&](PackedCode::CompiledTerm guard) { return machine.holds(guard); }))
     return true;
@@ -333,16 +334,16 @@ LLVM_ATTRIBUTE_ALWAYS_INLINE uint32_t StepRunner::collect(const RuleGroup::Part 
   return isExact ? action + part.steps.size() : collectExactly(part, action, state, into);
 }
 
-/// The fallback after the routine of a part has given up: tries the routine with failures, or else runs the steps one
-/// by one.
+/// The fallback after a fused routine has given up. If the routine lacks the steps to ERROR, this tries one that has
+/// them. Otherwise it runs the steps one by one.
 LLVM_ATTRIBUTE_NOINLINE uint32_t StepRunner::collectExactly(const RuleGroup::Part &part, uint32_t action,
                                                             const uint64_t *state, OutcomeList &into) {
   return part.omitsFailures ? collect(withFailures(part, state), action, state, into)
                             : collect(part.rules, action, state, into);
 }
 
-/// Returns the parts into which a group is currently fused. At first only bundles are fused. The other rules follow
-/// once the group has run for about as long as compiling them takes.
+/// Returns the parts into which a group's rules are currently fused. At first only the branches of one statement are
+/// fused. Other rules follow once the group has run for about as long as compiling them takes.
 LLVM_ATTRIBUTE_ALWAYS_INLINE ArrayRef<RuleGroup::Part> StepRunner::partsOf(RuleGroup &group, const uint64_t *state) {
   constexpr unsigned RunsBeforeFusing = 200;
   if (group.versions.empty())

@@ -8,12 +8,12 @@
 
 namespace tenon {
 
-/// The outcomes of some rules in one state. Each outcome is a head word, with the action in its low bits and
-/// PackedStep::wakes above, followed by the XOR of the state and the successor.
+/// The successors that some rules produce in one state. Each *outcome* is a header word followed by the XOR of the state
+/// and the successor. The header has the action in its low half, and PackedStep::bufferEagerComponents in its high half.
 struct StepOutcomes {
   const uint64_t *data = nullptr;
   uint32_t count = 0;
-  uint32_t actions = 0; ///< The number of steps, including disabled ones. Actions count from 0.
+  uint32_t actions = 0; ///< The number of action numbers used: one for each step, even a disabled one.
 };
 
 /// Computes the XOR of two vectors. `result` may be `vector`.
@@ -28,8 +28,8 @@ inline void flipBits(const uint64_t *vector, const uint64_t *bits, size_t words,
     result[words - 1] = vector[words - 1] ^ bits[words - 1];
 }
 
-/// Rules of one StepTable::Station that run together. Once they have run often, a StepRunner fuses adjacent rules into
-/// one routine, and later translates that to machine code.
+/// Rules of one location that run together. Once they have run often, a StepRunner fuses adjacent rules into one
+/// routine, and later translates that routine to machine code.
 class RuleGroup {
 public:
   explicit RuleGroup(llvm::ArrayRef<uint32_t> members) : rules(members) {}
@@ -43,8 +43,8 @@ private:
     std::vector<const PackedStep *> steps = {};
     std::shared_ptr<PackedCode> code = {}; ///< The fused code. If it is null, the steps run one by one.
     uint32_t routine = 0;
-    bool omitsFailures = false; ///< True if the routine gives up in a state in which a step fails.
-    /// If the steps have choices, the routine runs for each combination of values that these conditions allow.
+    bool omitsFailures = false; ///< True if the routine lacks the steps to ERROR, and gives up in a state where one is enabled.
+    /// If the steps have choices, the guard conjuncts that all of them share. They are tested once, before any value is tried.
     std::vector<PackedCode::CompiledTerm> commonGuards = {};
     llvm::SmallVector<PackedStep::Choice, 1> choices = {};
   };
@@ -52,7 +52,7 @@ private:
     uint64_t runs = 0;
     std::vector<Part> parts;
   };
-  std::vector<Version> versions; ///< A version for each location of the monitor, or only one unless `dependsOnMonitor`.
+  std::vector<Version> versions; ///< One variant for each location of the monitor if `dependsOnMonitor`, and otherwise only one.
   bool dependsOnMonitor = false;
 };
 
@@ -60,7 +60,6 @@ private:
 class StepRunner {
 public:
   using StepSequence = llvm::SmallVector<const PackedStep *, 2>;
-  /// The greatest number of consecutive eager steps without a stored state.
   static constexpr unsigned MaxChain = 1000;
 
   StepRunner(StepTable &steps, bool records)
@@ -69,23 +68,23 @@ public:
     machine.isIncomplete = &steps.isIncomplete;
   }
 
-  /// Returns the outcomes of the rules, each followed by the local eager steps that come next. If a station is given,
-  /// there are none unless it is eager. The result is valid until the next call.
+  /// Returns the successors by these rules, each continued by the deterministic local steps that partial-order reduction
+  /// merges into it. If `eager` is given, there are none unless its `eagerCondition` holds. Valid until the next call.
   StepOutcomes run(llvm::ArrayRef<uint32_t> rules, const StepTable::Station *eager, const uint64_t *state);
   StepOutcomes run(RuleGroup &group, const StepTable::Station *eager, const uint64_t *state, bool needsFootprint);
-  /// Like run(), for the step from the zero vector to the initial states.
+  /// Like run(), for the step from the artificial all-zero start state to the initial states.
   StepOutcomes start(const uint64_t *zero);
-  /// Returns the bits that the last run() has touched. Any state that agrees in them has the same outcomes.
+  /// Returns the state bits that the last run() has read or written. A state that agrees in them has the same outcomes.
   llvm::ArrayRef<uint64_t> footprint() const { return machine.touchedBits; }
   /// Returns the work done since the last call.
   Work takeWork() {
     slowStatements.count(machine.work);
     return std::exchange(machine.work, 0);
   }
-  /// Returns the steps of an outcome, if the runner records them.
+  /// Returns the steps that led to a successor of the last run(), if the runner records steps.
   const StepSequence &trail(size_t outcome) const { return trails[outcome]; }
 
-  /// Returns the action for a named step after which these symmetries were applied.
+  /// Returns the action number of a NamedStep that is like the action `plain`, but followed by these symmetries.
   Action nameWithImages(Action plain, llvm::ArrayRef<uint32_t> symmetries);
 
   enum class Result { Disabled, Taken, Failed };
@@ -93,12 +92,12 @@ public:
   Result takeStep(const PackedStep &step, const int64_t *inputs, const uint64_t *state, uint64_t *after);
   /// Returns true if a condition of a step holds.
   bool holds(const PackedStep &step, PackedCode::CompiledTerm condition, const int64_t *inputs, const uint64_t *state);
-  /// Returns true if the guard of a step holds. The result is cached in `slot`, a small number, and reused while the
-  /// step and the bits that the guard has read are the same.
+  /// Returns true if the guard of a step holds. The result is cached under the small index `slot`, and reused while the
+  /// step and the state bits that the guard has read stay the same.
   bool guardHolds(const PackedStep &step, uint32_t slot, const uint64_t *state);
-  /// Returns the steps of a rule, or nothing unless its partners are ready.
+  /// Returns the steps of a rule, or nothing unless all its other components are at locations where they can take part.
   llvm::ArrayRef<PackedStep> stepsOf(uint32_t rule, const uint64_t *state);
-  /// Rows with a value for each choice of a step. Without choices, there is one empty row.
+  /// Combinations of values for a step's nondeterministic choices, one per row. Without choices, there is one empty row.
   struct ChoiceRows {
     std::vector<int64_t> values;
     uint64_t count = 0;
@@ -107,22 +106,22 @@ public:
       return llvm::ArrayRef(values).slice(number * step.choices.size(), step.choices.size());
     }
   };
-  /// Lists in ascending order the rows with which PackedStep::filter may hold.
+  /// Lists in ascending order the combinations of choice values with which PackedStep::inputGuard may hold.
   void listChoices(const PackedStep &step, const uint64_t *state, ChoiceRows &rows);
-  /// Returns the scalars of all inputs, valid until the next call. `sending` is the index of what the environment
-  /// sends, in the order of CompiledSteps::runAlong().
+  /// Returns the scalars of all inputs of the step, valid until the next call: combination number `sending` of the values
+  /// that the environment can send, in the order of CompiledSteps::runToFault(), followed by `chosenValues`.
   const int64_t *inputsOf(const PackedStep &step, uint64_t sending, llvm::ArrayRef<int64_t> chosenValues);
 
 private:
-  /// Outcomes under construction, which hold the successor itself and not its XOR with the state.
+  /// A list of outcomes under construction. Unlike StepOutcomes, it holds each successor itself, and not an XOR.
   struct OutcomeList {
     size_t maxOutcomes; ///< Once there are this many outcomes, the remaining steps need not be tried.
     std::vector<uint64_t> data = {};
     std::vector<const PackedStep *> steps = {};
   };
 
-  /// A step that receives values cannot be fused. Once it has run for long, it gets a private copy of its code for JIT
-  /// compilation.
+  /// A step that receives values cannot be fused with others. Once it has run for long, each thread copies its code for
+  /// JIT compilation.
   struct PrivateCode {
     Work work = 0;
     std::unique_ptr<PackedCode> copy;
@@ -139,12 +138,12 @@ private:
   bool begin(const StepTable::Station *eager, const uint64_t *state, OutcomeList &into);
   std::vector<RuleGroup::Part> fuseRules(llvm::ArrayRef<uint32_t> rules, const uint64_t *state, bool onlyBundles);
   void compile(RuleGroup::Part &part, const uint64_t *state);
-  /// Returns the same rules with a routine that omits no failures, which is compiled on first use.
+  /// Returns the same rules with a routine that includes the steps to ERROR. That routine is compiled on first use.
   const RuleGroup::Part &withFailures(const RuleGroup::Part &part, const uint64_t *state);
   bool runCommands(const RuleGroup::Part &part, uint32_t action, OutcomeList &into);
   bool runCommandsWithChoices(const RuleGroup::Part &part, uint32_t action, OutcomeList &into);
   llvm::ArrayRef<RuleGroup::Part> partsOf(RuleGroup &group, const uint64_t *state);
-  /// These overloads take the action of their first step, and return the action after their last.
+  /// These overloads append outcomes to `into`. They number their steps from `action` on, and return the next free number.
   uint32_t collect(llvm::ArrayRef<uint32_t> rules, uint32_t action, const uint64_t *state, OutcomeList &into);
   uint32_t collect(const RuleGroup::Part &part, uint32_t action, const uint64_t *state, OutcomeList &into);
   uint32_t collectExactly(const RuleGroup::Part &part, uint32_t action, const uint64_t *state, OutcomeList &into);
@@ -166,16 +165,16 @@ private:
   PackedMachine machine;
   size_t words;
   bool recordsSteps;
-  /// The compiled steps at the nodes of a trie for each rule. The root has the rule's number, and a path lists the
-  /// locations that matter.
+  /// The compiled steps at each node of a trie. Node i is the root for rule i, and the edges are labeled with the
+  /// locations of the rule's other components.
   std::vector<const std::vector<PackedStep> *> stepCache;
   llvm::DenseMap<uint64_t, uint32_t> children;
-  llvm::StringMap<Action> names; ///< A local cache of StepTable::named, which avoids its lock.
+  llvm::StringMap<Action> names; ///< A per-thread cache of StepTable::namedStepRegistry, which avoids its lock.
   std::vector<CachedGuard> guards;
   llvm::DenseMap<const PackedStep *, PrivateCode> privateCodes;
-  /// The fused bundles, by their rules and the location of the monitor.
+  /// The fused code of each bundle (the branches of one statement), by its rules and the location of the monitor.
   std::map<std::pair<std::vector<uint32_t>, int64_t>, RuleGroup::Part> bundles;
-  /// The results of withFailures(), by the code of the bundle that omits the failures.
+  /// The results of partIncludingFailures(), keyed by the code that lacks the steps to ERROR.
   std::map<const PackedCode *, RuleGroup::Part> partsWithFailures;
   SlowStatements slowStatements;
   bool isEager = false;

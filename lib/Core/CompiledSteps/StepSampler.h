@@ -7,7 +7,7 @@
 
 namespace tenon {
 
-/// A generator that can also sample. Every generator of CompiledSteps is one.
+/// A successor generator that can also produce just a few random successors. Every generator of CompiledSteps is one.
 class StepSampler : public NextState::Generator {
 public:
   /// Like expand(), but it begins with rules that `random` selects, and may stop once a successor differs from the

@@ -48,11 +48,11 @@ private:
   PlaceMatching &places;
   Circuit circuit;
   SymmetryProof proof;
-  Work usefulWork = 0; ///< The circuit's work at the last success, from which the limit on fruitless work counts.
+  Work usefulWork = 0; ///< The circuit's work when the last symmetry was proved. Work limits count from there.
   ValueMatching values;
   BitVector isWritten;
   IntEqClasses orbits; ///< The orbits of the components under the symmetries found so far.
-  /// The images of each guess so far, since several graphs may give the same guess.
+  /// The slot images of each guess so far, to avoid proving a guess again if another graph of steps suggests it.
   std::set<std::vector<uint32_t>> tried;
   std::vector<StepSymmetry> found;
 };
@@ -93,9 +93,9 @@ static Term constantStored(Term value) {
   return isConstant(value) ? value : nullptr;
 }
 
-/// Finds the variables that hold thread identities and are reset to a fixed one, as in `locked = false; owner = 0;` or
-/// when a queue moves up. Returns each with the other assignments of such steps, which may be flags that say that its
-/// value is now meaningless.
+/// Finds the variables that hold thread identities and are reset to a fixed identity, as in `locked = false; owner = 0;`
+/// or when a queue's items shift. Returns each with the other assignments of such steps. Their targets, like `locked`,
+/// may be flags that say when the variable's value is meaningless.
 std::map<VariableId, std::vector<SystemStep::Update>> ConstantGuesser::findResets(const StepSymmetry &symmetry,
                                                                                   const PlaceMatch &match) const {
   std::map<VariableId, std::vector<SystemStep::Update>> resets;
@@ -195,8 +195,8 @@ std::optional<StepSymmetry> ConstantGuesser::prove(const PlaceMatch &match) {
   return std::nullopt;
 }
 
-/// Tries to prove a match that takes each thread of the cycle to the next, and records the symmetry. A success resets
-/// the work limits, because a symmetry saves so much.
+/// Tries to prove that `match`, which maps each thread of `cycle` to the next, is a symmetry, and records it if so. A
+/// success resets the work limits, because a symmetry saves so many states.
 bool ConstantGuesser::attempt(PlaceMatching &graph, const PlaceMatch &match, ArrayRef<uint32_t> cycle) {
   std::optional<StepSymmetry> symmetry = prove(match);
   if (!symmetry)
@@ -241,9 +241,9 @@ void ConstantGuesser::permuteClass(PlaceMatching &graph, const std::vector<uint3
     attempt(graph, *match, threads);
 }
 
-/// Tries to swap the thread at `position` with an earlier one. In a family with several indices, other threads must
-/// move too, and the fewest do if the two differ in only one index. Such swaps are tried first, and among them the
-/// nearest, because states are sorted by swaps of adjacent threads.
+/// Tries to swap the thread at `position` with an earlier one. In a family like `P[i][j]`, other threads must then move
+/// too, and the fewest do if the two differ in only one index. Such swaps are tried first, and among them those of the
+/// nearest threads, because states are sorted by swaps of adjacent threads.
 void ConstantGuesser::exchangeWithEarlier(PlaceMatching &graph, ArrayRef<uint32_t> threads, size_t position) {
   uint32_t thread = threads[position];
   ArrayRef<uint32_t> earlier = threads.take_front(position);
@@ -260,16 +260,16 @@ void ConstantGuesser::exchangeWithEarlier(PlaceMatching &graph, ArrayRef<uint32_
       return;
 }
 
-/// Tries up to three graphs of steps: one without data links, which is cheapest, one with all links, and one without
-/// the links to constants. Links reveal more of what belongs together, but an accident of the terms can also make them
-/// hide a symmetry.
+/// Guesses symmetries on up to three graphs of the steps: the plain graph, which is cheapest, one that also links steps
+/// to the array indices and constants that they use, and one with the indices only. Links show better which threads
+/// belong together, but a coincidence among the values can also make them hide a symmetry.
 std::vector<StepSymmetry> ConstantGuesser::run() {
   auto isDone = [&] {
     return hasGivenUp() || all_of(places.copies(), [&](ArrayRef<uint32_t> all) { return isOneOrbit(all); });
   };
   for (const std::vector<uint32_t> &threads : places.copies())
     permuteClass(places, threads);
-  places.keepSameSourceCopies(); // Copies that only have the same shape seldom justify the cost of links.
+  places.keepSameSourceCopies(); // Components that merely have the same control graph seldom justify the cost of links.
   if (isDone())
     return std::move(found);
   usefulWork = circuit.work();

@@ -18,8 +18,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Returns the variables that must keep all their bits because of a symmetry. A symmetry moves flags bit by bit, and
-/// can move an element only to another one that has bits.
+/// Returns the variables that must be stored at full capacity because of a symmetry. A symmetry moves the members of a
+/// bit set bit by bit, and can move an array element only to one that has bits in the state.
 static BitVector pinnedVariables(const ProgramSystem &system, const StepPlan &plan) {
   BitVector pinned(system.variables.size());
   if (!plan.reductions || plan.reductions->symmetries.empty())
@@ -30,7 +30,7 @@ static BitVector pinnedVariables(const ProgramSystem &system, const StepPlan &pl
     for (BitVector spare = spareElementsOf(variable, plan.room.items); unsigned element : spare.set_bits())
       isSpare.set(slots.slotOf(id) + element);
   for (auto [id, variable] : enumerate(system.variables)) {
-    // Treat a variable with variants as moved, because its columns depend on each other.
+    // Treat a variable that contains a list, option or union as moved, because its lowered variables depend on each other.
     bool isMoved = variable.written && variable.written->type.mayHaveUnusedSlots();
     for (const StepSymmetry &symmetry : plan.reductions->symmetries)
       for (unsigned slot = slots.slotOf(id); slot < slots.slotOf(id + 1); ++slot) {
@@ -176,8 +176,8 @@ void StepTable::markEagerComponents(PackedStep &step, uint32_t component) const 
 
 using Conjuncts = SmallSetVector<Term, 8>;
 
-/// Splits a condition into conjuncts, and adds them to `found`. Conjuncts that all cases of a disjunction share are
-/// added before the disjunction. A failing step has such a guard, with one case for each of its tests.
+/// Splits a condition into conjuncts, and adds them to `found`. For `a && b || a && c`, it adds the shared conjunct `a`
+/// before the disjunction. A step to ERROR has such a guard, with one case for each check that can fail.
 static void addConjuncts(Term condition, Conjuncts &found, TermContext &terms, unsigned depth = 0) {
   constexpr unsigned MaxDepth = 3;
   bool isNegated = condition->op() == TermOp::Not;
@@ -259,8 +259,8 @@ StepTable::JointFailure StepTable::jointFailureOf(ArrayRef<const PackedStep *> s
   Conjuncts successConjuncts;
   for (const PackedStep *step : make_filter_range(steps, std::mem_fn(&PackedStep::fails))) {
     cases.push_back(conjunctsExcept(*step, given));
-    // Negate the failing guard in its original form, and not as split into conjuncts, because that is the form in the
-    // guard of the successful step.
+    // Negate the guard of the step to ERROR in its original form, and not as split into conjuncts, because the guard of the
+    // successful step contains it in that form.
     SmallVector<Term, 2> bounds = boundsOfChoices(ArrayRef(step->source.inputs).take_back(step->choices.size()), terms);
     auto isOpen = [&](Term part) {
       Conjuncts own;
@@ -275,8 +275,8 @@ StepTable::JointFailure StepTable::jointFailureOf(ArrayRef<const PackedStep *> s
           {successConjuncts.begin(), successConjuncts.end()}};
 }
 
-/// A step that fails before a choice fails for every value of it, including the unused elements of a list. So the scan
-/// tries only one value, unless the label or a fairness duty depends on it.
+/// A step that fails before it makes a choice fails for every value of the choice, even for the unused elements of a
+/// list. So the scan tries only one value, unless the step's label or a fairness obligation depends on the value.
 uint32_t PackedStep::addScan(size_t choice, PackedCode &into) const {
   ArrayRef<StepInput> chosen = ArrayRef(source.inputs).take_back(choices.size());
   bool needsOneValue = fails && chosen[choice].low && source.duties.empty() &&
@@ -285,8 +285,8 @@ uint32_t PackedStep::addScan(size_t choice, PackedCode &into) const {
                       needsOneValue ? std::optional(choices[choice].values.low) : std::nullopt);
 }
 
-/// Compiles a prepared step. This writes only the code and the numbers of routines and scans, so other threads may fuse
-/// the step meanwhile.
+/// Compiles a prepared step. This writes only the step's code and the numbers of its routines and scans, so other threads
+/// may meanwhile read its terms to compile a fused routine.
 void StepTable::compile(PackedStep &step) const {
   for (const auto &[variable, value] : step.updates)
     step.code.declareTerm(value.term);
@@ -310,7 +310,7 @@ void StepTable::compile(PackedStep &step) const {
   const ProgramAction &action = transitionAt(system, step.source.movers.front()).action;
   if (passesColumns(action))
     step.partsInColumns = partsOfMessage(*action.message);
-  // The arguments of a named step are not part of its label, so only a communication needs its message.
+  // The arguments of a step that has a name in the source are not in its label, so only a communication needs its message.
   if (action.communicates())
     for (Term value : step.source.message)
       step.message.push_back(step.code.add(value));

@@ -25,33 +25,33 @@
 
 namespace tenon {
 
-/// A compiled SystemStep, valid at every place where its movers have the same locations.
+/// A compiled SystemStep, valid in every state in which its participants are at the same locations.
 struct PackedStep {
   PackedStep(const PackedLayout &layout, SystemStep from) : source(std::move(from)), code(layout, source.inputs) {}
 
-  /// Returns the inputs without the choices.
+  /// Returns the inputs that the environment sends, without the step's own choices.
   llvm::ArrayRef<StepInput> received() const { return llvm::ArrayRef(source.inputs).drop_back(choices.size()); }
-  /// Compiles the scan for the values of a choice with which the filter may hold.
+  /// Compiles a CandidateScan for the values of a choice with which `inputGuard` may hold.
   uint32_t addScan(size_t choice, PackedCode &into) const;
 
   SystemStep source;
   PackedCode code;
-  PackedCode::CompiledTerm guard, filter; ///< The filter is the part of the guard that mentions the inputs.
+  PackedCode::CompiledTerm guard, filter; ///< The conjuncts of the guard that do not mention the inputs, and those that do.
   std::vector<std::pair<VariableId, PackedCode::CompiledTerm>> updates;
-  /// The bits to clear and to set, for dead variables and new locations.
+  /// The state bits that the step clears and sets, to reset dead variables and to store the new locations.
   llvm::SmallVector<uint64_t, 4> bitsToClear, bitsToSet;
   llvm::SmallVector<std::pair<uint32_t, Location>, 3> targets; ///< The new locations of the components that move.
-  llvm::SmallVector<uint32_t, 2> goOn;                         ///< The components that may have eager local steps next.
-  uint32_t wokenComponents = 0; ///< Bit c % 32 is set if component c may have become eager at a buffer.
-  llvm::SmallVector<PackedCode::CompiledTerm, 1> message; ///< Compiled only if steps are named.
+  llvm::SmallVector<uint32_t, 2> goOn; ///< The components whose next local steps may be merged into this one.
+  uint32_t wokenComponents = 0; ///< Bit c % 32 is set if component c may next have a buffer step that goes first (is eager).
+  llvm::SmallVector<PackedCode::CompiledTerm, 1> message; ///< The values of the message. Compiled only with StepPlan::namesSteps.
   std::vector<std::vector<PackedCode::CompiledTerm>>
-      duties;                          ///< The values of each duty, compiled only if steps are named.
-  PackedCode::CompiledTerm overwrites; ///< SystemStep::overwrites, if any, compiled only if steps are named.
+      duties; ///< The values of each fairness obligation. Compiled only with StepPlan::namesSteps.
+  PackedCode::CompiledTerm overwrites; ///< The condition for NamedStep::isBlindSharedWrite. Compiled only with StepPlan::namesSteps.
   llvm::SmallVector<uint64_t, 4> sharedOrReaderBits; ///< The bits whose change sets NamedStep::changesSharedOrReader.
-  std::vector<DataType> partsInColumns;              ///< The types of the message's parts, if it passes in columns.
+  std::vector<DataType> partsInColumns; ///< The types of the message's parts, if it passes long lists as arrays (columns).
   /// For the step to the initial states, the column in ProgramSystem::initialRows of each scalar of its inputs.
   std::vector<std::optional<uint32_t>> columns;
-  /// An input that a mover chooses.
+  /// An input whose value a component chooses nondeterministically.
   struct Choice {
     uint32_t scan;
     SmallDomain values;
@@ -59,7 +59,7 @@ struct PackedStep {
   llvm::SmallVector<Choice, 1> choices;
   uint64_t inputCount = 1; ///< The number of combinations of values that the environment can send.
   bool fails = false;
-  bool hasCode = false; ///< False while the step is not compiled, and its roots have only their terms.
+  bool hasCode = false; ///< False while the step is not compiled. Its CompiledTerms then have terms, but no routines.
 };
 
 /// Returns the operands of a conjunction, or else the condition itself, or nothing if it is null.
@@ -76,16 +76,16 @@ llvm::SmallVector<Term, 2> conjunctsExcept(const PackedStep &step, llvm::ArrayRe
 class StepTable {
 public:
   using Partner = SystemRule::Partner;
-  /// A SystemRule with the same index, without the partners that have only one location and are ready there.
+  /// A copy of the SystemRule with the same index, minus the partners that can always take part (having one location).
   struct Rule : SystemRule {
-    /// The index of the first rule of its bundle. A bundle is the branches of one `choose`, or the many paths through
-    /// one statement. They share most of their terms, and are compiled together.
+    /// If the rule is in a bundle, the index of the bundle's first rule. A bundle is the branches of one `choose`, or the
+    /// many paths through one statement. These share most of their terms, and are compiled together.
     std::optional<uint32_t> bundle = {};
   };
   /// One location of one component, with the rules that apply there.
   struct Station {
-    std::vector<uint32_t> rules; ///< The rules that are led from here, in the order of stepsFrom().
-    std::vector<uint32_t> eager; ///< The rules of its safe transitions. Those that read a buffer are led by the buffer.
+    std::vector<uint32_t> rules; ///< The rules that this component initiates here, in the order of stepsFrom().
+    std::vector<uint32_t> eager; ///< The rules that go first under partial-order reduction. A receive uses the buffer's rule.
     std::optional<PackedCode> code;
     PackedCode::CompiledTerm isEager;
     bool isLocal = false;
@@ -93,7 +93,7 @@ public:
 
   StepTable(const ProgramSystem &source, StepPlan given, bool stopsAtViolation);
 
-  /// Returns the index in `stations` of a component's location in a state.
+  /// Returns the index in `locationRules` of a component's location in a state.
   LLVM_ATTRIBUTE_ALWAYS_INLINE size_t stationOf(uint32_t component, const uint64_t *state) const {
     const BitField &field = layout.locations[component];
     return firstStation[component] + ((state[field.word] & field.mask) >> field.shift);
@@ -104,16 +104,16 @@ public:
   uint32_t ruleOf(const StaticStep &step) const;
   /// Returns the compiled form of a step. Takes a lock.
   const PackedStep &compiledOf(const StaticStep &step);
-  /// Returns the steps of a rule whose partners are ready in this state. Takes a lock.
+  /// Returns the compiled steps of a rule whose components can all take part in this state. Takes a lock.
   const std::vector<PackedStep> &stepsOf(uint32_t rule, const uint64_t *state);
-  /// Like stepsOf(), but does not compile them, for callers that only fuse them.
+  /// Like stepsOf(), but does not compile the steps, for callers that compile several of them into one routine.
   const std::vector<PackedStep> &uncompiledStepsOf(uint32_t rule, const uint64_t *state);
-  /// The condition that at least one of several steps fails.
+  /// The condition that at least one of several steps leads to ERROR.
   struct JointFailure {
-    Term condition;                        ///< Factored, so that it tests the common parts of their guards once.
-    llvm::DenseSet<Term> successConjuncts; ///< Conjuncts of guards that hold wherever `condition` does not.
+    Term condition; ///< The disjunction of the failing steps' guards, with common conjuncts factored out.
+    llvm::DenseSet<Term> successConjuncts; ///< Guard conjuncts that are true whenever `condition` is false, and so need no test.
   };
-  /// Returns the joint failure of the steps, for the states in which the `given` conjuncts hold. Takes a lock.
+  /// Returns the condition that one of the steps leads to ERROR, assuming that the `given` conjuncts hold. Takes a lock.
   JointFailure jointFailureOf(llvm::ArrayRef<const PackedStep *> steps, llvm::ArrayRef<Term> given);
   /// Returns the step to the initial states. Its inputs are the live variables without initializers.
   const PackedStep &start() const { return *initialStep; }
@@ -125,8 +125,8 @@ public:
   const PlacesOfRest rest;
   std::vector<Rule> rules;
   std::vector<Station> stations;
-  std::vector<uint32_t> leadingComponents, eagerComponents; ///< The components with rules, and those with eager ones.
-  /// True if violations depend on the locations of all components, because some of their locations do not accept.
+  std::vector<uint32_t> leadingComponents, eagerComponents; ///< The components that initiate rules, and those with rules that may go first.
+  /// True if a violation depends on the locations of all components, because some component has non-accepting locations.
   bool needsAllLocations = false;
   /// The work of compiling. Each step counts once, although each thread makes its own code for it.
   Work workOfCompiling = 0;
@@ -158,7 +158,7 @@ private:
   std::optional<PackedStep> initialStep;
   std::mutex lock;
   std::map<llvm::SmallVector<uint32_t, 4>, std::vector<PackedStep>>
-      compiled; ///< The steps, by rule and the locations that matter.
+      compiled; ///< The steps, by rule and SystemRule::relevantLocationsIn().
 };
 
 } // namespace tenon

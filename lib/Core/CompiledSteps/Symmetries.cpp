@@ -45,8 +45,9 @@ double bitsOfSymmetry(const ProgramSystem &system) {
   return bits;
 }
 
-/// Keeps the symmetries of only one guesser (by constants or by types): the one that gives fewer orbits. Combining both
-/// would be sound, but sorting by swaps finds a unique representative only if all swaps treat the data alike.
+/// Guesses symmetries from the constants of steps and from the types of variables, and keeps only the result with fewer
+/// orbits. Combining both would be sound, but sorting by swaps finds a unique representative only if all swaps treat the
+/// data alike.
 void addSymmetries(const ProgramSystem &system, const StepPlan &plan, StepReductions &reductions,
                    const Budget &budget) {
   Activity activity("looking for symmetry");
@@ -65,8 +66,8 @@ void addSymmetries(const ProgramSystem &system, const StepPlan &plan, StepReduct
       orbits = std::move(own);
     }
   };
-  // Guessing by constants is faster on plain data, but usually fails on variants and on the guards of a bound. Try the
-  // types first in those cases.
+  // Guessing by constants is faster on plain data, but usually fails on lists, options, unions and the guards of a
+  // `bound`. Guess by types first in those cases.
   bool isWrittenOut = !needsExpansion(system),
        beginsWithTypes = (hasVariants(system) || system.bound) && !families.empty();
   if (isWrittenOut && !beginsWithTypes)

@@ -11,8 +11,8 @@ using namespace llvm;
 
 namespace tenon {
 
-/// Returns true if the proof must keep sets sorted. That is also assumed if the steps have no order marks at all,
-/// because an expansion may have removed them.
+/// Returns true if the proof must keep sets sorted, because some step depends on the order of their members. That is also
+/// assumed if the steps have no order marks (OrderMarks.h) at all, since expanding loops may have removed them.
 static bool needsSortedSets(ArrayRef<StaticStep> steps, const DeclaredData &data) {
   if (data.flatSets.empty() || any_of(data.variables, std::mem_fn(&DeclaredSlots::hasNestedSets)))
     return true;
@@ -30,10 +30,9 @@ static bool needsSortedSets(ArrayRef<StaticStep> steps, const DeclaredData &data
   return !isMarked;
 }
 
-/// A slot with more values than this is *wide*: the circuit has separate cases for only some of its values.
 static constexpr uint64_t MaxValues = 64;
 
-/// Returns for each wide variable the values that it can have as a loop counter or as an array index.
+/// For each variable with too many values to enumerate, returns those that it can have as a loop counter or array index.
 static std::map<VariableId, std::set<int64_t>> meaningfulValuesOf(const SymmetryContext &subject) {
   std::map<VariableId, std::set<int64_t>> found;
   auto isWide = [&](VariableId id) { return subject.places.domains[subject.slots.slotOf(id)].size() > MaxValues; };
@@ -44,7 +43,7 @@ static std::map<VariableId, std::set<int64_t>> meaningfulValuesOf(const Symmetry
   };
   if (none_of(seq<VariableId>(subject.system.variables.size()), isWide))
     return found;
-  // For a long array, use only the indices that a list can fill in this proof.
+  // For a long array, use only the indices below the greatest list length that this proof covers.
   SmallDomain filled{0, -1};
   for (LengthSlot length : lengthSlotsOf(subject.system))
     filled.high = std::max(filled.high, subject.data.slots[length.slot].domain.high - 1);
@@ -96,10 +95,9 @@ SymmetryProof::SymmetryProof(const SymmetryContext &given, Circuit &owner)
 // States
 //===----------------------------------------------------------------------===//
 
-/// Sets `sourceState` to a symbolic state in which each slot can have any value. A wide slot gets separate cases only
-/// for the values that the map renames, and for those in `relevantValues`.
+/// Sets `sourceState` to a symbolic state in which each slot can have any value. A slot with very many values gets
+/// separate cases only for those that the map renames, and for those in `counterAndIndexValues`.
 void SymmetryProof::makeSymbolicState(const StateMap &map) {
-  // Sorting must compare values, so the slots of a sorted set have a higher limit before they count as wide.
   constexpr uint64_t MaxSortedValues = 1024;
   BitVector isWide(slots.size());
   std::map<unsigned, std::set<int64_t>> wanted;
@@ -133,8 +131,8 @@ void SymmetryProof::makeSymbolicState(const StateMap &map) {
   wellFormed = isWellFormed(sourceState->state);
 }
 
-/// Returns the condition that the state satisfies the step's bounds. PlaceProof has shown that the image then satisfies
-/// its bounds too.
+/// Returns the condition that the source state satisfies StaticStep::variableBounds. PlaceProof has shown that the
+/// state's image then satisfies the corresponding bounds.
 Circuit::Wire SymmetryProof::isWithinBounds(const StaticStep &step) {
   SmallVector<Wire, 4> parts;
   for (auto [variable, values] : step.bounds) {
@@ -149,8 +147,8 @@ Circuit::Wire SymmetryProof::isWithinBounds(const StaticStep &step) {
   return circuit.all(parts);
 }
 
-/// Returns true if a renaming certainly leaves a spare slot unchanged. This test creates no gates, which matters
-/// because long lists have many spare slots.
+/// Returns true if a slot is beyond the longest list, and a renaming certainly leaves it unchanged. This test creates no
+/// gates, which matters because long lists have many such slots.
 bool SymmetryProof::staysSpare(const CircuitState &state, unsigned slot, const ValueRenaming &renaming) const {
   const DeclaredData::Slot &declared = data.slots[slot];
   if (!declared.isSpare || state[slot] != sourceState->state[slot])
@@ -162,8 +160,8 @@ bool SymmetryProof::staysSpare(const CircuitState &state, unsigned slot, const V
   return !renaming.contains(*declared.padding) || any_of(declared.unusedWhen, alwaysApplies);
 }
 
-/// Returns the condition that a slot is unused, and so exempt from renaming. If sets need not be sorted, no step reads
-/// their unused elements, so these are renamed like the others.
+/// Returns the condition that a slot is unused, and so keeps its value under a renaming. If the proof need not keep sets
+/// sorted, no step reads their unused elements, so these count as used and are renamed too.
 Circuit::Wire SymmetryProof::isUnused(const CircuitState &state, unsigned slot) {
   SmallVector<Wire, 8> ways;
   for (const StepSymmetry::Exemption &exemption : data.slots[slot].unusedWhen)
@@ -362,8 +360,8 @@ std::vector<SymmetryProof::Outcome> SymmetryProof::counterparts(const Group &gro
   return outcomes;
 }
 
-/// Returns true if the variable may be live after the step. That is assumed if the location of its component is
-/// unknown.
+/// Returns true if the variable may be live after the step. That is assumed if the variable's component has several
+/// locations and does not take part in the step.
 bool SymmetryProof::isLiveAfter(const StaticStep &step, VariableId variable) const {
   if (step.fails)
     return false;
@@ -388,9 +386,9 @@ const CircuitState &SymmetryProof::stateAfter(Outcome &outcome, TermCircuits &te
   return outcome.after;
 }
 
-/// Returns true if `agree` accepts each live slot in which the state after the outcome and `wanted` have different
-/// circuit numbers. Sets of equal length are compared by inclusion, or with `byPlaces` element by element, which is
-/// stricter but easier to prove.
+/// Compares the state after a step instance with `wanted`, and returns true if `agree` accepts each live slot in which
+/// they are not the same circuit. Sets of equal length are compared by inclusion, or with `byPlaces` element by element,
+/// which is stricter but easier to prove.
 bool SymmetryProof::agreesOnLive(Outcome &outcome, TermCircuits &terms, const CircuitState &wanted, bool byPlaces,
                                  function_ref<bool(Circuit::Number, Circuit::Number)> agree) {
   const CircuitState &after = stateAfter(outcome, terms);
@@ -419,9 +417,9 @@ void SymmetryProof::recordCounterpart(const StaticStep &step, const StaticStep &
     known.push_back(number);
 }
 
-/// Returns true if `others` has a counterpart of the outcome in every state. It repeatedly asks the solver for a state
-/// that the counterparts so far do not cover, and adds one that covers it. If none does, that state remains the
-/// solver's solution. Most outcomes need no solver.
+/// Returns true if in every state, one of `others` does to the image what `outcome` does to the state. It repeatedly
+/// asks the solver for a state that the instances so far do not cover, and adds one that covers it. If none does, that
+/// state remains the solver's solution. Most instances have a syntactic match, and need no solver.
 bool SymmetryProof::isMatched(Outcome &outcome, std::vector<Outcome> &others, MappedState &mapped,
                               std::optional<CircuitSolver> &made) {
   CircuitState wanted = imageOf(stateAfter(outcome, *sourceState), mapped);
@@ -452,8 +450,8 @@ bool SymmetryProof::isMatched(Outcome &outcome, std::vector<Outcome> &others, Ma
   return true;
 }
 
-/// Returns the condition on the unknowns under which an outcome of the current group has a counterpart, in the state
-/// that the solver has found.
+/// Returns the condition on the guess variables under which some step simulates `outcome` on the image of the concrete
+/// state that the solver has found. `outcome` must belong to `currentGroup`.
 Circuit::Wire SymmetryProof::constraintOf(Outcome outcome, const StateMap &map, ArrayRef<Wire> unknowns,
                                           CircuitSolver &solver) {
   SaveAndRestore<CircuitSolver *> oracle(circuit.oracle, &solver);
@@ -471,7 +469,7 @@ Circuit::Wire SymmetryProof::constraintOf(Outcome outcome, const StateMap &map, 
   return circuit.any(ways);
 }
 
-/// Returns the slots that the map changes or depends on. A step that uses none of them is its own counterpart.
+/// Returns the slots that the map changes or depends on. A step that uses none of them commutes with the map.
 BitVector SymmetryProof::affectedSlots(const MappedState &mapped) const {
   BitVector concerned(slots.size());
   for (auto [slot, image] : enumerate(mapped.map.places))
@@ -482,7 +480,7 @@ BitVector SymmetryProof::affectedSlots(const MappedState &mapped) const {
     for (const auto &[unknown, site] : sites) {
       if (mapped.wires[unknown] == 0)
         continue;
-      if (!variable.sets.empty() || !site.renamed.empty()) // Lengths and tags decide what is renamed.
+      if (!variable.sets.empty() || !site.renamed.empty()) // A length or tag decides which slots are renamed, so count the whole variable.
         concerned.set(variable.begin, variable.end);
       for (unsigned slot : make_first_range(site.movedSlots))
         concerned.set(slot);
@@ -513,7 +511,7 @@ std::optional<SymmetryProof::GuessConstraint> SymmetryProof::refute(const StateM
         recordCounterpart(*step, *step);
       continue;
     }
-    bool hasAll = false; // Try the same statement first, which usually has the counterpart.
+    bool hasAll = false; // Try the steps of the same statement first, since one of them usually matches.
     std::vector<Outcome> outcomes, others = counterparts(group, mapped, hasAll);
     addOutcomes(group, *sourceState, outcomes);
     if (others.empty() && !outcomes.empty())

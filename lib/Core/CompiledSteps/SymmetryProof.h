@@ -1,11 +1,11 @@
 //===- SymmetryProof.h - Proving that a map of states is a symmetry -------===//
 //
-// An *outcome* is a step with values for its inputs and choices. A map of states is a symmetry if, whenever an outcome
-// leads from one state to another, some outcome leads from the image of the first to the image of the second. Which one
-// does may depend on the state, as it does for a choice among the members of a sorted set. The map permutes finitely
-// many states, so its inverse is a power of it, and needs no proof of its own. If it also keeps violations and rest
-// (PlaceProof.h), a state and its image are bisimilar, and a search may take one for the other (Ip and Dill, "Better
-// verification through symmetry", 1996). The initial state need not be its own image.
+// A *step instance* is a step with values for its inputs and choices. A map of states is a symmetry if, whenever an
+// instance leads from one state to another, some instance leads from the image of the first to the image of the second.
+// Which one does may depend on the state, as it does for a choice among the members of a sorted set. The map permutes
+// finitely many states, so its inverse is a power of it, and needs no proof of its own. If it also preserves violations
+// and valid end states (PlaceProof.h), a state and its image are bisimilar, and a search may take one for the other (Ip
+// and Dill, "Better verification through symmetry", 1996). The initial state need not be its own image.
 //
 // The proof covers all states in which the variables have values of their types, reachable or not. It relies on steps
 // to store only such values. If no step needs the members of sets in order (OrderMarks.h), the proof covers all orders,
@@ -26,47 +26,47 @@ namespace tenon {
 class SymmetryProof {
 public:
   using Wire = Circuit::Wire;
-  /// A constraint on the unknowns of a guess, which one statement imposes in one state.
+  /// A constraint that any correct guess at a symmetry must satisfy, derived from one statement in one state.
   struct GuessConstraint {
     llvm::SMRange statement;
     Wire wire;
-    /// True if the state may not exist, because it depends on opaque numbers. No guess meets the constraint then.
+    /// True if that state may not exist, because the circuit abstracts large numbers. `wire` is then false.
     bool mayBeSpurious = false;
   };
 
-  /// The work limit for all proofs on one circuit.
   static constexpr Work MaxWork = 10'000 * WorkPerMillisecond;
 
   /// The arguments must outlive this object.
   SymmetryProof(const SymmetryContext &given, Circuit &owner);
 
-  /// Returns true if the map, with all its sites, preserves the declared types and is a symmetry. The map must change
-  /// no sorted set.
+  /// Returns true if the map, with all its permutations enabled, preserves the declared types and is a symmetry. The map
+  /// must change no sorted set.
   bool proves(const StateMap &map);
-  /// Returns a constraint on the wires `unknowns` that the constants `guess` violate. If there is none, and the circuit
-  /// has not given up, the map is a symmetry of the steps. The map must preserve the declared types.
+  /// Checks the map with the values `guess` for its guess variables `unknowns`. If it is no symmetry of the steps, returns
+  /// a constraint on `unknowns` that `guess` violates. Nullopt means a proof, unless the circuit has given up. The map must
+  /// preserve the declared types.
   std::optional<GuessConstraint> refute(const StateMap &map, llvm::ArrayRef<Wire> guess, llvm::ArrayRef<Wire> unknowns);
   /// Returns StepSymmetry::counterparts for the map that was proved last.
   const StepSymmetry::Counterparts &counterpartsOfSteps() const { return matches; }
-  /// Returns the statement that the proof has examined last.
+  /// Returns the statement that the proof has examined last, such as the one at which it gave up.
   llvm::SMRange statement() const { return groups[current].statement; }
 
 private:
-  /// The components that a step needs, in their order, each with its locations before and after, and its role.
+  /// The (component, source location, target location, role) of each participant of a step, sorted by component.
   using Movement = std::vector<std::array<uint32_t, 4>>;
   struct Outcome {
     const StaticStep *step;
     llvm::SmallVector<Circuit::Number, 4> inputs;
     Wire guard;
-    CircuitState after = {}; ///< Computed on demand.
+    CircuitState after = {}; ///< The state after the step, computed on demand.
   };
-  /// The steps of one statement with one movement.
+  /// The steps of one statement that have the same LocationChanges.
   struct Group {
     Movement movement;
     llvm::SMRange statement;
     std::vector<const StaticStep *> steps = {};
   };
-  /// A map with wires for its unknowns, a state, and its image.
+  /// A symbolic state and its image under a map, whose guess variables have the values of `guessWires`.
   struct MappedState {
     const StateMap &map;
     llvm::ArrayRef<Wire> wires;
@@ -85,7 +85,7 @@ private:
   Wire isWellFormed(const CircuitState &state);
   void change(CircuitState &state, const SiteChange &site, Wire condition);
   void sortSet(CircuitState &state, const StepSymmetry::SortedSet &set);
-  /// Returns the image of a state, with its flat sets left unsorted.
+  /// Returns the image of a state under the map. Only variables with nested sets get their sets sorted again.
   CircuitState imageOf(CircuitState state, const MappedState &mapped);
   Wire isSubset(const CircuitState &a, const CircuitState &b, const StepSymmetry::SortedSet &set);
   Wire hasSameElements(const CircuitState &a, const CircuitState &b, const StepSymmetry::SortedSet &set);
@@ -110,14 +110,14 @@ private:
   Circuit &circuit;
   bool needsSorting;
   const std::map<VariableId, std::set<int64_t>> relevantValues;
-  /// For each slot with too many values to enumerate, the values that the state of `sourceState` distinguishes.
+  /// For each slot with too many values to enumerate, the values that have a separate case in `sourceState`.
   std::map<unsigned, std::set<int64_t>> distinguishedValues;
   std::optional<TermCircuits> sourceState;
   Wire wellFormed = 0;
   StepSymmetry::Counterparts matches;
   std::vector<Group> groups;
   std::map<Movement, std::vector<size_t>> byMovement;
-  size_t current = 0; ///< The next proof begins with the group at which the last one failed.
+  size_t current = 0; ///< The group under examination. The next proof begins with the group at which the last one failed.
 };
 
 } // namespace tenon

@@ -110,7 +110,7 @@ void SystemRules::addAccess(StepAccess &access, uint32_t component, const Progra
     access.writes.set(component);
   for (VariableId id : system.bound ? variablesOf(system.bound) : std::vector<VariableId>())
     access.reads.set(slots.slotOf(id), slots.slotOf(id + 1));
-  if (!action.halves.empty()) { // Partners may change its indices, so count whole variables.
+  if (!action.halves.empty()) { // A synchronizing partner may change the action's array indices, so count whole variables.
     for (VariableId id : action.variablesRead())
       access.reads.set(slots.slotOf(id), slots.slotOf(id + 1));
     for (VariableId id : action.variablesWritten())

@@ -122,7 +122,7 @@ Circuit::Number TermCircuits::sum(MutableArrayRef<Number> parts, const Sort &sor
   return total;
 }
 
-/// Returns the minimum or maximum of the offered values whose wires are true, or 0 if none is.
+/// Returns the minimum or maximum of the values in `offered` whose wires are true, or 0 if no wire is true.
 Circuit::Number TermCircuits::minOrMax(Circuit::Cases offered, bool isMaximum) {
   std::sort(offered.begin(), offered.end());
   if (!offered.empty() && Circuit::isOpaque(offered.back().first))
@@ -144,8 +144,8 @@ Circuit::Number TermCircuits::translateBinder(Term binder) {
     return order == Order::Sorted;
   BinderParts parts(binder);
   TermOp op = binder->op();
-  // A Boolean First says that a quantifier stops before it fails. In the worst order, that requires all instances to
-  // succeed.
+  // A Boolean TermOp::First states that a quantifier gets its result before an iteration fails. In the worst order of a
+  // set's members, that requires all iterations to succeed.
   bool needsAll = order == Order::Worst && op == TermOp::First && binder->sort() == Sort::boolean() &&
                   (!isConstant(parts.high) || hasMark(binder, OrderMark::Sorts));
   Number low = of(parts.low), high = of(parts.high);
@@ -185,8 +185,8 @@ Circuit::Number TermCircuits::translateBinder(Term binder) {
   return circuit.numberOf(std::move(cases));
 }
 
-/// Returns the end position `at + count` of a Copy. The count is usually `end - at`, so `at` is canceled in the term.
-/// The gates would not see that, and the solver would have to show that the copy stays within its array.
+/// Returns the end position `at + count` of a Copy term. The count usually has the form `end - at`, so this cancels `at`
+/// symbolically. Otherwise the solver would have to show on the gates that the copy stays within its array.
 Circuit::Number TermCircuits::endOf(const CopyParts &copy) {
   auto summandsOf = [](const Term &term) { return term->op() == TermOp::Add ? term->operands() : ArrayRef(term); };
   SmallVector<Term, 4> summands(summandsOf(copy.count));
@@ -266,8 +266,8 @@ std::vector<Circuit::Number> TermCircuits::elementsOf(Term term) {
   return term->sort().kind == SortKind::Array ? elementsOf(term, done) : std::vector{of(term)};
 }
 
-/// Unrolls a loop, appends its results to `tables`, and returns the index of the first. As in unrollLoop(), each
-/// iteration continues as if its test had held.
+/// Unrolls a loop, appends its results to `loopValueTables`, and returns the index of the first result. As in
+/// unrollLoop(), each iteration is computed as if the loop's test had held, and the tests only select the results.
 Circuit::Number TermCircuits::translateLoop(Term loop) {
   LoopParts parts(loop);
   std::vector<std::vector<Number>> running;

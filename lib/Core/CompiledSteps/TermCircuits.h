@@ -9,11 +9,11 @@
 
 namespace tenon {
 
-/// A circuit number for each slot. Those of the locations are meaningless.
+/// A symbolic state, with a circuit number for each slot. The entries for location slots are meaningless.
 using CircuitState = std::vector<Circuit::Number>;
 
-/// Translates terms to circuits in one symbolic state. Inputs and indices are constants, and a subterm is translated
-/// once for each combination of those that it mentions.
+/// Translates terms to circuits in one symbolic state. Inputs and loop indices have constant values, and a subterm is
+/// translated once for each combination of values of the inputs and indices that it mentions.
 class TermCircuits {
 public:
   using Number = Circuit::Number;
@@ -22,7 +22,7 @@ public:
   enum class Order {
     Sorted,
     Any,
-    Worst, ///< Like Any, but a quantifier fails if it would in some order.
+    Worst, ///< Any order, and a quantifier counts as failing if it would fail in some order of the members.
   };
 
   TermCircuits(Circuit &owner, const StepSlots &numbers, CircuitState given, Order order)
@@ -37,8 +37,8 @@ public:
   const Order order;
   llvm::SmallVector<Number, 4> inputs;
 
-  /// Returns the input without those of its greatest values for which the guard is false in this state. A choice from a
-  /// list then ranges up to the greatest length, and not to the capacity.
+  /// Returns the input with its upper bound lowered to what the guard allows in this state. A choice from a list then
+  /// ranges up to the list's greatest length, and not to its capacity.
   StepInput narrowed(StepInput input, Term guard);
 
 private:
@@ -60,11 +60,11 @@ private:
 
   Circuit &circuit;
   const StepSlots &slots;
-  /// The value of each index. For a loop or a loop-carried array, it is a position in `tables`.
+  /// The value of each loop index. For an index that is an array, it is a position in `loopValueTables`.
   llvm::SmallDenseMap<Term, Number, 16> indices;
   std::vector<std::vector<Number>> tables;
   llvm::DenseMap<Term, uint64_t> inputMasks;
-  llvm::DenseMap<std::pair<uint32_t, Number>, uint32_t> rows; ///< A trie that numbers the combinations of values.
+  llvm::DenseMap<std::pair<uint32_t, Number>, uint32_t> rows; ///< A trie that numbers the combinations of input and index values, as cache keys.
   llvm::DenseMap<std::pair<Term, uint32_t>, Number> known;
 };
 

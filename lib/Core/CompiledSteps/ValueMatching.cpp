@@ -28,15 +28,15 @@ ValueMatching::Kind ValueMatching::newKind() {
   return kindCount - 2;
 }
 
-/// Returns true if the index stays in the first half of the array. In the first row of a flattened array, the index is
-/// just the column, which must not unify the kinds of columns and of flat indices.
+/// Returns true if the index stays in the first half of the array. In the first row of a flattened matrix, the index
+/// equals the column number, and this must not unify the types of column numbers and of flat indices.
 static bool staysInFirstRow(Term access, ArrayRef<ProgramVariable> variables) {
   TermBounds bounds = boundsOf(access->operand(1), variables);
   return bounds.high && bounds.high->numerator < static_cast<int64_t>(access->operand(0)->sort().length / 2);
 }
 
-/// Unifies the kinds in a step's terms, and records its constants. Counters and constant variables have no kind, and a
-/// term computed from them counts as each constant that it can evaluate to.
+/// Unifies the inferred types in a step's terms, and records its constants. Loop counters and constant variables get no
+/// type. Instead, each value that a term over them can take is recorded as a constant.
 void ValueMatching::addStep(size_t number) {
   const StaticStep &step = steps[number];
   firstInput.push_back(kindCount);
@@ -120,8 +120,8 @@ std::vector<DataLink> ValueMatching::linksToConstants() const {
   return links;
 }
 
-/// Pairs up the constants of each kind in two corresponding steps, if there are equally many, and adds the pairs to
-/// `votes`. A vote from fewer distinct constants has higher priority.
+/// Pairs up the constants of each inferred type in two corresponding steps, if both have equally many, and adds each pair
+/// to `votes` as a proposed renaming. A proposal from a step with fewer distinct constants has higher priority.
 void ValueMatching::pairConstants(ArrayRef<Use> one, ArrayRef<Use> other, bool trustsOrder,
                                   std::vector<std::tuple<size_t, Kind, int64_t, int64_t>> &votes) const {
   std::map<Kind, std::array<SmallVector<int64_t, 4>, 2>> lists;
@@ -149,7 +149,7 @@ void ValueMatching::findRenamings(const PlaceMatch &match) {
     for (auto [source, target] : zip(sources, targets))
       if (source != target)
         pairConstants(uses[source], uses[target], match.numbers.empty(), votes);
-  // If the graph matching moves some number of a kind, its images for that kind get the highest priority.
+  // If the graph matching moves any value of a type, give the highest priority to all its images for that type.
   BitVector isMoved(kindCount);
   for (auto [number, image] : match.numbers)
     if (number.second != image.second)
@@ -163,7 +163,7 @@ void ValueMatching::findRenamings(const PlaceMatch &match) {
   for (auto [size, kind, from, to] : votes)
     if (!renamings[kind].contains(from) && sources.try_emplace({kind, to}, from).second)
       renamings[kind][from] = to;
-  // Close each chain of renamings to a cycle, which makes the renaming a permutation.
+  // Close each chain of renamings to a cycle, to get a permutation: 0 -> 1 -> 2 also gets 2 -> 0.
   for (auto [target, source] : sources) {
     auto [kind, last] = target;
     if (renamings[kind].contains(last))
@@ -175,8 +175,8 @@ void ValueMatching::findRenamings(const PlaceMatch &match) {
   }
 }
 
-/// Adds the sites that rename a variable's values and permute its elements. Returns false if a renaming leaves their
-/// domain. A variable with too many values is not renamed, and the proof decides whether that works.
+/// Adds the permutations that rename a variable's values and move its elements. Returns false if a renaming leaves the
+/// domain of the values or indices. A variable with too many values is not renamed, and the proof decides if that works.
 bool ValueMatching::addSites(VariableId column, std::vector<StateMap::Site> &sites) {
   unsigned first = slots.slotOf(column), end = slots.slotOf(column + 1);
   auto within = [&](Kind kind, SmallDomain domain) -> std::optional<ValueRenaming> {
@@ -195,7 +195,7 @@ bool ValueMatching::addSites(VariableId column, std::vector<StateMap::Site> &sit
                                indices = within(2 * column + 1, {0, int64_t(end - first) - 1});
   if (!values || !indices)
     return false;
-  if (!values->empty()) { // This site goes first, because exemptions refer to the unmoved slots.
+  if (!values->empty()) { // Rename before any elements move, because exemptions refer to the slots' original positions.
     SiteChange change{std::move(*values)};
     append_range(change.renamed, seq(first, end));
     sites.insert(sites.begin(), {0, std::move(change)});

@@ -1,8 +1,8 @@
 //===- ValueMatching.h - Guessing how a symmetry renames values -----------===//
 //
-// Numbers that are assigned to each other, compared for equality or used as indices are of one *kind*, as in type
-// inference. Where a step of one thread has a constant and the corresponding step of another thread has a different
-// one, the first is renamed to the second in all variables and indices of its kind. This finds thread identities
+// Numbers that are assigned to each other, compared for equality or used as indices get one *inferred type*, by
+// unification. Where a step of one thread has a constant and the corresponding step of another thread has a different
+// one, the first is renamed to the second in all variables and indices of its type. This finds thread identities
 // without names or declarations, and also the nodes that each thread owns in a heap.
 //
 //===----------------------------------------------------------------------===//
@@ -21,22 +21,22 @@ namespace tenon {
 
 class ValueMatching {
 public:
-  /// The subject must outlive this object.
+  /// `given` must outlive this object.
   explicit ValueMatching(const SymmetryContext &given);
 
-  /// Guesses how the variables are mapped. All sites have the unknown 0, and no exemptions. Returns nullopt if the
-  /// variables do not correspond, or if the map would change a sorted set.
+  /// Guesses how a permutation of components maps the variables. All permutations in the result depend on guess variable 0,
+  /// and have no exemptions. Returns nullopt if the variables do not correspond, or if a sorted set would change.
   std::optional<StateMap> extend(const PlaceMatch &match);
 
-  /// Returns the kind of the values of a slot, which may be an input of the step.
+  /// Returns the inferred type of the values of a slot. Slots beyond those of the system are the inputs of the step.
   unsigned kindOfValues(size_t step, unsigned slot) const;
   unsigned kindOfIndices(VariableId array) const { return stepKinds.findLeader(2 * array + 1); }
-  /// Links each step, in role 0, to the constants that it stores in variables or compares them with. Constants that all
-  /// steps of its statement have are left out, because they identify no thread.
+  /// Returns links, with role 0, from each step to the constants that it stores in variables or compares them with.
+  /// Constants that occur in all steps of the same statement are left out, because they identify no thread.
   std::vector<DataLink> linksToConstants() const;
 
 private:
-  /// A term's values have the kind with this number, and its indices the next one.
+  /// A type variable. If a term's values have the type t, its array indices have the type t + 1.
   using Kind = unsigned;
   struct Use {
     Kind kind;
@@ -54,11 +54,11 @@ private:
   const ProgramSystem &system = subject.system;
   const StepSlots &slots = subject.slots;
   llvm::ArrayRef<StaticStep> steps = subject.steps;
-  /// The classes of kinds as the steps unify them, and with the current match added.
+  /// The classes of type variables that the steps unify, and those after also unifying each variable with its guessed image.
   llvm::IntEqClasses stepKinds, kinds;
   unsigned kindCount = 0;
-  std::vector<std::vector<Use>> uses; ///< For each step, its constants with their kinds, in the order of its terms.
-  std::vector<Kind> firstInput;       ///< For each step, the kind of its first input.
+  std::vector<std::vector<Use>> uses; ///< For each step, its constants with their inferred types, in the order of its terms.
+  std::vector<Kind> firstInput; ///< For each step, the type variable of its first input.
   std::map<Kind, ValueRenaming> renamings;
 };
 

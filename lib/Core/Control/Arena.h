@@ -14,9 +14,9 @@
 namespace tenon {
 
 /// The game graph. A node is a set of plant states that the controller cannot distinguish, usually a single one. The
-/// controller moves where all actions are controllable. Elsewhere the environment moves, and controllable edges are
-/// only offers. If some state of such a node would wait for the controller, a silent edge leads to a *demand*: a
-/// controller node with the actions of that state. A player who has to move and cannot, loses.
+/// controller moves at nodes where all actions are controllable. Elsewhere the environment moves, and may ignore the
+/// controllable edges. If some state of such a node would wait for the controller, a silent edge leads to a *forced
+/// choice*: a controller node with the actions of that state. A player who has to move and cannot, loses.
 class Arena {
 public:
   using Node = uint32_t;
@@ -29,11 +29,11 @@ public:
 
   Node size() const { return static_cast<Node>(rows.size()); }
   llvm::ArrayRef<Transition> edges(Node node) const { return rows[node]; }
-  /// Returns the edges into a node, with their source in `target`.
+  /// Returns the edges into a node, reversed: the `target` of each is the node that the edge comes from.
   llvm::ArrayRef<Transition> incoming(Node node) const {
     return {reversed.data() + reversedStart[node], reversed.data() + reversedStart[node + 1]};
   }
-  /// Returns true if the player of the node can choose an edge with this action.
+  /// Returns true if the player who moves at the node can choose an edge with this action.
   bool isMove(Node node, Action action) const { return isControllerNode[node] || !controllable[action]; }
   static bool isDemand(Node node, const Transition &edge) { return edge.action == TauAction && edge.target != node; }
   bool holds(const StateCondition &condition, Node node) const;
@@ -50,7 +50,7 @@ public:
   Node initial = ErrorNode;
   /// For each node, whether the controller moves there, and whether it is still unexpanded.
   llvm::BitVector isControllerNode, isUnexplored;
-  llvm::BitVector controllable; ///< For each action, whether it is controllable.
+  llvm::BitVector controllable;
   SearchStatistics statistics;
 
 private:

@@ -89,8 +89,8 @@ private:
     const Knowledge &here = *known[at];
     SmallVector<Moves, 1> offered = movesOf(here);
     for (const CounterStrategy::Move &move : position.moves) {
-      // Tau stands for divergence. A silent path with as many steps as there are configurations proves it, since it
-      // must contain a cycle.
+      // A tau move means divergence. A silent path with as many steps as there are configurations proves divergence, since
+      // the path must contain a cycle.
       Knowledge next = after(offered, move.label);
       for (size_t steps = move.label == LabelTable::Tau ? here.size() : 1; steps > 1; --steps)
         next = after(movesOf(next), move.label);
@@ -120,8 +120,8 @@ private:
     llvm_unreachable("all turns are covered");
   }
 
-  /// Returns true if the play has a cycle that visits all `goals` and the `buchi` condition, and on which `avoided`
-  /// never holds.
+  /// Returns true if the play has a cycle that visits all `goals` and ControlProblem::buchiCondition, and on which
+  /// `avoided` never holds.
   bool hasCycle(std::vector<StateCondition> goals, const StateCondition *avoided) const {
     if (problem.buchi)
       goals.push_back(*problem.buchi);

@@ -123,7 +123,7 @@ void SolvedGame::setRank(Player player, Node node, Rank rank) {
       ofAim[node] = rank;
 }
 
-/// Gives the nodes the rank `own`, and allows the player to move from them to any node that it has won so far.
+/// Gives the nodes the rank `own`, and allows the player to move from them to any node already known to be winning.
 void SolvedGame::setRanks(Player player, const BitVector &nodes, uint64_t own) {
   for (Node node : nodes.set_bits())
     setRank(player, node, {own, rankCounter});

@@ -18,10 +18,10 @@ public:
   /// Solves the game, assuming that the player `beyond` wins at unexplored nodes.
   SolvedGame(const Arena &arena, Player beyond, const Budget &budget);
 
-  /// Returns the first aim from `aim` on that the node does not fulfill. A player pursues its *aims* one at a time, in
-  /// turn: the controller its goals, and the environment the assumptions.
+  /// Returns the index of the first of the player's recurrence sets, cyclically from `setIndex`, that does not contain the
+  /// node. A strategy visits these sets in turn: the controller its goals, and the environment the assumptions.
   size_t nextAim(Player player, size_t aim, Node node) const;
-  /// Returns true if a player who pursues `aim` still wins by always taking edges like this one.
+  /// Returns true if the edge belongs to the player's winning strategy while it heads for recurrence set `setIndex`.
   bool keepsWinning(Player player, size_t aim, Node from, Node to) const {
     return lostNodes[to] == (player == Environment) && ranks[player][aim][to].own <= ranks[player][aim][from].next;
   }
@@ -32,21 +32,23 @@ public:
   static constexpr uint32_t Unreachable = UINT32_MAX;
 
   const Arena &arena;
-  /// The nodes that the controller loses, and those of them from which no marked node is reachable.
+  /// The nodes at which the controller loses, and the subset from which no marked node is reachable.
   llvm::BitVector lostNodes, blockedNodes;
-  /// For each player, the node set of each aim. With a marking, that is the controller's only aim.
+  /// For each player, the node sets that it must visit infinitely often. With a marking, the controller's only set is the
+  /// marked nodes.
   std::array<std::vector<llvm::BitVector>, 2> aims;
   Budget::Limit limit = Budget::Limit::None;
 
 private:
-  /// A winning condition. Its player wins by visiting each set infinitely often. If the play avoids `sets[i]` forever,
-  /// the other player's objective `otherwise[i]` decides.
+  /// A winning condition. Its player wins by visiting each of `setsToVisit` infinitely often. If the play avoids set i
+  /// forever, the opponent wins exactly if `opponentObjectives[i]` is met.
   struct Objective {
     std::vector<const llvm::BitVector *> sets = {};
     std::vector<Objective> otherwise = {};
-    bool setsAreAims = false; ///< True if the sets are the player's aims.
+    bool setsAreAims = false; ///< True if the sets are the player's `recurrenceSets`, so that each gets its own ranks.
   };
-  /// The time at which a node was found to be won, and the latest such time that its successor may have.
+  /// A progress measure: the step of the fixpoint computation at which a node was found to be won, and the greatest such
+  /// rank that the strategy may move to.
   struct Rank {
     uint64_t own = 0, next = 0;
   };
@@ -61,8 +63,8 @@ private:
   bool hasBudget();
 
   const Budget &budget;
-  std::array<std::vector<std::vector<Rank>>, 2> ranks; ///< The ranks, indexed by player, aim and node.
-  /// The aim that each player's ranks are being computed for. If it is not set, a rank applies to all aims.
+  std::array<std::vector<std::vector<Rank>>, 2> ranks; ///< The ranks, indexed by player, recurrence set and node.
+  /// The recurrence set that each player's ranks are being computed for. If it is not set, a rank applies to all sets.
   std::array<std::optional<size_t>, 2> currentAim;
   uint64_t rankCounter = 0;
 };

@@ -38,8 +38,8 @@ static std::optional<SolvedGame> decideGame(Arena &arena, uint64_t portion, cons
 
 namespace {
 
-/// Numbers the situations that a strategy reaches, in order of discovery. A situation is a node together with the aim
-/// that the player pursues there.
+/// Numbers the states of a strategy in order of discovery. Such a state is a node of the game together with the
+/// recurrence set (goal or assumption) that the player heads for there.
 class Situations {
 public:
   Situations(const SolvedGame &game, SolvedGame::Player player)
@@ -71,9 +71,9 @@ private:
 
 } // namespace
 
-/// Adds to `allowed` the one controllable action that the controller permits at a node, and one for each of its
-/// demands. It takes the winning edge nearest to the goal, but only if the controller must move, the plant may diverge,
-/// or the edge gets nearer to the goal. So the controller falsifies an assumption only where nothing else wins.
+/// Adds to `allowed` the one controllable action that the controller permits at a node, and one for each forced choice
+/// (Arena.h) that follows it. That is the winning edge nearest to the goal, but only if the controller must move, the
+/// plant may diverge, or the edge gets nearer to the goal. So an assumption is falsified only where nothing else wins.
 static void direct(const SolvedGame &game, Situations::Situation at, ArrayRef<uint32_t> distances,
                    SmallVectorImpl<Action> &allowed) {
   const Transition *best = nullptr;
@@ -92,7 +92,7 @@ static void direct(const SolvedGame &game, Situations::Situation at, ArrayRef<ui
 static constexpr StateId MaxReadableStates = 200, MaxNamedStates = 10'000, MaxMinimizedStates = 200'000;
 
 namespace {
-/// Two controller states of one class that treat an action differently, although the plant offers it in both.
+/// Two controller states that were to be merged, but treat an action differently although the plant offers it in both.
 struct Disagreement {
   StateId first, second;
   Action action;
@@ -193,8 +193,8 @@ static void setController(const SolvedGame &game, const Budget &budget, Synthesi
   }
   result.isMostPermissive = isPermissive;
   result.abandoned.assign(abandoned.begin(), abandoned.end());
-  // Map each state of the minimized controller to a state of `whole`. The former is numbered breadth first, so a joint
-  // traversal finds its states in order.
+  // Map each state of the minimized controller to a state of `whole`. The minimized controller is numbered breadth first,
+  // so a joint traversal finds its states in order.
   std::vector<StateId> origins{Lts::initial()};
   for (StateId s = 0; !small && s < origins.size() && result.controller->stateCount() <= MaxNamedStates; ++s) {
     result.plantStates.push_back(arena.plantState(situations.all[origins[s]].node));
@@ -238,8 +238,8 @@ Synthesis synthesize(const ControlProblem &problem, const Budget &budget, uint64
   Arena arena(problem, budget);
   Synthesis result;
   std::optional<SolvedGame> game = decideGame(arena, firstStates, budget, result.limit);
-  // After an early win, the controller would forbid everything unexplored. Spend a few more seconds on exploring, to
-  // make it more permissive.
+  // If the controller has won before the whole game was explored, it would forbid all actions into the unexplored part.
+  // Spend a few more seconds on exploring, to make it more permissive.
   constexpr uint64_t MaxPermissiveTransitions = 16'000'000;
   if (game && !game->lostNodes[arena.initial] && wantsMostPermissive(problem) && arena.isUnexplored.any()) {
     game.reset();
@@ -268,8 +268,8 @@ std::optional<bool> hasCompatibleAssumptions(ControlProblem problem, const Budge
   std::optional<SolvedGame> game = decideGame(arena, UINT64_MAX, budget, limit);
   if (!game)
     return std::nullopt;
-  // Check that the controller loses in every plant state. Demand nodes are not plant states, so the targets of silent
-  // edges are skipped.
+  // Check that the controller loses in every plant state. The targets of silent edges are skipped, because they are
+  // auxiliary nodes (forced choices, Arena.h) and not plant states.
   for (Arena::Node node = 0; node < arena.size(); ++node)
     for (const Transition &edge : arena.edges(node))
       if (edge.action != TauAction && !game->lostNodes[edge.target])
@@ -286,7 +286,7 @@ std::optional<bool> hasCompatibleAssumptions(ControlProblem problem, const Budge
 static Remedy fewestOf(const std::vector<std::string> &names, uint64_t states, const Budget &budget,
                        function_ref<ControlProblem(const std::vector<bool> &)> variant) {
   constexpr uint64_t MaxWork = 500'000, WorkOfStart = 200;
-  uint64_t work = 4 * states; // Charge four variants up front, so that a large game is not even started.
+  uint64_t work = 4 * states; // Charge the cost of four variants up front, so that a large game gets no search at all.
   Budget::Limit limit = Budget::Limit::None;
   auto helps = [&](const std::vector<bool> &chosen) {
     if (limit != Budget::Limit::None)

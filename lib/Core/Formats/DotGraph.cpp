@@ -60,7 +60,7 @@ private:
   Agraph_t *root = nullptr;
   bool hasError = false;
   std::vector<void *> graphs, nodes, edges;
-  /// The graph under construction. Until takeGraph(), it has only source positions, and default shapes and rings.
+  /// The graph under construction. Until takeGraph(), it has only source positions, and default shapes and outlines.
   DotGraph result;
 };
 
@@ -99,13 +99,13 @@ DotParse::~DotParse() {
     agmemread(("@*/@\"@" + std::string(text.count('<'), '>') + "@").c_str());
 }
 
-/// Gives the parser its next piece of text, and returns the length. A piece ends at a closing brace, so that nothing
+/// Gives the parser its next chunk of text, and returns the length. A chunk ends at a closing brace, so that nothing
 /// after the graph is consumed, and after each statement, so that positions are exact. Unicode blanks become spaces,
 /// CRLF becomes LF, and invisible characters are dropped.
 int DotParse::readPiece(llvm::MutableArrayRef<char> buffer) {
   if (agerrors() >= AGERR)
     return 0;
-  // Use larger pieces within a very long statement. The scanner rescans an unfinished token for each piece, which would
+  // Use larger chunks within a very long statement. The scanner rescans an unfinished token for each chunk, which would
   // make a huge token slow.
   constexpr size_t LongestExactStatement = 1 << 14;
   llvm::StringRef ends = offset - offsetOfLastObject > LongestExactStatement ? "}" : "}-;\n";

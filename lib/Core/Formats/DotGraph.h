@@ -22,7 +22,7 @@ struct DotGraph {
     bool isIdle = false;
     bool hasDoubleOutline = false; ///< The node has `peripheries=2`.
     bool hasExplicitOutline =
-        false; ///< True if the ring does not come from a default, and the node has the default shape.
+        false; ///< True if the node itself sets `peripheries=2`, not by a default, and keeps the default shape.
     llvm::SMRange where;
   };
   enum class Direction {

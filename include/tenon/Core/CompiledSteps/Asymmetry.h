@@ -14,8 +14,8 @@ namespace tenon {
 /// Two instances of a component that the pass `symmetry` could not prove interchangeable.
 struct Asymmetry {
   uint32_t first = 0, second = 0;
-  llvm::SMRange statement = {}; ///< The statement that distinguishes them, or invalid if their variables do.
-  bool isUndecided = false;     ///< True if the proof was only too hard, at `statement` if that is valid.
+  llvm::SMRange statement = {}; ///< The statement that treats the two instances differently, or invalid if their variables differ.
+  bool isUndecided = false; ///< True if the proof gave up without finding a difference. `statement`, if valid, says where.
 
   /// Returns a one-line explanation for the user. `sources` may be null.
   std::string describe(const ProgramSystem &system, const llvm::SourceMgr *sources) const;

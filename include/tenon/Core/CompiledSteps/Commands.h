@@ -17,58 +17,58 @@ namespace tenon {
 
 /// One scalar of a state: a component's location, a variable or an array element.
 struct Cell {
-  Term name; ///< The variable that stands for the cell in terms. Its id is the index of the cell.
+  Term name; ///< The variable by which terms refer to the cell. Its id is the index of the cell.
   uint32_t component;
-  bool isWide;               ///< True if the cell has no smallDomainOf().
+  bool isWide; ///< True if smallDomainOf() gives no domain for the cell's variable.
   std::vector<Term> initial; ///< The possible initial values, which are independent of the other cells.
 };
 
 /// A simultaneous assignment, as pairs of a cell's index and its new value.
 using CellWrites = std::vector<std::pair<uint32_t, Term>>;
 
-/// A SystemStep with values for its inputs.
+/// A guarded command: one SystemStep with fixed values for its inputs.
 struct Command {
   Term guard = nullptr;
   CellWrites writes = {};
   /// For each array access with a computed index, the term of the element and the term of the index.
   std::vector<std::pair<Term, Term>> indexedReads = {};
-  bool fails = false; ///< True if the command leads to ERROR. It then has no writes.
+  bool fails = false; ///< True if the command leads to ERROR, in which case `writes` is empty.
   uint32_t origin = 0;
   std::vector<DataValue> inputs = {};
   Term changesSharedOrReader =
-      nullptr; ///< With StepPasses::keepsRoles, the condition for NamedStep::changesSharedOrReader.
+      nullptr; ///< With StepPasses::preservesThreadRoles, the condition for NamedStep::changesSharedOrReader.
 };
 
-/// A system as guarded commands. Its states and steps are those of CompiledSteps with the same plan, but without the
-/// zero vector (the state before the initial ones) and without eager steps.
+/// A system as guarded commands. Its states and steps are those of CompiledSteps with the same plan, except that it has
+/// no artificial start state, and no partial-order reduction merges its steps.
 class CommandSystem {
 public:
   /// A callback that counts work, and returns false to stop.
   using Spend = llvm::function_ref<bool(Work)>;
 
   /// Returns true if FiniteStates::canEnumerate() holds, the steps are few enough to list, and no component starts in
-  /// ERROR. Each combination of the partners' transitions counts as a separate step. Takes O(size of the system) time.
+  /// ERROR. Each combination of synchronizing transitions counts as a separate step. Takes O(size of the system) time.
   static bool canList(const ProgramSystem &system);
 
-  /// Requires canList(). The result is incomplete if `spend` returns false. The system must outlive this object. Only
-  /// the constructor creates terms in the system's context.
+  /// Requires canListCommands(). The result is incomplete if `spend` returns false. The system must outlive this object.
+  /// Only the constructor creates terms in the system's context.
   CommandSystem(const ProgramSystem &system, StepPasses passes, bool stopsAtViolation, Spend spend);
 
-  /// Returns the replayed run that starts at `state` (a value for each cell) and makes these changes, each of which
-  /// some command must make. With `fails`, the run ends with a failing command, unless it has already reached a
-  /// violation. Returns nullopt if `spend` returns false.
+  /// Returns the run that starts at `state` (a value for each cell) and, for each entry of `changes`, takes a command
+  /// that makes exactly those writes. Such a command must exist. With `fails`, a command to ERROR follows, unless the
+  /// last state is already a violation. The run is replayed. Returns nullopt if `spend` returns false.
   std::optional<ProgramRun> runAlong(std::vector<Term> state, llvm::ArrayRef<CellWrites> changes, bool fails,
                                      Spend spend) const;
 
-  /// Returns the step that a command comes from, without its target.
+  /// Returns the SystemStep that a command comes from. Its target locations are not filled in.
   const SystemStep &stepOf(const Command &command) const { return origins[command.origin].step; }
   /// Returns the condition that a component has ended or is idle.
   Term isResting(uint32_t component);
 
-  TermContext terms;       ///< Owns the terms of all members.
-  std::vector<Cell> cells; ///< Each component has its location and then its variables. The monitor comes last.
+  TermContext terms; ///< Owns all terms in the cells, commands and conditions.
+  std::vector<Cell> cells; ///< For each component, the cell of its location and then those of its variables. The monitor comes last.
   std::vector<Command> commands;
-  /// With `stopsAtViolation`, the states that are violations although no failing command leads to them.
+  /// With `stopsAtViolation`, the condition for states that violate the property without any command leading to ERROR.
   Term violation = nullptr;
   Term rest = nullptr; ///< The condition under which a state without steps is not a deadlock.
   /// True if a cell has too many initial values to list, so that `cells` does not describe the system.

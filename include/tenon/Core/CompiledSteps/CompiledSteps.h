@@ -20,17 +20,16 @@ namespace tenon {
 class StepTable;
 struct StepReducers;
 
-/// The meaning of an action number, if the plan has StepPlan::namesSteps. A mover is a component that takes part in the
-/// step.
+/// The step and the data that an action number identifies, if StepPlan::namesSteps is set.
 struct NamedStep {
-  const SystemStep *step = nullptr; ///< The step. It has no movers if it leads to an initial state.
+  const SystemStep *step = nullptr; ///< The step. No component takes part in it if it leads to an initial state.
   std::vector<DataValue> message;
-  bool isEager = false;               ///< True if the reduction has left out the steps of the other components.
-  bool changesSharedOrReader = false; ///< True if it changes a shared variable or a variable of its second mover.
-  bool overwrites = false;            ///< True if SystemStep::overwrites holds.
-  bool changesState = false;          ///< True if the step changes the state. Only set for a step with fairness duties.
-  std::vector<std::string> dutyValues = {}; ///< For each fairness duty of the step, a key for its values.
-  /// If symmetries were applied after the step, the component that has taken the place of each component.
+  bool isEager = false; ///< True if partial-order reduction took this step first, and omitted the steps of other components.
+  bool changesSharedOrReader = false; ///< True if the step changes a shared variable, or a variable of its second participant (the reader).
+  bool overwrites = false; ///< True if the step writes shared variables without reading any.
+  bool changesState = false; ///< True if the step changes the state. Set only for a step that is subject to fairness.
+  std::vector<std::string> dutyValues = {}; ///< For each fairness obligation of the step, a key that identifies its values.
+  /// If symmetries were applied after the step, the component to which they map each component.
   std::vector<uint32_t> images = {};
 };
 
@@ -42,12 +41,12 @@ inline bool isReaderVariable(const ProgramVariable &variable, const SystemStep &
   return variable.isShared || (step.movers.size() > 1 && variable.component == step.movers[1].first);
 }
 
-/// The successor function of a system with finite data. The zero vector is not a state of the system: its successors
-/// are the initial states.
+/// The successor function of a system with finite data. The all-zero vector is an artificial start state, whose
+/// successors are the initial states of the system.
 ///
-/// Unless reduces() is true, an action is the index of a step in stepsFrom(). Otherwise a transition is a step together
-/// with the eager steps (StepPlan.h) that follow it deterministically, and if a component is eager, only its steps are
-/// taken. Persistent sets leave out more successors. With symmetry, a successor represents all its symmetric images.
+/// Unless appliesReduction() is true, an action is the index of a step in stepsFrom(). Otherwise a transition is a step
+/// together with the eager steps (StepPlan.h) that follow it deterministically, and if a component is eager, only its
+/// steps are taken. Persistent sets leave out more successors. With symmetry, a successor represents its whole orbit.
 ///
 /// No other code may create terms of the system while a search runs.
 class CompiledSteps final : public NextState {
@@ -63,51 +62,52 @@ public:
   bool mayRest(const uint64_t *state) const override;
   Work workOfState() const override;
 
-  /// Returns true if a pass other than resetDead has an effect. If not, the search sees exactly the runs of the system.
+  /// Returns true if a reduction other than resetting dead variables has an effect. If not, the search sees exactly the
+  /// runs of the system.
   bool reduces() const;
   /// Returns true if successors were left out, because a number overflowed its field or a step had millions of inputs.
   /// No result of a search can be trusted then.
   bool isIncomplete() const;
-  /// Returns true if some state so far had a step that the `bound` cuts. Never true with CutSteps::Vanish.
+  /// Returns true if some state so far had a step that exceeds the model's `bound`. Never true with CutSteps::Vanish.
   bool hasSeenCut() const;
-  /// Returns true if a step was seen to change the variable. Long searches stop recording this, and the passes reset
-  /// dead variables.
+  /// Returns true if a step was seen to change the variable. The answer is approximate: long searches stop recording
+  /// changes, and the resetting of dead variables affects it.
   bool hasSeenChangeOf(VariableId variable) const;
   /// Returns the work spent on compiling steps since the last call. No search may run meanwhile.
   Work takeWorkOfCompiling();
   /// Returns the greatest length of a list or sorted set on a few seeded random walks. No search may run meanwhile.
   unsigned longestListOnWalks();
-  /// Returns true if StepPlan::room has had an effect.
+  /// Returns true if StepPlan::reservedCapacity leaves some list or set less space than its type allows.
   bool hasLists() const;
   const StepPlan &plan() const;
   /// Returns the number of initial valuations of the live variables, saturating at 2^64 - 1.
   uint64_t initialCount() const;
-  /// Expands a path to ERROR or to a deadlock into a run with all its steps. Among the values with which these steps
-  /// lead to such a fault, it picks the first in the order 0, 1, 2, ..., -1, -2, .... Returns nullopt if the budget
+  /// Expands a path to ERROR or to a deadlock into a run with all its steps. Among the input values with which the steps
+  /// reach such a fault, it picks the first in the order 0, 1, 2, ..., -1, -2, .... Returns nullopt if the budget
   /// runs out.
   std::optional<ProgramRun> runAlong(const StatePath &path, const Budget &budget) const;
-  /// Returns the run through exactly the states of a path, which need not end in a fault. The plan must not reduce.
+  /// Returns the run through exactly the states of a path, which need not end in a fault. Requires !appliesReduction().
   std::optional<ProgramRun> runThrough(const StatePath &path, const Budget &budget) const;
 
-  /// Returns the meaning of each action, from 0. The order depends on thread timing. No search may run meanwhile.
+  /// Returns the NamedStep of each action number. The order depends on thread timing. No search may run meanwhile.
   const std::deque<NamedStep> &namedSteps() const;
   Location locationIn(const uint64_t *state, uint32_t component) const;
   /// Returns the value of a variable, or nullopt if the plan treats it as dead in this state.
   std::optional<DataValue> valueIn(const uint64_t *state, VariableId variable) const;
   /// Compiles a condition on variables that are never reset as dead. Only one thread may use the result.
   std::function<bool(const uint64_t *)> testOf(Term condition) const;
-  /// Like testOf(), but the function appends a key for the values of the scalars. Equal values have equal keys in all
-  /// systems.
+  /// Compiles a function that appends to a buffer a key for the values of `scalars` in a state. Equal values have equal
+  /// keys in all systems. The restrictions of compileCondition() apply.
   std::function<void(const uint64_t *, llvm::SmallVectorImpl<char> &)> keyOf(llvm::ArrayRef<Term> scalars) const;
 
 private:
   std::optional<ProgramRun> reconstructRun(const StatePath &path, bool keepsStates, const Budget &budget) const;
 
   const ProgramSystem &sourceSystem;
-  /// The compiled steps, with choices and binders expanded if the plan has StepPlan::copies.
+  /// The compiled steps, with choices and binders expanded if StepPlan::expandedSystem is set.
   std::unique_ptr<StepTable> table;
-  /// The steps without that expansion. If set, the search runs on these, and `table` only serves to continue a run
-  /// after a symmetry was applied.
+  /// The compiled steps with choices and binders kept as loops. If set, the search runs on these, and `table` is used
+  /// only to reconstruct runs, which requires undoing symmetries.
   std::unique_ptr<StepTable> unexpandedTable;
   std::unique_ptr<StepReducers> reducers;
 };

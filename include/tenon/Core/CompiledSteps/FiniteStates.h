@@ -23,10 +23,10 @@ class StepRunner;
 class StepTable;
 
 /// Numbers the states of a system in the order of discovery. A dead variable, which no component reads before writing
-/// it, does not distinguish states unless the monitor reads it. The row then has its least value.
+/// it, is reset to its least value and so does not distinguish states, unless the monitor reads it.
 class FiniteStates {
 public:
-  /// canEnumerate() must hold. With `keepsAll`, every variable distinguishes states.
+  /// Requires canEnumerate(). With `keepsAll`, dead variables are not reset, so they distinguish states.
   explicit FiniteStates(const ProgramSystem &system, bool keepsAll = false);
   ~FiniteStates();
 
@@ -45,25 +45,25 @@ public:
   std::vector<int64_t> row(uint32_t state) const;
   RowEvaluator &evaluator() { return terms; }
   SmallDomain domain(VariableId variable) const { return *domainOf(system.variables[variable]); }
-  /// Returns true if the value of the variable matters at the place.
+  /// Returns true if the variable is live when the components are at the locations `place`.
   bool isLive(const Place &place, VariableId variable) const;
 
   /// Returns the number of initial valuations of the live variables, saturating at 2^64 - 1.
   uint64_t initialCount() const;
-  /// Visits the initial states in the order of their rows, until `visit` returns false.
+  /// Visits the initial states in lexicographic order of their values, until `visit` returns false.
   void initialStates(llvm::function_ref<bool(uint32_t state)> visit);
 
   struct Successor {
-    const ProgramAction &action;      ///< The action of the first mover.
+    const ProgramAction &action; ///< The action of the first component that takes part in the step.
     uint32_t position;                ///< The index of the step in stepsFrom().
     llvm::ArrayRef<DataValue> inputs; ///< The values of SystemStep::inputs.
     llvm::ArrayRef<Term> message;     ///< The terms of SystemStep::message, which evaluator() can evaluate.
     Delivery delivery;
     uint32_t state;
-    const SystemStep &step; ///< The step. Its target is valid only for its movers.
+    const SystemStep &step; ///< The step. Its target locations are valid only for the components that take part.
   };
-  /// Finds the successors of a state, by step and then by input. It subtracts the steps that it uses from `maxSteps`,
-  /// and returns false if they run out. `visit` must not ask for successors.
+  /// Visits the successors of a state, ordered by step and then by input. Subtracts the number of attempts from
+  /// `maxSteps`, and returns false if that would not suffice. `visit` must not call this function.
   bool successors(uint32_t state, uint64_t &maxSteps, llvm::function_ref<void(const Successor &)> visit);
 
   /// A state that is neither stored nor numbered. The following functions take single steps on such states.
@@ -71,31 +71,31 @@ public:
     Place place;
     std::vector<int64_t> row;
   };
-  /// A step whose guard holds, apart from its conditions on what the environment sends. A step with choices makes one
-  /// offer for each combination of their values.
+  /// A step whose guard holds, ignoring its conditions on inputs from the environment. A step with nondeterministic
+  /// choices gives one CandidateStep for each combination of their values.
   struct Offer {
     const ProgramAction *action;
     uint64_t name;                    ///< Identifies the step across states.
     uint32_t position;                ///< The index of the step in stepsFrom().
-    llvm::ArrayRef<StepInput> inputs; ///< The inputs, without the choices.
+    llvm::ArrayRef<StepInput> inputs; ///< The inputs that the environment sends, without the step's own choices.
     /// The components that move, each with the index of its transition.
     llvm::ArrayRef<std::pair<uint32_t, uint32_t>> movers;
     bool mayRejectInputs; ///< True if the guard may reject some inputs.
     bool fails;           ///< True if the step takes a component to ERROR.
     const PackedStep *step;
-    const SystemStep *source; ///< The step. Its target is valid only for its movers.
+    const SystemStep *source; ///< The step. Its target locations are valid only for the components in `movers`.
     llvm::SmallVector<int64_t, 2> chosen = {};
 
     /// Returns the values of all inputs of the step, given those that the environment sends.
     std::vector<DataValue> withChosen(std::vector<DataValue> sent) const;
   };
-  /// Creates an initial state, asking `choose` for each arbitrary number. Returns false if a value does not fit.
+  /// Creates an initial state, calling `choose` for each value that is not fixed. Returns false if a value does not fit.
   bool start(llvm::function_ref<int64_t(SmallDomain)> choose, UnstoredState &state);
-  /// Lists the offers of a state, and returns how many guards it has evaluated.
+  /// Lists the candidate steps of a state, and returns how many guards it has evaluated.
   uint32_t offers(const UnstoredState &state, std::vector<Offer> &list);
-  /// Returns true if an offer from the last call of offers() is enabled with these inputs.
+  /// Returns true if a candidate from the last call of listCandidateSteps() is enabled with these inputs.
   bool admits(const Offer &offer, llvm::ArrayRef<DataValue> inputs);
-  /// Computes the state that such an offer leads to. Returns false if a value does not fit.
+  /// Computes the successor by a candidate from the last listCandidateSteps(). Returns false if a value does not fit.
   bool follow(const Offer &offer, llvm::ArrayRef<DataValue> inputs, UnstoredState &state);
 
 private:

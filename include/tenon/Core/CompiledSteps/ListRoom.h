@@ -17,26 +17,26 @@ namespace tenon {
 /// leastValue() as long as no list is longer. The result is empty if `listLength` is 0.
 llvm::BitVector spareElementsOf(const ProgramVariable &variable, unsigned listLength);
 
-/// Chooses StepPlan::room and StepPasses::longestList for successive attempts at a search.
+/// Chooses StepPlan::reservedCapacity and StepPasses::maxListLengthInProofs for successive attempts at a search.
 class ListRoom {
 public:
-  /// With a `first` of 0, states have room for the whole capacity.
+  /// `first` is the number of items that states reserve for each container in the first attempt. 0 means full capacity.
   explicit ListRoom(unsigned first = 8) : room{first, first} {}
 
   StateRoom stateRoom() const { return room; }
   /// Returns the greatest list length that a symmetry proof must cover, or 0 for the full capacity.
   unsigned lengthInProofs() const { return provedLength; }
 
-  /// Returns true if guessLengths() has not been called yet, and could save much.
+  /// Returns true if guessLengths() has not been called yet, and the system has lists with a large capacity.
   bool needsLengthGuess(const ProgramSystem &system) const;
   /// Sizes states and proofs for the list lengths seen on a few random walks. No search may run on `steps` meanwhile.
   void guessLengths(const ProgramSystem &system, CompiledSteps &steps);
 
-  /// Makes more room if a list may have outgrown the states of `steps` or the symmetry proofs of their plan, and
-  /// returns true if so. Steps that rely on such proofs must then be planned again.
+  /// Raises the length limits if a list may have exceeded the space in the states of `steps`, or the length for which
+  /// their symmetries were proved. Returns true if so. Steps that rely on such proofs must then be planned again.
   bool growIfOutgrown(const CompiledSteps &steps);
-  /// Makes more room for a proof that a list may have outgrown. `capacity` is the greatest capacity of any list. With
-  /// `growsSteeply`, a spare element costs more than another attempt, so only one is added.
+  /// Raises the list length after a proof has failed, possibly because a list got longer. `capacity` is the greatest
+  /// capacity of any list. With `growsSteeply`, an unused element costs more than another attempt, so only one is added.
   void growTowards(unsigned capacity, bool growsSteeply = false);
 
 private:

@@ -16,11 +16,11 @@ namespace tenon {
 /// nanoseconds, unless the term has fractions, numbers beyond 64 bits, an array input or an array value.
 class RowEvaluator {
 public:
-  /// Rows have the RowLayout of the variables, which must outlive the evaluator.
+  /// The evaluator reads values in the RowLayout of `variables`, which must outlive it.
   explicit RowEvaluator(llvm::ArrayRef<ProgramVariable> variables);
   ~RowEvaluator();
 
-  /// Sets the values that the step receives. They must not change while terms that mention them are evaluated.
+  /// Sets the values of a step's inputs. They must not change while terms that mention them are evaluated.
   void setInputs(llvm::ArrayRef<DataValue> values);
 
   DataValue evaluate(Term term, ValueRow row);
@@ -40,7 +40,7 @@ private:
   std::unique_ptr<EvaluatorState> evaluatorState;
   llvm::ArrayRef<DataValue> inputs;
   llvm::SmallVector<int64_t, 4> inputNumbers;
-  bool areInputsSmall = true; ///< True if `inputNumbers` holds the inputs.
+  bool areInputsSmall = true; ///< True if all inputs fit into 64 bits, so that `inputNumbers` is valid.
 };
 
 } // namespace tenon

@@ -15,11 +15,11 @@
 
 namespace tenon {
 
-/// The walks depend only on the system and the seed. A step takes time proportional to the successors of its state, and
-/// the kept states take at most some tens of megabytes.
+/// Random walks that restart from novel states. They depend only on the system and the seed. A step takes time
+/// proportional to the successors of its state, and the stored states take at most some tens of megabytes.
 class SteeredWalks {
 public:
-  /// Each step lists all successors, which is too slow if there are more than these.
+  /// The walks stop at a state with more successors than this, because listing them in each step would be too slow.
   static constexpr uint64_t MaxSuccessors = 4096;
 
   /// The walks look for a deadlock if `wantsDeadlock`, and otherwise for a violation. The system must meet the
@@ -29,11 +29,11 @@ public:
 
   /// Takes one short walk, adds it to `counts`, and returns its work.
   Work advance(WalkCounts &counts);
-  /// Returns true if a walk has met a fault, too many successors or an overflow. Do not call advance() after that.
+  /// Returns true if a walk has met a fault, too many successors or an overflow. Do not call takeOneWalk() after that.
   bool isFinished() const;
   /// Returns the path to the fault, if one was found.
   const std::optional<StatePath> &fault() const;
-  /// Returns the compiled steps that the path of fault() refers to. They apply no reduction.
+  /// Returns the compiled steps that pathToFault() refers to. They apply no reduction.
   const CompiledSteps &steps() const;
 
 private:

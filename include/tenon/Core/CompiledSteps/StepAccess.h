@@ -29,7 +29,7 @@ struct StepAccess {
   }
 };
 
-/// A step of stepsFrom(), valid at every place where the components in `parts` are at their source locations.
+/// A step of stepsFrom(), valid in every state in which its participants are at their source locations.
 struct StaticStep {
   struct Part {
     uint32_t component;
@@ -41,25 +41,27 @@ struct StaticStep {
     SmallDomain values;
   };
 
-  /// The step, with its guard simplified by `bounds`. Its target is valid only for the components in `parts`.
+  /// The step, with its guard simplified by `variableBounds`. Its target locations are valid only for `participants`.
   SystemStep step;
-  /// The components whose locations matter, with the leader first, and the memories that the step uses. The monitor
-  /// comes last.
+  /// The components whose locations matter to the step, including those that hold its shared variables. The component
+  /// that initiates the step comes first, and the monitor last.
   llvm::SmallVector<Part, 2> parts;
-  std::optional<uint32_t> reader; ///< The component that the leader writes to or calls.
+  std::optional<uint32_t> reader; ///< The component that the step sends a message to, or calls.
   llvm::SmallVector<Bounds, 2> bounds;
-  /// The slots used. The step reads the locations of its parts, and writes those that change. Resetting a dead variable
-  /// does not count as a write.
+  /// The slots that the step reads and writes. It reads the locations of all participants, and writes those that change.
+  /// Resetting a dead variable does not count as a write.
   StepAccess access;
-  bool fails = false;   ///< True if the step takes a component to ERROR. It then writes nothing.
-  uint32_t variant = 0; ///< The index among the steps with the same leading transition, reader and locations.
-  /// With StepPasses::keepsRoles, a number for each part, which a symmetry must preserve.
+  bool fails = false; ///< True if the step takes a component to ERROR, in which case it counts as writing nothing.
+  uint32_t variant = 0; ///< The index among the steps that the same SystemRule has at the same locations.
+  /// With StepPasses::preservesThreadRoles, a number for each participant's statement and kind of action. A symmetry must
+  /// preserve these numbers.
   llvm::SmallVector<uint32_t, 2> roles = {};
 
   uint32_t roleOf(const Part &part) const { return roles.empty() ? 0 : roles[&part - parts.data()]; }
 };
 
-/// Numbers the slots of a system, and finds those that steps use. The system must outlive it.
+/// Numbers the slots (locations and scalars) of a system's state, and finds the slots that each step reads and writes.
+/// The system must outlive this object.
 class StepSlots {
 public:
   /// Finds the bounds of constants and loop counters, in O(transitions * values) time for each.
@@ -76,9 +78,9 @@ public:
   /// accessing all elements within the bounds that interval arithmetic gives it.
   StepAccess accessOf(const SystemStep &step, llvm::ArrayRef<StaticStep::Bounds> bounds = {});
 
-  /// Lists all steps that a reachable state can have, by leader and then in source order. Each combination of the
-  /// parts' locations gives a step, so an event of many components can have very many. Returns nullopt if more than
-  /// `most` combinations would have to be tried, or if the budget runs out. The work is spent from the budget.
+  /// Lists all steps that a reachable state can have, by initiating component and then in source order. Each combination
+  /// of the participants' locations gives a step, so an event of many components can have very many. Returns nullopt if
+  /// more than `most` combinations would have to be tried, or if the budget runs out. The work is spent from the budget.
   std::optional<std::vector<StaticStep>> listSteps(size_t most, const Budget &budget);
 
 private:

@@ -28,21 +28,21 @@ namespace tenon {
 
 struct StepPasses {
   bool resetDead = true;   ///< Reset a variable where it is dead, that is, written before it is read.
-  bool dropUnused = false; ///< With resetDead, also reset a variable that is read only to compute dead ones.
-  bool mergeLocal = false; ///< Treat steps without a partner as safe.
-  /// Treat as safe the steps by which a queue's only reader takes from it while it is not empty, and those by which its
-  /// only writer adds to it while it has room.
+  bool dropUnused = false; ///< With resetDeadVariables, also reset a variable that is read only to compute dead ones.
+  bool mergeLocal = false; ///< Let a step in which only one component takes part go first, as a safe step of partial-order reduction.
+  /// Let a receive from a nonempty queue go first if the queue has only one reader, and likewise a send to a queue with
+  /// free space if it has only one writer.
   bool orderBuffers = false;
-  /// With mergeLocal, also treat as safe the calls and shared accesses that conflict with no step of another component.
+  /// With mergeLocal, also let calls and shared accesses go first if they conflict with no step of another component.
   bool mergePrivate = false;
-  /// Where no component is eager, take only a persistent set of steps, if a sample of states shows that this pays.
+  /// Where no component can go first, take only a persistent set of steps, if sampled states show that this saves work.
   bool persistentSets = false;
   /// Merge states that differ by a permutation of identical threads. Each permutation is proved on the steps.
   bool symmetry = false;
   /// Give each number only the bits that its reachable values need. This changes no state and no step.
   bool narrowFields = false;
-  /// Require symmetries to preserve each mover's statement, and all that a thread's role in a step depends on. They
-  /// then preserve what each thread can still do, provided that the search follows NamedStep::images.
+  /// Require symmetries to map each step to one of the same statement and kind of action. They then preserve what each
+  /// thread can still do, provided that the search tracks threads by NamedStep::componentImages.
   bool keepsRoles = false;
   /// If not 0, prove symmetries only for states in which no list or sorted set is longer than this. The cost of the
   /// proof is then independent of any greater capacity.
@@ -57,57 +57,58 @@ struct StepPasses {
 /// The number of members that a state reserves space for in each container. 0 means the full capacity of the type.
 struct StateRoom {
   unsigned items = 0; ///< The limit for a list or a sorted set.
-  unsigned flags = 0; ///< The limit for a set of flags with very many possible members.
+  unsigned flags = 0; ///< The limit for a set with very many possible members, which is then stored as a list and not as bits.
 };
 
 struct StepReductions;
 
 struct StepPlan {
   struct AtLocation {
-    llvm::BitVector live; ///< The variables of the component that are kept.
-    /// The safe transitions, by their positions. The component is eager if `condition` holds and one of them is
-    /// enabled.
+    llvm::BitVector live; ///< The component's variables that are not reset at this location.
+    /// The indices of the safe transitions, which are invisible and independent of other components. The component moves
+    /// before all others if `eagerCondition` holds and one of them is enabled.
     llvm::SmallVector<uint32_t, 2> safe = {};
     Term condition = nullptr;
-    bool isLocal = true; ///< True if no safe transition uses a buffer.
+    bool isLocal = true; ///< True if no safe transition here sends to or receives from a buffer.
   };
   std::vector<std::vector<AtLocation>> components;
-  /// For each buffer, the components that it can make eager.
+  /// For each buffer, the components that may go first (be eager) depending on how full it is.
   std::vector<llvm::SmallVector<uint32_t, 2>> bufferUsers;
-  /// The domain of each slot (StepAccess.h) after narrowFields. Empty if all slots have the domains of their types.
+  /// The domain of each slot (StepAccess.h) after StepPasses::narrowFields. Empty if no domain was narrowed.
   std::vector<SmallDomain> domains;
-  /// The results of persistentSets and symmetry, or null.
+  /// The results of StepPasses::persistentSets and StepPasses::symmetry, or null.
   std::shared_ptr<const StepReductions> reductions;
-  /// True if a pass other than resetDead, persistentSets and narrowFields has had an effect. See also
-  /// CompiledSteps::reduces().
+  /// True if a pass other than resetDeadVariables, persistentSets and narrowFields has had an effect. See also
+  /// CompiledSteps::appliesReduction().
   bool reduces = false;
-  /// If set, every step is a separate transition, even an eager one, and its action indexes
+  /// If set, steps are never merged into one transition, and the action of each transition is an index into
   /// CompiledSteps::namedSteps().
   bool namesSteps = false;
-  /// If set, steps that the `bound` cuts are only recorded, and have no successor. See CompiledSteps::hasSeenCut().
+  /// If set, a step that exceeds the model's `bound` has no successor, and only sets CompiledSteps::hasSeenStepCutByBound().
   bool dropsCuts = false;
-  /// The system with its binders and choices expanded, or null. If set, the members above refer to this system.
+  /// The system with its binders and choices expanded, or null. If set, the plan's components and slots refer to it.
   std::shared_ptr<const ProgramSystem> copies;
   /// The space for containers. A step that needs more makes the search incomplete (CompiledSteps::isIncomplete()).
   StateRoom room;
-  /// True if the symmetries rely on StepPasses::longestList. Lengths in `domains` then end there, and a longer list
-  /// also makes the search incomplete.
+  /// True if the symmetries were proved only up to StepPasses::maxListLengthInProofs. `slotDomains` then caps list lengths
+  /// there, and a longer list makes the search incomplete.
   bool limitsLists = false;
 };
 
-/// Runs the passes. For a deadlock to be preserved, the monitor must have no constraints. It takes a few passes over
-/// the transitions for each component and each level of nested loops. The last four passes list the steps, and do
-/// nothing if there are many thousands. The system must outlive the plan.
+/// Plans the reductions that `passes` asks for. For a deadlock to be preserved, the monitor must have no constraints.
+/// Takes a few passes over the transitions for each component and each level of nested loops. The passes mergePrivate,
+/// persistentSets, symmetry and narrowFields list all steps, and do nothing if there are many thousands. The system must
+/// outlive the plan.
 StepPlan planSteps(const ProgramSystem &system, StepPasses passes);
-/// Like the overload above, but the passes that list the steps spend from a budget, and stop when it runs out.
+/// Like planSteps() without a budget, but the passes that list all steps spend from `budget`, and stop when it runs out.
 StepPlan planSteps(const ProgramSystem &system, StepPasses passes, const Budget &budget);
 /// Returns the greatest capacity of any list or sorted set, or 0 if there is none.
 unsigned greatestCapacityOf(const ProgramSystem &system);
-/// Returns true if some list or sorted set has such a large capacity that omitting its unused elements pays.
+/// Returns true if some list or sorted set has such a large capacity that omitting its unused elements saves work.
 bool hasLongLists(llvm::ArrayRef<ProgramVariable> variables);
-/// Returns the capacity of the lists or sorted sets whose lengths this variable stores, or 0 for any other variable.
+/// If this variable stores the lengths of lists or sorted sets, returns their capacity, and otherwise 0.
 unsigned capacityOfColumn(const ProgramVariable &variable);
-/// Like capacityOfColumn(), but for a sorted set at most the number of values of its element type.
+/// Like capacityOfLengthVariable(), but for a sorted set at most the number of values of its element type.
 unsigned maxLengthOfColumn(const ProgramVariable &variable);
 /// Returns the variables with their ranges narrowed to states in which no list or sorted set is longer than `longest`.
 std::vector<ProgramVariable> withShortLists(std::vector<ProgramVariable> variables, unsigned longest);
@@ -130,8 +131,8 @@ bool needsPlanExpansion(const ProgramSystem &system, StepPasses passes);
 bool leavesFewerStates(const StepPlan &plan, const StepPlan &other);
 /// Returns log2 of the number of permutations of the instances of each component. No symmetry saves more bits.
 double bitsOfSymmetry(const ProgramSystem &system);
-/// Returns a line for each location, with the live variables and the condition under which the component is eager. Then
-/// come the steps that cannot form a persistent set alone, the symmetries, and the narrowed variables.
+/// Describes the plan for debugging. Each location gets a line with its live variables and the condition under which its
+/// component goes first. Then come the steps that violate the cycle proviso, the symmetries and the narrowed variables.
 
 std::string describePlan(const ProgramSystem &system, const StepPlan &plan);
 

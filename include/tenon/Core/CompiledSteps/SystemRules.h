@@ -19,20 +19,20 @@
 namespace tenon {
 
 struct SystemRule {
-  /// Another component that has to take part.
+  /// A component that has to synchronize with the rule's transition.
   struct Partner {
     uint32_t component;
-    llvm::BitVector isReady; ///< For each of its locations, whether it can take part there.
-    std::vector<const ProgramTransition *> transitions = {}; ///< The transitions with which it can take part.
+    llvm::BitVector isReady; ///< The locations at which the component can take part.
+    std::vector<const ProgramTransition *> transitions = {}; ///< The transitions with which the component can take part.
   };
-  uint32_t component; ///< The leader. The monitor counts as the last component.
+  uint32_t component; ///< The component that initiates the rule (its leader). The monitor counts as the last component.
   const ProgramTransition *transition;
   std::optional<uint32_t> reader;
   llvm::SmallVector<const Partner *, 1> partners; ///< The other components that take part, with the reader first.
   bool dependsOnMonitor;                          ///< True if the location of the monitor matters.
 
   bool isReadyAt(const Place &place) const;
-  /// Returns the locations that the rule's steps depend on, other than the leader's.
+  /// Returns the locations in `place` that the rule's steps depend on: those of the partners, and of the monitor if needed.
   Place locationsIn(const Place &place) const;
 };
 
@@ -43,14 +43,15 @@ public:
   SystemRules(const SystemRules &) = delete;
   SystemRules &operator=(const SystemRules &) = delete;
 
-  /// Returns the rules in the order of stepsFrom(): by leader, then in source order, then by reader.
+  /// Returns the rules in the order of stepsFrom(): by initiating component, then in source order, then by receiver.
   llvm::ArrayRef<SystemRule> all() const { return rules; }
-  /// Returns the indices of the rules that a component leads from a location, which must not be ERROR.
+  /// Returns the indices of the rules that a component initiates at a location, which must not be ERROR.
   llvm::ArrayRef<uint32_t> rulesLedFrom(uint32_t component, Location location) const {
     return rulesByLocation[component][location];
   }
-  /// Returns the steps of a rule whose leader is at the source of its transition. They apply at every place with the
-  /// same locationsIn(), but their targets are valid only for the leader, the partners, and the monitor if it watches.
+  /// Returns the steps of a rule at `place`, where the rule's transition must be able to start. The steps also apply at
+  /// every place with the same relevantLocationsIn(). Their target locations are valid only for the rule's components, and
+  /// for the monitor if it observes the step.
   std::vector<SystemStep> stepsOf(const SystemRule &rule, const Place &place) const;
   /// Returns the slots that a rule's steps can read and write at any place, including their messages but not the
   /// monitor. Unlike StepSlots::listSteps(), it does not list the steps, of which an event of many components has very

@@ -11,7 +11,7 @@ namespace tenon {
 struct PlantFluent {
   std::vector<LabelId> starting, ending;
   bool initially = false;
-  bool isInstant = false; ///< True if every other action ends it. Its labels then do not become actions of the plant.
+  bool isInstant = false; ///< True if every action that does not initiate the fluent ends it. Its labels then add no actions to the game.
 };
 
 /// A condition on a state. `holds` gets the value of each fluent of the problem, by index.
@@ -25,22 +25,22 @@ struct StateCondition {
 /// the trace.
 struct ControlProblem {
   Network plant;                 ///< The system to control. It must have no priority, hiding or observer.
-  std::vector<Component> safety; ///< Composed with the plant. They count as goals.
+  std::vector<Component> safety; ///< Safety properties, which are composed with the plant. They count as goals.
   std::vector<PlantFluent> fluents;
   llvm::DenseSet<LabelId> controllable;
 
-  /// Every run must satisfy `buchi` infinitely often. A run that satisfies each assumption infinitely often must do the
-  /// same for each goal in `liveness`. Where an uncontrollable action is possible, it may come before any controllable
-  /// one.
+  /// The liveness goals. Every run must satisfy `buchiCondition` infinitely often. A run that satisfies each assumption
+  /// infinitely often must do the same for each goal in `liveness`. Where an uncontrollable action is possible, it may
+  /// come before any controllable one.
   std::vector<StateCondition> assumptions, liveness;
   std::optional<StateCondition> buchi;
 
-  /// A marking replaces the goals above: a state that satisfies it must always stay reachable. Under partial
-  /// information this is asked of what the controller knows, which is necessary but not enough; the closed loop has to
-  /// be checked.
+  /// If set, replaces the liveness goals: a state that satisfies this condition must always stay reachable. Under partial
+  /// information the game checks this only on the sets of states that the controller cannot distinguish. That is necessary
+  /// but not sufficient, so the closed loop has to be checked.
   std::optional<StateCondition> marking;
   bool mayEndMarked = false; ///< True if the plant may stop in a marked state.
-  /// The controller cannot forbid these actions, and must not wait for them if it has a move of its own.
+  /// Uncontrollable actions that may never occur. So the controller must not wait for them if it has a move of its own.
   llvm::DenseSet<LabelId> disturbances;
 
   /// True to allow only one controllable action at a time, even if a most permissive controller exists.
@@ -55,9 +55,9 @@ Network gameNetwork(const ControlProblem &problem);
 /// goals.
 struct CounterStrategy {
   enum class Turn {
-    Environment, ///< The environment makes the only move. Tau stands for an infinite run of silent steps.
+    Environment, ///< The environment takes the one listed move. A tau move means an infinite run of silent steps.
     Controller,  ///< The controller must allow one of the moves. If there is none, this is a deadlock.
-    Blocked,     ///< All moves are listed, and only positions of a lower rank lead on to a marked state.
+    Blocked, ///< No marked state is reachable except through positions of a lower rank. All moves are listed.
     Error,
   };
   struct Move {
@@ -74,11 +74,12 @@ struct CounterStrategy {
 };
 
 struct Synthesis {
-  /// The controller is deterministic, has all actions of gameNetwork(), and is minimal up to 200,000 states. If the
-  /// closed loop has more than 10,000, it may offer actions that the plant refuses.
+  /// The controller, if one exists. It is deterministic, has all actions of gameNetwork(), and is minimal up to
+  /// tuning::MaxStatesToMinimizeController states. If the closed loop has more than tuning::MaxReadableControllerStates
+  /// states, the controller may offer actions that the plant refuses.
   std::optional<Lts> controller;
-  /// For each controller state, this lists a matching state of each plant component, or nothing if that is not known.
-  /// It is filled only for controllers of up to 10,000 states.
+  /// For each controller state, a matching state of each plant component, or nothing if that is not known. Filled only for
+  /// controllers of up to tuning::MaxNamedControllerStates states.
   std::vector<std::vector<StateId>> plantStates;
   bool isMostPermissive = false;
   /// The indices of the goals in `liveness` that become unreachable after some run. From there the controller wins only
@@ -87,7 +88,7 @@ struct Synthesis {
   std::vector<size_t> neverTrueGoals; ///< The goals that hold in no state, if the whole game was explored.
 
   std::optional<CounterStrategy> play;       ///< Shows how the environment wins if there is no controller.
-  Budget::Limit limit = Budget::Limit::None; ///< Says why there is neither a controller nor a play.
+  Budget::Limit limit = Budget::Limit::None; ///< The limit that was hit, if there is neither a controller nor a counterstrategy.
   SearchStatistics statistics;               ///< Counts only the part of the game that was explored.
 };
 
@@ -110,14 +111,14 @@ std::optional<bool> hasCompatibleAssumptions(ControlProblem problem, const Budge
 std::optional<Lts> determinizedForControl(const Lts &plant, const llvm::DenseSet<LabelId> &controllable,
                                           const Budget &budget);
 
-/// A list of changes that would make a problem solvable. The list is empty if nothing of its kind helps, or if it takes
-/// too long to find out.
+/// The changes that would make a control problem solvable. The list is empty if no change of the requested kind helps,
+/// or if it takes too long to find out.
 struct Remedy {
   std::vector<std::string> names; ///< The goals or actions to change. None of them can be left out.
   bool isSmallest = false;        ///< True if no shorter list works either.
 };
-/// These functions find a remedy by solving variants of the problem, each within about half a million states in total.
-/// `states` is the number of states that the original game took.
+/// goalsToDrop() and actionsToControl() find a Remedy by solving variants of the problem. Each function explores at most
+/// about half a million states in total. `states` is the number of states that the original game took.
 Remedy goalsToDrop(const ControlProblem &problem, uint64_t states, const Budget &budget);
 Remedy actionsToControl(const ControlProblem &problem, uint64_t states, const Budget &budget);
 

@@ -78,7 +78,7 @@ private:
   bool recordsAccesses;
   llvm::BitVector beginsBlock;           ///< The instructions that start a basic block.
   std::vector<asmjit::Label> labels;     ///< For each instruction, a label if it starts a block or follows a slow path.
-  std::vector<asmjit::Label> refreshers; ///< For each demanded routine, the label of its writeRefresher() code.
+  std::vector<asmjit::Label> refreshers; ///< For each routine that CallCached uses, the label of its emitCacheMissStub() code.
   std::vector<std::pair<size_t, asmjit::Label>> slowWays; ///< The slow paths, with their instructions' positions.
   size_t position = 0;
   bool hasFailed = false;
@@ -136,8 +136,8 @@ void X86Writer::note(uint32_t word, uint64_t mask) {
   out.or_(wordAt(Noted, word), rcx);
 }
 
-/// Emits the code that runs a routine and caches its result, which all Demand instructions for it share. That code
-/// leaves MachineFrame::known in rdx.
+/// Emits the stub that runs a routine and caches its result. All CallCached instructions for the routine share the stub,
+/// which leaves MachineFrame::cachedResults in rdx.
 void X86Writer::writeRefresher(size_t routine) {
   x86::Mem isExact = x86::byte_ptr(FramePointer, offsetof(MachineFrame, isExact));
   asmjit::Label end = out.newLabel();
@@ -175,7 +175,7 @@ void X86Writer::demand(const Instruction &i) {
   out.mov(valueOf(i.to), rax);
 }
 
-/// Emits code that advances a clock. Clobbers rax.
+/// Emits code that advances a change clock, which invalidates the cached results that depend on it. Clobbers rax.
 void X86Writer::tick(unsigned clock) {
   x86::Mem epoch = member(offsetof(MachineFrame, epoch));
   out.mov(rax, epoch);
@@ -184,8 +184,8 @@ void X86Writer::tick(unsigned clock) {
   out.mov(wordAt(FramePointer, offsetof(MachineFrame, changedAt) / 8 + clock), rax);
 }
 
-/// Emits an IfNext. It calls the interpreter for a scan, for numbers beyond 32 bits, and when the iteration limit is
-/// reached.
+/// Emits an IfNextIteration. It calls the interpreter if the loop has a CandidateScan, for numbers beyond 32 bits, and
+/// when the iteration limit is reached.
 void X86Writer::advance(const Instruction &i) {
   asmjit::Label isHard = out.newLabel();
   if (i.x == 0) {
@@ -223,8 +223,8 @@ void X86Writer::call(const Instruction &i) {
   out.mov(valueOf(i.to), rax);
 }
 
-/// Emits an Operate. Only the operators that are common in loops get native code: sums, bounds, and the divisions that
-/// decompose the position of a set member.
+/// Emits an ApplyOperator. Only the operators that are common in loops get native code: addition, minimum, maximum, and
+/// the division and remainder that decompose the position of a set member.
 void X86Writer::operate(const Instruction &i) {
   if (i.bits != 0 ||
       !llvm::is_contained({TermOp::Add, TermOp::Minimum, TermOp::Maximum, TermOp::Divide, TermOp::Remainder}, i.op))
